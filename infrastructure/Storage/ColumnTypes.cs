@@ -1,5 +1,4 @@
 using System.Data;
-using System.Data.Common;
 using System.Text.Encodings.Web;
 using System.Text.Json.Serialization;
 using Dapper;
@@ -65,35 +64,4 @@ public static class ColumnTypes
         public override Guid Parse(object value) =>
             value is byte[] bytes ? new Guid(bytes, bigEndian: true) : (Guid)value;
     }
-
-    // Reads by ordinal. Only AttendanceIndex and AttendanceStore still use them.
-    public static T Json<T>(this DbDataReader row, int column) =>
-        JsonSerializer.Deserialize<T>(row.GetString(column), s_json)!;
-
-    public static T? GetJsonOrNull<T>(this DbDataReader row, int column)
-        where T : class => row.IsDBNull(column) ? null : row.Json<T>(column);
-
-    public static DateTimeOffset GetTime(this DbDataReader row, int column) =>
-        DateTimeOffset.UnixEpoch.AddTicks(row.GetInt64(column));
-
-    public static DateTimeOffset? GetTimeOrNull(this DbDataReader row, int column) =>
-        row.IsDBNull(column) ? null : row.GetTime(column);
-
-    public static string? GetStringOrNull(this DbDataReader row, int column) =>
-        row.IsDBNull(column) ? null : row.GetString(column);
-
-    public static long? GetInt64OrNull(this DbDataReader row, int column) =>
-        row.IsDBNull(column) ? null : row.GetInt64(column);
-
-    /// <summary>Reads a date that is stored as the number of days since 0001-01-01.</summary>
-    public static DateOnly? GetDateOrNull(this DbDataReader row, int column) =>
-        row.IsDBNull(column) ? null : DateOnly.FromDayNumber(row.GetInt32(column));
-
-    public static byte[] GetByteArray(this DbDataReader row, int column) => row.GetFieldValue<byte[]>(column);
-
-    public static Guid GetUuid(this DbDataReader row, int column) =>
-        row.GetValue(column) is byte[] bytes ? new Guid(bytes, bigEndian: true) : row.GetGuid(column);
-
-    public static Guid? GetUuidOrNull(this DbDataReader row, int column) =>
-        row.IsDBNull(column) ? null : row.GetUuid(column);
 }

@@ -170,43 +170,4 @@ public abstract class Tables(StorageHealth health)
         Func<DbConnection, Task<T>> write,
         CancellationToken cancellationToken
     );
-
-    // Reads by ordinal. Only AttendanceIndex and AttendanceStore still use them.
-    public ValueTask<ImmutableArray<T>> ListAsync<T>(
-        string sql,
-        object? parameters,
-        Func<DbDataReader, T> read,
-        CancellationToken cancellationToken
-    ) =>
-        this.TraceAsync("SQL read", sql, () =>
-            ReadAsync(connection => QueryRowsAsync(connection, sql, parameters, read), cancellationToken)
-        );
-
-    /// <summary>Returns the first row of a query, or the default value if there are no rows.</summary>
-    public async ValueTask<T?> FindAsync<T>(
-        string sql,
-        object? parameters,
-        Func<DbDataReader, T> read,
-        CancellationToken cancellationToken
-    ) => (await ListAsync(sql, parameters, read, cancellationToken)).FirstOrDefault();
-
-    protected static async Task<ImmutableArray<T>> QueryRowsAsync<T>(
-        DbConnection connection,
-        string sql,
-        object? parameters,
-        Func<DbDataReader, T> read
-    )
-    {
-        var found = ImmutableArray.CreateBuilder<T>();
-        await using var rows = await connection.ExecuteReaderAsync(sql, parameters);
-        do
-        {
-            while (await rows.ReadAsync())
-            {
-                found.Add(read(rows));
-            }
-        } while (await rows.NextResultAsync());
-
-        return found.DrainToImmutable();
-    }
 }

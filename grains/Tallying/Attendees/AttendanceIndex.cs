@@ -34,13 +34,12 @@ public sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skippe
     /// </param>
     public async Task UpdateAsync(string campaign, TimeSpan lateAfter, CancellationToken cancellationToken)
     {
-        var end = await tables.FindAsync(
+        var end = await tables.FindAsync<Cursor>(
             """
-            SELECT (SELECT max(change) FROM tally_certificate WHERE campaign = @campaign),
-              (SELECT max(id) FROM tally_event WHERE campaign = @campaign)
+            SELECT coalesce((SELECT max(change) FROM tally_certificate WHERE campaign = @campaign), 0) AS change,
+              coalesce((SELECT max(id) FROM tally_event WHERE campaign = @campaign), 0) AS position
             """,
             new { campaign },
-            row => new Cursor(row.GetInt64OrNull(0) ?? 0, row.GetInt64OrNull(1) ?? 0),
             cancellationToken
         );
         var campaignLock = _campaignLocks.GetOrAdd(campaign, static _ => new SemaphoreSlim(1));
@@ -127,10 +126,10 @@ public sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skippe
     /// is missed, because indexing a certificate also reads all its scans.
     /// </remarks>
     private async Task<Cursor> FindCursorAsync(string campaign, Cursor end, CancellationToken cancellationToken) =>
-        await tables.FindAsync<Cursor?>(
-            "SELECT change, place FROM tally_person_cursor WHERE campaign = @campaign",
+        await tables.FindAsync(
+            "SELECT change, place AS position FROM tally_person_cursor WHERE campaign = @campaign",
             new { campaign },
-            row => new Cursor(row.GetInt64(0), row.GetInt64(1)),
+            (Cursor cursor) => (Cursor?)cursor,
             cancellationToken
         ) ?? end with { Change = 0 };
 
@@ -144,13 +143,12 @@ public sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skippe
         CancellationToken cancellationToken
     )
     {
-        var rows = await tables.ListAsync(
+        var rows = await tables.ListAsync<PositionRow>(
             $"""
-            SELECT certificate, {positionColumn} FROM {table}
+            SELECT certificate, {positionColumn} AS place FROM {table}
             WHERE campaign = @campaign AND {positionColumn} > @after ORDER BY {positionColumn} LIMIT {size}
             """,
             new { campaign, after },
-            row => (Certificate: row.GetUuid(0), Place: row.GetInt64(1)),
             cancellationToken
         );
         return (rows.Select(row => row.Certificate), rows is [.., var last] ? last.Place : Math.Max(after, end));
@@ -234,4 +232,6 @@ public sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skippe
 
     [StructLayout(LayoutKind.Auto)]
     private readonly record struct Cursor(long Change, long Position);
+
+    private sealed record PositionRow(Guid Certificate, long Place);
 }

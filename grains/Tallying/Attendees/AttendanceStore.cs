@@ -1,4 +1,3 @@
-using System.Data.Common;
 using System.Runtime.CompilerServices;
 
 namespace Actors.Tallying;
@@ -13,7 +12,7 @@ public sealed class AttendanceStore(Tables tables)
     public const string CameFilter = "came";
 
     private const string ListItemColumns =
-        "p.certificate, p.name, p.email, p.reference, p.status, p.first_entry, p.gate";
+        "p.certificate AS uuid, p.name, p.email, p.reference, p.status, p.first_entry, p.gate";
     private const long TicksPerQuarterHour = 15 * TimeSpan.TicksPerMinute;
     private const int PageSize = 1_000;
 
@@ -38,7 +37,7 @@ public sealed class AttendanceStore(Tables tables)
               LEFT JOIN tally_certificate c ON c.certificate = r.replacement)
             """,
             Ids(certificates),
-            CertificateStore.Read,
+            (CertificateRow row) => row.ToCertificate(),
             cancellationToken
         );
         found = found.RemoveAll(certificate => certificate.Campaign != campaign);
@@ -51,7 +50,7 @@ public sealed class AttendanceStore(Tables tables)
             CROSS JOIN tally_event WHERE certificate = held
             """,
             Ids(found.Select(certificate => certificate.Id)),
-            row => (Holder: row.GetUuid(row.FieldCount - 1), Row: TallyLog.Read(row)),
+            (HeldEventRow row) => (row.Holder, Row: row.ToTallyRow()),
             cancellationToken
         );
         var byHolder = rows.OrderBy(row => row.Row.Position).ToLookup(row => row.Holder, row => row.Row);
@@ -110,7 +109,7 @@ public sealed class AttendanceStore(Tables tables)
                 ["firstEntry"] = "first_entry",
             },
         };
-        return tables.PageAsync(
+        return tables.PageAsync<AttendeeLine>(
             list,
             query,
             new
@@ -119,7 +118,6 @@ public sealed class AttendanceStore(Tables tables)
                 status,
                 id = certificate ?? Guid.Empty,
             },
-            ReadListItem,
             cancellationToken
         );
     }
@@ -136,7 +134,7 @@ public sealed class AttendanceStore(Tables tables)
         var more = true;
         while (more)
         {
-            var rows = await tables.ListAsync(
+            var rows = await tables.ListAsync<CheckedInRow>(
                 $"""
                 SELECT {ListItemColumns}, c.data, c.metadata, name_key
                 FROM tally_person p JOIN tally_certificate c ON c.certificate = p.certificate
@@ -150,21 +148,18 @@ public sealed class AttendanceStore(Tables tables)
                     key,
                     id,
                 },
-                row =>
-                    (
-                        ReadListItem(row),
-                        row.Json<ImmutableArray<TextPair>>(7),
-                        row.Json<ImmutableArray<TextPair>>(8),
-                        row.GetString(9)
-                    ),
                 cancellationToken
             );
             more = rows.Length == PageSize;
-            foreach (var (line, data, metadata, nameKey) in rows)
+            foreach (var row in rows)
             {
-                key = nameKey;
-                id = line.Uuid;
-                yield return (line, data, metadata);
+                key = row.NameKey;
+                id = row.Uuid;
+                yield return (
+                    row.ToLine(),
+                    ColumnTypes.FromJson<ImmutableArray<TextPair>>(row.Data),
+                    ColumnTypes.FromJson<ImmutableArray<TextPair>>(row.Metadata)
+                );
             }
         }
     }
@@ -173,23 +168,23 @@ public sealed class AttendanceStore(Tables tables)
     {
         var (people, came, last) = await tables.FindAsync(
             """
-            SELECT count(*), count(first_entry), max(first_entry) FROM tally_person
+            SELECT count(*) AS people, count(first_entry) AS came, coalesce(max(first_entry), 0) AS last
+            FROM tally_person
             WHERE campaign = @campaign AND (status <> 'revoked' OR first_entry IS NOT NULL)
             """,
             new { campaign },
-            row => (row.GetInt64(0), row.GetInt64(1), row.GetInt64OrNull(2) ?? 0),
+            (CountRow row) => (row.People, row.Came, row.Last),
             cancellationToken
         );
         return new Attendance(
             people,
             came,
-            await tables.ListAsync(
+            await tables.ListAsync<FirstEntryCount>(
                 $"""
-                SELECT first_entry / {TicksPerQuarterHour} * {TicksPerQuarterHour}, count(*) FROM tally_person
-                WHERE campaign = @campaign AND first_entry >= @since GROUP BY 1 ORDER BY 1
+                SELECT first_entry / {TicksPerQuarterHour} * {TicksPerQuarterHour} AS start, count(*) AS count
+                FROM tally_person WHERE campaign = @campaign AND first_entry >= @since GROUP BY 1 ORDER BY 1
                 """,
                 new { campaign, since = (last / TicksPerQuarterHour + 1) * TicksPerQuarterHour - TimeSpan.TicksPerDay },
-                row => new FirstEntryCount(row.GetTime(0), row.GetInt64(1)),
                 cancellationToken
             )
         );
@@ -203,7 +198,8 @@ public sealed class AttendanceStore(Tables tables)
     )
     {
         var list = new ListSql(
-            "c.event_id, c.certificate, p.name, later.reader_name, later.time, earlier.reader_name, earlier.time",
+            "c.event_id, c.certificate AS certificate_id, p.name, later.reader_name, later.time, "
+                + "earlier.reader_name AS first_reader_name, earlier.time AS first_time",
             """
             tally_conflict c JOIN tally_person p ON p.certificate = c.certificate
             JOIN tally_event later ON later.event_id = c.event_id
@@ -215,21 +211,7 @@ public sealed class AttendanceStore(Tables tables)
             Where = "c.campaign = @campaign",
             SearchKey = "p.search_key",
         };
-        return tables.PageAsync(
-            list,
-            query,
-            new { campaign },
-            row => new OpenConflict(
-                row.GetUuid(0),
-                row.GetUuid(1),
-                row.GetString(2),
-                row.GetString(3),
-                row.GetTime(4),
-                row.GetString(5),
-                row.GetTime(6)
-            ),
-            cancellationToken
-        );
+        return tables.PageAsync<OpenConflict>(list, query, new { campaign }, cancellationToken);
     }
 
     /// <summary>Returns the distinct metadata keys of the 1,000 most recently changed certificates.</summary>
@@ -238,20 +220,32 @@ public sealed class AttendanceStore(Tables tables)
         var keysPerCertificate = await tables.ListAsync(
             $"SELECT metadata FROM tally_certificate WHERE campaign = @campaign ORDER BY change DESC LIMIT {PageSize}",
             new { campaign },
-            row => row.Json<List<TextPair>>(0).ConvertAll(pair => pair.Key),
+            (string metadata) => ColumnTypes.FromJson<List<TextPair>>(metadata).ConvertAll(pair => pair.Key),
             cancellationToken
         );
         return keysPerCertificate.SelectMany(keys => keys).Distinct();
     }
 
-    private static AttendeeLine ReadListItem(DbDataReader row) =>
-        new(
-            row.GetUuid(0),
-            row.GetString(1),
-            row.GetStringOrNull(2),
-            row.GetStringOrNull(3),
-            row.GetString(4),
-            row.GetTimeOrNull(5),
-            row.GetStringOrNull(6)
-        );
+    private sealed record CountRow(long People, long Came, long Last);
+
+    private sealed record HeldEventRow : TallyEventRow
+    {
+        public required Guid Holder { get; init; }
+    }
+
+    private sealed record CheckedInRow(
+        Guid Uuid,
+        string Name,
+        string? Email,
+        string? Reference,
+        string Status,
+        DateTimeOffset? FirstEntry,
+        string? Gate,
+        string Data,
+        string Metadata,
+        string NameKey
+    )
+    {
+        public AttendeeLine ToLine() => new(Uuid, Name, Email, Reference, Status, FirstEntry, Gate);
+    }
 }

@@ -1,5 +1,3 @@
-using System.Data.Common;
-
 namespace Actors.Tallying;
 
 /// <summary>Stores certificates, batching concurrent reads and writes. Only certificate grains write to it.</summary>
@@ -210,17 +208,4 @@ public class CertificateStore : IDisposable
                     QrText!
                 );
     }
-
-    internal static CertificateInfo Read(DbDataReader row) =>
-        new(
-            row.GetUuid(0),
-            row.GetString(1),
-            row.Json<ImmutableArray<TextPair>>(6),
-            row.Json<ImmutableArray<TextPair>>(7),
-            row.GetTimeOrNull(4),
-            row.GetTimeOrNull(5),
-            row.GetInt64(2),
-            row.GetBoolean(3),
-            row.GetString(8)
-        );
 }

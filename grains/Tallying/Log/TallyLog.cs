@@ -1,5 +1,3 @@
-using System.Data.Common;
-
 namespace Actors.Tallying;
 
 /// <inheritdoc cref="ITallyLog"/>
@@ -324,33 +322,5 @@ internal sealed class TallyLog : ITallyLog, IDisposable
                 before,
             },
             cancellationToken
-        );
-
-    public static TallyRow Read(DbDataReader row) =>
-        new(
-            row.GetUuid(0),
-            (int?)row.GetInt64OrNull(1),
-            new Scan(
-                row.GetUuid(2),
-                row.GetUuid(6),
-                row.GetString(7),
-                row.GetString(3),
-                row.GetTime(14),
-                (TallyEventType)row.GetInt32(4),
-                row.GetUuidOrNull(5),
-                row.GetTime(10),
-                TimeSpan.FromTicks(row.GetInt64(11)),
-                row.GetTime(13),
-                row.GetTimeOrNull(12),
-                row.GetBoolean(9),
-                row.GetStringOrNull(8)
-            ),
-            new ScanDecision(
-                (ScanOutcome)row.GetInt32(15),
-                row.GetJsonOrNull<FirstScan>(16),
-                row.GetJsonOrNull<FirstScan>(17)
-            ),
-            row.GetJsonOrNull<VisitState>(18),
-            row.GetInt64(19)
         );
 }

@@ -1,4 +1,3 @@
-using System.Data.Common;
 using Dapper;
 
 namespace Actors.Storage;
@@ -115,52 +114,5 @@ public static class Lists
         {
             throw new ListQueryException(problem);
         }
-    }
-
-    // Reads by ordinal. Only AttendanceIndex and AttendanceStore still use them.
-    public static async Task<ListPage<T>> PageAsync<T>(
-        this Tables tables,
-        ListSql list,
-        ListQuery query,
-        object? parameters,
-        Func<DbDataReader, T> read,
-        CancellationToken cancellationToken
-    )
-    {
-        Validate(query, list.Sorts.Keys);
-        var values = new DynamicParameters(parameters);
-        var where = new StringBuilder($"({list.Where})");
-        foreach (var (index, word) in GetSearchWords(query).Index())
-        {
-            values.Add($"key{index}", ToLikePattern(NameKey.From(word)));
-            values.Add($"word{index}", ToLikePattern(word));
-            where.Append($" AND (({list.SearchKey ?? "''"}) LIKE @key{index} ESCAPE '!'");
-            where.Append($" OR lower({list.SearchText ?? "''"}) LIKE lower(@word{index}) ESCAPE '!')");
-        }
-
-        var direction = query.Descending ? "DESC" : "ASC";
-        var order = query.Sort is null ? list.Order : $"{list.Sorts[query.Sort]} {direction} NULLS LAST, {list.Order}";
-        var rows = await tables.ListAsync(
-            $"SELECT {list.Columns} FROM {list.From} WHERE {where} "
-                + $"ORDER BY {order} LIMIT {query.Limit} OFFSET {query.Offset}",
-            values,
-            read,
-            cancellationToken
-        );
-
-        // On the last page, the total is known without a second query.
-        var isLastPage = rows.Length < query.Limit && (rows.Length > 0 || query.Offset == 0);
-        if (isLastPage)
-        {
-            return new(rows, query.Offset + rows.Length);
-        }
-
-        var total = await tables.FindAsync(
-            $"SELECT count(*) FROM {list.From} WHERE {where}",
-            values,
-            row => (int)row.GetInt64(0),
-            cancellationToken
-        );
-        return new(rows, total);
     }
 }
