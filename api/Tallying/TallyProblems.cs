@@ -28,6 +28,12 @@ internal static class TallyProblems
         "There is no such certificate.",
         "Cette personne ne figure pas dans la campagne. Cherchez-la sous « Personnes »."
     );
+    public static readonly Problem AttendeeListUpdating = new(
+        "attendee_list_updating",
+        503,
+        "The attendee list is being updated. It will be available shortly.",
+        "La liste des participants est en cours de mise à jour. Elle sera disponible dans un instant."
+    );
     public static readonly Problem CodeUnknown = new("code_unknown", 404, "No certificate has this code.");
     public static readonly Problem ConflictUnknown = new("conflict_unknown", 404, "There is no such conflict.");
     public static readonly Problem ReaderUnknown = new("reader_unknown", 404, "There is no such reader.");

@@ -74,6 +74,13 @@ public sealed class TallyingOptions : ISettings
     [Range(typeof(TimeSpan), "00:00:00.1000000", "01:00:00")]
     public TimeSpan CountsInterval { get; set; } = TimeSpan.FromSeconds(5);
 
+    /// <summary>
+    /// How long an API request waits for an attendee list that is far behind, such as after a large import, before it
+    /// fails with 503. Default: 30 seconds.
+    /// </summary>
+    [Range(typeof(TimeSpan), "00:00:00", "00:10:00")]
+    public TimeSpan AttendeeListTimeout { get; set; } = TimeSpan.FromSeconds(30);
+
     /// <summary>How long scans are kept in the scan log. Default: 365 days.</summary>
     [Range(typeof(TimeSpan), "1.00:00:00", "36500.00:00:00")]
     public TimeSpan LogRetention { get; set; } = TimeSpan.FromDays(365);

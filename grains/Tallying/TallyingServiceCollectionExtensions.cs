@@ -3,7 +3,7 @@ namespace Actors.Tallying;
 /// <summary>Registers the services that the tallying grains need in a silo.</summary>
 internal static class TallyingServiceCollectionExtensions
 {
-    /// <summary>Adds gossip, log retention and metrics. The host must register the options and storage.</summary>
+    /// <summary>Adds gossip, background jobs and metrics. The host must register the options and storage.</summary>
     public static IServiceCollection AddTallying(this IServiceCollection services)
     {
         services.AddMetrics();
@@ -12,6 +12,7 @@ internal static class TallyingServiceCollectionExtensions
         services.AddSingleton<TallyingInstruments>();
         services.AddSingleton<GossipService>();
         services.AddHostedService(provider => provider.GetRequiredService<GossipService>());
+        services.AddHostedService<AttendanceIndexer>();
         return services.AddHostedService<LogRetention>();
     }
 
@@ -24,6 +25,7 @@ internal static class TallyingServiceCollectionExtensions
             .AddSingleton<ListMigration>()
             .AddHostedService(provider => provider.GetRequiredService<ListMigration>())
             .AddSingleton<AttendanceStore>()
+            .AddSingleton<AttendanceBacklog>()
             .AddSingleton<AttendanceIndex>()
             .AddSingleton<HolderStore>()
             .AddSingleton<CodeMailStore>();

@@ -45,6 +45,9 @@ public static class ColumnTypes
     /// <summary>Deserializes a column that was written with <see cref="Json{T}(T)"/>.</summary>
     public static T FromJson<T>(string json) => JsonSerializer.Deserialize<T>(json, s_json)!;
 
+    /// <summary>Deserializes the UTF-8 content of a column that was written with <see cref="Json{T}(T)"/>.</summary>
+    public static T FromJson<T>(ReadOnlySpan<byte> json) => JsonSerializer.Deserialize<T>(json, s_json)!;
+
     public static T? FromJsonOrNull<T>(string? json)
         where T : class => json is null ? null : FromJson<T>(json);
 

@@ -97,10 +97,12 @@ internal static class AttendanceEndpoints
         AttendanceService people,
         string slug,
         string? language,
+        HttpResponse response,
         CancellationToken cancellationToken
     )
     {
         var file = await people.ExportAttendanceAsync(caller, slug, IsFrench(language), cancellationToken);
+        response.RegisterForDispose(file);
         return Results.Stream(
             output => file.WriteCsvAsync(output, cancellationToken),
             "text/csv; charset=utf-8",
@@ -113,10 +115,12 @@ internal static class AttendanceEndpoints
         AttendanceService people,
         string slug,
         string? language,
+        HttpResponse response,
         CancellationToken cancellationToken
     )
     {
         var file = await people.ExportAttendanceAsync(caller, slug, IsFrench(language), cancellationToken);
+        response.RegisterForDispose(file);
         return Results.Stream(
             output => file.WriteWorkbookAsync(output, cancellationToken),
             Workbook.ContentType,

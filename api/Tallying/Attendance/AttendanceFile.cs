@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using Actors.Spreadsheets;
 using CsvHelper;
 using CsvHelper.Configuration;
@@ -10,12 +9,11 @@ namespace Actors.Api.Tallying;
 
 /// <summary>The attendance export: one row per attendee who checked in, one column per certificate field.</summary>
 internal sealed class AttendanceFile(
-    AttendanceStore store,
-    string slug,
+    CheckedInSnapshot attendees,
     TimeZoneInfo zone,
     bool isFrench,
     List<(bool IsData, string Key)> fields
-)
+) : IDisposable
 {
     private const int MaxFields = 256;
 
@@ -38,17 +36,20 @@ internal sealed class AttendanceFile(
         CancellationToken cancellationToken
     )
     {
-        var fields = await store
-            .ReadCheckedInAsync(slug, cancellationToken)
-            .SelectMany(person =>
-                person.Data.Select(pair => (true, pair.Key)).Concat(person.Metadata.Select(pair => (false, pair.Key)))
-            )
-            .Where(column => column is not (true, Attendee.NameField))
-            .Distinct()
-            .Take(MaxFields)
-            .ToListAsync(cancellationToken);
-        return new AttendanceFile(store, slug, zone, isFrench, fields);
+        var attendees = await store.GetCheckedInAsync(slug, cancellationToken);
+        try
+        {
+            var fields = ListFields(attendees, cancellationToken);
+            return new AttendanceFile(attendees, zone, isFrench, fields);
+        }
+        catch
+        {
+            attendees.Dispose();
+            throw;
+        }
     }
+
+    public void Dispose() => attendees.Dispose();
 
     /// <summary>
     /// Writes a CSV file for Excel, in UTF-8 with a byte order mark. The French file uses semicolons as separators.
@@ -62,7 +63,7 @@ internal sealed class AttendanceFile(
             ShouldQuote = static _ => true,
         };
         await using var csv = new CsvWriter(new StreamWriter(output, Encoding.UTF8, leaveOpen: true), format);
-        await foreach (var row in ReadRowsAsync(cancellationToken).Prepend([.. Header]))
+        foreach (var row in ReadRows(cancellationToken).Prepend([.. Header]))
         {
             foreach (var value in row)
             {
@@ -99,7 +100,7 @@ internal sealed class AttendanceFile(
                     Array.ConvertAll(Header, name => Workbook.CreateTextCell(name, title)),
                     cancellationToken
                 );
-                await foreach (var row in ReadRowsAsync(cancellationToken))
+                foreach (var row in ReadRows(cancellationToken))
                 {
                     var cells = Array.ConvertAll(row, value =>
                         value is DateTime time ? new Cell(time, date) : Workbook.CreateTextCell($"{value}", text)
@@ -111,19 +112,31 @@ internal sealed class AttendanceFile(
             cancellationToken
         );
 
-    private async IAsyncEnumerable<object?[]> ReadRowsAsync(
-        [EnumeratorCancellation] CancellationToken cancellationToken
-    )
+    private static List<(bool IsData, string Key)> ListFields(
+        CheckedInSnapshot attendees,
+        CancellationToken cancellationToken
+    ) =>
+        attendees
+            .Read(cancellationToken)
+            .SelectMany(person =>
+                person.Data.Select(pair => (true, pair.Key)).Concat(person.Metadata.Select(pair => (false, pair.Key)))
+            )
+            .Where(column => column is not (true, Attendee.NameField))
+            .Distinct()
+            .Take(MaxFields)
+            .ToList();
+
+    private IEnumerable<object?[]> ReadRows(CancellationToken cancellationToken)
     {
-        await foreach (var (line, data, metadata) in store.ReadCheckedInAsync(slug, cancellationToken))
+        foreach (var line in attendees.Read(cancellationToken))
         {
             var values = fields.Select(column =>
-                (column.IsData ? data : metadata).FirstOrDefault(pair => pair.Key == column.Key)?.Value
+                (column.IsData ? line.Data : line.Metadata).FirstOrDefault(pair => pair.Key == column.Key)?.Value
             );
             yield return
             [
                 line.Name,
-                zone.ToLocalTime(line.FirstEntry!.Value),
+                zone.ToLocalTime(line.FirstEntry),
                 line.Gate,
                 AttendanceLabels.GetStatusLabel(line.Status, isFrench),
                 .. values,

@@ -11,10 +11,13 @@ internal sealed class AttendanceService(
     CertificateSecrets secrets,
     PollCache cache,
     AuditTrail audit,
+    TimeProvider time,
     IOptions<TallyingOptions> options,
     PublicOptions organisation
 )
 {
+    private static readonly TimeSpan s_catchUpRetryDelay = TimeSpan.FromMilliseconds(100);
+
     public static IReadOnlyList<string> StatusFilters { get; } =
     ["expected", AttendanceStore.CameFilter, "inside", "left", "revoked"];
 
@@ -94,21 +97,18 @@ internal sealed class AttendanceService(
     }
 
     /// <summary>Prepares the attendance export. It is audited because it contains personal data.</summary>
+    /// <returns>A file that the caller must dispose.</returns>
     public Task<AttendanceFile> ExportAttendanceAsync(
         Caller caller,
         string slug,
         bool isFrench,
         CancellationToken cancellationToken
-    ) =>
-        audit.DoAsync(caller, Scopes.TallyRead, slug, () =>
-            ReadCachedAsync(
-                caller,
-                slug,
-                isFrench,
-                cancel => AttendanceFile.CreateAsync(store, slug, organisation.Zone, isFrench, cancel),
-                cancellationToken
-            )
-        );
+    ) => audit.DoAsync(caller, Scopes.TallyRead, slug, async () =>
+        {
+            await EnsureCampaignExistsAsync(slug);
+            await WaitForCurrentListsAsync(slug, options.Value.AttendeeListTimeout, cancellationToken);
+            return await AttendanceFile.CreateAsync(store, slug, organisation.Zone, isFrench, cancellationToken);
+        });
 
     /// <summary>
     /// Returns the attendee who holds a certificate. If the certificate was replaced, the result has the attendee's
@@ -251,16 +251,35 @@ internal sealed class AttendanceService(
     {
         caller.EnsureScope(Scopes.TallyRead);
         await EnsureCampaignExistsAsync(slug);
+
+        // Console pages poll, so they show the reason at once instead of waiting.
+        var timeout = caller.IsConsole ? TimeSpan.Zero : options.Value.AttendeeListTimeout;
         return await cache.ReadAsync(
             caller,
             (slug, key),
             async cancel =>
             {
-                await index.UpdateAsync(slug, options.Value.LateAfter, cancel);
+                await WaitForCurrentListsAsync(slug, timeout, cancel);
                 return await read(cancel);
             },
             cancellationToken
         );
+    }
+
+    /// <summary>Catches up a small backlog, or waits for the background job to work off a large one.</summary>
+    /// <exception cref="ProblemException">The lists are still incomplete after the timeout.</exception>
+    private async Task WaitForCurrentListsAsync(string slug, TimeSpan timeout, CancellationToken cancellationToken)
+    {
+        var startedAt = time.GetTimestamp();
+        while (!await index.TryCatchUpAsync(slug, options.Value.LateAfter, cancellationToken))
+        {
+            if (time.GetElapsedTime(startedAt) >= timeout)
+            {
+                throw new ProblemException(TallyProblems.AttendeeListUpdating);
+            }
+
+            await Task.Delay(s_catchUpRetryDelay, time, cancellationToken);
+        }
     }
 
     private async Task<Attendee> FindAsync(string slug, string uuid, CancellationToken cancellationToken)

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Runtime.InteropServices;
 
 namespace Actors.Tallying;
 
@@ -8,17 +7,22 @@ namespace Actors.Tallying;
 /// the certificates and the scan log.
 /// </summary>
 /// <remarks>
-/// The lists are updated before each query instead of on each scan, so that a scan writes only one row. A campaign's
-/// first query builds its lists from scratch.
+/// Scans do not write the lists, so that a scan writes only one row. <see cref="AttendanceIndexer"/> updates them in
+/// the background, and each query first adds the few changes since then with <see cref="TryCatchUpAsync"/>.
 /// </remarks>
-public sealed class AttendanceIndex(Tables tables, AttendanceStore store, SkippedItems skipped)
+public sealed class AttendanceIndex(
+    Tables tables,
+    AttendanceStore store,
+    AttendanceBacklog backlog,
+    SkippedItems skipped
+)
 {
-    /// <summary>
-    /// The number of scan log rows per batch. It is small because, on SQLite, scans must wait while a batch is written.
-    /// </summary>
-    private const int SmallBatchSize = 25;
-    private const int MaxSmallBatches = 40;
-    private const int LargeBatchSize = 200;
+    /// <summary>The largest number of scans and certificate changes that a query indexes itself.</summary>
+    internal const int MaxCatchUpBacklog = 2_000;
+
+    /// <summary>Limits the work of a query while an import keeps adding to the backlog.</summary>
+    private const int MaxCatchUpBatches = 50;
+    private const int ScansPerRead = 1_000;
     private const int AdvisoryLockId = 10;
 
     private const string PersonColumnDefinitions =
@@ -27,67 +31,73 @@ public sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skippe
 
     private readonly ConcurrentDictionary<string, SemaphoreSlim> _campaignLocks = new(StringComparer.Ordinal);
 
-    /// <summary>Brings the campaign's lists of attendees and conflicts up to date.</summary>
+    /// <summary>Brings the campaign's lists of attendees and conflicts up to date, if that takes little work.</summary>
     /// <param name="campaign">The slug of an existing campaign.</param>
     /// <param name="lateAfter">
     /// A duplicate scan whose upload took longer than this is treated as an offline scan.
     /// </param>
-    public async Task UpdateAsync(string campaign, TimeSpan lateAfter, CancellationToken cancellationToken)
+    /// <returns>
+    /// True if the lists reflect everything that was stored before the call. False if they are too far behind, and must
+    /// not be shown until the background job has caught up.
+    /// </returns>
+    public async Task<bool> TryCatchUpAsync(string campaign, TimeSpan lateAfter, CancellationToken cancellationToken)
     {
-        var end = await tables.FindAsync<Cursor>(
-            """
-            SELECT coalesce((SELECT max(change) FROM tally_certificate WHERE campaign = @campaign), 0) AS change,
-              coalesce((SELECT max(id) FROM tally_event WHERE campaign = @campaign), 0) AS position
-            """,
+        var update = await StartUpdateAsync(campaign, cancellationToken);
+        var cursor = await GetCursorAsync(update, cancellationToken);
+        var pending = await backlog.CountAsync(campaign, cursor, MaxCatchUpBacklog + 1, cancellationToken);
+        if (pending > MaxCatchUpBacklog)
+        {
+            return false;
+        }
+
+        var isCurrent = pending == 0;
+        for (var batch = 0; !isCurrent && batch < MaxCatchUpBatches; batch++)
+        {
+            isCurrent = await RunBatchAsync(update, lateAfter, cancellationToken);
+        }
+
+        return isCurrent;
+    }
+
+    internal async Task<AttendanceUpdate> StartUpdateAsync(string campaign, CancellationToken cancellationToken)
+    {
+        var endPosition = await tables.FindAsync<long>(
+            "SELECT coalesce(max(id), 0) FROM tally_event WHERE campaign = @campaign",
             new { campaign },
             cancellationToken
         );
-        var campaignLock = _campaignLocks.GetOrAdd(campaign, static _ => new SemaphoreSlim(1));
+        return new AttendanceUpdate(campaign, endPosition);
+    }
+
+    /// <summary>Indexes the next batch of an update, and returns whether the update is finished.</summary>
+    internal async Task<bool> RunBatchAsync(
+        AttendanceUpdate update,
+        TimeSpan lateAfter,
+        CancellationToken cancellationToken
+    )
+    {
+        var campaignLock = _campaignLocks.GetOrAdd(update.Campaign, static _ => new SemaphoreSlim(1));
         await campaignLock.WaitAsync(cancellationToken);
         try
         {
-            for (var batchNumber = 0; ; batchNumber++)
+            var from = await GetCursorAsync(update, cancellationToken);
+            var changed = await ReadChangesAsync(update, from.Change, cancellationToken);
+            var scanned = await ReadScansAsync(update, from.Position, cancellationToken);
+            var to = new AttendanceCursor(changed.LastPosition, scanned.LastPosition);
+            if (to == from)
             {
-                var from = await FindCursorAsync(campaign, end, cancellationToken);
-                if (from.Change >= end.Change && from.Position >= end.Position)
-                {
-                    break;
-                }
-
-                // Switch to large batches when there is a long backlog.
-                var scanBatchSize = batchNumber < MaxSmallBatches ? SmallBatchSize : LargeBatchSize;
-                var changed = await ReadBatchAsync(
-                    "tally_certificate",
-                    "change",
-                    LargeBatchSize,
-                    campaign,
-                    from.Change,
-                    end.Change,
-                    cancellationToken
-                );
-                var scanned = await ReadBatchAsync(
-                    "tally_event",
-                    "id",
-                    scanBatchSize,
-                    campaign,
-                    from.Position,
-                    end.Position,
-                    cancellationToken
-                );
-                var people = await LoadAttendeesAsync(
-                    campaign,
-                    [.. changed.Certificates.Union(scanned.Certificates)],
-                    cancellationToken
-                );
-                await WriteAsync(
-                    campaign,
-                    people,
-                    from,
-                    new Cursor(changed.Last, scanned.Last),
-                    lateAfter,
-                    cancellationToken
-                );
+                return true;
             }
+
+            Guid[] certificates = [.. changed.Certificates.Union(scanned.Certificates)];
+            var people = await LoadAttendeesAsync(update.Campaign, certificates, cancellationToken);
+            if (!await TryWriteAsync(update.Campaign, people, from, to, lateAfter, cancellationToken))
+            {
+                return false;
+            }
+
+            update.AddBatch(certificates, people);
+            return changed.IsLast && scanned.IsLast;
         }
         finally
         {
@@ -125,44 +135,77 @@ public sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skippe
     /// A campaign that has never been indexed starts at its first certificate and skips the existing scan log. No scan
     /// is missed, because indexing a certificate also reads all its scans.
     /// </remarks>
-    private async Task<Cursor> FindCursorAsync(string campaign, Cursor end, CancellationToken cancellationToken) =>
-        await tables.FindAsync(
-            "SELECT change, place AS position FROM tally_person_cursor WHERE campaign = @campaign",
-            new { campaign },
-            (Cursor cursor) => (Cursor?)cursor,
+    private async Task<AttendanceCursor> GetCursorAsync(AttendanceUpdate update, CancellationToken cancellationToken) =>
+        await tables.FindAsync<AttendanceCursor>(
+            "SELECT change, place AS position FROM tally_person_cursor WHERE campaign = @Campaign",
+            new { update.Campaign },
             cancellationToken
-        ) ?? end with { Change = 0 };
+        ) ?? new AttendanceCursor(Change: 0, update.EndPosition);
 
-    private async Task<(IEnumerable<Guid> Certificates, long Last)> ReadBatchAsync(
-        string table,
-        string positionColumn,
-        int size,
-        string campaign,
-        long after,
-        long end,
-        CancellationToken cancellationToken
-    )
+    /// <summary>Reads the next changed certificates.</summary>
+    /// <remarks>
+    /// Unlike scans, changes have no fixed end. An edit moves a certificate to a new position, so stopping at an
+    /// earlier one could leave out a certificate that existed before the update started.
+    /// </remarks>
+    private async Task<Batch> ReadChangesAsync(AttendanceUpdate update, long after, CancellationToken cancellationToken)
     {
-        var rows = await tables.ListAsync<PositionRow>(
-            $"""
-            SELECT certificate, {positionColumn} AS place FROM {table}
-            WHERE campaign = @campaign AND {positionColumn} > @after ORDER BY {positionColumn} LIMIT {size}
+        var rows = await tables.ListAsync<SourceRow>(
+            """
+            SELECT certificate, change AS position FROM tally_certificate
+            WHERE campaign = @Campaign AND change > @after ORDER BY change LIMIT @ChangeBatchSize
             """,
-            new { campaign, after },
+            new
+            {
+                update.Campaign,
+                after,
+                update.ChangeBatchSize,
+            },
             cancellationToken
         );
-        return (rows.Select(row => row.Certificate), rows is [.., var last] ? last.Place : Math.Max(after, end));
+        var lastPosition = rows is [.., var last] ? last.Position : after;
+        return new Batch(rows.Select(row => row.Certificate), lastPosition, rows.Length < update.ChangeBatchSize);
+    }
+
+    /// <summary>Reads the next scanned certificates, except those that the update has already indexed.</summary>
+    private async Task<Batch> ReadScansAsync(AttendanceUpdate update, long after, CancellationToken cancellationToken)
+    {
+        var rows = await tables.ListAsync<SourceRow>(
+            $"""
+            SELECT certificate, id AS position FROM tally_event
+            WHERE campaign = @Campaign AND id > @after AND id <= @EndPosition ORDER BY id LIMIT {ScansPerRead}
+            """,
+            new
+            {
+                update.Campaign,
+                after,
+                update.EndPosition,
+            },
+            cancellationToken
+        );
+        var certificates = new HashSet<Guid>();
+        foreach (var row in rows.Where(scan => !update.HasIndexed(scan.Certificate)))
+        {
+            certificates.Add(row.Certificate);
+            if (certificates.Count == update.ScanBatchSize)
+            {
+                return new Batch(certificates, row.Position, IsLast: false);
+            }
+        }
+
+        return rows.Length == ScansPerRead
+            ? new Batch(certificates, rows[^1].Position, IsLast: false)
+            : new Batch(certificates, Math.Max(after, update.EndPosition), IsLast: true);
     }
 
     /// <summary>
-    /// Writes a batch of attendees and their conflicts, and advances the index cursor. Does nothing if another process
-    /// has advanced the cursor in the meantime, to avoid overwriting newer rows.
+    /// Writes a batch of attendees and their conflicts, and advances the index cursor. Does nothing and returns false
+    /// if another process has advanced the cursor in the meantime, to avoid overwriting newer rows.
     /// </summary>
-    private async Task WriteAsync(
+    private async Task<bool> TryWriteAsync(
         string campaign,
         List<Attendee> people,
-        Cursor from,
-        Cursor to,
+        AttendanceCursor from,
+        AttendanceCursor to,
         TimeSpan lateAfter,
         CancellationToken cancellationToken
     )
@@ -175,7 +218,7 @@ public sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skippe
         var personRows = tables.JsonRowsSql("@people", PersonColumnDefinitions);
         var conflictRows = tables.JsonRowsSql("@conflicts", "certificate uuid, event_id uuid, first_event uuid");
         var assignments = string.Join(", ", columns.Split(", ").Skip(1).Select(name => $"{name} = excluded.{name}"));
-        await tables.WriteAsync(
+        var advanced = await tables.WriteAsync<int>(
             $"""
             {tables.AdvisoryLockSql(AdvisoryLockId)}
             INSERT INTO tally_person_cursor (campaign, change, place) VALUES (@campaign, @change, @place)
@@ -188,7 +231,7 @@ public sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skippe
             WHERE campaign = @campaign AND certificate IN ({ids} UNION {replaced}) AND {IsCurrent};
             INSERT INTO tally_conflict (campaign, certificate, event_id, first_event)
             SELECT @campaign, item.* FROM {conflictRows} WHERE {IsCurrent};
-            UPDATE tally_person_cursor SET change = @nextChange, place = @nextPlace WHERE {CursorUnchanged}
+            UPDATE tally_person_cursor SET change = @nextChange, place = @nextPlace WHERE {CursorUnchanged} RETURNING 1
             """,
             new
             {
@@ -214,6 +257,7 @@ public sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skippe
             },
             cancellationToken
         );
+        return !advanced.IsEmpty;
     }
 
     private static object ToPersonRow(Attendee person) =>
@@ -230,8 +274,8 @@ public sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skippe
             Gate = person.FirstEntryGate,
         };
 
-    [StructLayout(LayoutKind.Auto)]
-    private readonly record struct Cursor(long Change, long Position);
+    /// <summary>A certificate change or a scan.</summary>
+    private sealed record SourceRow(Guid Certificate, long Position);
 
-    private sealed record PositionRow(Guid Certificate, long Place);
+    private sealed record Batch(IEnumerable<Guid> Certificates, long LastPosition, bool IsLast);
 }

@@ -1,10 +1,8 @@
-using System.Runtime.CompilerServices;
-
 namespace Actors.Tallying;
 
 /// <summary>
-/// Queries a campaign's attendees. To get up-to-date lists and counts, call <see cref="AttendanceIndex.UpdateAsync"/>
-/// first.
+/// Queries a campaign's attendees. To get up-to-date lists and counts, call
+/// <see cref="AttendanceIndex.TryCatchUpAsync"/> first.
 /// </summary>
 public sealed class AttendanceStore(Tables tables)
 {
@@ -122,72 +120,32 @@ public sealed class AttendanceStore(Tables tables)
         );
     }
 
-    /// <summary>Streams the attendees who have checked in, ordered by name, with their data and metadata.</summary>
-    public async IAsyncEnumerable<(
-        AttendeeLine Line,
-        ImmutableArray<TextPair> Data,
-        ImmutableArray<TextPair> Metadata
-    )> ReadCheckedInAsync(string campaign, [EnumeratorCancellation] CancellationToken cancellationToken)
-    {
-        var key = "";
-        var id = Guid.Empty;
-        var more = true;
-        while (more)
-        {
-            var rows = await tables.ListAsync<CheckedInRow>(
-                $"""
-                SELECT {ListItemColumns}, c.data, c.metadata, name_key
-                FROM tally_person p JOIN tally_certificate c ON c.certificate = p.certificate
-                WHERE p.campaign = @campaign AND coalesce(first_entry, 0) <> 0
-                  AND (name_key, p.certificate) > (@key, @id)
-                ORDER BY name_key, p.certificate LIMIT {PageSize}
-                """,
-                new
-                {
-                    campaign,
-                    key,
-                    id,
-                },
-                cancellationToken
-            );
-            more = rows.Length == PageSize;
-            foreach (var row in rows)
-            {
-                key = row.NameKey;
-                id = row.Uuid;
-                yield return (
-                    row.ToLine(),
-                    ColumnTypes.FromJson<ImmutableArray<TextPair>>(row.Data),
-                    ColumnTypes.FromJson<ImmutableArray<TextPair>>(row.Metadata)
-                );
-            }
-        }
-    }
+    /// <summary>Returns the attendees who have checked in, with their data and metadata.</summary>
+    /// <returns>A snapshot that the caller must dispose.</returns>
+    public Task<CheckedInSnapshot> GetCheckedInAsync(string campaign, CancellationToken cancellationToken) =>
+        CheckedInSnapshot.CreateAsync(tables, campaign, cancellationToken);
 
     public async Task<Attendance> CountAsync(string campaign, CancellationToken cancellationToken)
     {
-        var (people, came, last) = await tables.FindAsync(
+        var rows = await tables.ListAsync<Totals>(
             """
-            SELECT count(*) AS people, count(first_entry) AS came, coalesce(max(first_entry), 0) AS last
-            FROM tally_person
-            WHERE campaign = @campaign AND (status <> 'revoked' OR first_entry IS NOT NULL)
+            SELECT count(*) AS people, count(first_entry) AS came, coalesce(max(first_entry), 0) AS last_arrival
+            FROM tally_person WHERE campaign = @campaign AND (status <> 'revoked' OR first_entry IS NOT NULL)
             """,
             new { campaign },
-            (CountRow row) => (row.People, row.Came, row.Last),
             cancellationToken
         );
-        return new Attendance(
-            people,
-            came,
-            await tables.ListAsync<FirstEntryCount>(
-                $"""
-                SELECT first_entry / {TicksPerQuarterHour} * {TicksPerQuarterHour} AS start, count(*) AS count
-                FROM tally_person WHERE campaign = @campaign AND first_entry >= @since GROUP BY 1 ORDER BY 1
-                """,
-                new { campaign, since = (last / TicksPerQuarterHour + 1) * TicksPerQuarterHour - TimeSpan.TicksPerDay },
-                cancellationToken
-            )
+        var totals = rows.Single();
+        var lastQuarterEnd = (totals.LastArrival / TicksPerQuarterHour + 1) * TicksPerQuarterHour;
+        var firstEntries = await tables.ListAsync<FirstEntryCount>(
+            $"""
+            SELECT first_entry / {TicksPerQuarterHour} * {TicksPerQuarterHour} AS start, count(*) AS count
+            FROM tally_person WHERE campaign = @campaign AND first_entry >= @since GROUP BY 1 ORDER BY 1
+            """,
+            new { campaign, since = lastQuarterEnd - TimeSpan.TicksPerDay },
+            cancellationToken
         );
+        return new Attendance(totals.People, totals.Came, firstEntries);
     }
 
     /// <summary>Returns a page of a campaign's unresolved conflicts, newest first.</summary>
@@ -198,8 +156,10 @@ public sealed class AttendanceStore(Tables tables)
     )
     {
         var list = new ListSql(
-            "c.event_id, c.certificate AS certificate_id, p.name, later.reader_name, later.time, "
-                + "earlier.reader_name AS first_reader_name, earlier.time AS first_time",
+            """
+            c.event_id, c.certificate AS certificate_id, p.name, later.reader_name, later.time,
+            earlier.reader_name AS first_reader_name, earlier.time AS first_time
+            """,
             """
             tally_conflict c JOIN tally_person p ON p.certificate = c.certificate
             JOIN tally_event later ON later.event_id = c.event_id
@@ -226,26 +186,10 @@ public sealed class AttendanceStore(Tables tables)
         return keysPerCertificate.SelectMany(keys => keys).Distinct();
     }
 
-    private sealed record CountRow(long People, long Came, long Last);
+    private sealed record Totals(long People, long Came, long LastArrival);
 
     private sealed record HeldEventRow : TallyEventRow
     {
         public required Guid Holder { get; init; }
-    }
-
-    private sealed record CheckedInRow(
-        Guid Uuid,
-        string Name,
-        string? Email,
-        string? Reference,
-        string Status,
-        DateTimeOffset? FirstEntry,
-        string? Gate,
-        string Data,
-        string Metadata,
-        string NameKey
-    )
-    {
-        public AttendeeLine ToLine() => new(Uuid, Name, Email, Reference, Status, FirstEntry, Gate);
     }
 }

@@ -8,6 +8,8 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
 {
     private AttendanceStore Store => Storage.Service<AttendanceStore>();
 
+    private AttendanceIndex Index => Storage.Service<AttendanceIndex>();
+
     [Fact]
     public async Task AttendeeLists_ReflectSavedScannedAndReplacedCertificates()
     {
@@ -35,7 +37,7 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
 
         Assert.Equal(["Zoé left"], await ListAsync(new(), AttendanceStore.CameFilter, zoe));
         Assert.Empty((await Store.ListConflictsAsync("expo", new(), Cancel)).Items);
-        var attendee = (await Store.ReadCheckedInAsync("expo", Cancel).SingleAsync(Cancel)).Line;
+        var attendee = Assert.Single(await ExportAsync());
         Assert.Equal((replacement, first.Time, "North"), (attendee.Uuid, attendee.FirstEntry, attendee.Gate));
         var counts = await Store.CountAsync("expo", Cancel);
         Assert.Equal((2, 1, 1), (counts.People, counts.Came, Assert.Single(counts.FirstEntries).Count));
@@ -64,20 +66,109 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
     [Fact]
     public async Task Update_ByTwoProcessesInManyBatches_ListsEachAttendeeOnce()
     {
-        await Task.WhenAll(
-            Enumerable
-                .Range(0, 1_001)
-                .Select(async _ =>
-                    await ScanAsync(await SaveAsync(Guid.NewGuid(), new TextPair("name", "Ada")), TallyEventType.Seen)
-                )
-        );
+        var certificates = await SaveManyAsync(1_001);
+        await Task.WhenAll(certificates.Select(certificate => ScanAsync(certificate, TallyEventType.Seen)));
 
-        await Task.WhenAll(
-            Storage.ServiceInAnotherProcess<AttendanceIndex>().UpdateAsync("expo", TimeSpan.Zero, Cancel),
-            ListAsync(new())
-        );
+        await Task.WhenAll(UpdateAsync(Storage.ServiceInAnotherProcess<AttendanceIndex>()), UpdateAsync(Index));
 
-        Assert.Equal(1_001, await Store.ReadCheckedInAsync("expo", Cancel).CountAsync(Cancel));
+        Assert.Equal(certificates.Order(), (await ExportAsync()).Select(attendee => attendee.Uuid).Order());
+    }
+
+    [Fact]
+    public async Task TryCatchUp_LargeBacklog_IndexesNothingAndReturnsFalse()
+    {
+        await SaveManyAsync(AttendanceIndex.MaxCatchUpBacklog + 1);
+
+        Assert.False(await Index.TryCatchUpAsync("expo", TimeSpan.Zero, Cancel));
+
+        Assert.Equal(0, (await Store.CountAsync("expo", Cancel)).People);
+    }
+
+    [Fact]
+    public async Task Update_CertificateIsEditedBeforeItsBatch_StillListsIt()
+    {
+        await SaveManyAsync(30);
+        var edited = await SaveAsync(Guid.NewGuid());
+        var update = await Index.StartUpdateAsync("expo", Cancel);
+        Assert.False(await Index.RunBatchAsync(update, TimeSpan.Zero, Cancel));
+
+        await RenameAsync(edited, "Grace");
+
+        Assert.True(await Index.RunBatchAsync(update, TimeSpan.Zero, Cancel));
+        Assert.Equal(31, (await Store.CountAsync("expo", Cancel)).People);
+    }
+
+    [Fact]
+    public async Task Update_CertificateIsScannedAgainAfterItsBatch_LeavesThatScanForTheNextUpdate()
+    {
+        var first = await SaveAsync(Guid.NewGuid(), new TextPair("name", "Grace"));
+        await SaveManyAsync(30);
+        var update = await Index.StartUpdateAsync("expo", Cancel);
+        Assert.False(await Index.RunBatchAsync(update, TimeSpan.Zero, Cancel));
+
+        await ScanAsync(first, TallyEventType.Seen);
+
+        Assert.True(await Index.RunBatchAsync(update, TimeSpan.Zero, Cancel));
+        Assert.Equal(["Grace inside"], await ListAsync(new("grace")));
+    }
+
+    [Fact]
+    public async Task Backlog_AfterAChangeAndAScan_ReportsTheCampaignUntilItIsIndexed()
+    {
+        var backlog = Storage.Service<AttendanceBacklog>();
+        var certificate = await SaveAsync(Guid.NewGuid());
+        Assert.Equal("expo", Assert.Single(await backlog.ListOutdatedCampaignsAsync(Cancel)));
+        await UpdateAsync(Index);
+        Assert.Empty(await backlog.ListOutdatedCampaignsAsync(Cancel));
+
+        await ScanAsync(certificate, TallyEventType.Seen);
+
+        Assert.Equal("expo", Assert.Single(await backlog.ListOutdatedCampaignsAsync(Cancel)));
+        await UpdateAsync(Index);
+        Assert.Empty(await backlog.ListOutdatedCampaignsAsync(Cancel));
+    }
+
+    [Fact]
+    public async Task IsBurst_HighScanRate_IsTrueForALimitedTime()
+    {
+        var backlog = Storage.Service<AttendanceBacklog>();
+        var bursts = new ScanBurstDetector(backlog, Storage.Clock);
+        var quarterSecond = TimeSpan.FromMilliseconds(250);
+        const int BurstSize = ScanBurstDetector.ScansPerSecond / 4;
+        await SaveAsync(Guid.NewGuid());
+        Assert.False(await IsBurstAfterAsync(scans: 0, TimeSpan.Zero));
+
+        Assert.False(await IsBurstAfterAsync(BurstSize - 1, quarterSecond));
+        Assert.True(await IsBurstAfterAsync(BurstSize, quarterSecond));
+        Assert.False(await IsBurstAfterAsync(scans: 0, quarterSecond));
+        Assert.True(await IsBurstAfterAsync(BurstSize, quarterSecond));
+        Assert.False(await IsBurstAfterAsync(10 * ScanBurstDetector.ScansPerSecond, ScanBurstDetector.MaxDuration));
+
+        async Task<bool> IsBurstAfterAsync(int scans, TimeSpan period)
+        {
+            await Task.WhenAll(Enumerable.Range(0, scans).Select(_ => ScanAsync(Guid.NewGuid(), TallyEventType.Seen)));
+            Storage.Clock.Advance(period);
+            var head = await backlog.GetHeadAsync(Cancel);
+            return await bursts.IsBurstAsync(head.Position, Cancel);
+        }
+    }
+
+    [Fact]
+    public async Task Export_AttendeeIsRenamedWhileItIsRead_HasEachCheckedInAttendeeOnceByName()
+    {
+        var zoe = await SaveAsync(Guid.NewGuid(), new TextPair("name", "Zoé"));
+        await SaveAsync(Guid.NewGuid(), new TextPair("name", "Absent"));
+        await ScanAsync(await SaveAsync(Guid.NewGuid(), new TextPair("name", "Émile")), TallyEventType.Seen);
+        await ScanAsync(zoe, TallyEventType.Seen);
+        await UpdateAsync(Index);
+        using var snapshot = await Store.GetCheckedInAsync("expo", Cancel);
+
+        await RenameAsync(zoe, "Ada");
+        await UpdateAsync(Index);
+
+        var attendees = snapshot.Read(Cancel).ToList();
+        Assert.Equal(["Émile", "Zoé"], attendees.Select(attendee => attendee.Name));
+        Assert.All(attendees, attendee => Assert.Equal(new TextPair("seat", "A 12"), Assert.Single(attendee.Metadata)));
     }
 
     [Fact]
@@ -157,10 +248,37 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
 
     private async Task<IEnumerable<string>> ListAsync(ListQuery query, string? status = null, Guid? certificate = null)
     {
-        await Storage.Service<AttendanceIndex>().UpdateAsync("expo", TimeSpan.Zero, Cancel);
+        Assert.True(await Index.TryCatchUpAsync("expo", TimeSpan.Zero, Cancel));
         return (await Store.ListAsync("expo", query, status, certificate, Cancel)).Items.Select(line =>
             $"{line.Name} {line.Status}"
         );
+    }
+
+    /// <summary>Runs an update to its end, as the background job does.</summary>
+    private static async Task UpdateAsync(AttendanceIndex index)
+    {
+        var update = await index.StartUpdateAsync("expo", Cancel);
+        var isFinished = false;
+        while (!isFinished)
+        {
+            isFinished = await index.RunBatchAsync(update, TimeSpan.Zero, Cancel);
+        }
+    }
+
+    private async Task<List<CheckedInAttendee>> ExportAsync()
+    {
+        using var snapshot = await Store.GetCheckedInAsync("expo", Cancel);
+        return [.. snapshot.Read(Cancel)];
+    }
+
+    private Task<Guid[]> SaveManyAsync(int count) =>
+        Task.WhenAll(Enumerable.Range(0, count).Select(_ => SaveAsync(Guid.NewGuid(), new TextPair("name", "Ada"))));
+
+    private async Task RenameAsync(Guid id, string name)
+    {
+        var certificates = Storage.Service<CertificateStore>();
+        var stored = (await certificates.FindAsync(id)).State!;
+        await certificates.SaveAsync(stored with { Data = [new("name", name)], Version = 2 }, "ABCD1234");
     }
 
     private async Task<Guid> SaveAsync(Guid id, params TextPair[] data)

@@ -1,0 +1,78 @@
+namespace Actors.Tallying;
+
+/// <summary>Finds the scans and certificate changes that <see cref="AttendanceIndex"/> has not processed yet.</summary>
+public sealed class AttendanceBacklog(Tables tables)
+{
+    /// <summary>
+    /// Lists the campaigns that have certificates, followed by a null. The query emulates an index skip scan, because
+    /// there are few campaigns but many certificates.
+    /// </summary>
+    private const string WithCampaignsSql = """
+        WITH RECURSIVE found (campaign) AS (
+          SELECT min(campaign) FROM tally_certificate
+          UNION ALL SELECT (SELECT min(campaign) FROM tally_certificate c WHERE c.campaign > found.campaign)
+          FROM found WHERE found.campaign IS NOT NULL)
+        """;
+
+    /// <summary>Returns the positions of the last scan and the last certificate change of all campaigns.</summary>
+    internal async Task<AttendanceCursor> GetHeadAsync(CancellationToken cancellationToken) =>
+        (
+            await tables.ListAsync<AttendanceCursor>(
+                $"SELECT ({LogHead.Certificates.SelectSql}) AS change, ({LogHead.Log.SelectSql}) AS position",
+                parameters: null,
+                cancellationToken
+            )
+        ).Single();
+
+    /// <summary>Returns the campaigns whose lists are not up to date.</summary>
+    internal ValueTask<ImmutableArray<string>> ListOutdatedCampaignsAsync(CancellationToken cancellationToken) =>
+        tables.ListAsync<string>(
+            $"""
+            {WithCampaignsSql}
+            SELECT found.campaign FROM found LEFT JOIN tally_person_cursor done ON done.campaign = found.campaign
+            WHERE (SELECT max(change) FROM tally_certificate c WHERE c.campaign = found.campaign)
+                > coalesce(done.change, 0)
+              OR (SELECT max(id) FROM tally_event e WHERE e.campaign = found.campaign) > done.place
+            """,
+            parameters: null,
+            cancellationToken
+        );
+
+    /// <summary>Counts the scans of all campaigns after a log position, up to <paramref name="limit"/>.</summary>
+    internal ValueTask<long> CountScansAsync(long after, int limit, CancellationToken cancellationToken) =>
+        tables.FindAsync<long>(
+            $"""
+            {WithCampaignsSql}
+            SELECT count(*) FROM (
+              SELECT 1 FROM found CROSS JOIN tally_event e
+              WHERE e.campaign = found.campaign AND e.id > @after LIMIT @limit) AS scans
+            """,
+            new { after, limit },
+            cancellationToken
+        );
+
+    /// <summary>
+    /// Counts a campaign's certificate changes and scans after a cursor, each up to <paramref name="limit"/>.
+    /// </summary>
+    internal ValueTask<long> CountAsync(
+        string campaign,
+        AttendanceCursor after,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
+        tables.FindAsync<long>(
+            $"""
+            SELECT (SELECT count(*) FROM (SELECT 1 FROM tally_certificate
+                WHERE campaign = @campaign AND change > @Change ORDER BY change LIMIT {limit}) AS changes)
+              + (SELECT count(*) FROM (SELECT 1 FROM tally_event
+                WHERE campaign = @campaign AND id > @Position ORDER BY id LIMIT {limit}) AS scans)
+            """,
+            new
+            {
+                campaign,
+                after.Change,
+                after.Position,
+            },
+            cancellationToken
+        );
+}

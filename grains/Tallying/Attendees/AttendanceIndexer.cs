@@ -1,0 +1,81 @@
+namespace Actors.Tallying;
+
+/// <summary>Keeps the lists of attendees and conflicts of all campaigns up to date in the background.</summary>
+/// <remarks>
+/// Scans do not notify this job, so that they stay cheap. While nothing changes, a run reads only two counters.
+/// </remarks>
+internal sealed class AttendanceIndexer(
+    AttendanceIndex index,
+    AttendanceBacklog backlog,
+    JobScheduler scheduler,
+    TimeProvider time,
+    IOptions<TallyingOptions> options,
+    ILogger<AttendanceIndexer> logger
+) : ClusterJob(Interval, scheduler, time, logger)
+{
+    private readonly ScanBurstDetector _bursts = new(backlog, time);
+
+    /// <summary>The unfinished updates by campaign. The next run continues them.</summary>
+    private readonly Dictionary<string, AttendanceUpdate> _updates = new(StringComparer.Ordinal);
+
+    /// <summary>The last head of the logs at which all lists were up to date.</summary>
+    private AttendanceCursor? _indexedHead;
+
+    public static TimeSpan Interval { get; } = TimeSpan.FromSeconds(2);
+
+    protected override async Task RunOnceAsync(CancellationToken cancellationToken)
+    {
+        var startedAt = Time.GetTimestamp();
+        var head = await backlog.GetHeadAsync(cancellationToken);
+        if (await _bursts.IsBurstAsync(head.Position, cancellationToken) || head == _indexedHead)
+        {
+            return;
+        }
+
+        var campaigns = (await backlog.ListOutdatedCampaignsAsync(cancellationToken)).ToList();
+        foreach (var finishedElsewhere in _updates.Keys.Except(campaigns, StringComparer.Ordinal).ToList())
+        {
+            _updates.Remove(finishedElsewhere);
+        }
+
+        if (campaigns.Count == 0)
+        {
+            _indexedHead = head;
+            return;
+        }
+
+        // The campaigns take turns, so that a large or failing campaign does not delay the others. The run ends after
+        // one interval, so that the next run finds the campaigns that have changed meanwhile.
+        var calls = new FanOut(limit: 1);
+        do
+        {
+            await calls.RunAsync(campaigns, campaign => RunBatchAsync(campaign, cancellationToken), cancellationToken);
+            campaigns = [.. _updates.Keys];
+            head = await backlog.GetHeadAsync(cancellationToken);
+        } while (
+            campaigns.Count > 0
+            && Time.GetElapsedTime(startedAt) < Interval
+            && !await _bursts.IsBurstAsync(head.Position, cancellationToken)
+        );
+
+        calls.Complete();
+    }
+
+    /// <summary>Indexes one batch, and returns whether the campaign's lists are now up to date.</summary>
+    private async Task<bool> RunBatchAsync(string campaign, CancellationToken cancellationToken)
+    {
+        // The update is put back only after a successful batch, so a failing campaign is retried once per run.
+        if (!_updates.Remove(campaign, out var update))
+        {
+            update = await index.StartUpdateAsync(campaign, cancellationToken);
+        }
+
+        var isFinished = await index.RunBatchAsync(update, options.Value.LateAfter, cancellationToken);
+        if (!isFinished)
+        {
+            _updates.Add(campaign, update);
+        }
+
+        return isFinished;
+    }
+}

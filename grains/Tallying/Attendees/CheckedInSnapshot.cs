@@ -1,0 +1,128 @@
+using System.Buffers;
+using System.Runtime.InteropServices;
+
+namespace Actors.Tallying;
+
+/// <summary>
+/// The attendees of a campaign who had checked in at one moment, ordered by name. Reading it does not use the database.
+/// </summary>
+/// <remarks>
+/// Looking up the certificates in name order would read three random database pages per attendee, which is many times
+/// the size of the database. They are therefore read once, in the order in which they were written. Their fields can
+/// take 32 KB each, so they are kept in a temporary file instead of in memory.
+/// </remarks>
+public sealed class CheckedInSnapshot : IDisposable
+{
+    private const int PageSize = 1_000;
+
+    private readonly ImmutableArray<CheckIn> _checkIns;
+    private readonly Dictionary<Guid, FieldsLocation> _locations;
+    private readonly FileStream _file;
+
+    private CheckedInSnapshot(ImmutableArray<CheckIn> checkIns)
+    {
+        _checkIns = checkIns;
+        _locations = checkIns.ToDictionary(checkIn => checkIn.Certificate, _ => default(FieldsLocation));
+
+        // Delete the file while it is open, so that no personal data is left behind if the process is killed.
+        var path = Path.Combine(Path.GetTempPath(), $"actors-export-{Guid.NewGuid():N}");
+        _file = OwnerOnlyFile.Open(path, FileShare.Delete);
+        File.Delete(path);
+    }
+
+    /// <summary>Streams the attendees. It can be called more than once.</summary>
+    /// <remarks>The reads are synchronous, because each is small and the file has just been written.</remarks>
+    public IEnumerable<CheckedInAttendee> Read(CancellationToken cancellationToken)
+    {
+        var handle = _file.SafeFileHandle;
+        foreach (var checkIn in _checkIns)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            var location = _locations[checkIn.Certificate];
+            var json = new byte[location.DataLength + location.MetadataLength];
+            RandomAccess.Read(handle, json, location.Offset);
+            var data = ColumnTypes.FromJson<ImmutableArray<TextPair>>(json.AsSpan(0, location.DataLength));
+            var metadata = ColumnTypes.FromJson<ImmutableArray<TextPair>>(json.AsSpan(location.DataLength));
+            yield return new CheckedInAttendee(
+                checkIn.Certificate,
+                ColumnText.Truncate(Attendee.GetDisplayName(checkIn.Certificate, data)),
+                checkIn.Status,
+                checkIn.FirstEntry,
+                checkIn.Gate,
+                data,
+                metadata
+            );
+        }
+    }
+
+    public void Dispose() => _file.Dispose();
+
+    internal static async Task<CheckedInSnapshot> CreateAsync(
+        Tables tables,
+        string campaign,
+        CancellationToken cancellationToken
+    )
+    {
+        // Use a single query. Paging by name would omit or repeat an attendee who is renamed between two pages.
+        var checkIns = await tables.ListAsync<CheckIn>(
+            """
+            SELECT certificate, status, first_entry, gate FROM tally_person
+            WHERE campaign = @campaign AND first_entry IS NOT NULL ORDER BY name_key, certificate
+            """,
+            new { campaign },
+            cancellationToken
+        );
+        var snapshot = new CheckedInSnapshot(checkIns);
+        try
+        {
+            await snapshot.CopyFieldsAsync(tables, campaign, cancellationToken);
+            return snapshot;
+        }
+        catch
+        {
+            snapshot.Dispose();
+            throw;
+        }
+    }
+
+    /// <summary>
+    /// Copies the attendees' data and metadata to the file. A certificate that changes meanwhile moves to the last
+    /// page, so none is missed.
+    /// </summary>
+    private async Task CopyFieldsAsync(Tables tables, string campaign, CancellationToken cancellationToken)
+    {
+        var buffer = new ArrayBufferWriter<byte>();
+        var after = 0L;
+        var hasMore = !_checkIns.IsEmpty;
+        while (hasMore)
+        {
+            var page = await tables.ListAsync<CertificateFields>(
+                $"""
+                SELECT certificate, change, data, metadata FROM tally_certificate
+                WHERE campaign = @campaign AND change > @after ORDER BY change LIMIT {PageSize}
+                """,
+                new { campaign, after },
+                cancellationToken
+            );
+            foreach (var fields in page.Where(row => _locations.ContainsKey(row.Certificate)))
+            {
+                var offset = _file.Position + buffer.WrittenCount;
+                var dataLength = (int)Encoding.UTF8.GetBytes(fields.Data, buffer);
+                var metadataLength = (int)Encoding.UTF8.GetBytes(fields.Metadata, buffer);
+                _locations[fields.Certificate] = new FieldsLocation(offset, dataLength, metadataLength);
+            }
+
+            await _file.WriteAsync(buffer.WrittenMemory, cancellationToken);
+            buffer.ResetWrittenCount();
+            hasMore = page.Length == PageSize;
+            after = page is [.., var last] ? last.Change : after;
+        }
+    }
+
+    private sealed record CheckIn(Guid Certificate, string Status, DateTimeOffset FirstEntry, string? Gate);
+
+    private sealed record CertificateFields(Guid Certificate, long Change, string Data, string Metadata);
+
+    [StructLayout(LayoutKind.Auto)]
+    private readonly record struct FieldsLocation(long Offset, int DataLength, int MetadataLength);
+}
