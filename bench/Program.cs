@@ -36,6 +36,12 @@ Scenario[] scenarios =
         OpenConsoles.RunAsync
     ),
     new(
+        "attendees",
+        "the first page of the attendee list after an import, each sort order, and the time and bytes read of the "
+            + "export (arguments: numbers of tickets, default 50000 200000; postgres)",
+        AttendeeLists.RunAsync
+    ),
+    new(
         "answer-on-screen",
         "from the first camera frame with a code to the result on screen (argument: online or offline; default: both)",
         ScanResultLatency.RunAsync
