@@ -28,6 +28,7 @@ CMD ["/converter/socket"]
 FROM $NODE_IMAGE AS pages
 WORKDIR /src/web
 COPY web .
+COPY locales ../locales
 RUN npm ci --no-progress --loglevel=error && npm run build --silent && rm -rf node_modules ~/.npm
 
 FROM $SDK_IMAGE AS build

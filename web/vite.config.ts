@@ -1,4 +1,5 @@
 import { defineConfig } from 'vite';
+import { pageCatalogs } from './build/catalogs.ts';
 import { icons } from './build/icons.ts';
 import { layout } from './build/layout.ts';
 import { pdfjs } from './build/pdfjs.ts';
@@ -8,7 +9,7 @@ import { standaloneScripts } from './build/standalone-scripts.ts';
 export default defineConfig({
   base: '/',
   publicDir: false,
-  plugins: [layout(), icons(), pdfjs(), printManifests(), standaloneScripts()],
+  plugins: [layout(), pageCatalogs(), icons(), pdfjs(), printManifests(), standaloneScripts()],
   build: {
     outDir: '../api/wwwroot',
     emptyOutDir: true,

@@ -72,7 +72,7 @@ internal sealed record Caller(
     {
         if (!HasScope(scope))
         {
-            throw new ProblemException(Problem.MissingScope, $"The token lacks the scope {scope}.");
+            throw new ProblemException(Problem.MissingScope, Translatable("The token lacks the scope {scope}.", scope));
         }
     }
 

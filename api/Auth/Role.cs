@@ -2,22 +2,14 @@ namespace Actors.Api.Auth;
 
 /// <summary>A staff role and the scopes that it grants.</summary>
 /// <param name="Name">The name that is used in the Oidc:Roles setting.</param>
-internal sealed record Role(string Name, string English, string French, params string[] Grants)
+internal sealed record Role(string Name, LocalizableText Description, params string[] Grants)
 {
     public static IReadOnlyList<Role> All { get; } =
     [
-        new(
-            "tallying",
-            "Organises events",
-            "Organise des événements",
-            Scopes.TallyRead,
-            Scopes.TallyWrite,
-            Scopes.TallyAdmin
-        ),
+        new("tallying", Translatable("Organises events"), Scopes.TallyRead, Scopes.TallyWrite, Scopes.TallyAdmin),
         new(
             "printing",
-            "Looks after printing",
-            "S’occupe de l’impression",
+            Translatable("Looks after printing"),
             Scopes.PrintFileService,
             Scopes.PrintTerminalService,
             Scopes.PrintUserCreate,
@@ -26,29 +18,26 @@ internal sealed record Role(string Name, string English, string French, params s
         ),
         new(
             "meetings",
-            "Arranges meetings",
-            "Organise des réunions",
+            Translatable("Arranges meetings"),
             Scopes.MeetingsRead,
             Scopes.MeetingsWrite,
             Scopes.MeetingsManage
         ),
         new(
             "notifications",
-            "Sends notifications",
-            "Envoie des notifications",
+            Translatable("Sends notifications"),
             Scopes.PushSend,
             Scopes.PushManage,
             Scopes.ConsoleRead
         ),
         new(
             "permits",
-            "Handles work permits",
-            "Traite les permis de travail",
+            Translatable("Handles work permits"),
             Scopes.PermitsRead,
             Scopes.PermitsWrite,
             Scopes.PermitsAdmin
         ),
-        new("auditor", "Reads the security log", "Lit le journal de sécurité", Scopes.AuditRead),
-        new("admin", "Administers everything", "Administre tout", Scopes.Admin),
+        new("auditor", Translatable("Reads the security log"), Scopes.AuditRead),
+        new("admin", Translatable("Administers everything"), Scopes.Admin),
     ];
 }

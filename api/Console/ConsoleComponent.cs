@@ -16,6 +16,9 @@ public abstract class ConsoleComponent : ComponentBase, IHandleEvent, IDisposabl
 
     private protected Caller Caller => State.Caller;
 
+    /// <summary>The language of the component's texts, numbers and dates.</summary>
+    protected virtual Language Language => State.PageLanguage;
+
     /// <summary>A token that is cancelled when the component is disposed.</summary>
     protected CancellationToken DisposalToken
     {
@@ -30,6 +33,8 @@ public abstract class ConsoleComponent : ComponentBase, IHandleEvent, IDisposabl
             return _disposal.Token;
         }
     }
+
+    private bool IsUsEnglish => State.UsesUsFormats && Language == Language.English;
 
     public virtual void Dispose()
     {
@@ -51,18 +56,41 @@ public abstract class ConsoleComponent : ComponentBase, IHandleEvent, IDisposabl
         StateHasChanged();
     }
 
-    protected virtual string L(string english, string french, string? russian = null) =>
-        State.L(english, french, russian);
+    /// <summary>Translates a text.</summary>
+    protected string L(string english, params object?[] values) => Language.L(english, values);
 
-    protected string FormatNumber(long number) =>
-        number.ToString("N0").Replace(",", L(",", "\u202f", "\u202f"), StringComparison.Ordinal);
+    /// <summary>Translates a text that was created elsewhere.</summary>
+    protected string L(LocalizableText text) => Language.Translate(text);
 
-    protected string FormatDate(DateOnly? day) =>
-        day?.ToString(State.Language == "en-US" ? "MMM d, yyyy" : L("d MMM yyyy", "dd/MM/yyyy", "dd.MM.yyyy")) ?? "–";
+    /// <summary>Translates a text with plural forms.</summary>
+    protected string N(string singular, string plural, long count, params object?[] values) =>
+        Language.N(singular, plural, count, values);
+
+    /// <summary>Translates a text in a context, which distinguishes it from the same English text elsewhere.</summary>
+    protected string P(string context, string english, params object?[] values) => Language.P(context, english, values);
+
+    protected string FormatNumber(long number) => Language.FormatNumber(number);
+
+    /// <summary>Formats a number with at most one decimal place.</summary>
+    protected string FormatDecimal(double number) => number.ToString("0.#", Language.Culture);
+
+    /// <summary>Formats a date, or returns a dash for null.</summary>
+    protected string FormatDate(DateOnly? day)
+    {
+        if (day is not { } value)
+        {
+            return "–";
+        }
+
+        return IsUsEnglish ? value.ToString("MMM d, yyyy", Language.Culture) : Language.FormatDate(value);
+    }
 
     /// <summary>Formats the time of day in the organisation's time zone.</summary>
-    protected string FormatTime(DateTimeOffset time) =>
-        Organisation.Zone.ToLocalTime(time).ToString(State.Language == "en-US" ? "h:mm tt" : "HH:mm");
+    protected string FormatTime(DateTimeOffset time)
+    {
+        var local = TimeOnly.FromDateTime(Organisation.Zone.ToLocalTime(time));
+        return IsUsEnglish ? local.ToString("h:mm tt", Language.Culture) : Language.FormatTime(local);
+    }
 
     /// <summary>Formats a date and time in the organisation's time zone, or returns a dash for null.</summary>
     protected string FormatDateTime(DateTimeOffset? time)

@@ -18,6 +18,15 @@ internal sealed partial class ConsoleState(
     ILogger<ConsoleState> logger
 ) : CircuitHandler
 {
+    /// <summary>The language area of all pages that are not in <see cref="PrintArea"/>.</summary>
+    public const string GeneralArea = "console";
+
+    /// <summary>
+    /// The language area of the printing pages, and of what leads to them: the sign-in page, the start page and the
+    /// menu.
+    /// </summary>
+    public const string PrintArea = "console/print";
+
     private const int MinPollSeconds = 2;
     private const int MaxPollSeconds = 30;
 
@@ -35,19 +44,29 @@ internal sealed partial class ConsoleState(
     /// <summary>Invoked when the notice or a load error changes, so that the layout renders again.</summary>
     public Action? Changed { get; set; }
 
-    /// <summary>The user's language: fr, ru, en, or en-US for month-first dates.</summary>
-    public string Language { get; set; } = "fr";
+    /// <summary>The user's language for <see cref="PrintArea"/>, which includes the menu.</summary>
+    public Language Language { get; set; } = Language.English;
+
+    /// <summary>
+    /// The user's language for <see cref="GeneralArea"/>. It differs from <see cref="Language"/> if that language is
+    /// offered only for printing.
+    /// </summary>
+    public Language GeneralLanguage { get; set; } = Language.English;
+
+    /// <summary>Whether English pages show month-first dates and 12-hour times.</summary>
+    public bool UsesUsFormats { get; set; }
 
     public string Path => new Uri(navigation.Uri).AbsolutePath;
 
-    public bool IsPrintingPage => Path.StartsWith("/console/print/", StringComparison.OrdinalIgnoreCase);
+    /// <summary>The language area of the current page.</summary>
+    public string PageArea =>
+        Path.StartsWith("/console/print/", StringComparison.OrdinalIgnoreCase)
+        || Path.TrimEnd('/') is "/console" or SessionService.SignInPath
+            ? PrintArea
+            : GeneralArea;
 
-    /// <summary>
-    /// The language of the current page. Only the start page and the printing pages are translated into Russian. The
-    /// others fall back to English, including their tables and forms.
-    /// </summary>
-    public string PageLanguage =>
-        Language == "ru" && !IsPrintingPage && Path.TrimEnd('/') != "/console" ? "en" : Language;
+    /// <summary>The language of the current page, including its tables and forms.</summary>
+    public Language PageLanguage => GetLanguage(PageArea);
 
     public Caller Caller =>
         Caller.From(_user) with
@@ -65,14 +84,6 @@ internal sealed partial class ConsoleState(
 
     /// <summary>The message that reports the result of the last action.</summary>
     public (string Text, bool IsProblem)? Notice { get; private set; }
-
-    public static string SelectText(string language, string english, string french, string? russian) =>
-        language switch
-        {
-            "fr" => french,
-            "ru" => russian ?? english,
-            _ => english,
-        };
 
     public override async Task OnCircuitOpenedAsync(Circuit circuit, CancellationToken cancellationToken)
     {
@@ -106,14 +117,10 @@ internal sealed partial class ConsoleState(
         return Task.CompletedTask;
     }
 
-    public string L(string english, string french, string? russian = null) =>
-        SelectText(PageLanguage, english, french, russian);
+    public Language GetLanguage(string area) => area == PrintArea ? Language : GeneralLanguage;
 
-    /// <summary>
-    /// Returns the HTML <c>lang</c> attribute for a text. It is <c>en</c> if the user's language is Russian and the
-    /// text has no Russian translation, and null otherwise.
-    /// </summary>
-    public string? GetFallbackLanguage(string? russian) => Language == "ru" && russian is null ? "en" : null;
+    /// <summary>Translates a text into the language of the current page.</summary>
+    public string L(string english, params object?[] values) => PageLanguage.L(english, values);
 
     public void ShowNotice(string? text, bool isProblem = false)
     {
@@ -179,41 +186,22 @@ internal sealed partial class ConsoleState(
         }
         catch (ProblemException exception)
         {
-            var problem = exception.Problem;
-            var detailSuffix = exception.Detail is null ? "" : $" ({exception.Detail})";
-            var frenchFallback = (problem.French ?? GetFrenchMessage(problem.Status)) + detailSuffix;
-            return L(exception.Message, exception.French ?? frenchFallback, exception.Russian ?? problem.Russian);
+            return PageLanguage.Translate(exception.Text);
         }
         catch (Exception exception) when (Outages.IsOutage(exception) || exception is OperationCanceledException)
         {
-            return L(
-                "The service does not answer at the moment. Try again shortly.",
-                GetFrenchMessage(StatusCodes.Status503ServiceUnavailable),
-                "Сервис сейчас не отвечает. Попробуйте чуть позже."
-            );
+            return L("The service does not answer at the moment. Try again shortly.");
         }
         catch (Exception exception)
         {
             var reference = TokenSecret.CreateId();
             LogFailure(exception, Caller.MethodAndPath, reference);
             return L(
-                $"Something went wrong. If it happens again, give your administrator the reference {reference}.",
-                $"Une erreur est survenue. Si elle se répète, donnez la référence {reference} à votre administrateur.",
-                $"Произошла ошибка. Если она повторится, сообщите администратору код {reference}."
+                "Something went wrong. If it happens again, give your administrator the reference {reference}.",
+                reference
             );
         }
     }
-
-    private static string GetFrenchMessage(int status) =>
-        status switch
-        {
-            401 or 403 => "Vous n’avez pas ce droit. Demandez-le à votre administrateur.",
-            404 or 410 => "Cet élément n’existe pas ou plus. Revenez à la liste.",
-            409 or 412 => "Ce n’est pas possible dans l’état actuel. Vérifiez, puis réessayez.",
-            413 => "C’est trop volumineux. Envoyez-en moins à la fois.",
-            429 or >= 500 => "Le service ne répond pas pour le moment. Réessayez dans un instant.",
-            _ => "Une valeur n’est pas acceptée. Corrigez-la, puis réessayez.",
-        };
 
     private async Task ReloadIfSessionChangedAsync(Task<AuthenticationState> state)
     {

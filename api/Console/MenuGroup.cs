@@ -1,135 +1,95 @@
 namespace Actors.Api.StaffConsole;
 
 /// <summary>A section of the console's menu.</summary>
-internal sealed record MenuGroup(string English, string French, MenuEntry[] Entries, string? Russian = null)
+/// <param name="Area">The language area of the section's pages. The section is shown in the same language.</param>
+internal sealed record MenuGroup(LocalizableText Title, string Area, MenuEntry[] Entries)
 {
     private static readonly MenuGroup[] s_all =
     [
         new(
-            "Events",
-            "Événements",
+            TranslatableIn("menu section", "Events"),
+            ConsoleState.GeneralArea,
             [
                 new(
                     "campaigns",
                     Scopes.TallyRead,
-                    "Campaigns",
-                    "Campagnes",
-                    "Import people, hand out codes, set up readers, see who comes.",
-                    "Importer des personnes, remettre les codes, préparer les lecteurs, voir qui vient."
+                    Translatable("Campaigns"),
+                    Translatable("Import people, hand out codes, set up readers, see who comes.")
                 ),
             ]
         ),
         new(
-            "Printing",
-            "Impression",
+            TranslatableIn("menu section", "Printing"),
+            ConsoleState.PrintArea,
             [
                 new(
                     "print/files",
                     Scopes.PrintFileService,
-                    "Files",
-                    "Fichiers",
-                    "Help somebody at a terminal: lost PIN, cancel, refund.",
-                    "Aider quelqu’un à une borne : code perdu, annulation, remboursement.",
-                    "Файлы",
-                    "Помочь у терминала: забытый код, отмена печати, возврат листов."
+                    Translatable("Files"),
+                    Translatable("Help somebody at a terminal: lost PIN, cancel, refund.")
                 ),
                 new(
                     "print/members",
                     Scopes.PrintUserUpdate,
-                    "Members",
-                    "Membres",
-                    "Who may print, and how much.",
-                    "Qui peut imprimer, et combien.",
-                    "Пользователи",
-                    "Кто может печатать и сколько."
+                    Translatable("Members"),
+                    Translatable("Who may print, and how much.")
                 ),
                 new(
                     "print/terminals",
                     Scopes.PrintTerminalService,
-                    "Terminals",
-                    "Bornes",
-                    "Add, update and reboot them; see which have no paper.",
-                    "Les ajouter, les mettre à jour, les redémarrer ; voir où le papier manque.",
-                    "Терминалы",
-                    "Добавить, обновить, перезагрузить; узнать, где нет бумаги."
-                ),
-            ],
-            "Печать"
-        ),
-        new(
-            "Counter",
-            "Guichet",
-            [
-                new(
-                    "meetings",
-                    Scopes.MeetingsManage,
-                    "Meetings",
-                    "Réunions",
-                    "Invite people to a video meeting and see who is in.",
-                    "Inviter à une visioconférence et voir qui est présent."
-                ),
-                new(
-                    "notifications",
-                    Scopes.PushManage,
-                    "Notifications",
-                    "Notifications",
-                    "Write to a person or a group; find out why a message did not arrive.",
-                    "Écrire à une personne ou un groupe ; savoir pourquoi un message n’est pas arrivé."
-                ),
-                new(
-                    "permits",
-                    Scopes.PermitsRead,
-                    "Work permits",
-                    "Permis de travail",
-                    "Alerts, monthly reports, schedules and import problems.",
-                    "Alertes, rapports mensuels, tâches planifiées et problèmes d’import."
+                    Translatable("Terminals"),
+                    Translatable("Add, update and reboot them; see which have no paper.")
                 ),
             ]
         ),
         new(
-            "Administration",
-            "Administration",
+            TranslatableIn("menu section", "Counter"),
+            ConsoleState.GeneralArea,
+            [
+                new(
+                    "meetings",
+                    Scopes.MeetingsManage,
+                    Translatable("Meetings"),
+                    Translatable("Invite people to a video meeting and see who is in.")
+                ),
+                new(
+                    "notifications",
+                    Scopes.PushManage,
+                    Translatable("Notifications"),
+                    Translatable("Write to a person or a group; find out why a message did not arrive.")
+                ),
+                new(
+                    "permits",
+                    Scopes.PermitsRead,
+                    Translatable("Work permits"),
+                    Translatable("Alerts, monthly reports, schedules and import problems.")
+                ),
+            ]
+        ),
+        new(
+            TranslatableIn("menu section", "Administration"),
+            ConsoleState.GeneralArea,
             [
                 new(
                     "status",
                     Scopes.ConsoleRead,
-                    "Status",
-                    "État",
-                    "Whether all is well, and what to do if not.",
-                    "Si tout va bien, et sinon que faire."
+                    Translatable("Status"),
+                    Translatable("Whether all is well, and what to do if not.")
                 ),
                 new(
                     "settings",
                     Scopes.Admin,
-                    "Settings",
-                    "Réglages",
-                    "What is in force; test mail, push and BigBlueButton.",
-                    "Ce qui est en vigueur ; tester les courriels, le push et BigBlueButton."
+                    Translatable("Settings"),
+                    Translatable("What is in force; test mail, push and BigBlueButton.")
                 ),
                 new(
                     "tokens",
                     Scopes.Admin,
-                    "Tokens",
-                    "Jetons",
-                    "Give colleagues and programs access, or take it back.",
-                    "Donner un accès à des collègues et des programmes, ou le retirer."
+                    Translatable("Tokens"),
+                    Translatable("Give colleagues and programs access, or take it back.")
                 ),
-                new(
-                    "webhooks",
-                    Scopes.Admin,
-                    "Webhooks",
-                    "Webhooks",
-                    "Post events to other systems.",
-                    "Transmettre des événements à d’autres systèmes."
-                ),
-                new(
-                    "audit",
-                    Scopes.AuditRead,
-                    "Security log",
-                    "Journal de sécurité",
-                    "Who did what, and when.",
-                    "Qui a fait quoi, et quand."
-                ),
+                new("webhooks", Scopes.Admin, Translatable("Webhooks"), Translatable("Post events to other systems.")),
+                new("audit", Scopes.AuditRead, Translatable("Security log"), Translatable("Who did what, and when.")),
             ]
         ),
     ];
@@ -147,13 +107,4 @@ internal sealed record MenuGroup(string English, string French, MenuEntry[] Entr
 
 /// <summary>An entry in the menu and on the start page. It is shown only to users who have its scope.</summary>
 /// <param name="Path">The page's path, relative to /console/.</param>
-internal sealed record MenuEntry(
-    string Path,
-    string Scope,
-    string English,
-    string French,
-    string EnglishHint,
-    string FrenchHint,
-    string? Russian = null,
-    string? RussianHint = null
-);
+internal sealed record MenuEntry(string Path, string Scope, LocalizableText Title, LocalizableText Hint);

@@ -6,6 +6,5 @@ namespace Actors.Api.StaffConsole;
 /// </summary>
 public abstract class ShellComponent : ConsoleComponent
 {
-    protected override string L(string english, string french, string? russian = null) =>
-        ConsoleState.SelectText(State.Language, english, french, russian);
+    protected override Language Language => State.Language;
 }

@@ -73,7 +73,9 @@ internal static class SignInEndpoints
     {
         if (sessions.IsCrossSite(http.Request))
         {
-            return Problem.Forbidden.ToResult("Cross-site sign-in is not allowed. Use the console's sign-in page.");
+            return Problem.Forbidden.ToResult(
+                Translatable("Cross-site sign-in is not allowed. Use the console's sign-in page.")
+            );
         }
 
         if (
@@ -81,7 +83,7 @@ internal static class SignInEndpoints
             || await ReadFieldAsync(http.Request, "token") is not { } secret
         )
         {
-            return Problem.Malformed.ToResult("Send a form with the field 'token'.");
+            return Problem.Malformed.ToResult(Translatable("Send a form with the field 'token'."));
         }
 
         if (await tokens.FindAsync(secret.Trim(), http.RequestAborted) is not { } caller)

@@ -48,8 +48,8 @@ internal sealed class DemoDevices(TimeProvider time)
 
     public IResult RenderDevicePage(HttpContext http, string id)
     {
-        var isFrench = SmallPage.IsFrench(http);
-        var openLabel = isFrench ? "Ouvrir" : "Open";
+        var language = http.GetLanguage("notifications");
+        var openLabel = WebUtility.HtmlEncode(language.P("verb", "Open"));
         var items = new StringBuilder();
         foreach (var notice in GetNotifications(id))
         {
@@ -62,12 +62,13 @@ internal sealed class DemoDevices(TimeProvider time)
             );
         }
 
-        var empty = isFrench
-            ? "Rien ne s’affiche. Ce qui est notifié apparaît ici ; ce qui est lu ailleurs disparaît."
-            : "Nothing is shown. What is notified appears here; what is read elsewhere disappears.";
+        var empty = WebUtility.HtmlEncode(
+            language.L("No notifications. New ones appear here, and disappear once they are read on another device.")
+        );
         return SmallPage.Create(
             http,
-            isFrench ? "Appareil de démonstration" : "Demo device",
+            language,
+            language.L("Demo device"),
             items.Length == 0 ? $"<p>{empty}</p>" : $"<ul id=\"shown\">{items}</ul>",
             refreshSeconds: 3
         );

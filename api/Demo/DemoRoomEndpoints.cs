@@ -41,13 +41,16 @@ internal static class DemoRoomEndpoints
             return ShowNotInRoomPage(http);
         }
 
-        var isFrench = SmallPage.IsFrench(http);
+        var language = http.GetLanguage(InvitationTexts.LanguageArea);
         var back = GetMeetingQuery(http.Request.Query[MeetingQueryParameter].ToString());
         var people = new StringBuilder();
-        var userRole = isFrench ? "usager" : "user";
         foreach (var other in view.People)
         {
-            var role = other.IsModerator ? "agent" : userRole;
+            var role = WebUtility.HtmlEncode(
+                other.IsModerator
+                    ? language.P("role in a meeting", "host")
+                    : language.P("role in a meeting", "participant")
+            );
             var mark = other == view.Self ? " class=\"self\"" : "";
             people.Append(
                 CultureInfo.InvariantCulture,
@@ -55,17 +58,16 @@ internal static class DemoRoomEndpoints
             );
         }
 
-        var introduction = isFrench
-            ? "Salle de démonstration : sans image ni son. Y sont :"
-            : "A demonstration room, without picture or sound. In it are:";
-        var leaveLabel = isFrench ? "Quitter" : "Leave";
-        var endLabel = isFrench ? "Terminer pour tous" : "End for all";
+        var introduction = WebUtility.HtmlEncode(language.L("This demo room has no video or sound. Participants:"));
+        var leaveLabel = WebUtility.HtmlEncode(language.L("Leave the meeting"));
+        var endLabel = WebUtility.HtmlEncode(language.L("End for all"));
         var end = view.Self.IsModerator
             ? $"<form method=\"post\" action=\"{Prefix}{person}/end{back}\"><button>{endLabel}</button></form>"
             : "";
         return SmallPage.Create(
             http,
-            WebUtility.HtmlEncode(view.Name),
+            language,
+            view.Name,
             $"""
             <p>{introduction}</p>
             <ul id="people">{people}</ul>
@@ -98,17 +100,13 @@ internal static class DemoRoomEndpoints
 
     private static IResult ShowNotInRoomPage(HttpContext http)
     {
-        var isFrench = SmallPage.IsFrench(http);
-        var backLabel = isFrench ? "Revenir à la page du rendez-vous" : "Back to the meeting's page";
-        var hint = isFrench ? "Pour y revenir, ouvrez de nouveau votre lien." : "To come back, open your link again.";
+        var language = http.GetLanguage(InvitationTexts.LanguageArea);
+        var backLabel = WebUtility.HtmlEncode(language.L("Back to the meeting page"));
+        var hint = WebUtility.HtmlEncode(language.L("To rejoin, open your link again."));
         var lobby = MeetingEndpoints.ParseGuid(http.Request.Query[MeetingQueryParameter].ToString()) is { } meeting
             ? $"<p><a href=\"/meeting/{meeting:D}\">{backLabel}</a></p>"
             : "";
-        return SmallPage.Create(
-            http,
-            isFrench ? "Vous n'êtes plus dans la salle" : "You are not in the room any more",
-            $"<p>{hint}</p>{lobby}"
-        );
+        return SmallPage.Create(http, language, language.L("You have left the meeting"), $"<p>{hint}</p>{lobby}");
     }
 
     /// <summary>

@@ -56,7 +56,7 @@ internal static class ErrorResponses
                 && code >= StatusCodes.Status400BadRequest
             )
             {
-                problem.Description = Problem.FromStatus(code).Title;
+                problem.Description = Problem.FromStatus(code).Title.English;
                 problem.Content = new Dictionary<string, OpenApiMediaType>
                 {
                     [type] = new() { Schema = new OpenApiSchemaReference(schema, context.Document) },

@@ -122,7 +122,7 @@ internal static partial class HttpPipeline
                         && Uri.UnescapeDataString(path[segment]) is "." or ".."
                     )
                     {
-                        return http.WriteProblemAsync(Problem.Malformed, "The path has dot segments.");
+                        return http.WriteProblemAsync(Problem.Malformed, Translatable("The path has dot segments."));
                     }
                 }
 

@@ -1,3 +1,5 @@
+using System.Net;
+
 namespace Actors.Api.Https;
 
 /// <summary>Serves the local CA certificate and its installation instructions. Requires <c>--https</c>.</summary>
@@ -22,57 +24,50 @@ internal static class TrustEndpoints
             .ExcludeFromDescription();
     }
 
-    private static IResult CreatePage(HttpContext http, string fingerprint) =>
-        SmallPage.IsFrench(http)
-            ? CreatePage(
-                http,
-                "Faire confiance à ce serveur",
-                "Le navigateur n'ouvre la caméra que sur un site de confiance. Une seule fois, sur ce téléphone :",
-                "Télécharger le certificat",
-                [
-                    "<b>Android</b> : Paramètres › Sécurité › Chiffrement et identifiants › Installer un certificat › Certificat CA, puis choisir le fichier téléchargé.",
-                    "<b>iPhone, iPad</b> : autoriser le téléchargement, puis Réglages › Général › VPN et gestion de l'appareil › installer le profil ; enfin Réglages › Général › Informations › Réglages des certificats : l'activer.",
-                    "<b>Ordinateur</b> : l'importer dans les autorités du navigateur ou du système.",
-                ],
-                "Cette page est venue sans chiffrement : avant de faire confiance au certificat, comparez son empreinte SHA-256, que le téléphone montre dans les détails, avec celle qu'affiche le terminal du serveur. Si elles diffèrent, arrêtez-vous là.",
-                fingerprint,
-                "Ce certificat ne vaut que pour cette machine et pour les réseaux privés. Retirez-le quand vous n'en avez plus besoin."
-            )
-            : CreatePage(
-                http,
-                "Trust this server",
-                "A browser opens the camera on trusted sites only. Once, on this phone:",
-                "Download the certificate",
-                [
-                    "<b>Android</b>: Settings › Security › Encryption &amp; credentials › Install a certificate › CA certificate, then choose the downloaded file.",
-                    "<b>iPhone, iPad</b>: allow the download, then Settings › General › VPN &amp; Device Management › install the profile; last, Settings › General › About › Certificate Trust Settings: switch it on.",
-                    "<b>Computer</b>: import it into the browser's or the system's authorities.",
-                ],
-                "This page came unencrypted: before you trust the certificate, compare its SHA-256 fingerprint, which the phone shows among the details, with the one on the server's terminal. If they differ, stop here.",
-                fingerprint,
-                "This certificate is good for this machine and for private networks only. Remove it when you need it no more."
-            );
-
-    private static IResult CreatePage(
-        HttpContext http,
-        string title,
-        string introduction,
-        string linkText,
-        string[] steps,
-        string warning,
-        string fingerprint,
-        string footer
-    ) =>
-        SmallPage.Create(
+    private static IResult CreatePage(HttpContext http, string fingerprint)
+    {
+        var language = http.GetLanguage("scanner");
+        var introduction = language.L(
+            "Browsers allow camera access only on trusted sites. " + "Install this certificate once on this device."
+        );
+        var download = language.L("Download the certificate");
+        var android = language.L(
+            "Go to Settings › Security › Encryption & credentials › Install a "
+                + "certificate › CA certificate, then choose the downloaded file."
+        );
+        var apple = language.L(
+            "Allow the download. Install the profile in Settings › General › VPN & Device Management. "
+                + "Then turn it on in Settings › General › About › Certificate Trust Settings."
+        );
+        var computer = language.L("Import it as a certificate authority in your browser or operating system.");
+        var steps =
+            FormatStep("Android", android)
+            + FormatStep("iPhone, iPad", apple)
+            + FormatStep(language.L("Computer"), computer);
+        var warning = language.L(
+            "This page is not encrypted. Before you trust the certificate, compare "
+                + "the SHA-256 fingerprint in its details with the one shown in the "
+                + "server’s terminal. If they differ, do not continue."
+        );
+        var footer = language.L(
+            "This certificate is valid only for this server and for private "
+                + "networks. Remove it when you no longer need it."
+        );
+        return SmallPage.Create(
             http,
-            title,
+            language,
+            language.L("Trust this server"),
             $"""
-            <p>{introduction}</p>
-            <p><a class="go" href="/ca.crt" download>{linkText}</a></p>
-            <ul>{string.Concat(steps.Select(step => $"<li>{step}</li>"))}</ul>
-            <p>{warning}</p>
+            <p>{WebUtility.HtmlEncode(introduction)}</p>
+            <p><a class="go" href="/ca.crt" download>{WebUtility.HtmlEncode(download)}</a></p>
+            <ul>{steps}</ul>
+            <p>{WebUtility.HtmlEncode(warning)}</p>
             <p><code>{fingerprint.Replace(":", ":<wbr>", StringComparison.Ordinal)}</code></p>
-            <p>{footer}</p>
+            <p>{WebUtility.HtmlEncode(footer)}</p>
             """
         );
+    }
+
+    private static string FormatStep(string device, string instructions) =>
+        $"<li><b>{WebUtility.HtmlEncode(device)}</b><br>{WebUtility.HtmlEncode(instructions)}</li>";
 }

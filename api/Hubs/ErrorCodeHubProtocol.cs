@@ -50,7 +50,10 @@ internal sealed class ErrorCodeHubProtocol(IOptions<JsonHubProtocolOptions> opti
         {
             throw HubProblems.CreateException(
                 Problem.TooLarge,
-                $"A message must not exceed {MaxMessageBytes} bytes. Send larger batches of scans over HTTP."
+                Translatable(
+                    "A message must not exceed {max} bytes. Send larger batches of scans over HTTP.",
+                    MaxMessageBytes
+                )
             );
         }
 

@@ -2,10 +2,10 @@ namespace Actors.Api.Hubs;
 
 /// <summary>
 /// Creates hub exceptions. Each message starts with the error code that an HTTP response would have for the same
-/// problem.
+/// problem. The messages are in English, because only programs read them.
 /// </summary>
 internal static class HubProblems
 {
-    public static HubException CreateException(Problem problem, string? detail = null) =>
+    public static HubException CreateException(Problem problem, LocalizableText? detail = null) =>
         new($"{problem.Code}: {detail ?? problem.Title}");
 }

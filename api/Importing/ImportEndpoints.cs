@@ -98,7 +98,7 @@ internal static class ImportEndpoints
                 var names = string.Join(", ", fields.Select(candidate => candidate.Name));
                 throw new ProblemException(
                     Problem.Invalid,
-                    $"'columns' must be a list of field:number pairs. The fields are {names}."
+                    Translatable("'columns' must be a list of field:number pairs. The fields are {names}.", names)
                 );
             }
 
@@ -111,7 +111,10 @@ internal static class ImportEndpoints
             {
                 throw new ProblemException(
                     Problem.Invalid,
-                    $"Column numbers in 'columns' and 'keep' must be between 1 and {table.Headers.Length}."
+                    Translatable(
+                        "Column numbers in 'columns' and 'keep' must be between 1 and {max}.",
+                        table.Headers.Length
+                    )
                 );
             }
 
@@ -121,9 +124,10 @@ internal static class ImportEndpoints
 
     private static async Task<IResult> CreateResponseAsync(HttpContext http, ImportQuery query, ImportResult result)
     {
+        var language = http.FindRequestedLanguage(area: null) ?? Language.English;
         if (query.Format == "xlsx")
         {
-            var file = await result.ExportRejectedRowsAsync(isFrench: false, http.RequestAborted);
+            var file = await result.ExportRejectedRowsAsync(language, http.RequestAborted);
             return Results.File(file, Workbook.ContentType, "refused.xlsx");
         }
 
@@ -134,11 +138,11 @@ internal static class ImportEndpoints
             .ToDictionary(column => column.Key.Name, column => column.Value);
         var refused = result
             .Refused.Take(MaxReportedRows)
-            .Select(row => new RefusedLine(row.Source.Line, row.Problem!.Code, row.Problem.English))
+            .Select(row => new RefusedLine(row.Source.Line, row.Problem!.Code, language.Translate(row.Problem.Text)))
             .ToList();
         var warnings = result
             .Warnings.Take(MaxReportedRows)
-            .Select(row => new RefusedLine(row.Source.Line, row.Warning!.Code, row.Warning.English))
+            .Select(row => new RefusedLine(row.Source.Line, row.Warning!.Code, language.Translate(row.Warning.Text)))
             .ToList();
         return Results.Ok(
             new ImportResponse(table.Sheet, table.HeaderLine, table.Headers, columns, result.Counts, refused, warnings)

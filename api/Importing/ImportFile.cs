@@ -36,27 +36,25 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
     public static readonly Problem TooLarge = new(
         "too_large",
         413,
-        "The file is too large: at most 32 MB and 100,000 rows. "
-            + "Split it, or remove the columns and sheets that you do not need.",
-        "Le fichier est trop volumineux : 32 Mo et 100 000 lignes au plus. Découpez-le, ou retirez les colonnes et les feuilles inutiles.",
-        "Файл слишком велик: допустимо до 32 МБ и 100 000 строк. Разделите его или удалите ненужные столбцы и листы."
+        Translatable(
+            "The file is too large: the limit is 32 MB and 100,000 rows. Split it, or remove the columns and "
+                + "sheets that you do not need."
+        )
     );
 
     public static readonly Problem CharsetUnknown = new(
         "charset_unknown",
         400,
-        "The file’s character set was not recognised. Choose it, or save the file as XLSX or CSV UTF-8.",
-        "Le jeu de caractères du fichier n’a pas été reconnu. Choisissez-le, ou enregistrez le fichier en XLSX ou en CSV UTF-8.",
-        "Не удалось определить кодировку файла. Выберите её или сохраните файл как XLSX либо CSV UTF-8."
+        Translatable("The file’s character set was not recognised. Choose it, or save the file as XLSX or CSV UTF-8.")
     );
 
     private static readonly Problem s_unreadable = new(
         "file_unreadable",
         400,
-        "The file is empty, damaged, or neither CSV nor XLSX. "
-            + "Open it in a spreadsheet and save it as XLSX, without a password.",
-        "Le fichier est vide, abîmé, ou n’est ni un CSV ni un XLSX. Ouvrez-le dans un tableur et enregistrez-le en XLSX, sans mot de passe.",
-        "Файл пуст, повреждён или не в формате CSV или XLSX. Откройте его в редакторе таблиц и сохраните как XLSX без пароля."
+        Translatable(
+            "The file is empty, damaged, or neither CSV nor XLSX. Open it in a spreadsheet and save it as "
+                + "XLSX, without a password."
+        )
     );
 
     /// <summary>
@@ -148,22 +146,17 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
         return new(book.Name, rows);
     }
 
-    private static ProblemException CreateSheetTooLargeException(string sheet, long row, string column)
-    {
-        var name = ColumnText.Truncate(sheet);
-        var english =
-            $"The sheet “{name}” extends to row {row} and column {column}, which is too large. "
-            + "Delete any cells outside the table, or copy the table into a new workbook.";
-        return new ProblemException(TooLarge, english)
-        {
-            French =
-                $"La feuille « {name} » s’étend jusqu’à la ligne {row} et la colonne {column} : elle est trop grande. "
-                + "Supprimez les cellules hors du tableau, ou copiez le tableau dans un nouveau classeur.",
-            Russian =
-                $"Лист «{name}» слишком велик: он доходит до строки {row} и столбца {column}. "
-                + "Удалите ячейки вне таблицы или скопируйте таблицу в новую книгу.",
-        };
-    }
+    private static ProblemException CreateSheetTooLargeException(string sheet, long row, string column) =>
+        new(
+            TooLarge,
+            Translatable(
+                "The sheet “{name}” extends to row {row} and column {column}, which is too large. Delete any "
+                    + "cells outside the table, or copy the table into a new workbook.",
+                ColumnText.Truncate(sheet),
+                row,
+                column
+            )
+        );
 
     private static string GetCellText(IExcelDataReader book, int column) =>
 #pragma warning disable RS0030 // This reader is a spreadsheet, whose columns have no names.
@@ -246,11 +239,10 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
     }
 
     private static ProblemException CreateUnclosedQuoteException(int line) =>
-        new(s_unreadable, $"A quotation mark in line {line} is not closed. Remove it and choose the file again.")
-        {
-            French =
-                $"Un guillemet de la ligne {line} n’est pas refermé. Retirez-le, puis choisissez de nouveau le fichier.",
-        };
+        new(
+            s_unreadable,
+            Translatable("A quotation mark in line {line} is not closed. Remove it and choose the file again.", line)
+        );
 
     private void AddRow(List<SheetRow> rows, int line, IEnumerable<string> cells)
     {

@@ -2,4 +2,4 @@ namespace Actors.Api.Importing;
 
 /// <summary>An error or warning for a row, with advice on how to fix it.</summary>
 /// <param name="Code">The machine-readable error code.</param>
-public sealed record ImportProblem(string Code, string English, string French, string? Russian = null);
+public sealed record ImportProblem(string Code, LocalizableText Text);

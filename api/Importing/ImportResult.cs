@@ -17,7 +17,7 @@ public sealed record ImportResult(ImportTable Table, IReadOnlyList<ImportRow> Ro
     /// Writes the rejected rows and their errors to an XLSX file that the user can correct and import again. Unlike
     /// CSV, XLSX keeps leading zeros and does not turn text into formulas.
     /// </summary>
-    internal async Task<Stream> ExportRejectedRowsAsync(bool isFrench, CancellationToken cancellationToken)
+    internal async Task<Stream> ExportRejectedRowsAsync(Language language, CancellationToken cancellationToken)
     {
         var file = new MemoryStream();
         await Workbook.WriteAsync(
@@ -27,20 +27,15 @@ public sealed record ImportResult(ImportTable Table, IReadOnlyList<ImportRow> Ro
                 var options = new WorksheetOptions { FrozenRows = 1 };
                 options.Column(2).Width = 70;
                 await book.StartWorksheetAsync(
-                    isFrench ? "Lignes refusées" : "Refused rows",
+                    language.P("worksheet name", "Rejected rows"),
                     options,
                     cancellationToken
                 );
                 var style = book.AddStyle(Workbook.Text);
                 var rows = Refused.Select(row =>
-                    (string[])
-                        [
-                            $"{row.Source.Line}",
-                            isFrench ? row.Problem!.French : row.Problem!.English,
-                            .. row.Source.Cells,
-                        ]
+                    (string[])[$"{row.Source.Line}", language.Translate(row.Problem!.Text), .. row.Source.Cells]
                 );
-                string[] header = [isFrench ? "Ligne" : "Line", isFrench ? "Problème" : "Problem", .. Table.Headers];
+                string[] header = [language.L("Line"), language.L("Problem"), .. Table.Headers];
                 foreach (var row in rows.Prepend(header))
                 {
                     await book.AddRowAsync(

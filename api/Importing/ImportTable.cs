@@ -54,7 +54,10 @@ public sealed partial record ImportTable(
             .MaxBy(table => table.Columns.Values.Count(column => column > 0))
         ?? throw new ProblemException(
             Problem.Invalid,
-            $"'sheet' must name a sheet in the file, and 'headerLine' must be between 0 and {MaxHeaderLine}."
+            Translatable(
+                "'sheet' must name a sheet in the file, and 'headerLine' must be between 0 and {max}.",
+                MaxHeaderLine
+            )
         );
 
     /// <summary>Returns a column's spreadsheet name: A, B, …, Z, AA and so on.</summary>
@@ -74,9 +77,9 @@ public sealed partial record ImportTable(
         {
             return new(
                 "too_many_cells",
-                "More cells than columns. Put texts with a comma or semicolon in quotes.",
-                "Plus de cellules que de colonnes. "
-                    + "Mettez entre guillemets les textes contenant une virgule ou un point-virgule."
+                Translatable(
+                    "The row has more cells than columns. Put quotation marks around text with a comma or semicolon."
+                )
             );
         }
 
@@ -84,8 +87,7 @@ public sealed partial record ImportTable(
         {
             return new(
                 "number_rounded",
-                "A spreadsheet has rounded the number. Import the original file.",
-                "Un tableur a arrondi le numéro. Importez le fichier d’origine."
+                Translatable("A spreadsheet has rounded the number. Import the original file.")
             );
         }
 

@@ -39,7 +39,7 @@ internal sealed class BodyLease(BodyBudget budget, HttpContext http) : IDisposab
         {
             throw new ProblemException(
                 Problem.Unavailable,
-                "Too many large requests are in progress. Retry in a few seconds."
+                Translatable("Too many large requests are in progress. Retry in a few seconds.")
             );
         }
 

@@ -99,7 +99,7 @@ internal static class RequestBodies
         Charset.FromName(http.Request.GetTypedHeaders().ContentType?.Charset.Value)
         ?? throw new ProblemException(
             Problem.UnsupportedType,
-            "The charset is unknown. Use a charset such as utf-8, utf-16 or windows-1252."
+            Translatable("The charset is unknown. Use a charset such as utf-8, utf-16 or windows-1252.")
         );
 
     /// <summary>Deserializes and validates a snake_case JSON object.</summary>
@@ -111,7 +111,7 @@ internal static class RequestBodies
             {
                 var reader = new Utf8JsonReader(body);
                 var value = JsonSerializer.Deserialize<T>(ref reader, SnakeCaseOptions.WithTimeZone(http.GetTimeZone()))
-                    ?? throw new ProblemException(Problem.Invalid, "The body must be a JSON object.");
+                    ?? throw new ProblemException(Problem.Invalid, Translatable("The body must be a JSON object."));
                 if (reader.Read())
                 {
                     throw new JsonException("Unexpected data follows the JSON value.");
@@ -128,7 +128,7 @@ internal static class RequestBodies
             {
                 throw new ProblemException(
                     Problem.Invalid,
-                    JsonErrors.Describe(exception) ?? "The body does not have the expected structure."
+                    JsonErrors.Describe(exception) ?? Translatable("The body does not have the expected structure.")
                 );
             }
             catch (Exception exception) when (exception is JsonException or InvalidOperationException)
@@ -136,19 +136,19 @@ internal static class RequestBodies
                 // A syntax error, or a string with a lone surrogate.
                 throw new ProblemException(
                     Problem.Malformed,
-                    "The body is not valid JSON, is nested too deeply, or contains invalid Unicode."
+                    Translatable("The body is not valid JSON, is nested too deeply, or contains invalid Unicode.")
                 );
             }
         });
 
     /// <summary>Validates an object with data annotations. Returns the first error, or null if it is valid.</summary>
-    public static string? GetValidationError(object value, IServiceProvider? services = null)
+    public static LocalizableText? GetValidationError(object value, IServiceProvider? services = null)
     {
         var errors = new List<ValidationResult>();
         var context = new ValidationContext(value, services, items: null);
         return Validator.TryValidateObject(value, context, errors, validateAllProperties: true)
             ? null
-            : errors[0].ErrorMessage;
+            : ValidationMessages.Recognize(errors[0].ErrorMessage ?? "");
     }
 
     private static async ValueTask<ReadResult> BufferBodyAsync(HttpContext http, PipeReader reader, int maxBytes)

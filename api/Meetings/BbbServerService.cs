@@ -19,26 +19,22 @@ internal sealed class BbbServerService(
     private static readonly Problem s_nameTaken = new(
         "name_taken",
         409,
-        "This name is taken or reserved. Choose another.",
-        "Ce nom est pris ou réservé. Choisissez-en un autre."
+        Translatable("This name is taken or reserved. Choose another.")
     );
     private static readonly Problem s_definedInSettings = new(
         "from_settings",
         409,
-        "This server comes from the settings. Change it there.",
-        "Ce serveur vient des réglages. Modifiez-le à cet endroit."
+        Translatable("This server comes from the settings. Change it there.")
     );
     private static readonly Problem s_tooManyServers = new(
         "too_many_servers",
         409,
-        "No more servers can be added. Remove one first.",
-        "Impossible d’ajouter d’autres serveurs. Retirez-en un d’abord."
+        Translatable("No more servers can be added. Remove one first.")
     );
     private static readonly Problem s_serverInUse = new(
         "server_in_use",
         409,
-        "Conferences are running on this server. Drain it, and remove it when they have ended.",
-        "Des conférences sont en cours sur ce serveur. Suspendez-le, puis retirez-le une fois qu’elles sont terminées."
+        Translatable("Conferences are running on this server. Drain it, and remove it when they have ended.")
     );
 
     /// <summary>Lists the BigBlueButton servers with their cached status, without contacting them.</summary>
@@ -159,10 +155,7 @@ internal sealed class BbbServerService(
         var pool = body.Pool is "" ? null : body.Pool ?? server.Pool;
         if (!MeetingOptions.IsSlug(server.Name) || !MeetingOptions.IsSlug(pool ?? server.Name))
         {
-            throw Invalid(
-                "Name and pool have 1 to 50 letters, digits, - and _.",
-                "Le nom et le groupe comptent 1 à 50 lettres sans accent, chiffres, - et _."
-            );
+            throw Invalid(Translatable("The name and pool must be 1 to 50 letters, digits, - or _."));
         }
 
         // A real server cannot be pooled with the simulated demo server.
@@ -174,16 +167,13 @@ internal sealed class BbbServerService(
         var url = body.Url is null ? server.Settings.Url : body.Address;
         if (url is null)
         {
-            throw Invalid(
-                "Give an address such as https://bbb.example.org/bigbluebutton/.",
-                "Indiquez une adresse comme https://bbb.example.org/bigbluebutton/."
-            );
+            throw Invalid(Translatable("Enter an address such as https://bbb.example.org/bigbluebutton/."));
         }
 
         var secret = body.Secret ?? server.Settings.Secret;
         if (secret is null)
         {
-            throw Invalid("Give the server's secret.", "Indiquez le secret du serveur.");
+            throw Invalid(Translatable("Enter the server’s secret."));
         }
 
         return new(
@@ -198,7 +188,6 @@ internal sealed class BbbServerService(
             }
         );
 
-        static ProblemException Invalid(string english, string french) =>
-            new(Problem.Invalid, english) { French = french };
+        static ProblemException Invalid(LocalizableText detail) => new(Problem.Invalid, detail);
     }
 }

@@ -10,7 +10,7 @@ internal sealed class Envelope : IErrorFormat
 {
     public static IResult Success(object? data) => SnakeJson.ToResult(new { Err = 0, Data = data });
 
-    public ValueTask WriteAsync(HttpContext context, ProblemDetails problem)
+    public ValueTask WriteAsync(HttpContext context, ProblemDetails problem, LocalizableText text)
     {
         var code = problem.Extensions.TryGetValue("code", out var value) ? value as string ?? "error" : "error";
 

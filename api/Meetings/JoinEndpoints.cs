@@ -107,7 +107,7 @@ internal static class JoinEndpoints
         Func<IMeetingGrain, Task<LinkJoinOutcome>> join
     )
     {
-        http.Response.Headers.Vary = "Accept, Accept-Language";
+        http.Response.Headers.Vary = "Accept, Accept-Language, Cookie";
         var page = MeetingPage.CreateIfHtmlAccepted(http);
         var result = new LinkJoinOutcome(new(MeetingStatus.Unknown), Link: null);
         try
@@ -142,17 +142,22 @@ internal static class JoinEndpoints
             case MeetingStatus.Revoked:
                 return page?.RenderLinkRevoked() ?? MeetingProblems.LinkRevoked.ToResult();
             case MeetingStatus.Unavailable:
-                return page?.RenderUnavailable() ?? MeetingProblems.BbbUnavailable.ToResult(outcome.Problem?.Message);
+                return page?.RenderUnavailable()
+                    ?? MeetingProblems.BbbUnavailable.ToResult(MeetingProblems.DescribeOutage(outcome.Problem));
             case MeetingStatus.TooEarly when page is not null && result.Link is not null:
                 // Send the visitor to the lobby page, which shows the join button when the meeting opens. The link's
                 // key goes in the URL fragment, so that it stays out of access logs.
                 return Results.Redirect($"/meeting/{guid}#link={key}");
             case MeetingStatus.TooEarly:
                 return page?.RenderTooEarly(outcome.At!.Value)
-                    ?? MeetingProblems.TooEarly.ToResult($"The meeting opens at {Times.Format(outcome.At)}.");
+                    ?? MeetingProblems.TooEarly.ToResult(
+                        Translatable("The meeting opens at {time}.", Times.Format(outcome.At))
+                    );
             case MeetingStatus.TooLate:
                 return page?.RenderTooLate()
-                    ?? MeetingProblems.TooLate.ToResult($"The meeting closed at {Times.Format(outcome.At)}.");
+                    ?? MeetingProblems.TooLate.ToResult(
+                        Translatable("The meeting closed at {time}.", Times.Format(outcome.At))
+                    );
             case MeetingStatus.Refused:
                 return page?.RenderRefused() ?? MeetingProblems.From(outcome.Problem!).ToResult();
             case MeetingStatus.NoServer:

@@ -11,7 +11,10 @@ namespace Actors.Api.Meetings;
 /// <param name="User">The notification user ID to which a reminder is pushed before the meeting.</param>
 /// <param name="Role"><c>user</c> (the default) or <c>agent</c>. An agent joins as a moderator.</param>
 /// <param name="Use"><c>multi</c> (the default) or <c>single</c> for a link that works only once.</param>
-/// <param name="Locale">The language of the invitation: <c>fr</c> (the default) or <c>en</c>.</param>
+/// <param name="Locale">
+/// The language of the invitation and the reminder: any language of the meeting pages, such as <c>en</c>, <c>fr</c> or
+/// <c>de</c>. Default: the Public:Language setting.
+/// </param>
 /// <param name="NotBefore">When the link becomes valid.</param>
 /// <param name="NotAfter">When the link expires.</param>
 /// <param name="Invite">Whether to email an invitation.</param>
@@ -39,7 +42,7 @@ internal sealed record LinkBody(
         string? User = null,
     [property: AllowedValues(null, "user", "agent")] string? Role = null,
     [property: AllowedValues(null, "multi", "single")] string? Use = null,
-    [property: AllowedValues(null, "fr", "en")] string? Locale = null,
+    string? Locale = null,
     [property: JsonConverter(typeof(TimeConverter))] DateTimeOffset? NotBefore = null,
     [property: JsonConverter(typeof(TimeConverter))] DateTimeOffset? NotAfter = null,
     bool? Invite = null
@@ -53,18 +56,26 @@ internal sealed record LinkBody(
         var isEmailValid = email is null ? Invite is not true : MailAddresses.IsValid(email);
         if (!isEmailValid)
         {
-            yield return new ValidationResult(
-                "email must be a single email address, such as ada@example.org. It is required if invite is true."
-            );
+            yield return Translatable(
+                    "email must be a single email address, such as "
+                        + "ada@example.org. It is required if invite is true."
+                )
+                .ToValidationResult();
+        }
+
+        if (Locale is not null && Languages.Find(Locale, InvitationTexts.LanguageArea)?.Code != Locale)
+        {
+            yield return Translatable("locale must be the code of an available language, such as en.")
+                .ToValidationResult(nameof(Locale));
         }
 
         if (NotBefore > NotAfter)
         {
-            yield return new ValidationResult("not_after is before not_before.");
+            yield return Translatable("not_after is before not_before.").ToValidationResult();
         }
     }
 
-    public LinkContent ToContent() =>
+    public LinkContent ToContent(Language defaultLanguage) =>
         new(
             Id,
             Role is "agent" ? MeetingRole.Agent : MeetingRole.User,
@@ -74,7 +85,7 @@ internal sealed record LinkBody(
             Use is "single",
             NotBefore,
             NotAfter,
-            Locale ?? "fr"
+            Locale ?? defaultLanguage.Code
         );
 
     /// <summary>Treats an empty form field as missing.</summary>

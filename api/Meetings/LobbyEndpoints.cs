@@ -5,20 +5,28 @@ namespace Actors.Api.Meetings;
 /// </summary>
 internal static class LobbyEndpoints
 {
-    public static readonly Problem UnknownMeeting = new("meeting_unknown", 404, "There is no such meeting.");
+    public static readonly Problem UnknownMeeting = new(
+        "meeting_unknown",
+        404,
+        Translatable("There is no such meeting.")
+    );
 
     private const string LinkHeader = "X-Meeting-Link";
     private const int MaxKeyLength = 64;
-    private static readonly Problem s_unknownLink = new("link_unknown", 404, "This meeting link is not valid.");
+    private static readonly Problem s_unknownLink = new(
+        "link_unknown",
+        404,
+        Translatable("This meeting link is not valid.")
+    );
     private static readonly Problem s_usedLink = new(
         "link_used",
         410,
-        "This link has already been used. Ask the organizer for a new one."
+        Translatable("This link has already been used. Ask the organiser for a new one.")
     );
     private static readonly Problem s_revokedLink = new(
         "link_revoked",
         410,
-        "This link has been revoked. Contact the organizer."
+        Translatable("This link has been revoked. Contact the organiser.")
     );
 
     public static void MapLobby(this IEndpointRouteBuilder app)

@@ -118,7 +118,7 @@ internal sealed record MeetingBody(
 
         if (NotBefore > NotAfter)
         {
-            yield return new("not_after is before not_before.");
+            yield return Translatable("not_after is before not_before.").ToValidationResult();
         }
     }
 

@@ -67,7 +67,10 @@ internal static class MeetingEndpoints
                 var json = JsonDocument.Parse(body, s_options).RootElement.GetRawText();
                 if (JsonNode.Parse(json, documentOptions: s_options) is not JsonObject root)
                 {
-                    throw new ProblemException(MeetingProblems.Invalid, "The body must be a JSON object.");
+                    throw new ProblemException(
+                        MeetingProblems.Invalid,
+                        Translatable("The body must be a JSON object.")
+                    );
                 }
 
                 return MeetingBody.Read(slug, root, http.GetTimeZone());
@@ -78,7 +81,7 @@ internal static class MeetingEndpoints
                 // Covers invalid JSON, duplicate properties, values of the wrong type and unpaired surrogates.
                 throw new ProblemException(
                     MeetingProblems.Invalid,
-                    JsonErrors.Describe(exception as JsonException) ?? "The body is not valid JSON."
+                    JsonErrors.Describe(exception as JsonException) ?? Translatable("The body is not valid JSON.")
                 );
             }
         });

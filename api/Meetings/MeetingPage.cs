@@ -3,8 +3,8 @@ using System.Net;
 namespace Actors.Api.Meetings;
 
 /// <summary>
-/// Renders the HTML pages, in French or English, that a join link shows instead of redirecting to the conference, such
-/// as "The meeting is over".
+/// Renders the HTML pages that a join link shows instead of redirecting to the conference, such as "The meeting is
+/// over".
 /// </summary>
 internal sealed class MeetingPage
 {
@@ -12,12 +12,12 @@ internal sealed class MeetingPage
     private const int TooEarlyRetrySeconds = 30;
 
     private readonly HttpContext _http;
-    private readonly bool _isFrench;
+    private readonly Language _language;
 
     private MeetingPage(HttpContext http)
     {
         _http = http;
-        _isFrench = SmallPage.IsFrench(http);
+        _language = http.GetLanguage(InvitationTexts.LanguageArea);
     }
 
     /// <summary>Returns a renderer if the request accepts HTML, otherwise null.</summary>
@@ -29,15 +29,9 @@ internal sealed class MeetingPage
     public IResult RenderUnavailable()
     {
         _http.Response.Headers.RetryAfter = RetrySeconds.ToString(CultureInfo.InvariantCulture);
-        return CreateLocalizedPage(
-            (
-                "La visioconférence ne répond pas pour le moment",
-                "Laissez cette page ouverte : elle réessaie toute seule, dans quelques secondes."
-            ),
-            (
-                "The conference does not answer at the moment",
-                "Leave this page open: it tries again by itself in a few seconds."
-            ),
+        return CreatePage(
+            _language.L("The video conference is temporarily unavailable"),
+            _language.L("Keep this page open. It will try again in a few seconds."),
             StatusCodes.Status503ServiceUnavailable,
             RetrySeconds
         );
@@ -45,39 +39,33 @@ internal sealed class MeetingPage
 
     public IResult RenderTooEarly(DateTimeOffset opens)
     {
-        var time = InvitationTexts.ForLocale(_isFrench ? "fr" : "en", _http.GetTimeZone()).FormatTime(opens);
-        return CreateLocalizedPage(
-            (
-                "Le rendez-vous n'a pas encore commencé",
-                $"Il ouvre le {time}. Laissez cette page ouverte : elle vous y conduira."
-            ),
-            ("The meeting has not begun yet", $"It opens on {time}. Leave this page open: it will lead you in."),
+        var time = new InvitationTexts(_language, _http.GetTimeZone()).FormatTime(opens);
+        return CreatePage(
+            _language.L("The meeting has not started yet"),
+            _language.L("It opens on {time}. Keep this page open to join automatically.", time),
             StatusCodes.Status403Forbidden,
             TooEarlyRetrySeconds
         );
     }
 
     public IResult RenderTooLate() =>
-        CreateLocalizedPage(
-            ("Le rendez-vous est terminé", "Demandez un nouveau lien à la personne qui vous l'a envoyé."),
-            ("The meeting is over", "Ask whoever sent you the link for a new one."),
+        CreatePage(
+            _language.L("The meeting is over"),
+            _language.L("Ask the organiser for a new link."),
             StatusCodes.Status403Forbidden
         );
 
     public IResult RenderUnknownLink() =>
-        CreateLocalizedPage(
-            ("Ce lien ne mène à aucun rendez-vous", "Vérifiez qu'il est complet, ou demandez-en un nouveau."),
-            ("This link leads to no meeting", "Check that it is complete, or ask for a new one."),
+        CreatePage(
+            _language.L("Meeting not found"),
+            _language.L("Check that the link is complete, or ask for a new one."),
             StatusCodes.Status404NotFound
         );
 
     public IResult RenderRefused() =>
-        CreateLocalizedPage(
-            (
-                "La visioconférence n'a pas pu être ouverte",
-                "Le serveur de visioconférence a refusé. Prévenez la personne qui vous a envoyé le lien."
-            ),
-            ("The conference could not be opened", "The conference server refused. Tell whoever sent you the link."),
+        CreatePage(
+            _language.L("The video conference could not be started"),
+            _language.L("The conference server rejected the request. Contact the organiser."),
             StatusCodes.Status502BadGateway
         );
 
@@ -87,10 +75,10 @@ internal sealed class MeetingPage
     /// </summary>
     public IResult RenderConfirmation(string name)
     {
-        var label = WebUtility.HtmlEncode((_isFrench ? "Entrer en tant que " : "Enter as ") + name);
-        return CreateLocalizedPage(
-            ("Votre lien personnel", "Il ne sert qu'une fois. Quand vous êtes prêt(e), entrez."),
-            ("Your personal link", "It works once. Enter when you are ready."),
+        var label = WebUtility.HtmlEncode(_language.L("Join as {name}", name));
+        return CreatePage(
+            _language.L("Your personal link"),
+            _language.L("This link works only once. Join when you are ready."),
             extraHtml: $"<form method=\"post\"><button>{label}</button></form>"
         );
     }
@@ -103,45 +91,40 @@ internal sealed class MeetingPage
     public IResult RenderForwarding(string url)
     {
         _http.Response.Headers["Refresh"] = "0;url=" + url;
-        var label = _isFrench ? "Entrer" : "Enter";
-        return CreateLocalizedPage(
-            ("Un instant…", "Vous êtes conduit(e) dans la salle."),
-            ("One moment…", "You are being led into the room."),
+        var label = WebUtility.HtmlEncode(_language.L("Join the meeting"));
+        return CreatePage(
+            _language.L("One moment…"),
+            _language.L("Connecting you to the meeting."),
             extraHtml: $"<p><a class=\"go\" href=\"{WebUtility.HtmlEncode(url)}\">{label}</a></p>"
         );
     }
 
     public IResult RenderLinkUsed() =>
-        CreateLocalizedPage(
-            (
-                "Ce lien a déjà servi",
-                "Il ne menait qu'une seule personne, une seule fois. Si vous avez été déconnecté(e), "
-                    + "ou si ce n'était pas vous, demandez un nouveau lien à la personne qui vous l'a envoyé."
-            ),
-            (
-                "This link has been used",
-                "It led one person in, once. If you were disconnected, or if it was not you, "
-                    + "ask whoever sent you the link for a new one."
+        CreatePage(
+            _language.L("This link has already been used"),
+            _language.L(
+                "It works only once. If you were disconnected, or someone else "
+                    + "used it, ask the organiser for a new link."
             ),
             StatusCodes.Status410Gone
         );
 
     public IResult RenderLinkRevoked() =>
-        CreateLocalizedPage(
-            ("Ce lien n'est plus valable", "Il a été retiré. Demandez à la personne qui vous l'a envoyé."),
-            ("This link is no longer valid", "It was withdrawn. Ask whoever sent it to you."),
+        CreatePage(
+            _language.L("This link is no longer valid"),
+            _language.L("This link has been revoked. Contact the organiser."),
             StatusCodes.Status410Gone
         );
 
-    private IResult CreateLocalizedPage(
-        (string Title, string Text) french,
-        (string Title, string Text) english,
-        int status = 200,
+    private IResult CreatePage(
+        string title,
+        string text,
+        int status = StatusCodes.Status200OK,
         int? retrySeconds = null,
         string extraHtml = ""
     )
     {
-        var (title, text) = _isFrench ? french : english;
-        return SmallPage.Create(_http, title, $"<p>{text}</p>{extraHtml}", retrySeconds, status);
+        var content = $"<p>{WebUtility.HtmlEncode(text)}</p>{extraHtml}";
+        return SmallPage.Create(_http, _language, title, content, retrySeconds, status);
     }
 }

@@ -32,7 +32,10 @@ internal sealed partial class MeetingService(
                 MeetingStatus.NotUnique => throw new ProblemException(MeetingProblems.IdempotentIdInUse),
                 MeetingStatus.Refused => throw new ProblemException(MeetingProblems.From(outcome.Problem!)),
                 MeetingStatus.NoServer => throw new ProblemException(MeetingProblems.UnknownServer),
-                _ => throw new ProblemException(MeetingProblems.BbbUnavailable, outcome.Problem?.Message),
+                _ => throw new ProblemException(
+                    MeetingProblems.BbbUnavailable,
+                    MeetingProblems.DescribeOutage(outcome.Problem)
+                ),
             };
         });
 
@@ -60,7 +63,8 @@ internal sealed partial class MeetingService(
     ) => ChangeAsync(caller, slug, guid, link.Id, meeting =>
         {
             ProblemException.ThrowIfInvalid(link);
-            return meeting.AddLinkAsync(new AddLink(link.ToContent(), link.Invite is true, caller.BaseUrl));
+            var content = link.ToContent(Languages.Choose([organisation.Language], InvitationTexts.LanguageArea));
+            return meeting.AddLinkAsync(new AddLink(content, link.Invite is true, caller.BaseUrl));
         });
 
     /// <summary>Revokes a personal link. If its holder was invited by email, emails them a cancellation.</summary>

@@ -50,10 +50,10 @@ internal static class Ids
     public static string EnsureValid(string? id) =>
         IsValidUserOrGroupId(id)
             ? id!
-            : throw new ProblemException(Problem.Invalid, "An id has 1 to 128 characters in one line.")
-            {
-                French = "Un identifiant compte 1 à 128 caractères, sur une ligne.",
-            };
+            : throw new ProblemException(
+                Problem.Invalid,
+                Translatable("An ID must be 1 to 128 characters on one line.")
+            );
 
     /// <summary>Returns whether the text is a valid user or group id.</summary>
     public static bool IsValidUserOrGroupId(string? id) => id is { Length: > 0 and <= 128 } && !id.Any(char.IsControl);

@@ -30,7 +30,7 @@ internal sealed class NotificationService(
         {
             throw new ProblemException(
                 Problem.Invalid,
-                $"Ids that begin with '{PrivateUsers.Prefix}' are reserved for personal printers."
+                Translatable("Ids that begin with '{prefix}' are reserved for personal printers.", PrivateUsers.Prefix)
             );
         }
 

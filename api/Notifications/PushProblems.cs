@@ -3,31 +3,51 @@ namespace Actors.Api.Notifications;
 /// <summary>The problem responses of the notification endpoints.</summary>
 internal static class PushProblems
 {
-    public static readonly Problem UserTokenNeeded = new("user_token_needed", 401, "A user token is required.");
+    public static readonly Problem UserTokenNeeded = new(
+        "user_token_needed",
+        401,
+        Translatable("A user token is required.")
+    );
     public static readonly Problem UserTokenExpired = new(
         "user_token_expired",
         401,
-        "The user token has expired. Request a new one from the portal."
+        Translatable("The user token has expired. Request a new one from the portal.")
     );
     public static readonly Problem DeviceTokenNotAllowed = new(
         "device_token_only",
         403,
-        "A device token cannot be used for this request. Use a user token."
+        Translatable("A device token cannot be used for this request. Use a user token.")
     );
-    public static readonly Problem DeviceUnknown = new("device_unknown", 404, "The user has no such device.");
+    public static readonly Problem DeviceUnknown = new(
+        "device_unknown",
+        404,
+        Translatable("The user has no such device.")
+    );
     public static readonly Problem NotificationUnknown = new(
         "notification_unknown",
         404,
-        "There is no such notification."
+        Translatable("There is no such notification.")
     );
-    public static readonly Problem DeviceOff = new("device_off", 409, "The device is switched off.");
+    public static readonly Problem DeviceOff = new(
+        "device_off",
+        409,
+        Translatable("Notifications are turned off for this device.")
+    );
     public static readonly Problem EndpointTaken = new(
         "endpoint_taken",
         409,
-        "This endpoint is registered to another user with a different auth secret."
+        Translatable("This endpoint is registered to another user with a different auth secret.")
     );
-    public static readonly Problem MessageIdInUse = new("not_unique", 409, "This id belongs to another notification.");
-    public static readonly Problem TooManyTests = new("too_often", 429, "At most five tests per minute are allowed.");
+    public static readonly Problem MessageIdInUse = new(
+        "not_unique",
+        409,
+        Translatable("This id belongs to another notification.")
+    );
+    public static readonly Problem TooManyTests = new(
+        "too_often",
+        429,
+        Translatable("At most five tests per minute are allowed.")
+    );
 
     public static IResult ToResult(NotificationStatus status, Problem unknown) =>
         status switch

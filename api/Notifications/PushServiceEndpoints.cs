@@ -28,7 +28,7 @@ internal static class PushServiceEndpoints
     {
         if (hours is < 1 or > MaxHours)
         {
-            throw new ProblemException(Problem.Invalid, "hours must be 1 to 24.");
+            throw new ProblemException(Problem.Invalid, Translatable("hours must be 1 to 24."));
         }
 
         var (waiting, statistics) = await notifications.ReadServicesAsync(caller, hours, http.RequestAborted);

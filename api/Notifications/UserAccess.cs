@@ -42,7 +42,10 @@ internal static class UserAccess
         if (GetToken(http.Request) is not { } token)
         {
             return PushProblems.UserTokenNeeded.ToResult(
-                "Create a token with POST /api/users/{id}/tokens and send it as Authorization: Bearer usr_…"
+                Translatable(
+                    "Create a token with POST {path} and send it as Authorization: Bearer usr_…",
+                    "/api/users/{id}/tokens"
+                )
             );
         }
 
@@ -53,7 +56,7 @@ internal static class UserAccess
         {
             return await http.CountFailedAttemptAsync(GuessKind.UserTokens) is { } wait
                 ? http.TooManyAttempts(wait)
-                : PushProblems.UserTokenNeeded.ToResult("The token is not a valid user token.");
+                : PushProblems.UserTokenNeeded.ToResult(Translatable("The token is not a valid user token."));
         }
 
         if (isExpired)
@@ -70,7 +73,7 @@ internal static class UserAccess
         var grains = http.RequestServices.GetRequiredService<IGrainFactory>();
         if (!await grains.GetCurrentUserGrain(http).HasDeviceAsync(device))
         {
-            return PushProblems.UserTokenExpired.ToResult("The device was removed.");
+            return PushProblems.UserTokenExpired.ToResult(Translatable("The device was removed."));
         }
 
         return required.OrDevice ? null : PushProblems.DeviceTokenNotAllowed.ToResult();

@@ -14,6 +14,7 @@ internal sealed class SettingsService(
     ProcessStore processes,
     DeliveryStore deliveries,
     NotificationService notifications,
+    PublicOptions organisation,
     AuditTrail audit,
     TimeProvider time
 )
@@ -41,10 +42,10 @@ internal sealed class SettingsService(
             process == ProcessInfo.CurrentName
                 ? localSettings.All
                 : await processes.ReadSettingsAsync(process, cancellationToken)
-                    ?? throw new ProblemException(Problem.NotFound, "No such process runs. Choose another.")
-                    {
-                        French = "Ce processus est arrêté. Choisissez-en un autre.",
-                    };
+                    ?? throw new ProblemException(
+                        Problem.NotFound,
+                        Translatable("This process is not running. Choose another.")
+                    );
         return settings
             .Where(setting => !given || setting.Sources.Count > 0)
             .Page(query, setting => $"{setting.Name} {setting.Value}");
@@ -54,10 +55,10 @@ internal sealed class SettingsService(
         audit.DoAsync(caller, Scopes.Admin, ColumnText.Truncate(test.To ?? ""), () =>
             test.To is { Length: <= MaxAddressLength } to && MailAddresses.IsValid(to)
                 ? TestEachSiloAsync(async probe => [await probe.TestMailAsync(to)])
-                : throw new ProblemException(Problem.Invalid, "Give an address such as ada@example.org.")
-                {
-                    French = "Indiquez une adresse comme ada@example.org.",
-                }
+                : throw new ProblemException(
+                    Problem.Invalid,
+                    Translatable("Enter an email address such as ada@example.org.")
+                )
         );
 
     public Task<Finding[]> TestBbbAsync(Caller caller) =>
@@ -68,10 +69,7 @@ internal sealed class SettingsService(
         {
             if (!Ids.IsValidUserOrGroupId(test.User))
             {
-                throw new ProblemException(Problem.Invalid, "Give a user’s id of 1 to 128 characters.")
-                {
-                    French = "Indiquez un identifiant de 1 à 128 caractères.",
-                };
+                throw new ProblemException(Problem.Invalid, Translatable("Enter a user ID of 1 to 128 characters."));
             }
 
             var user = grains.GetUserGrain(test.User!);
@@ -81,17 +79,11 @@ internal sealed class SettingsService(
             );
             return findings
                 .DefaultIfEmpty(
-                    new Finding(
+                    Findings.Create(
                         test.User!,
                         Warning,
-                        new(
-                            "Nothing was sent: no device of this user is switched on.",
-                            "Rien n’a été envoyé : cet usager n’a aucun appareil activé."
-                        ),
-                        new(
-                            "Subscribe a test device, or name another user.",
-                            "Inscrivez un appareil d’essai, ou indiquez un autre usager."
-                        )
+                        Translatable("Nothing was sent because this user has no enabled device."),
+                        Translatable("Subscribe a test device, or enter another user.")
                     )
                 )
                 .ToArray();
@@ -105,32 +97,22 @@ internal sealed class SettingsService(
             return $"/notifications#token={created.Token}";
         });
 
-    private static Bilingual GetRemedy(DeliveryInfo? delivery) =>
+    private static LocalizableText GetRemedy(DeliveryInfo? delivery) =>
         delivery switch
         {
-            null or { State: DeliveryState.Pending } => new(
-                "It still waits in the queue. See the page Status.",
-                "Elle attend encore dans la file. Consultez la page État."
+            null or { State: DeliveryState.Pending } => Translatable(
+                "The notification is still queued. See the Status page."
             ),
-            { State: DeliveryState.Gone } => new(
-                "The subscription has ended: subscribe the device again.",
-                "L’abonnement a pris fin : inscrivez de nouveau l’appareil."
+            { State: DeliveryState.Gone } => Translatable("The subscription has ended. Subscribe the device again."),
+            { State: DeliveryState.Failed, Attempts: 0 } => Translatable(
+                "This push service is not allowed. Check Push:AllowedHosts."
             ),
-            { State: DeliveryState.Failed, Attempts: 0 } => new(
-                "The settings forbid this push service: check Push:AllowedHosts.",
-                "Les réglages interdisent ce service : vérifiez Push:AllowedHosts."
+            { LastStatus: null or 0 } => Translatable(
+                "The push service cannot be reached. Allow outbound HTTPS in the firewall."
             ),
-            { LastStatus: null or 0 } => new(
-                "It cannot be reached: let the server out by HTTPS in the firewall.",
-                "Il est injoignable : autorisez le HTTPS sortant dans le pare-feu."
-            ),
-            { LastStatus: 408 or 429 or >= 500 } => new(
-                "It is busy or down: try again later.",
-                "Il est surchargé ou en panne : réessayez plus tard."
-            ),
-            _ => new(
-                "Check Push:Subject and the server’s clock. If the keys were changed, subscribe the device again.",
-                "Vérifiez Push:Subject et l’horloge du serveur. Si les clés ont changé, inscrivez de nouveau l’appareil."
+            { LastStatus: 408 or 429 or >= 500 } => Translatable("The push service is busy or down. Try again later."),
+            _ => Translatable(
+                "Check Push:Subject and the server’s clock. If the keys " + "were changed, subscribe the device again."
             ),
         };
 
@@ -158,14 +140,13 @@ internal sealed class SettingsService(
             }
             catch (Exception exception) when (Outages.IsOutage(exception))
             {
-                var message = new Bilingual("This silo did not finish the test.", "Ce silo n’a pas terminé l’essai.");
                 return
                 [
-                    new(
+                    Findings.Create(
                         $"{silo.Endpoint}",
                         Error,
-                        message,
-                        new("See the page Status.", "Consultez la page État."),
+                        Translatable("This silo did not finish the test."),
+                        Translatable("See the Status page."),
                         exception.GetType().Name
                     ),
                 ];
@@ -179,17 +160,18 @@ internal sealed class SettingsService(
     private async Task<Finding> TestDeviceAsync(IUserGrain user, DeviceInfo device)
     {
         var name = device.Name ?? device.Label;
+        var language = organisation.DefaultLanguage;
         var startedAt = time.GetUtcNow();
         var outcome = await user.TestDeviceAsync(
             device.Id,
             new NotificationContent(
                 "test",
-                "Essai / Test",
-                "Cet appareil reçoit les notifications. This device receives notifications.",
+                language.L("Test notification"),
+                language.L("Notifications work on this device."),
                 Url: null,
                 Icon: null,
                 Image: null,
-                Locale: null,
+                language.Code,
                 Actions: [],
                 PushTtlSeconds,
                 Urgency.High,
@@ -200,14 +182,11 @@ internal sealed class SettingsService(
         );
         if (outcome.Notification is not { } notification)
         {
-            return new(
+            return Findings.Create(
                 name,
                 Warning,
-                new(
-                    "Nothing was sent: a user gets five tests a minute.",
-                    "Rien n’a été envoyé : cinq essais par minute au plus."
-                ),
-                new("Try again in a minute.", "Réessayez dans une minute.")
+                Translatable("Nothing was sent because the limit is five tests a minute."),
+                Translatable("Try again in a minute.")
             );
         }
 
@@ -220,20 +199,17 @@ internal sealed class SettingsService(
 
         var detail = delivery?.LastStatus > 0 ? $"{device.Origin}, HTTP {delivery.LastStatus}" : device.Origin;
         return delivery?.State is DeliveryState.Sent
-            ? new(
+            ? Findings.Create(
                 name,
                 Ok,
-                new("The push service took the notification.", "Le service push a accepté la notification."),
-                new("Look for it on the device.", "Vérifiez qu’elle s’affiche sur l’appareil."),
+                Translatable("The push service accepted the notification."),
+                Translatable("Check that it appears on the device."),
                 detail
             )
-            : new(
+            : Findings.Create(
                 name,
                 Error,
-                new(
-                    "The push service has not taken the notification.",
-                    "Le service push n’a pas pris la notification."
-                ),
+                Translatable("The push service did not accept the notification."),
                 GetRemedy(delivery),
                 detail
             );

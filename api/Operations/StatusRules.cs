@@ -31,21 +31,14 @@ internal static class StatusRules
     {
         if (!status.GrainsAnswer)
         {
-            yield return new(
+            yield return Findings.Create(
                 Processes,
                 Error,
-                new(
-                    "The silo does not answer: scans, prints and messages wait.",
-                    "Le silo ne répond pas : scans, impressions et messages attendent."
-                ),
+                Translatable("The silo is not responding. Scans, print jobs and messages are on hold."),
                 IsStandalone(status)
-                    ? new(
-                        "If this lasts a minute, read the server’s log and restart it.",
-                        "Si cela dure une minute, lisez le journal du serveur et redémarrez-le."
-                    )
-                    : new(
-                        "Start the silos, and check that this server reaches their port Cluster:Gateway.",
-                        "Démarrez les silos, et vérifiez que ce serveur atteint leur port Cluster:Gateway."
+                    ? Translatable("If this lasts more than a minute, check the server’s log and restart it.")
+                    : Translatable(
+                        "Start the silos, and check that this API process can reach their Cluster:Gateway port."
                     )
             );
         }
@@ -55,42 +48,42 @@ internal static class StatusRules
         var skewed = status.Processes.Where(process => Math.Abs(process.ClockAheadSeconds) > MaxClockSkewSeconds);
         foreach (var process in skewed)
         {
-            var seconds = Math.Abs(process.ClockAheadSeconds);
-            var isAhead = process.ClockAheadSeconds > 0;
-            yield return new(
+            var seconds = $"{Math.Abs(process.ClockAheadSeconds):0}";
+            yield return Findings.Create(
                 Processes,
                 Warning,
-                new(
-                    $"The clock of {process.Name} is {seconds:0} s {(isAhead ? "ahead of" : "behind")} the database’s.",
-                    $"L’horloge de {process.Name} {(isAhead ? "avance" : "retarde")} de {seconds:0} s sur celle de la base de données."
-                ),
-                new("Have both machines follow NTP.", "Synchronisez les deux machines par NTP.")
+                process.ClockAheadSeconds > 0
+                    ? Translatable(
+                        "The clock of {process} is {seconds} s ahead of the database’s.",
+                        process.Name,
+                        seconds
+                    )
+                    : Translatable(
+                        "The clock of {process} is {seconds} s behind the database’s.",
+                        process.Name,
+                        seconds
+                    ),
+                Translatable("Synchronise both clocks with NTP.")
             );
         }
 
         foreach (var process in status.Processes.Except(GetRunningProcesses(status)))
         {
-            yield return new(
+            yield return Findings.Create(
                 Processes,
                 Warning,
-                new(
-                    $"The process {process.Name} has gone silent.",
-                    $"Le processus {process.Name} ne donne plus signe de vie."
-                ),
-                new(
-                    "Read its log and start it again. If it is no longer needed, forget it.",
-                    "Lisez son journal et relancez-le. S’il n’est plus utile, oubliez-le."
-                )
+                Translatable("The process {process} has stopped responding.", process.Name),
+                Translatable("Check its log and restart it. If it is no longer needed, remove it from the list.")
             );
         }
 
         if (GetRunningProcesses(status).DistinctBy(process => process.Version).Skip(1).Any())
         {
-            yield return new(
+            yield return Findings.Create(
                 Processes,
                 Warning,
-                new("The processes run different versions.", "Les processus n’ont pas tous la même version."),
-                new("Finish the upgrade.", "Terminez la mise à jour.")
+                Translatable("The processes run different versions."),
+                Translatable("Finish the upgrade.")
             );
         }
     }
@@ -99,20 +92,20 @@ internal static class StatusRules
     {
         if (status.Stored is null || status.WriteProblem is not null)
         {
-            yield return new(
+            yield return Findings.Create(
                 Storage,
                 Error,
                 status.Stored is null
-                    ? new("The database does not answer.", "La base de données ne répond pas.")
-                    : new("The database takes no writes.", "La base de données refuse les écritures."),
+                    ? Translatable("The database is not responding.")
+                    : Translatable("The database is rejecting writes."),
                 IsStandalone(status)
-                    ? new(
-                        "Check the disk and make room; the server goes on by itself. If a file is damaged, restore a backup.",
-                        "Vérifiez le disque et faites de la place ; le serveur reprend seul. Si un fichier est abîmé, restaurez une sauvegarde."
+                    ? Translatable(
+                        "Check the disk and free up space. The server recovers "
+                            + "automatically. If a file is damaged, restore a backup."
                     )
-                    : new(
-                        "Check that PostgreSQL runs, has room and can be reached. Nothing has to be restarted here.",
-                        "Vérifiez que PostgreSQL tourne, a de la place et est joignable. Rien n’est à redémarrer ici."
+                    : Translatable(
+                        "Check that PostgreSQL is running, is reachable and has free "
+                            + "disk space. Actors does not need a restart."
                     ),
                 status.WriteProblem
             );
@@ -122,14 +115,11 @@ internal static class StatusRules
         foreach (var process in GetRunningProcesses(status).Where(process => process.FreeBytes < requiredBytes))
         {
             var gigabytes = Math.Ceiling(requiredBytes / 1e9);
-            yield return new(
+            yield return Findings.Create(
                 Storage,
                 Warning,
-                new($"The disk of {process.Name} is nearly full.", $"Le disque de {process.Name} est presque plein."),
-                new(
-                    $"Make room or enlarge it until {gigabytes} GB are free.",
-                    $"Faites de la place ou agrandissez-le pour garder {gigabytes} Go libres."
-                ),
+                Translatable("The disk of {process} is nearly full.", process.Name),
+                Translatable("Free up space or enlarge the disk to keep {size} GB free.", gigabytes),
                 process.DataPath
             );
         }
@@ -139,93 +129,83 @@ internal static class StatusRules
     {
         if (stored.Mail.Waiting > 0 && !GetRunningProcesses(status).Any(process => process.SendsMail))
         {
-            yield return new(
+            yield return Findings.Create(
                 Queues,
                 Error,
-                new(
-                    "Mails wait, but no process sends them.",
-                    "Des courriels attendent, mais aucun processus ne les envoie."
-                ),
-                new(
-                    "Set Mail:Host and Mail:From (in a cluster, for the silos), leave Mail:Enabled on, then restart.",
-                    "Réglez Mail:Host et Mail:From (en grappe, pour les silos), activez Mail:Enabled, puis redémarrez."
+                Translatable("Emails are queued, but no process sends them."),
+                Translatable(
+                    "Set Mail:Host and Mail:From (in a cluster, for the "
+                        + "silos), leave Mail:Enabled on, then restart."
                 )
             );
         }
         else if (stored.Mail is { Retrying: > 0 } or { Overdue: > 0 } or { Failed: > 0 })
         {
-            yield return new(
+            yield return Findings.Create(
                 Queues,
                 Warning,
-                new("Some mails are late or were refused.", "Des courriels sont en retard ou ont été refusés."),
-                new(
-                    "Send a test mail on the page Settings. If it arrives, the server’s log says why the others did not.",
-                    "Envoyez un courriel d’essai depuis la page Réglages. S’il arrive, le journal du serveur dit pourquoi les autres ont échoué."
+                Translatable("Some emails are late or were rejected."),
+                Translatable(
+                    "Send a test email from the Settings page. If it arrives, check "
+                        + "the server’s log to see why the others failed."
                 )
             );
         }
 
         if (stored.TicketMails.Overdue > 0)
         {
-            yield return new(
+            yield return Findings.Create(
                 Queues,
                 Warning,
-                new(
-                    "Ticket emails have made no progress for 15 minutes.",
-                    "L’envoi des billets par courriel n’avance plus depuis 15 minutes."
-                ),
-                new(
-                    "Check Mail:Host and Mail:Enabled (in a cluster, for the API processes too), then read the log.",
-                    "Vérifiez Mail:Host et Mail:Enabled (en grappe, aussi pour les processus API), puis le journal."
+                Translatable("Ticket emails have made no progress for 15 minutes."),
+                Translatable(
+                    "Check Mail:Host and Mail:Enabled (in a cluster, for the "
+                        + "API processes too), then read the log."
                 )
             );
         }
 
         if (stored.Push is { Retrying: > 0 } or { Overdue: > 0 })
         {
-            yield return new(
+            yield return Findings.Create(
                 Queues,
                 Warning,
-                new("Some notifications are late.", "Des notifications sont en retard."),
-                new(
-                    "They are tried again. If this lasts, send a test notification on the page Settings.",
-                    "Elles seront renvoyées. Si cela dure, envoyez une notification d’essai depuis la page Réglages."
+                Translatable("Some notifications are late."),
+                Translatable(
+                    "They will be retried. If the problem persists, send a "
+                        + "test notification from the Settings page."
                 )
             );
         }
 
         if (stored.Webhooks.Retrying > 0)
         {
-            yield return new(
+            yield return Findings.Create(
                 Queues,
                 Warning,
-                new("A webhook cannot deliver its events.", "Un webhook ne peut pas remettre ses événements."),
-                new("Read why on the page Webhooks.", "Lisez pourquoi sur la page Webhooks.")
+                Translatable("A webhook cannot deliver its events."),
+                Translatable("See the Webhooks page for the cause.")
             );
         }
         else if (stored.Webhooks.Overdue > 0)
         {
-            yield return new(
+            yield return Findings.Create(
                 Queues,
                 Warning,
-                new("A webhook’s events are late.", "Les événements d’un webhook sont en retard."),
-                new(
-                    "Find it on the page Webhooks. If it does not catch up, its receiver has to answer faster.",
-                    "Repérez-le sur la page Webhooks. S’il ne rattrape pas son retard, son destinataire doit répondre plus vite."
+                Translatable("A webhook’s events are late."),
+                Translatable(
+                    "Find it on the Webhooks page. If it does not catch up, its receiver needs to respond faster."
                 )
             );
         }
 
         if (stored.FailedSchedules.Count > 0)
         {
-            yield return new(
+            yield return Findings.Create(
                 Queues,
                 Warning,
-                new("A schedule has failed.", "Une tâche planifiée a échoué."),
-                new(
-                    "Read why under Work permits, Schedules.",
-                    "Lisez pourquoi sous Permis de travail, Tâches planifiées."
-                ),
+                Translatable("A schedule has failed."),
+                Translatable("See Work permits › Schedules for the cause."),
                 string.Join(", ", stored.FailedSchedules)
             );
         }
@@ -234,41 +214,29 @@ internal static class StatusRules
     private static Finding DescribeJobProblem(ProcessInfo process, JobProblem problem)
     {
         var job = problem.Job;
-        Bilingual message = problem.Kind switch
+        var message = problem.Kind switch
         {
-            JobProblemKind.Stalled => new(
-                $"The background job {job} is stalled.",
-                $"La tâche de fond {job} est bloquée."
+            JobProblemKind.Stalled => Translatable("The background job {job} is stalled.", job),
+            JobProblemKind.SkippedItems => Translatable(
+                "The background job {job} skipped items that it could not process.",
+                job
             ),
-            JobProblemKind.SkippedItems => new(
-                $"The background job {job} skipped items that it could not process.",
-                $"La tâche de fond {job} a ignoré des éléments qu’elle n’a pas pu traiter."
-            ),
-            _ => new($"The background job {job} keeps failing.", $"La tâche de fond {job} échoue de façon répétée."),
+            _ => Translatable("The background job {job} keeps failing.", job),
         };
-        var remedy = new Bilingual(
-            $"Search the log of the process {process.Name} for {job}.",
-            $"Cherchez {job} dans le journal du processus {process.Name}."
-        );
+        var remedy = Translatable("Search the log of the process {process} for {job}.", process.Name, job);
         var detail = problem.Error is null ? null : $"{problem.Count} × {problem.Error}";
-        return new(Queues, Warning, message, remedy, detail);
+        return Findings.Create(Queues, Warning, message, remedy, detail);
     }
 
     private static IEnumerable<Finding> CheckBackup(StatusReport status, StoredStatus stored)
     {
         if (stored.LastBackup is null || status.At - stored.LastBackup.At > s_maxBackupAge)
         {
-            yield return new(
+            yield return Findings.Create(
                 Backup,
                 Warning,
-                new(
-                    "No backup was recorded in the last two days.",
-                    "Aucune sauvegarde n’a été déclarée ces deux derniers jours."
-                ),
-                new(
-                    "Make one, and have it run every night: see “How to back up”.",
-                    "Faites-en une, et planifiez-la chaque nuit : voir « Comment sauvegarder »."
-                )
+                Translatable("No backup was recorded in the last two days."),
+                Translatable("Make a backup now and schedule one every night. See “How to back up”.")
             );
         }
     }

@@ -1,4 +1,5 @@
 using System.Net;
+using Microsoft.Net.Http.Headers;
 
 namespace Actors.Api.Pages;
 
@@ -34,48 +35,44 @@ internal static class SmallPage
     }
 
     /// <summary>Creates the error page that browsers get instead of problem details.</summary>
-    public static IResult CreateError(HttpContext http, int status, string detail)
+    public static IResult CreateError(HttpContext http, int status, LocalizableText detail)
     {
-        var (french, english) = status switch
+        var language = http.GetLanguage(area: "home");
+        var (title, advice) = status switch
         {
             404 or 405 or 410 => (
-                ("Cette page n'existe pas", "Vérifiez que l'adresse est complète, ou demandez un nouveau lien."),
-                ("There is no such page", "Check that the address is complete, or ask for a new link.")
+                language.L("Page not found"),
+                language.L("Check that the address is complete, or ask for a new link.")
             ),
             401 or 403 => (
-                ("Cette page est réservée", "Demandez un accès à la personne qui vous a donné l'adresse."),
-                ("This page is restricted", "Ask whoever gave you the address for access.")
+                language.L("Access denied"),
+                language.L("Ask the person who gave you this address for access.")
             ),
-            429 or >= 500 => (
-                ("Cela ne fonctionne pas pour le moment", "Réessayez dans quelques minutes."),
-                ("This does not work at the moment", "Try again in a few minutes.")
-            ),
-            _ => (
-                ("Cette adresse n'est pas valable", "Vérifiez qu'elle a été copiée en entier."),
-                ("This address is not valid", "Check that all of it was copied.")
-            ),
+            429 or >= 500 => (language.L("Temporarily unavailable"), language.L("Try again in a few minutes.")),
+            _ => (language.L("This address is not valid"), language.L("Check that you copied the whole address.")),
         };
-        var ((title, text), home) = IsFrench(http) ? (french, "Page d'accueil") : (english, "Start page");
+        var home = language.L("Go to the home page");
         var content =
-            $"<p>{text}</p><a class=\"go\" href=\"/\">{home}</a>"
-            + $"<p lang=\"en\"><small>{WebUtility.HtmlEncode(detail)}</small></p>";
-        return Create(http, title, content, status: status);
+            $"<p>{WebUtility.HtmlEncode(advice)}</p><a class=\"go\" href=\"/\">{WebUtility.HtmlEncode(home)}</a>"
+            + $"<p><small>{WebUtility.HtmlEncode(language.Translate(detail))}</small></p>";
+        return Create(http, language, title, content, status: status);
     }
 
-    public static bool IsFrench(HttpContext http) => Languages.Choose(http.Request.Headers.AcceptLanguage) == "fr";
-
-    /// <summary>Creates a page. The caller must HTML-encode any untrusted text.</summary>
-    /// <param name="title">The title, as HTML.</param>
-    /// <param name="content">The content below the title, as HTML.</param>
+    /// <summary>Creates a page.</summary>
+    /// <param name="title">The title, as plain text.</param>
+    /// <param name="content">The content below the title, as HTML. The caller must encode all texts in it.</param>
     /// <param name="refreshSeconds">The delay until the page reloads automatically, or null for no reload.</param>
     public static IResult Create(
         HttpContext http,
+        Language language,
         string title,
         string content,
         int? refreshSeconds = null,
         int status = StatusCodes.Status200OK
     )
     {
+        var heading = WebUtility.HtmlEncode(title);
+        http.Response.Headers.Append(HeaderNames.Vary, RequestLanguage.VaryHeaders);
         http.Response.Headers.ContentSecurityPolicy = SecurityHeaders.GetPolicyWithInlineStyle(Style);
         var refresh = refreshSeconds is null
             ? ""
@@ -86,10 +83,10 @@ internal static class SmallPage
         return Results.Content(
             $"""
             <!doctype html>
-            <html lang="{(IsFrench(http) ? "fr" : "en")}">
+            <html lang="{language.Code}">
             <head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">{refresh}
-            <title>{title}</title><style>{Style}</style></head>
-            <body><main><h1>{title}</h1>{content}</main></body>
+            <title>{heading}</title><style>{Style}</style></head>
+            <body><main><h1>{heading}</h1>{content}</main></body>
             </html>
             """,
             "text/html; charset=utf-8",

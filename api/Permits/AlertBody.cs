@@ -3,11 +3,11 @@ namespace Actors.Api.Permits;
 /// <summary>An alert that a dossier needs attention, for example because it is overdue.</summary>
 /// <param name="Dossier">The dossier's key.</param>
 /// <param name="Code">The numeric code of the rule that raised the alert.</param>
-/// <param name="Message">The description of the alert, in French.</param>
+/// <param name="Message">The description of the alert, in the language of the request.</param>
 /// <param name="Url">The dossier's URL on demarches-simplifiees.fr.</param>
 /// <param name="OpenedAt">When the cause was detected.</param>
 /// <param name="ClosedAt">When the cause was resolved, or null while the alert is open.</param>
-/// <param name="ClosedBecause">Why the alert was closed, in French, or null while it is open.</param>
+/// <param name="ClosedBecause">Why the alert was closed, in the same language, or null while it is open.</param>
 /// <param name="HandledAt">When a staff member marked the alert as handled, or null.</param>
 /// <param name="SnoozedUntil">The time until which the alert is snoozed, or null.</param>
 /// <param name="Mail">The status of the email to the applicant.</param>
@@ -31,17 +31,17 @@ internal sealed record AlertBody(
     IReadOnlyList<string> Instructors
 )
 {
-    public static AlertBody From(PermitAlert alert) =>
+    public static AlertBody From(PermitAlert alert, Language language) =>
         new(
             alert.Key,
             (int)alert.Code,
-            AlertTexts.GetFrenchDescription(alert.Code),
+            language.Translate(AlertTexts.Describe(alert.Code)),
             alert.Group,
             DossierLinks.GetUrl(alert.Key),
             alert.State,
             alert.OpenedAt,
             alert.ClosedAt,
-            alert.ClosedBecause,
+            AlertTexts.DescribeCloseReason(alert) is { } reason ? language.Translate(reason) : null,
             alert.HandledAt,
             alert.HandledBy,
             alert.Comment,

@@ -35,6 +35,7 @@ internal static class AlertEndpoints
     }
 
     private static async Task<AlertPage> ListAsync(
+        HttpContext http,
         Caller caller,
         PermitService permits,
         string? group,
@@ -48,7 +49,10 @@ internal static class AlertEndpoints
         var last = ParseCursor(after);
         if (after is not null && last is null)
         {
-            throw new ProblemException(Problem.Invalid, "'after' must be the cursor returned with the previous page.");
+            throw new ProblemException(
+                Problem.Invalid,
+                Translatable("'after' must be the cursor returned with the previous page.")
+            );
         }
 
         limit = Math.Clamp(limit, 1, MaxPageSize);
@@ -60,7 +64,8 @@ internal static class AlertEndpoints
             cancellationToken
         );
         var cursor = page.Length < limit ? null : $"{page[^1].OpenedAt.UtcTicks}.{(int)page[^1].Code}.{page[^1].Key}";
-        return new AlertPage([.. page.Select(AlertBody.From)], cursor);
+        var language = http.GetStaffLanguage();
+        return new AlertPage([.. page.Select(alert => AlertBody.From(alert, language))], cursor);
     }
 
     /// <summary>
@@ -93,14 +98,16 @@ internal static class AlertEndpoints
     }
 
     private static async Task<AlertBody> ChangeAsync(
+        HttpContext http,
         Caller caller,
         PermitService permits,
         string key,
         int code,
         ChangeAlertBody body
-    ) => AlertBody.From(await permits.ChangeAlertAsync(caller, key, code, body));
+    ) => AlertBody.From(await permits.ChangeAlertAsync(caller, key, code, body), http.GetStaffLanguage());
 
     private static Task<ListPage<AlertBody>> SearchAsync(
+        HttpContext http,
         Caller caller,
         PermitService permits,
         [AsParameters] ListQuery query,
@@ -115,6 +122,7 @@ internal static class AlertEndpoints
             caller,
             new AlertSearch(group, (AlertCode?)code, open, handled, snoozed),
             query,
+            http.GetStaffLanguage(),
             cancellationToken
         );
 }

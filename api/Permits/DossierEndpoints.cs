@@ -67,15 +67,7 @@ internal static class DossierEndpoints
             .WithSummary("Lists dossiers that have missing or invalid data.")
             .Produces<FaultyDossierPage>();
         dossiers
-            .MapGet(
-                "problems",
-                (
-                    Caller caller,
-                    PermitService permits,
-                    [AsParameters] ListQuery query,
-                    CancellationToken cancellationToken
-                ) => permits.SearchFaultyAsync(caller, query, cancellationToken)
-            )
+            .MapGet("problems", SearchFaultyAsync)
             .RequireScope(Scopes.PermitsRead)
             .WithName("searchFaultyDossiers")
             .ProducesProblem(StatusCodes.Status400BadRequest)
@@ -133,19 +125,22 @@ internal static class DossierEndpoints
                 var (parsed, problem) = reader.Read(document.RootElement);
                 if (parsed is null)
                 {
-                    throw new ProblemException(Problem.Invalid, problem!);
+                    throw new ProblemException(Problem.Invalid, problem);
                 }
 
                 if (parsed.Key != key)
                 {
-                    throw new ProblemException(Problem.Invalid, $"ds_key is {parsed.Key}, but the URL has {key}.");
+                    throw new ProblemException(
+                        Problem.Invalid,
+                        Translatable("ds_key is {bodyKey}, but the URL has {urlKey}.", parsed.Key, key)
+                    );
                 }
 
                 return parsed;
             }
             catch (JsonException)
             {
-                throw new ProblemException(Problem.Malformed, "The body is not valid JSON.");
+                throw new ProblemException(Problem.Malformed, Translatable("The body is not valid JSON."));
             }
         });
         var status = await permits.SaveDossierAsync(caller, dossier, isBulk: false);
@@ -154,11 +149,16 @@ internal static class DossierEndpoints
             throw new ProblemException(PermitProblems.DossierOutdated);
         }
 
-        return new SavedDossierBody(status is SaveDossierStatus.Saved, dossier.Faults);
+        var faults = DossierFaultTexts.Translate(dossier.Faults, http.GetStaffLanguage());
+        return new SavedDossierBody(status is SaveDossierStatus.Saved, faults);
     }
 
-    private static async Task<DossierBody> GetAsync(Caller caller, PermitService permits, string key) =>
-        DossierBody.From(await permits.GetDossierAsync(caller, key));
+    private static async Task<DossierBody> GetAsync(
+        HttpContext http,
+        Caller caller,
+        PermitService permits,
+        string key
+    ) => DossierBody.From(await permits.GetDossierAsync(caller, key), http.GetStaffLanguage());
 
     private static async Task<IResult> DeleteAsync(Caller caller, PermitService permits, string key)
     {
@@ -167,6 +167,7 @@ internal static class DossierEndpoints
     }
 
     private static async Task<FaultyDossierPage> ListFaultyAsync(
+        HttpContext http,
         Caller caller,
         PermitService permits,
         string? after,
@@ -177,13 +178,39 @@ internal static class DossierEndpoints
     {
         if (!faulty)
         {
-            throw new ProblemException(Problem.Invalid, "Only dossiers with faults can be listed. Use faulty=true.");
+            throw new ProblemException(
+                Problem.Invalid,
+                Translatable("Only dossiers with faults can be listed. Use faulty=true.")
+            );
         }
 
         limit = Math.Clamp(limit, 1, MaxPageSize);
         var page = await permits.ListFaultyAsync(caller, after, limit, cancellationToken);
-        return new FaultyDossierPage(page, page.Length < limit ? null : page[^1].Key);
+        var language = http.GetStaffLanguage();
+        return new FaultyDossierPage(
+            [.. page.Select(dossier => TranslateFaults(dossier, language))],
+            page.Length < limit ? null : page[^1].Key
+        );
     }
+
+    private static async Task<ListPage<FaultyDossier>> SearchFaultyAsync(
+        HttpContext http,
+        Caller caller,
+        PermitService permits,
+        [AsParameters] ListQuery query,
+        CancellationToken cancellationToken
+    )
+    {
+        var language = http.GetStaffLanguage();
+        var page = await permits.SearchFaultyAsync(caller, query, cancellationToken);
+        return page.Select(dossier => TranslateFaults(dossier, language));
+    }
+
+    private static FaultyDossier TranslateFaults(FaultyDossier dossier, Language language) =>
+        dossier with
+        {
+            Faults = DossierFaultTexts.Translate(dossier.Faults, language),
+        };
 
     private static async Task<IssuedPermitBody> IssueAsync(
         Caller caller,
@@ -215,6 +242,8 @@ internal static class DossierEndpoints
         IOptions<PermitOptions> options
     )
     {
+        // Like problem details, the reasons for rejected lines are in English unless a language is requested.
+        var language = http.FindRequestedLanguage(PermitLanguage.Area) ?? Language.English;
         var counts = new ConcurrentDictionary<SaveDossierStatus, long>();
         var refused = new List<RefusedDossier>();
         var refusedCount = 0L;
@@ -248,14 +277,14 @@ internal static class DossierEndpoints
             await foreach (var line in LineReader.ReadAsync(body, MaxBytes, http.HoldBodyBytes, http.RequestAborted))
             {
                 var (record, problem) = line.IsTooLong
-                    ? (null, $"The line is longer than {MaxBytes >> 20} MiB.")
+                    ? (null, Translatable("The line is longer than {size} MiB.", MaxBytes >> 20))
                     : Read(line.Text, charset, reader);
                 if (record is null)
                 {
                     refusedCount++;
                     if (refusedCount <= MaxReportedLines)
                     {
-                        refused.Add(new RefusedDossier(line.Number, problem!));
+                        refused.Add(new RefusedDossier(line.Number, language.Translate(problem!)));
                     }
 
                     continue;
@@ -272,7 +301,7 @@ internal static class DossierEndpoints
         }
     }
 
-    private static (Dossier? Record, string? Problem) Read(
+    private static (Dossier? Record, LocalizableText? Problem) Read(
         ReadOnlyMemory<byte> line,
         Charset charset,
         DossierReader reader
@@ -290,14 +319,14 @@ internal static class DossierEndpoints
         }
         catch (JsonException)
         {
-            return (null, "The line is not a valid JSON object.");
+            return (null, Translatable("The line is not a valid JSON object."));
         }
     }
 }
 
 /// <summary>The result of saving a dossier.</summary>
 /// <param name="Changed">False if an identical version was already stored.</param>
-/// <param name="Faults">Descriptions of missing or invalid data, in French.</param>
+/// <param name="Faults">Descriptions of missing or invalid data, in the language of the request.</param>
 internal sealed record SavedDossierBody(bool Changed, ImmutableArray<string> Faults);
 
 /// <summary>A stored dossier and its alerts.</summary>
@@ -320,12 +349,15 @@ internal sealed record DossierBody(
     Guid? Certificate
 )
 {
-    public static DossierBody From(DossierInfo info) =>
+    public static DossierBody From(DossierInfo info, Language language) =>
         new(
             info.Record.Key,
             DossierLinks.GetUrl(info.Record.Key),
-            info.Record,
-            [.. info.Alerts.Select(AlertBody.From)],
+            info.Record with
+            {
+                Faults = DossierFaultTexts.Translate(info.Record.Faults, language),
+            },
+            [.. info.Alerts.Select(alert => AlertBody.From(alert, language))],
             info.SavedAt,
             info.NextLook,
             info.Certificate?.Id

@@ -59,11 +59,16 @@ internal static class LegacyPermitEndpoints
             .ProducesProblem(StatusCodes.Status404NotFound);
     }
 
-    private static IResult DownloadAlerts(Caller caller, PermitService permits, CancellationToken cancellationToken)
+    private static IResult DownloadAlerts(
+        HttpContext http,
+        Caller caller,
+        PermitService permits,
+        CancellationToken cancellationToken
+    )
     {
         var open = permits.OpenAlertsAsync(caller, cancellationToken).SelectMany(page => page);
         return Results.Stream(
-            output => AlertSheet.WriteAsync(open, output, cancellationToken),
+            output => AlertSheet.WriteAsync(open, http.GetStaffLanguage(), output, cancellationToken),
             Workbook.ContentType,
             AlertSheet.FileName
         );
@@ -87,6 +92,7 @@ internal static class LegacyPermitEndpoints
     ) => new($"{await permits.DeleteAlertsAsync(caller, cancellationToken)} alerts deleted!");
 
     private static async Task<IResult> DownloadReportAsync(
+        HttpContext http,
         Caller caller,
         PermitService permits,
         string year,
@@ -97,12 +103,15 @@ internal static class LegacyPermitEndpoints
     {
         if (!DateOnly.TryParseExact($"{year}-{month.PadLeft(2, '0')}", "yyyy-MM", out var reportMonth))
         {
-            throw new ProblemException(PermitProblems.ReportUnknown, "Specify a year and a month, such as 2026/1.");
+            throw new ProblemException(
+                PermitProblems.ReportUnknown,
+                Translatable("Specify a year and a month, such as 2026/1.")
+            );
         }
 
         var report = await permits.GetReportAsync(caller, group, reportMonth, cancellationToken);
         return Results.Stream(
-            output => ReportSheet.WriteAsync(report, output, cancellationToken),
+            output => ReportSheet.WriteAsync(report, http.GetStaffLanguage(), output, cancellationToken),
             Workbook.ContentType,
             ReportSheet.GetFileName(report.Report)
         );

@@ -27,17 +27,20 @@ internal static class MailPreviewEndpoint
     {
         if (format is not ("html" or "text"))
         {
-            return Problem.Invalid.ToResult(
-                new Dictionary<string, string[]> { ["format"] = ["Must be html or text."] }
+            throw new ProblemException(
+                new Dictionary<string, LocalizableText[]> { ["format"] = [Translatable("Must be html or text.")] }
             );
         }
 
         if (MailTemplates.Find(template) is not { } kind)
         {
-            return Problem.NotFound.ToResult($"There is no mail template '{template}'. Use one of: {TemplateNames}.");
+            return Problem.NotFound.ToResult(
+                Translatable("There is no mail template '{template}'. Use one of: {names}.", template, TemplateNames)
+            );
         }
 
-        var mail = templates.Render(kind.Name, kind.CreateExampleValues());
+        var language = http.GetLanguage("permit");
+        var mail = templates.Render(kind.Name, kind.CreateExampleValues(language), language);
         http.Response.Headers.ContentSecurityPolicy = ContentSecurityPolicy;
         return format == "html"
             ? Results.Text(mail.Html, MediaTypeNames.Text.Html, Encoding.UTF8)

@@ -127,6 +127,7 @@ internal sealed class PermitService(
         Caller caller,
         AlertSearch search,
         ListQuery query,
+        Language language,
         CancellationToken cancellationToken
     )
     {
@@ -134,7 +135,7 @@ internal sealed class PermitService(
         ValidateCode(search.Code);
         await audit.AddAccessAsync(caller);
         var page = await alerts.SearchAsync(search, query, time.GetUtcNow(), cancellationToken);
-        return page.Select(AlertBody.From);
+        return page.Select(alert => AlertBody.From(alert, language));
     }
 
     /// <summary>Returns all open alerts, page by page.</summary>
@@ -162,11 +163,8 @@ internal sealed class PermitService(
             {
                 throw new ProblemException(
                     Problem.Invalid,
-                    $"A comment has {MaxCommentLength} characters at most, and no NUL."
-                )
-                {
-                    French = $"Un commentaire compte au plus {MaxCommentLength} caractères, sans caractère nul.",
-                };
+                    Translatable("A comment can have at most {max} characters, and no NUL character.", MaxCommentLength)
+                );
             }
 
             var change = new ChangeAlert((AlertCode)code, caller.Name, body.Handled, body.Comment, body.SnoozedUntil);
@@ -234,7 +232,7 @@ internal sealed class PermitService(
         {
             throw new ProblemException(
                 PermitProblems.ReportUnknown,
-                "Reports are available only for months that have ended."
+                Translatable("Reports are available only for months that have ended.")
             );
         }
 
@@ -246,7 +244,10 @@ internal sealed class PermitService(
 
         var counts = await dossiers.CountAsync(cancellationToken);
         var department = counts.FirstOrDefault(count => count.Group.Id == group)
-            ?? throw new ProblemException(PermitProblems.ReportUnknown, "This department has no dossiers.");
+            ?? throw new ProblemException(
+                PermitProblems.ReportUnknown,
+                Translatable("This department has no dossiers.")
+            );
         await grains.GetReportGrain(new ReportKey(group, month)).ComputeAsync(department.Group.Label);
         return (await reports.ReadAsync(group, month, cancellationToken))!;
     }
@@ -295,7 +296,7 @@ internal sealed class PermitService(
                 ? grains.GetScheduleGrain(name).RunAsync()
                 : throw new ProblemException(
                     PermitProblems.ScheduleUnknown,
-                    $"Use one of: {string.Join(", ", PermitJobs.AllJobNames)}."
+                    Translatable("Use one of: {names}.", string.Join(", ", PermitJobs.AllJobNames))
                 )
         );
 
@@ -304,7 +305,7 @@ internal sealed class PermitService(
         if (code is { } given && !Enum.IsDefined(given))
         {
             var validCodes = string.Join(", ", Enum.GetValues<AlertCode>().Select(value => (int)value));
-            throw new ProblemException(Problem.Invalid, $"'code' must be one of {validCodes}.");
+            throw new ProblemException(Problem.Invalid, Translatable("'code' must be one of {codes}.", validCodes));
         }
     }
 

@@ -62,7 +62,10 @@ internal static class ReportEndpoints
         {
             throw new ProblemException(
                 Problem.Invalid,
-                $"'from' and 'until' must be months such as 2026-01, in order and at most {MaxMonths} months apart."
+                Translatable(
+                    "'from' and 'until' must be months such as 2026-01, in order and at most {max} months apart.",
+                    MaxMonths
+                )
             );
         }
 

@@ -18,11 +18,20 @@ internal static class ScheduleEndpoints
             .ProducesProblem(StatusCodes.Status404NotFound);
     }
 
-    private static Task<IReadOnlyList<ScheduleBody>> ListAsync(
+    private static async Task<IReadOnlyList<ScheduleBody>> ListAsync(
+        HttpContext http,
         Caller caller,
         PermitService permits,
         CancellationToken cancellationToken
-    ) => permits.ListSchedulesAsync(caller, cancellationToken);
+    )
+    {
+        var language = http.GetStaffLanguage();
+        var schedules = await permits.ListSchedulesAsync(caller, cancellationToken);
+        return [.. schedules.Select(schedule => schedule with { Runs = [.. schedule.Runs.Select(TranslateError)] })];
+
+        ScheduleRun TranslateError(ScheduleRun run) =>
+            run.Error is null ? run : run with { Error = language.Translate(RunErrorTexts.Describe(run.Error)) };
+    }
 
     private static async Task<IResult> RunAsync(Caller caller, PermitService permits, string name) =>
         Results.Accepted("/api/schedules", new StartedRunBody(await permits.RunScheduleAsync(caller, name)));

@@ -23,7 +23,7 @@ internal static class PrintBodies
     private static readonly Problem s_invalid = new(
         "invalid",
         StatusCodes.Status422UnprocessableEntity,
-        "The request contains invalid values."
+        Translatable("The request contains invalid values.")
     );
 
     /// <summary>Deserializes and validates the request body.</summary>
@@ -36,7 +36,7 @@ internal static class PrintBodies
                 if (!RequestBodies.GetCharset(http).TryConvertBody(body, out var utf8))
                 {
                     throw CreateValidationException(
-                        new PrintValidationError(["body"], Charset.UnreadableMessage, "json_invalid")
+                        new PrintValidationError(["body"], Charset.UnreadableMessage.English, "json_invalid")
                     );
                 }
 

@@ -1,266 +1,186 @@
-using Microsoft.AspNetCore.Mvc;
-
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// The errors of the print service, in English and Russian. Errors from the legacy API keep their exact wording,
-/// including spelling mistakes.
+/// The errors of the print service. Errors from the legacy API keep their exact English and Russian wording, including
+/// spelling mistakes.
 /// </summary>
 /// <remarks>
 /// Legacy routes return no error code, so the print page recognises some errors by a phrase of their English message,
-/// such as "too many files". Check web/src/print/api.ts before you reword one.
+/// such as "too many files". Check web/src/print/problems.ts before you reword one.
 /// </remarks>
 internal static class PrintProblems
 {
-    /// <summary>The problem details key under which an error can carry its own Russian message.</summary>
-    private const string RussianMessageKey = "ru";
-
-    private static readonly Dictionary<string, string> s_russianMessagesByCode = new(StringComparer.Ordinal)
-    {
-        [Problem.Malformed.Code] = "Запрос не удалось прочитать",
-        [Problem.Unauthenticated.Code] = "Нужен действительный токен",
-        [Problem.MissingScope.Code] = "У токена нет нужного права",
-        [Problem.NotFound.Code] = "Здесь ничего нет",
-        [Problem.MethodNotAllowed.Code] = "Метод не поддерживается",
-        [Problem.RequestTimeout.Code] = "Запрос не был передан вовремя",
-        [Problem.TooLarge.Code] = "Запрос слишком велик",
-        [Problem.UnsupportedType.Code] = "Неподдерживаемый тип данных",
-        [Problem.TooManyAttempts.Code] = "Слишком много неверных попыток, попробуйте позже",
-        [Problem.Unavailable.Code] = "Сервис временно недоступен, попробуйте ещё раз",
-    };
+    private static readonly Dictionary<string, Problem> s_problemsByCode = new(StringComparer.Ordinal);
 
     public static readonly Problem UnknownMember = Create(
         "member_unknown",
         404,
-        "User not found",
-        "Пользователь не найден"
+        TranslatableIn("print member", "User not found")
     );
     public static readonly Problem DuplicateMembers = Create(
         "members_duplicate",
         400,
-        "Duplicates by union_numbers or student_numbers",
-        "Один или более пользователей в списке не являются уникальными"
+        Translatable("Duplicates by union_numbers or student_numbers")
     );
     public static readonly Problem NotAMember = Create(
         "member_none",
         403,
-        "User is not found in trade union list",
-        "Отсутствует членство в профсоюзе"
+        Translatable("User is not found in trade union list")
     );
     public static readonly Problem NoPinAvailable = Create(
         "pin_none_free",
         500,
-        "Can not generate PIN. Too many users?",
-        "Ошибка генерации ПИН-кода"
+        Translatable("Can not generate PIN. Too many users?")
     );
-    public static readonly Problem UnknownPin = Create("pin_unknown", 404, "Pin not found", "ПИН не найден");
+    public static readonly Problem UnknownPin = Create("pin_unknown", 404, Translatable("Pin not found"));
     public static readonly Problem SurnameNeeded = Create(
         "surname_needed",
         429,
-        "Too many wrong PINs were entered across all users. Add the owner's surname to the PIN, or try again later.",
-        "Слишком много неверных ПИН-кодов: укажите также фамилию владельца или попробуйте позже"
+        Translatable(
+            "Too many wrong PINs were entered across all users. Add the owner's surname to the PIN, or try "
+                + "again later."
+        )
     );
-    public static readonly Problem NoFileReceived = Create(
-        "file_missing",
-        400,
-        "No file was recieved",
-        "Файл не получен"
-    );
+    public static readonly Problem NoFileReceived = Create("file_missing", 400, Translatable("No file was recieved"));
     public static readonly Problem UnsupportedType = Create(
         "file_type",
         415,
-        "Files of this type are not allowed",
-        "Неподдерживаемый формат файла"
+        Translatable("Files of this type are not allowed")
     );
     public static readonly Problem AlreadyUploaded = Create(
         "file_uploaded",
         415,
-        "File has been already uploaded",
-        "Файл уже загружен"
+        Translatable("File has been already uploaded")
     );
-    public static readonly Problem Corrupted = Create("file_corrupted", 415, "File is corrupted", "Файл повреждён");
+    public static readonly Problem Corrupted = Create("file_corrupted", 415, Translatable("File is corrupted"));
     public static readonly Problem Truncated = Create(
         "file_truncated",
         415,
-        "File is corrupted: its end is missing, download it again",
-        "Файл повреждён: он скачан не до конца, скачайте его заново"
+        Translatable("File is corrupted: its end is missing, download it again")
     );
     public static readonly Problem FormatUnknown = Create(
         "file_format",
         415,
-        "This kind of file cannot be printed",
-        "Такие файлы не печатаются"
+        Translatable("This kind of file cannot be printed")
     );
     public static readonly Problem NotConverted = Create(
         "file_not_converted",
         415,
-        "The file cannot be converted: it is damaged, has a password, or is too complex. Send it as a PDF.",
-        "Файл не удалось преобразовать: он повреждён, защищён паролем или слишком сложен. Отправьте его в формате PDF."
+        Translatable(
+            "The file cannot be converted: it is damaged, has a password, or is too complex. Send it as a PDF."
+        )
     );
     public static readonly Problem UnknownPrinter = Create(
         "printer_unknown",
         404,
-        "This printer address was revoked or does not exist. Create a new one on the print page.",
-        "Такого адреса принтера нет"
+        Translatable("This printer address was revoked or does not exist. Create a new one on the print page.")
     );
     public static readonly Problem TooManyPrinters = Create(
         "printers_too_many",
         409,
-        "This member has too many printer addresses. Revoke one, or ask the staff to revoke them all.",
-        "Слишком много адресов принтера"
+        Translatable("This member has too many printer addresses. Revoke one, or ask the staff to revoke them all.")
     );
     public static readonly Problem MailAddressInvalid = Create(
         "mail_address_invalid",
         400,
-        "This is not a valid email address.",
-        "Неверный адрес электронной почты"
+        Translatable("This is not a valid email address.")
     );
     public static readonly Problem MailCodeInvalid = Create(
         "mail_code_invalid",
         400,
-        "The code is wrong or no longer valid.",
-        "Код неверен или больше не действует"
+        Translatable("The code is wrong or no longer valid.")
     );
     public static readonly Problem TooManyMailCodes = Create(
         "mail_codes_too_many",
         429,
-        "Too many codes were requested. Try again tomorrow.",
-        "Запрошено слишком много кодов, попробуйте завтра"
+        Translatable("Too many codes were requested. Try again tomorrow.")
     );
     public static readonly Problem NotUploaded = Create(
         "file_absent",
         415,
-        "File has not been uploaded yet",
-        "Файл не загружен"
+        Translatable("File has not been uploaded yet")
     );
     public static readonly Problem TooLarge = Create(
         "file_too_large",
         413,
-        "Content too large",
-        "Размер файла превышает максимально допустимый"
+        TranslatableIn("file size", "Content too large")
     );
     public static readonly Problem TooManySheets = Create(
         "file_too_long",
         413,
-        "Content too large",
-        "Количество запрошенных страниц превышает допустимое число"
+        TranslatableIn("number of sheets", "Content too large")
     );
     public static readonly Problem NoSuchPage = Create(
         "page_unknown",
         416,
-        "Invalid format",
-        "Количество запрошенных страниц превышает их количество в файле"
+        TranslatableIn("page range", "Invalid format")
     );
     public static readonly Problem InvalidFileName = Create(
         "file_name",
         422,
-        "Unprocessable file instance",
-        "Необрабатываемый экземпляр файла"
+        Translatable("Unprocessable file instance")
     );
-    public static readonly Problem FilesNotFound = Create("files_unknown", 404, "File not found", "Файл не найден");
-    public static readonly Problem UnknownQr = Create(
-        "qr_unknown",
-        400,
-        "Terminal not found by QR",
-        "QR-код не найден"
+    public static readonly Problem FilesNotFound = Create(
+        "files_unknown",
+        404,
+        TranslatableIn("print file", "File not found")
     );
+    public static readonly Problem UnknownQr = Create("qr_unknown", 400, Translatable("Terminal not found by QR"));
     public static readonly Problem UnknownTerminal = Create(
         "terminal_unknown",
         400,
-        "Terminal not found by token",
-        "Токен не найден"
+        Translatable("Terminal not found by token")
     );
     public static readonly Problem TerminalFull = Create(
         "terminal_full",
         503,
-        "The terminal's queue is full. Try again later.",
-        "Терминал занят, попробуйте позже",
-        "La borne a trop de travaux en attente. Réessayez plus tard."
+        Translatable("The terminal's queue is full. Try again later.")
     );
     public static readonly Problem NoSheetsLeft = Create(
         "quota_exceeded",
         403,
-        "The monthly sheet quota is used up",
-        "Лимит листов на этот месяц исчерпан"
+        Translatable("The monthly sheet quota is used up")
     );
     public static readonly Problem StorageQuotaExceeded = Create(
         "files_too_many",
         413,
-        "You have too many files stored here. Delete some, or wait until the oldest expire.",
-        "У вас здесь уже слишком много файлов: удалите ненужные или подождите, пока старые будут удалены"
+        Translatable("You have too many files stored here. Delete some, or wait until the oldest expire.")
     );
     public static readonly Problem JobAlreadyReceived = Create(
         "job_taken",
         409,
-        "The terminal has already received this job",
-        "Терминал уже получил это задание"
+        Translatable("The terminal has already received this job")
     );
-    public static readonly Problem NoJob = Create(
-        "job_unknown",
-        404,
-        "This file is not being printed",
-        "Этот файл сейчас не печатается",
-        "Ce fichier n’est pas en cours d’impression."
-    );
+    public static readonly Problem NoJob = Create("job_unknown", 404, Translatable("This file is not being printed"));
     public static readonly Problem TerminalAlreadyConnected = Create(
         "token_used",
         409,
-        "This terminal is already connected",
-        "Этот терминал уже подключён"
+        Translatable("This terminal is already connected")
     );
     public static readonly Problem UnknownPairing = Create(
         "pairing_unknown",
         404,
-        "No kiosk shows this code",
-        "Такого кода нет ни на одном терминале"
+        Translatable("No print terminal shows this code")
     );
     public static readonly Problem NotTheOwner = Create(
         "file_foreign",
         403,
-        "Only the file's owner may delete it",
-        "Удалить файл может только его владелец"
+        Translatable("Only the file's owner may delete it")
     );
     public static readonly Problem UpgradeRequired = Create(
         "upgrade_required",
         426,
-        "This route requires a WebSocket connection",
-        "Терминалы подключаются здесь по websocket"
+        Translatable("This route requires a WebSocket connection")
     );
 
-    /// <summary>
-    /// Returns an error's Russian message: its custom one if set, otherwise the default for its error code.
-    /// </summary>
-    public static string GetRussianMessage(ProblemDetails problem)
-    {
-        if (problem.Extensions.TryGetValue(RussianMessageKey, out var extension) && extension is string message)
-        {
-            return message;
-        }
-
-        if (
-            problem.Extensions.TryGetValue("code", out var value)
-            && value is string code
-            && s_russianMessagesByCode.TryGetValue(code, out var defaultMessage)
-        )
-        {
-            return defaultMessage;
-        }
-
-        return "Ошибка на сервере";
-    }
-
-    /// <summary>Creates an error response with custom English and Russian messages.</summary>
-    public static IResult ToResult(this Problem problem, string english, string russian)
-    {
-        var details = problem.ToDetails(english);
-        details.Extensions[RussianMessageKey] = russian;
-        return Results.Problem(details);
-    }
+    /// <summary>Returns the print problem with the given code, or null if there is none.</summary>
+    public static Problem? Find(string code) => s_problemsByCode.GetValueOrDefault(code);
 
     public static PrintResult CreateUnknownPinResult(string pin) =>
-        new(UnknownPin, pin.Length == 0 ? null : $"Pin {pin} not found");
+        new(UnknownPin, pin.Length == 0 ? null : Translatable("Pin {pin} not found", pin));
 
-    public static PrintResult CreateFilesNotFoundResult(int count) => new(FilesNotFound, $"{count} file(s) not found");
+    public static PrintResult CreateFilesNotFoundResult(int count) =>
+        new(FilesNotFound, Translatable("{number} file(s) not found", count));
 
     public static PrintResult Create(PrintFileStatus status, string pin, PrintingOptions options) =>
         status switch
@@ -270,8 +190,7 @@ internal static class PrintProblems
             PrintFileStatus.NoSuchPage => new(NoSuchPage),
             PrintFileStatus.TooManySheets => new(
                 TooManySheets,
-                $"Content too large, count of page: {options.MaxPageCount} is allowed",
-                $"Количество запрошенных страниц превышает допустимое число: {options.MaxPageCount}"
+                Translatable("Content too large, count of page: {max} is allowed", options.MaxPageCount)
             ),
             _ => throw new ArgumentOutOfRangeException(nameof(status), status, message: null),
         };
@@ -281,26 +200,32 @@ internal static class PrintProblems
     public static PrintResult QuotaExceeded(int? limit, long? left) =>
         new(
             NoSheetsLeft,
-            $"{limit} sheets a month are allowed{(left is null ? "" : $", {left} are left")}",
-            $"В месяц разрешено листов: {limit}{(left is null ? "" : $", осталось: {left}")}"
+            left is null
+                ? Translatable("{limit} sheets a month are allowed", limit)
+                : Translatable("{limit} sheets a month are allowed, {left} are left", limit, left)
         );
 
     public static PrintResult SizeExceeded(PrintingOptions options) =>
-        new(
-            TooLarge,
-            $"Content too large, {options.MaxSize} bytes allowed",
-            $"Размер файла превышает максимально допустимый: {options.MaxSize}"
-        );
+        new(TooLarge, Translatable("Content too large, {max} bytes allowed", options.MaxSize));
 
-    public static IResult TypeRefused(PrintingOptions options, string? type) =>
-        UnsupportedType.ToResult(
-            $"Only {string.Join(", ", options.ContentTypes)} files allowed, but {type ?? "nothing"} was recieved",
-            $"Неподдерживаемый формат файла. Допустимые: {string.Join(", ", options.ContentTypes)}"
-        );
-
-    private static Problem Create(string code, int status, string english, string russian, string? french = null)
+    /// <summary>Creates the error for a legacy upload with a content type that is not allowed.</summary>
+    public static IResult TypeRefused(PrintingOptions options, string? type)
     {
-        s_russianMessagesByCode[code] = russian;
-        return new Problem(code, status, english, french);
+        var allowed = string.Join(", ", options.ContentTypes);
+        var detail = type is null
+            ? Translatable("Only {allowed} files allowed, but nothing was recieved", allowed)
+            : Translatable("Only {allowed} files allowed, but {type} was recieved", allowed, type);
+        var details = UnsupportedType.ToDetails(detail);
+
+        // The legacy API's Russian message does not name the received type, so it is not a translation of the detail.
+        LegacyErrorShape.SetRussianSource(details, Translatable("Unsupported file type. Allowed: {allowed}", allowed));
+        return Results.Problem(details);
+    }
+
+    private static Problem Create(string code, int status, LocalizableText title)
+    {
+        var problem = new Problem(code, status, title);
+        s_problemsByCode[code] = problem;
+        return problem;
     }
 }

@@ -33,23 +33,20 @@ internal sealed partial class PrintService
                 );
                 if (member.Surname.Length == 0 || (member.UnionNumber ?? member.StudentNumber) is null)
                 {
-                    throw new ProblemException(Problem.Invalid, "Give a surname and at least one number.")
-                    {
-                        French = "Indiquez un nom et au moins un numéro.",
-                        Russian = "Укажите фамилию и хотя бы один номер.",
-                    };
+                    throw new ProblemException(
+                        Problem.Invalid,
+                        Translatable("Enter a surname and at least one number.")
+                    );
                 }
 
                 ProblemException.ThrowIfInvalid(body);
                 var id = await members.AddAsync(member, cancellationToken)
                     ?? throw new ProblemException(
                         Problem.Conflict,
-                        "Another member already has this number. Check the number, or search the list for it."
-                    )
-                    {
-                        French = "Un membre a déjà ce numéro. Vérifiez-le, ou cherchez-le dans la liste.",
-                        Russian = "Пользователь с таким номером уже есть. Проверьте номер или найдите его в списке.",
-                    };
+                        Translatable(
+                            "Another member already has this number. Check the number, or search the list for it."
+                        )
+                    );
                 var withQuota = await WithQuotasAsync(
                     [new(id, member.Surname, member.UnionNumber, member.StudentNumber)],
                     cancellationToken
@@ -106,23 +103,18 @@ internal sealed partial class PrintService
                 var months = await quotas.ListAsync([id], organisation.Zone, cancellationToken);
                 if (months[0].GetLimit(options.Value) is null)
                 {
-                    throw new ProblemException(Problem.Conflict, "This member prints without a limit. Set one first.")
-                    {
-                        French = "Ce membre imprime sans limite. Fixez-en d’abord une.",
-                        Russian = "Этот пользователь печатает без лимита. Сначала задайте лимит.",
-                    };
+                    throw new ProblemException(
+                        Problem.Conflict,
+                        Translatable("This member has no sheet limit. Set one first.")
+                    );
                 }
 
                 if (!await grains.GetPrintQuotaGrain(id).GrantAsync(body.Id ?? Guid.NewGuid(), body.Sheets))
                 {
                     throw new ProblemException(
                         Problem.Conflict,
-                        "The member does not have that many sheets left. Deduct fewer."
-                    )
-                    {
-                        French = "Il ne reste pas autant de feuilles à ce membre. Retirez-en moins.",
-                        Russian = "У пользователя не осталось столько листов. Спишите меньше.",
-                    };
+                        Translatable("The member does not have that many sheets left. Deduct fewer.")
+                    );
                 }
             },
             cancellationToken
@@ -177,11 +169,7 @@ internal sealed partial class PrintService
         {
             if (member is null)
             {
-                throw new ProblemException(Problem.NotFound, "This member is not in the list any more.")
-                {
-                    French = "Ce membre n’est plus dans la liste.",
-                    Russian = "Этого пользователя больше нет в списке.",
-                };
+                throw new ProblemException(Problem.NotFound, Translatable("This member is no longer in the list."));
             }
 
             await act();

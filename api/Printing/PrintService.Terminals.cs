@@ -41,14 +41,10 @@ internal sealed partial class PrintService
             {
                 throw new ProblemException(
                     PrintProblems.UnknownPairing,
-                    "No kiosk shows this code. Check the kiosk's screen again: codes expire after a few minutes."
-                )
-                {
-                    French =
-                        "Aucune borne n’affiche ce code. Regardez de nouveau son écran : un code n’est valable que quelques minutes.",
-                    Russian =
-                        "Такого кода нет ни на одном киоске. Посмотрите на экран ещё раз: код действует лишь несколько минут.",
-                };
+                    Translatable(
+                        "No print terminal shows this code. Check its screen again: codes expire after a few minutes."
+                    )
+                );
             }
 
             return name;
@@ -148,16 +144,8 @@ internal sealed partial class PrintService
         caller.EnsureScope(Scopes.PrintTerminalService);
         if (from.Year < 1970 || to <= from || to.DayNumber - from.DayNumber > MaxStatisticsDays)
         {
-            throw new ProblemException(
-                new(StringComparer.Ordinal)
-                {
-                    ["to"] = ["Choose a period that ends after it begins and is at most ten years long."],
-                }
-            )
-            {
-                French = "Choisissez une période dont la fin suit le début, de dix ans au plus.",
-                Russian = "Выберите период не длиннее десяти лет, конец которого не раньше начала.",
-            };
+            var error = Translatable("Choose a period that ends after it begins and is at most ten years long.");
+            throw new ProblemException(new Dictionary<string, LocalizableText[]> { ["to"] = [error] });
         }
 
         if (by is PrintSumBy.Member)
@@ -208,12 +196,8 @@ internal sealed partial class PrintService
         )
         ?? throw new ProblemException(
             Problem.NotFound,
-            "There is no terminal with this id. Look it up in the list of terminals."
-        )
-        {
-            French = "Cette borne n’existe pas ou plus. Consultez la liste des bornes.",
-            Russian = "Такого терминала нет. Откройте список терминалов.",
-        };
+            Translatable("This print terminal does not exist. Check the list of terminals.")
+        );
 
     private async Task<TerminalBody> DescribeTerminalAsync(ApiToken token)
     {
@@ -233,12 +217,8 @@ internal sealed partial class PrintService
         {
             throw new ProblemException(
                 Problem.MissingScope,
-                "This terminal's token has other uses too. Ask an administrator."
-            )
-            {
-                French = "Le jeton de cette borne a aussi d’autres usages. Adressez-vous à un administrateur.",
-                Russian = "Токен этого терминала используется и для других целей. Обратитесь к администратору.",
-            };
+                Translatable("This print terminal's API key has other permissions too. Ask an administrator.")
+            );
         }
     }
 
@@ -246,16 +226,8 @@ internal sealed partial class PrintService
     {
         if (!TokenService.IsValidName(name))
         {
-            throw new ProblemException(
-                new(StringComparer.Ordinal)
-                {
-                    ["name"] = [$"Enter a name of 1 to {TokenService.MaxNameLength} characters on one line."],
-                }
-            )
-            {
-                French = $"Donnez un nom de 1 à {TokenService.MaxNameLength} caractères, sur une ligne.",
-                Russian = $"Введите название в одну строку, от 1 до {TokenService.MaxNameLength} символов.",
-            };
+            var error = Translatable("Enter a name of 1 to {max} characters on one line.", TokenService.MaxNameLength);
+            throw new ProblemException(new Dictionary<string, LocalizableText[]> { ["name"] = [error] });
         }
     }
 

@@ -127,7 +127,7 @@ internal sealed partial class PrintService(
         return await audit.DoAsync(caller, Scopes.PrintUserDelete, about, async () =>
             await members.DeleteAsync(number, cancellationToken)
                 ? true
-                : throw new ProblemException(Problem.NotFound, "No member has this number.")
+                : throw new ProblemException(Problem.NotFound, Translatable("No member has this number."))
         );
     }
 

@@ -6,7 +6,7 @@ internal static class HttpContextExtensions
     public static async Task WriteProblemAsync(
         this HttpContext context,
         Problem problem,
-        string? detail = null,
+        LocalizableText? detail = null,
         params (string Name, object? Value)[] members
     )
     {

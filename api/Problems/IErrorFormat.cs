@@ -6,5 +6,7 @@ namespace Actors.Api.Problems;
 internal interface IErrorFormat
 {
     /// <summary>Writes the error body. The status code is already set.</summary>
-    ValueTask WriteAsync(HttpContext context, ProblemDetails problem);
+    /// <param name="problem">The error in English, because existing clients may compare its wording.</param>
+    /// <param name="text">The untranslated detail, or else the title.</param>
+    ValueTask WriteAsync(HttpContext context, ProblemDetails problem, LocalizableText text);
 }

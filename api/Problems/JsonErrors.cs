@@ -8,7 +8,7 @@ internal static partial class JsonErrors
     private const int MaxPathLength = 199;
 
     /// <summary>Returns the missing properties or the location of the error, or null if neither is known.</summary>
-    public static string? Describe(JsonException? exception)
+    public static LocalizableText? Describe(JsonException? exception)
     {
         if (exception is null)
         {
@@ -18,7 +18,7 @@ internal static partial class JsonErrors
         var missing = MissingPropertiesRegex().Match(exception.Message);
         if (missing.Success)
         {
-            return $"The body lacks {missing.Groups["names"].Value}.";
+            return Translatable("The body lacks {names}.", missing.Groups["names"].Value);
         }
 
         if (exception.Path is not { Length: > 0 and <= MaxPathLength } path)
@@ -26,8 +26,9 @@ internal static partial class JsonErrors
             return null;
         }
 
-        var hint = exception.Message == TimeConverter.FormatHint ? $" {TimeConverter.FormatHint}" : "";
-        return $"The body is invalid at {path}.{hint}";
+        return exception.Message == TimeConverter.FormatHint.English
+            ? Translatable("The body is invalid at {path}. {hint}", path, TimeConverter.FormatHint)
+            : Translatable("The body is invalid at {path}.", path);
     }
 
     /// <summary>Matches "… was missing required properties including: 'origin', 'summary'."</summary>

@@ -5,43 +5,69 @@ namespace Actors.Api.Problems;
 /// <summary>An RFC 9457 problem type. The static members are the types that all routes share.</summary>
 /// <param name="Code">The stable, machine-readable error code.</param>
 /// <param name="Title">The human-readable summary.</param>
-/// <param name="French">The French title, for problems that appear in the console.</param>
-/// <param name="Russian">The Russian title, for problems that appear on the printing pages.</param>
-internal sealed record Problem(string Code, int Status, string Title, string? French = null, string? Russian = null)
+internal sealed record Problem(string Code, int Status, LocalizableText Title)
 {
-    public static readonly Problem Malformed = new("malformed", 400, "The request could not be read.");
-    public static readonly Problem Invalid = new("invalid", 400, "The request has values that are not allowed.");
-    public static readonly Problem Unauthenticated = new("unauthenticated", 401, "A valid token is needed.");
-    public static readonly Problem MissingScope = new("missing_scope", 403, "The token lacks a scope.");
-    public static readonly Problem Forbidden = new("forbidden", 403, "This is not allowed.");
-    public static readonly Problem NotFound = new("not_found", 404, "The resource was not found.");
+    public static readonly Problem Malformed = new("malformed", 400, Translatable("The request could not be read."));
+    public static readonly Problem Invalid = new(
+        "invalid",
+        400,
+        Translatable("The request has values that are not allowed.")
+    );
+    public static readonly Problem Unauthenticated = new(
+        "unauthenticated",
+        401,
+        Translatable("A valid token is needed.")
+    );
+    public static readonly Problem MissingScope = new("missing_scope", 403, Translatable("The token lacks a scope."));
+    public static readonly Problem Forbidden = new("forbidden", 403, Translatable("This is not allowed."));
+    public static readonly Problem NotFound = new("not_found", 404, Translatable("The resource was not found."));
     public static readonly Problem MethodNotAllowed = new(
         "method_not_allowed",
         405,
-        "The resource does not support this HTTP method."
+        Translatable("The resource does not support this HTTP method.")
     );
-    public static readonly Problem NotAcceptable = new("not_acceptable", 406, "No accepted media type is available.");
+    public static readonly Problem NotAcceptable = new(
+        "not_acceptable",
+        406,
+        Translatable("No accepted media type is available.")
+    );
     public static readonly Problem RequestTimeout = new(
         "request_timeout",
         408,
-        "The request body was not received in time."
+        Translatable("The request body was not received in time.")
     );
-    public static readonly Problem Conflict = new("conflict", 409, "The request conflicts with the current state.");
-    public static readonly Problem Stale = new("stale", 412, "The version is out of date.");
-    public static readonly Problem TooLarge = new("too_large", 413, "The request is too large.");
-    public static readonly Problem UnsupportedType = new("unsupported_type", 415, "The content type is not supported.");
-    public static readonly Problem TooManyAttempts = new("too_many_misses", 429, "Too many failed attempts.");
+    public static readonly Problem Conflict = new(
+        "conflict",
+        409,
+        Translatable("The request conflicts with the current state.")
+    );
+    public static readonly Problem Stale = new("stale", 412, Translatable("The version is out of date."));
+    public static readonly Problem TooLarge = new("too_large", 413, Translatable("The request is too large."));
+    public static readonly Problem UnsupportedType = new(
+        "unsupported_type",
+        415,
+        Translatable("The content type is not supported.")
+    );
+    public static readonly Problem TooManyAttempts = new(
+        "too_many_misses",
+        429,
+        Translatable("Too many failed attempts.")
+    );
     public static readonly Problem HeadersTooLarge = new(
         "headers_too_large",
         431,
-        "The request headers are too large."
+        Translatable("The request headers are too large.")
     );
     public static readonly Problem Internal = new(
         "internal",
         500,
-        "An internal error occurred. Use the trace id to find it in the logs."
+        Translatable("An internal error occurred. Use the trace id to find it in the logs.")
     );
-    public static readonly Problem Unavailable = new("unavailable", 503, "The service is unavailable. Retry later.");
+    public static readonly Problem Unavailable = new(
+        "unavailable",
+        503,
+        Translatable("The service is unavailable. Retry later.")
+    );
     private const string TypePrefix = "urn:actors:problem:";
 
     private static readonly Problem[] s_all =
@@ -63,22 +89,23 @@ internal sealed record Problem(string Code, int Status, string Title, string? Fr
         Unavailable,
     ];
 
-    /// <summary>Creates the response body. <see cref="ProblemWriter"/> adds the trace id.</summary>
-    public ProblemDetails ToDetails(string? detail = null) => ApplyTo(new ProblemDetails { Detail = detail });
+    /// <summary>Creates the response body. <see cref="ProblemWriter"/> translates it and adds the trace id.</summary>
+    public ProblemDetails ToDetails(LocalizableText? detail = null)
+    {
+        var details = new ProblemDetails();
+        ApplyTo(details);
+        new ProblemTexts(Title, detail).AttachTo(details);
+        return details;
+    }
 
-    public IResult ToResult(string? detail = null) => Results.Problem(ToDetails(detail));
+    public IResult ToResult(LocalizableText? detail = null) => Results.Problem(ToDetails(detail));
 
-    public IResult ToResult(IDictionary<string, string[]> errors) =>
-        Results.Problem(ApplyTo(new HttpValidationProblemDetails(errors)));
-
-    public T ApplyTo<T>(T details)
-        where T : ProblemDetails
+    /// <summary>Sets the status, type and code of a response body.</summary>
+    public void ApplyTo(ProblemDetails details)
     {
         details.Status = Status;
-        details.Title = Title;
         details.Type = TypePrefix + Code;
         details.Extensions["code"] = Code;
-        return details;
     }
 
     /// <summary>Returns the generic problem for a status code that ASP.NET Core produced.</summary>

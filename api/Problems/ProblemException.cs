@@ -8,26 +8,23 @@ namespace Actors.Api.Problems;
 /// <param name="members">Extension members to add to the problem details.</param>
 internal sealed class ProblemException(
     Problem problem,
-    string? detail = null,
+    LocalizableText? detail = null,
     params (string Name, object? Value)[] members
-) : Exception(detail ?? problem.Title)
+) : Exception((detail ?? problem.Title).ToString())
 {
     /// <summary>Creates a validation problem.</summary>
     /// <param name="errors">The error messages by field name.</param>
-    public ProblemException(Dictionary<string, string[]> errors)
+    public ProblemException(Dictionary<string, LocalizableText[]> errors)
         : this(Problem.Invalid, errors.Values.First()[0], ("errors", errors)) { }
 
     public Problem Problem { get; } = problem;
 
-    public string? Detail { get; } = detail;
+    public LocalizableText? Detail { get; } = detail;
+
+    /// <summary>The most specific message: the detail, or else the title.</summary>
+    public LocalizableText Text => Detail ?? Problem.Title;
 
     public IReadOnlyList<(string Name, object? Value)> Members { get; } = members;
-
-    /// <summary>The French detail, for the console.</summary>
-    public string? French { get; init; }
-
-    /// <summary>The Russian detail, for the printing pages.</summary>
-    public string? Russian { get; init; }
 
     /// <summary>
     /// Validates the top-level properties of a request body, and throws if one is invalid. Use it for objects that
@@ -42,7 +39,7 @@ internal sealed class ProblemException(
                 results
                     .GroupBy(
                         result => JsonNamingPolicy.CamelCase.ConvertName(result.MemberNames.FirstOrDefault("")),
-                        result => result.ErrorMessage ?? ""
+                        result => ValidationMessages.Recognize(result.ErrorMessage ?? "")
                     )
                     .ToDictionary(errors => errors.Key, errors => errors.ToArray())
             );

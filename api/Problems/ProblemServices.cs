@@ -62,7 +62,9 @@ internal static class ProblemServices
                     context.Response.Headers.AcceptEncoding = "identity";
                     return context.WriteProblemAsync(
                         Problem.UnsupportedType,
-                        "Compressed request bodies are not supported. Send the body without Content-Encoding."
+                        Translatable(
+                            "Compressed request bodies are not supported. Send the body without Content-Encoding."
+                        )
                     );
                 }
 
@@ -70,7 +72,10 @@ internal static class ProblemServices
                 var bindsBody = context.GetEndpoint()?.Metadata.GetMetadata<IAcceptsMetadata>() is not null;
                 if (bindsBody && !HasKnownCharset(context.Request))
                 {
-                    return context.WriteProblemAsync(Problem.UnsupportedType, "Unknown charset. Send JSON as UTF-8.");
+                    return context.WriteProblemAsync(
+                        Problem.UnsupportedType,
+                        Translatable("Unknown charset. Send JSON as UTF-8.")
+                    );
                 }
 
                 return next(context);

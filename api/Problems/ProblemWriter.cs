@@ -3,6 +3,7 @@ using System.Net.Mime;
 using Microsoft.AspNetCore.Diagnostics;
 using Microsoft.AspNetCore.Http.Metadata;
 using Microsoft.AspNetCore.Mvc;
+using Microsoft.Net.Http.Headers;
 
 namespace Actors.Api.Problems;
 
@@ -22,7 +23,8 @@ internal sealed class ProblemWriter(
     {
         var http = context.HttpContext;
         var problem = context.ProblemDetails;
-        FillInDetails(http, problem);
+        var texts = ResolveProblem(http, problem);
+        AddDiagnostics(http, problem);
         if (HttpMethods.IsHead(http.Request.Method))
         {
             return;
@@ -30,18 +32,20 @@ internal sealed class ProblemWriter(
 
         if (SmallPage.IsBrowserNavigation(http))
         {
-            await SmallPage
-                .CreateError(http, http.Response.StatusCode, problem.Detail ?? problem.Title ?? "")
-                .ExecuteAsync(http);
+            await SmallPage.CreateError(http, http.Response.StatusCode, texts.Detail ?? texts.Title).ExecuteAsync(http);
             return;
         }
 
         if (FindErrorFormat(http) is { } shape)
         {
-            await shape.WriteAsync(http, problem);
+            Translate(problem, texts, Language.English);
+            await shape.WriteAsync(http, problem, texts.Detail ?? texts.Title);
             return;
         }
 
+        // Programs rarely state a language, and have always received their errors in English.
+        Translate(problem, texts, http.FindRequestedLanguage(area: null) ?? Language.English);
+        http.Response.Headers.Append(HeaderNames.Vary, RequestLanguage.VaryHeaders);
         await http.Response.WriteAsJsonAsync(
             problem,
             problem.GetType(),
@@ -63,57 +67,87 @@ internal sealed class ProblemWriter(
                 ?.Shape;
     }
 
-    private static void FillInDetails(HttpContext http, ProblemDetails problem)
+    /// <summary>Sets the status, type, code and extension members of the response, and returns its texts.</summary>
+    private static ProblemTexts ResolveProblem(HttpContext http, ProblemDetails problem)
     {
-        var status = problem.Status ?? http.Response.StatusCode;
-        if (problem is HttpValidationProblemDetails { Errors.Count: > 0 } validation)
-        {
-            validation.Errors = validation.Errors.ToDictionary(
-                error => ToJsonPath(error.Key),
-                error => error.Value,
-                StringComparer.Ordinal
-            );
-        }
-
         var handlerFeature = http.Features.Get<IExceptionHandlerFeature>();
         var exception = handlerFeature?.Error;
+        var jsonError = (exception as BadHttpRequestException)?.InnerException as JsonException;
+        var texts = ProblemTexts.DetachFrom(problem);
         if (exception is ProblemException rejection)
         {
-            rejection.Problem.ApplyTo(problem).Detail = rejection.Detail;
+            rejection.Problem.ApplyTo(problem);
+            texts = new ProblemTexts(rejection.Problem.Title, rejection.Detail);
             foreach (var (name, value) in rejection.Members)
             {
                 problem.Extensions[name] = value;
             }
         }
 
-        if (exception is ListQueryException query)
-        {
-            Problem.Invalid.ApplyTo(problem).Detail = query.Message;
-        }
-
-        var jsonError = (exception as BadHttpRequestException)?.InnerException as JsonException;
-        if (!problem.Extensions.ContainsKey("code"))
+        if (texts is null)
         {
             var reportsInvalid =
                 handlerFeature?.Endpoint?.Metadata.GetMetadata<ReportBindingErrorsAsInvalid>() is not null;
-            var isInvalid = problem is HttpValidationProblemDetails || (jsonError is not null && reportsInvalid);
-            var problemType = isInvalid ? Problem.Invalid : Problem.FromStatus(status);
-            problemType.ApplyTo(problem);
+            var isInvalid =
+                problem is HttpValidationProblemDetails
+                || exception is ListQueryException
+                || (jsonError is not null && reportsInvalid);
+            var type = isInvalid ? Problem.Invalid : Problem.FromStatus(problem.Status ?? http.Response.StatusCode);
+            type.ApplyTo(problem);
+            texts = new ProblemTexts(type.Title, (exception as ListQueryException)?.Text);
         }
 
         // For a JSON error, report only where it occurred. The JSON path comes from the caller's own input, so it
         // reveals no internals.
-        problem.Detail ??= JsonErrors.Describe(jsonError);
-        if (problem is HttpValidationProblemDetails { Errors: var errors })
+        var detail = texts.Detail ?? JsonErrors.Describe(jsonError) ?? FindFirstValidationError(problem);
+        if (problem.Status is StatusCodes.Status400BadRequest)
         {
-            problem.Detail ??= errors.Values.FirstOrDefault()?.FirstOrDefault();
+            detail ??= DescribeQueryErrors(http);
         }
 
-        if (status is StatusCodes.Status400BadRequest)
+        return texts with
         {
-            problem.Detail ??= DescribeQueryErrors(http);
+            Detail = detail,
+        };
+    }
+
+    private static LocalizableText? FindFirstValidationError(ProblemDetails problem) =>
+        (problem as HttpValidationProblemDetails)?.Errors.Values.FirstOrDefault() is [var first, ..]
+            ? ValidationMessages.Recognize(first)
+            : null;
+
+    private static void Translate(ProblemDetails problem, ProblemTexts texts, Language language)
+    {
+        problem.Title = language.Translate(texts.Title);
+        problem.Detail = texts.Detail is null ? null : language.Translate(texts.Detail);
+        if (problem is HttpValidationProblemDetails validation)
+        {
+            validation.Errors = validation.Errors.ToDictionary(
+                error => ToJsonPath(error.Key),
+                error => error.Value.Select(ValidationMessages.Recognize).Select(language.Translate).ToArray(),
+                StringComparer.Ordinal
+            );
         }
 
+        foreach (var (name, value) in problem.Extensions.ToList())
+        {
+            problem.Extensions[name] = value switch
+            {
+                LocalizableText text => language.Translate(text),
+                Dictionary<string, LocalizableText[]> errors => errors.ToDictionary(
+                    error => error.Key,
+                    error => Array.ConvertAll(error.Value, language.Translate),
+                    StringComparer.Ordinal
+                ),
+                _ => value,
+            };
+        }
+    }
+
+    /// <summary>Adds the trace id, and the headers that tell the client how to continue.</summary>
+    private static void AddDiagnostics(HttpContext http, ProblemDetails problem)
+    {
+        var status = problem.Status;
         problem.Extensions["traceId"] = Activity.Current?.Id ?? http.TraceIdentifier;
         if (status is StatusCodes.Status408RequestTimeout)
         {
@@ -128,7 +162,7 @@ internal sealed class ProblemWriter(
     }
 
     /// <summary>Describes unparsable query parameters, which ASP.NET Core rejects without an explanation.</summary>
-    private static string? DescribeQueryErrors(HttpContext http)
+    private static LocalizableText? DescribeQueryErrors(HttpContext http)
     {
         var errors = http.GetEndpoint()
             ?.Metadata.GetOrderedMetadata<IParameterBindingMetadata>()
@@ -140,22 +174,22 @@ internal sealed class ProblemWriter(
                     http.Request.Query[parameter.Name].ToString()
                 )
             )
-            .OfType<string>();
-        var text = errors is null ? "" : string.Join(' ', errors);
-        return text.Length > 0 ? text : null;
+            .OfType<LocalizableText>()
+            .ToList();
+        return errors is { Count: > 0 } ? JoinSentences(errors) : null;
     }
 
-    private static string? DescribeParseError(string name, Type type, string text)
+    private static LocalizableText? DescribeParseError(string name, Type type, string text)
     {
         var valueType = Nullable.GetUnderlyingType(type) ?? type;
         if (valueType == typeof(int) && !int.TryParse(text, NumberStyles.Integer, CultureInfo.InvariantCulture, out _))
         {
-            return $"{name} must be a whole number.";
+            return Translatable("{name} must be a whole number.", name);
         }
 
         if (valueType == typeof(bool) && !bool.TryParse(text, out _))
         {
-            return $"{name} must be true or false.";
+            return Translatable("{name} must be true or false.", name);
         }
 
         return null;

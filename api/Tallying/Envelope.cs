@@ -6,7 +6,7 @@ namespace Actors.Api.Tallying;
 /// <summary>
 /// The response envelope of the endpoints under <c>/qrcode</c> and <c>/pointage</c>, which follows the format of the
 /// Passerelle integration platform: <c>{"err":0,"data":…}</c> on success and
-/// <c>{"err":1,"err_class","err_desc","data":null}</c> on failure.
+/// <c>{"err":1,"err_class","err_desc","data":null}</c> on failure. The description is always in English.
 /// </summary>
 internal sealed class Envelope : IErrorFormat
 {
@@ -14,9 +14,9 @@ internal sealed class Envelope : IErrorFormat
 
     private Envelope() { }
 
-    public ValueTask WriteAsync(HttpContext context, ProblemDetails problem)
+    public ValueTask WriteAsync(HttpContext context, ProblemDetails problem, LocalizableText text)
     {
-        var code = problem.Extensions.TryGetValue("code", out var value) && value is string text ? text : "error";
+        var code = problem.Extensions.TryGetValue("code", out var value) && value is string name ? name : "error";
         var body = new
         {
             Err = 1,

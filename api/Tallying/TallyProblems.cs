@@ -6,72 +6,84 @@ internal static class TallyProblems
     public static readonly Problem CampaignUnknown = new(
         "campaign_unknown",
         404,
-        "There is no such campaign.",
-        "Cette campagne n’existe pas. Revenez à la liste."
+        Translatable("This event does not exist.")
     );
     public static readonly Problem CampaignExists = new(
         "campaign_exists",
         409,
-        "A campaign has or had this name already. Choose another, for example with the year.",
-        "Une campagne porte ou a déjà porté ce nom. Choisissez-en un autre, par exemple avec l’année."
+        Translatable("An event already has, or once had, this name. Choose another, for example by adding the year.")
     );
-    public static readonly Problem ScanUnknown = new("scan_unknown", 404, "This person has no such scan.");
+    public static readonly Problem ScanUnknown = new(
+        "scan_unknown",
+        404,
+        Translatable("This scan does not exist for this attendee.")
+    );
     public static readonly Problem ScanNotLast = new(
         "scan_not_last",
         409,
-        "Only a person's last entry or exit can be undone. Undo the later ones first.",
-        "Seule la dernière entrée ou sortie d’une personne peut être retirée. Retirez d’abord les suivantes."
+        Translatable("Only an attendee's last check-in or check-out can be undone. Undo the later ones first.")
     );
     public static readonly Problem CertificateUnknown = new(
         "certificate_unknown",
         404,
-        "There is no such certificate.",
-        "Cette personne ne figure pas dans la campagne. Cherchez-la sous « Personnes »."
+        Translatable("This ticket does not exist.")
     );
-    public static readonly Problem AttendeeListUpdating = new(
-        "attendee_list_updating",
-        503,
-        "The attendee list is being updated. It will be available shortly.",
-        "La liste des participants est en cours de mise à jour. Elle sera disponible dans un instant."
+    public static readonly Problem CodeUnknown = new("code_unknown", 404, Translatable("No ticket has this code."));
+    public static readonly Problem ConflictUnknown = new(
+        "conflict_unknown",
+        404,
+        Translatable("This conflict does not exist.")
     );
-    public static readonly Problem CodeUnknown = new("code_unknown", 404, "No certificate has this code.");
-    public static readonly Problem ConflictUnknown = new("conflict_unknown", 404, "There is no such conflict.");
-    public static readonly Problem ReaderUnknown = new("reader_unknown", 404, "There is no such reader.");
+    public static readonly Problem ReaderUnknown = new(
+        "reader_unknown",
+        404,
+        Translatable("This scanner does not exist.")
+    );
+    public static readonly Problem AttendeeListUpdating = new("attendee_list_updating", 503, Translatable("The attendee list is being updated. It will be available shortly."));
     public static readonly Problem ReaderNotTallying = new(
         "reader_not_tallying",
         403,
-        "Tallying is not enabled for this reader."
+        Translatable("Check-in is not enabled for this scanner.")
     );
-    public static readonly Problem ReaderExpired = new("reader_expired", 403, "This reader has expired.");
-    public static readonly Problem ReaderEarly = new("reader_early", 403, "This reader is not valid yet.");
+    public static readonly Problem ReaderExpired = new(
+        "reader_expired",
+        403,
+        Translatable("This scanner has expired.")
+    );
+    public static readonly Problem ReaderEarly = new(
+        "reader_early",
+        403,
+        Translatable("This scanner is not valid yet.")
+    );
     public static readonly Problem TooManyReads = new(
         "too_many_reads",
         429,
-        "This reader has read the metadata of too many certificates in the last minute."
+        Translatable("This scanner has looked up too many tickets. Try again in a minute.")
     );
-    public static readonly Problem OtherCampaign = new("other_campaign", 409, "The UUID belongs to another campaign.");
+    public static readonly Problem OtherCampaign = new(
+        "other_campaign",
+        409,
+        Translatable("The UUID belongs to another event.")
+    );
     public static readonly Problem CertificateRevoked = new(
         "certificate_revoked",
         409,
-        "The certificate is revoked and cannot be changed any more.",
-        "Ce code est révoqué. Remplacez-le avant de modifier la personne."
+        Translatable("This ticket is revoked and can no longer be changed. Replace it first.")
     );
     public static readonly Problem CertificateChanged = new(
         "certificate_changed",
         409,
-        "This attendee was edited in the meantime. Close the form and open it again.",
-        "Ce participant a été modifié entre-temps. Fermez le formulaire et rouvrez-le."
+        Translatable("This attendee was edited in the meantime. Close the form and open it again.")
     );
     public static readonly Problem CertificateTooLarge = new(
         "certificate_too_large",
         400,
-        "The certificate has more data than a QR code holds, too much metadata, or a name twice.",
-        "Ces informations sont trop longues, ou un champ figure deux fois. Raccourcissez-les."
+        Translatable("The ticket has too much data for its QR code, too much metadata, or the same field twice.")
     );
     public static readonly Problem TooManyKeys = new(
         "too_many_keys",
         409,
-        "A campaign can have at most 16 signing keys. Old keys are kept to verify existing certificates."
+        Translatable("An event can have at most 16 signing keys. Old keys are kept to verify existing tickets.")
     );
 
     public static Problem? FromStatus(ReaderStatus status) =>

@@ -62,7 +62,7 @@ internal sealed class TallyService(
             slug,
             async () =>
             {
-                var fields = ValidateNames(readableMetadata, "fields", "champs");
+                var fields = ValidateFieldNames(readableMetadata);
                 return await GetCampaignGrain(slug).ConfigureAsync(new DoorSettings(Gates: null, fields, offlineRoster))
                     ?? throw new ProblemException(TallyProblems.CampaignUnknown);
             },
@@ -202,6 +202,7 @@ internal sealed class TallyService(
         Caller caller,
         string slug,
         IAsyncEnumerable<BatchRow> rows,
+        Language language,
         CancellationToken cancellationToken
     ) =>
         audit.DoAsync(
@@ -211,7 +212,7 @@ internal sealed class TallyService(
             async () =>
             {
                 await FindCampaignAsync(slug);
-                return await new BatchImport(grains, links, caller).RunAsync(rows, cancellationToken);
+                return await new BatchImport(grains, links, caller, language).RunAsync(rows, cancellationToken);
             },
             static report => $"{report.Saved} saved, {report.RefusedCount} refused"
         );
@@ -262,7 +263,8 @@ internal sealed class TallyService(
     {
         if (!Texts.IsSlug(slug))
         {
-            throw new ProblemException(new() { ["slug"] = ["Use 1 to 64 characters from a-z, 0-9, - and _."] });
+            var error = Translatable("Use 1 to 64 characters from a-z, 0-9, - and _.");
+            throw new ProblemException(new Dictionary<string, LocalizableText[]> { ["slug"] = [error] });
         }
 
         return await grains.GetCampaignAdminGrain(slug).ApplyAsync(ToChange(campaign));
@@ -272,14 +274,20 @@ internal sealed class TallyService(
     {
         ProblemException.ThrowIfInvalid(campaign);
         var doors = new DoorSettings(
-            ValidateNames(campaign.Gates, "gates", "portes"),
-            ValidateNames(campaign.ReadableMetadata, "fields", "champs"),
+            ValidateNames(
+                campaign.Gates,
+                Translatable(
+                    "Enter at most {max} gates, each on one line of 1 to 100 characters.",
+                    SaveCampaign.MaxGatesOrMetadataKeys
+                )
+            ),
+            ValidateFieldNames(campaign.ReadableMetadata),
             campaign.OfflineRoster
         );
         return new CampaignChange(campaign.Name, campaign.Capacity, doors);
     }
 
-    private static string[]? ValidateNames(string[]? names, string english, string french)
+    private static string[]? ValidateNames(string[]? names, LocalizableText error)
     {
         if (names is null)
         {
@@ -288,20 +296,22 @@ internal sealed class TallyService(
 
         if (names.Length > SaveCampaign.MaxGatesOrMetadataKeys || !Array.TrueForAll(names, IsValid))
         {
-            throw new ProblemException(
-                Problem.Invalid,
-                $"Give at most {SaveCampaign.MaxGatesOrMetadataKeys} {english}, each of 1 to 100 characters in one line."
-            )
-            {
-                French =
-                    $"Indiquez au plus {SaveCampaign.MaxGatesOrMetadataKeys} {french}, de 1 à 100 caractères sur une ligne.",
-            };
+            throw new ProblemException(Problem.Invalid, error);
         }
 
         return [.. names.Distinct()];
 
         static bool IsValid(string name) => Texts.IsName(name) && name.Length <= 100;
     }
+
+    private static string[]? ValidateFieldNames(string[]? names) =>
+        ValidateNames(
+            names,
+            Translatable(
+                "Enter at most {max} fields, each on one line of 1 to 100 characters.",
+                SaveCampaign.MaxGatesOrMetadataKeys
+            )
+        );
 
     private static Guid ParseUuid(string uuid, Problem notFound) =>
         Uuids.TryParse(uuid, out var id) ? id : throw new ProblemException(notFound);

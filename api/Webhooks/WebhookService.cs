@@ -20,31 +20,31 @@ internal sealed class WebhookService(
     private static readonly Problem s_unknown = new(
         "webhook_unknown",
         404,
-        "This webhook or delivery does not exist. Go back to the list.",
-        "Ce webhook ou cet envoi n’existe pas. Revenez à la liste."
+        Translatable("This webhook or delivery does not exist. Go back to the list.")
     );
 
     private static readonly Problem s_exists = new(
         "webhook_exists",
         409,
-        "Another webhook has this name. Choose a different one.",
-        "Un autre webhook porte ce nom. Choisissez-en un autre."
+        Translatable("Another webhook has this name. Choose a different one.")
     );
 
     private static readonly Problem s_tooMany = new(
         "too_many_webhooks",
         409,
-        $"There are {WebhookStore.MaxHooks} webhooks already. Delete one first.",
-        $"Il y a déjà {WebhookStore.MaxHooks} webhooks. Supprimez-en un d’abord."
+        Translatable(
+            "The maximum number of webhooks ({limit}) has been reached. Delete one first.",
+            WebhookStore.MaxHooks
+        )
     );
 
     private static readonly Problem s_urlNotAllowed = new(
         "address_refused",
         400,
-        "Give a public https address, without a user name or a #. "
-            + "For a host inside your network, add it to the setting Webhooks:InternalHosts.",
-        "Indiquez une adresse https publique, sans identifiant ni #. "
-            + "Pour un hôte de votre réseau interne, ajoutez-le au réglage Webhooks:InternalHosts."
+        Translatable(
+            "Enter a public https address, without a user name or a #. For a host inside "
+                + "your network, add it to the setting Webhooks:InternalHosts."
+        )
     );
 
     public async Task<ListPage<WebhookInfo>> ListAsync(
@@ -216,26 +216,23 @@ internal sealed class WebhookService(
         ProblemException.ThrowIfInvalid(body);
         if (body.Events.Count == 0)
         {
-            throw new ProblemException(Problem.Invalid, "Choose at least one event.")
-            {
-                French = "Choisissez au moins un événement.",
-            };
+            throw new ProblemException(Problem.Invalid, Translatable("Choose at least one event."));
         }
 
         if (body.Events.Except(WebhookEventTypes.All).Any())
         {
             throw new ProblemException(
                 Problem.Invalid,
-                $"'events' must contain only {string.Join(", ", WebhookEventTypes.All)}."
+                Translatable("'events' must contain only {types}.", string.Join(", ", WebhookEventTypes.All))
             );
         }
 
         if (!MailAddresses.IsValid(body.Email))
         {
-            throw new ProblemException(Problem.Invalid, "Give one mail address, such as it@example.org.")
-            {
-                French = "Indiquez une adresse de courriel, par exemple it@example.org.",
-            };
+            throw new ProblemException(
+                Problem.Invalid,
+                Translatable("Enter one email address, such as it@example.org.")
+            );
         }
 
         if (!options.IsUrlAllowed(body.Url))

@@ -1,3 +1,4 @@
+using Actors.Localization;
 using Actors.Permits;
 
 namespace Actors.Bench.Permits;
@@ -111,13 +112,13 @@ internal static class PermitSheets
         if (what != "report")
         {
             await using var output = File.Create(file);
-            await AlertSheet.WriteAsync(CreateAlertsAsync(), output, CancellationToken.None);
+            await AlertSheet.WriteAsync(CreateAlertsAsync(), Language.English, output, CancellationToken.None);
         }
 
         if (what != "alerts")
         {
             await using var output = File.Create(file);
-            await ReportSheet.WriteAsync(CreateReport(), output, CancellationToken.None);
+            await ReportSheet.WriteAsync(CreateReport(), Language.English, output, CancellationToken.None);
         }
 
         return (int)Stopwatch.GetElapsedTime(began).TotalMilliseconds;

@@ -75,8 +75,8 @@ internal static class LinkedPhones
     {
         await one.PairWithAsync(other);
         await Task.WhenAll(
-            one.ExpectTextAsync("doors", $"Connected with {otherName}"),
-            other.ExpectTextAsync("doors", $"Connected with {oneName}")
+            one.ExpectTextAsync("doors", $"Connected to {otherName}"),
+            other.ExpectTextAsync("doors", $"Connected to {oneName}")
         );
     }
 
@@ -151,7 +151,7 @@ internal static class LinkedPhones
     private static async Task MeasureCatchUpAsync(DoorPhone a, DoorPhone b, DoorPhone c)
     {
         await a.Host.SetOutOfReachAsync(isOut: true);
-        await b.ExpectTextAsync("doors", "A: out of reach");
+        await b.ExpectTextAsync("doors", "A: out of range");
         await a.EvaluateAsync(
             $$"""
             new Promise(resolve => indexedDB.open('actors').onsuccess = ({ target }) => {
@@ -165,7 +165,7 @@ internal static class LinkedPhones
         );
         await a.UntilAsync($"await {BuildCountScript("store.index('unshared').count()")} === 0");
         await a.Host.SetOutOfReachAsync(isOut: false);
-        await b.ExpectTextAsync("doors", "Connected with A");
+        await b.ExpectTextAsync("doors", "Connected to A");
         var seconds = await Task.WhenAll(
             TimeUntilPeerScanCountAsync(b, $">= {MissedScans}"),
             TimeUntilPeerScanCountAsync(c, $">= {MissedScans}")

@@ -15,7 +15,7 @@ namespace Actors.Meetings;
 /// <param name="IsSingle">Whether the link can be used only once.</param>
 /// <param name="NotBefore">When the link becomes valid, or null if only the meeting's own time limits apply.</param>
 /// <param name="NotAfter">When the link expires, or null if only the meeting's own time limits apply.</param>
-/// <param name="Locale">The language of the invitation: <c>fr</c> or <c>en</c>.</param>
+/// <param name="Locale">The language of the invitation and the reminder, as a BCP 47 tag.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.link-content")]
 public sealed record LinkContent(
     string Id,

@@ -8,7 +8,7 @@ namespace Actors.Operations;
 public sealed record Finding(
     string Subject,
     FindingLevel Level,
-    Bilingual Message,
-    Bilingual? Remedy = null,
+    TranslatedText Message,
+    TranslatedText? Remedy = null,
     string? Detail = null
 );

@@ -106,7 +106,10 @@ public sealed record Dossier
     [Id(22)]
     public ImmutableArray<string> InstructorsHistory { get; init; } = [];
 
-    /// <summary>Descriptions, in French, of missing or invalid data in the source record. At most 20.</summary>
+    /// <summary>
+    /// The missing or invalid data in the source record, at most 20 entries. They are stored as codes with values. In
+    /// API responses, they are descriptions in the language of the request.
+    /// </summary>
     [Id(23)]
     public ImmutableArray<string> Faults { get; init; } = [];
 }

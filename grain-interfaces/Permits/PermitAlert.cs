@@ -24,7 +24,9 @@ public sealed record PermitAlert
     [Id(4)]
     public DateTimeOffset? ClosedAt { get; init; }
 
-    /// <summary>Why the alert was closed, in French, or null while it is open.</summary>
+    /// <summary>
+    /// The French sentence that version 0.1.0 stored instead of <see cref="CloseReason"/>. It is no longer written.
+    /// </summary>
     [Id(5)]
     public string? ClosedBecause { get; init; }
 
@@ -64,4 +66,8 @@ public sealed record PermitAlert
     /// </summary>
     [Id(14)]
     public string Instructors { get; init; } = "";
+
+    /// <summary>Why the alert was closed. Null while it is open, or if version 0.1.0 closed it.</summary>
+    [Id(15)]
+    public AlertCloseReason? CloseReason { get; init; }
 }

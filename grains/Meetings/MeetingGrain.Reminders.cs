@@ -162,12 +162,8 @@ internal sealed partial class MeetingGrain
         var start = GetStart(meeting, link)!.Value;
         var plan = MeetingPlan.Parse(meeting.Content.Metadata, organisation.Value.Zone);
         var end = start + TimeSpan.FromMinutes(plan.Minutes ?? DefaultDurationMinutes);
-        var (summary, body) = InvitationTexts.GetPushReminder(
-            meeting.Content.Name,
-            start,
-            link.Content.Locale,
-            organisation.Value.Zone
-        );
+        var texts = InvitationTexts.ForLocale(link.Content.Locale, organisation.Value.Zone);
+        var (summary, body) = texts.GetPushReminder(meeting.Content.Name, start);
         var url = $"{link.Address ?? meeting.Address}/meeting/{Id:D}#link={await DeriveLinkKeyAsync(link)}";
         return new NotificationContent(
             "meetings",

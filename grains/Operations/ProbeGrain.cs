@@ -4,23 +4,26 @@ using static Actors.Operations.FindingLevel;
 namespace Actors.Operations;
 
 /// <inheritdoc cref="IProbeGrain"/>
-internal sealed class ProbeGrain(MailOptions mail, BbbCheck bbb, TimeProvider time) : Grain, IProbeGrain
+internal sealed class ProbeGrain(
+    MailOptions mail,
+    BbbCheck bbb,
+    IOptions<PublicOptions> organisation,
+    TimeProvider time
+) : Grain, IProbeGrain
 {
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(30);
 
-    private static readonly Bilingual s_checkAccount = new(
-        "Check Mail:User and Mail:Password, then restart.",
-        "Vérifiez Mail:User et Mail:Password, puis redémarrez."
+    private static readonly LocalizableText s_checkAccount = Translatable(
+        "Check Mail:User and Mail:Password, then restart."
     );
 
-    private static readonly Bilingual s_checkEncryption = new(
-        "Check that Mail:Security suits Mail:Port. A certificate of your own authority needs Mail:Authority.",
-        "Vérifiez que Mail:Security convient à Mail:Port. Un certificat de votre propre autorité demande Mail:Authority."
+    private static readonly LocalizableText s_checkEncryption = Translatable(
+        "Check that Mail:Security matches Mail:Port. For a certificate "
+            + "from a private authority, set Mail:Authority."
     );
 
-    private static readonly Bilingual s_checkConnection = new(
-        "Check Mail:Host, Mail:Port, Mail:Security and the firewall.",
-        "Vérifiez Mail:Host, Mail:Port, Mail:Security et le pare-feu."
+    private static readonly LocalizableText s_checkConnection = Translatable(
+        "Check Mail:Host, Mail:Port, Mail:Security and the firewall."
     );
 
     private static string Process => ProcessInfo.CurrentName;
@@ -31,17 +34,11 @@ internal sealed class ProbeGrain(MailOptions mail, BbbCheck bbb, TimeProvider ti
     {
         if (!mail.IsSendingEnabled)
         {
-            return new(
+            return Findings.Create(
                 Process,
                 Error,
-                new(
-                    "This process is not set up to send mail.",
-                    "Ce processus n’est pas configuré pour envoyer des courriels."
-                ),
-                new(
-                    "Set Mail:Host and Mail:From, leave Mail:Enabled on, then restart.",
-                    "Réglez Mail:Host et Mail:From, activez Mail:Enabled, puis redémarrez."
-                )
+                Translatable("This process is not set up to send email."),
+                Translatable("Set Mail:Host and Mail:From, leave Mail:Enabled on, then restart.")
             );
         }
 
@@ -53,10 +50,10 @@ internal sealed class ProbeGrain(MailOptions mail, BbbCheck bbb, TimeProvider ti
         catch (Exception exception) when (exception is IOException or OperationCanceledException)
         {
             var server = $"{mail.Host}:{mail.EffectivePort}";
-            return new(
+            return Findings.Create(
                 Process,
                 Error,
-                new($"The connection to {server} failed.", $"La connexion à {server} a échoué."),
+                Translatable("The connection to {server} failed.", server),
                 exception.InnerException switch
                 {
                     MailKit.Security.AuthenticationException or MailKit.ServiceNotAuthenticatedException =>
@@ -71,11 +68,11 @@ internal sealed class ProbeGrain(MailOptions mail, BbbCheck bbb, TimeProvider ti
 
     public async Task<ImmutableArray<Finding>> TestBbbAsync()
     {
-        var none = new Finding(
+        var none = Findings.Create(
             Process,
             Warning,
-            new("No BigBlueButton server is set up.", "Aucun serveur BigBlueButton n’est configuré."),
-            new("Add one on the page Meetings.", "Ajoutez-en un sur la page Réunions.")
+            Translatable("No BigBlueButton server is set up."),
+            Translatable("Add one on the Meetings page.")
         );
         var checks = await bbb.RunAsync(CancellationToken.None);
         return [.. checks.Select(Describe).DefaultIfEmpty(none)];
@@ -85,34 +82,25 @@ internal sealed class ProbeGrain(MailOptions mail, BbbCheck bbb, TimeProvider ti
     {
         if (result.Verdict is SmtpVerdict.Taken)
         {
-            return new(
+            return Findings.Create(
                 Process,
                 Ok,
-                new("The mail server took the mail.", "Le serveur de messagerie a accepté le courriel."),
-                new(
-                    "Look for it in the inbox, and among the spam.",
-                    "Cherchez-le dans la boîte de réception et les indésirables."
-                )
+                Translatable("The mail server accepted the email."),
+                Translatable("Check the inbox and the spam folder.")
             );
         }
 
         // The reason starts with the SMTP reply code: 4xx is a transient failure, and 53x concerns authentication.
-        Bilingual remedy = result.Reason switch
+        var remedy = result.Reason switch
         {
-            ['4', ..] => new(
-                "The refusal is temporary: try again in some minutes.",
-                "Le refus est temporaire : réessayez dans quelques minutes."
-            ),
+            ['4', ..] => Translatable("The error is temporary. Try again in a few minutes."),
             ['5', '3', ..] => s_checkAccount,
-            _ => new(
-                "Check the address, and that Mail:From may send there.",
-                "Vérifiez l’adresse, et que Mail:From a le droit d’y écrire."
-            ),
+            _ => Translatable("Check the address, and that Mail:From is allowed to send to it."),
         };
-        return new(
+        return Findings.Create(
             Process,
             Error,
-            new("The mail server refused the mail.", "Le serveur de messagerie a refusé le courriel."),
+            Translatable("The mail server rejected the email."),
             remedy,
             result.Reason
         );
@@ -120,27 +108,28 @@ internal sealed class ProbeGrain(MailOptions mail, BbbCheck bbb, TimeProvider ti
 
     private static Finding Describe(ServerCheck server) =>
         server.Good
-            ? new(
+            ? Findings.Create(
                 Process,
                 Ok,
-                new($"{server.Name} answers and knows the secret.", $"{server.Name} répond et connaît le secret."),
-                Detail: $"BigBlueButton {server.Version}, {server.Milliseconds:0} ms"
+                Translatable("{server} is reachable and accepts the secret.", server.Name),
+                detail: $"BigBlueButton {server.Version}, {server.Milliseconds:0} ms"
             )
-            : new(
+            : Findings.Create(
                 Process,
                 Error,
-                new($"{server.Name}: {server.Problem}", $"Le test de {server.Name} a échoué."),
-                new(server.Remedy!, server.French!)
+                Translatable("The test of {server} failed. {problem}", server.Name, server.ProblemText),
+                server.RemedyText
             );
 
     private async Task<SmtpResult> SendAsync(MailParty to)
     {
         var from = MailAddresses.Parse(mail.From!);
+        var language = organisation.Value.DefaultLanguage;
         var test = new OutgoingMail(
             $"test-{Guid.NewGuid():N}",
             [to],
-            "Actors: essai / test",
-            $"L’envoi de courriels fonctionne.\nSending mail works.\n\n{Process}\n"
+            language.L("Test email from Actors"),
+            language.L("Sending email works. This test was sent by {process}.", Process) + "\n"
         );
         using var timeout = new CancellationTokenSource(s_timeout, time);
         using var session = new SmtpSession(mail);

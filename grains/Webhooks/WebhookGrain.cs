@@ -17,6 +17,7 @@ internal sealed partial class WebhookGrain(
     IHostApplicationLifetime lifetime,
     IOptions<WebhookOptions> options,
     IOptions<TallyingOptions> tallying,
+    IOptions<PublicOptions> organisation,
     WebhookInstruments instruments,
     SkippedItems skipped,
     TimeProvider time,
@@ -184,20 +185,25 @@ internal sealed partial class WebhookGrain(
     private OutgoingMail CreateDisabledMail(Webhook hook, string result)
     {
         var host = new Uri(hook.Url).Host;
-        var days = options.Value.Retention.Days;
+        var language = organisation.Value.DefaultLanguage;
+        var cause = language.L(
+            "The webhook “{name}” has been disabled because {host} has not "
+                + "accepted any events for a day (last result: {result}).",
+            hook.Name,
+            host,
+            result
+        );
+        var retention = language.N(
+            "Events are kept for {count} day.",
+            "Events are kept for {count} days.",
+            options.Value.Retention.Days
+        );
+        var remedy = language.L("Fix the receiver, then enable the webhook again to deliver the pending events.");
         return new(
             $"webhook-{hook.Id}-{hook.Version}",
             [MailAddresses.Parse(hook.Email)],
-            $"Webhook désactivé / switched off: {hook.Name}",
-            $"""
-            Le webhook « {hook.Name} » a été désactivé : {host} n’accepte plus d’événements depuis un jour (dernier résultat : {result}).
-            Ils sont conservés {days} jours. Réparez le destinataire, puis réactivez le webhook : il rattrapera son retard.
-
-            The webhook "{hook.Name}" was switched off: {host} has accepted no event for a day (last result: {result}).
-            Events are kept for {days} days. Repair the receiver, then switch the webhook on again: it will catch up.
-
-            {hook.Site}/console/webhooks/{hook.Id}
-            """
+            language.L("Webhook disabled: {name}", hook.Name),
+            $"{cause}\n\n{retention}\n{remedy}\n\n{hook.Site}/console/webhooks/{hook.Id}"
         );
     }
 

@@ -12,8 +12,9 @@ namespace Actors;
 /// </remarks>
 public sealed partial class Charset(Encoding? declared)
 {
-    public const string UnreadableMessage =
-        "The text is not in UTF-8 or the declared charset. Save it as UTF-8, or specify its charset in Content-Type.";
+    public static readonly LocalizableText UnreadableMessage = Translatable(
+        "The text is not in UTF-8 or the declared charset. Save it as UTF-8, or specify its charset in Content-Type."
+    );
 
     private static readonly Encoding s_windows1252 = CodePagesEncodingProvider.Instance.GetEncoding(1252)!;
 

@@ -154,7 +154,7 @@ public sealed class FanOut(int limit)
             throw new InvalidOperationException(
                 string.Create(
                     CultureInfo.InvariantCulture,
-                    $"{_failures} éléments ont échoué, le premier ainsi : {_firstException!.Message}"
+                    $"{_failures} items failed. The first error was: {_firstException!.Message}"
                 ),
                 _firstException
             );

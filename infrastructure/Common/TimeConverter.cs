@@ -9,7 +9,9 @@ namespace Actors;
 /// </summary>
 public sealed class TimeConverter : JsonConverter<DateTimeOffset?>
 {
-    public const string FormatHint = "A time is ISO 8601, such as 2027-07-01T10:00:00+02:00.";
+    public static readonly LocalizableText FormatHint = Translatable(
+        "A time is ISO 8601, such as 2027-07-01T10:00:00+02:00."
+    );
 
     private TimeZoneInfo Zone { get; init; } = TimeZoneInfo.Utc;
 
@@ -27,7 +29,7 @@ public sealed class TimeConverter : JsonConverter<DateTimeOffset?>
     {
         if (reader.TokenType is not JsonTokenType.String || !Times.TryParse(reader.GetString(), Zone, out var time))
         {
-            throw new JsonException(FormatHint);
+            throw new JsonException(FormatHint.English);
         }
 
         return time;

@@ -13,31 +13,31 @@ public static class EndpointRules
 
     /// <summary>Returns the reason for rejecting an endpoint, or null if it is allowed.</summary>
     /// <param name="allowPrivate">Whether to allow private addresses and plain HTTP.</param>
-    public static string? Validate(string endpoint, bool allowPrivate)
+    public static LocalizableText? Validate(string endpoint, bool allowPrivate)
     {
         if (endpoint.Length > MaxEndpointLength)
         {
-            return "The endpoint is longer than 2,048 characters.";
+            return Translatable("The endpoint is longer than 2,048 characters.");
         }
 
         if (!Uri.TryCreate(endpoint, UriKind.Absolute, out var uri) || !HasAllowedScheme(uri, allowPrivate))
         {
-            return "The endpoint must be an https: URL.";
+            return Translatable("The endpoint must be an https: URL.");
         }
 
         if (uri.AbsoluteUri.Length > MaxEndpointLength)
         {
-            return "The endpoint is longer than 2,048 characters when it is escaped.";
+            return Translatable("The endpoint is longer than 2,048 characters when it is escaped.");
         }
 
         if (uri.UserInfo.Length > 0 || uri.Fragment.Length > 0)
         {
-            return "The endpoint must not contain user information or a fragment.";
+            return Translatable("The endpoint must not contain user information or a fragment.");
         }
 
         if (!allowPrivate && (IsPrivateAddress(uri) || IsLocal(uri)))
         {
-            return "The endpoint is not on the public internet.";
+            return Translatable("The endpoint is not on the public internet.");
         }
 
         return null;

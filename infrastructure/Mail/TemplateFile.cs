@@ -2,13 +2,19 @@ using System.Text.Encodings.Web;
 using System.Text.RegularExpressions;
 using System.Text.Unicode;
 using Fluid;
+using Fluid.Values;
 
 namespace Actors.Mail;
 
 /// <summary>A parsed Liquid template. Values inserted into it are never interpreted as HTML or Liquid.</summary>
+/// <remarks>
+/// The <c>translate</c> filter looks a text up in the catalogs. Its arguments are the values of the placeholders, in
+/// order of first appearance: <c>{{ "Hello {name}" | translate: user }}</c>.
+/// </remarks>
 public sealed partial class TemplateFile
 {
     private const int MaxBytes = 256 * 1024;
+    private const string LanguageKey = "language";
     private static readonly FluidParser s_parser = new();
     private static readonly HtmlEncoder s_htmlEncoder = HtmlEncoder.Create(UnicodeRanges.All);
 
@@ -16,6 +22,7 @@ public sealed partial class TemplateFile
     private static readonly TemplateOptions s_options = new TemplateOptionsBuilder()
         .WithStrictVariables()
         .WithStrictFilters()
+        .AddFilter("translate", TranslateAsync)
         .WithMaxSteps(1_000_000)
         .WithMaxOutputSize(4 * 1024 * 1024)
         .Build();
@@ -63,11 +70,18 @@ public sealed partial class TemplateFile
         return (subject, text);
     }
 
-    /// <summary>Renders the template with the given values.</summary>
+    /// <summary>Renders the template with the given values. The variable <c>language</c> is added.</summary>
     /// <exception cref="TemplateException">The template uses an undefined name or exceeds a limit.</exception>
-    public string Render(IReadOnlyDictionary<string, object> values, bool isHtml, string? content = null)
+    public string Render(
+        IReadOnlyDictionary<string, object> values,
+        Language language,
+        bool isHtml,
+        string? content = null
+    )
     {
         var context = new TemplateContext(s_options);
+        context.AmbientValues[LanguageKey] = language;
+        context.SetValue(LanguageKey, language.Code);
         foreach (var (name, value) in values)
         {
             context.SetValue(name, value);
@@ -86,6 +100,23 @@ public sealed partial class TemplateFile
         {
             throw CreateException(FindErrorLine(exception.Message), exception.Message.ReplaceLineEndings(" "));
         }
+    }
+
+    private static ValueTask<FluidValue> TranslateAsync(
+        FluidValue input,
+        FilterArguments arguments,
+        TemplateContext context
+    )
+    {
+        var language = (Language)context.AmbientValues[LanguageKey]!;
+        var values = new object?[arguments.Count];
+        for (var index = 0; index < values.Length; index++)
+        {
+            values[index] = arguments.At(index).ToStringValue(context);
+        }
+
+        var translation = language.L(input.ToStringValue(context), values);
+        return ValueTask.FromResult<FluidValue>(StringValue.Create(translation));
     }
 
     private static string Load(string path)

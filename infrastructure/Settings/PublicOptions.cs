@@ -1,6 +1,6 @@
 namespace Actors.Settings;
 
-/// <summary>The organisation's public URL and time zone.</summary>
+/// <summary>The organisation's public URL, time zone and language.</summary>
 public sealed class PublicOptions : ISettings
 {
     public static string Section => "Public";
@@ -16,6 +16,14 @@ public sealed class PublicOptions : ISettings
     /// </summary>
     [AlternativeNames("Permits:TimeZone", "Bbb:TimeZone"), NotSecret]
     public string TimeZone { get; set; } = "Europe/Paris";
+
+    /// <summary>
+    /// The language of emails, reports and pages for which no language was requested, such as <c>en</c>. Default: fr.
+    /// </summary>
+    [NotSecret]
+    public string Language { get; set; } = "fr";
+
+    public Language DefaultLanguage => Languages.Find(Language) ?? Localization.Language.English;
 
     public TimeZoneInfo Zone => TimeZones.Find(TimeZone);
 
@@ -33,6 +41,12 @@ public sealed class PublicOptions : ISettings
         {
             yield return $"Public:TimeZone is '{TimeZone}', but that time zone was not found on this machine. "
                 + "Use an IANA name such as Europe/Paris.";
+        }
+
+        if (Languages.Find(Language) is null)
+        {
+            yield return $"Public:Language is '{Language}', but there is no catalog for that language. "
+                + $"Use one of {string.Join(", ", Languages.All)}.";
         }
     }
 }

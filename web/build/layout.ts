@@ -8,13 +8,12 @@ const head = `
     <link rel="icon" href="/icons/icon.svg" type="image/svg+xml" />
     <link rel="apple-touch-icon" href="/icons/apple-touch-icon.png" />`;
 
-const header = `
-      <img class="top-logo" src="./icons/icon.svg" alt="" width="44" height="44" />
-      <h1 data-text="title"></h1>
-      <div id="language" class="top-languages"></div>`;
+const logo = '<img class="top-logo" src="./icons/icon.svg" alt="" width="44" height="44" />';
+const languageSelector = '<div id="language" class="top-languages"></div>';
 
 /**
- * Injects the markup that all pages share: the start of the head and the content of `<header class="top">`.
+ * Injects the markup that all pages share: the start of the head, and the logo and language selector around
+ * the title in `<header class="top">`. It also marks the page as untranslated (see src/i18n/page.ts).
  */
 export const layout = (): Plugin => ({
   name: 'actors-layout',
@@ -23,6 +22,7 @@ export const layout = (): Plugin => ({
     handler: (html) =>
       html
         .replace('<head>', `$&${html.includes('"viewport"') ? head.replace(/.*"viewport".*\n/, '') : head}`)
-        .replace(/<header class="top">(?=<\/header>)/, `$&${header}`),
+        .replace('<html', '$& data-untranslated')
+        .replace(/(<header class="top">)([^]*?)(?=<\/header>)/, `$1${logo}$2${languageSelector}`),
   },
 });

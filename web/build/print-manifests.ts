@@ -1,7 +1,10 @@
+import { fileURLToPath } from 'node:url';
 import type { Plugin } from 'vite';
-import { acceptedTypes, allFormats } from '../src/print/formats.ts';
+import { getAcceptedTypes, allFormats } from '../src/print/formats.ts';
+import { isOfferedIn, readCatalogs } from './translations/catalog.mjs';
+import { getKey } from './translations/extract.mjs';
 
-const names = { ru: 'Печать', fr: 'Impression', en: 'Print' };
+const repositoryRoot = fileURLToPath(new URL('../..', import.meta.url));
 const colour = '#0b3f46';
 
 /** Emits one web app manifest per language, making the print page installable and a share target. */
@@ -10,18 +13,27 @@ export function printManifests(): Plugin {
     name: 'actors-print-manifests',
     apply: 'build',
     generateBundle() {
-      for (const [language, name] of Object.entries(names)) {
+      const english = { language: 'en', translations: new Map<string, string[]>() };
+      const catalogs = readCatalogs(repositoryRoot).filter((catalog) => isOfferedIn(catalog, 'print'));
+      for (const { language, translations } of [english, ...catalogs]) {
         this.emitFile({
           type: 'asset',
           fileName: `print.${language}.webmanifest`,
-          source: JSON.stringify(manifest(language, name)),
+          source: JSON.stringify(createManifest(language, getAppName(translations))),
         });
       }
     },
   };
 }
 
-function manifest(language: string, name: string): object {
+function getAppName(translations: ReadonlyMap<string, readonly string[]>): string {
+  // The function has this name so that the extractor finds its text.
+  const P = (context: string, english: string) =>
+    translations.get(getKey({ context, english }))?.[0] ?? english;
+  return P('app name', 'Print');
+}
+
+function createManifest(language: string, name: string): object {
   return {
     id: '/print',
     lang: language,
@@ -42,7 +54,7 @@ function manifest(language: string, name: string): object {
       action: '/print/share',
       method: 'POST',
       enctype: 'multipart/form-data',
-      params: { files: [{ name: 'file', accept: acceptedTypes(allFormats) }] },
+      params: { files: [{ name: 'file', accept: getAcceptedTypes(allFormats) }] },
     },
   };
 }

@@ -5,18 +5,18 @@ import { gzipSync } from 'node:zlib';
 const outDir = '../api/wwwroot';
 
 /**
- * The initial download budget of each page, in gzipped bytes. It covers the HTML, the linked assets and their
- * static imports, but not dynamic imports.
+ * The initial download budget of each page, in gzipped bytes. It covers the HTML, the linked assets, their static
+ * imports and the page's French texts, but not other dynamic imports.
  */
 const budgets = new Map([
-  ['index.html', 9_100],
-  ['meeting.html', 9_800],
-  ['notifications.html', 17_700],
-  ['permit.html', 10_900],
+  ['index.html', 11_400],
+  ['meeting.html', 12_100],
+  ['notifications.html', 19_800],
+  ['permit.html', 13_800],
   ['print.html', 33_400],
-  ['reader.html', 46_500],
-  ['terminal.html', 27_500],
-  ['sw.js', 8_800],
+  ['reader.html', 56_000],
+  ['terminal.html', 30_700],
+  ['sw.js', 9_900],
 ]);
 /** The budget of a page that is not listed above. */
 const otherPage = 25_000;
@@ -72,7 +72,8 @@ function firstLoad(page) {
     const named = file.endsWith('.html')
       ? text.matchAll(/(?:src|href)="\/(assets\/[^"]+)"/g)
       : text.matchAll(/(?:from|import)\s*["'`](\.\/[^"'`]+)["'`]/g);
-    for (const [, name = ''] of named) {
+    const catalogs = file.endsWith('.js') ? text.matchAll(/import\(["'`](\.\/\w+\.fr-[\w-]{8}\.js)/g) : [];
+    for (const [, name = ''] of [...named, ...catalogs]) {
       found.add(name.startsWith('./') ? `assets/${basename(name)}` : name);
     }
   }

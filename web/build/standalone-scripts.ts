@@ -1,5 +1,6 @@
 import { join, resolve } from 'node:path';
 import { build, type LibraryOptions, type Plugin } from 'vite';
+import { pageCatalogs } from './catalogs.ts';
 import { precacheManifest } from './precache.ts';
 
 interface StandaloneScript {
@@ -46,6 +47,7 @@ export function standaloneScripts(): Plugin {
             configFile: false,
             logLevel: 'warn',
             publicDir: false,
+            plugins: [pageCatalogs()],
             define: { __PRECACHE__: precache },
             build: {
               outDir: join(outDir, folder),

@@ -45,7 +45,10 @@ internal static class AuditExtensions
             || !Times.TryParse(before, http.GetTimeZone(), out var end)
         )
         {
-            throw new ProblemException(Problem.Invalid, $"'from' or 'before' is invalid. {TimeConverter.FormatHint}");
+            throw new ProblemException(
+                Problem.Invalid,
+                Translatable("'from' or 'before' is invalid. {hint}", TimeConverter.FormatHint)
+            );
         }
 
         return trail.SearchAsync(caller, query, start, end, refused ?? false, http.RequestAborted);
@@ -63,13 +66,16 @@ internal static class AuditExtensions
         {
             throw new ProblemException(
                 Problem.Invalid,
-                "'cursor' must be a cursor from an earlier response or a number of seconds."
+                Translatable("'cursor' must be a cursor from an earlier response or a number of seconds.")
             );
         }
 
         if (limit is < 1 or > MaxPageSize)
         {
-            throw new ProblemException(Problem.Invalid, $"'limit' must be between 1 and {MaxPageSize}.");
+            throw new ProblemException(
+                Problem.Invalid,
+                Translatable("'limit' must be between 1 and {max}.", MaxPageSize)
+            );
         }
 
         var size = limit ?? DefaultPageSize;

@@ -89,7 +89,9 @@ internal sealed class TokenAuthenticationHandler(
 
         await Context.WriteProblemAsync(
             Problem.Unauthenticated,
-            failed ? "The token is unknown, expired or revoked." : "Send a token: Authorization: Bearer …"
+            failed
+                ? Translatable("The token is unknown, expired or revoked.")
+                : Translatable("Send a token: Authorization: Bearer …")
         );
     }
 
@@ -106,7 +108,11 @@ internal sealed class TokenAuthenticationHandler(
 
         var scope = missing.Scope;
         Response.Headers.WWWAuthenticate = $"Bearer realm=\"actors\", error=\"insufficient_scope\", scope=\"{scope}\"";
-        await Context.WriteProblemAsync(Problem.MissingScope, $"The token lacks the scope {scope}.", ("scope", scope));
+        await Context.WriteProblemAsync(
+            Problem.MissingScope,
+            Translatable("The token lacks the scope {scope}.", scope),
+            ("scope", scope)
+        );
     }
 
     private static string? ReadAnyToken(HttpRequest request)

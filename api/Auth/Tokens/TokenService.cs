@@ -198,25 +198,35 @@ internal sealed class TokenService(
         return revoked;
     }
 
-    private static Dictionary<string, string[]>? Validate(NewToken token)
+    private static Dictionary<string, LocalizableText[]>? Validate(NewToken token)
     {
         var unknown = token
             .Scopes.Where(scope => !Auth.Scopes.IsKnown(scope))
-            .Select(scope => $"There is no scope '{scope}'.")
+            .Select(scope => Translatable("There is no scope '{scope}'.", scope))
             .ToArray();
         if (!IsValidName(token.Name))
         {
-            return new() { ["name"] = [$"The name must be 1 to {MaxNameLength} characters on one line."] };
+            return new()
+            {
+                ["name"] = [Translatable("The name must be 1 to {max} characters on one line.", MaxNameLength)],
+            };
         }
 
         if (token.Scopes.Count == 0)
         {
-            return new() { ["scopes"] = ["A token needs at least one scope."] };
+            return new() { ["scopes"] = [Translatable("A token needs at least one scope.")] };
         }
 
         if (unknown.Length > 0)
         {
-            return new() { ["scopes"] = [.. unknown, $"The scopes are: {string.Join(", ", Auth.Scopes.All)}."] };
+            return new()
+            {
+                ["scopes"] =
+                [
+                    .. unknown,
+                    Translatable("The scopes are: {scopes}.", string.Join(", ", Auth.Scopes.All)),
+                ],
+            };
         }
 
         return null;
@@ -226,8 +236,11 @@ internal sealed class TokenService(
     {
         if (expiresAt <= time.GetUtcNow())
         {
-            var errors = new Dictionary<string, string[]> { ["expiresAt"] = ["The expiry must be in the future."] };
-            throw new ProblemException(errors) { French = "La date d’expiration doit être dans le futur." };
+            var errors = new Dictionary<string, LocalizableText[]>
+            {
+                ["expiresAt"] = [Translatable("The expiry must be in the future.")],
+            };
+            throw new ProblemException(errors);
         }
     }
 

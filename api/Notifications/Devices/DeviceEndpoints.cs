@@ -191,24 +191,19 @@ internal static class DeviceEndpoints
 
     private static async Task<IResult> TestAsync(HttpContext http, IGrainFactory grains, TimeProvider time, string id)
     {
-        var isFrench = http
-            .Request.Headers.AcceptLanguage.ToString()
-            .StartsWith("fr", StringComparison.OrdinalIgnoreCase);
-        var (summary, body) = isFrench
-            ? ("Essai", "Cet appareil reçoit vos notifications.")
-            : ("Test", "This device receives your notifications.");
+        var language = http.FindRequestedLanguage("notifications") ?? Language.English;
         var outcome = await grains
             .GetCurrentUserGrain(http)
             .TestDeviceAsync(
                 id,
                 new NotificationContent(
                     "test",
-                    summary,
-                    body,
+                    language.L("Test notification"),
+                    language.L("Notifications work on this device."),
                     Url: null,
                     Icon: null,
                     Image: null,
-                    isFrench ? "fr" : "en",
+                    language.Code,
                     Actions: [],
                     TestLifetimeSeconds,
                     Urgency.High,

@@ -20,20 +20,18 @@ public sealed record NewSubscription(
     {
         if (!validationContext.GetRequiredService<PushEndpointRules>().IsAllowed(Endpoint, out _, out var reason))
         {
-            yield return new ValidationResult(reason, [nameof(Endpoint)]);
+            yield return reason.ToValidationResult(nameof(Endpoint));
         }
 
         if (!EcPoints.IsValidPoint(DecodeKey(Keys.P256dh)))
         {
-            yield return new ValidationResult(
-                "keys.p256dh must be a P-256 point: 65 bytes as base64url.",
-                [nameof(Keys)]
-            );
+            yield return Translatable("keys.p256dh must be a P-256 point: 65 bytes as base64url.")
+                .ToValidationResult(nameof(Keys));
         }
 
         if (DecodeKey(Keys.Auth).Length != 16)
         {
-            yield return new ValidationResult("keys.auth must be 16 bytes as base64url.", [nameof(Keys)]);
+            yield return Translatable("keys.auth must be 16 bytes as base64url.").ToValidationResult(nameof(Keys));
         }
     }
 

@@ -38,7 +38,11 @@ public class PreferenceChange : IValidatableObject
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext) =>
         MutedOrigins?.All(static origin => origin is { Length: > 0 and <= 64 } && !origin.Any(char.IsControl)) is false
-            ? [new ValidationResult("Each origin must have 1 to 64 characters, in one line.", [nameof(MutedOrigins)])]
+            ?
+            [
+                Translatable("Each origin must have 1 to 64 characters, in one line.")
+                    .ToValidationResult(nameof(MutedOrigins)),
+            ]
             : [];
 
     internal PushPreferences ToPreferences() =>

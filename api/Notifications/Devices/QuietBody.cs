@@ -27,7 +27,7 @@ public sealed record QuietBody(
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext) =>
         TimeZones.TryFind(TimeZone, out _)
             ? []
-            : [new ValidationResult("timeZone must be a name such as Europe/Paris.", [nameof(TimeZone)])];
+            : [Translatable("timeZone must be a name such as Europe/Paris.").ToValidationResult(nameof(TimeZone))];
 
     internal static QuietBody? Create(QuietHours? quiet) =>
         quiet is null ? null : new(FormatTime(quiet.From), FormatTime(quiet.To), quiet.TimeZone);

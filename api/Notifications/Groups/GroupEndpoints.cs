@@ -61,7 +61,7 @@ internal static class GroupEndpoints
         var hasBody = http.Request.ContentLength is not (null or 0) || http.Request.Headers.TransferEncoding.Count > 0;
         if (hasBody)
         {
-            throw new ProblemException(Problem.Invalid, "The body must be a JSON object.");
+            throw new ProblemException(Problem.Invalid, Translatable("The body must be a JSON object."));
         }
 
         return ToMemberCountBodyAsync(notifications.ReplaceGroupAsync(caller, Ids.FromRoute(http), new([])));
@@ -85,7 +85,7 @@ internal static class GroupEndpoints
         {
             throw new ProblemException(
                 Problem.Invalid,
-                "limit must be 1 to 1000, and ids must be 1 to 128 characters."
+                Translatable("limit must be 1 to 1000, and ids must be 1 to 128 characters.")
             );
         }
 

@@ -12,5 +12,5 @@ public sealed record GroupMembers([property: MaxLength(100_000)] IReadOnlyList<s
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext) =>
         Users.All(Ids.IsValidUserOrGroupId)
             ? []
-            : [new ValidationResult("Ids must have 1 to 128 characters.", [nameof(Users)])];
+            : [Translatable("Ids must have 1 to 128 characters.").ToValidationResult(nameof(Users))];
 }

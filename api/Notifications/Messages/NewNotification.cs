@@ -70,22 +70,23 @@ public sealed record NewNotification(
     {
         if (new object?[] { User, Users, Group }.Count(given => given is not null) != 1)
         {
-            yield return new ValidationResult("Specify exactly one of user, users and group.", [nameof(User)]);
+            yield return Translatable("Specify exactly one of user, users and group.").ToValidationResult(nameof(User));
         }
 
         if (Users?.All(Ids.IsValidUserOrGroupId) is false)
         {
-            yield return new ValidationResult("Ids must have 1 to 128 characters.", [nameof(Users)]);
+            yield return Translatable("Ids must have 1 to 128 characters.").ToValidationResult(nameof(Users));
         }
 
         if (Actions?.Contains(null!) is true)
         {
-            yield return new ValidationResult("actions must not contain null.", [nameof(Actions)]);
+            yield return Translatable("actions must not contain null.").ToValidationResult(nameof(Actions));
         }
 
         if (ValidTo <= ValidFrom || ValidTo <= validationContext.GetRequiredService<TimeProvider>().GetUtcNow())
         {
-            yield return new ValidationResult("validTo must be in the future and after validFrom.", [nameof(ValidTo)]);
+            yield return Translatable("validTo must be in the future and after validFrom.")
+                .ToValidationResult(nameof(ValidTo));
         }
     }
 

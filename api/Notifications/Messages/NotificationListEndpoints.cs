@@ -58,12 +58,12 @@ internal static class NotificationListEndpoints
     {
         if (!TryParseCursor(cursor, out var before))
         {
-            return Problem.Invalid.ToResult("cursor must be a value returned with a previous page.");
+            return Problem.Invalid.ToResult(Translatable("cursor must be a value returned with a previous page."));
         }
 
         if (limit is < 1 or > 100)
         {
-            return Problem.Invalid.ToResult("limit must be 1 to 100.");
+            return Problem.Invalid.ToResult(Translatable("limit must be 1 to 100."));
         }
 
         var page = await grains.GetCurrentUserGrain(http).ListAsync(new ListNotifications(@new, before, limit));

@@ -57,7 +57,7 @@ internal static class PortalEndpoints
     )
     {
         var id = Ids.FromRoute(http)
-            ?? throw new ProblemException(Problem.Invalid, "A user id must have 1 to 128 characters.");
+            ?? throw new ProblemException(Problem.Invalid, Translatable("A user id must have 1 to 128 characters."));
         return await notifications.CreateUserTokenAsync(caller, id, http.RequestAborted);
     }
 
@@ -71,7 +71,10 @@ internal static class PortalEndpoints
         var key = http.Request.Headers["Idempotency-Key"].ToString();
         if (key.Length > MaxIdempotencyKeyLength)
         {
-            throw new ProblemException(Problem.Invalid, "Idempotency-Key must have at most 256 characters.");
+            throw new ProblemException(
+                Problem.Invalid,
+                Translatable("Idempotency-Key must have at most 256 characters.")
+            );
         }
 
         var command = message.ToCommand();

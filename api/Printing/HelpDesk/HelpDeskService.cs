@@ -35,7 +35,7 @@ internal sealed class HelpDeskService(
         caller.EnsureScope(Scopes.PrintFileService);
         if (stage is not (null or PrintFileList.Waiting or PrintFileList.Printed or PrintFileList.Failed))
         {
-            throw new ProblemException(Problem.Invalid, "'stage' must be waiting, printed or failed.");
+            throw new ProblemException(Problem.Invalid, Translatable("'stage' must be waiting, printed or failed."));
         }
 
         await audit.AddAccessAsync(caller);
@@ -95,7 +95,10 @@ internal sealed class HelpDeskService(
                 var print = prints.FirstOrDefault(row => row.Print.Id == printId).Print;
                 if (print is not { Member: { } member })
                 {
-                    throw new ProblemException(Problem.NotFound, "No such print was charged to this file's owner.");
+                    throw new ProblemException(
+                        Problem.NotFound,
+                        Translatable("No such print was charged to this file's owner.")
+                    );
                 }
 
                 return await grains.GetPrintQuotaGrain(member).GrantAsync(print.Id, print.Sheets);
@@ -140,12 +143,8 @@ internal sealed class HelpDeskService(
             {
                 throw new ProblemException(
                     Problem.NotFound,
-                    "This file was deleted or has expired. Its owner has to upload it again."
-                )
-                {
-                    French = "Ce fichier a été supprimé ou a expiré. Son propriétaire doit le déposer de nouveau.",
-                    Russian = "Файл удалён или срок его хранения истёк. Владельцу нужно загрузить его снова.",
-                };
+                    Translatable("This file was deleted or has expired. Its owner has to upload it again.")
+                );
             }
 
             return await act(file);

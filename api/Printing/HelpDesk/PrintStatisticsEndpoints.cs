@@ -27,7 +27,7 @@ internal static class PrintStatisticsEndpoints
     )
     {
         var today = DateOnly.FromDateTime(organisation.Zone.ToLocalTime(time.GetUtcNow()));
-        var errors = new Dictionary<string, string[]>(StringComparer.Ordinal);
+        var errors = new Dictionary<string, LocalizableText[]>(StringComparer.Ordinal);
         var first = ParseDay(from, new DateOnly(today.Year, today.Month, 1), "from", errors);
         var end = ParseDay(to, today.AddDays(1), "to", errors);
         PrintSumBy? grouping = by switch
@@ -39,12 +39,12 @@ internal static class PrintStatisticsEndpoints
         };
         if (grouping is null)
         {
-            errors["by"] = ["Must be day, member or terminal."];
+            errors["by"] = [Translatable("Must be day, member or terminal.")];
         }
 
         if (format is not (null or "json" or "csv"))
         {
-            errors["format"] = ["Must be json or csv."];
+            errors["format"] = [Translatable("Must be json or csv.")];
         }
 
         if (errors.Count > 0)
@@ -62,7 +62,7 @@ internal static class PrintStatisticsEndpoints
         string? text,
         DateOnly defaultValue,
         string name,
-        Dictionary<string, string[]> errors
+        Dictionary<string, LocalizableText[]> errors
     )
     {
         if (text is null)
@@ -72,7 +72,7 @@ internal static class PrintStatisticsEndpoints
 
         if (!DateOnly.TryParseExact(text, "yyyy-MM-dd", out var day) || day.Year < 1970)
         {
-            errors[name] = ["Must be a date such as 2026-11-23."];
+            errors[name] = [Translatable("Must be a date such as 2026-11-23.")];
         }
 
         return day;

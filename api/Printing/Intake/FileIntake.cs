@@ -197,7 +197,7 @@ internal sealed class FileIntake(
             var supported = string.Join(", ", printable.Formats);
             return new(
                 PrintProblems.FormatUnknown,
-                $"This kind of file cannot be printed. Supported formats: {supported}."
+                Translatable("This kind of file cannot be printed. Supported formats: {formats}.", supported)
             );
         }
 

@@ -75,7 +75,7 @@ internal static class UploadReader
 
             if (received is not null)
             {
-                return (0, PrintProblems.NoFileReceived.ToResult("Send one file.", "Отправьте один файл"));
+                return (0, PrintProblems.NoFileReceived.ToResult(Translatable("Send one file.")));
             }
 
             if (!IsAllowed(section.ContentType, options))

@@ -126,8 +126,8 @@ internal static class IppDescription
             ),
             new(IppTag.Charset, "charset-configured", "utf-8"),
             new(IppTag.Charset, "charset-supported", "utf-8"),
-            new(Language, "natural-language-configured", "en"),
-            new(Language, "generated-natural-language-supported", "en"),
+            new(IppTag.Language, "natural-language-configured", GetNaturalLanguage(printer)),
+            new(IppTag.Language, "generated-natural-language-supported", GetNaturalLanguage(printer)),
             new(Keyword, "compression-supported", "none", "gzip"),
             new(Keyword, "pdl-override-supported", "attempted"),
             new(IppTag.Boolean, "multiple-document-jobs-supported", false),
@@ -185,9 +185,14 @@ internal static class IppDescription
             )),
         ];
 
+    /// <summary>Returns the language tag of a printer's messages. IPP requires lower case (RFC 8011, 5.1.9).</summary>
+    public static string GetNaturalLanguage(PersonalPrinter printer) =>
+        PrinterTexts.GetLanguage(printer).Code.ToLowerInvariant();
+
     public static IppValues[] GetJobAttributes(
         PrinterJob job,
         string printer,
+        Language language,
         PrintingOptions options,
         DateTimeOffset now
     ) =>
@@ -214,8 +219,8 @@ internal static class IppDescription
                 "job-state-message",
                 job.State switch
                 {
-                    PrinterJobState.Completed => "Ready to print at a terminal. The PIN is on your print page.",
-                    PrinterJobState.Aborted => PrinterTexts.ExplainProblem(job.Problem, "en", options),
+                    PrinterJobState.Completed => language.L("Ready to print. Your PIN is on the print page."),
+                    PrinterJobState.Aborted => PrinterTexts.ExplainProblem(job.Problem, language, options),
                     _ => "",
                 }
             ),

@@ -79,7 +79,9 @@ internal sealed partial class IppPrinter(
         }
         catch (Exception exception) when (exception is InvalidDataException or EndOfStreamException)
         {
-            return Problem.Malformed.ToResult("This is the address of a printer: add it in the print dialog.");
+            return Problem.Malformed.ToResult(
+                Translatable("This is a printer address. Add it as a printer on your device.")
+            );
         }
 
         var isSupportedVersion = request.Version >> 8 is 1 or 2;
@@ -105,7 +107,7 @@ internal sealed partial class IppPrinter(
         List<IppValues> head =
         [
             new(IppTag.Charset, "attributes-charset", "utf-8"),
-            new(IppTag.Language, "attributes-natural-language", "en"),
+            new(IppTag.Language, "attributes-natural-language", IppDescription.GetNaturalLanguage(printer.Printer)),
         ];
         var response = new IppMessage(
             isSupportedVersion ? request.Version : FallbackVersion,
@@ -248,7 +250,10 @@ internal sealed partial class IppPrinter(
         var job = await store.AddJobAsync(
             context.Printer.Id,
             Guid.NewGuid(),
-            SanitizeName(request.GetText("job-name") ?? request.GetText("document-name"), "Untitled"),
+            SanitizeName(
+                request.GetText("job-name") ?? request.GetText("document-name"),
+                context.Language.P("print job", "Untitled")
+            ),
             context.User,
             ticket,
             context.Http.RequestAborted
@@ -371,7 +376,13 @@ internal sealed partial class IppPrinter(
             (
                 IppTag.Job,
                 FilterAttributes(
-                    IppDescription.GetJobAttributes(job, context.Uri, options.Value, time.GetUtcNow()),
+                    IppDescription.GetJobAttributes(
+                        job,
+                        context.Uri,
+                        context.Language,
+                        options.Value,
+                        time.GetUtcNow()
+                    ),
                     requested,
                     "job-description"
                 )
@@ -392,6 +403,8 @@ internal sealed partial class IppPrinter(
     {
         /// <summary>The user name that the client reports. It is not authenticated.</summary>
         public string User => SanitizeName(Request.GetText("requesting-user-name"), "anonymous");
+
+        public Language Language => PrinterTexts.GetLanguage(Printer.Printer);
 
         public IEnumerable<string> RequestedAttributes => Request.GetValues<string>("requested-attributes");
     }

@@ -228,7 +228,7 @@ internal sealed partial class PrintMailbox(
             return MailOutcome.Deferred;
         }
 
-        var language = printer.Printer.Language;
+        var language = PrinterTexts.GetLanguage(printer.Printer);
         var limits = options.Value;
         var idempotencyKey = $"{printer.Id} {inbox.UidValidity} {id.Id} {headers[HeaderId.MessageId]}";
         // Allow twice the maximum file size, because base64 makes an attachment a third larger.
@@ -279,11 +279,10 @@ internal sealed partial class PrintMailbox(
         else if (attachments.Count is 0 or > MaxAttachments)
         {
             lines.Add(
-                PrinterTexts.Localize(
-                    language,
-                    $"Attach what you want to print: up to {MaxAttachments} files a mail.",
-                    $"Joignez ce que vous voulez imprimer : jusqu’à {MaxAttachments} fichiers par courriel.",
-                    $"Приложите то, что нужно напечатать: до {MaxAttachments} файлов в письме."
+                language.N(
+                    "Attach the file that you want to print. You can send {count} file per email.",
+                    "Attach the files that you want to print. You can send up to {count} files per email.",
+                    MaxAttachments
                 )
             );
         }
@@ -291,7 +290,7 @@ internal sealed partial class PrintMailbox(
         var reply = new OutgoingMail(
             $"print-{HashedUuid.Create(Encoding.UTF8.GetBytes(idempotencyKey))}",
             [new(sender)],
-            $"{limits.PrinterName}: {PrinterTexts.Localize(language, "your files", "vos fichiers", "ваши файлы")}",
+            language.L("{printer}: your files", limits.PrinterName),
             string.Join("\n\n", lines)
         );
         await mails.EnqueueAsync(reply with { ReplyTo = MailAddresses.Parse(mailbox.Address!) }, cancellationToken);

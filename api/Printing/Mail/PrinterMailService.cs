@@ -71,7 +71,8 @@ internal sealed class PrinterMailService(
             return PrintProblems.TooManyMailCodes;
         }
 
-        await mails.EnqueueAsync(CreateCodeMail(recipient, code, printer.Language), CancellationToken.None);
+        var language = PrinterTexts.GetLanguage(printer);
+        await mails.EnqueueAsync(CreateCodeMail(recipient, code, language), CancellationToken.None);
         return null;
     }
 
@@ -97,42 +98,23 @@ internal sealed class PrinterMailService(
     /// <remarks>
     /// The code is not in the subject, because an auto-reply would quote the subject and disclose it.
     /// </remarks>
-    private OutgoingMail CreateCodeMail(string recipient, string code, string language)
+    private OutgoingMail CreateCodeMail(string recipient, string code, Language language)
     {
         var minutes = (int)MailCodeStore.Lifetime.TotalMinutes;
-        var subject = PrinterTexts.Localize(
-            language,
-            "confirm your email address",
-            "confirmez votre adresse",
-            "подтвердите адрес почты"
-        );
-        var text = PrinterTexts.Localize(
-            language,
-            $"""
-            Your confirmation code: {code}
-
-            To print by email from this address, enter the code on the print page within {minutes} minutes.
-
-            Do not share this code: it gives access to the documents that you send for printing.
-            If you did not request it, ignore this email.
-            """,
-            $"""
-            Votre code de confirmation : {code}
-
-            Pour imprimer depuis cette adresse, saisissez-le sur la page d’impression dans les {minutes} minutes.
-
-            Ne communiquez ce code à personne : il donne accès aux documents que vous envoyez à imprimer.
-            Si vous ne l’avez pas demandé, ignorez ce courriel.
-            """,
-            $"""
-            Ваш код подтверждения: {code}
-
-            Чтобы печатать по почте с этого адреса, введите код на странице печати в течение {minutes} минут.
-
-            Никому не сообщайте этот код: он даёт доступ к документам, которые вы отправляете на печать.
-            Если вы его не запрашивали, проигнорируйте это письмо.
-            """
-        );
-        return new($"print-code-{Guid.NewGuid():N}", [new(recipient)], $"{options.Value.PrinterName}: {subject}", text);
+        var subject = language.L("{printer}: confirm your email address", options.Value.PrinterName);
+        string[] paragraphs =
+        [
+            language.L("Your confirmation code: {code}", code),
+            language.N(
+                "To print by email from this address, enter the code on the print page within {count} minute.",
+                "To print by email from this address, enter the code on the print page within {count} minutes.",
+                minutes
+            ),
+            language.L(
+                "Do not share this code: it gives access to the documents that you send for printing. If you "
+                    + "did not request it, ignore this email."
+            ),
+        ];
+        return new($"print-code-{Guid.NewGuid():N}", [new(recipient)], subject, string.Join("\n\n", paragraphs));
     }
 }

@@ -7,28 +7,22 @@ internal sealed class MemberImport(PrintService print, MemberDirectory directory
 {
     private static readonly ImportField s_surnameField = new(
         "surname",
-        "Surname",
-        "Nom de famille",
-        "surname, last name, family name, nom de famille, nom adhérent, фамилия, username, nom, name",
-        Russian: "Фамилия"
+        Translatable("Surname"),
+        "surname, last name, family name, nom de famille, nom adhérent, фамилия, username, nom, name"
     );
 
     private static readonly ImportField s_unionNumberField = new(
         "unionNumber",
-        "Union number",
-        "Numéro d’adhérent",
+        Translatable("Union number"),
         "union_number, union #, member #, membership #, card #, n° adhérent, n° membre, n° carte, "
-            + "номер профсоюзного билета, профсоюзный билет, профбилет, номер",
-        Russian: "Номер профсоюзного билета"
+            + "номер профсоюзного билета, профсоюзный билет, профбилет, номер"
     );
 
     private static readonly ImportField s_studentNumberField = new(
         "studentNumber",
-        "Student number",
-        "Numéro d’étudiant",
+        Translatable("Student number"),
         "student_number, student #, student id, n° étudiant, matricule, "
-            + "номер студенческого билета, студенческий билет",
-        Russian: "Номер студенческого билета"
+            + "номер студенческого билета, студенческий билет"
     );
 
     /// <summary>The fields that can be imported. Only the surname column is required.</summary>
@@ -98,38 +92,23 @@ internal sealed class MemberImport(PrintService print, MemberDirectory directory
     {
         if (surname.Length == 0)
         {
-            return new("name_missing", "The surname is missing.", "Le nom de famille manque.", "Не указана фамилия.");
+            return new("name_missing", Translatable("The surname is missing."));
         }
 
         if (numbers.Count == 0)
         {
-            return new(
-                "number_missing",
-                "A union or student number is needed.",
-                "Il faut un numéro d’adhérent ou d’étudiant.",
-                "Нужен номер профсоюзного или студенческого билета."
-            );
+            return new("number_missing", Translatable("A union or student number is required."));
         }
 
         if (Fields.Any(field => table.GetCell(row, field).Length > ColumnText.MaxLength))
         {
-            return new(
-                "too_long",
-                "A value has more than 200 characters.",
-                "Une valeur dépasse 200 caractères.",
-                "Значение длиннее 200 символов."
-            );
+            return new("too_long", Translatable("A value is longer than {max} characters.", ColumnText.MaxLength));
         }
 
         var earlierLine = numbers.Max(number => linesByNumber.GetValueOrDefault(number));
         if (earlierLine > 0)
         {
-            return new(
-                "duplicate",
-                $"Same number as in line {earlierLine}.",
-                $"Même numéro qu’à la ligne {earlierLine}.",
-                $"Тот же номер, что в строке {earlierLine}."
-            );
+            return new("duplicate", Translatable("Same number as on line {line}.", earlierLine));
         }
 
         return null;

@@ -83,16 +83,31 @@ internal static class PrinterEndpoints
         HttpContext http,
         MemberLookup members,
         PrinterService printers
-    ) =>
-        await members.FindAsync(http, body.Surname, body.Number) switch
+    )
+    {
+        var language = ParseLanguage(body.Language);
+        return await members.FindAsync(http, body.Surname, body.Number) switch
         {
             { Wait: { } wait } => http.TooManyAttempts(wait),
             { Value: { } owner } => Results.Created(
                 (string?)null,
-                new PrinterSecret(await printers.CreateAsync(owner, body.Language, http.RequestAborted))
+                new PrinterSecret(await printers.CreateAsync(owner, language, http.RequestAborted))
             ),
             _ => PrintProblems.NotAMember.ToResult(),
         };
+    }
+
+    private static Language ParseLanguage(string? tag)
+    {
+        if (Languages.Find(tag, PrinterTexts.Area) is { } language)
+        {
+            return language;
+        }
+
+        var codes = Languages.All.Where(other => other.IsOfferedIn(PrinterTexts.Area)).Select(other => other.Code);
+        var error = Translatable("'language' must be one of: {codes}.", string.Join(", ", codes));
+        throw new ProblemException(new Dictionary<string, LocalizableText[]> { ["language"] = [error] });
+    }
 
     private static async Task<PrinterBody> GetAsync(
         string secret,
@@ -250,11 +265,14 @@ internal static class PrinterEndpoints
 }
 
 /// <summary>A request to create a personal printer, with the member's surname and number.</summary>
-/// <param name="Language">The language of the printer's notifications and emails: en, fr or ru.</param>
+/// <param name="Language">
+/// The language of the printer's notifications, emails and status messages: the tag of any language that the print page
+/// offers, such as en or fr.
+/// </param>
 public sealed record NewPrinter(
     [property: Required, StringLength(MemberEndpoints.MaxTextLength)] string Surname,
     [property: Required, StringLength(MemberEndpoints.MaxTextLength)] string Number,
-    [property: AllowedValues("en", "fr", "ru")] string Language = "en"
+    string Language = "en"
 );
 
 /// <summary>The secret that gives access to a personal printer's page and PINs.</summary>

@@ -54,10 +54,10 @@ internal sealed class PrinterService(
 
     /// <summary>Creates a printer and returns its secret.</summary>
     /// <exception cref="ProblemException">The member has too many printers.</exception>
-    public async Task<string> CreateAsync(PrintOwner owner, string language, CancellationToken cancellationToken)
+    public async Task<string> CreateAsync(PrintOwner owner, Language language, CancellationToken cancellationToken)
     {
         var secret = RandomNumberGenerator.GetString(Symbols, SecretLength);
-        var printer = new PersonalPrinter(Hash(DeriveKey(secret)), owner.Id, owner.Surname, language, Mail: null);
+        var printer = new PersonalPrinter(Hash(DeriveKey(secret)), owner.Id, owner.Surname, language.Code, Mail: null);
         return await store.AddAsync(printer, cancellationToken)
             ? secret
             : throw new ProblemException(PrintProblems.TooManyPrinters);
@@ -170,14 +170,15 @@ internal sealed class PrinterService(
 
     private async Task NotifyAsync(PersonalPrinter printer, PrinterJob job)
     {
+        var language = PrinterTexts.GetLanguage(printer);
         var content = new NotificationContent(
             options.Value.PrinterName,
-            PrinterTexts.GetTitle(job, printer.Language),
-            PrinterTexts.DescribeOutcome(job, printer.Language, options.Value),
+            PrinterTexts.GetTitle(job, language),
+            PrinterTexts.DescribeOutcome(job, language, options.Value),
             "/print",
             Icon: null,
             Image: null,
-            printer.Language,
+            language.Code,
             [],
             Ttl: NotificationTtlSeconds,
             Urgency.Normal,

@@ -83,7 +83,7 @@ internal static class PairingEndpoints
         {
             case { IsKnown: false }:
                 return PrintProblems.UnknownPairing.ToResult(
-                    "This pairing code is no longer valid. Request a new one."
+                    Translatable("This pairing code is no longer valid. Request a new one.")
                 );
             case { Name: { } name } pairing:
                 var origin = new TokenOrigin(pairing.ConfirmedBy ?? "kiosk pairing", pairing.TokenExpiresAt);

@@ -63,7 +63,10 @@ internal sealed class TerminalsHub(
             ? Session.Grain.ReportProgressAsync(Session.Id, job, progress)
             : throw HubProblems.CreateException(
                 Problem.Invalid,
-                "A report must be {id,state,sheet,of,reason}, where state is printing, stopped, done or failed."
+                Translatable(
+                    "A report must be {shape}, where state is printing, stopped, done or failed.",
+                    "{id,state,sheet,of,reason}"
+                )
             );
 
     /// <summary>
@@ -82,10 +85,13 @@ internal sealed class TerminalsHub(
         {
             throw HubProblems.CreateException(
                 Problem.TooManyAttempts,
-                $"Too many wrong PINs at this terminal. Try again in {Math.Ceiling(wait.TotalMinutes)} min."
+                Translatable(
+                    "Too many wrong PINs at this terminal. Try again in {minutes} min.",
+                    Math.Ceiling(wait.TotalMinutes)
+                )
             );
         }
 
-        return result.Value!.Job ?? throw HubProblems.CreateException(result.Value.Problem!, result.Value.English);
+        return result.Value!.Job ?? throw HubProblems.CreateException(result.Value.Problem!, result.Value.Detail);
     }
 }

@@ -71,13 +71,14 @@ internal static class AttendanceEndpoints
             .WithName("exportAttendanceCsv")
             .WithSummary("Exports the attendance list as CSV.")
             .WithDescription(
-                "`language` is `en` (the default) or `fr`. The French file uses semicolons instead of commas."
+                "`language` is any available language, such as `en` (the default) or `fr`. It also selects the "
+                    + "delimiter: a comma in English, and a semicolon in languages that use a decimal comma."
             );
         read.MapGet("attendance.xlsx", ExportWorkbookAsync)
             .Produces(StatusCodes.Status200OK, contentType: Workbook.ContentType)
             .WithName("exportAttendanceXlsx")
             .WithSummary("Exports the attendance list as an Excel workbook.")
-            .WithDescription("`language` is `en` (the default) or `fr`.");
+            .WithDescription("`language` is any available language, such as `en` (the default) or `fr`.");
 
         var write = campaign.MapGroup("certificates/{uuid}").RequireScope(Scopes.TallyWrite);
         write
@@ -101,7 +102,7 @@ internal static class AttendanceEndpoints
         CancellationToken cancellationToken
     )
     {
-        var file = await people.ExportAttendanceAsync(caller, slug, IsFrench(language), cancellationToken);
+        var file = await people.ExportAttendanceAsync(caller, slug, ParseLanguage(language), cancellationToken);
         response.RegisterForDispose(file);
         return Results.Stream(
             output => file.WriteCsvAsync(output, cancellationToken),
@@ -119,7 +120,7 @@ internal static class AttendanceEndpoints
         CancellationToken cancellationToken
     )
     {
-        var file = await people.ExportAttendanceAsync(caller, slug, IsFrench(language), cancellationToken);
+        var file = await people.ExportAttendanceAsync(caller, slug, ParseLanguage(language), cancellationToken);
         response.RegisterForDispose(file);
         return Results.Stream(
             output => file.WriteWorkbookAsync(output, cancellationToken),
@@ -152,11 +153,15 @@ internal static class AttendanceEndpoints
         return CampaignEndpoints.ToResponse(await tally.GetCertificateAsync(caller, slug, replacement.ToString()));
     }
 
-    private static bool IsFrench(string? language) =>
-        language switch
+    private static Language ParseLanguage(string? tag)
+    {
+        var language = tag is null ? Language.English : Languages.Find(tag);
+        if (language is null)
         {
-            null or "en" => false,
-            "fr" => true,
-            _ => throw new ProblemException(Problem.Invalid, "'language' must be en or fr."),
-        };
+            var codes = string.Join(", ", Languages.All.Select(available => available.Code));
+            throw new ProblemException(Problem.Invalid, Translatable("'language' must be one of: {codes}.", codes));
+        }
+
+        return language;
+    }
 }

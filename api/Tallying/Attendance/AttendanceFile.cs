@@ -11,7 +11,7 @@ namespace Actors.Api.Tallying;
 internal sealed class AttendanceFile(
     CheckedInSnapshot attendees,
     TimeZoneInfo zone,
-    bool isFrench,
+    Language language,
     List<(bool IsData, string Key)> fields
 ) : IDisposable
 {
@@ -19,11 +19,11 @@ internal sealed class AttendanceFile(
 
     private string[] Header =>
         [
-            AttendanceLabels.GetFieldLabel(Attendee.NameField, isFrench),
-            $"{(isFrench ? "Première entrée" : "First entry")} ({zone.Id})",
-            isFrench ? "Porte" : "Gate",
-            isFrench ? "État" : "Status",
-            .. fields.Select(column => AttendanceLabels.GetFieldLabel(column.Key, isFrench)),
+            AttendanceLabels.GetFieldLabel(Attendee.NameField, language),
+            language.L("First entry ({timeZone})", zone.Id),
+            language.P("export column", "Gate"),
+            language.P("export column", "Status"),
+            .. fields.Select(column => AttendanceLabels.GetFieldLabel(column.Key, language)),
             "uuid",
         ];
 
@@ -32,7 +32,7 @@ internal sealed class AttendanceFile(
         AttendanceStore store,
         string slug,
         TimeZoneInfo zone,
-        bool isFrench,
+        Language language,
         CancellationToken cancellationToken
     )
     {
@@ -40,7 +40,7 @@ internal sealed class AttendanceFile(
         try
         {
             var fields = ListFields(attendees, cancellationToken);
-            return new AttendanceFile(attendees, zone, isFrench, fields);
+            return new AttendanceFile(attendees, zone, language, fields);
         }
         catch
         {
@@ -52,14 +52,14 @@ internal sealed class AttendanceFile(
     public void Dispose() => attendees.Dispose();
 
     /// <summary>
-    /// Writes a CSV file for Excel, in UTF-8 with a byte order mark. The French file uses semicolons as separators.
+    /// Writes a CSV file for Excel, in UTF-8 with a byte order mark. The delimiter depends on the language.
     /// Values that Excel would evaluate as formulas are prefixed with an apostrophe.
     /// </summary>
     public async Task WriteCsvAsync(Stream output, CancellationToken cancellationToken)
     {
         var format = new CsvConfiguration(CultureInfo.InvariantCulture)
         {
-            Delimiter = isFrench ? ";" : ",",
+            Delimiter = language.P("CSV delimiter", ","),
             ShouldQuote = static _ => true,
         };
         await using var csv = new CsvWriter(new StreamWriter(output, Encoding.UTF8, leaveOpen: true), format);
@@ -95,7 +95,8 @@ internal sealed class AttendanceFile(
                     sheet.Column(column).Width = 28;
                 }
 
-                await book.StartWorksheetAsync(isFrench ? "Présences" : "Attendance", sheet, cancellationToken);
+                var sheetName = language.P("worksheet name", "Attendance");
+                await book.StartWorksheetAsync(sheetName, sheet, cancellationToken);
                 await book.AddRowAsync(
                     Array.ConvertAll(Header, name => Workbook.CreateTextCell(name, title)),
                     cancellationToken
@@ -138,7 +139,7 @@ internal sealed class AttendanceFile(
                 line.Name,
                 zone.ToLocalTime(line.FirstEntry),
                 line.Gate,
-                AttendanceLabels.GetStatusLabel(line.Status, isFrench),
+                AttendanceLabels.GetStatusLabel(line.Status, language),
                 .. values,
                 line.Uuid,
             ];

@@ -3,22 +3,22 @@ namespace Actors.Api.Tallying;
 /// <summary>Localised labels shared by the console and the attendance export.</summary>
 internal static class AttendanceLabels
 {
-    public static string GetFieldLabel(string key, bool isFrench) =>
+    public static string GetFieldLabel(string key, Language language) =>
         key switch
         {
-            Attendee.NameField => isFrench ? "Nom" : "Name",
-            Attendee.EmailField => isFrench ? "Courriel" : "Email",
-            Attendee.ReferenceField => isFrench ? "Numéro de billet" : "Ticket number",
+            Attendee.NameField => language.P("attendee field", "Name"),
+            Attendee.EmailField => language.L("Email"),
+            Attendee.ReferenceField => language.L("Ticket number"),
             _ => key,
         };
 
-    public static string GetStatusLabel(string status, bool isFrench) =>
+    public static string GetStatusLabel(string status, Language language) =>
         status switch
         {
-            "expected" => isFrench ? "Attendu(e)" : "Expected",
-            AttendanceStore.CameFilter => isFrench ? "Venu(e)" : "Came",
-            "inside" => isFrench ? "À l’intérieur" : "Inside",
-            "left" => isFrench ? "Sorti(e)" : "Left",
-            _ => isFrench ? "Code révoqué" : "Code revoked",
+            "expected" => language.P("attendee status", "Expected"),
+            AttendanceStore.CameFilter => language.P("attendee status", "Checked in"),
+            "inside" => language.P("attendee status", "Inside"),
+            "left" => language.P("attendee status", "Left"),
+            _ => language.P("attendee status", "Ticket revoked"),
         };
 }

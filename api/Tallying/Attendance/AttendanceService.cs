@@ -41,7 +41,7 @@ internal sealed class AttendanceService(
         {
             throw new ProblemException(
                 Problem.Invalid,
-                $"'status' must be one of: {string.Join(", ", StatusFilters)}."
+                Translatable("'status' must be one of: {values}.", string.Join(", ", StatusFilters))
             );
         }
 
@@ -101,13 +101,13 @@ internal sealed class AttendanceService(
     public Task<AttendanceFile> ExportAttendanceAsync(
         Caller caller,
         string slug,
-        bool isFrench,
+        Language language,
         CancellationToken cancellationToken
     ) => audit.DoAsync(caller, Scopes.TallyRead, slug, async () =>
         {
             await EnsureCampaignExistsAsync(slug);
             await WaitForCurrentListsAsync(slug, options.Value.AttendeeListTimeout, cancellationToken);
-            return await AttendanceFile.CreateAsync(store, slug, organisation.Zone, isFrench, cancellationToken);
+            return await AttendanceFile.CreateAsync(store, slug, organisation.Zone, language, cancellationToken);
         });
 
     /// <summary>

@@ -165,12 +165,15 @@ internal static class CampaignEndpoints
             ? after
             : throw new ProblemException(
                 Problem.Invalid,
-                "'cursor' must be a cursor from an earlier response or a number of seconds."
+                Translatable("'cursor' must be a cursor from an earlier response or a number of seconds.")
             );
 
     private static int ValidateLimit(int? limit) =>
         limit is < 1 or > MaxLimit
-            ? throw new ProblemException(Problem.Invalid, $"'limit' must be between 1 and {MaxLimit}.")
+            ? throw new ProblemException(
+                Problem.Invalid,
+                Translatable("'limit' must be between 1 and {max}.", MaxLimit)
+            )
             : limit ?? DefaultLimit;
 
     private static async Task<CertificateView> GetCertificateAsync(

@@ -16,17 +16,20 @@ internal sealed class CertificateBody : ValidityBody
     public SaveCertificate ToCommand(string campaign, CertificateContent? expected = null) =>
         new(campaign, Data, Metadata, ValidityStart, ValidityEnd, expected);
 
-    protected override IEnumerable<string> GetErrors()
+    protected override IEnumerable<LocalizableText> GetErrors()
     {
         foreach (var pair in Data.Concat(Metadata))
         {
             if (pair.Key.Length is 0 or > MaxKeyLength || !Texts.IsSingleLine(pair.Key))
             {
-                yield return $"Keys in 'data' and 'metadata' must be a single line of 1 to {MaxKeyLength} characters.";
+                yield return Translatable(
+                    "Keys in 'data' and 'metadata' must be a single line of 1 to {max} characters.",
+                    MaxKeyLength
+                );
             }
             else if (!Texts.IsMultilineText(pair.Value))
             {
-                yield return $"'{pair.Key}' must not contain control characters.";
+                yield return Translatable("{field} must not contain control characters.", $"'{pair.Key}'");
             }
         }
     }

@@ -17,15 +17,15 @@ internal abstract class ValidityBody : IValidatableObject
     {
         foreach (var error in GetErrors())
         {
-            yield return new ValidationResult(error);
+            yield return error.ToValidationResult();
         }
 
         if (ValidityStart >= ValidityEnd)
         {
-            yield return new ValidationResult("'validity_end' must be after 'validity_start'.");
+            yield return Translatable("'validity_end' must be after 'validity_start'.").ToValidationResult();
         }
     }
 
     /// <summary>Returns the validation errors of the derived type's properties.</summary>
-    protected abstract IEnumerable<string> GetErrors();
+    protected abstract IEnumerable<LocalizableText> GetErrors();
 }

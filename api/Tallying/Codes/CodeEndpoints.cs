@@ -80,7 +80,10 @@ internal static class CodeEndpoints
     {
         if (!Times.TryParse(since, http.GetTimeZone(), out var time))
         {
-            throw new ProblemException(Problem.Invalid, $"'since' is not a valid time. {TimeConverter.FormatHint}");
+            throw new ProblemException(
+                Problem.Invalid,
+                Translatable("'since' must be an ISO 8601 time, such as 2027-07-01T10:00:00+02:00.")
+            );
         }
 
         var request = new PrintCodes(format ?? LabelFormat.All[0].Name, certificate, time, skip, part);

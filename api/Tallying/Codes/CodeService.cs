@@ -13,11 +13,16 @@ internal sealed class CodeService(
     public static readonly Problem NoMailServer = new(
         "no_mail_server",
         409,
-        "No mail server is set. Ask your administrator to set Mail:Host and Mail:From, or print the codes.",
-        "Aucun serveur de messagerie n’est configuré. Demandez à votre administrateur de renseigner Mail:Host et Mail:From, ou imprimez les codes."
+        Translatable(
+            "No mail server is set up. Ask your administrator to set Mail:Host and Mail:From, or print the tickets."
+        )
     );
 
-    private static readonly Problem s_noCodes = new("no_codes", 404, "There is no valid code to print.");
+    private static readonly Problem s_noCodes = new(
+        "no_codes",
+        404,
+        Translatable("There are no valid tickets to print.")
+    );
 
     /// <summary>
     /// Counts a campaign's unrevoked certificates. If <paramref name="since"/> is set, counts only those created or
@@ -51,7 +56,10 @@ internal sealed class CodeService(
             {
                 throw new ProblemException(
                     Problem.Invalid,
-                    $"'part' must be between 1 and 100000, and 'skip' between 0 and {format.LabelsPerSheet - 1}."
+                    Translatable(
+                        "'part' must be between 1 and 100000, and 'skip' between 0 and {max}.",
+                        format.LabelsPerSheet - 1
+                    )
                 );
             }
 
@@ -164,15 +172,15 @@ internal sealed class CodeService(
             };
             if (!MailAddresses.IsValid(holder.Email))
             {
-                throw new ProblemException(Problem.Invalid, "The mail address is not valid. Correct it.")
-                {
-                    French = "L’adresse de courriel n’est pas valide. Corrigez-la.",
-                };
+                throw new ProblemException(
+                    Problem.Invalid,
+                    Translatable("The email address is not valid. Correct it.")
+                );
             }
 
             if (await mails.FindTemplateAsync(slug, CancellationToken.None) is null)
             {
-                throw new ProblemException(Problem.Conflict, "Send the campaign's codes first.");
+                throw new ProblemException(Problem.Conflict, Translatable("Send the event's tickets first."));
             }
 
             var saved = await grains

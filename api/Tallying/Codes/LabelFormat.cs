@@ -7,8 +7,7 @@ namespace Actors.Api.Tallying;
 /// <param name="HasCutLines">Whether to draw cutting lines, for printing on plain paper.</param>
 internal sealed record LabelFormat(
     string Name,
-    string English,
-    string French,
+    LocalizableText Description,
     XSize Paper,
     XSize Label,
     int Columns,
@@ -26,67 +25,14 @@ internal sealed record LabelFormat(
     /// <summary>The supported formats. The first one is the default.</summary>
     public static IReadOnlyList<LabelFormat> All { get; } =
     [
-        new(
-            "badge",
-            "Badges 90 × 54 mm, 10 on A4",
-            "Badges 90 × 54 mm, 10 par A4",
-            s_a4,
-            new(90, 54),
-            2,
-            5,
-            HasCutLines: true
-        ),
-        new("a6", "Badges A6, 4 on A4", "Badges A6, 4 par A4", s_a4, new(105, 148.5), 2, 2, HasCutLines: true),
-        new(
-            "l7160",
-            "Labels 63.5 × 38.1 mm, 21 on A4 (Avery L7160)",
-            "Étiquettes 63,5 × 38,1 mm, 21 par A4 (Avery L7160)",
-            s_a4,
-            new(63.5, 38.1),
-            3,
-            7,
-            2.54
-        ),
-        new(
-            "l7163",
-            "Labels 99.1 × 38.1 mm, 14 on A4 (Avery L7163)",
-            "Étiquettes 99,1 × 38,1 mm, 14 par A4 (Avery L7163)",
-            s_a4,
-            new(99.1, 38.1),
-            2,
-            7,
-            2.54
-        ),
-        new(
-            "l7165",
-            "Labels 99.1 × 67.7 mm, 8 on A4 (Avery L7165)",
-            "Étiquettes 99,1 × 67,7 mm, 8 par A4 (Avery L7165)",
-            s_a4,
-            new(99.1, 67.7),
-            2,
-            4,
-            2.54
-        ),
-        new(
-            "5163",
-            "Labels 4 × 2 in, 10 on Letter (Avery 5163)",
-            "Étiquettes 4 × 2 po, 10 par page Letter (Avery 5163)",
-            s_letter,
-            new(101.6, 50.8),
-            2,
-            5,
-            4.76
-        ),
-        new(
-            "roll",
-            "Label printer, 100 × 62 mm",
-            "Imprimante d’étiquettes, 100 × 62 mm",
-            new(100, 62),
-            new(100, 62),
-            1,
-            1
-        ),
-        new("a4", "One A4 page for each person", "Une page A4 par personne", s_a4, new(148, 210), 1, 1),
+        new("badge", Translatable("Badges 90 × 54 mm, 10 on A4"), s_a4, new(90, 54), 2, 5, HasCutLines: true),
+        new("a6", Translatable("Badges A6, 4 on A4"), s_a4, new(105, 148.5), 2, 2, HasCutLines: true),
+        new("l7160", Translatable("Labels 63.5 × 38.1 mm, 21 on A4 (Avery L7160)"), s_a4, new(63.5, 38.1), 3, 7, 2.54),
+        new("l7163", Translatable("Labels 99.1 × 38.1 mm, 14 on A4 (Avery L7163)"), s_a4, new(99.1, 38.1), 2, 7, 2.54),
+        new("l7165", Translatable("Labels 99.1 × 67.7 mm, 8 on A4 (Avery L7165)"), s_a4, new(99.1, 67.7), 2, 4, 2.54),
+        new("5163", Translatable("Labels 4 × 2 in, 10 on Letter (Avery 5163)"), s_letter, new(101.6, 50.8), 2, 5, 4.76),
+        new("roll", Translatable("Label printer, 100 × 62 mm"), new(100, 62), new(100, 62), 1, 1),
+        new("a4", Translatable("One A4 page per attendee"), s_a4, new(148, 210), 1, 1),
     ];
 
     public int LabelsPerSheet => Columns * Rows;
@@ -100,7 +46,7 @@ internal sealed record LabelFormat(
         All.FirstOrDefault(format => format.Name == name)
         ?? throw new ProblemException(
             Problem.Invalid,
-            $"'format' must be one of: {string.Join(", ", All.Select(format => format.Name))}."
+            Translatable("'format' must be one of: {values}.", string.Join(", ", All.Select(format => format.Name)))
         );
 
     public int CountFiles(int labels) => (labels + LabelsPerFile - 1) / LabelsPerFile;

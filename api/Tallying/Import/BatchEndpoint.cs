@@ -55,13 +55,17 @@ internal static class BatchEndpoint
                 "text/csv" => new CsvBatchReader(slug, zone, charset).ReadAsync(body, linked.Token),
                 _ => throw new ProblemException(
                     Problem.UnsupportedType,
-                    "The content type must be application/json, application/x-ndjson or text/csv."
+                    Translatable("The content type must be application/json, application/x-ndjson or text/csv.")
                 ),
             };
-            var report = await tally.ImportAsync(caller, slug, rows, linked.Token);
+            var language = http.FindRequestedLanguage(area: null) ?? Language.English;
+            var report = await tally.ImportAsync(caller, slug, rows, language, linked.Token);
             if (report is { Saved: 0, Refused: [{ Code: BatchRow.Malformed } malformed] })
             {
-                throw new ProblemException(Problem.Malformed, $"Line {malformed.Line}: {malformed.Reason}");
+                throw new ProblemException(
+                    Problem.Malformed,
+                    Translatable("Line {line}: {reason}", malformed.Line, malformed.Reason)
+                );
             }
 
             return report;

@@ -7,7 +7,8 @@ namespace Actors.Api.Tallying;
 /// Saves a batch of certificates, up to 64 at a time. To save memory, it keeps only the line number, UUID and QR code
 /// URL of each saved row.
 /// </summary>
-internal sealed class BatchImport(IGrainFactory grains, CertificateLinks links, Caller caller)
+/// <param name="language">The language of the errors in the report.</param>
+internal sealed class BatchImport(IGrainFactory grains, CertificateLinks links, Caller caller, Language language)
 {
     private const int MaxRows = 100_000;
     private const int MaxConcurrency = 64;
@@ -59,20 +60,18 @@ internal sealed class BatchImport(IGrainFactory grains, CertificateLinks links, 
             count++;
             if (count > MaxRows)
             {
-                Reject(
-                    new RefusedLine(
-                        row.Line,
-                        "too_many",
-                        $"The batch has more than {MaxRows} rows. This row and the following rows were not read."
-                    ),
-                    isComplete: false
+                var reason = language.L(
+                    "The batch has more than {max} rows. This row and the following rows were not read.",
+                    MaxRows
                 );
+                Reject(new RefusedLine(row.Line, "too_many", reason), isComplete: false);
                 yield break;
             }
 
             if (row.Error is { } error)
             {
-                Reject(new RefusedLine(row.Line, row.Code, error), isComplete: row.Code != BatchRow.Malformed);
+                var refused = new RefusedLine(row.Line, row.Code, language.Translate(error));
+                Reject(refused, isComplete: row.Code != BatchRow.Malformed);
                 continue;
             }
 
@@ -85,7 +84,7 @@ internal sealed class BatchImport(IGrainFactory grains, CertificateLinks links, 
         var outcome = await grains.GetCertificateGrain(row.Id).SaveAsync(row.Command!);
         if (TallyProblems.FromStatus(outcome.Status) is { } problem)
         {
-            Reject(new RefusedLine(row.Line, problem.Code, problem.Title), isComplete: true);
+            Reject(new RefusedLine(row.Line, problem.Code, language.Translate(problem.Title)), isComplete: true);
             return;
         }
 

@@ -6,7 +6,13 @@ namespace Actors.Api.Tallying;
 /// <param name="Command">The command that saves the certificate, or null if the row could not be parsed.</param>
 /// <param name="Error">The error message, or null if the row is valid.</param>
 /// <param name="Code">The machine-readable error code.</param>
-internal sealed record BatchRow(int Line, Guid Id, SaveCertificate? Command, string? Error, string Code = "invalid")
+internal sealed record BatchRow(
+    int Line,
+    Guid Id,
+    SaveCertificate? Command,
+    LocalizableText? Error,
+    string Code = "invalid"
+)
 {
     /// <summary>The error code for a row that is so malformed that the rest of the body cannot be read.</summary>
     public const string Malformed = "malformed";
@@ -16,7 +22,9 @@ internal sealed record BatchRow(int Line, Guid Id, SaveCertificate? Command, str
     /// </summary>
     public const int MaxBytes = 1 << 20;
 
-    public static BatchRow Invalid(int line, string error, string code = "invalid") =>
+    public static readonly LocalizableText TooLongError = Translatable("The row is longer than {max} bytes.", MaxBytes);
+
+    public static BatchRow Invalid(int line, LocalizableText error, string code = "invalid") =>
         new(line, default, Command: null, error, code);
 
     public static BatchRow Create(

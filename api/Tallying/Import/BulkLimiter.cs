@@ -13,8 +13,7 @@ internal sealed class BulkLimiter : IDisposable
     private static readonly Problem s_busy = new(
         "busy",
         503,
-        "Too many imports and PDFs are under way. Try again in a minute.",
-        "Trop d’imports et de PDF sont en cours. Réessayez dans une minute."
+        Translatable("Too many imports and PDF exports are running. Try again in a minute.")
     );
 
     private readonly ConcurrencyLimiter _rows = new(

@@ -73,7 +73,7 @@ internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset
         }
     }
 
-    private static async ValueTask<(string[]? Fields, string? Error)> ReadRecordAsync(CsvParser csv)
+    private static async ValueTask<(string[]? Fields, LocalizableText? Error)> ReadRecordAsync(CsvParser csv)
     {
         try
         {
@@ -82,15 +82,19 @@ internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset
         }
         catch (MaxFieldSizeException)
         {
-            return (null, $"The CSV cannot be read from this line on: a field exceeds {MaxFieldLength} characters.");
+            var error = Translatable(
+                "The CSV cannot be read from this line on: a field exceeds {max} characters.",
+                MaxFieldLength
+            );
+            return (null, error);
         }
-        catch (RecordTooLongException tooLong)
+        catch (RecordTooLongException)
         {
-            return (null, tooLong.Message);
+            return (null, BatchRow.TooLongError);
         }
         catch (BadDataException)
         {
-            return (null, "The CSV cannot be read from this line on: a quotation mark is misplaced.");
+            return (null, Translatable("The CSV cannot be read from this line on: a quotation mark is misplaced."));
         }
     }
 
@@ -123,16 +127,16 @@ internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset
         Math.Max(1, csv.RawRow - csv.RawRecord.TrimEnd('\n').Count(c => c == '\n'));
 
     /// <summary>Returns the error in the header row, or null if it is valid.</summary>
-    private static string? ValidateHeader(string[]? header)
+    private static LocalizableText? ValidateHeader(string[]? header)
     {
         if (header is null)
         {
-            return "The header row is missing.";
+            return Translatable("The header row is missing.");
         }
 
         if (header.Distinct(StringComparer.Ordinal).Count() != header.Length)
         {
-            return "The header row contains a duplicate column name.";
+            return Translatable("The header row contains a duplicate column name.");
         }
 
         if (
@@ -143,7 +147,9 @@ internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset
             )
         )
         {
-            return "Column names must be uuid, validity_start, validity_end, data.<key> or metadata.<key>.";
+            return Translatable(
+                "Column names must be uuid, validity_start, validity_end, data.<key> or metadata.<key>."
+            );
         }
 
         return null;
@@ -156,7 +162,14 @@ internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset
     {
         if (fields.Length != header.Length)
         {
-            return BatchRow.Invalid(line, $"The row has {fields.Length} fields, but the header has {header.Length}.");
+            return BatchRow.Invalid(
+                line,
+                Translatable(
+                    "The number of fields ({fields}) differs from the header row ({columns}).",
+                    fields.Length,
+                    header.Length
+                )
+            );
         }
 
         var given = header
@@ -166,17 +179,17 @@ internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset
         var id = Guid.NewGuid();
         if (Value("uuid") is { } uuid && !Uuids.TryParse(uuid.Trim(), out id))
         {
-            return BatchRow.Invalid(line, "'uuid' must be a UUID.");
+            return BatchRow.Invalid(line, Translatable("'uuid' must be a UUID."));
         }
 
         if (!Times.TryParse(Value("validity_start"), zone, out var start))
         {
-            return BatchRow.Invalid(line, "'validity_start' must be an ISO 8601 time.");
+            return BatchRow.Invalid(line, Translatable("'validity_start' must be an ISO 8601 time."));
         }
 
         if (!Times.TryParse(Value("validity_end"), zone, out var end))
         {
-            return BatchRow.Invalid(line, "'validity_end' must be an ISO 8601 time.");
+            return BatchRow.Invalid(line, Translatable("'validity_end' must be an ISO 8601 time."));
         }
 
         var body = new CertificateBody

@@ -47,13 +47,13 @@ internal sealed class JsonBatchReader(string campaign, TimeZoneInfo zone, Charse
             {
                 row = BatchRow.Invalid(
                     line,
-                    "The body is not valid JSON at or shortly after this row.",
+                    Translatable("The body is not valid JSON at or shortly after this row."),
                     BatchRow.Malformed
                 );
             }
-            catch (RecordTooLongException tooLong)
+            catch (RecordTooLongException)
             {
-                row = BatchRow.Invalid(line, tooLong.Message, BatchRow.Malformed);
+                row = BatchRow.Invalid(line, BatchRow.TooLongError, BatchRow.Malformed);
             }
 
             yield return row;
@@ -73,7 +73,7 @@ internal sealed class JsonBatchReader(string campaign, TimeZoneInfo zone, Charse
         await foreach (var line in LineReader.ReadAsync(body, MaxLineBytes, hold: null, cancellationToken))
         {
             yield return line.IsTooLong
-                ? BatchRow.Invalid(line.Number, $"The line is longer than {MaxLineBytes} bytes.")
+                ? BatchRow.Invalid(line.Number, Translatable("The line is longer than {max} bytes.", MaxLineBytes))
                 : ReadLine(line);
         }
     }
@@ -92,7 +92,7 @@ internal sealed class JsonBatchReader(string campaign, TimeZoneInfo zone, Charse
         }
         catch (Exception exception) when (exception is JsonException or InvalidOperationException)
         {
-            return BatchRow.Invalid(line.Number, "The line is not a valid JSON object.");
+            return BatchRow.Invalid(line.Number, Translatable("The line is not a valid JSON object."));
         }
     }
 
@@ -100,7 +100,7 @@ internal sealed class JsonBatchReader(string campaign, TimeZoneInfo zone, Charse
     {
         if (item.ValueKind != JsonValueKind.Object)
         {
-            return BatchRow.Invalid(line, "The row must be a JSON object.");
+            return BatchRow.Invalid(line, Translatable("The row must be a JSON object."));
         }
 
         try
@@ -109,7 +109,7 @@ internal sealed class JsonBatchReader(string campaign, TimeZoneInfo zone, Charse
             var hasUuid = item.TryGetProperty("uuid", out var uuid) && uuid.ValueKind != JsonValueKind.Null;
             if (hasUuid && (uuid.ValueKind != JsonValueKind.String || !Uuids.TryParse(uuid.GetString(), out id)))
             {
-                return BatchRow.Invalid(line, "'uuid' must be a UUID.");
+                return BatchRow.Invalid(line, Translatable("'uuid' must be a UUID."));
             }
 
             var body = item.Deserialize<CertificateBody>(RequestBodies.SnakeCaseOptions.WithTimeZone(zone))!;
@@ -117,12 +117,12 @@ internal sealed class JsonBatchReader(string campaign, TimeZoneInfo zone, Charse
         }
         catch (JsonException exception)
         {
-            return BatchRow.Invalid(line, $"The value at {exception.Path} is not valid.");
+            return BatchRow.Invalid(line, Translatable("The value at {path} is not valid.", exception.Path));
         }
         catch (InvalidOperationException)
         {
             // System.Text.Json throws this for a string with an unpaired surrogate.
-            return BatchRow.Invalid(line, "A string is not valid Unicode.");
+            return BatchRow.Invalid(line, Translatable("A string is not valid Unicode."));
         }
     }
 }

@@ -19,40 +19,47 @@ internal sealed class PeopleImport(
 
     public static readonly ImportProblem CancelledButStillValid = new(
         "cancelled_but_valid",
-        "The ticket is cancelled, but its code is still valid.",
-        "Le billet est annulé, mais son code est encore valable."
+        Translatable("The ticket is cancelled in the file, but is still valid here.")
     );
 
     private static readonly ImportProblem s_revoked = new(
         TallyProblems.CertificateRevoked.Code,
-        "This person’s code was revoked and stays so.",
-        "Le code de cette personne a été révoqué et le reste."
+        Translatable("This ticket was revoked. The import does not restore it.")
     );
 
     private static readonly ImportProblem s_changed = new(
         TallyProblems.CertificateChanged.Code,
-        "This attendee was edited during the import. Import the file again.",
-        "Ce participant a été modifié pendant l’import. Importez à nouveau le fichier."
+        Translatable("This attendee was edited during the import. Import the file again.")
     );
 
-    private static readonly ImportProblem[] s_saveProblems = [s_revoked, s_changed];
+    private static readonly ImportProblem[] s_saveProblems =
+    [
+        s_revoked,
+        s_changed,
+        new(TallyProblems.CampaignUnknown.Code, TallyProblems.CampaignUnknown.Title),
+        new(TallyProblems.OtherCampaign.Code, TallyProblems.OtherCampaign.Title),
+        new(TallyProblems.CertificateTooLarge.Code, TallyProblems.CertificateTooLarge.Title),
+    ];
 
     private static readonly ImportProblem s_ambiguous = new(
         "ambiguous",
-        "Several people could be meant. Give each their own mail address or ticket number, in the file and under People.",
-        "Plusieurs personnes correspondent. Donnez à chacune son propre courriel ou numéro de billet, dans le fichier et sous Personnes."
+        Translatable(
+            "Several attendees match this row. Give each one their own email address or ticket number, both in "
+                + "the file and in the attendee list."
+        )
     );
 
     private static readonly ImportProblem s_matchedByNameOnly = new(
         "found_by_name",
-        "Found by the name alone. If this is somebody else, add an initial to the name in the file.",
-        "Personne retrouvée par son seul nom. S’il s’agit d’un homonyme, ajoutez une initiale au nom dans le fichier."
+        Translatable("Matched by name only. If this is a different person, add an initial to the name in the file.")
     );
 
     private static readonly ImportProblem s_sameNameExists = new(
         "namesake",
-        "Somebody of this name has a code already. If it is the same person, first correct the address under People.",
-        "Une personne de ce nom a déjà un code. Si c’est la même, corrigez d’abord son courriel sous Personnes."
+        Translatable(
+            "An attendee with this name already has a ticket. If it is the same person, first correct their "
+                + "email address in the attendee list."
+        )
     );
 
     /// <summary>Returns what an import would do, without saving anything.</summary>
@@ -110,13 +117,16 @@ internal sealed class PeopleImport(
             .Where(row => row.Item.Result.Outcome is ImportOutcome.New or ImportOutcome.Updated)
             .Select(row =>
                 BatchRow.Create(row.Index, row.Item.Id, row.Item.ToBody(), slug, row.Item.ExistingCertificate?.Content)
-            );
-        var import = new BatchImport(grains, links, caller);
+            )
+            .ToList();
+        var import = new BatchImport(grains, links, caller, Language.English);
         var report = await import.RunAsync(changed.ToAsyncEnumerable(), CancellationToken.None);
         foreach (var (index, code, reason) in report.Refused)
         {
-            var translated = Array.Find(s_saveProblems, known => known.Code == code);
-            var problem = translated ?? new ImportProblem(code, reason, reason);
+            // The report has only English messages, so look up the translatable error of the same row or code.
+            var error = changed.Find(row => row.Line == index)?.Error;
+            var problem = Array.Find(s_saveProblems, known => known.Code == code)
+                ?? new ImportProblem(code, error ?? Verbatim(reason));
             rows[index].Result = rows[index].Result.RejectIfProblem(problem);
         }
 
@@ -187,11 +197,10 @@ internal sealed class PeopleImport(
     {
         var line = first.Result.Source.Line;
         return first.Key.TicketNumber.Length > 0
-            ? new("duplicate", $"Same ticket number as in line {line}.", $"Même numéro de billet qu’à la ligne {line}.")
+            ? new("duplicate", Translatable("Same ticket number as on line {line}.", line))
             : new(
                 "duplicate",
-                $"Same person as in line {line}. For two codes, give each a ticket number.",
-                $"Même personne qu’à la ligne {line}. Pour deux codes, donnez à chacun un numéro de billet."
+                Translatable("Same attendee as on line {line}. To issue two tickets, give each a ticket number.", line)
             );
     }
 
@@ -307,7 +316,7 @@ internal sealed class PeopleImport(
         var old = PersonKey.Create(known.Reference, known.Email, known.Name);
         if (old.Name != row.Key.Name)
         {
-            return new("renamed", $"Takes over the code of {known.Name}.", $"Reprend le code de « {known.Name} ».");
+            return new("renamed", Translatable("Takes over the ticket of {name}.", known.Name));
         }
 
         var isEmailMissing = old.Email.Length == 0 || row.Key.Email.Length == 0;
@@ -342,7 +351,7 @@ internal sealed class PeopleImport(
         if (body.ValidityStart >= body.ValidityEnd)
         {
             return result.RejectIfProblem(
-                new("date_invalid", "The validity ends before it begins.", "La validité se termine avant de commencer.")
+                new("date_invalid", Translatable("The end date must be after the start date."))
             );
         }
 
@@ -351,8 +360,7 @@ internal sealed class PeopleImport(
             return result.RejectIfProblem(
                 new(
                     TallyProblems.CertificateTooLarge.Code,
-                    "Too much text for one code. Keep fewer columns.",
-                    "Trop de texte pour un code. Conservez moins de colonnes."
+                    Translatable("Too much text for one ticket. Import fewer columns.")
                 )
             );
         }

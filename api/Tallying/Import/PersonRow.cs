@@ -10,8 +10,7 @@ internal sealed class PersonRow
 
     private static readonly ImportField s_name = new(
         "name",
-        "Name or last name",
-        "Nom",
+        Translatable("Name or last name"),
         "attendee name, attendee last name, attendee surname, ticket full name, nom participant, nom adhérent, "
             + "full name, nom complet, nom et prénom, prénom et nom, nom prénom, prénom nom, "
             + "last name, surname, family name, nom de famille, nom, name, data.name, фио, фамилия, "
@@ -20,61 +19,53 @@ internal sealed class PersonRow
 
     private static readonly ImportField s_firstName = new(
         "firstName",
-        "First name",
-        "Prénom",
+        Translatable("First name"),
         "attendee first name, prénom participant, prénom adhérent, first name, given name, prénom, имя, "
             + "prénom acheteur, prénom payeur"
     );
 
     private static readonly ImportField s_email = new(
         "email",
-        "Email",
-        "Courriel",
+        Translatable("Email"),
         "attendee email, ticket email, email participant, email, metadata.email, почта"
     );
 
     private static readonly ImportField s_buyerEmail = new(
         "buyerEmail",
-        "Otherwise the buyer’s address",
-        "À défaut, courriel de l’acheteur",
+        Translatable("Buyer’s email (fallback)"),
         "buyer email, order email, email acheteur, email payeur, email"
     );
 
     private static readonly ImportField s_ticketNumber = new(
         "reference",
-        "Ticket number",
-        "Numéro de billet",
+        Translatable("Ticket number"),
         "ticket #, ticket id, n° billet, attendee #, attendee id, barcode #, barcode, code-barres, code barre, "
             + "ticket reference, ticket secret, secret du billet, secret, reference, metadata.reference"
     );
 
     private static readonly ImportField s_category = new(
         "category",
-        "Category, shown on the badge",
-        "Catégorie, sur le badge",
+        Translatable("Category (shown on the badge)"),
         "ticket type, ticket name, type de billet, tarif, product, produit, category, catégorie"
     );
 
     private static readonly ImportField s_status = new(
         "status",
-        "Order status",
-        "Statut de la commande",
+        Translatable("Order status"),
         "attendee status, void status, approval status, supprimé, statut du billet, statut du participant, "
             + "order status, statut de la commande, annulé, cancelled, canceled, status, statut, état"
     );
 
     private static readonly ImportField s_start = new(
         "validityStart",
-        "Valid from",
-        "Valable à partir du",
+        Translatable("Valid from"),
         "valid from, validity start, valable du, valable depuis, valable à partir du, début de validité",
         IsDate: true
     );
 
     private static readonly ImportField s_end = new(
         "validityEnd",
-        "Valid until",
-        "Valable jusqu’au",
+        Translatable("Valid until"),
         "valid until, valid to, validity end, valable jusqu’au, fin de validité",
         IsDate: true
     );
@@ -225,30 +216,22 @@ internal sealed class PersonRow
     {
         if (name.Length == 0)
         {
-            return new("name_missing", "The name is missing.", "Le nom manque.");
+            return new("name_missing", Translatable("The name is missing."));
         }
 
         if (!Texts.IsName(name))
         {
-            return new("too_long", "The name has more than 200 characters.", "Le nom dépasse 200 caractères.");
+            return new("too_long", Translatable("The name is longer than {max} characters.", Texts.MaxNameLength));
         }
 
         if (_email.Length > 0 && !MailAddresses.IsValid(_email))
         {
-            return new(
-                "email_invalid",
-                "The mail address is not valid. Correct it or leave it empty.",
-                "L’adresse de courriel n’est pas valide. Corrigez-la ou laissez-la vide."
-            );
+            return new("email_invalid", Translatable("The email address is not valid. Correct it or leave it empty."));
         }
 
         if (!hasDates)
         {
-            return new(
-                "date_invalid",
-                "A date cannot be read. Check the order of day and month.",
-                "Une date est illisible. Vérifiez l’ordre du jour et du mois."
-            );
+            return new("date_invalid", Translatable("A date is not valid. Check the order of day and month."));
         }
 
         return null;

@@ -32,7 +32,10 @@ internal sealed class PeerService(
     public async Task<PeerResponse> RegisterPhoneAsync(ReaderInfo reader, PeerBody body, string network)
     {
         using var phoneKey = SignedPayload.ImportKey(body.Key)
-            ?? throw new ProblemException(Problem.Invalid, "'key' must be a base64-encoded P-256 public key.");
+            ?? throw new ProblemException(
+                Problem.Invalid,
+                Translatable("'key' must be a base64-encoded P-256 public key.")
+            );
         ImmutableArray<PeerCall> calls = [.. (body.Calls ?? []).Select(ValidateSignallingMessage)];
 
         // Include the reader in the hash that forms the phone's ID. With the public key alone, a phone could
@@ -143,7 +146,7 @@ internal sealed class PeerService(
         {
             throw new ProblemException(
                 Problem.Invalid,
-                $"Each call must have a phone and a code of at most {MaxLinkCodeLength} characters."
+                Translatable("Each call must have a phone and a code of at most {max} characters.", MaxLinkCodeLength)
             );
         }
 

@@ -36,11 +36,15 @@ internal sealed class ReaderBody : ValidityBody
             WireNames.ParseDirection(Direction)!.Value
         );
 
-    protected override IEnumerable<string> GetErrors()
+    protected override IEnumerable<LocalizableText> GetErrors()
     {
         if (Name is not null && !Texts.IsName(Name))
         {
-            yield return $"'name' must be a single line of 1 to {Texts.MaxNameLength} characters.";
+            yield return Translatable(
+                "'{field}' must be a single line of 1 to {max} characters.",
+                "name",
+                Texts.MaxNameLength
+            );
         }
 
         if (
@@ -48,17 +52,21 @@ internal sealed class ReaderBody : ValidityBody
             || !ReadableMetadatas.All(key => key.Length is > 0 and <= MaxLength && Texts.IsSingleLine(key))
         )
         {
-            yield return $"'readable_metadatas' must have at most {MaxReadableKeys} keys of 1 to {MaxLength} characters.";
+            yield return Translatable(
+                "'readable_metadatas' must have at most {keys} keys of 1 to {max} characters.",
+                MaxReadableKeys,
+                MaxLength
+            );
         }
 
         if (!string.IsNullOrEmpty(Gate) && (Gate.Length > MaxLength || !Texts.IsName(Gate)))
         {
-            yield return $"'gate' must be a single line of 1 to {MaxLength} characters.";
+            yield return Translatable("'{field}' must be a single line of 1 to {max} characters.", "gate", MaxLength);
         }
 
         if (WireNames.ParseDirection(Direction) is null)
         {
-            yield return "'direction' must be entry, exit or both.";
+            yield return Translatable("'direction' must be entry, exit or both.");
         }
     }
 }

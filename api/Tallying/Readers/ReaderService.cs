@@ -53,7 +53,7 @@ internal sealed class ReaderService(
             {
                 if (uuid == Guid.Empty)
                 {
-                    throw new ProblemException(Problem.Invalid, "'uuid' must not be all zeros.");
+                    throw new ProblemException(Problem.Invalid, Translatable("'uuid' must not be all zeros."));
                 }
 
                 var campaign = ValidateSlug(slug);

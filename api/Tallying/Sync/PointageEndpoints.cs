@@ -81,7 +81,7 @@ internal static class PointageEndpoints
         var request = await RequestBodies.ReadAsync(http, RequestBodies.MaxSyncBytes, static body =>
             SyncBody.TryParse(body, out var read, out var error)
                 ? read
-                : throw new ProblemException(Problem.Invalid, error)
+                : throw new ProblemException(Problem.Invalid, Verbatim(error))
         );
         var outcome = await sync.RunAsync(reader, request, http.RequestAborted);
         return TallyProblems.FromStatus(outcome.Status)?.ToResult()
@@ -108,7 +108,7 @@ internal static class PointageEndpoints
             var hadData = cursor is not [CertificateResponses.CursorPrefixWithoutData, ..];
             if (!Cursors.TryParse(cursor, out var after, CertificateResponses.GetCursorPrefix(hadData)))
             {
-                return Problem.Invalid.ToResult("'cursor' must be a value returned by this endpoint.");
+                return Problem.Invalid.ToResult(Translatable("'cursor' must be a value returned by this endpoint."));
             }
 
             // The cursor's prefix says whether the reader's earlier pages included the certificates' data fields. If

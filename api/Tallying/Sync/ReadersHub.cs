@@ -35,7 +35,7 @@ internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactor
     {
         if (!SyncBody.TryParseScan(scan, out var request, out var error))
         {
-            throw HubProblems.CreateException(Problem.Invalid, error);
+            throw HubProblems.CreateException(Problem.Invalid, Verbatim(error));
         }
 
         var outcome = await RunAsync(request);
@@ -54,7 +54,7 @@ internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactor
     {
         if (!SyncBody.TryParse(body, out var request, out var error))
         {
-            throw HubProblems.CreateException(Problem.Invalid, error);
+            throw HubProblems.CreateException(Problem.Invalid, Verbatim(error));
         }
 
         var outcome = await RunAsync(request);

@@ -4,6 +4,7 @@ using System.Diagnostics.CodeAnalysis;
 namespace Actors.Api.Tallying;
 
 /// <summary>Parses the body of a sync request, accepting both legacy and current property names.</summary>
+/// <remarks>The error messages are not translated: <see cref="Envelope"/> and hub errors are always English.</remarks>
 internal static class SyncBody
 {
     private const int MaxUnsent = 10_000_000;

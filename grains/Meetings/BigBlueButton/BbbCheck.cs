@@ -41,9 +41,11 @@ public sealed class BbbCheck(BbbHttp http, BbbServers servers, IOptions<MeetingO
             if (check.Good && skew?.Duration() > s_maxClockSkew)
             {
                 return check.WithFailure(
-                    $"The BigBlueButton server's clock differs from this host's by {check.ClockSkewSeconds} s.",
-                    "Synchronize both clocks with NTP.",
-                    $"Son horloge diffère de la nôtre de {check.ClockSkewSeconds} s. Réglez les deux machines par NTP."
+                    Translatable(
+                        "The BigBlueButton server’s clock differs from this host’s by {seconds} s.",
+                        check.ClockSkewSeconds
+                    ),
+                    Translatable("Synchronise both clocks with NTP.")
                 );
             }
 
@@ -51,13 +53,17 @@ public sealed class BbbCheck(BbbHttp http, BbbServers servers, IOptions<MeetingO
         }
         catch (IOException exception)
         {
-            return check.WithFailure(
-                exception.Message,
-                $"Check {GetSettingName(check, "Url", "the URL")} (the part before /api, usually ending with "
-                    + "/bigbluebutton/) and the network, and run bbb-conf --status on the BigBlueButton server.",
-                $"BigBlueButton ne répond pas. Vérifiez {GetSettingName(check, "Url", "son adresse")} "
-                    + "(elle finit en général par /bigbluebutton/), le réseau, et le serveur avec bbb-conf --status."
-            );
+            var remedy = FindSettingName(check, "Url") is { } setting
+                ? Translatable(
+                    "Check {setting} (the part before /api, usually ending with /bigbluebutton/) and the "
+                        + "network, and run bbb-conf --status on the BigBlueButton server.",
+                    setting
+                )
+                : Translatable(
+                    "Check the URL (the part before /api, usually ending with /bigbluebutton/) and the "
+                        + "network, and run bbb-conf --status on the BigBlueButton server."
+                );
+            return check.WithFailure(BbbErrorTexts.DescribeOutage(exception.Message), remedy);
         }
     }
 
@@ -75,19 +81,17 @@ public sealed class BbbCheck(BbbHttp http, BbbServers servers, IOptions<MeetingO
 
         if (response.MessageKey == BbbResponse.RedirectedKey)
         {
-            return check.WithFailure(
-                response.Message,
-                $"Set {GetSettingName(check, "Url", "the URL")} to the part of that address before /api.",
-                $"Il redirige ailleurs. Corrigez {GetSettingName(check, "Url", "son adresse")}. ({response.Message})"
-            );
+            var remedy = FindSettingName(check, "Url") is { } urlSetting
+                ? Translatable("Set {setting} to the part of that address before /api.", urlSetting)
+                : Translatable("Set the URL to the part of that address before /api.");
+            return check.WithFailure(BbbErrorTexts.DescribeRejection(response.Message), remedy);
         }
 
         if (response.MessageKey != BbbResponse.ChecksumErrorKey)
         {
             return check.WithFailure(
-                $"The BigBlueButton server rejected the request: {response.MessageKey}.",
-                "Check the BigBlueButton server's log.",
-                $"Il refuse la demande : {response.MessageKey}. Consultez son journal."
+                Translatable("The BigBlueButton server rejected the request: {error}.", response.MessageKey),
+                Translatable("Check the BigBlueButton server’s log.")
             );
         }
 
@@ -107,29 +111,31 @@ public sealed class BbbCheck(BbbHttp http, BbbServers servers, IOptions<MeetingO
                 var configured = GetName(server.Algorithm);
                 var supported = GetName(algorithm);
                 return check.WithFailure(
-                    $"The BigBlueButton server does not support {configured}.",
-                    $"Set {GetSettingName(check, "Algorithm", "the algorithm")} to {supported}.",
-                    $"Il n’accepte pas {configured}. "
-                        + $"Réglez {GetSettingName(check, "Algorithm", "son algorithme")} sur {supported}."
+                    Translatable("The BigBlueButton server does not support {algorithm}.", configured),
+                    FindSettingName(check, "Algorithm") is { } algorithmSetting
+                        ? Translatable("Set {setting} to {algorithm}.", algorithmSetting, supported)
+                        : Translatable("Set the algorithm to {algorithm}.", supported)
                 );
             }
         }
 
         return check.WithFailure(
-            "The secret is wrong.",
-            $"Set {GetSettingName(check, "Secret", "it")} to the value that bbb-conf --secret prints "
-                + "on the BigBlueButton server.",
-            $"Le secret est incorrect. Remplacez {GetSettingName(check, "Secret", "sa valeur")} "
-                + "par ce qu’affiche bbb-conf --secret sur le serveur."
+            Translatable("The secret is wrong."),
+            FindSettingName(check, "Secret") is { } secretSetting
+                ? Translatable(
+                    "Set {setting} to the value that bbb-conf --secret prints on the BigBlueButton server.",
+                    secretSetting
+                )
+                : Translatable("Set it to the value that bbb-conf --secret prints on the BigBlueButton server.")
         );
     }
 
     /// <summary>
     /// Returns the full name of a server's setting, such as <c>Bbb:Servers:main:Url</c>, for use in a suggested fix.
-    /// Returns <paramref name="fallback"/> for a server that is stored in the database instead of the settings.
+    /// Returns null for a server that is stored in the database instead of the settings.
     /// </summary>
-    private string GetSettingName(ServerCheck check, string key, string fallback) =>
-        options.Value.Servers.ContainsKey(check.Name) ? $"Bbb:Servers:{check.Name}:{key}" : fallback;
+    private string? FindSettingName(ServerCheck check, string key) =>
+        options.Value.Servers.ContainsKey(check.Name) ? $"Bbb:Servers:{check.Name}:{key}" : null;
 
     private async Task<BbbResponse> GetMeetingsAsync(
         BbbServerOptions server,

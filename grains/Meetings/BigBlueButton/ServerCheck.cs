@@ -3,8 +3,8 @@ using System.Text.Json.Serialization;
 namespace Actors.Meetings;
 
 /// <summary>The result of testing a BigBlueButton server.</summary>
-/// <param name="Problem">A description of the failure, or null if the test passed.</param>
-/// <param name="Remedy">The suggested fix, or null if the test passed.</param>
+/// <param name="Problem">A description of the failure in English, or null if the test passed.</param>
+/// <param name="Remedy">The suggested fix in English, or null if the test passed.</param>
 /// <param name="Version">
 /// The BigBlueButton version. If the server does not report it, its API version. Null if it reports neither.
 /// </param>
@@ -31,15 +31,20 @@ public sealed record ServerCheck(
 {
     public bool Good => Problem is null;
 
-    /// <summary>Gets the problem and the remedy in French, for the console.</summary>
+    /// <summary>Gets the problem for display in the reader's language, or null if the test passed.</summary>
     [JsonIgnore]
-    public string? French { get; private init; }
+    public LocalizableText? ProblemText { get; private init; }
 
-    internal ServerCheck WithFailure(string problem, string remedy, string french) =>
+    /// <summary>Gets the remedy for display in the reader's language, or null if the test passed.</summary>
+    [JsonIgnore]
+    public LocalizableText? RemedyText { get; private init; }
+
+    internal ServerCheck WithFailure(LocalizableText problem, LocalizableText remedy) =>
         this with
         {
-            Problem = problem,
-            Remedy = remedy,
-            French = french,
+            Problem = problem.ToString(),
+            Remedy = remedy.ToString(),
+            ProblemText = problem,
+            RemedyText = remedy,
         };
 }

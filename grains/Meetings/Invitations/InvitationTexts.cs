@@ -2,37 +2,40 @@ using System.Net;
 
 namespace Actors.Meetings;
 
-/// <summary>The texts of invitations and reminders, in French or English.</summary>
-public sealed class InvitationTexts
+/// <summary>The texts of invitations and reminders in one language.</summary>
+/// <param name="zone">The time zone in which times are shown, because the recipient's time zone is unknown.</param>
+public sealed class InvitationTexts(Language language, TimeZoneInfo zone)
 {
-    private readonly bool _isFrench;
+    /// <summary>The area in which a language must be offered to be used for invitations and meeting pages.</summary>
+    public const string LanguageArea = "meeting";
 
-    private InvitationTexts(bool isFrench, TimeZoneInfo zone)
-    {
-        _isFrench = isFrench;
-        Zone = zone;
-    }
+    private const int MaxReminderNameLength = 150;
 
-    public TimeZoneInfo Zone { get; }
+    public TimeZoneInfo Zone => zone;
 
     /// <summary>Gets the location shown in the calendar event when the meeting has no physical place.</summary>
-    public string DefaultLocation => _isFrench ? "Visioconférence" : "Video conference";
+    public string DefaultLocation => language.L("Video conference");
 
-    /// <summary>
-    /// Returns the texts for a locale. Times are shown in <paramref name="zone"/>, because the recipient's time zone is
-    /// unknown.
-    /// </summary>
-    public static InvitationTexts ForLocale(string locale, TimeZoneInfo zone) => new(locale != "en", zone);
+    /// <summary>Returns the texts for a link's locale, or the English texts if that language is not offered.</summary>
+    public static InvitationTexts ForLocale(string locale, TimeZoneInfo zone) =>
+        new(Languages.Choose([locale], LanguageArea), zone);
 
-    internal string GetSubject(Invitation invitation)
+    /// <summary>Formats an instant as a long date, a time and the name of the time zone.</summary>
+    public string FormatTime(DateTimeOffset time)
     {
-        if (invitation.IsCancelled)
-        {
-            return (_isFrench ? "Annulé : " : "Cancelled: ") + invitation.Content.Name;
-        }
-
-        return (_isFrench ? "Rendez-vous : " : "Meeting: ") + invitation.Content.Name;
+        var local = TimeZoneInfo.ConvertTime(time, zone).DateTime;
+        return language.L(
+            "{date} at {time} ({zone})",
+            language.FormatLongDate(DateOnly.FromDateTime(local)),
+            language.FormatTime(TimeOnly.FromDateTime(local)),
+            zone.Id
+        );
     }
+
+    internal string GetSubject(Invitation invitation) =>
+        invitation.IsCancelled
+            ? language.L("Cancelled: {meeting}", invitation.Content.Name)
+            : language.L("Meeting: {meeting}", invitation.Content.Name);
 
     internal string GetTextBody(Invitation invitation)
     {
@@ -49,90 +52,61 @@ public sealed class InvitationTexts
             "display:inline-block;padding:12px 24px;background:#0b3f46;color:#ffffff;"
             + "text-decoration:none;border-radius:8px";
         const string page = "font-family:sans-serif;font-size:16px;line-height:1.5";
-        var label = _isFrench ? "Entrer dans la salle" : "Enter the room";
+        var label = WebUtility.HtmlEncode(language.L("Join the meeting"));
         var link = $"<p><a href=\"{WebUtility.HtmlEncode(invitation.Url)}\" style=\"{button}\">{label}</a></p>";
         var notice = WebUtility.HtmlEncode(GetDoNotShareWarning(invitation));
         var body = invitation.IsCancelled ? lines : $"{lines}{link}<p>{notice}</p>";
-        var language = _isFrench ? "fr" : "en";
-        return $"<!doctype html><html lang=\"{language}\"><body style=\"{page}\">{body}</body></html>";
+        return $"<!doctype html><html lang=\"{language.Code}\"><body style=\"{page}\">{body}</body></html>";
     }
 
     internal string GetCalendarDescription(Invitation invitation) =>
         $"{LinkLabel} {invitation.Url}\n{GetDoNotShareWarning(invitation)}";
 
     /// <summary>Returns the title and body of the push reminder that is sent shortly before the meeting.</summary>
-    /// <param name="locale"><c>en</c> for English. Any other value selects French.</param>
-    internal static (string Summary, string Body) GetPushReminder(
-        string name,
-        DateTimeOffset start,
-        string locale,
-        TimeZoneInfo zone
-    )
+    internal (string Summary, string Body) GetPushReminder(string name, DateTimeOffset start)
     {
-        var clock = TimeZoneInfo.ConvertTime(start, zone).ToString("HH:mm", CultureInfo.InvariantCulture);
-        var line = new string([.. name.Where(character => !char.IsControl(character)).Take(150)]);
-        return locale == "en"
-            ? ($"Soon: {line}", $"Your meeting begins at {clock} ({zone.Id}). A click leads you in.")
-            : ($"Bientôt : {line}", $"Votre rendez-vous commence à {clock} ({zone.Id}). Un clic vous y mène.");
+        var clock = language.FormatTime(TimeOnly.FromDateTime(TimeZoneInfo.ConvertTime(start, zone).DateTime));
+        var line = new string([.. name.Where(character => !char.IsControl(character)).Take(MaxReminderNameLength)]);
+        return (
+            language.L("Starting soon: {meeting}", line),
+            language.L("Your meeting starts at {time} ({zone}). Open this notification to join.", clock, zone.Id)
+        );
     }
 
-    private string LinkLabel => _isFrench ? "Votre lien personnel :" : "Your personal link:";
+    private string LinkLabel => language.L("Your personal link:");
 
     private IEnumerable<string> GetParagraphs(Invitation invitation)
     {
-        var plan = MeetingPlan.Parse(invitation.Content.Metadata, Zone);
-        yield return _isFrench ? $"Bonjour {invitation.Person.Name}," : $"Hello {invitation.Person.Name},";
+        var plan = MeetingPlan.Parse(invitation.Content.Metadata, zone);
+        yield return language.L("Hello {name},", invitation.Person.Name);
         if (invitation.IsCancelled)
         {
-            yield return _isFrench
-                ? $"le rendez-vous « {invitation.Content.Name} » n'a plus besoin de vous : "
-                    + "votre lien ne mène plus nulle part."
-                : $"you are not expected any more at the meeting “{invitation.Content.Name}”: "
-                    + "your link leads nowhere now.";
+            yield return language.L(
+                "Your invitation to “{meeting}” has been cancelled. Your link no longer works.",
+                invitation.Content.Name
+            );
             yield break;
         }
 
-        yield return _isFrench
-            ? $"vous êtes invité(e) au rendez-vous « {invitation.Content.Name} »."
-            : $"you are invited to the meeting “{invitation.Content.Name}”.";
-        if (CalendarAttachment.GetTimeRange(invitation, Zone) is { } time)
+        yield return language.L("You are invited to the meeting “{meeting}”.", invitation.Content.Name);
+        if (CalendarAttachment.GetTimeRange(invitation, zone) is { } time)
         {
-            yield return FormatTime(time.Start);
+            yield return language.L("When: {time}", FormatTime(time.Start));
         }
 
         if (plan.Place is not null)
         {
-            yield return _isFrench ? $"Lieu : {plan.Place}" : $"Place: {plan.Place}";
+            yield return language.L("Where: {place}", plan.Place);
         }
 
         if (!plan.Prepare.IsEmpty)
         {
-            yield return (_isFrench ? "À préparer : " : "To have at hand: ") + string.Join(" · ", plan.Prepare);
+            yield return language.L("Please have ready: {items}", string.Join(" · ", plan.Prepare));
         }
     }
 
-    private string GetDoNotShareWarning(Invitation invitation)
-    {
-        if (invitation.Person.IsSingle)
-        {
-            return _isFrench
-                ? "Ce lien est à vous seul(e) et ne sert qu'une fois : ne le transmettez pas."
-                : "This link is yours alone and works once: do not pass it on.";
-        }
-
-        return _isFrench
-            ? "Ce lien est à vous seul(e) : ne le transmettez pas."
-            : "This link is yours alone: do not pass it on.";
-    }
-
-    public string FormatTime(DateTimeOffset time)
-    {
-        var local = TimeZoneInfo.ConvertTime(time, Zone);
-        var clock = local.ToString("HH:mm", CultureInfo.InvariantCulture);
-        var day = local.Day.ToString(CultureInfo.InvariantCulture);
-        var year = local.Year.ToString(CultureInfo.InvariantCulture);
-        return _isFrench
-            ? $"{FrenchDates.GetDayName(local.DayOfWeek)} {day} {FrenchDates.GetMonthName(local.Month)} {year} à {clock} ({Zone.Id})"
-            : local.ToString("dddd d MMMM yyyy 'at' HH:mm", CultureInfo.InvariantCulture) + $" ({Zone.Id})";
-    }
+    private string GetDoNotShareWarning(Invitation invitation) =>
+        invitation.Person.IsSingle
+            ? language.L("This link is personal and works only once. Do not share it.")
+            : language.L("This link is personal. Do not share it.");
 }

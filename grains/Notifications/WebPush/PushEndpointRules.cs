@@ -11,7 +11,11 @@ public sealed class PushEndpointRules(IOptions<PushOptions> settings)
 {
     private readonly PushOptions _settings = settings.Value;
 
-    public bool IsAllowed(string endpoint, [NotNullWhen(true)] out Uri? uri, [NotNullWhen(false)] out string? reason)
+    public bool IsAllowed(
+        string endpoint,
+        [NotNullWhen(true)] out Uri? uri,
+        [NotNullWhen(false)] out LocalizableText? reason
+    )
     {
         uri = null;
         reason = EndpointRules.Validate(endpoint, _settings.AllowPrivateEndpoints);
@@ -23,7 +27,7 @@ public sealed class PushEndpointRules(IOptions<PushOptions> settings)
         var parsed = new Uri(endpoint);
         if (!IsAllowedHost(parsed.IdnHost))
         {
-            reason = "The endpoint's host is not listed in Push:AllowedHosts.";
+            reason = Translatable("The endpoint's host is not listed in Push:AllowedHosts.");
             return false;
         }
 

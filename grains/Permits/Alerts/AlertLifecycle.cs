@@ -69,7 +69,7 @@ internal static class AlertLifecycle
         return alert with
         {
             ClosedAt = now,
-            ClosedBecause = GetCloseReason(alert.Code, dossier),
+            CloseReason = GetCloseReason(alert.Code, dossier),
             Mail = isUnsent ? AlertMail.Blocked : alert.Mail,
             MailAt = isUnsent ? now : alert.MailAt,
         };
@@ -90,20 +90,20 @@ internal static class AlertLifecycle
         };
     }
 
-    private static string GetCloseReason(AlertCode code, Dossier dossier) =>
+    private static AlertCloseReason GetCloseReason(AlertCode code, Dossier dossier) =>
         (code, dossier.State) switch
         {
-            (_, DossierState.Closed) when MailedCodes.Contains(code) => "les dates de l'APT ont été corrigées",
-            (AlertCode.MessageAfterAcceptance, DossierState.Closed) => "une réponse a été envoyée",
-            (AlertCode.MessageAfterRefusal, DossierState.Refused) => "une réponse a été envoyée",
-            (AlertCode.MessageAfterFiling, DossierState.WithoutContinuation) => "une réponse a été envoyée",
+            (_, DossierState.Closed) when MailedCodes.Contains(code) => AlertCloseReason.DatesCorrected,
+            (AlertCode.MessageAfterAcceptance, DossierState.Closed) => AlertCloseReason.Answered,
+            (AlertCode.MessageAfterRefusal, DossierState.Refused) => AlertCloseReason.Answered,
+            (AlertCode.MessageAfterFiling, DossierState.WithoutContinuation) => AlertCloseReason.Answered,
             (AlertCode.ReceivedTooLong, DossierState.Received)
-            or (AlertCode.InitiatedTooLong, DossierState.Initiated) => "le délai a été recalculé",
-            (_, DossierState.Initiated) => "le dossier est repassé en construction",
-            (_, DossierState.Received) => "le dossier est passé en instruction",
-            (_, DossierState.Closed) => "le dossier a été accepté",
-            (_, DossierState.Refused) => "le dossier a été refusé",
-            (_, DossierState.WithoutContinuation) => "le dossier a été classé sans suite",
-            _ => "l'état du dossier n'est plus connu",
+            or (AlertCode.InitiatedTooLong, DossierState.Initiated) => AlertCloseReason.DeadlineRecalculated,
+            (_, DossierState.Initiated) => AlertCloseReason.Initiated,
+            (_, DossierState.Received) => AlertCloseReason.Received,
+            (_, DossierState.Closed) => AlertCloseReason.Accepted,
+            (_, DossierState.Refused) => AlertCloseReason.Refused,
+            (_, DossierState.WithoutContinuation) => AlertCloseReason.Dismissed,
+            _ => AlertCloseReason.StateUnknown,
         };
 }

@@ -1,20 +1,37 @@
 namespace Actors.Permits;
 
-/// <summary>The French descriptions of the alert codes.</summary>
+/// <summary>Describes why an alert was opened or closed.</summary>
 public static class AlertTexts
 {
-    public static string GetFrenchDescription(AlertCode code) =>
+    /// <summary>Describes an alert's cause. The French translations are those of the legacy back office.</summary>
+    public static LocalizableText Describe(AlertCode code) =>
         code switch
         {
-            AlertCode.StartMissing => "dossier accepté, date de début APT manquante",
-            AlertCode.EndMissing => "dossier accepté, date de fin APT manquante",
-            AlertCode.EndBeforeStart => "dossier accepté, date de fin APT antérieure à Date de début APT",
-            AlertCode.TooLong => "dossier accepté, durée APT supérieure à 12 mois",
-            AlertCode.MessageAfterAcceptance => "dossier accepté, message envoyé après acceptation",
-            AlertCode.MessageAfterRefusal => "dossier refusé, message envoyé après refus",
-            AlertCode.MessageAfterFiling => "dossier classé sans suite, message après classement sans suite",
-            AlertCode.ReceivedTooLong => "durée d'instruction de dossier dépassée",
-            AlertCode.InitiatedTooLong => "durée de construction de dossier dépassée",
+            AlertCode.StartMissing => Translatable("accepted, permit start date missing"),
+            AlertCode.EndMissing => Translatable("accepted, permit end date missing"),
+            AlertCode.EndBeforeStart => Translatable("accepted, permit ends before it starts"),
+            AlertCode.TooLong => Translatable("accepted, permit lasts more than 12 months"),
+            AlertCode.MessageAfterAcceptance => Translatable("accepted, later message unanswered"),
+            AlertCode.MessageAfterRefusal => Translatable("refused, later message unanswered"),
+            AlertCode.MessageAfterFiling => Translatable("dismissed, later message unanswered"),
+            AlertCode.ReceivedTooLong => Translatable("under review for too long"),
+            AlertCode.InitiatedTooLong => Translatable("awaiting review for too long"),
             _ => throw new ArgumentOutOfRangeException(nameof(code), code, "There is no such alert."),
+        };
+
+    /// <summary>Describes why an alert was closed. Returns null while it is open.</summary>
+    public static LocalizableText? DescribeCloseReason(PermitAlert alert) =>
+        (alert.CloseReason ?? LegacyTexts.FindCloseReason(alert.ClosedBecause)) switch
+        {
+            AlertCloseReason.DatesCorrected => Translatable("the permit dates were corrected"),
+            AlertCloseReason.Answered => Translatable("a reply was sent"),
+            AlertCloseReason.DeadlineRecalculated => Translatable("the deadline was recalculated"),
+            AlertCloseReason.Initiated => Translatable("the dossier is awaiting review again"),
+            AlertCloseReason.Received => Translatable("the dossier is now under review"),
+            AlertCloseReason.Accepted => Translatable("the dossier was accepted"),
+            AlertCloseReason.Refused => Translatable("the dossier was refused"),
+            AlertCloseReason.Dismissed => Translatable("the dossier was dismissed"),
+            AlertCloseReason.StateUnknown => Translatable("the dossier’s state is no longer known"),
+            _ => alert.ClosedBecause is { } text ? Verbatim(text) : null,
         };
 }

@@ -7,20 +7,21 @@ namespace Actors.Permits;
 internal static class AlertWebhookEvents
 {
     /// <summary>Compares two versions of a dossier and creates an event for each newly opened alert.</summary>
-    public static WebhookEvent[] FromAlerts(StoredDossier? before, StoredDossier after)
+    public static WebhookEvent[] FromAlerts(StoredDossier? before, StoredDossier after, Language language)
     {
-        return [.. after.Alerts.Where(alert => alert.ClosedAt is null && !WasOpen(alert.Code)).Select(FromAlert)];
+        var opened = after.Alerts.Where(alert => alert.ClosedAt is null && !WasOpen(alert.Code));
+        return [.. opened.Select(alert => FromAlert(alert, language))];
 
         bool WasOpen(AlertCode code) => before?.Alerts.Any(old => old.Code == code && old.ClosedAt is null) is true;
     }
 
-    private static WebhookEvent FromAlert(PermitAlert alert)
+    private static WebhookEvent FromAlert(PermitAlert alert, Language language)
     {
         var data = new
         {
             dossier = alert.Key,
             code = (int)alert.Code,
-            text = AlertTexts.GetFrenchDescription(alert.Code),
+            text = language.Translate(AlertTexts.Describe(alert.Code)),
             alert.Group,
         };
         var uniqueKey = $"{data.dossier} {data.code} {alert.OpenedAt.UtcTicks}";

@@ -21,5 +21,13 @@ internal static class DossierCodec
         ?? throw new InvalidDataException($"The stored {typeof(T).Name} is null.");
 
     /// <summary>Compares two dossiers by content. Record equality would compare their arrays by reference.</summary>
-    public static bool AreSame(Dossier one, Dossier other) => Encode(one).AsSpan().SequenceEqual(Encode(other));
+    public static bool AreSame(Dossier one, Dossier other) =>
+        Encode(UpgradeFaults(one)).AsSpan().SequenceEqual(Encode(UpgradeFaults(other)));
+
+    // A fault that version 0.1.0 stored as a sentence equals its code. Otherwise the dossier would look changed.
+    private static Dossier UpgradeFaults(Dossier dossier) =>
+        dossier with
+        {
+            Faults = [.. dossier.Faults.Select(LegacyTexts.UpgradeFault)],
+        };
 }

@@ -1,19 +1,22 @@
 namespace Actors.Permits;
 
 /// <summary>
-/// Collects the faults of a dossier: French descriptions of missing or invalid data. Keeps at most 20, without
-/// duplicates.
+/// Collects the faults of a dossier, each as a <see cref="CodedText"/>. Keeps at most 20, without duplicates.
 /// </summary>
 internal sealed class DossierFaults
 {
     private const int MaxCount = 20;
-    private const int MaxLength = 200;
     private readonly List<string> _faults = [];
 
-    public void Add(string fault)
+    public void Add(DossierFault fault, params string[] values)
     {
-        var text = fault.Length <= MaxLength ? fault : fault[..MaxLength] + "…";
-        if (_faults.Count < MaxCount && !_faults.Contains(text))
+        if (_faults.Count >= MaxCount)
+        {
+            return;
+        }
+
+        var text = CodedText.Encode(fault, values);
+        if (!_faults.Contains(text))
         {
             _faults.Add(text);
         }

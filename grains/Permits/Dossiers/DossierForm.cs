@@ -22,7 +22,7 @@ internal sealed class DossierForm
                 && !_values.TryAdd(NameKey.From(label), value)
             )
             {
-                faults.Add($"« {label} » est là deux fois : la première compte");
+                faults.Add(DossierFault.DuplicateField, label);
             }
         }
     }
@@ -55,7 +55,7 @@ internal sealed class DossierForm
 
         if (text is not null)
         {
-            _faults.Add($"« {label} » est « {text} », qui n'est pas une date");
+            _faults.Add(DossierFault.FieldNotADate, label, text);
         }
 
         return null;

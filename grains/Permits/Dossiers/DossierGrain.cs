@@ -13,6 +13,7 @@ internal sealed partial class DossierGrain(
     WorkCalendar calendar,
     IPermitMails mails,
     PermitInstruments instruments,
+    IOptions<PublicOptions> organisation,
     TimeProvider time,
     ILogger<DossierGrain> logger
 ) : Grain, IDossierGrain, IMayBeEmpty
@@ -262,12 +263,14 @@ internal sealed partial class DossierGrain(
 
     private async Task<SaveCertificateStatus> SaveCertificateAsync(DossierCertificate certificate, Permit permit)
     {
+        // The labels are signed as part of the QR code, so readers cannot translate them.
+        var language = organisation.Value.DefaultLanguage;
         ImmutableArray<TextPair> data =
         [
-            new("Autorisation", $"{permit.Number}"),
-            new("Prénom", permit.FirstName),
-            new("Nom", permit.LastName),
-            new("Naissance", $"{permit.BirthDate:dd/MM/yyyy}"),
+            new(language.P("permit QR code", "Permit"), $"{permit.Number}"),
+            new(language.P("permit QR code", "First name"), permit.FirstName),
+            new(language.P("permit QR code", "Last name"), permit.LastName),
+            new(language.P("permit QR code", "Born"), language.FormatDate(permit.BirthDate)),
         ];
         var command = new SaveCertificate(
             certificate.Campaign,
@@ -350,7 +353,7 @@ internal sealed partial class DossierGrain(
                     : await dossiers.WriteAsync(
                         next,
                         CancellationToken.None,
-                        AlertWebhookEvents.FromAlerts(_dossier, next)
+                        AlertWebhookEvents.FromAlerts(_dossier, next, organisation.Value.DefaultLanguage)
                     )
             );
             if (isWritten)

@@ -7,6 +7,8 @@ namespace Actors.Permits;
 /// </summary>
 public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<PublicOptions> organisation)
 {
+    internal const string BirthDateLabel = "Date de naissance";
+
     private const int MaxKeyLength = 64;
     private const int MaxAddresses = 50;
     private const int MaxMessages = 64;
@@ -42,18 +44,18 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
         && text.All(IsIdCharacter);
 
     /// <summary>Returns the parsed dossier, or the reason why the record was rejected.</summary>
-    public (Dossier? Record, string? Problem) Read(JsonElement record)
+    public (Dossier? Record, LocalizableText? Problem) Read(JsonElement record)
     {
         if (record.ValueKind is not JsonValueKind.Object)
         {
-            return (null, "The record is not a JSON object.");
+            return (null, Translatable("The record is not a JSON object."));
         }
 
         var faults = new DossierFaults();
         var source = new SourceValue(record, "", faults);
         if (source["ds_key"].GetText(MaxKeyLength) is not { } key || !IsValidKey(key))
         {
-            return (null, "ds_key is missing or invalid. Use a key such as 123-456789.");
+            return (null, Translatable("ds_key is missing or invalid. Use a key such as 123-456789."));
         }
 
         var metadata = source["metadata"];
@@ -81,7 +83,7 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
             Siret = data["etablissement"]["siret"].GetText(MaxShortTextLength),
             FirstName = form.GetText("Prénom"),
             LastName = form.GetText("Nom"),
-            BirthDate = form.GetDate("Date de naissance", _zone),
+            BirthDate = form.GetDate(BirthDateLabel, _zone),
             Nationality = form.GetText("Nationalité"),
             Starts = isIntroduction ? null : decision.GetDate("Date de début APT", _zone),
             Ends = isIntroduction ? null : decision.GetDate("Date de fin APT", _zone),
@@ -129,41 +131,38 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
 
     private static DossierState ParseState(string? text, DossierFaults faults)
     {
-        if (!s_states.TryGetValue(NameKey.From(text ?? ""), out var state))
+        if (text is null)
         {
-            faults.Add(text is null ? "metadata.state manque" : $"metadata.state est « {text} », un état inconnu");
+            faults.Add(DossierFault.StateMissing);
+            return DossierState.Unknown;
+        }
+
+        if (!s_states.TryGetValue(NameKey.From(text), out var state))
+        {
+            faults.Add(DossierFault.StateUnknown, text);
         }
 
         return state;
     }
 
     /// <summary>
-    /// Returns an error description for each value that the dossier lacks but alerts, reports or validity checks need.
+    /// Returns a fault for each value that the dossier lacks but alerts, reports or validity checks need.
     /// </summary>
-    private static IEnumerable<string> FindMissingValues(Dossier dossier) =>
-        new (bool IsMissing, string Fault)[]
+    private static IEnumerable<DossierFault> FindMissingValues(Dossier dossier) =>
+        new (bool IsMissing, DossierFault Fault)[]
         {
-            (
-                dossier is { State: DossierState.Initiated, InitiatedAt: null },
-                "metadata.initiated_at manque : le délai de construction n'est pas surveillé"
-            ),
-            (
-                dossier is { State: DossierState.Received, ReceivedAt: null },
-                "metadata.received_at manque : le délai d'instruction n'est pas surveillé"
-            ),
+            (dossier is { State: DossierState.Initiated, InitiatedAt: null }, DossierFault.InitiatedAtMissing),
+            (dossier is { State: DossierState.Received, ReceivedAt: null }, DossierFault.ReceivedAtMissing),
             (
                 dossier
                     is {
                         State: DossierState.Closed or DossierState.Refused or DossierState.WithoutContinuation,
                         ProcessedAt: null
                     },
-                "metadata.processed_at manque : le dossier n'est dans aucun rapport mensuel"
+                DossierFault.ProcessedAtMissing
             ),
-            (
-                dossier is { State: DossierState.Closed, BirthDate: null },
-                "« Date de naissance » manque : l'autorisation ne peut pas être vérifiée"
-            ),
-            (dossier.Group.Id.Length == 0, "metadata.group.id manque : le dossier n'est à aucun groupe"),
+            (dossier is { State: DossierState.Closed, BirthDate: null }, DossierFault.BirthDateMissing),
+            (dossier.Group.Id.Length == 0, DossierFault.GroupMissing),
         }
             .Where(check => check.IsMissing)
             .Select(check => check.Fault);

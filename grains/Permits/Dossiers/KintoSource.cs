@@ -157,9 +157,9 @@ internal sealed partial class KintoSource(
                 }
             }
         }
-        catch (HttpRequestException exception)
+        catch (Exception exception) when (exception is HttpRequestException or IOException)
         {
-            throw new IOException("La réponse de Kinto s'interrompt ; la tâche réessaiera.", exception);
+            throw new KintoException(CodedText.Encode(RunError.KintoTruncated), exception);
         }
 
         // If a page has several records for one dossier, keep only the newest.
@@ -256,7 +256,7 @@ internal sealed partial class KintoSource(
                 return record;
             }
 
-            LogRecordSkipped(problem!);
+            LogRecordSkipped(problem!.ToString());
         }
         catch (JsonException exception)
         {
@@ -282,7 +282,7 @@ internal sealed partial class KintoSource(
     {
         for (var attempt = 1; ; attempt++)
         {
-            var reason = "ne répond pas";
+            var reason = CodedText.Encode(RunError.KintoTimeout);
             var delay = s_baseRetryDelay * (1 << attempt);
             try
             {
@@ -300,25 +300,29 @@ internal sealed partial class KintoSource(
                 {
                     var problem = response.StatusCode switch
                     {
-                        HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden =>
-                            "refuse l'identifiant ou le mot de passe (DS_API_LOGIN, DS_API_PASSWORD)",
-                        HttpStatusCode.NotFound => $"ne connaît pas {address.GetLeftPart(UriPartial.Path)} (DS_API)",
-                        HttpStatusCode.OK => "a répondu autre chose que du JSON (DS_API)",
+                        HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden => CodedText.Encode(
+                            RunError.KintoCredentials
+                        ),
+                        HttpStatusCode.NotFound => CodedText.Encode(
+                            RunError.KintoNotFound,
+                            address.GetLeftPart(UriPartial.Path)
+                        ),
+                        HttpStatusCode.OK => CodedText.Encode(RunError.KintoNotJson),
                         HttpStatusCode.TooManyRequests or >= HttpStatusCode.InternalServerError => null,
-                        var status => $"refuse la demande ({(int)status})",
+                        var status => CodedText.Encode(RunError.KintoRejected, $"{(int)status}"),
                     };
                     if (problem is not null)
                     {
-                        throw new IOException($"Kinto {problem}.");
+                        throw new KintoException(problem);
                     }
 
-                    reason = $"répond {(int)response.StatusCode}";
+                    reason = CodedText.Encode(RunError.KintoUnavailable, $"{(int)response.StatusCode}");
                     delay = ParseDelayHeader(response, "Retry-After") ?? delay;
                 }
             }
             catch (HttpRequestException exception)
             {
-                reason = $"est injoignable ({exception.HttpRequestError})";
+                reason = CodedText.Encode(RunError.KintoUnreachable, exception.HttpRequestError.ToString());
             }
             catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
             {
@@ -327,7 +331,7 @@ internal sealed partial class KintoSource(
 
             if (attempt == MaxAttempts || delay > s_maxDelay)
             {
-                throw new IOException($"Kinto {reason} ; la tâche réessaiera.");
+                throw new KintoException(reason);
             }
 
             await Task.Delay(delay, time, cancellationToken);

@@ -19,7 +19,7 @@ internal readonly record struct SourceValue(JsonElement Json, string Name, Dossi
         {
             if (Json.ValueKind is not JsonValueKind.Object)
             {
-                AddFault("n'est pas un objet");
+                AddFault(DossierFault.NotAnObject);
                 return new(default, name, Faults);
             }
 
@@ -33,11 +33,11 @@ internal readonly record struct SourceValue(JsonElement Json, string Name, Dossi
     {
         if (Json.ValueKind is not JsonValueKind.Array)
         {
-            AddFault("n'est pas une liste");
+            AddFault(DossierFault.NotAList);
             return [];
         }
 
-        var element = this with { Name = $"{Name} a un élément qui" };
+        var element = this with { Name = $"{Name}[]" };
         return Json.EnumerateArray().Select(item => element with { Json = item });
     }
 
@@ -50,16 +50,17 @@ internal readonly record struct SourceValue(JsonElement Json, string Name, Dossi
             {
                 JsonValueKind.String => Json.GetString()!.Replace("\0", "", StringComparison.Ordinal),
                 JsonValueKind.Number => Json.GetRawText(),
+                // Form values are French, and the validity check returns them unchanged.
                 JsonValueKind.True => "oui",
                 JsonValueKind.False => "non",
-                _ => AddFaultAndReturnDefault<string>("n'est pas un texte"),
+                _ => AddFaultAndReturnDefault<string>(DossierFault.NotText),
             };
             return text?[..Math.Min(text.Length, max)];
         }
         catch (InvalidOperationException)
         {
             // GetString throws if the string contains an unpaired surrogate.
-            return AddFaultAndReturnDefault<string>("n'est pas de l'Unicode");
+            return AddFaultAndReturnDefault<string>(DossierFault.NotUnicode);
         }
     }
 
@@ -67,7 +68,7 @@ internal readonly record struct SourceValue(JsonElement Json, string Name, Dossi
     public long? GetNumber() =>
         long.TryParse(GetText(), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             ? number
-            : AddFaultAndReturnDefault<long?>("n'est pas un nombre entier");
+            : AddFaultAndReturnDefault<long?>(DossierFault.NotAnInteger);
 
     /// <summary>Parses a timestamp given in Unix milliseconds, in ISO 8601 or as day/month/year.</summary>
     public DateTimeOffset? GetTime(TimeZoneInfo zone)
@@ -94,22 +95,22 @@ internal readonly record struct SourceValue(JsonElement Json, string Name, Dossi
             )
             && time?.Year is > 1970 and < 2200
             ? time
-            : AddFaultAndReturnDefault<DateTimeOffset?>($"est « {text} », qui n'est pas une date");
+            : AddFaultAndReturnDefault<DateTimeOffset?>(DossierFault.NotADate, text ?? "");
     }
 
     /// <summary>Reports the value as invalid (see <see cref="AddFault"/>) and returns <c>default</c>.</summary>
-    private T? AddFaultAndReturnDefault<T>(string description)
+    private T? AddFaultAndReturnDefault<T>(DossierFault fault, params string[] values)
     {
-        AddFault(description);
+        AddFault(fault, values);
         return default;
     }
 
     /// <summary>Adds an error about this value to the dossier's faults. Does nothing if the value is missing.</summary>
-    private void AddFault(string description)
+    private void AddFault(DossierFault fault, params string[] values)
     {
         if (Json.ValueKind is not JsonValueKind.Undefined)
         {
-            Faults.Add($"{Name} {description}");
+            Faults.Add(fault, [Name, .. values]);
         }
     }
 }

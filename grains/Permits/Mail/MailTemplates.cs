@@ -36,7 +36,7 @@ public sealed class MailTemplates(MailOptions options)
             var templates = new MailTemplates(new MailOptions { Templates = folder });
             foreach (var kind in Kinds)
             {
-                templates.Render(kind.Name, kind.CreateExampleValues());
+                templates.Render(kind.Name, kind.CreateExampleValues(Language.English), Language.English);
             }
         }
         catch (TemplateException exception)
@@ -52,16 +52,16 @@ public sealed class MailTemplates(MailOptions options)
 
     /// <summary>Renders the subject, text and HTML of an email inside the shared layout.</summary>
     /// <exception cref="TemplateException">The template uses a variable that this email does not provide.</exception>
-    public RenderedMail Render(string name, IReadOnlyDictionary<string, object> values)
+    public RenderedMail Render(string name, IReadOnlyDictionary<string, object> values, Language language)
     {
         var template = _templates.Value[name];
         var frame = _templates.Value[LayoutName];
-        var subject = MailMessages.ToSingleLine(template.Subject!.Render(values, isHtml: false));
+        var subject = MailMessages.ToSingleLine(template.Subject!.Render(values, language, isHtml: false));
         var all = new Dictionary<string, object>(values) { ["subject"] = subject };
         return new RenderedMail(
             subject,
-            frame.Text.Render(all, isHtml: false, template.Text.Render(all, isHtml: false)),
-            frame.Html.Render(all, isHtml: true, template.Html.Render(all, isHtml: true))
+            frame.Text.Render(all, language, isHtml: false, template.Text.Render(all, language, isHtml: false)),
+            frame.Html.Render(all, language, isHtml: true, template.Html.Render(all, language, isHtml: true))
         );
     }
 

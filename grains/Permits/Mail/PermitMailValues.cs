@@ -9,37 +9,37 @@ internal static class PermitMailValues
     /// </summary>
     private const int RenewalDays = 330;
 
-    public static Dictionary<string, object> From(Dossier dossier) =>
+    public static Dictionary<string, object> From(Dossier dossier, Language language) =>
         new()
         {
             ["dossier"] = dossier.Key[(dossier.Key.LastIndexOf('-') + 1)..],
             ["department"] = dossier.Group.Id,
             ["department_name"] = dossier.Group.Label,
-            ["starts"] = FormatDate(dossier.Starts),
-            ["ends"] = FormatDate(dossier.Ends),
-            ["renewable_from"] = FormatDate(dossier.Starts?.AddDays(RenewalDays)),
+            ["starts"] = FormatDate(dossier.Starts, language),
+            ["ends"] = FormatDate(dossier.Ends, language),
+            ["renewable_from"] = FormatDate(dossier.Starts?.AddDays(RenewalDays), language),
         };
 
-    public static Dictionary<string, object> From(MonthlyReport report) =>
+    public static Dictionary<string, object> From(MonthlyReport report, Language language) =>
         new()
         {
             ["department"] = report.Group.Id,
             ["department_name"] = report.Group.Label,
-            ["month"] = $"{FrenchDates.GetMonthName(report.Month.Month)} {report.Month.Year}",
+            ["month"] = report.Month.ToString("MMMM yyyy", language.Culture),
             ["accepted"] = report.AcceptedLong.Keys.Length + report.AcceptedShort.Keys.Length,
             ["refused"] = report.Refused.Keys.Length,
             ["filed"] = report.Filed.Keys.Length,
         };
 
-    public static Dictionary<string, object> From(Dashboard dashboard) =>
+    public static Dictionary<string, object> From(Dashboard dashboard, Language language) =>
         new()
         {
-            ["from"] = FormatDate(dashboard.From),
-            ["to"] = FormatDate(dashboard.To),
-            ["groups"] = dashboard.Groups.Select(From).ToArray(),
+            ["from"] = FormatDate(dashboard.From, language),
+            ["to"] = FormatDate(dashboard.To, language),
+            ["groups"] = dashboard.Groups.Select(group => From(group, language)).ToArray(),
         };
 
-    private static Dictionary<string, object> From(GroupDashboard group) =>
+    private static Dictionary<string, object> From(GroupDashboard group, Language language) =>
         new()
         {
             ["id"] = group.Group.Id,
@@ -47,14 +47,13 @@ internal static class PermitMailValues
             ["initiated"] = group.Initiated,
             ["received"] = group.Received,
             ["decided"] = group.Decided,
-            ["median_days"] = FormatDays(group.MedianDays),
-            ["ninetieth_days"] = FormatDays(group.NinetiethDays),
+            ["median_days"] = FormatDays(group.MedianDays, language),
+            ["ninetieth_days"] = FormatDays(group.NinetiethDays, language),
             ["open_alerts"] = group.OpenAlerts,
         };
 
-    private static string FormatDate(DateOnly? day) =>
-        day?.ToString("dd'/'MM'/'yyyy", CultureInfo.InvariantCulture) ?? "";
+    private static string FormatDate(DateOnly? day, Language language) =>
+        day is { } date ? language.FormatDate(date) : "";
 
-    private static string FormatDays(double? days) =>
-        days?.ToString("0.#", CultureInfo.InvariantCulture).Replace('.', ',') ?? "–";
+    private static string FormatDays(double? days, Language language) => days?.ToString("0.#", language.Culture) ?? "–";
 }

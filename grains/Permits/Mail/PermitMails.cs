@@ -3,21 +3,27 @@ using Actors.Spreadsheets;
 namespace Actors.Permits;
 
 /// <inheritdoc cref="IPermitMails"/>
-internal sealed class PermitMails(MailQueue mails, MailTemplates templates, IOptions<PermitOptions> options)
-    : IPermitMails
+internal sealed class PermitMails(
+    MailQueue mails,
+    MailTemplates templates,
+    IOptions<PermitOptions> options,
+    IOptions<PublicOptions> organisation
+) : IPermitMails
 {
     private const int MaxRecipients = 50;
     private const string ReportTemplate = "monthly-report";
     private const string DashboardTemplate = "dashboard";
 
+    private readonly Language _language = organisation.Value.DefaultLanguage;
+
     /// <summary>The mail templates, each with example values for previews.</summary>
     public static IReadOnlyList<TemplateKind> Kinds { get; } =
     [
-        .. AlertLifecycle.MailedCodes.Select(code => new TemplateKind(GetTemplateName(code), () =>
-            PermitMailValues.From(PermitMailExamples.CreateDossier(code))
+        .. AlertLifecycle.MailedCodes.Select(code => new TemplateKind(GetTemplateName(code), language =>
+            PermitMailValues.From(PermitMailExamples.CreateDossier(code), language)
         )),
-        new(ReportTemplate, static () => PermitMailValues.From(PermitMailExamples.Report)),
-        new(DashboardTemplate, static () => PermitMailValues.From(PermitMailExamples.Dashboard)),
+        new(ReportTemplate, static language => PermitMailValues.From(PermitMailExamples.Report, language)),
+        new(DashboardTemplate, static language => PermitMailValues.From(PermitMailExamples.Dashboard, language)),
     ];
 
     public async ValueTask<bool> SendAlertAsync(Dossier dossier, PermitAlert alert, CancellationToken cancellationToken)
@@ -37,7 +43,7 @@ internal sealed class PermitMails(MailQueue mails, MailTemplates templates, IOpt
             id,
             to,
             GetTemplateName(alert.Code),
-            PermitMailValues.From(dossier),
+            PermitMailValues.From(dossier, _language),
             mail => mail with { Cc = copies },
             cancellationToken
         );
@@ -52,14 +58,14 @@ internal sealed class PermitMails(MailQueue mails, MailTemplates templates, IOpt
         }
 
         using var workbook = new MemoryStream();
-        await ReportSheet.WriteAsync(report, workbook, cancellationToken);
+        await ReportSheet.WriteAsync(report, _language, workbook, cancellationToken);
         var attachment = new MailAttachment(
             ReportSheet.GetFileName(report.Report),
             Workbook.ContentType,
             workbook.ToArray()
         );
         var id = $"permit-report-{report.Report.Group.Id}-{report.Report.Month:yyyy-MM}-{report.Revision}";
-        var values = PermitMailValues.From(report.Report);
+        var values = PermitMailValues.From(report.Report, _language);
         return await SendAsync(
             id,
             recipients,
@@ -78,7 +84,7 @@ internal sealed class PermitMails(MailQueue mails, MailTemplates templates, IOpt
             id,
             recipients,
             DashboardTemplate,
-            PermitMailValues.From(dashboard),
+            PermitMailValues.From(dashboard, _language),
             static mail => mail,
             cancellationToken
         );
@@ -115,7 +121,7 @@ internal sealed class PermitMails(MailQueue mails, MailTemplates templates, IOpt
             return false;
         }
 
-        var content = templates.Render(template, values);
+        var content = templates.Render(template, values, _language);
         await mails.EnqueueAsync(
             complete(new OutgoingMail(id, to, content.Subject, content.Text) { Html = content.Html }),
             cancellationToken

@@ -46,7 +46,7 @@ internal sealed partial class ScheduleGrain(
                 state.State.Started ?? now,
                 now,
                 Done: 0,
-                "Le processus s'est arrêté ; la tâche recommence."
+                CodedText.Encode(RunError.Interrupted)
             );
             await runs.WriteAsync(interrupted, CancellationToken.None);
             await StartRunAsync(now);
@@ -139,9 +139,12 @@ internal sealed partial class ScheduleGrain(
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
             LogFailed(exception, run.Schedule);
-            var error = exception is IOException or TimeoutException
-                ? exception.Message
-                : $"{exception.GetType().Name} : voir le journal du serveur.";
+            var error = exception switch
+            {
+                KintoException kinto => kinto.Error,
+                IOException or TimeoutException => exception.Message,
+                _ => CodedText.Encode(RunError.Unexpected, exception.GetType().Name),
+            };
             return run with
             {
                 Ended = time.GetUtcNow(),

@@ -8,27 +8,28 @@ namespace Actors.Permits;
 /// <summary>Exports alerts as an Excel workbook.</summary>
 public static class AlertSheet
 {
+    /// <summary>The file name that the legacy back office used. Clients rely on it, so it is not translated.</summary>
     public const string FileName = "WIF_dossiers-en-souffrance.xlsx";
 
-    private const string SheetName = "Dossiers en souffrance";
-    private static readonly (string Title, int Width)[] s_columns =
+    private static readonly (LocalizableText Title, int Width)[] s_columns =
     [
-        ("Identifiant", 20),
-        ("Groupe", 20),
-        ("Alerte", 60),
-        ("Instructeurs", 50),
-        ("Lien", 75),
+        (TranslatableIn("permit workbook", "ID"), 20),
+        (TranslatableIn("permit workbook", "Group"), 20),
+        (TranslatableIn("permit workbook", "Alert"), 60),
+        (TranslatableIn("permit workbook", "Case workers"), 50),
+        (TranslatableIn("permit workbook", "Link"), 75),
     ];
 
     /// <summary>Writes one row per alert, and continues on a new sheet when a sheet is full.</summary>
     public static Task WriteAsync(
         IAsyncEnumerable<PermitAlert> alerts,
+        Language language,
         Stream output,
         CancellationToken cancellationToken
     ) =>
         Workbook.WriteAsync(
             output,
-            book => WriteAsync(book, alerts, cancellationToken),
+            book => WriteAsync(book, alerts, language, cancellationToken),
             complete: null,
             cancellationToken
         );
@@ -36,12 +37,15 @@ public static class AlertSheet
     private static async Task WriteAsync(
         Spreadsheet book,
         IAsyncEnumerable<PermitAlert> alerts,
+        Language language,
         CancellationToken cancellationToken
     )
     {
         var text = book.AddStyle(Workbook.Text);
         var link = book.AddStyle(Workbook.Link);
         var header = book.AddStyle(new Style { Font = { Bold = true } });
+        var descriptions = Enum.GetValues<AlertCode>()
+            .ToDictionary(code => code, code => language.Translate(AlertTexts.Describe(code)));
         var sheetCount = 0;
         await StartSheetAsync();
         await foreach (var alert in alerts.WithCancellation(cancellationToken))
@@ -55,7 +59,7 @@ public static class AlertSheet
                 [
                     Workbook.CreateTextCell(alert.Key, text),
                     Workbook.CreateTextCell(alert.Group.Label, text),
-                    Workbook.CreateTextCell(AlertTexts.GetFrenchDescription(alert.Code), text),
+                    Workbook.CreateTextCell(descriptions[alert.Code], text),
                     Workbook.CreateTextCell(alert.Instructors, text),
                     Workbook.CreateLinkCell(DossierLinks.GetUrl(alert.Key), link),
                 ],
@@ -76,10 +80,10 @@ public static class AlertSheet
             }
 
             sheetCount++;
-            var sheetName = sheetCount == 1 ? SheetName : $"{SheetName} ({sheetCount})";
+            var sheetName = SheetNames.Create(language.P("permit workbook", "Open alerts"), sheetCount);
             await book.StartWorksheetAsync(sheetName, sheet, cancellationToken);
             await book.AddHeaderRowAsync(
-                Array.ConvertAll(s_columns, column => column.Title),
+                Array.ConvertAll(s_columns, column => language.Translate(column.Title)),
                 header,
                 cancellationToken
             );

@@ -13,7 +13,7 @@ internal static class ReportCharts
     private const string BarColor = "0B3F46";
     private const uint PaperSizeA4 = 9;
 
-    public static void Add(Stream file, IEnumerable<BarChart> charts)
+    public static void Add(Stream file, IEnumerable<BarChart> charts, Language language)
     {
         using var document = SpreadsheetDocument.Open(file, isEditable: true);
         var book = document.WorkbookPart!;
@@ -26,9 +26,10 @@ internal static class ReportCharts
             var chartPart = drawings.AddNewPart<ChartPart>();
             chartPart.ChartSpace = new ChartSpace(
                 new RoundedCorners { Val = false },
-                CreateChart(chart, $"'{sheet.Name}'!")
+                CreateChart(chart, $"'{sheet.Name}'!", language)
             );
-            drawings.WorksheetDrawing.Append(CreateAnchor(chart, (uint)index + 1, drawings.GetIdOfPart(chartPart)));
+            var anchor = CreateAnchor(chart, (uint)index + 1, drawings.GetIdOfPart(chartPart), language);
+            drawings.WorksheetDrawing.Append(anchor);
         }
 
         // Print on A4 paper, scaled to the page width.
@@ -51,7 +52,7 @@ internal static class ReportCharts
         );
     }
 
-    private static Xdr.TwoCellAnchor CreateAnchor(BarChart chart, uint number, string id) =>
+    private static Xdr.TwoCellAnchor CreateAnchor(BarChart chart, uint number, string id, Language language) =>
         new(
             new Xdr.FromMarker(
                 new Xdr.ColumnId($"{chart.Left}"),
@@ -70,7 +71,7 @@ internal static class ReportCharts
                     new Xdr.NonVisualDrawingProperties
                     {
                         Id = number + 1,
-                        Name = $"Graphique {number}",
+                        Name = language.P("permit workbook", "Chart {number}", number),
                         Description = chart.Title,
                     },
                     new Xdr.NonVisualGraphicFrameDrawingProperties()
@@ -89,7 +90,7 @@ internal static class ReportCharts
             new Xdr.ClientData()
         );
 
-    private static Chart CreateChart(BarChart chart, string sheetPrefix)
+    private static Chart CreateChart(BarChart chart, string sheetPrefix, Language language)
     {
         var bars = new BarChartSeries(
             new DocumentFormat.OpenXml.Drawing.Charts.Index { Val = 0 },
@@ -129,7 +130,7 @@ internal static class ReportCharts
                             new A.Run(
                                 new A.RunProperties
                                 {
-                                    Language = "fr-FR",
+                                    Language = language.Code,
                                     FontSize = 1200,
                                     Bold = true,
                                 },

@@ -11,13 +11,18 @@ public static class ReportSheet
 
     public static string GetFileName(MonthlyReport report) => $"WIF_{FormatMonth(report)}_ud{report.Group.Id}.xlsx";
 
-    public static Task WriteAsync(StoredReport stored, Stream output, CancellationToken cancellationToken)
+    public static Task WriteAsync(
+        StoredReport stored,
+        Language language,
+        Stream output,
+        CancellationToken cancellationToken
+    )
     {
-        var summary = new ReportSummary(stored.Report);
+        var summary = new ReportSummary(stored.Report, language);
         return Workbook.WriteAsync(
             output,
-            book => WriteAsync(book, summary, stored.Report, cancellationToken),
-            file => ReportCharts.Add(file, summary.Charts),
+            book => WriteAsync(book, summary, stored.Report, language, cancellationToken),
+            file => ReportCharts.Add(file, summary.Charts, language),
             cancellationToken
         );
     }
@@ -26,21 +31,18 @@ public static class ReportSheet
         Spreadsheet book,
         ReportSummary summary,
         MonthlyReport report,
+        Language language,
         CancellationToken cancellationToken
     )
     {
         var styles = new ReportStyles(book);
-        await summary.WriteAsync(book, styles, $"{FormatMonth(report)} - Synthèse", cancellationToken);
+        var summaryName = language.P("permit workbook", "{month} - Summary", FormatMonth(report));
+        var linksName = language.P("permit workbook", "{month} - Refused", FormatMonth(report));
+        await summary.WriteAsync(book, styles, SheetNames.Create(summaryName), cancellationToken);
         foreach (var (index, keys) in report.Refused.Keys.Chunk(Workbook.MaxRows - FirstLinkRow).Index())
         {
-            var suffix = index == 0 ? "" : $" ({index + 1})";
-            await WriteLinksAsync(
-                book,
-                styles,
-                $"{FormatMonth(report)} - dossier refusés{suffix}",
-                keys,
-                cancellationToken
-            );
+            var name = SheetNames.Create(linksName, index + 1);
+            await WriteLinksAsync(book, styles, name, keys, language, cancellationToken);
         }
     }
 
@@ -51,6 +53,7 @@ public static class ReportSheet
         ReportStyles styles,
         string name,
         string[] keys,
+        Language language,
         CancellationToken cancellationToken
     )
     {
@@ -60,7 +63,7 @@ public static class ReportSheet
         await book.StartWorksheetAsync(name, sheet, cancellationToken);
         await book.AddRowAsync(Array.Empty<Cell>(), cancellationToken);
         await book.AddRowAsync(
-            [default, new Cell("Rapport Mensuel - dossiers refusés", styles.Title)],
+            [default, new Cell(language.P("permit workbook", "Monthly report - refused dossiers"), styles.Title)],
             new RowOptions { Height = ReportSummary.TitleHeight },
             cancellationToken
         );

@@ -8,7 +8,7 @@ namespace Actors.Permits;
 /// <summary>
 /// The first sheet of a report. The cell layout matches the legacy report, and the charts are added below it.
 /// </summary>
-internal sealed class ReportSummary(MonthlyReport report)
+internal sealed class ReportSummary(MonthlyReport report, Language language)
 {
     public const int TitleHeight = 24;
 
@@ -19,21 +19,24 @@ internal sealed class ReportSummary(MonthlyReport report)
 
     private readonly Block[] _blocks =
     [
-        new('B', "APT + 3mois", report.AcceptedLong),
-        new('G', "APT - 3mois", report.AcceptedShort),
+        new('B', language.P("permit workbook", "Permits over 3 months"), report.AcceptedLong, language),
+        new('G', language.P("permit workbook", "Permits up to 3 months"), report.AcceptedShort, language),
     ];
 
     private readonly ImmutableArray<(string Label, long Value)> _decisions =
     [
-        ("APT acceptées", report.AcceptedLong.Keys.Length + report.AcceptedShort.Keys.Length),
-        ("APT refusées", report.Refused.Keys.Length),
-        ("APT sans suite", report.Filed.Keys.Length),
+        (
+            language.P("permit workbook", "Accepted permits"),
+            report.AcceptedLong.Keys.Length + report.AcceptedShort.Keys.Length
+        ),
+        (language.P("permit workbook", "Refused permits"), report.Refused.Keys.Length),
+        (language.P("permit workbook", "Dismissed"), report.Filed.Keys.Length),
     ];
 
     public IEnumerable<BarChart> Charts =>
         [
             new(
-                "Décisions du mois",
+                language.P("permit workbook", "Decisions this month"),
                 Left: 1,
                 Top: 28,
                 Right: 10,
@@ -59,26 +62,37 @@ internal sealed class ReportSummary(MonthlyReport report)
         }
 
         await book.StartWorksheetAsync(name, sheet, cancellationToken);
+        var monthName = language.Culture.DateTimeFormat.GetMonthName(report.Month.Month);
         var lastRow = FirstNationalityRow - 1 + _blocks.Max(block => block.TopNationalityCounts.Length);
         var rows = Enumerable.Range(1, lastRow).ToDictionary(row => row, _ => new Cell[s_columnWidths.Length]);
-        SetMerged(2, 'B', 'J', "Rapport Mensuel - synthèse", styles.Title);
-        SetPair(4, 'B', "Année", Workbook.CreateTextCell($"{report.Month.Year}", styles.Text));
-        SetPair(5, 'B', "Mois", Workbook.CreateTextCell(FrenchDates.GetMonthName(report.Month.Month), styles.Text));
-        SetPair(6, 'B', "Département", Workbook.CreateTextCell(report.Group.Label, styles.Text));
+        SetMerged(2, 'B', 'J', language.P("permit workbook", "Monthly report - summary"), styles.Title);
+        SetPair(
+            4,
+            'B',
+            language.P("permit workbook", "Year"),
+            Workbook.CreateTextCell($"{report.Month.Year}", styles.Text)
+        );
+        SetPair(5, 'B', language.P("permit workbook", "Month"), Workbook.CreateTextCell(monthName, styles.Text));
+        SetPair(
+            6,
+            'B',
+            language.P("permit workbook", "Department"),
+            Workbook.CreateTextCell(report.Group.Label, styles.Text)
+        );
         SetPairs(4, 'G', _decisions);
         foreach (var block in _blocks)
         {
             SetMerged(10, block.LabelColumn, block.LastColumn, block.Title, styles.Section);
-            SetPairs(12, block.LabelColumn, [("Acceptées", block.Accepted.Keys.Length)]);
+            SetPairs(12, block.LabelColumn, [(language.P("permit workbook", "Accepted"), block.Accepted.Keys.Length)]);
             SetMerged(
                 14,
                 block.LabelColumn,
                 block.LastColumn,
-                "Top 10 des nationalités les plus concernées",
+                language.P("permit workbook", "Top 10 nationalities"),
                 styles.Caption
             );
-            rows[16][block.LabelColumn - 'A'] = new Cell("Nationalité", styles.Header);
-            rows[16][block.ValueColumn - 'A'] = new Cell("Nombre", styles.Header);
+            rows[16][block.LabelColumn - 'A'] = new Cell(language.P("permit workbook", "Nationality"), styles.Header);
+            rows[16][block.ValueColumn - 'A'] = new Cell(language.P("permit workbook", "Count"), styles.Header);
             SetPairs(FirstNationalityRow, block.LabelColumn, block.TopNationalityCounts);
         }
 
@@ -122,7 +136,7 @@ internal sealed class ReportSummary(MonthlyReport report)
     /// A four-column section of the sheet. There are two: one for accepted permits longer than three months, and one
     /// for shorter permits.
     /// </summary>
-    private sealed record Block(char LabelColumn, string Title, ReportCount Accepted)
+    private sealed record Block(char LabelColumn, string Title, ReportCount Accepted, Language Language)
     {
         public char ValueColumn => (char)(LabelColumn + 1);
 
@@ -135,7 +149,7 @@ internal sealed class ReportSummary(MonthlyReport report)
                 .Select(item =>
                     (
                         item.Nationality.Length == 0
-                            ? "non renseignée"
+                            ? Language.P("permit workbook", "not stated")
                             : Workbook.RemoveInvalidXmlChars(item.Nationality),
                         (long)item.Count
                     )
@@ -144,7 +158,7 @@ internal sealed class ReportSummary(MonthlyReport report)
 
         public BarChart Chart =>
             new(
-                $"{Title} : nationalités",
+                Language.P("permit workbook", "{category}: nationalities", Title),
                 Left: LabelColumn - 'A',
                 Top: 39,
                 Right: LastColumn - 'A' + 1,

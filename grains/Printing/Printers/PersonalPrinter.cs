@@ -8,7 +8,7 @@ namespace Actors.Printing;
 /// The member's surname when the printer was created. If an import gives the member's number to another person, the
 /// surname no longer matches and the printer stops working.
 /// </param>
-/// <param name="Language">The language of notifications and emails: en, fr or ru.</param>
+/// <param name="Language">The BCP 47 tag of the language of notifications, emails and status messages.</param>
 /// <param name="Mail">The confirmed email address from which the member can send files, or null.</param>
 public sealed record PersonalPrinter(string Id, long Member, string Surname, string Language, string? Mail)
 {

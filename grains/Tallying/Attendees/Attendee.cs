@@ -14,7 +14,7 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
     /// </summary>
     private const int MaxSearchLength = 600;
 
-    // The data keys that can hold a name. Keep both lists in sync with splitData in web/src/reader/answer-view.ts.
+    // The data keys that can hold a name. Keep both lists in sync with web/src/reader/attendee-name.ts.
     private static readonly string[] s_nameKeys =
     [
         NameField,

@@ -321,7 +321,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
             Address = address is null ? ColumnText.Truncate(holder.Email) : holder.Email,
             Entry = SerializeEmailField(holder.Email),
             State = address is null ? (int)MailState.Failed : Requested,
-            Error = address is null ? "No valid mail address." : null,
+            Error = address is null ? CodeMail.InvalidAddressError : null,
         };
     }
 

@@ -103,11 +103,17 @@ public static class Lists
     {
         var problem = query switch
         {
-            { Limit: < 1 or > MaxLimit } => $"'limit' must be between 1 and {MaxLimit}.",
-            { Offset: < 0 } => "'offset' must not be negative.",
-            { Search.Length: > ColumnText.MaxLength } => $"'search' must be at most {ColumnText.MaxLength} characters.",
-            { Sort: not null } when !sorts.Any() => "'sort' is not supported for this list.",
-            { Sort: { } sort } when !sorts.Contains(sort) => $"'sort' must be one of: {string.Join(", ", sorts)}.",
+            { Limit: < 1 or > MaxLimit } => Translatable("'limit' must be between 1 and {max}.", MaxLimit),
+            { Offset: < 0 } => Translatable("'offset' must not be negative."),
+            { Search.Length: > ColumnText.MaxLength } => Translatable(
+                "'search' must be at most {max} characters.",
+                ColumnText.MaxLength
+            ),
+            { Sort: not null } when !sorts.Any() => Translatable("'sort' is not supported for this list."),
+            { Sort: { } sort } when !sorts.Contains(sort) => Translatable(
+                "'sort' must be one of: {sorts}.",
+                string.Join(", ", sorts)
+            ),
             _ => null,
         };
         if (problem is not null)

@@ -63,8 +63,8 @@ public sealed class ConsoleHost : IAsyncLifetime, ICollectionFixture<ConsoleHost
     /// <summary>Opens a page through the console's router and waits until it has loaded.</summary>
     /// <param name="user">The administrator by default; see <see cref="SignInWithScopesAsync"/>.</param>
     internal Task<ConsolePage> OpenAsync(string path, string language = "en", ClaimsPrincipal? user = null) =>
-        ConsolePage.OpenAsync<ConsoleRoutes>(_api.Services, user ?? _admin, path, language, routes =>
-            routes.Add(x => x.Language, language)
+        ConsolePage.OpenAsync<ConsoleRoutes>(_api.Services, user ?? _admin, path, routes =>
+            routes.Add(x => x.LanguageCode, language).Add(x => x.GeneralLanguageCode, language)
         );
 
     /// <summary>Renders one component inside the console's layout.</summary>
@@ -72,9 +72,7 @@ public sealed class ConsoleHost : IAsyncLifetime, ICollectionFixture<ConsoleHost
         Action<ComponentParameterCollectionBuilder<TComponent>> parameters
     )
         where TComponent : IComponent =>
-        ConsolePage.OpenAsync<Layout>(_api.Services, _admin, "/console", "en", layout =>
-            layout.Add(x => x.Body, parameters)
-        );
+        ConsolePage.OpenAsync<Layout>(_api.Services, _admin, "/console", layout => layout.Add(x => x.Body, parameters));
 
     internal async Task<ClaimsPrincipal> SignInWithScopesAsync(params string[] scopes)
     {
@@ -99,6 +97,14 @@ public sealed class ConsoleHost : IAsyncLifetime, ICollectionFixture<ConsoleHost
         var user = await _api.Services.GetRequiredService<SessionService>().AuthenticateAsync(http);
         Assert.NotNull(user);
         return user;
+    }
+
+    /// <summary>Returns the HTML of the sign-in page for a browser with the given languages.</summary>
+    internal async Task<string> GetSignInPageAsync(string acceptLanguage)
+    {
+        using var browser = _api.CreateClient();
+        browser.DefaultRequestHeaders.Add("Accept-Language", acceptLanguage);
+        return await browser.GetStringAsync(SessionService.SignInPath.ToUri(), Cancel);
     }
 
     internal Task<SampleData> GetSamplesAsync() => _samples ??= SampleData.CreateAsync(this);

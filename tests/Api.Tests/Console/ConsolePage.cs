@@ -39,13 +39,12 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
         IServiceProvider api,
         ClaimsPrincipal user,
         string path,
-        string language,
         Action<ComponentParameterCollectionBuilder<TRoot>> parameters
     )
         where TRoot : IComponent
     {
         var page = new ConsolePage();
-        await page.OpenCircuitAsync(api, user, language);
+        await page.OpenCircuitAsync(api, user);
         page.Navigation.NavigateTo(path);
         page._root = (IRenderedComponent<IComponent>)page._context.Render(parameters);
         await page.RefreshAsync();
@@ -210,7 +209,7 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
 
     private static bool Contains(INode node, string text) => GetText(node).Contains(text, StringComparison.Ordinal);
 
-    private async Task OpenCircuitAsync(IServiceProvider api, ClaimsPrincipal user, string language)
+    private async Task OpenCircuitAsync(IServiceProvider api, ClaimsPrincipal user)
     {
         var authentication = new ServerAuthenticationStateProvider();
         authentication.SetAuthenticationState(Task.FromResult(new AuthenticationState(user)));
@@ -230,7 +229,6 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
         services.AddSingleton(api.GetRequiredService<IOptions<PrintingOptions>>());
 
         _state = services.GetRequiredService<ConsoleState>();
-        _state.Language = language;
         await _state.OnCircuitOpenedAsync(circuit: null!, TestContext.Current.CancellationToken);
     }
 

@@ -15,7 +15,7 @@ public sealed class PermitsConsoleTests(ConsoleHost host)
         await page.ClickAsync("Mark handled", within: key);
         await page.ClickAsync("Comment", within: key);
         await page.FillAsync("Comment, for your colleagues", new string('x', PermitService.MaxCommentLength + 1));
-        await page.SubmitInvalidAsync("A comment has 2000 characters at most");
+        await page.SubmitInvalidAsync("A comment can have at most 2000 characters");
         await page.FillAsync("Comment, for your colleagues", "Seen on <b>Monday</b>");
         await page.SubmitAsync();
         page.ShouldHaveRow(key, "Seen on <b>Monday</b>", "Not handled yet");
@@ -56,7 +56,7 @@ public sealed class PermitsConsoleTests(ConsoleHost host)
             user: await host.SignInWithScopesAsync(Scopes.PermitsRead)
         );
 
-        page.ShouldHaveRow(key, "first day of the permit missing");
+        page.ShouldHaveRow(key, "permit start date missing");
         Assert.Empty(page.GetTexts("tbody button"));
         await page.ClickAsync("Schedules");
         page.ShouldShow("Monthly reports");

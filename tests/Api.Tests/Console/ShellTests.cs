@@ -93,6 +93,30 @@ public sealed class ShellTests(ConsoleHost host)
         Assert.Contains("Главная", page.GetTexts("#menu a"));
     }
 
+    [Theory]
+    [InlineData("/console/print/members", "en", "Français, Русский")]
+    [InlineData("/console/print/members", "ru", "English, Français")]
+    [InlineData("/console/audit", "en", "Français")]
+    [InlineData("/console/audit", "fr", "English")]
+    public async Task TopBar_OnAPage_OffersItsOtherLanguages(string path, string language, string names)
+    {
+        await using var page = await host.OpenAsync(path, language);
+
+        Assert.Equal(names, string.Join(", ", page.GetTexts("[data-language]")));
+    }
+
+    [Theory]
+    [InlineData("de-DE", "en", "Sign in to the console")]
+    [InlineData("de-DE, fr;q=0.8", "fr", "Connexion à la console")]
+    [InlineData("ru-RU", "ru", "Вход в консоль")]
+    public async Task SignInPage_ForABrowser_UsesTheFirstOfferedLanguage(string accepted, string language, string title)
+    {
+        var html = await host.GetSignInPageAsync(accepted);
+
+        Assert.Contains($"<html lang=\"{language}\">", html, StringComparison.Ordinal);
+        Assert.Contains(title, WebUtility.HtmlDecode(html), StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Page_OfAnUnknownItem_ShowsTheProblem()
     {

@@ -109,7 +109,7 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
             Encoding.UTF8.GetBytes("Invité;Courriel\nZoé Müller;zoe@example.org\nInès Roy;at home")
         );
         await page.SelectAsync("Name or last name", "A – Invité");
-        page.ShouldHaveRow("Inès Roy", "The mail address is not valid");
+        page.ShouldHaveRow("Inès Roy", "The email address is not valid");
         Assert.Empty(await host.ListAsync("/api/campaigns/gala/certificates"));
 
         await page.SubmitAsync();

@@ -175,16 +175,6 @@ public sealed class HttpPipelineTests(SharedApiFactory api)
         Assert.Equal(expected, Api.Pages.StaticPages.GetCacheControl(path));
 
     [Theory]
-    [InlineData(null, "fr")]
-    [InlineData("en-GB,en;q=0.9,fr;q=0.8", "en")]
-    [InlineData("de, en;q=0.5, fr;q=0.7", "fr")]
-    [InlineData("de", "fr")]
-    [InlineData("en;q=0, fr;q=0.1", "fr")]
-    [InlineData(";;;,,,", "fr")]
-    public void ChooseLanguage_ForAnyAcceptLanguageHeader_ReturnsASupportedLanguage(string? header, string expected) =>
-        Assert.Equal(expected, Api.Pages.Languages.Choose(header));
-
-    [Theory]
     [InlineData("/qrcode/demo/open-reader/0f8fad5b-d9cb-469f-a165-70867728950e", "/qrcode/demo/open-reader/0f8fad5b…")]
     [InlineData("/a/0F8FAD5BD9CB469FA16570867728950E/b", "/a/0F8FAD5B…/b")]
     [InlineData("/print/file/4X6GLP", "/print/file/…")]

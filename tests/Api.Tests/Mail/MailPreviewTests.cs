@@ -5,7 +5,7 @@ public sealed class MailPreviewTests(SharedApiFactory api)
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData("", "text/html", "<strong>nº 567890</strong>")]
+    [InlineData("", "text/html", "<p>Votre autorisation provisoire de travail nº 567890")]
     [InlineData("?format=text", "text/plain", "Subject: Erreur sur votre APT Work In France nº 567890")]
     public async Task Get_Template_IsFilledInWithAnExample(string query, string type, string expected)
     {

@@ -22,22 +22,18 @@ public sealed class DemoConferenceTests(DemoConferenceTests.Server server) : ICl
         var user = await OpenAsync(visitor, (string)meeting["join_user_url"]! + "?fullName=Ada%20%3Cb%3E");
 
         Assert.Contains("Ada &lt;b&gt;", user.Page, StringComparison.Ordinal);
-        Assert.Contains("<li>Agent <small>(agent)", user.Page, StringComparison.Ordinal);
+        Assert.Contains("<li>Agent <small>(host)", user.Page, StringComparison.Ordinal);
         Assert.Contains("End for all", agent.Page, StringComparison.Ordinal);
         Assert.DoesNotContain("End for all", user.Page, StringComparison.Ordinal);
         await WaitForRunningAsync(visitor, meeting, running: true);
 
         // An ordinary participant cannot end the conference.
         using var refused = await visitor.PostAsync(user.Address.AbsolutePath + "/end", content: null, Cancel);
-        Assert.Contains("not in the room", await refused.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
+        Assert.Contains("You have left", await refused.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
         Assert.Contains("Ada", await visitor.GetStringAsync(user.Address, Cancel), StringComparison.Ordinal);
 
         using var ended = await visitor.PostAsync(agent.Address.AbsolutePath + "/end", content: null, Cancel);
-        Assert.Contains(
-            "not in the room",
-            await visitor.GetStringAsync(user.Address, Cancel),
-            StringComparison.Ordinal
-        );
+        Assert.Contains("You have left", await visitor.GetStringAsync(user.Address, Cancel), StringComparison.Ordinal);
         await WaitForRunningAsync(visitor, meeting, running: false);
     }
 
@@ -50,7 +46,7 @@ public sealed class DemoConferenceTests(DemoConferenceTests.Server server) : ICl
         using var visitor = new HttpClient { BaseAddress = server.Api.BaseAddress };
         visitor.DefaultRequestHeaders.AcceptLanguage.ParseAdd("en");
 
-        Assert.Contains("not in the room", await visitor.GetStringAsync(path, Cancel), StringComparison.Ordinal);
+        Assert.Contains("You have left", await visitor.GetStringAsync(path, Cancel), StringComparison.Ordinal);
     }
 
     [Fact]

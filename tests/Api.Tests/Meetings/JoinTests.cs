@@ -109,7 +109,7 @@ public sealed class JoinTests(MeetingApi api)
         );
         Assert.Contains(
             "1 juillet 2127 à 10:00 (Europe/Paris)",
-            await browser.Content.ReadAsStringAsync(Cancel),
+            WebUtility.HtmlDecode(await browser.Content.ReadAsStringAsync(Cancel)),
             StringComparison.Ordinal
         );
     }

@@ -38,6 +38,26 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
         );
     }
 
+    [Theory]
+    [InlineData(null, "fr")]
+    [InlineData("de", "de")]
+    public async Task Add_WithAnOfferedLocaleOrNone_UsesItOrTheDefault(string? locale, string expected)
+    {
+        var meeting = await api.CreateMeetingAsync();
+
+        var link = await AddLinkAsync(
+            meeting,
+            new
+            {
+                id = "marie",
+                name = "Marie",
+                locale,
+            }
+        );
+
+        Assert.Equal(expected, (string?)link["locale"]);
+    }
+
     [Fact]
     public async Task AgentLink_JoinsAsModerator()
     {
@@ -322,7 +342,7 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     [InlineData("""{"id":"a","name":["b"]}""")]
     [InlineData("""{"id":"a","name":"b","role":"root"}""")]
     [InlineData("""{"id":"a","name":"b","use":2}""")]
-    [InlineData("""{"id":"a","name":"b","locale":"de"}""")]
+    [InlineData("""{"id":"a","name":"b","locale":"xx"}""")]
     [InlineData("""{"id":"a","name":"b","email":"nobody"}""")]
     [InlineData("""{"id":"a","name":"b","email":"a@example.org\r\nBcc: b@example.org"}""")]
     [InlineData("""{"id":"a","name":"b","invite":true}""")]

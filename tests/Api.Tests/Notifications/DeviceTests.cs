@@ -232,7 +232,7 @@ public sealed class DeviceTests(PushApi api)
             Assert.Equal(HttpStatusCode.Accepted, response.StatusCode);
             var message = await api.WaitForPushedMessageAsync(service);
             Assert.Equal(
-                (one.Device.Endpoint.AbsolutePath, "Essai"),
+                (one.Device.Endpoint.AbsolutePath, "Notification d’essai"),
                 (message.Endpoint, (string?)message.Json["summary"])
             );
             var path = response.Headers.Location!.OriginalString;

@@ -84,9 +84,9 @@ public sealed class OperationsTests
         var healthy = new StatusReport(s_now, [s_process], GrainsAnswer: true, WriteProblem: null, stored);
         (string Words, StatusReport Status)[] cases =
         [
-            ("silo does not answer", healthy with { GrainsAnswer = false }),
+            ("silo is not responding", healthy with { GrainsAnswer = false }),
             (
-                "gone silent",
+                "stopped responding",
                 healthy with
                 {
                     Processes = [s_process, s_process with { SeenAt = s_now.AddMinutes(-1), FreeBytes = 0 }],
@@ -102,10 +102,10 @@ public sealed class OperationsTests
             ("9 s behind", healthy with { Processes = [s_process with { ClockAheadSeconds = -9 }] }),
             ("different versions", healthy with { Processes = [s_process, s_process with { Version = "1.1" }] }),
             ("no process sends", healthy with { Processes = [s_process with { SendsMail = false }] }),
-            ("takes no writes", healthy with { WriteProblem = "full" }),
-            ("database does not answer", healthy with { Stored = null }),
+            ("rejecting writes", healthy with { WriteProblem = "full" }),
+            ("database is not responding", healthy with { Stored = null }),
             ("nearly full", healthy with { Stored = stored with { DatabaseBytes = 3_000_000_000 } }),
-            ("mails are late", healthy with { Stored = stored with { Mail = new(1, 0, 1, 0) } }),
+            ("emails are late", healthy with { Stored = stored with { Mail = new(1, 0, 1, 0) } }),
             ("notifications are late", healthy with { Stored = stored with { Push = new(1, 1, 0, null) } }),
             ("webhook cannot deliver", healthy with { Stored = stored with { Webhooks = new(1, 1, 1, null) } }),
             ("events are late", healthy with { Stored = stored with { Webhooks = new(1, 0, 1, null) } }),
@@ -129,6 +129,25 @@ public sealed class OperationsTests
         );
         Assert.All(cases, testCase => Assert.NotNull(testCase.Status.Findings[0].Remedy));
     }
+
+    [Fact]
+    public void Finding_HasEveryLanguage_ButOnlyEnglishAndFrenchInJson()
+    {
+        var message = Findings.Create("", FindingLevel.Ok, Translatable("Trust this server")).Message;
+
+        Assert.Equal("Diesem Server vertrauen", message.GetText(Languages.Find("de")!));
+        Assert.Equal(
+            """{"en":"Trust this server","fr":"Faire confiance \u00E0 ce serveur"}""",
+            JsonSerializer.Serialize(message, JsonSerializerOptions.Web)
+        );
+    }
+
+    [Theory]
+    [InlineData("en", "English")]
+    [InlineData("fr", "French")]
+    [InlineData("de", "English")]
+    public void Finding_FromAnOlderSilo_IsShownInEnglishOrFrench(string language, string expected) =>
+        Assert.Equal(expected, new TranslatedText("English", "French").GetText(Languages.Find(language)!));
 
     [Fact]
     public void RestartedProcess_ReplacesOnlyAnEarlierProcessWithTheSameDataFolder()

@@ -17,7 +17,7 @@ public sealed class StaffTests(PermitApi api)
 
         Assert.True((bool)saved["changed"]!);
         Assert.Contains(
-            "n'est pas une date",
+            "n’est pas une date",
             (string?)Assert.Single(saved["faults"]!.AsArray()),
             StringComparison.Ordinal
         );
@@ -28,7 +28,10 @@ public sealed class StaffTests(PermitApi api)
                 .Select(item => (string?)item!["dossier"])
         );
         Assert.Equal(1, (int)(await api.GetAsync("/api/dossiers/problems?search=400001"))["total"]!);
-        Assert.Equal(100, (int)(await api.GetAsync("/api/dossiers/123-400001"))["alerts"]![0]!["code"]!);
+        var english = await api.GetAsync("/api/dossiers/123-400001?language=en");
+        Assert.Equal(100, (int)english["alerts"]![0]!["code"]!);
+        Assert.Equal("accepted, permit start date missing", (string?)english["alerts"]![0]!["message"]);
+        Assert.EndsWith("is not a date", (string?)english["record"]!["faults"]![0], StringComparison.Ordinal);
     }
 
     [Fact]

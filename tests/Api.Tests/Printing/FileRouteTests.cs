@@ -222,6 +222,24 @@ public sealed partial class FileRouteTests(PrintApi api)
         await PrintApi.AssertErrorAsync(again, HttpStatusCode.NotFound, $"Pin {pin} not found");
     }
 
+    [Fact]
+    public async Task LegacyError_RequestedInFrench_IsInEnglishAndRussian()
+    {
+        var pin = await api.NewFileAsync();
+        var owner = $"surname={PrintClient.Surname}&number={PrintClient.Number}";
+
+        using var stranger = await api.AnonymousClient.DeleteAsync($"/print/file/{pin}?language=fr".ToUri(), Cancel);
+        using var deleted = await api.AnonymousClient.DeleteAsync($"/print/file/{pin}?{owner}".ToUri(), Cancel);
+        using var gone = await api.AnonymousClient.GetAsync($"/print/file/{pin}?language=fr".ToUri(), Cancel);
+
+        deleted.EnsureSuccessStatusCode();
+        Assert.Equal("Удалить файл может только его владелец", (string?)(await stranger.ReadJsonAsync())["ru"]);
+
+        // This detail has no Russian translation, so the title is used.
+        var error = await gone.ReadJsonAsync();
+        Assert.Equal(("1 file(s) not found", "Файл не найден"), ((string?)error["message"], (string?)error["ru"]));
+    }
+
     [Theory]
     [InlineData("..%2factors.db")]
     [InlineData("..%5cactors.db")]

@@ -38,7 +38,7 @@ public sealed class IppTests(PrintApi api)
         using var member = api.Server.CreateClient(admin: false);
         member.DefaultRequestHeaders.Authorization = new("Bearer", (string?)(await minted.ReadJsonAsync())["token"]);
         var inbox = await member.GetUntilAsync("/push/notifications", page => page["items"]!.AsArray().Count > 0);
-        Assert.Equal($"PIN {pin} : Bail", (string?)inbox["items"]![0]!["body"]);
+        Assert.Equal($"PIN {pin}\u00a0: Bail", (string?)inbox["items"]![0]!["body"]);
         var history = await api.AdminClient.GetStringAsync("/api/push/messages", Cancel);
         Assert.DoesNotContain(pin, history, StringComparison.Ordinal);
         using var impersonation = await api.AdminClient.PostAsync(

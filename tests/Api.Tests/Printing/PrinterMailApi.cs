@@ -44,9 +44,14 @@ internal partial class PrinterMailApi : IAsyncDisposable
     }
 
     /// <summary>Creates a printer, by default for Ann, and returns the path of its page.</summary>
-    public async Task<string> CreatePrinterAsync(string surname = "Ann", string number = "7")
+    public async Task<string> CreatePrinterAsync(string surname = "Ann", string number = "7", string language = "en")
     {
-        var owner = new { surname, number };
+        var owner = new
+        {
+            surname,
+            number,
+            language,
+        };
         using var created = await Client.PostAsJsonAsync("/api/print/printers", owner, Cancel);
         return $"/api/print/printers/{(await created.ReadJsonAsync())["secret"]}";
     }

@@ -6,6 +6,19 @@ namespace Actors.Api.Tests.Printing;
 public sealed class PrinterMailTests
 {
     [Fact]
+    public async Task ConfirmationCode_ForAGermanPrinter_IsSentInGerman()
+    {
+        await using var api = new PrinterMailApi();
+        await api.StartApiAsync(TimeProvider.System);
+        var printer = await api.CreatePrinterAsync(language: "de");
+
+        using var requested = await api.RequestCodeAsync(printer, "ann@example.org");
+
+        var mail = await api.NextMailAsync();
+        Assert.StartsWith("Ihr Bestätigungscode: ", (string?)mail["text"], StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task ConfirmationCode_RequestedByAStranger_CannotBeGuessedOrUsedForSpam()
     {
         await using var api = new PrinterMailApi();

@@ -160,7 +160,7 @@ public sealed class BatchTests(SharedApiFactory api)
         var report = await PostAsync(campaign, type, $"data.name\nAda\n{name}\nGrace", charset);
 
         Assert.Equal(
-            (2, 3, Charset.UnreadableMessage),
+            (2, 3, Charset.UnreadableMessage.English),
             ((int)report["saved"]!, (int)report["refused"]![0]!["line"]!, (string?)report["refused"]![0]!["reason"])
         );
     }

@@ -24,7 +24,7 @@ public sealed partial class CampaignRouteTests
     [Theory]
     [InlineData("GET", "/certificates?status=away", "", 400, "invalid")]
     [InlineData("GET", "/certificates?sort=code", "", 400, "invalid")]
-    [InlineData("GET", "/attendance.csv?language=de", "", 400, "invalid")]
+    [InlineData("GET", "/attendance.csv?language=xx", "", 400, "invalid")]
     [InlineData("GET", "-none/attendance.xlsx", "", 404, "campaign_unknown")]
     [InlineData("GET", "-none/readers", "", 404, "campaign_unknown")]
     [InlineData("GET", "/certificates/x/scans", "", 404, "certificate_unknown")]
@@ -257,6 +257,21 @@ public sealed partial class CampaignRouteTests
         Assert.StartsWith("\uFEFF\"Nom\";", csv, StringComparison.Ordinal);
         Assert.Contains("\"'@note\";\"uuid\"\r\n\"'=1+1\";", csv, StringComparison.Ordinal);
         Assert.EndsWith($"\"'+1;\"\"é\"\"\";\"{certificate}\"\r\n", csv, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("", "\uFEFF\"Name\",\"First entry (")]
+    [InlineData("?language=de", "\uFEFF\"Name\";\"Erster Einlass (")]
+    public async Task Attendance_AsCsv_HasTheHeaderAndDelimiterOfItsLanguage(string query, string start)
+    {
+        using var campaign = await api.NewCampaignAsync();
+
+        var csv = await campaign.StaffClient.GetByteArrayAsync(
+            $"/api/campaigns/{campaign.Slug}/attendance.csv{query}".ToUri(),
+            Cancel
+        );
+
+        Assert.StartsWith(start, Encoding.UTF8.GetString(csv), StringComparison.Ordinal);
     }
 
     private static string GetReaderKey(JsonNode link) => ((string)link["url"]!).Split('/')[^1];

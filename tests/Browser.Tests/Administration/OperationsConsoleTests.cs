@@ -28,14 +28,14 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Site site)
         await desk.Field("To").FillAsync("nobody@example.org");
         await PressAsync("Send a test mail", "no such user");
         await desk.Field("To").FillAsync("ada@example.org");
-        await PressAsync("Send a test mail", "The mail server took the mail.");
+        await PressAsync("Send a test mail", "The mail server accepted the email.");
         Assert.Equal("ada@example.org", (string?)(await site.Mail.NextMailAsync())["to"]![0]);
 
-        await PressAsync("Ask the servers", "visio answers and knows the secret.");
+        await PressAsync("Ask the servers", "visio is reachable and accepts the secret.");
         site.Bbb.Secret = "changed";
         await PressAsync("Ask the servers", "The secret is wrong.");
 
-        await PressAsync("Send a test notification", "no device of this user");
+        await PressAsync("Send a test notification", "this user has no enabled device");
         await desk.ClickAsync("Subscribe a test device");
         await using var push = await PushServiceDouble.StartAsync();
         var device = push.Subscribe();
@@ -46,8 +46,12 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Site site)
         );
         using var subscribed = await browser.PostAsJsonAsync("/push/subscriptions", device.ToJson(), Cancel);
         subscribed.EnsureSuccessStatusCode();
-        await PressAsync("Send a test notification", "The push service took the notification.");
-        Assert.Contains("This device receives", (await push.NextAsync(Cancel)).Text, StringComparison.Ordinal);
+        await PressAsync("Send a test notification", "The push service accepted the notification.");
+        Assert.Contains(
+            "Les notifications fonctionnent",
+            (await push.NextAsync(Cancel)).Text,
+            StringComparison.Ordinal
+        );
         push.Unsubscribe(device);
         await PressAsync("Send a test notification", "The subscription has ended");
         await desk.Page.CheckAppearanceAsync("console-settings-tests");

@@ -170,6 +170,6 @@ public sealed class SignInTests
         network.Refuse();
         await desk.Page.APIRequest.PostAsync($"{api.BaseAddress}console/sign-in", new() { Form = organiser });
         network.Heal();
-        await Expect(desk.Main).ToContainTextAsync("Ask whoever gave you the address for access.");
+        await Expect(desk.Main).ToContainTextAsync("Ask the person who gave you this address for access.");
     }
 }

@@ -37,8 +37,8 @@ public sealed class DemoMeetingTests
         await Expect(agent.Page.Locator("#people")).ToContainTextAsync("Zoé <b>");
         await agent.SaveScreenshotAsync("demo-room-agent");
         await agent.Page.GetByRole(Microsoft.Playwright.AriaRole.Button, new() { Name = "End for all" }).ClickAsync();
-        await Expect(agent.Page.Locator("h1")).ToHaveTextAsync("You are not in the room any more");
-        await Expect(user.Page.Locator("h1")).ToHaveTextAsync("Vous n'êtes plus dans la salle");
+        await Expect(agent.Page.Locator("h1")).ToHaveTextAsync("You have left the meeting");
+        await Expect(user.Page.Locator("h1")).ToHaveTextAsync("Vous avez quitté le rendez-vous");
         await user.SaveScreenshotAsync("demo-ended");
         await user
             .Page.GetByRole(Microsoft.Playwright.AriaRole.Link, new() { Name = "Revenir à la page du rendez-vous" })

@@ -25,7 +25,7 @@ public sealed class LobbyPageTests
         );
 
         await Expect(user.Page.Locator("#name")).ToHaveTextAsync("Rendez-vous <b>état civil</b>");
-        await Expect(user.Page.Locator("#words")).ToHaveTextAsync("Le rendez-vous n’est pas aujourd’hui");
+        await Expect(user.Page.Locator("#words")).ToHaveTextAsync("Le rendez-vous n’a pas lieu aujourd’hui");
         await Expect(user.Page.Locator("#prepare-list > li"))
             .ToHaveTextAsync(["Une pièce d'identité", "Un justificatif"]);
         await Expect(user.Page.Locator("#enter")).ToBeHiddenAsync();
@@ -36,10 +36,10 @@ public sealed class LobbyPageTests
         await agent.Page.GotoAsync(meeting.GetProperty("join_agent_url").GetString()!);
         await Expect(agent.Page.Locator("#person")).ToHaveTextAsync("Agent");
 
-        await Expect(user.Page.Locator("#words")).ToHaveTextAsync("On vous attend");
+        await Expect(user.Page.Locator("#words")).ToHaveTextAsync("Le rendez-vous a commencé");
         await user.Page.CheckAppearanceAsync("lobby-running");
-        await user.Page.Locator("#language").ClickAsync();
-        await Expect(user.Page.Locator("#words")).ToHaveTextAsync("You are expected");
+        await user.Page.Locator("#language select").SelectOptionAsync("en");
+        await Expect(user.Page.Locator("#words")).ToHaveTextAsync("The meeting has started");
         await user.Page.Locator("#full-name").FillAsync("Zoé & <i>");
         await user.Page.Locator("#enter button").ClickAsync();
         await Expect(user.Page.Locator("#person")).ToHaveTextAsync("Zoé & <i>");
@@ -61,11 +61,11 @@ public sealed class LobbyPageTests
         await user.OpenAsync("en-GB", cameras: 0);
 
         await user.Page.GotoAsync(new Uri(api.BaseAddress, $"/meeting/{Guid.NewGuid()}").ToString());
-        await Expect(user.Page.Locator("#words")).ToHaveTextAsync("This link leads to no meeting.");
+        await Expect(user.Page.Locator("#words")).ToHaveTextAsync("Meeting not found");
         await user.Page.GotoAsync(
             new Uri(api.BaseAddress, $"/meeting/{over.GetProperty("guid").GetString()}").ToString()
         );
-        await Expect(user.Page.Locator("#words")).ToHaveTextAsync("The meeting is over");
+        await Expect(user.Page.Locator("#words")).ToHaveTextAsync("The meeting has ended");
         Assert.Matches(
             @"^\w+,? \d+ \w+ \d{4} at \d+:\d\d (?![AaPp][Mm])",
             await user.Page.Locator("#when").InnerTextAsync()
@@ -101,14 +101,14 @@ public sealed class LobbyPageTests
         await Expect(marie.Page.Locator("h1")).ToHaveTextAsync("Votre lien personnel");
         await marie.SaveScreenshotAsync("link-confirm");
         await marie
-            .Page.GetByRole(Microsoft.Playwright.AriaRole.Button, new() { Name = "Entrer en tant que Marie Dupont" })
+            .Page.GetByRole(Microsoft.Playwright.AriaRole.Button, new() { Name = "Rejoindre en tant que Marie Dupont" })
             .ClickAsync();
         await Expect(marie.Page.Locator("#person")).ToHaveTextAsync("Marie Dupont");
 
         await using var other = await Phone.CreateAsync();
         await other.OpenAsync("en-GB", cameras: 0);
         await other.Page.GotoAsync(link);
-        await Expect(other.Page.Locator("h1")).ToHaveTextAsync("This link has been used");
+        await Expect(other.Page.Locator("h1")).ToHaveTextAsync("This link has already been used");
         await other.SaveScreenshotAsync("link-used");
         Assert.Equal([("Marie Dupont", "VIEWER")], bbb.Conferences[meeting.GetProperty("guid").GetString()!].People);
     }
@@ -149,7 +149,7 @@ public sealed class LobbyPageTests
         clock.Advance(wait);
         await marie.Page.Clock.FastForwardAsync((long)wait.TotalMilliseconds);
         await Expect(marie.Page.Locator("#enter-button")).ToBeVisibleAsync();
-        await Expect(marie.Page.Locator("#enter-button")).ToHaveTextAsync("Entrer en tant que Marie Dupont");
+        await Expect(marie.Page.Locator("#enter-button")).ToHaveTextAsync("Rejoindre en tant que Marie Dupont");
         await marie.Page.Locator("#enter-button").ClickAsync();
         await Expect(marie.Page.Locator("#person")).ToHaveTextAsync("Marie Dupont");
     }

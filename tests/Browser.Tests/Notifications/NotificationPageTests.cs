@@ -26,7 +26,7 @@ public sealed class NotificationPageTests
         Assert.DoesNotContain("token", page.Url, StringComparison.Ordinal);
         await phone.SaveScreenshotAsync("notifications-before");
         await page.GetByRole(AriaRole.Button, new() { Name = "Activer les notifications" }).ClickAsync();
-        await Expect(page.Locator("#push-words")).ToHaveTextAsync("Cet appareil reçoit vos notifications.");
+        await Expect(page.Locator("#push-words")).ToHaveTextAsync("Les notifications sont activées sur cet appareil.");
         await Expect(page.Locator("#device-items h3")).ToContainTextAsync(["(cet appareil)"]);
 
         var id = await portal.SendAsync(
@@ -45,20 +45,20 @@ public sealed class NotificationPageTests
             [$"Votre permis est prêt|Apportez une pièce d’identité.|{id}"],
             await BrowserPush.GetShownAsync(phone)
         );
-        await Expect(page.Locator("#list-title")).ToHaveTextAsync("1 notification nouvelle");
+        await Expect(page.Locator("#list-title")).ToHaveTextAsync("1 nouvelle notification");
         await Expect(page.Locator("#items h3")).ToHaveTextAsync(["Votre permis est prêt"]);
         Assert.Equal("(1) Notifications", await page.TitleAsync());
-        await page.Locator("#device-items").GetByRole(AriaRole.Button, new() { Name = "Essayer" }).ClickAsync();
+        await page.Locator("#device-items").GetByRole(AriaRole.Button, new() { Name = "Envoyer un test" }).ClickAsync();
         await DeliverAsync(phone, push, await portal.Service.NextAsync(Cancel), shown => shown.Length == 2);
-        await Expect(page.Locator("#device-items .help")).ToHaveTextAsync(["L’appareil l’affiche."]);
+        await Expect(page.Locator("#device-items .help")).ToHaveTextAsync(["L’appareil a bien reçu le test."]);
         await page.CheckAppearanceAsync("notifications-list");
 
-        await page.GetByRole(AriaRole.Button, new() { Name = "J’ai lu: Votre permis est prêt" }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Marquer comme lue: Votre permis est prêt" }).ClickAsync();
         await DeliverAsync(phone, push, await portal.Service.NextAsync(Cancel), shown =>
             !shown.Any(text => text.EndsWith(id, StringComparison.Ordinal))
         );
-        await Expect(page.Locator("#items h3")).ToHaveTextAsync(["Essai"]);
-        await page.Locator("#language").ClickAsync();
+        await Expect(page.Locator("#items h3")).ToHaveTextAsync(["Notification d’essai"]);
+        await page.Locator("#language select").SelectOptionAsync("en");
         await page.Locator("#show-all").ClickAsync();
         await Expect(page.Locator("#list-title")).ToHaveTextAsync("1 new notification");
         await Expect(page.Locator("#items li")).ToHaveCountAsync(2);
@@ -194,10 +194,10 @@ public sealed class NotificationPageTests
         await phone.Page.CheckAppearanceAsync("notifications-blocked");
 
         await phone.Page.GotoAsync(new Uri(portal.Api.BaseAddress, "/notifications").AbsoluteUri);
-        await Expect(phone.Page.Locator("#problem")).ToContainTextAsync("Open this page from your portal");
+        await Expect(phone.Page.Locator("#problem")).ToContainTextAsync("open this page from your portal");
         await phone.Page.GotoAsync("about:blank");
         await phone.Page.GotoAsync(new Uri(portal.Api.BaseAddress, "/notifications#token=usr_AAAA.AAAA").AbsoluteUri);
-        await Expect(phone.Page.Locator("#problem")).ToContainTextAsync("Your session is over");
+        await Expect(phone.Page.Locator("#problem")).ToContainTextAsync("Your session has expired");
         await phone.SaveScreenshotAsync("notifications-over");
     }
 

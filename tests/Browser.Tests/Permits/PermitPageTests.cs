@@ -36,7 +36,7 @@ public sealed class PermitPageTests
         await CheckAsync(page, "12345", "31/02/1990");
         await Expect(page.Locator("#number")).ToBeFocusedAsync();
         await Expect(page.Locator("#number-problem")).ToContainTextAsync("six chiffres");
-        await Expect(page.Locator("#born-problem")).ToContainTextAsync("une date qui existe");
+        await Expect(page.Locator("#born-problem")).ToContainTextAsync("une date valide");
 
         await CheckAsync(page, $"n° {DossierNumber}", "10 12 1990");
         await Expect(page.Locator("#verdict")).ToHaveTextAsync("Valable");
@@ -45,7 +45,7 @@ public sealed class PermitPageTests
         await Expect(page.Locator("#facts")).ToContainTextAsync("Mathématicienne");
         await page.CheckAppearanceAsync("permit-valid");
 
-        await page.Locator("#language").ClickAsync();
+        await page.Locator("#language select").SelectOptionAsync("en");
         await Expect(page.Locator("#verdict")).ToHaveTextAsync("Valid");
         await phone.Browser.GrantPermissionsAsync(
             ["clipboard-read", "clipboard-write"],
@@ -61,7 +61,7 @@ public sealed class PermitPageTests
         await Expect(page.Locator("#verdict")).ToHaveTextAsync("Not valid");
         await phone.SaveScreenshotAsync("permit-invalid");
         await CheckAsync(page, $"{DossierNumber}", "11/12/1990");
-        await Expect(page.Locator("#meaning")).ToContainTextAsync("somebody born on 11 December 1990");
+        await Expect(page.Locator("#meaning")).ToContainTextAsync("date of birth 11 December 1990");
         await Expect(page.Locator("#verdict")).ToHaveTextAsync("Not valid");
 
         var asked = new List<string>();
@@ -96,14 +96,14 @@ public sealed class PermitPageTests
         }
 
         await CheckAsync(page, $"{DossierNumber}", "10/12/1990");
-        await Expect(page.Locator("#verdict")).ToHaveTextAsync("Too many tries");
-        await Expect(page.Locator("#meaning")).ToContainTextAsync("This says nothing about the permit.");
-        await Expect(page.Locator("#steps")).ToContainTextAsync("Try again from");
+        await Expect(page.Locator("#verdict")).ToHaveTextAsync("Too many attempts");
+        await Expect(page.Locator("#meaning")).ToContainTextAsync("it may or may not be valid");
+        await Expect(page.Locator("#steps")).ToContainTextAsync("Try again at");
         await phone.SaveScreenshotAsync("permit-limited");
 
         await office.Api.StopAsync();
         await page.Locator("#again").ClickAsync();
-        await Expect(page.Locator("#verdict")).ToHaveTextAsync("No network");
+        await Expect(page.Locator("#verdict")).ToHaveTextAsync("No connection");
         await phone.SaveScreenshotAsync("permit-offline");
     }
 

@@ -40,7 +40,7 @@ public sealed class PermitsConsoleTests
             "/console/permits",
             await office.CreateTokenAsync("permits.read")
         );
-        await Expect(reader.Row()).ToContainTextAsync(["first day of the permit missing", "more than 12 months"]);
+        await Expect(reader.Row()).ToContainTextAsync(["permit start date missing", "more than 12 months"]);
         await Expect(reader.Row().Locator("button")).ToHaveCountAsync(0);
         await reader.ClickAsync("Schedules");
         await Expect(reader.Main).ToContainTextAsync("Monthly reports");
@@ -98,7 +98,7 @@ public sealed class PermitsConsoleTests
 
         await office.AddAcceptedDossierAsync(378401, s_nord, office.Today, office.Today.AddDays(60));
         await desk.Field("État").SelectOptionAsync("Fermées");
-        await Expect(alert).ToContainTextAsync("les dates de l'APT ont été corrigées");
+        await Expect(alert).ToContainTextAsync("les dates de l’APT ont été corrigées");
         Assert.Equal("PK"u8.ToArray(), (await desk.DownloadAsync("Télécharger les alertes ouvertes (XLSX)"))[..2]);
     }
 }

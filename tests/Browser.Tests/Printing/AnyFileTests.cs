@@ -32,22 +32,22 @@ public sealed class AnyFileTests
         Assert.Equal("white,sky,grass", await proof.EvaluateAsync<string>(SampleColoursScript));
         await Expect(page.Pins).ToHaveCountAsync(0);
         await phone.Page.CheckAppearanceAsync("print-photo");
-        await phone.Page.GetByRole(AriaRole.Button, new() { Name = "Fill the page" }).ClickAsync();
-        await phone.Page.GetByRole(AriaRole.Button, new() { Name = "Whole photo" }).WaitForAsync();
+        await phone.Page.GetByRole(AriaRole.Button, new() { Name = "Fill page" }).ClickAsync();
+        await phone.Page.GetByRole(AriaRole.Button, new() { Name = "Fit to page" }).WaitForAsync();
         await phone.Page.WaitForFunctionAsync(
             $"() => [...document.querySelectorAll('.is-proof canvas')].some(canvas => ({SampleColoursScript})(canvas) === 'sky,sky,grass')"
         );
-        await phone.Page.GetByRole(AriaRole.Button, new() { Name = "Get the PIN" }).ClickAsync();
+        await phone.Page.GetByRole(AriaRole.Button, new() { Name = "Get PIN" }).ClickAsync();
         await Expect(page.Pins).ToHaveCountAsync(1);
 
         await page.ChooseFilesAsync(Sample("table.xlsx"));
         await proof.WaitForAsync();
         await phone.Page.CheckAppearanceAsync("print-table");
-        await phone.Page.GetByRole(AriaRole.Button, new() { Name = "Get the PIN" }).ClickAsync();
-        await page.ExpectTextAsync("#selection-words", "Files: 2");
+        await phone.Page.GetByRole(AriaRole.Button, new() { Name = "Get PIN" }).ClickAsync();
+        await page.ExpectTextAsync("#selection-words", "2 files");
 
         await page.ChooseFilesAsync(("broken.jpg", [0xFF, 0xD8, 0xFF, 0]));
-        await page.ExpectNewestFileAsync(".problem", "Save it as PDF");
+        await page.ExpectNewestFileAsync(".problem", "Save it as a PDF");
         using var staff = api.CreateClient();
         Assert.Equal(2, (int)(await staff.GetFromJsonAsync<JsonNode>("/api/print/desk/files", Cancel))!["total"]!);
     }
@@ -61,7 +61,7 @@ public sealed class AnyFileTests
         await using var phone = await Phone.CreateAsync();
         var page = await PrintPage.OpenAsync(phone, api);
         phone.Page.Dialog += (_, dialog) => _ = dialog.AcceptAsync();
-        await phone.Page.GetByText("Print from any program").ClickAsync();
+        await phone.Page.GetByText("Print from any app").ClickAsync();
         await phone.Page.Locator("#printer-create").ClickAsync();
         await page.ExpectTextAsync("#owner-problem", "first");
         await page.FillOwnerAsync("Ivanov", "1015000");

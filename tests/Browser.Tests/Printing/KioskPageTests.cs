@@ -66,10 +66,10 @@ public sealed partial class KioskPageTests
         await Expect(kiosk.Page.Locator("#pin")).ToHaveTextAsync("AC0O1I");
         await kiosk.Page.Locator("#print").ClickAsync();
         var answer = kiosk.Page.Locator("#pin-answer");
-        await Expect(answer).ToContainTextAsync("There is no file with this PIN");
+        await Expect(answer).ToContainTextAsync("PIN not found");
         await kiosk.Page.CheckAppearanceAsync("kiosk-refused");
         await EnterPinAsync(kiosk.Page, tooLong);
-        await Expect(answer).ToContainTextAsync("Your sheets of this month are used up");
+        await Expect(answer).ToContainTextAsync("not have enough sheets left this month");
         await EnterPinAsync(kiosk.Page, await RegisterFileAsync(admin, options: new { }));
         await Expect(answer).ToContainTextAsync("has not been uploaded yet");
 
@@ -77,7 +77,7 @@ public sealed partial class KioskPageTests
         var page = await PrintPage.OpenAsync(phone, api);
         await page.FillOwnerAsync("Ada", "1815");
         await page.ChooseFilesAsync(("essay.pdf", PdfBuilder.Pages(3)));
-        await page.ExpectTextAsync("#selection-words", "Sheets: 3");
+        await page.ExpectTextAsync("#selection-words", "3 sheets");
         var print = kiosk.Page.Locator("#print");
         var idle = await print.BoundingBoxAsync();
         await EnterPinAsync(kiosk.Page, await page.Pins.InnerTextAsync());
@@ -96,7 +96,7 @@ public sealed partial class KioskPageTests
 
         await kiosk.Page.CheckAppearanceAsync("kiosk-printing");
         await Expect(kiosk.Page.Locator("#tray-sheets > li")).ToHaveCountAsync(3);
-        await page.ExpectTextAsync(".job", "Printed at Hall");
+        await page.ExpectTextAsync(".job", "Hall · Your printout is ready");
         await Expect(phone.Page.Locator("#selection")).ToBeHiddenAsync();
 
         for (
@@ -156,18 +156,18 @@ public sealed partial class KioskPageTests
         var page = await PrintPage.OpenAsync(phone, api);
         await page.FillOwnerAsync("Ivanov", "1015000");
         await page.ChooseFilesAsync(("essay.pdf", PdfBuilder.Pages(2)));
-        await page.ExpectTextAsync("#selection-words", "Sheets: 2");
+        await page.ExpectTextAsync("#selection-words", "2 sheets");
         await using (var before = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Cancel))
         {
             await page.PrintAsync((string)(await before.ReadUntilAsync("qr_token", Cancel))["qr_token"]!);
-            await page.ExpectTextAsync(".job", "Sent to Hall");
+            await page.ExpectTextAsync(".job", "Hall · Waiting to print");
         }
 
         await using var kiosk = new KioskProcess(api.BaseAddress, token);
         kiosk.SetPrinterStatus("media-empty-report media-needed-report", jobs: 1);
-        await page.ExpectTextAsync(".job", "Hall has stopped: no paper");
+        await page.ExpectTextAsync(".job", "Hall · Printing is paused. The printer is out of paper");
         kiosk.SetPrinterStatus("none", jobs: 0);
-        await page.ExpectTextAsync(".job", "Printed at Hall");
+        await page.ExpectTextAsync(".job", "Hall · Your printout is ready");
     }
 
     /// <summary>

@@ -116,9 +116,10 @@ public sealed class PrintConsoleTests : IAsyncLifetime
         await desk.ClickMenuAsync("Файлы");
         await Expect(desk.Row("cv.pdf").First)
             .ToContainTextAsync(new Regex(@"\d\d\.\d\d\.\d{4}", RegexOptions.None, TimeSpan.FromSeconds(1)));
-        await desk.ClickMenuAsync("Security log");
-        await Expect(desk.Main).ToHaveAttributeAsync("lang", "en");
-        await Expect(desk.Field("Search")).ToBeVisibleAsync();
+        // Pages that are not offered in Russian use the browser's language.
+        await desk.ClickMenuAsync("Journal de sécurité");
+        await Expect(desk.Main).ToHaveAttributeAsync("lang", "fr");
+        await Expect(desk.Field("Rechercher")).ToBeVisibleAsync();
         await using var visitor = await ConsoleBrowser.OpenAsync(_site, token: null, locale: "ru-RU");
         await Expect(visitor.Main).ToContainTextAsync("Вход в консоль");
 

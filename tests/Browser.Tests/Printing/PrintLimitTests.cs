@@ -25,7 +25,7 @@ public sealed partial class PrintLimitTests
         var page = await PrintPage.OpenAsync(phone, api);
         await page.FillOwnerAsync("Ivanov", "1015000");
         await page.ChooseFilesAsync(("essay.pdf", PdfBuilder.Pages(4)));
-        await page.ExpectTextAsync("#selection-words", "Sheets: 4");
+        await page.ExpectTextAsync("#selection-words", "4 sheets");
         await page.PrintAsync((string)(await terminal.ReadUntilAsync("qr_token", Cancel))["qr_token"]!);
         var job = await terminal.ReadUntilAsync("files", Cancel);
         Assert.StartsWith("https://app.example/qr/", (string)job["qr_token"]!, StringComparison.Ordinal);
@@ -34,12 +34,12 @@ public sealed partial class PrintLimitTests
 
         await phone.Page.GetByLabel("Print “essay.pdf”").CheckAsync();
         await page.PrintAsync((string)job["qr_token"]!);
-        await page.ExpectTextAsync("#print-problem", "more sheets than you have left this month: 1");
+        await page.ExpectTextAsync("#print-problem", "only 1 sheet left this month");
         await page.SaveScreenshotAsync("print-quota");
 
         await phone.Page.Locator("#print-close").ClickAsync();
         await page.ChooseFilesAsync(("second.pdf", PdfBuilder.Pages(1)));
-        await page.ExpectNewestFileAsync(".problem", "too many files here already");
+        await page.ExpectNewestFileAsync(".problem", "reached your file limit");
     }
 
     [Fact]
@@ -52,7 +52,7 @@ public sealed partial class PrintLimitTests
         var page = await PrintPage.OpenAsync(phone, api);
         await page.FillOwnerAsync("Ivanov", "1015000");
         await page.ChooseFilesAsync(("essay.pdf", PdfBuilder.Pages(4)));
-        await page.ExpectTextAsync("#selection-words", "Sheets: 4");
+        await page.ExpectTextAsync("#selection-words", "4 sheets");
         await GuessUntilRateLimitedAsync(api);
 
         await page.PrintAsync((string)(await terminal.ReadUntilAsync("qr_token", Cancel))["qr_token"]!);
@@ -69,7 +69,7 @@ public sealed partial class PrintLimitTests
         await page.ExpectNewestFileAsync("> .commands", "Try again");
     }
 
-    [GeneratedRegex(@"in [0-9]+ minutes?,|Wait [0-9]+ s ", RegexOptions.None, 1_000)]
+    [GeneratedRegex(@"in [0-9]+ minutes?,|in [0-9]+ seconds?[.]", RegexOptions.None, 1_000)]
     private static partial Regex WaitTimePattern();
 
     /// <summary>Guesses PINs from the same IP address until the rate limit applies.</summary>

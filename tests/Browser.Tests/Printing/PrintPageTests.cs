@@ -21,23 +21,23 @@ public sealed class PrintPageTests
         await page.ExpectTextAsync("#known-owner", "ivanov · 1015000");
         await page.ExpectTextAsync(".expiry", "in 6 days");
         Assert.Matches(@"\(\d+ \w+ \d{4}, \d\d:\d\d\)", await phone.Page.Locator(".expiry").InnerTextAsync());
-        await page.ExpectTextAsync("#selection-words", "Sheets: 12");
+        await page.ExpectTextAsync("#selection-words", "12 sheets");
 
         await page.OpenOptionsAsync();
         await page.SetPagesAsync("5-1");
-        await page.ExpectTextAsync(".file .problem", "Write them like 1-5, 8");
+        await page.ExpectTextAsync(".file .problem", "such as 1-5, 8");
         await page.SetPagesAsync("1-4,2,13");
-        await page.ExpectTextAsync(".file .problem", "it has 12");
+        await page.ExpectTextAsync(".file .problem", "only 12 pages");
         await page.SetPagesAsync("1-4, 2, 12");
-        await phone.Page.GetByLabel("On both sides").CheckAsync();
-        await page.ExpectTextAsync("#selection-words", "Sheets: 3");
+        await phone.Page.GetByLabel("Double-sided").CheckAsync();
+        await page.ExpectTextAsync("#selection-words", "3 sheets");
         await page.SaveScreenshotAsync("print-options");
 
         await using var terminal = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Cancel);
         await terminal.SendAsync("""{"hello":{"ack":true,"progress":true}}""", Cancel);
         var code = (string)(await terminal.ReadUntilAsync("qr_token", Cancel))["qr_token"]!;
         await page.PrintAsync("NOCODE");
-        await page.ExpectTextAsync("#print-problem", "changes every half minute");
+        await page.ExpectTextAsync("#print-problem", "code is wrong or has expired");
         await phone.Page.CheckAppearanceAsync("print-dialog");
         await page.EnterTerminalCodeAsync($" {code[^6..^3].ToLowerInvariant()}-{code[^3..]}");
         var job = await terminal.ReadUntilAsync("files", Cancel);
@@ -45,7 +45,7 @@ public sealed class PrintPageTests
             """{"pages":"1-4,2,12","copies":1,"two_sided":true}""",
             job["files"]![0]!["options"]!.ToJsonString()
         );
-        await page.ExpectTextAsync(".job", "Sent to Hall");
+        await page.ExpectTextAsync(".job", "Hall · Waiting to print");
         await page.SaveScreenshotAsync("print-queued");
 
         var id = (string)job["id"]!;
@@ -62,7 +62,7 @@ public sealed class PrintPageTests
             ),
             Cancel
         );
-        await page.ExpectTextAsync(".job", "Hall is printing: sheet 2 of 3");
+        await page.ExpectTextAsync(".job", "Hall · Printing sheet 2 of 3");
         await terminal.SendAsync(
             ToJson(
                 new
@@ -74,13 +74,13 @@ public sealed class PrintPageTests
             ),
             Cancel
         );
-        await page.ExpectTextAsync(".job", "Hall has stopped: no paper");
+        await page.ExpectTextAsync(".job", "Hall · Printing is paused. The printer is out of paper");
         await phone.Page.CheckAppearanceAsync("print-stopped");
         await terminal.SendAsync(ToJson(new { id, state = "done" }), Cancel);
-        await page.ExpectTextAsync(".job", "Printed at Hall");
+        await page.ExpectTextAsync(".job", "Hall · Your printout is ready");
 
         await phone.Page.ReloadAsync();
-        await page.ExpectTextAsync(".job", "Printed at Hall");
+        await page.ExpectTextAsync(".job", "Hall · Your printout is ready");
         await page.ExpectTextAsync(".name", "essay.pdf");
     }
 
@@ -94,9 +94,9 @@ public sealed class PrintPageTests
         var page = await PrintPage.OpenAsync(phone, api);
 
         await page.ChooseFilesAsync(("a.pdf", PdfBuilder.Pages(1)));
-        await page.ExpectTextAsync("#owner-problem", "Fill in your surname");
+        await page.ExpectTextAsync("#owner-problem", "Enter your surname");
         await page.FillOwnerAsync("Petrov", "1");
-        await page.ExpectTextAsync(".file .problem", "No union member with this surname");
+        await page.ExpectTextAsync(".file .problem", "No union member matches this surname");
         await page.TryAgainAsync();
         await page.FillOwnerAsync("Ivanov", "1015000");
         await Expect(page.Pins).ToHaveCountAsync(1);
@@ -105,15 +105,15 @@ public sealed class PrintPageTests
         await page.ChooseFilesAsync(("letter.doc", "PK"u8.ToArray()));
         await page.ExpectNewestFileAsync(".problem", "Only PDF, JPEG, PNG");
         await page.ChooseFilesAsync(("locked.pdf", PdfBuilder.Encrypted()));
-        await page.ExpectNewestFileAsync(".problem", "damaged or has a password");
+        await page.ExpectNewestFileAsync(".problem", "damaged or password-protected");
         await page.ChooseFilesAsync(("broken.pdf", "%PDF-1.4 no"u8.ToArray()));
-        await page.ExpectNewestFileAsync(".problem", "damaged or has a password");
+        await page.ExpectNewestFileAsync(".problem", "damaged or password-protected");
         await phone.Page.CheckAppearanceAsync("print-refused");
         await page.ChooseFilesAsync(("long.pdf", PdfBuilder.Pages(12)));
         await page.ExpectNewestFileAsync(".problem", "more than 5 sheets");
         await page.OpenOptionsAsync();
         await page.SetPagesAsync("1-3");
-        await page.ExpectNewestFileAsync("summary", "Sheets of paper: 3");
+        await page.ExpectNewestFileAsync("summary", "3 sheets");
     }
 
     [Fact]
@@ -130,7 +130,7 @@ public sealed class PrintPageTests
         phone.Page.Dialog += (_, dialog) => _ = dialog.AcceptAsync();
         await page.FillOwnerAsync("Ivanov", "1015000");
         await page.ChooseFilesAsync(("реферат.pdf", PdfBuilder.Pages(14)), ("план.pdf", PdfBuilder.Pages(1)));
-        await page.ExpectTextAsync("#selection-words", "Листов: 15");
+        await page.ExpectTextAsync("#selection-words", "15 листов");
         await page.SaveScreenshotAsync("print-russian");
 
         await phone.Page.Locator(".file:last-child summary").ClickAsync();
@@ -141,7 +141,7 @@ public sealed class PrintPageTests
         await phone.Page.Locator(".file:last-child").GetByText("Следующие страницы").ClickAsync();
         await Expect(pages).ToHaveCountAsync(2);
         await pages.Last.ClickAsync();
-        await page.ExpectTextAsync("#selection-words", "Листов: 13");
+        await page.ExpectTextAsync("#selection-words", "13 листов");
         await phone.Page.Locator(".file:last-child").GetByText("Предыдущие страницы").ClickAsync();
         await Expect(pages.Last.Locator("canvas")).ToBeVisibleAsync();
         await pages.First.ScrollIntoViewIfNeededAsync();
@@ -154,9 +154,9 @@ public sealed class PrintPageTests
             ["1", "1,3-13"],
             job["files"]!.AsArray().Select(file => (string)file!["options"]!["pages"]!).Order()
         );
-        await page.ExpectTextAsync(".file:first-child .job", "Сейчас начнётся");
+        await page.ExpectTextAsync(".file:first-child .job", "Ожидает печати");
         await phone.Page.Locator(".file:first-child").GetByText("Отменить печать").ClickAsync();
-        await page.ExpectTextAsync(".file:first-child .job", "Отменено, ничего не печатается");
+        await page.ExpectTextAsync(".file:first-child .job", "Печать отменена");
 
         await phone.Page.Locator(".file:first-child").GetByText("Удалить").ClickAsync();
         await Expect(phone.Page.Locator(".file")).ToHaveCountAsync(1);
@@ -175,14 +175,14 @@ public sealed class PrintPageTests
         await using var phone = await Phone.CreateAsync();
         await phone.BlockSiteDataAsync();
         var page = await PrintPage.OpenAsync(phone, api, "fr-FR", path: code);
-        await page.ExpectTextAsync("#linked", "Lieu d’impression : Hall");
+        await page.ExpectTextAsync("#linked", "Borne sélectionnée\u00a0: Hall");
         Assert.NotEqual(code, (string)(await terminal.ReadUntilAsync("qr_token", Cancel))["qr_token"]!);
         await phone.Page.ReloadAsync();
         await Expect(phone.Page.Locator("#picker")).ToBeEnabledAsync();
         await page.ExpectTextAsync("#linked", "Hall");
         await page.FillOwnerAsync("Ivanov", "1015000");
         await page.DropAsync("mémoire.pdf", PdfBuilder.Pages(2));
-        await page.ExpectTextAsync("#selection-words", "Feuilles : 2");
+        await page.ExpectTextAsync("#selection-words", "2 feuilles");
         await Expect(phone.Page.Locator("#no-storage")).ToBeVisibleAsync();
         Assert.DoesNotContain(phone.BrowserLog, line => line.StartsWith("error:", StringComparison.Ordinal));
         await phone.Page.CheckAppearanceAsync("print-french");
@@ -209,13 +209,13 @@ public sealed class PrintPageTests
 
         await phone.Page.UnrouteAsync("**/api/print/claims");
         await phone.Page.ReloadAsync();
-        await page.ExpectTextAsync("#page-problem", "Scannez-le de nouveau");
+        await page.ExpectTextAsync("#page-problem", "Scannez le code actuellement affiché");
 
         await page.FillOwnerAsync("Ivanov", "1015000");
         await page.DropAsync("lettre.pdf", PdfBuilder.Pages(1));
-        await page.ExpectTextAsync("#selection-words", "Feuilles : 1");
+        await page.ExpectTextAsync("#selection-words", "1 feuille");
         using var typed = await terminal.SubmitPinAsync(await page.Pins.First.InnerTextAsync(), Cancel);
-        await page.ExpectNewestFileAsync(".job", "Hall l’a reçu");
+        await page.ExpectNewestFileAsync(".job", "Hall · Envoyé à l’imprimante");
     }
 
     private static string ToJson(object message) => JsonSerializer.Serialize(message);

@@ -22,7 +22,7 @@ public sealed class PrintShareTests
         await page.ExpectTextAsync("#owner-problem", "Укажите фамилию и номер");
         await page.SaveScreenshotAsync("print-shared");
         await page.FillOwnerAsync("Ivanov", "1015000");
-        await page.ExpectTextAsync("#selection-words", "Листов: 3");
+        await page.ExpectTextAsync("#selection-words", "3 листа");
 
         // A reload does not add the shared file again.
         await phone.Page.ReloadAsync();
@@ -40,7 +40,7 @@ public sealed class PrintShareTests
         await phone.Page.EvaluateAsync("() => navigator.serviceWorker.ready.then((worker) => worker.unregister())");
 
         await ShareAsync(phone.Page, target.GetProperty("share_target"), "letter.pdf", PdfBuilder.Pages(3));
-        await page.ExpectTextAsync("#page-problem", "The shared file did not arrive. Choose it here.");
+        await page.ExpectTextAsync("#page-problem", "The shared file could not be received. Choose it here instead.");
     }
 
     [Fact]

@@ -26,7 +26,7 @@ public sealed class UnusualPdfTests
         var page = await PrintPage.OpenAsync(phone, api);
         await page.FillOwnerAsync("Ivanov", "1015000");
         await page.ChooseFilesAsync(("cut.pdf", PdfBuilder.IncrementallyUpdated()[..^2_000]));
-        await page.ExpectNewestFileAsync(".problem", "download was probably cut off");
+        await page.ExpectNewestFileAsync(".problem", "download was interrupted");
         await page.ChooseFilesAsync(("damaged.pdf", PdfBuilder.FirstPageDamaged()));
         await Expect(page.Pins).ToHaveCountAsync(1);
         await page.ChooseFilesAsync(("encrypted.pdf", PdfBuilder.Encrypted(password: "")));

@@ -177,7 +177,7 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
 
         await desk.ClickAsync("Revoke");
         await desk.SubmitAsync();
-        await Expect(desk.Value("Status")).ToHaveTextAsync("Code revoked");
+        await Expect(desk.Value("Status")).ToHaveTextAsync("Ticket revoked");
         Assert.Equal("revoked", await _door.ScanAsync(reader, (string)typed["certificate"]!, Cancel));
     }
 

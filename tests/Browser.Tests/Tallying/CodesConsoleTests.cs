@@ -26,7 +26,7 @@ public sealed class CodesConsoleTests
         await desk.ClickAsync("Import people first.");
         var file = CodePagesEncodingProvider.Instance.GetEncoding(1252)!.GetBytes(People);
         await ChooseAndMapAsync("gala.csv", file);
-        await Expect(desk.Row("Inès Lefèvre")).ToContainTextAsync("The mail address is not valid");
+        await Expect(desk.Row("Inès Lefèvre")).ToContainTextAsync("The email address is not valid");
 
         // A reload clears the file input, but choosing the file again restores the column mapping.
         await desk.Page.ReloadAsync();
@@ -50,7 +50,7 @@ public sealed class CodesConsoleTests
                 new StringBuilder(People).Replace("Müller;Zoé", "Roy;Zoé").Replace("Payé", "Remboursé").ToString()
             )
         );
-        await Expect(desk.Row("Zoé Roy")).ToContainTextAsync("Takes over the code of Zoé Müller");
+        await Expect(desk.Row("Zoé Roy")).ToContainTextAsync("Takes over the ticket of Zoé Müller");
         await desk.Field("Revoke the codes of cancelled tickets").CheckAsync();
         await desk.ClickAsync("Import, and revoke 1");
         await desk.ClickAsync("Print or send the codes");

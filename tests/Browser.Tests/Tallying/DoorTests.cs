@@ -46,7 +46,7 @@ public sealed class DoorTests : IAsyncLifetime
 
         await _phone.Browser.SetOfflineAsync(true);
         await _reader.ScanAsync(grace, "first");
-        await _reader.ExpectTextAsync("#notices", "gardez cette page ouverte");
+        await _reader.ExpectTextAsync("#notices", "Gardez cette page ouverte");
         await _reader.SaveScreenshotAsync("site-data-blocked");
         await ReconnectAsync();
         Assert.Equal(2, (await _door.ReadEventsAsync(Cancel)).Count);
@@ -197,7 +197,7 @@ public sealed class DoorTests : IAsyncLifetime
         await Page.RouteAsync("**/pointage/configuration*", _ => { });
         await Page.GotoAsync(_address.ToString(), new() { WaitUntil = WaitUntilState.Commit });
 
-        await Expect(Page.GetByText("Opening the reader")).ToBeVisibleAsync();
+        await Expect(Page.GetByText("Opening the scanner")).ToBeVisibleAsync();
         await Expect(Page.Locator("button:visible")).ToHaveCountAsync(0);
         await Page.RunAndWaitForRequestAsync(async () => await (await script.Task).ContinueAsync(), "**/*.wasm");
     }
@@ -212,7 +212,7 @@ public sealed class DoorTests : IAsyncLifetime
         await _phone.OpenAsync();
         await _reader.OpenAsync(_address);
         await _reader.ScanAsync(ada, "first");
-        await _reader.ExpectTextAsync("#counter", "Dedans : 1 sur 800");
+        await _reader.ExpectTextAsync("#counter", "Présents\u00a0: 1 sur 800");
 
         await _phone.Browser.SetOfflineAsync(true);
         await _reader.ExpectTextAsync("#counter", "environ 1 sur 800 (autres portes");
@@ -222,7 +222,7 @@ public sealed class DoorTests : IAsyncLifetime
         await _reader.ExpectTextAsync("#counter", "environ 0 sur");
         await Page.Locator("#direction-entry").ClickAsync();
         await _reader.ScanAsync(ada, "first");
-        await _reader.ExpectTextAsync("#answer-word", "De retour");
+        await _reader.ExpectTextAsync("#answer-word", "Retour validé");
         await _reader.ScanAsync(grace, "first");
         await _reader.ExpectTextAsync("#counter", "environ 2 sur");
         await Page.CheckAppearanceAsync("reader-offline");
@@ -242,10 +242,10 @@ public sealed class DoorTests : IAsyncLifetime
         await _reader.StopCameraAsync();
         await ScanAtAnotherDoorAsync(certificate);
         await ReconnectAsync();
-        await _reader.ExpectTextAsync("#notices", "vu deux fois");
+        await _reader.ExpectTextAsync("#notices", "utilisé deux fois");
         await Page.Locator("#last-scan-undo").ClickAsync();
         await Expect(_reader.ReviewButton).Not.ToBeVisibleAsync();
-        await Expect(Page.Locator("#notices")).Not.ToContainTextAsync("vu deux fois");
+        await Expect(Page.Locator("#notices")).Not.ToContainTextAsync("utilisé deux fois");
 
         await _reader.ScanWithHandScannerAsync(ada);
         await _reader.ExpectResultAsync("seen");

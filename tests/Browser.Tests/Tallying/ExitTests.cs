@@ -37,7 +37,7 @@ public sealed class ExitTests
 
         // Ada's ticket is scanned in again by mistake, and the scan is undone.
         await entrance.ScanAsync(ada, "first");
-        await entrance.ExpectTextAsync("#answer-word", "De retour");
+        await entrance.ExpectTextAsync("#answer-word", "Retour validé");
         await exit.ExpectTextAsync("#counter", "2 sur 2");
         // The notice is shown for only a few seconds, so start waiting before the click.
         var noticeShown = north.Page.WaitForFunctionAsync(
@@ -51,7 +51,7 @@ public sealed class ExitTests
         await south.Page.Locator("#counter").ClickAsync();
         await exit.ExpectTextAsync("#counter-body", "Nord");
         await exit.ExpectTextAsync("#counter-readers", "Porte nord");
-        await exit.ExpectTextAsync("#counter-readers", "en contact");
+        await exit.ExpectTextAsync("#counter-readers", "Dernier contact");
         await exit.SaveScreenshotAsync("gates");
 
         var log = await door.ReadEventsAsync(Cancel);
@@ -95,7 +95,7 @@ public sealed class ExitTests
         await phone.Page.Locator("#kiosk").ClickAsync();
         await phone.Page.Locator("#kiosk-code").FillAsync("0000");
         await phone.Page.Locator("#kiosk-submit").ClickAsync();
-        await page.ExpectTextAsync("#kiosk-error", "pas le code");
+        await page.ExpectTextAsync("#kiosk-error", "Code incorrect");
         await phone.Page.Locator("#kiosk-code").FillAsync("4711");
         await phone.Page.Locator("#kiosk-submit").ClickAsync();
         await Expect(phone.Page.Locator("#tab-code")).ToBeVisibleAsync();

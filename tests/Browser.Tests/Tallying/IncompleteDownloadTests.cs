@@ -43,10 +43,10 @@ public sealed class IncompleteDownloadTests
 
         Interlocked.Exchange(ref pagesLeft, int.MaxValue);
         await phone.Browser.SetOfflineAsync(false);
-        await page.ExpectTextAsync("#last-sync", "Dernière synchronisation");
+        await page.ExpectTextAsync("#last-sync", "Synchronisé");
         await phone.Browser.SetOfflineAsync(true);
         await page.ScanWithHandScannerAsync(unused);
-        await page.ExpectTextAsync("#answer-word", "Première fois sur cet appareil");
+        await page.ExpectTextAsync("#answer-word", "Entrée validée sur cet appareil");
 
         // The warning returns if a later download of missed scans is interrupted.
         await FillLogAsync(api, otherDoor, 600);

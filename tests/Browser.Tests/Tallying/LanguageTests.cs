@@ -7,18 +7,43 @@ public sealed class LanguageTests
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData("en-GB", "en", "Reader link")]
-    [InlineData("fr-FR", "fr", "Lien de lecteur")]
-    [InlineData("de-DE", "fr", "Lien de lecteur")]
-    public async Task StartPage_UsesTheBrowserLanguage_OrFallsBackToFrench(string locale, string language, string label)
+    [InlineData("fr-FR", "fr", "Lecteur introuvable")]
+    [InlineData("de-DE", "de", "Scanner nicht gefunden")]
+    [InlineData("ja-JP", "en", "Scanner not found")]
+    public async Task Scanner_UsesTheBrowserLanguage_OrFallsBackToEnglish(string locale, string language, string title)
     {
         var api = await SharedServer.GetAsync();
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync(locale, cameras: 0);
-        await phone.Page.GotoAsync(api.BaseAddress.ToString());
+        await phone.Page.GotoAsync(
+            new Uri(api.BaseAddress, $"/qrcode/concert/open-reader/{Guid.NewGuid()}").ToString()
+        );
 
-        await Expect(phone.Page.Locator("label[for=address]")).ToHaveTextAsync(label);
+        await Expect(phone.Page.Locator("#opening-title")).ToHaveTextAsync(title);
         await Expect(phone.Page.Locator("html")).ToHaveAttributeAsync("lang", language);
+    }
+
+    [Fact]
+    public async Task Scanner_WhileOffline_SwitchesToGerman()
+    {
+        var api = await SharedServer.GetAsync();
+        using var door = await api.CreateCampaignAsync();
+        var (_, code) = await door.AddCertificateAsync("Ada Lovelace", Cancel);
+        await using var phone = await Phone.CreateAsync();
+        await phone.OpenAsync(cameras: 0);
+        var page = new ReaderPage(phone);
+        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Cancel));
+        await page.WaitUntilInstalledAsync();
+        await page.WaitUntilSynchronisedAsync();
+        await page.ScanAsync(code, "first");
+        await phone.Browser.SetOfflineAsync(true);
+
+        await phone.Page.Locator("#language select").SelectOptionAsync("de");
+
+        await page.ExpectTextAsync("#tab-scan", "Kamera");
+        await page.ExpectTextAsync("#pending", "Alles gesendet");
+        await page.ScanWithHandScannerAsync(code);
+        await page.ExpectTextAsync("#answer-word", "Bereits eingecheckt");
     }
 
     [Fact]
@@ -30,11 +55,11 @@ public sealed class LanguageTests
         await phone.Page.GotoAsync(
             new Uri(api.BaseAddress, $"/qrcode/concert/open-reader/{Guid.NewGuid()}").ToString()
         );
-        await Expect(phone.Page.Locator("#opening-title")).ToHaveTextAsync("Lecteur inconnu");
+        await Expect(phone.Page.Locator("#opening-title")).ToHaveTextAsync("Lecteur introuvable");
 
-        await phone.Page.Locator("#opening-language").ClickAsync();
+        await phone.Page.Locator("#language select").SelectOptionAsync("en");
 
-        await Expect(phone.Page.Locator("#opening-title")).ToHaveTextAsync("Unknown reader");
+        await Expect(phone.Page.Locator("#opening-title")).ToHaveTextAsync("Scanner not found");
         await Expect(phone.Page.Locator("html")).ToHaveAttributeAsync("lang", "en");
     }
 

@@ -18,8 +18,8 @@ public sealed class LinkedPhonesTests
         var b = await venue.AddPhoneAsync("Door B", isFirefox: true);
         var c = await venue.AddPhoneAsync("Door C", isIsolated: true, direction: "both");
         await Task.WhenAll(
-            a.ExpectTextAsync("doors", "Connected with Door B"),
-            c.ExpectTextAsync("doors", "Connected with Door B")
+            a.ExpectTextAsync("doors", "Connected to Door B"),
+            c.ExpectTextAsync("doors", "Connected to Door B")
         );
         await a.SaveScreenshotAsync("links-1-online");
 
@@ -45,10 +45,10 @@ public sealed class LinkedPhonesTests
             }
         }
 
-        await a.ExpectTextAsync("doors", "Door C: relayed");
+        await a.ExpectTextAsync("doors", "Door C: via another phone");
         await a.Chromium!.Page.CheckAppearanceAsync("links-4-chain");
         await a.TapAsync("doors-list");
-        await a.ExpectTextAsync("doors-dialog", "come through another phone");
+        await a.ExpectTextAsync("doors-dialog", "arrive through another phone");
         await a.Chromium.Page.CheckAppearanceAsync("links-5-doors");
         await a.TapAsync("doors-close");
 
@@ -66,7 +66,7 @@ public sealed class LinkedPhonesTests
         await venue.RemovePhoneAsync(b);
         await api.RestartAsync(Cancel);
         await c.TapAsync("sync");
-        await c.ExpectTextAsync("pending", "Everything is sent");
+        await c.ExpectTextAsync("pending", "All scans sent");
         await c.ExpectTextAsync("counter", "Inside: 2");
         string[] all =
         [
@@ -80,7 +80,7 @@ public sealed class LinkedPhonesTests
         Assert.Equal(all, await venue.ReadLogAsync());
 
         await a.RestartAsync();
-        await a.ExpectTextAsync("pending", "Everything is sent");
+        await a.ExpectTextAsync("pending", "All scans sent");
         await a.ExpectTextAsync("counter", "Inside: 2");
         Assert.Equal(all, await venue.ReadLogAsync());
     }
@@ -96,14 +96,14 @@ public sealed class LinkedPhonesTests
         var lostAddress = await venue.Door.AddReaderAsync("Lost", Cancel);
         var lost = await venue.AddPhoneAsync(lostAddress);
         var a = await venue.AddPhoneAsync("Door A");
-        await a.ExpectTextAsync("doors", "Connected with Lost");
+        await a.ExpectTextAsync("doors", "Connected to Lost");
 
         // A second tab takes over the connections to the other phones.
         var second = await a.Chromium!.Browser.NewPageAsync();
         await second.GotoAsync(a.Chromium.Page.Url);
-        await Assertions.Expect(second.Locator("#doors")).ToContainTextAsync("Connected with Lost");
+        await Assertions.Expect(second.Locator("#doors")).ToContainTextAsync("Connected to Lost");
         await a.RestartAsync();
-        await a.ExpectTextAsync("doors", "Connected with Lost");
+        await a.ExpectTextAsync("doors", "Connected to Lost");
 
         // Close the lost phone's browser first, so that it is not notified when its reader is revoked.
         await lost.Chromium!.CloseAsync();
@@ -115,15 +115,15 @@ public sealed class LinkedPhonesTests
 
         await a.PairWithAsync(stranger);
         await Task.WhenAll(
-            a.ExpectTextAsync("pairing", "not a reader of this event"),
-            stranger.ExpectTextAsync("pairing", "not a reader of this event")
+            a.ExpectTextAsync("pairing", "not a scanner for this event"),
+            stranger.ExpectTextAsync("pairing", "not a scanner for this event")
         );
         await a.SaveScreenshotAsync("refused-stranger");
         await a.TapAsync("pairing-close");
         await a.PairWithAsync(lost);
         await Task.WhenAll(
-            a.ExpectTextAsync("pairing", "reader was ended"),
-            lost.ExpectTextAsync("pairing", "refuses this reader")
+            a.ExpectTextAsync("pairing", "scanner was deactivated"),
+            lost.ExpectTextAsync("pairing", "rejected this scanner")
         );
 
         foreach (var refused in (DoorPhone[])[stranger, lost])

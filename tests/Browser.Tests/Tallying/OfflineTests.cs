@@ -90,7 +90,7 @@ public sealed class OfflineTests
 
         await api.StopAsync();
         await page.TypeCodeAsync(code);
-        await page.ExpectTextAsync("#code-error", "besoin du réseau");
+        await page.ExpectTextAsync("#code-error", "nécessite une connexion");
         await page.SaveScreenshotAsync("typed-code-offline");
     }
 

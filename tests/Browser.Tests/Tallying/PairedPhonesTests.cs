@@ -19,13 +19,13 @@ public abstract class PairedPhonesTests(bool isFirefox)
         await api.StopAsync();
         await b.RestartAsync();
         Assert.StartsWith("first", await a.ScanAsync(guests[0]), StringComparison.Ordinal);
-        await a.ExpectTextAsync("doors", "so that nobody gets in twice");
+        await a.ExpectTextAsync("doors", "to catch tickets used twice");
         await a.SaveScreenshotAsync("hand-1-alone");
 
         // Pairing fails while the access point isolates its clients.
         await a.TapAsync("doors-connect");
         await b.TapAsync("doors-connect");
-        await a.ExpectTextAsync("pairing", "Let the other phone scan this code");
+        await a.ExpectTextAsync("pairing", "Scan this code with the other phone");
         await a.SaveScreenshotAsync("hand-2-code");
         await a.ScanScreenOfAsync(b);
         await a.SaveScreenshotAsync("hand-3-scanned");
@@ -43,22 +43,22 @@ public abstract class PairedPhonesTests(bool isFirefox)
         await b.TapAsync("pairing-retry");
         await b.ScanScreenOfAsync(a);
         await b.StopCameraAsync();
-        await b.ExpectTextAsync("pairing", "Have both scanned?");
+        await b.ExpectTextAsync("pairing", "Scanned both codes?");
         await a.ScanScreenOfAsync(b);
         await ExpectLinkedAsync(a, b, "hand-5-connected");
         await ExpectAlreadyScannedAsync(b, guests[0], "Door A", inside: 1);
 
         await b.Host.SetOutOfReachAsync(isOut: true);
         await Task.WhenAll(
-            a.ExpectTextAsync("doors", "Door B: out of reach"),
-            b.ExpectTextAsync("doors", "Door A: out of reach")
+            a.ExpectTextAsync("doors", "Door B: out of range"),
+            b.ExpectTextAsync("doors", "Door A: out of range")
         );
         Assert.StartsWith("first", await b.ScanAsync(guests[1]), StringComparison.Ordinal);
         await a.SaveScreenshotAsync("hand-6-break");
         // Wait in real time for WebRTC to drop the connection (consent timeout, RFC 7675). A fake clock cannot speed
         // this up.
         await Task.Delay(TimeSpan.FromSeconds(35), TimeProvider.System, Cancel);
-        await a.ExpectTextAsync("doors", "Connect with the other door");
+        await a.ExpectTextAsync("doors", "Connect to the other door");
         await Task.WhenAll(a.WatchSpareConnectionsAsync(), b.WatchSpareConnectionsAsync());
         await b.Host.SetOutOfReachAsync(isOut: false);
         await ExpectAlreadyScannedAsync(a, guests[1], "Door B", inside: 2);
@@ -67,7 +67,7 @@ public abstract class PairedPhonesTests(bool isFirefox)
         // phone's IP address changes.
         await Task.WhenAll(a.WaitForSpareConnectionsAsync(), b.WaitForSpareConnectionsAsync());
         await a.Host.LeaveAsync();
-        await b.ExpectTextAsync("doors", "Door A: out of reach");
+        await b.ExpectTextAsync("doors", "Door A: out of range");
         Assert.StartsWith("first", await a.ScanAsync(guests[2]), StringComparison.Ordinal);
         await a.Host.JoinAsync(address: 99);
         await ExpectAlreadyScannedAsync(b, guests[2], "Door A", inside: 3);
@@ -76,14 +76,14 @@ public abstract class PairedPhonesTests(bool isFirefox)
         // conflict once they are linked again.
         await a.RestartAsync();
         await ExpectAlreadyScannedAsync(a, guests[1], "Door B", inside: 3);
-        await a.ExpectTextAsync("doors", "Door B: last heard");
+        await a.ExpectTextAsync("doors", "Door B: last contact");
         Assert.StartsWith("first", await a.ScanAsync(guests[3]), StringComparison.Ordinal);
         Assert.StartsWith("first", await b.ScanAsync(guests[3]), StringComparison.Ordinal);
         await a.PairWithAsync(b);
         await ExpectLinkedAsync(a, b);
         await Task.WhenAll(
-            a.ExpectTextAsync("review", "1 point to check"),
-            b.ExpectTextAsync("review", "1 point to check")
+            a.ExpectTextAsync("review", "1 scan to review"),
+            b.ExpectTextAsync("review", "1 scan to review")
         );
         await Task.WhenAll(a.ExpectTextAsync("counter", "about 4 "), b.ExpectTextAsync("counter", "about 4 "));
         await a.SaveScreenshotAsync("hand-7-conflict");
@@ -91,12 +91,12 @@ public abstract class PairedPhonesTests(bool isFirefox)
 
     private static async Task ExpectLinkedAsync(DoorPhone a, DoorPhone b, string? picture = null)
     {
-        await a.ExpectTextAsync("app", "Connected with Door B");
+        await a.ExpectTextAsync("app", "Connected to Door B");
         await a.SaveScreenshotAsync(picture);
         await a.StopCameraAsync();
         await Task.WhenAll(
-            a.ExpectTextAsync("doors", "Connected with Door B"),
-            b.ExpectTextAsync("doors", "Connected with Door A")
+            a.ExpectTextAsync("doors", "Connected to Door B"),
+            b.ExpectTextAsync("doors", "Connected to Door A")
         );
     }
 

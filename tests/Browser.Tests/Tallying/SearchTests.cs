@@ -18,7 +18,7 @@ public sealed class SearchTests
         await page.OpenAsync(await door.AddReaderAsync("Porte nord", Cancel));
         await phone.Page.Locator("#tab-search").ClickAsync();
         await phone.Page.Locator("#search").FillAsync("love");
-        await page.ExpectTextAsync("#search-status", "ne connaît encore aucun certificat");
+        await page.ExpectTextAsync("#search-status", "Aucun billet sur cet appareil");
 
         await page.ScanWithHandScannerAsync(code);
         await page.ExpectResultAsync("first");

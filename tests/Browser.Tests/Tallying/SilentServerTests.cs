@@ -23,7 +23,7 @@ public sealed class SilentServerTests
         await api.ThawAsync();
         // The late response replaces the unconfirmed result.
         await page.ExpectResultAsync("first");
-        await page.ExpectTextAsync("#answer-reason", "votre scan");
+        await page.ExpectTextAsync("#answer-reason", "Votre scan");
 
         var events = await door.ReadEventsAsync(Cancel);
         Assert.Single(events);

@@ -83,7 +83,7 @@ public sealed class InstalledClusterTests(InstalledCluster machine) : IClassFixt
             $"""
             sed -i s/=right/=wrong/ /etc/actors-silo/secrets.env && systemctl restart actors-silo
             {BuildRetryCommand(
-                "[ $(systemctl show actors-silo -P NRestarts) -ge 2 ] && findings | grep 'The silo does not answer'"
+                "[ $(systemctl show actors-silo -P NRestarts) -ge 2 ] && findings | grep 'The silo is not responding'"
             )}
             """,
             Cancel

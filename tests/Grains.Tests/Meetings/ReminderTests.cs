@@ -25,10 +25,13 @@ public sealed class ReminderTests
         // contains the join link.
         Assert.Matches("^meeting-[0-9a-f]{32}$", id);
         Assert.Equal(
-            ("Bientôt : RDV", Urgency.High, "meetings"),
+            ("Rappel\u00a0: RDV", Urgency.High, "meetings"),
             (reminder.Summary, reminder.Urgency, reminder.Origin)
         );
-        Assert.Equal("Votre rendez-vous commence à 10:00 (Europe/Paris). Un clic vous y mène.", reminder.Body);
+        Assert.Equal(
+            "Votre rendez-vous commence à 10:00 (Europe/Paris). Ouvrez cette notification pour le rejoindre.",
+            reminder.Body
+        );
         Assert.Equal($"https://counter.example.org/meeting/{world.Id:D}#link={link.Key}", reminder.Url);
         Assert.Equal(s_start.AddHours(1), reminder.ValidTo);
         world.Advance(TimeSpan.FromMinutes(10));

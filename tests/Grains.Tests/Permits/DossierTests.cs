@@ -58,7 +58,7 @@ public sealed class DossierTests
                 .WithDates(s_firstOfJanuary, s_firstOfJanuary.AddDays(30))
         );
         var closed = await world.GetAlertAsync(dossier, AlertCode.EndMissing);
-        Assert.Equal("les dates de l'APT ont été corrigées", closed.ClosedBecause);
+        Assert.Equal(AlertCloseReason.DatesCorrected, closed.CloseReason);
 
         await world.SaveAsync(
             dossier.WithState("closed", world.Now.AddSeconds(2)).WithDates(s_firstOfJanuary, ends: null)

@@ -105,7 +105,7 @@ public sealed class KintoTests : IAsyncLifetime
 
         Assert.Contains(
             "truncated",
-            (await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob)).Error,
+            RunErrorTexts.Describe((await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob)).Error!).ToString(),
             StringComparison.Ordinal
         );
         await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob);
@@ -174,7 +174,7 @@ public sealed class KintoTests : IAsyncLifetime
     [Theory]
     [InlineData(401, "application/json", "DS_API_PASSWORD")]
     [InlineData(404, "application/json", "DS_API")]
-    [InlineData(200, "text/html", "autre chose que du JSON")]
+    [InlineData(200, "text/html", "is not JSON")]
     [InlineData(302, "text/html", "302")]
     public async Task Sync_Misconfigured_ReportsTheCause(int status, string type, string reason)
     {
@@ -189,7 +189,7 @@ public sealed class KintoTests : IAsyncLifetime
 
         Assert.Contains(
             reason,
-            (await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob)).Error,
+            RunErrorTexts.Describe((await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob)).Error!).ToString(),
             StringComparison.Ordinal
         );
     }

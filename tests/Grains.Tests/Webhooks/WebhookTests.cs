@@ -137,7 +137,7 @@ public sealed class WebhookTests : IAsyncLifetime
             await Services.GetRequiredService<MailStore>().ClaimDueAsync(_world.Now, _world.Now, 10, Cancel)
         );
         Assert.Matches(
-            "it@example.org.*switched off: CRM.*https://example.org/console/webhooks/crm",
+            @"it@example.org.*Webhook d\\u00E9sactiv\\u00E9\\u00A0: CRM.*https://example.org/console/webhooks/crm",
             Encoding.UTF8.GetString(mail.Payload)
         );
 

@@ -29,7 +29,7 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
             var dossier = Sample.CreateMinimalDossier("1-1", alerts: [Sample.CreateAlert("1-1", code)]);
             await Storage
                 .Service<DossierStore>()
-                .WriteAsync(dossier, Cancel, AlertWebhookEvents.FromAlerts(before: null, dossier));
+                .WriteAsync(dossier, Cancel, AlertWebhookEvents.FromAlerts(before: null, dossier, Language.English));
             await Storage.Service<PrintLog>().AddAsync(print, Cancel);
         }
 

@@ -48,7 +48,7 @@ public sealed class ClusterOperationsTests
             .AsArray()
             .ToDictionary(finding => (string)finding!["subject"]!, finding => (string?)finding!["message"]!["en"]);
         Assert.Equal($"The connection to 127.0.0.1:{port} failed.", found[GetProcessName(mailing)]);
-        Assert.Equal("This process is not set up to send mail.", found[GetProcessName(other)]);
+        Assert.Equal("This process is not set up to send email.", found[GetProcessName(other)]);
         await AssertInvalidInputIsRejectedAsync(client);
 
         // A silo that shuts down gracefully disappears from the process list. A killed silo stays listed until staff
@@ -66,7 +66,10 @@ public sealed class ClusterOperationsTests
         await server.ExecuteAsync($"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '{name}'");
         await UntilAsync(status =>
             status
-                is { Processes: [{ FreeBytes: > 0 }], Findings: [{ Message.En: "The database does not answer." }, ..] }
+                is {
+                    Processes: [{ FreeBytes: > 0 }],
+                    Findings: [{ Message.En: "The database is not responding." }, ..]
+                }
         );
 
         async Task UntilAsync(Func<StatusReport, bool> condition)

@@ -22,7 +22,7 @@ public sealed class InvitationTests : IDisposable
     {
         var mail = await SendAsync(CreateInvitation(s_metadata));
 
-        Assert.Equal("Rendez-vous : " + s_name, (string)mail["subject"]!);
+        Assert.Equal("Rendez-vous\u00a0: " + s_name, (string)mail["subject"]!);
         var (text, html) = ((string)mail["text"]!, (string)mail["html"]!);
         Assert.All([text, html], body =>
             Assert.Contains("https://counter.example.org/bbb/visio/", body, StringComparison.Ordinal)
@@ -63,7 +63,7 @@ public sealed class InvitationTests : IDisposable
         var invited = (await SendAsync(CreateInvitation(s_metadata)))["appointments"]![0]!;
         var cancelled = await SendAsync(CreateInvitation(s_metadata) with { Sequence = 1, IsCancelled = true });
 
-        Assert.StartsWith("Annulé : ", (string)cancelled["subject"]!, StringComparison.Ordinal);
+        Assert.StartsWith("Annulé\u00a0: ", (string)cancelled["subject"]!, StringComparison.Ordinal);
         Assert.DoesNotContain("https://", (string)cancelled["text"]!, StringComparison.Ordinal);
         var appointment = cancelled["appointments"]![0]!;
         Assert.Equal(
@@ -100,8 +100,20 @@ public sealed class InvitationTests : IDisposable
             (string)mail["text"]!,
             StringComparison.Ordinal
         );
-        Assert.Contains("works once", (string)mail["text"]!, StringComparison.Ordinal);
+        Assert.Contains("works only once", (string)mail["text"]!, StringComparison.Ordinal);
         Assert.Equal("2026-11-23T09:00:00.000Z", (string)mail["appointments"]![0]!["end"]!);
+    }
+
+    [Fact]
+    public async Task Invitation_InGerman_HasGermanTextsAndDates()
+    {
+        var invitation = CreateInvitation(s_metadata);
+
+        var mail = await SendAsync(invitation with { Person = invitation.Person with { Locale = "de" } });
+
+        Assert.Equal("Termin: " + s_name, (string)mail["subject"]!);
+        Assert.Contains("Sonntag, 28. März 2027 um 03:30 Uhr", (string)mail["text"]!, StringComparison.Ordinal);
+        Assert.Contains("<html lang=\"de\">", (string)mail["html"]!, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -59,7 +59,7 @@ public sealed class PushEndpointRulesTests
     {
         Assert.False(CreateRules().IsAllowed(endpoint, out var uri, out var reason));
         Assert.Null(uri);
-        Assert.NotEmpty(reason);
+        Assert.NotEmpty(reason.English);
     }
 
     [Fact]

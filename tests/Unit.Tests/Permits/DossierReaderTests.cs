@@ -79,26 +79,26 @@ public sealed class DossierReaderTests
         );
 
     [Theory]
-    [InlineData("/ds_data/champs_private/0/value", "\"2026-02-30\"", "qui n'est pas une date")]
-    [InlineData("/ds_data/champs_private/1/value", "\"0001-01-01\"", "qui n'est pas une date")]
-    [InlineData("/ds_data/champs", "\"x\"", "champs n'est pas une liste")]
-    [InlineData("/ds_data/champs", "[7]", "champs a un élément qui n'est pas un objet")]
-    [InlineData("/ds_data/id", "\"abc\"", "id n'est pas un nombre entier")]
-    [InlineData("/ds_data", "[]", "ds_data n'est pas un objet")]
-    [InlineData("/metadata/state", "\"accepte\"", "un état inconnu")]
-    [InlineData("/metadata/state", "null", "metadata.state manque")]
-    [InlineData("/metadata/processed_at", "-5", "qui n'est pas une date")]
-    [InlineData("/metadata/processed_at", "1e999", "qui n'est pas une date")]
-    [InlineData("/metadata/processed_at", "null", "aucun rapport mensuel")]
-    [InlineData("/metadata/group", "null", "aucun groupe")]
-    [InlineData("/ds_data/commentaires", "[{\"email\":\"a@b\",\"created_at\":\"hier\"}]", "« hier »")]
+    [InlineData("/ds_data/champs_private/0/value", "\"2026-02-30\"", "which is not a date")]
+    [InlineData("/ds_data/champs_private/1/value", "\"0001-01-01\"", "which is not a date")]
+    [InlineData("/ds_data/champs", "\"x\"", "champs is not a list")]
+    [InlineData("/ds_data/champs", "[7]", "champs[] is not an object")]
+    [InlineData("/ds_data/id", "\"abc\"", "id is not a whole number")]
+    [InlineData("/ds_data", "[]", "ds_data is not an object")]
+    [InlineData("/metadata/state", "\"accepte\"", "not a known state")]
+    [InlineData("/metadata/state", "null", "metadata.state is missing")]
+    [InlineData("/metadata/processed_at", "-5", "which is not a date")]
+    [InlineData("/metadata/processed_at", "1e999", "which is not a date")]
+    [InlineData("/metadata/processed_at", "null", "not in any monthly report")]
+    [InlineData("/metadata/group", "null", "has no department")]
+    [InlineData("/ds_data/commentaires", "[{\"email\":\"a@b\",\"created_at\":\"hier\"}]", "“hier”")]
     [InlineData("/ds_data/email", "\"\\ud800\"", "Unicode")]
     public void Read_InvalidValue_RecordsAFault(string path, string value, string fault)
     {
         var record = Read(dossier => Replace(dossier, path, value));
 
         Assert.Equal("123-456789", record.Key);
-        Assert.Contains(record.Faults, found => found.Contains(fault, StringComparison.Ordinal));
+        Assert.Contains(DescribeFaults(record), found => found.Contains(fault, StringComparison.Ordinal));
     }
 
     [Fact]
@@ -111,8 +111,8 @@ public sealed class DossierReaderTests
         );
 
         Assert.Equal("Ada", record.FirstName);
-        Assert.Contains(record.Faults, found =>
-            found.Contains("« Prénom » est là deux fois", StringComparison.Ordinal)
+        Assert.Contains(DescribeFaults(record), found =>
+            found.Contains("“Prénom” appears twice", StringComparison.Ordinal)
         );
     }
 
@@ -163,6 +163,24 @@ public sealed class DossierReaderTests
             }
         }
     }
+
+    [Theory]
+    [InlineData("/ds_data/champs", "[7]", "champs a un élément qui n'est pas un objet")]
+    [InlineData("/ds_data/id", "\"abc\"", "id n'est pas un nombre entier")]
+    [InlineData("/metadata/state", "\"accepte\"", "metadata.state est « accepte », un état inconnu")]
+    [InlineData("/ds_data/champs_private/0/value", "\"x\"", "« Date de début APT » est « x », qui n'est pas une date")]
+    public void Read_FaultThatTheFirstReleaseStoredInFrench_IsTheSameFault(string path, string value, string sentence)
+    {
+        var record = Read(dossier => Replace(dossier, path, value));
+        var stored = record with { Faults = record.Faults.SetItem(0, sentence) };
+
+        Assert.True(DossierCodec.AreSame(stored, record));
+        Assert.Equal(DescribeFaults(record), DescribeFaults(stored));
+        Assert.False(DossierCodec.AreSame(stored with { Faults = ["metadata.state manque"] }, record));
+    }
+
+    private static string[] DescribeFaults(Dossier dossier) =>
+        [.. DossierFaultTexts.Translate(dossier.Faults, Language.English)];
 
     private static IEnumerable<string> GetJsonPaths(JsonNode node, string path) =>
         node switch

@@ -23,7 +23,7 @@ public sealed class FanOutTests
         );
 
         var exception = Assert.Throws<InvalidOperationException>(() => calls.Complete());
-        Assert.Equal("2 éléments ont échoué, le premier ainsi : broken", exception.Message);
+        Assert.Equal("2 items failed. The first error was: broken", exception.Message);
         Assert.Equal(1_998, done);
 
         async Task<bool> CallAsync(bool fails)

@@ -124,7 +124,7 @@ public sealed class PermitMailsTests : IDisposable
             ((string)mail["to"]![0]!, (string)mail["subject"]!)
         );
         using var workbook = new MemoryStream();
-        await ReportSheet.WriteAsync(report, workbook, Cancel);
+        await ReportSheet.WriteAsync(report, new PublicOptions().DefaultLanguage, workbook, Cancel);
         var file = Assert.Single(mail["attachments"]!.AsArray())!;
         Assert.Equal(
             ("WIF_2026-02_ud75.xlsx", "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"),
@@ -225,7 +225,8 @@ public sealed class PermitMailsTests : IDisposable
         new(
             new MailQueue(_store, _signal, _time),
             new MailTemplates(new MailOptions()),
-            Microsoft.Extensions.Options.Options.Create(_options)
+            Microsoft.Extensions.Options.Options.Create(_options),
+            Microsoft.Extensions.Options.Options.Create(new PublicOptions())
         );
 
     private static Dashboard CreateDashboard(string name) =>

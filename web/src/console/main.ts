@@ -1,5 +1,6 @@
 // JavaScript interop for the console's Razor components (api/Console), which call the exports as
 // `staffConsole.…`.
+import { saveLanguage } from '../i18n/preference';
 import { connect } from './connection';
 import './console.css';
 import { forgetDraft, forgetDrafts, markSent, restoreDrafts, saveDraft } from './drafts';
@@ -62,7 +63,7 @@ document.addEventListener('click', ({ target }) => {
   if (button.matches('[data-copy]'))
     copy(button, button.previousElementSibling ?? button).catch(() => undefined);
   if (button.matches('[data-language]')) {
-    document.cookie = `actors-language=${button.lang}; path=/console; max-age=31536000; samesite=lax`;
+    saveLanguage(button.lang);
     location.reload();
   }
 });

@@ -1,12 +1,10 @@
+import languages from 'virtual:catalogs/home';
+import { L } from '../i18n';
+import { setUpLanguage } from '../i18n/page';
 import { parseReaderPath } from '../shared/bridge';
 import { listReaders } from '../shared/database';
 import { registerWorker } from '../ui/worker';
-import { saveLanguage, getPreferredLanguage } from '../i18n/preference';
 import { byId, create, setText } from '../ui/dom';
-import { setUpLocalisedPage, Texts } from '../ui/page-texts';
-import { words } from './texts';
-
-const texts = new Texts(getPreferredLanguage(), words);
 
 async function showKnownReaders(): Promise<void> {
   const readers = await listReaders();
@@ -30,12 +28,12 @@ function parsePastedReaderLink(pasted: string): string | null {
   }
 }
 
-setUpLocalisedPage(texts, saveLanguage, () => undefined);
+await setUpLanguage(languages, () => setText(byId('paste-error'), ''));
 byId('paste').addEventListener('submit', (event) => {
   event.preventDefault();
   const path = parsePastedReaderLink(byId<HTMLInputElement>('address').value);
   if (path) location.assign(path);
-  else setText(byId('paste-error'), texts.text('door.invalid'));
+  else setText(byId('paste-error'), L('This is not a scanner link for this site.'));
 });
 showKnownReaders().catch((error: unknown) => console.error(error));
 registerWorker({ onOfflineReady: () => {}, onUpdate: () => {} }).catch((error: unknown) =>

@@ -1,9 +1,10 @@
+import languages from 'virtual:catalogs/meeting';
+import { L } from '../i18n';
+import { setUpLanguage } from '../i18n/page';
 import { ClockJumpDetector } from '../shared/clock';
 import { ReconnectingHub } from '../shared/hub';
-import { saveLanguage, getPreferredLanguage } from '../i18n/preference';
 import { request, pause } from '../ui/ask';
 import { byId, create, setText } from '../ui/dom';
-import { setUpLocalisedPage } from '../ui/page-texts';
 import { localData } from '../ui/site-data';
 import {
   applyChange,
@@ -15,7 +16,7 @@ import {
   type Lobby,
   type LobbyChange,
 } from './lobby';
-import { MeetingTexts, type TextKey } from './texts';
+import { describeState, formatMeetingTime, type LinkError, type PageState } from './texts';
 
 const pollIntervalMs = 10_000;
 const retryMs = 5_000;
@@ -24,49 +25,47 @@ const nameStorageKey = 'actors.meeting.name';
 
 const linkKey = parseLinkKey(location.hash);
 const guid = decodeURIComponent(location.pathname.split('/')[2] ?? '');
-const texts = new MeetingTexts(getPreferredLanguage());
 let lobby: Lobby | null = null;
-/** Why the visitor's join link cannot be used, or null if it can be used. */
-let linkError: 'unknown' | 'link-used' | 'link-revoked' | null = null;
+let linkError: LinkError | null = null;
 let isHubConnected = false;
 let isOffline = false;
 /** The API clock minus the device clock, in milliseconds. */
 let clockOffsetMs = 0;
 
 function show(): void {
-  setText(byId('connection'), isOffline ? texts.text('offline') : '');
+  setText(byId('connection'), isOffline ? L('You are offline. Reconnecting…') : '');
   if (linkError || !lobby) {
     byId('enter').hidden = byId('countdown').hidden = true;
-    const helpKey = linkError === 'unknown' ? 'unknown-help' : 'link-help';
-    showState(linkError ?? 'loading', linkError ? texts.text(helpKey) : '');
+    showState(linkError ?? 'loading');
     return;
   }
 
   const now = Date.now() + clockOffsetMs;
   const state = getLobbyState(lobby, now);
   const { start, place, person } = lobby;
-  document.title = `${texts.text(state)} · ${lobby.name}`;
+  document.title = `${describeState(state).heading} · ${lobby.name}`;
   byId('about').hidden = false;
   setText(byId('name'), lobby.name);
   byId('when').hidden = start === null;
-  setText(byId('when'), start === null ? '' : texts.when(start, lobby.duration));
+  setText(byId('when'), start === null ? '' : formatMeetingTime(start, lobby.duration));
   byId('place').hidden = place === null;
-  setText(byId('place'), place === null ? '' : texts.text('place', { place }));
-  showState(state, texts.text(`${state}-help`));
+  setText(byId('place'), place === null ? '' : L('Location: {place}', { place }));
+  showState(state);
   byId('countdown').hidden = state !== 'early';
   setText(byId('countdown'), state === 'early' ? formatCountdown(Date.parse(lobby.opens!) - now) : '');
   byId('enter').hidden = !isOpen(state);
   setText(
     byId('enter-button'),
-    person === null ? texts.text('enter') : texts.text('enter-as', { name: person }),
+    person === null ? L('Join the meeting') : L('Join as {name}', { name: person }),
   );
   byId('full-name').hidden = byId('full-name-label').hidden = !lobby.asksName;
   byId('prepare').hidden = lobby.prepare.length === 0 || state === 'over';
 }
 
-function showState(state: TextKey, help: string): void {
+function showState(state: PageState): void {
+  const { heading, help } = describeState(state);
   byId('state').dataset['state'] = state;
-  setText(byId('words'), texts.text(state));
+  setText(byId('words'), heading);
   setText(byId('help'), help);
 }
 
@@ -95,7 +94,8 @@ byId('enter').addEventListener('submit', (event) => {
 });
 
 async function run(): Promise<void> {
-  setUpLocalisedPage(texts, saveLanguage, show);
+  await setUpLanguage(languages, show);
+  show();
   byId<HTMLInputElement>('full-name').value = localData.getItem(nameStorageKey) ?? '';
   await refresh();
   while (!lobby && !linkError) {

@@ -1,18 +1,18 @@
+import { formatDateTime, L, N } from '../i18n';
 import { createActionButton } from '../ui/actions';
 import { ApiError, pause } from '../ui/ask';
 import { byId, create, setText } from '../ui/dom';
 import type { Delivery, UserService, Device } from './api';
-import type { NotificationTexts, TextKey } from './texts';
+import { describeTestOutcome, type TestOutcome } from './texts';
 
 const pollMs = 500;
 const maxPolls = 40;
 
 const getDevicePath = (device: string): string => `subscriptions/${encodeURIComponent(device)}`;
 
-/** Returns the text key for the delivery state of a test notification. */
-export function getOutcomeKey(delivery: Delivery | undefined): TextKey {
-  if (!delivery) return 'test-pending';
-  return delivery.shown !== null ? 'test-shown' : (`test-${delivery.state}` as const);
+export function getTestOutcome(delivery: Delivery | undefined): TestOutcome {
+  if (!delivery) return 'pending';
+  return delivery.shown !== null ? 'shown' : delivery.state;
 }
 
 /** Lists and manages the user's devices. */
@@ -23,11 +23,11 @@ export class DevicesView {
 
   constructor(
     private readonly service: UserService,
-    private readonly texts: NotificationTexts,
     private readonly onRemoved: (device: string | null) => void,
   ) {
     byId('remove-all').addEventListener('click', () => {
-      if (window.confirm(texts.text('remove-all-sure'))) void this.remove(null);
+      if (window.confirm(L('Remove all devices? They will stop receiving notifications.')))
+        void this.remove(null);
     });
   }
 
@@ -49,27 +49,25 @@ export class DevicesView {
 
   private createRow(device: Device): HTMLElement {
     const name = device.name ?? device.label;
-    const own = device.id === this.ownDeviceId ? ` (${this.texts.text('this-device')})` : '';
-    const button = (key: TextKey, act: () => Promise<void>) => {
-      const text = this.texts.text(key);
-      return createActionButton(text, `${text}: ${name}`, () => void act());
-    };
-    const test = button('test', () => this.sendTestNotification(device));
+    const heading = device.id === this.ownDeviceId ? L('{name} (this device)', { name }) : name;
+    const button = (text: string, act: () => Promise<void>) =>
+      createActionButton(text, `${text}: ${name}`, () => void act());
+    const test = button(L('Send a test'), () => this.sendTestNotification(device));
     test.disabled = !device.on;
     const statusLine = create('p', 'help', this.statusTexts.get(device.id) ?? '');
     statusLine.setAttribute('role', 'status');
     const row = create(
       'li',
       'item',
-      create('h3', '', `${name}${own}`),
+      create('h3', '', heading),
       create('p', 'meta', this.formatDeviceDetails(device)),
       create(
         'div',
         'buttons',
         test,
-        button('rename', () => this.rename(device)),
-        button(device.on ? 'pause' : 'resume', () => this.updateDevice(device, { on: !device.on })),
-        button('remove', () => this.remove(device.id)),
+        button(L('Rename'), () => this.rename(device)),
+        button(device.on ? L('Pause') : L('Resume'), () => this.updateDevice(device, { on: !device.on })),
+        button(L('Remove'), () => this.remove(device.id)),
       ),
       statusLine,
     );
@@ -78,20 +76,22 @@ export class DevicesView {
   }
 
   private formatDeviceDetails({ name, label, lastSuccess, on, strikes, lastStatus }: Device): string {
-    const { texts } = this;
     const parts = [
       name !== null && label,
       lastSuccess === null
-        ? texts.text('device-never')
-        : texts.text('device-last', { moment: texts.formatDateTime(lastSuccess) }),
-      !on && texts.text('device-off'),
-      strikes > 0 && texts.text('device-strikes', { count: strikes, status: lastStatus ?? 0 }),
+        ? L('nothing received yet')
+        : L('last received {time}', { time: formatDateTime(lastSuccess) }),
+      !on && L('paused'),
+      strikes > 0 &&
+        N('{count} failed delivery ({status})', '{count} failed deliveries ({status})', strikes, {
+          status: lastStatus ?? 0,
+        }),
     ];
     return parts.filter((part) => part !== false).join(' · ');
   }
 
   private async rename(device: Device): Promise<void> {
-    const name = window.prompt(this.texts.text('device-name'), device.name ?? device.label);
+    const name = window.prompt(L('Device name'), device.name ?? device.label);
     if (name !== null) await this.updateDevice(device, { name: name.slice(0, 100) });
   }
 
@@ -115,28 +115,28 @@ export class DevicesView {
     return this.service.runAndShowErrors(async () => {
       try {
         const { id } = await this.service.request<{ id: string }>('POST', `${getDevicePath(device.id)}/test`);
-        this.showStatus(device, 'test-pending', null);
+        this.showStatus(device, 'pending', null);
         for (let i = 0; i < maxPolls; i++) {
           const { items } = await this.service.request<{ items: readonly Delivery[] }>(
             'GET',
             `notifications/${id}/deliveries`,
           );
           const delivery = items.find((item) => item.device === device.id);
-          const outcome = getOutcomeKey(delivery);
+          const outcome = getTestOutcome(delivery);
           this.showStatus(device, outcome, delivery?.lastStatus ?? null);
-          if (['test-shown', 'test-failed', 'test-expired', 'test-gone'].includes(outcome)) break;
+          if (['shown', 'failed', 'expired', 'gone'].includes(outcome)) break;
           await pause(pollMs);
         }
         await this.refresh(this.ownDeviceId);
       } catch (error) {
         if (!(error instanceof ApiError && error.code === 'too_often')) throw error;
-        this.showStatus(device, 'test-refused', null);
+        this.showStatus(device, 'rate-limited', null);
       }
     });
   }
 
-  private showStatus(device: Device, key: TextKey, status: number | null): void {
-    const message = this.texts.text(key, { status: status ?? 0 });
+  private showStatus(device: Device, outcome: TestOutcome, status: number | null): void {
+    const message = describeTestOutcome(outcome, status ?? 0);
     this.statusTexts.set(device.id, message);
     const row = byId('device-items').querySelector(`[data-device="${CSS.escape(device.id)}"]`);
     const statusLine = row?.querySelector<HTMLElement>('.help');

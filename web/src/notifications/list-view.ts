@@ -1,8 +1,8 @@
+import { formatDateTime, L, N, P } from '../i18n';
 import { toHttpUrl } from '../shared/push';
 import { createActionButton } from '../ui/actions';
 import { byId, create, setText } from '../ui/dom';
 import { fetchNotifications, type UserService, type NotificationItem } from './api';
-import type { NotificationTexts } from './texts';
 
 /** Lists unread or all notifications, newest first. */
 export class ListView {
@@ -12,10 +12,7 @@ export class ListView {
   private cursor: string | null = null;
   private latestRequestId = 0;
 
-  constructor(
-    private readonly service: UserService,
-    private readonly texts: NotificationTexts,
-  ) {
+  constructor(private readonly service: UserService) {
     byId('show-new').addEventListener('click', () => this.setFilter(true));
     byId('show-all').addEventListener('click', () => this.setFilter(false));
     byId('more').addEventListener('click', () => void this.loadMore());
@@ -43,17 +40,20 @@ export class ListView {
   }
 
   show(): void {
-    const { texts, unread } = this;
-    document.title = unread > 0 ? texts.text('title-unread', { count: unread }) : texts.text('title');
+    const { unread } = this;
+    const title = L('Notifications');
+    document.title = unread > 0 ? `(${unread}) ${title}` : title;
     setText(
       byId('list-title'),
-      unread === 0 ? texts.text('list-title.none') : texts.plural('list-title', unread),
+      unread === 0
+        ? L('No new notifications')
+        : N('{count} new notification', '{count} new notifications', unread),
     );
     byId('show-new').setAttribute('aria-pressed', String(this.onlyNew));
     byId('show-all').setAttribute('aria-pressed', String(!this.onlyNew));
     byId('items').replaceChildren(...this.items.map((notice) => this.createRow(notice)));
     byId('none').hidden = this.items.length > 0;
-    setText(byId('none'), texts.text(this.onlyNew ? 'none-new' : 'none-all'));
+    setText(byId('none'), this.onlyNew ? L('You are all caught up.') : L('You have no notifications yet.'));
     byId('more').hidden = this.cursor === null;
   }
 
@@ -81,27 +81,26 @@ export class ListView {
   }
 
   private createRow(notice: NotificationItem): HTMLElement {
-    const { texts } = this;
     const row = create('li', 'item', create('h3', '', notice.summary));
     row.dataset['new'] = String(!notice.acked);
     if (notice.locale) row.lang = notice.locale;
-    const read = notice.acked ? ` · ${texts.text('acked')}` : '';
-    row.append(create('p', 'meta', `${notice.origin} · ${texts.formatDateTime(notice.created)}${read}`));
+    const details = [notice.origin, formatDateTime(notice.created)];
+    if (notice.acked) details.push(P('notification', 'read'));
+    row.append(create('p', 'meta', details.join(' · ')));
     if (notice.body) row.append(create('p', '', notice.body));
     const buttons = create('div', 'buttons');
     const url = toHttpUrl(notice.url, location.origin);
     if (url) {
-      const link = create('a', 'button button-quiet', texts.text('open'));
+      const link = create('a', 'button button-quiet', P('verb', 'Open'));
       link.href = url;
       // Opening a notification marks it as read.
       if (!notice.acked) link.addEventListener('click', () => void this.markReadOrDelete(notice, 'ack'));
       buttons.append(link);
     }
     for (const verb of notice.acked ? (['forget'] as const) : (['ack', 'forget'] as const)) {
-      const ariaLabel = `${texts.text(verb)}: ${notice.summary}`;
-      buttons.append(
-        createActionButton(texts.text(verb), ariaLabel, () => void this.markReadOrDelete(notice, verb)),
-      );
+      const text = verb === 'ack' ? L('Mark as read') : L('Delete');
+      const ariaLabel = `${text}: ${notice.summary}`;
+      buttons.append(createActionButton(text, ariaLabel, () => void this.markReadOrDelete(notice, verb)));
     }
     row.append(buttons);
     return row;

@@ -1,25 +1,26 @@
+import languages from 'virtual:catalogs/notifications';
+import { L } from '../i18n';
+import { setUpLanguage } from '../i18n/page';
 import { ReconnectingHub } from '../shared/hub';
 import { closeNotifications, loadOwnDevice } from '../shared/push';
 import { registerWorker } from '../ui/worker';
-import { saveLanguage, getPreferredLanguage } from '../i18n/preference';
 import { state, subscribe, unsubscribe, update, type PushState } from '../push/client';
 import { ApiError, requestOrThrow } from '../ui/ask';
 import { byId, setText } from '../ui/dom';
-import { PageTexts, setUpLocalisedPage } from '../ui/page-texts';
 import { sessionData } from '../ui/site-data';
 import type { UserService } from './api';
 import { DevicesView } from './devices-view';
 import { ListView } from './list-view';
-import { words, type TextKey } from './texts';
-import { PreferencesView } from './wishes-view';
+import { PreferencesView } from './preferences-view';
+import { describePushState } from './texts';
 
 const pollIntervalMs = 15_000;
 const tokenKey = 'actors.user-token';
 
 const token = takeToken();
-const texts = new PageTexts(getPreferredLanguage(), words);
 let pushState: PushState | 'loading' = 'loading';
-let problem: { readonly key: TextKey; readonly reason: string } | null = null;
+/** Returns the error message in the current language. Null if there is no error. */
+let describeError: (() => string) | null = null;
 let isHubConnected = false;
 let isOffline = false;
 
@@ -29,11 +30,9 @@ const service: UserService = {
     requestOrThrow(`/push/${path}`, { method, body, token, keepalive: method === 'POST' }),
   runAndShowErrors,
 };
-const list = new ListView(service, texts);
-const devices = new DevicesView(service, texts, (device) => void onRemoved(device));
-const preferences = new PreferencesView(service, texts, () =>
-  setText(byId('connection'), texts.text('saved')),
-);
+const list = new ListView(service);
+const devices = new DevicesView(service, (device) => void onRemoved(device));
+const preferences = new PreferencesView(service, () => setText(byId('connection'), L('Preferences saved.')));
 
 /** Returns the user token, moving it from the URL fragment to session storage. */
 function takeToken(): string {
@@ -46,14 +45,16 @@ function takeToken(): string {
 }
 
 function show(): void {
-  setText(byId('problem'), problem ? texts.text(problem.key, { reason: problem.reason }) : '');
-  setText(byId('connection'), isOffline ? texts.text('offline') : '');
-  setText(
-    byId('push-words'),
-    texts.text(pushState === 'loading' ? 'push-loading' : `push-${pushState}-words`),
-  );
+  setText(byId('problem'), describeError?.() ?? '');
+  setText(byId('connection'), isOffline ? L('You are offline. Reconnecting…') : '');
+  setText(byId('push-words'), describePushState(pushState));
   byId('push-on').hidden = pushState !== 'off';
   byId('push-off').hidden = pushState !== 'on';
+}
+
+function showAllViews(): void {
+  for (const view of [list, devices, preferences]) view.show();
+  show();
 }
 
 async function runAndShowErrors(action: () => Promise<void>): Promise<void> {
@@ -64,28 +65,31 @@ async function runAndShowErrors(action: () => Promise<void>): Promise<void> {
     isOffline = error.code === 'offline';
     if (error.code === 'user_token_expired' || error.code === 'user_token_needed') {
       sessionData.removeItem(tokenKey);
-      showFatalError('token-expired');
+      showFatalError(() => L('Your session has expired. Open this page again from your portal.'));
     } else if (!isOffline) {
-      problem = { key: 'failed', reason: error.message };
+      describeError = () => L('Something went wrong: {reason}', { reason: error.message });
     }
     show();
   }
 }
 
-function showFatalError(key: TextKey): void {
-  problem = { key, reason: '' };
-  for (const part of ['push', 'list', 'devices', 'wishes']) byId(part).hidden = true;
+function showFatalError(describe: () => string): void {
+  describeError = describe;
+  for (const part of ['push', 'list', 'devices', 'preferences']) byId(part).hidden = true;
   show();
 }
 
 /** Runs an action that changes the push subscription, then displays the result. */
 async function changeSubscription(action: () => Promise<unknown>): Promise<void> {
-  problem = null;
+  describeError = null;
   try {
     await action();
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
-    if ((await state()) !== 'denied') problem = { key: 'push-failed', reason };
+    if ((await state()) !== 'denied') {
+      describeError = () =>
+        L('Notification settings could not be changed ({reason}). Try again in a moment.', { reason });
+    }
   }
   pushState = await state();
   show();
@@ -114,11 +118,10 @@ async function onRead(id: string): Promise<void> {
 }
 
 async function run(): Promise<void> {
-  setUpLocalisedPage(texts, saveLanguage, () => {
-    for (const view of [list, devices, preferences]) view.show();
-    show();
-  });
-  if (token === '') return showFatalError('token-missing');
+  await setUpLanguage(languages, showAllViews);
+  showAllViews();
+  if (token === '')
+    return showFatalError(() => L('To see your notifications, open this page from your portal.'));
   byId('push').hidden = false;
   await registerWorker({ onOfflineReady: () => undefined, onUpdate: (apply) => apply() }).catch(
     () => undefined,

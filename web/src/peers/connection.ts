@@ -1,4 +1,4 @@
-import { buildSdpAnswer, buildCandidates, extractLinkCode, type LinkCode } from './code';
+import { buildSdpAnswer, buildCandidates, extractLinkCode, type LinkCode } from './link-code';
 
 const gatherTimeoutMs = 3_000;
 /**

@@ -1,4 +1,4 @@
-import type { ReaderLastSeen } from '../shared/server';
+import type { ReaderLastSeen } from '../shared/reader-api';
 import { keptSeconds } from '../shared/tally';
 
 /** Another reader of the campaign, and how current this phone's copy of its scans is. */

@@ -1,6 +1,6 @@
-import { isJsonObject, type JsonObject } from '../shared/server';
+import { isJsonObject, type JsonObject } from '../shared/reader-api';
 import { maxPhones, type Ledger, type PhoneLog } from './ledger';
-import { verify } from './signed';
+import { verifyMessage } from './signatures';
 
 /**
  * Why a link to another phone was rejected. Phones authenticate with a pass, a credential signed by the API.
@@ -180,7 +180,7 @@ export class Gossip {
     // this phone's older list would still reject it.
     await ledger.acceptRevocations(revocations);
     const log = await ledger.acceptPass(pass);
-    const payload = log && (await verify(log.key, 'proof', proof))?.payload;
+    const payload = log && (await verifyMessage(log.key, 'proof', proof))?.payload;
     if (
       payload?.from !== transport.fingerprints.other ||
       payload.to !== transport.fingerprints.own ||

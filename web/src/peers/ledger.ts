@@ -8,9 +8,9 @@ import {
   type StoredReader,
   type TallyRecord,
 } from '../shared/database';
-import type { JsonObject, PeersResponse } from '../shared/server';
+import type { JsonObject, PeersResponse } from '../shared/reader-api';
 import { insideChange, isDisplacedBy, isRefusalOf, keptSeconds } from '../shared/tally';
-import { createKey, importKey, sign, verify } from './signed';
+import { createKeyPair, importPublicKey, signMessage, verifyMessage } from './signatures';
 
 /**
  * A peer pass: a credential, signed by the API, which states that a phone acts as one of this campaign's
@@ -128,9 +128,9 @@ export class Ledger {
   static async open(context: ReaderContext, database = openDatabase): Promise<Ledger> {
     const db = await database();
     const stored = (await db.get('meta', `identity-${context.reader.uuid}`)) as Identity | undefined;
-    const ledger = new Ledger(context, database, stored ?? (await createKey()));
+    const ledger = new Ledger(context, database, stored ?? (await createKeyPair()));
     if (!stored?.passKey) return ledger;
-    ledger.passKey = await importKey(stored.passKey);
+    ledger.passKey = await importPublicKey(stored.passKey);
     for (const { pass: signedPass, count, last, knownAt } of await db.getAllFromIndex(
       'phones',
       'campaign',
@@ -140,7 +140,7 @@ export class Ledger {
       ledger.logs.set(pass.phone, {
         pass,
         signedPass,
-        key: await importKey(pass.key),
+        key: await importPublicKey(pass.key),
         count,
         last,
         knownAt,
@@ -165,13 +165,14 @@ export class Ledger {
   mayLink = (log: PhoneLog | null): boolean =>
     log !== null && log.pass.expires > this.context.now && !this.isRevoked(log.pass.reader);
 
-  sign = (kind: string, fields: object): Promise<Signed> => sign(this.identity.privateKey, kind, fields);
+  sign = (kind: string, fields: object): Promise<Signed> =>
+    signMessage(this.identity.privateKey, kind, fields);
 
   async acceptPollResponse({ pass, passKey, revocations }: PeersResponse): Promise<void> {
     const newPass = JSON.parse(pass.text) as Pass;
     if (this.identity.phone !== newPass.phone || this.identity.passKey !== passKey) {
       await this.saveIdentity({ phone: newPass.phone, passKey });
-      this.passKey = await importKey(passKey);
+      this.passKey = await importPublicKey(passKey);
     }
     const currentPass = this.own?.pass;
     const remainingFraction = currentPass
@@ -191,7 +192,7 @@ export class Ledger {
    */
   acceptPass(value: unknown): Promise<PhoneLog | null> {
     return this.enqueue(async () => {
-      const verified = this.passKey && (await verify(this.passKey, 'pass', value));
+      const verified = this.passKey && (await verifyMessage(this.passKey, 'pass', value));
       if (!verified) return null;
       const pass = verified.payload as JsonObject & Pass;
       const known = this.logs.get(pass.phone);
@@ -200,7 +201,7 @@ export class Ledger {
       const passes = { pass, signedPass: verified.signed };
       const log = known
         ? Object.assign(known, passes)
-        : { ...passes, key: await importKey(pass.key), count: 0, last: 0, knownAt: 0, head: null };
+        : { ...passes, key: await importPublicKey(pass.key), count: 0, last: 0, knownAt: 0, head: null };
       if (!known && this.isRevoked(pass.reader) && pass.phone !== this.identity.phone) return log;
       this.logs.set(pass.phone, log);
       await this.savePhone(log);
@@ -209,7 +210,7 @@ export class Ledger {
   }
 
   async acceptRevocations(value: unknown): Promise<void> {
-    const verified = this.passKey && (await verify(this.passKey, 'revocations', value));
+    const verified = this.passKey && (await verifyMessage(this.passKey, 'revocations', value));
     if (!verified) return;
     const { readers, issued } = verified.payload as { readers: string[]; issued: number };
     const known = this.revocations;
@@ -279,7 +280,7 @@ export class Ledger {
 
   acceptHead(log: PhoneLog, value: unknown): Promise<void> {
     return this.enqueue(async () => {
-      const verified = this.canAcceptFrom(log) && (await verify(log.key, 'head', value));
+      const verified = this.canAcceptFrom(log) && (await verifyMessage(log.key, 'head', value));
       if (!verified) return;
       const { phone, count, time } = verified.payload;
       if (phone !== log.pass.phone || typeof count !== 'number' || typeof time !== 'number') return;
@@ -300,7 +301,9 @@ export class Ledger {
       const newValues = values.slice(Math.max(0, log.count - first + 1));
       const next = { ...log };
       const scans: { scan: SharedScan; signed: Signed }[] = [];
-      for (const verified of await Promise.all(newValues.map((value) => verify(log.key, 'scan', value)))) {
+      for (const verified of await Promise.all(
+        newValues.map((value) => verifyMessage(log.key, 'scan', value)),
+      )) {
         const scan = verified && verified.signed.text.length <= maxScanLength && parseScan(verified.payload);
         if (!scan || scan.phone !== log.pass.phone) break;
         if (scan.number <= next.count) continue;

@@ -1,5 +1,5 @@
-import type { JsonObject } from '../shared/server';
-import { formatCode, mayShareNetwork, parseCode, type LinkCode } from './code';
+import type { JsonObject } from '../shared/reader-api';
+import { formatCode, mayShareNetwork, parseCode, type LinkCode } from './link-code';
 import { Connection } from './connection';
 import { Gossip, type LinkRejection } from './gossip';
 import type { Ledger, PhoneLog } from './ledger';

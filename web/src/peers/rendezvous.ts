@@ -1,6 +1,6 @@
-import { postPeers, type PeerSignal } from '../shared/server';
+import { postPeers, type PeerSignal } from '../shared/reader-api';
 import { getBackoffMs } from '../shared/sync';
-import { formatCode, parseCode } from './code';
+import { formatCode, parseCode } from './link-code';
 import type { ReaderContext } from './ledger';
 import type { Link } from './link';
 import type { Mesh } from './mesh';

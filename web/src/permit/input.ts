@@ -13,15 +13,15 @@ export function parsePermitNumber(text: string): string | null {
 }
 
 /**
- * Parses a French date (31/12/1990, 31.12.1990, 31121990) or an ISO date (1990-12-31). Returns null if it is
+ * Parses a day-first date (31/12/1990, 31.12.1990, 31121990) or an ISO date (1990-12-31). Returns null if it is
  * invalid or in the future.
  */
 export function parseBirthDate(text: string, today: Date): string | null {
   const typed = text.trim();
-  const french = /^(\d{1,2})[\s./-]+(\d{1,2})[\s./-]+(\d{4})$|^(\d{2})(\d{2})(\d{4})$/.exec(typed);
+  const dayFirst = /^(\d{1,2})[\s./-]+(\d{1,2})[\s./-]+(\d{4})$|^(\d{2})(\d{2})(\d{4})$/.exec(typed);
   const iso = /^(\d{4})-(\d{1,2})-(\d{1,2})$/.exec(typed);
-  const [day, month, year] = french
-    ? french.slice(1).filter((part) => part !== undefined)
+  const [day, month, year] = dayFirst
+    ? dayFirst.slice(1).filter((part) => part !== undefined)
     : (iso?.slice(1).reverse() ?? []);
   if (!day || !month || !year) return null;
   const date = new Date(Date.UTC(Number(year), Number(month) - 1, Number(day)));

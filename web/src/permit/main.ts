@@ -1,7 +1,8 @@
-import { saveLanguage, getPreferredLanguage } from '../i18n/preference';
+import languages from 'virtual:catalogs/permit';
+import { formatDateTime, L } from '../i18n';
+import { setUpLanguage } from '../i18n/page';
 import { byId, create, setText } from '../ui/dom';
-import { setUpLocalisedPage } from '../ui/page-texts';
-import { describeOutcome, checkPermit, type Outcome } from './answer';
+import { checkPermit, type Outcome } from './permit-check';
 import {
   parseBirthDate,
   buildSharedLink,
@@ -10,7 +11,7 @@ import {
   formatInputDate,
   type PermitQuery,
 } from './input';
-import { PermitTexts } from './texts';
+import { describeOutcome, type ResultTexts } from './result-texts';
 
 /** The SVG icon path for each outcome, so that outcomes do not differ by colour alone. */
 const iconPaths: Readonly<Record<Outcome['kind'], string>> = {
@@ -21,7 +22,6 @@ const iconPaths: Readonly<Record<Outcome['kind'], string>> = {
   offline: 'M12 4v10M12 19v.5',
 };
 
-const texts = new PermitTexts(getPreferredLanguage());
 let lastCheck: { readonly query: PermitQuery; readonly outcome: Outcome; readonly at: Date } | null = null;
 let isChecking = false;
 /** The fields that failed validation at the last submission. */
@@ -30,32 +30,37 @@ let invalidFields: readonly ('number' | 'born')[] = [];
 const getInput = (id: 'number' | 'born') => byId<HTMLInputElement>(id);
 
 function show(): void {
-  setText(byId('progress'), isChecking ? texts.text('checking') : '');
+  const fieldErrors = {
+    number: L('Enter a number with at least six digits and no letters.'),
+    born: L('Enter a valid date with a four-digit year, for example 31/12/1990.'),
+  };
+  setText(byId('progress'), isChecking ? L('Checking…') : '');
   for (const id of ['number', 'born'] as const) {
-    setText(byId(`${id}-problem`), invalidFields.includes(id) ? texts.text(`${id}-problem`) : '');
+    setText(byId(`${id}-problem`), invalidFields.includes(id) ? fieldErrors[id] : '');
     getInput(id).setAttribute('aria-invalid', String(invalidFields.includes(id)));
   }
   byId('answer').hidden = lastCheck === null;
-  document.title = `${lastCheck ? texts.text(lastCheck.outcome.kind) : 'Actors'} · ${texts.text('title')}`;
-  if (lastCheck) showResult(lastCheck.outcome, lastCheck.query, lastCheck.at);
+  const result = lastCheck && describeOutcome(lastCheck.outcome, lastCheck.query, lastCheck.at);
+  const title = L('Check a work permit');
+  document.title = `${result?.verdict ?? 'Actors'} · ${title}`;
+  if (lastCheck && result) showResult(lastCheck.outcome, result, lastCheck.at);
 }
 
-function showResult(outcome: Outcome, query: PermitQuery, at: Date): void {
-  const answer = describeOutcome(outcome, query, at, texts);
+function showResult(outcome: Outcome, answer: ResultTexts, at: Date): void {
   const hasVerdict = outcome.kind === 'valid' || outcome.kind === 'invalid';
   byId('answer').dataset['kind'] = outcome.kind;
   document.getElementById('sign')?.setAttribute('d', iconPaths[outcome.kind]);
   setText(byId('verdict'), answer.verdict);
   setText(byId('meaning'), answer.meaning);
   byId('facts').replaceChildren(
-    ...answer.facts.map(({ name, value, isFrench }) => {
+    ...answer.facts.map(({ name, value, language }) => {
       const definition = create('dd', '', value);
-      if (isFrench) definition.lang = 'fr';
+      if (language) definition.lang = language;
       return create('div', '', create('dt', '', name), definition);
     }),
   );
   byId('steps').replaceChildren(...answer.steps.map((step) => create('li', '', step)));
-  setText(byId('moment'), texts.text('moment', { time: texts.formatDateTime(at) }));
+  setText(byId('moment'), L('Result as of {time}.', { time: formatDateTime(at) }));
   setText(byId('shared'), '');
   byId('again').hidden = hasVerdict;
   byId('share').hidden = !hasVerdict;
@@ -95,10 +100,10 @@ async function share(query: PermitQuery): Promise<void> {
   const link = buildSharedLink(query, location.href);
   try {
     await navigator.clipboard.writeText(link);
-    setText(byId('shared'), texts.text('shared'));
+    setText(byId('shared'), L('Link copied. Opening it runs the check again.'));
   } catch {
     // Clipboard access was denied, or the page is not a secure context.
-    window.prompt(texts.text('share-prompt'), link);
+    window.prompt(L('Copy this link:'), link);
   }
 }
 
@@ -123,5 +128,6 @@ byId('share').addEventListener('click', () => {
   if (lastCheck) void share(lastCheck.query);
 });
 window.addEventListener('hashchange', checkSharedLink);
-setUpLocalisedPage(texts, saveLanguage, show);
+await setUpLanguage(languages, show);
+show();
 checkSharedLink();

@@ -1,18 +1,17 @@
-import type { Job } from '../printing/jobs';
-import { describeReason } from '../printing/reasons';
+import { formatDateTime, getLanguage, L, N, translateElements } from '../i18n';
 import { byId, setText } from '../ui/dom';
-import { translate } from '../ui/page-texts';
 import { isPhoto } from './formats';
+import { describeJob } from './job-status';
 import { Preview } from './preview';
+import { describeProblem } from './problem-messages';
 import type { SentFile } from './sent-file';
-import type { PrintTexts } from './texts';
 
 const copiedLabelMs = 2_000;
 
 let lastId = 0;
 
 /** Clones the card template and makes its element IDs unique. */
-function createCardElement(texts: PrintTexts): HTMLElement {
+function createCardElement(): HTMLElement {
   const { content } = byId<HTMLTemplateElement>('file-card');
   const element = content.firstElementChild!.cloneNode(true) as HTMLElement;
   lastId++;
@@ -20,7 +19,7 @@ function createCardElement(texts: PrintTexts): HTMLElement {
     for (const part of element.querySelectorAll(`[${name}]`))
       part.setAttribute(name, `${part.getAttribute(name)}-${lastId}`);
   }
-  translate(texts, element);
+  translateElements(element);
   return element;
 }
 
@@ -40,14 +39,13 @@ export class FileCard {
 
   constructor(
     readonly file: SentFile,
-    private readonly texts: PrintTexts,
     onRetry: () => void,
   ) {
-    this.element = createCardElement(texts);
+    this.element = createCardElement();
     this.pages = this.part('[name=pages]');
     this.copies = this.part('[name=copies]');
     this.twoSided = this.part('[name=two-sided]');
-    this.preview = new Preview(this.element, file, texts);
+    this.preview = new Preview(this.element, file);
     const actions = {
       copy: () => this.copy(),
       share: () => this.share(),
@@ -87,26 +85,27 @@ export class FileCard {
   }
 
   show(): void {
-    const { file, texts } = this;
+    const { file } = this;
     const { phase, job, problem, needsApproval } = file;
     const isReady = phase === 'ready' && !needsApproval;
     const isSending = phase === 'sending' || phase === 'checking';
     const select = this.part<HTMLInputElement>('[name=select]');
     select.checked = file.isSelected;
-    select.setAttribute('aria-label', texts.text('select', { name: file.name }));
+    select.setAttribute('aria-label', L('Print “{name}”', { name: file.name }));
     const bar = this.part<HTMLProgressElement>('progress');
     if (phase === 'checking') bar.removeAttribute('value');
     else bar.value = file.progress;
     this.setElementText('.name', file.name);
     this.setElementText('.phase', this.describePhase());
     this.setElementText('.pin', isReady ? (file.pin ?? '') : '');
-    this.part('.pin').setAttribute('aria-label', `${texts.text('pin')} ${[...(file.pin ?? '')].join(' ')}`);
-    this.setElementText('.job', job ? describeJob(job, texts) : '');
+    const spelledPin = [...(file.pin ?? '')].join(' ');
+    this.part('.pin').setAttribute('aria-label', L('PIN {pin}', { pin: spelledPin }));
+    this.setElementText('.job', job ? describeJob(job) : '');
     this.part('.job').dataset['state'] = job?.state ?? '';
-    this.setElementText('.problem', problem ? texts.text(problem.key, problem.values) : '');
+    this.setElementText('.problem', describeProblem(problem));
     this.setElementText('.expiry', isReady ? this.describeExpiry() : '');
-    this.setElementText('[name=copy]', texts.text(this.isCopied ? 'copied' : 'copy'));
-    this.setElementText('[name=refit]', texts.text(file.fill ? 'fit' : 'fill'));
+    this.setElementText('[name=copy]', this.isCopied ? L('Copied') : L('Copy'));
+    this.setElementText('[name=refit]', file.fill ? L('Fit to page') : L('Fill page'));
     const visibility = {
       refit: isPhoto(file.format),
       select: isReady,
@@ -141,11 +140,10 @@ export class FileCard {
   }
 
   private showOptions(): void {
-    const { texts } = this;
     const { sheets, optionsError, options } = this.file;
-    const count = sheets === null ? '' : ` · ${texts.text('sheets', { count: texts.formatNumber(sheets) })}`;
-    this.setElementText('summary', texts.text('options') + count);
-    this.pages.placeholder = texts.text('pages-all');
+    const count = sheets === null ? '' : ' · ' + N('{count} sheet', '{count} sheets', sheets);
+    this.setElementText('summary', L('Print options') + count);
+    this.pages.placeholder = L('All pages');
     this.pages.setAttribute(
       'aria-invalid',
       String(optionsError?.key === 'pages-form' || optionsError?.key === 'beyond'),
@@ -168,19 +166,21 @@ export class FileCard {
 
   private describePhase(): string {
     const { phase, progress, needsApproval, format } = this.file;
-    if (needsApproval) return this.texts.text('proof');
-    if (phase === 'checking' && format !== 'pdf') return this.texts.text('converting');
-    if (phase === 'waiting' || phase === 'checking') return this.texts.text(phase);
-    const part = new Intl.NumberFormat(this.texts.language, { style: 'percent' }).format(progress);
-    return phase === 'sending' ? this.texts.text('sending', { part }) : '';
+    if (needsApproval) return L('This is how it will look on A4.');
+    if (phase === 'checking' && format !== 'pdf') return L('Preparing the preview…');
+    if (phase === 'checking') return L('Checking your file…');
+    if (phase === 'waiting') return L('Waiting to upload');
+    const percent = new Intl.NumberFormat(getLanguage(), { style: 'percent' }).format(progress);
+    return phase === 'sending' ? L('Uploading… {percent}', { percent }) : '';
   }
 
   private describeExpiry(): string {
     const { expiresAt } = this.file;
     if (expiresAt === null) return '';
-    if (expiresAt <= Date.now()) return this.texts.text('expired');
-    const time = formatTimeUntil(expiresAt, Date.now(), this.texts.language);
-    return this.texts.text('expires', { time, moment: this.texts.formatDateTime(new Date(expiresAt)) });
+    if (expiresAt <= Date.now()) return L('This file has expired.');
+    const relativeTime = formatTimeUntil(expiresAt, Date.now(), getLanguage());
+    const date = formatDateTime(new Date(expiresAt));
+    return L('Expires {relativeTime} ({date})', { relativeTime, date });
   }
 
   private async copy(): Promise<void> {
@@ -199,9 +199,9 @@ export class FileCard {
   }
 
   private async share(): Promise<void> {
-    const values = { name: this.file.name, pin: this.file.pin ?? '' };
+    const text = L('{name}: PIN {pin}', { name: this.file.name, pin: this.file.pin ?? '' });
     try {
-      await navigator.share({ text: this.texts.text('share-text', values) });
+      await navigator.share({ text });
     } catch {
       // The user dismissed the share sheet.
     }
@@ -209,19 +209,9 @@ export class FileCard {
 
   private remove(): void {
     if (this.file.phase !== 'ready' || this.file.needsApproval) this.file.stop();
-    else if (window.confirm(this.texts.text('remove-sure', { name: this.file.name })))
+    else if (window.confirm(L('Delete “{name}”? Its PIN will stop working.', { name: this.file.name })))
       void this.file.remove();
   }
-}
-
-/** Describes a job's state as reported by the terminal. */
-export function describeJob({ state, sheet, of, ...job }: Job, texts: PrintTexts): string {
-  const terminal = job.terminal ?? texts.text('a-terminal');
-  const reason = job.reason ? describeReason(job.reason, texts.language) : null;
-  if (state === 'printing' && sheet !== null && of !== null)
-    return texts.text('state-sheet', { terminal, sheet, of });
-  if (state === 'failed' && reason) return texts.text('state-failed-reason', { terminal, reason });
-  return texts.text(`state-${state}`, { terminal, reason: reason ?? texts.text('reason-none') });
 }
 
 /** Formats the time until expiry in minutes, hours or days, such as "in 6 days". */

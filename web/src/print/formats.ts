@@ -13,7 +13,7 @@ export const allFormats = ['pdf', ...photoFormats, 'docx', 'odt', 'xlsx', 'ods',
 export const isPhoto = (format: string | null): boolean => photoFormats.includes(format ?? '');
 
 /** Returns the extensions and MIME types for a file picker or share target. */
-export const acceptedTypes = (formats: readonly string[]): string[] =>
+export const getAcceptedTypes = (formats: readonly string[]): string[] =>
   formats.flatMap((format) => [
     ...(extensions[format] ?? [format]).map((extension) => `.${extension}`),
     ...getMimeTypes(format),
@@ -30,7 +30,7 @@ export function detectFormat(
   formats: readonly string[],
 ): string | null {
   const hints = [file.type, /\.[^.]*$/.exec(file.name.toLowerCase())?.[0]];
-  return formats.find((format) => acceptedTypes([format]).some((type) => hints.includes(type))) ?? null;
+  return formats.find((format) => getAcceptedTypes([format]).some((type) => hints.includes(type))) ?? null;
 }
 
 export const joinFormatNames = (formats: readonly string[]): string => formats.join(', ').toUpperCase();

@@ -1,24 +1,25 @@
-import { savePrintLanguage, getPreferredPrintLanguage } from '../i18n/preference';
+import catalogs from 'virtual:catalogs/print';
+import { getLanguage, getLocale, L, N, P } from '../i18n';
+import { setUpLanguage } from '../i18n/page';
 import type { PrintConfiguration } from '../printing/jobs';
 import { takeSharedFiles } from '../shared/shared-files';
 import { retryUntilOk } from '../ui/ask';
 import { byId, create, setText } from '../ui/dom';
 import { offerInstallWhenAvailable } from '../ui/installable';
-import { PageTexts, setUpLocalisedPage } from '../ui/page-texts';
-import { getLimitPlaceholders, PrintApi, createProblem, toProblem, type Owner, type Problem } from './api';
-import { claimTerminal, getCurrentClaim, setClaim } from './claim';
+import { clearDeviceStorage, loadMyFiles, loadOwner, rememberOwner } from './device-storage';
 import { FileCard } from './file-card';
-import { acceptedTypes } from './formats';
-import { forgetAll, loadMyFiles, loadOwner, rememberOwner } from './my-files';
+import { getAcceptedTypes, joinFormatNames } from './formats';
+import { PrintApi, type Owner } from './print-api';
 import { parseQrTokenFromHash, PrintDialog } from './print-dialog';
-import { PrinterPanel } from './printer';
+import { PrinterPanel } from './printer-panel';
+import { describeProblem, type Problem, type ProblemKey } from './problem-messages';
+import { createProblem, toMegabytes, toProblem } from './problems';
 import { SentFile, type PrintService } from './sent-file';
-import { words, type TextKey } from './texts';
+import { claimTerminal, getCurrentClaim, setClaim, type Claim } from './terminal-claim';
 
 const retryDelayMs = 5_000;
 const maxFilesPerJob = 10;
 
-const texts = new PageTexts(getPreferredPrintLanguage(), words);
 let owner = loadOwner();
 let limits: PrintConfiguration | null = null;
 let cards: readonly FileCard[] = [];
@@ -33,11 +34,34 @@ function show(): void {
   byId('owner').hidden = owner !== null;
   byId('known-owner').hidden = owner === null;
   if (owner) setText(byId('owner-name'), `${owner.surname} · ${owner.number}`);
-  if (limits) setText(byId('limits'), texts.text('limits', getLimitPlaceholders(limits)));
+  if (limits) setText(byId('limits'), describeLimits(limits));
   printer?.show();
   showClaim();
   for (const card of cards) card.show();
   showSelection();
+}
+
+function describeLimits(configuration: PrintConfiguration): string {
+  const formats = joinFormatNames(configuration.formats);
+  const size = toMegabytes(configuration.maxSize);
+  return N(
+    '{formats}: up to {size} MB and {count} sheet',
+    '{formats}: up to {size} MB and {count} sheets',
+    configuration.maxSheets,
+    { formats, size },
+  );
+}
+
+function describeClaim({ terminal, expiresAt }: Claim): string {
+  const time = new Date(expiresAt).toLocaleTimeString(getLocale(), { timeStyle: 'short' });
+  if (!terminal)
+    return L('Connected to the print terminal. Choose your files and select “Print now” by {time}.', {
+      time,
+    });
+  return L('Connected to {terminal}. Choose your files and select “Print now” by {time}.', {
+    terminal,
+    time,
+  });
 }
 
 function showClaim(): void {
@@ -45,14 +69,12 @@ function showClaim(): void {
   byId('linked').hidden = claim === null;
   window.clearTimeout(claimTimer);
   if (!claim) return;
-  const terminal = claim.terminal ?? texts.text('a-terminal');
-  const time = new Date(claim.expiresAt).toLocaleTimeString(texts.locale, { timeStyle: 'short' });
-  setText(byId('linked'), texts.text('link-ready', { terminal, time }));
+  setText(byId('linked'), describeClaim(claim));
   claimTimer = window.setTimeout(showClaim, claim.expiresAt - Date.now());
 }
 
 function showProblem(id: string, shown: Problem | null): void {
-  setText(byId(id), shown ? texts.text(shown.key, shown.values) : '');
+  setText(byId(id), describeProblem(shown));
 }
 
 async function claimTerminalFromLink(service: PrintService): Promise<void> {
@@ -71,8 +93,11 @@ function showSelection(): void {
   byId('no-files').hidden = cards.length > 0;
   byId('selection').hidden = files.length === 0;
   const sheets = files.reduce((sum, file) => sum + (file.sheets ?? 0), 0);
-  const values = { files: texts.formatNumber(files.length), sheets: texts.formatNumber(sheets) };
-  setText(byId('selection-words'), texts.text('selection', values));
+  const lines = [
+    N('{count} file', '{count} files', files.length),
+    N('{count} sheet', '{count} sheets', sheets),
+  ];
+  setText(byId('selection-words'), lines.join('\n'));
 }
 
 function readOwnerForm(): Owner | null {
@@ -98,7 +123,7 @@ function createService(configuration: PrintConfiguration): PrintService {
 }
 
 function addCard(file: SentFile, isNew: boolean): void {
-  const card = new FileCard(file, texts, () => enqueueUpload(file));
+  const card = new FileCard(file, () => enqueueUpload(file));
   let { phase } = file;
   file.onChange = () => {
     if (file.phase === 'removed') {
@@ -119,13 +144,13 @@ function addCard(file: SentFile, isNew: boolean): void {
 }
 
 /** Shows the form for the member's surname and number, with a message that says why they are needed. */
-function promptForOwner(messageKey: TextKey): void {
+function promptForOwner(reason: ProblemKey): void {
   if (owner) {
     getInput('surname').value = owner.surname;
     getInput('number').value = owner.number;
   }
   owner = null;
-  setText(byId('owner-problem'), texts.text(messageKey));
+  showProblem('owner-problem', createProblem(reason));
   show();
 }
 
@@ -134,7 +159,7 @@ function enqueueUpload(file: SentFile): void {
 }
 
 /** Retries the files that failed for one of these reasons, after the current upload completes. */
-function retryUploads(...reasons: readonly TextKey[]): void {
+function retryUploads(...reasons: readonly ProblemKey[]): void {
   uploadQueue = uploadQueue.then(async () => {
     for (const { file } of cards) {
       if (file.phase !== 'refused' || !reasons.some((reason) => reason === file.problem?.key)) continue;
@@ -162,7 +187,7 @@ function addFiles(service: PrintService, files: readonly File[]): void {
 
 async function print(service: PrintService, code: string): Promise<Problem | null> {
   const files = getSelectedFiles();
-  if (files.length > maxFilesPerJob) return createProblem('too-many-files');
+  if (files.length > maxFilesPerJob) return createProblem('too-many-files', { files: maxFilesPerJob });
   for (const file of files) {
     if (!(await file.save())) return file.problem;
   }
@@ -191,9 +216,9 @@ async function printNow(service: PrintService, dialog: PrintDialog): Promise<voi
 }
 
 function addEventListeners(service: PrintService): void {
-  const dialog = new PrintDialog(service.limits.qrTokenPrefix, texts, (code) => print(service, code));
+  const dialog = new PrintDialog(service.limits.qrTokenPrefix, (code) => print(service, code));
   const picker = getInput('picker');
-  picker.accept = acceptedTypes(service.limits.formats).join();
+  picker.accept = getAcceptedTypes(service.limits.formats).join();
   picker.disabled = false;
   picker.addEventListener('change', () => {
     addFiles(service, [...(picker.files ?? [])]);
@@ -236,26 +261,23 @@ async function refreshAll(): Promise<void> {
 }
 
 function createPrinterPanel(service: PrintService): PrinterPanel {
-  return new PrinterPanel(
-    {
-      ...service,
-      promptForOwner: (messageKey) => {
-        promptForOwner(messageKey);
-        getInput('surname').focus();
-      },
-      add: (pin, name) => {
-        const file = SentFile.fromExistingPin(service, { pin, name, expiresAt: null });
-        addCard(file, true);
-        void file.refresh();
-      },
+  return new PrinterPanel({
+    ...service,
+    promptForOwner: (reason) => {
+      promptForOwner(reason);
+      getInput('surname').focus();
     },
-    texts,
-  );
+    add: (pin, name) => {
+      const file = SentFile.fromExistingPin(service, { pin, name, expiresAt: null });
+      addCard(file, true);
+      void file.refresh();
+    },
+  });
 }
 
 async function initialise(): Promise<void> {
   limits = await retryUntilOk<PrintConfiguration>('/api/print/configuration', retryDelayMs, (isAnswered) =>
-    setText(byId('page-problem'), isAnswered ? '' : texts.text('no-configuration')),
+    setText(byId('page-problem'), isAnswered ? '' : L('Cannot connect to the print service. Retrying…')),
   );
   const service = createService(limits);
   addEventListeners(service);
@@ -266,7 +288,8 @@ async function initialise(): Promise<void> {
   show();
   // Add the files that another app shared with this page. If the browser blocks storage, there are none.
   addFiles(service, await takeSharedFiles().catch(() => []));
-  if (location.hash === '#share-lost') setText(byId('page-problem'), texts.text('share-lost'));
+  if (location.hash === '#share-lost')
+    setText(byId('page-problem'), L('The shared file could not be received. Choose it here instead.'));
   await refreshAll();
 }
 
@@ -286,25 +309,36 @@ async function setUpApp(): Promise<void> {
 
 /** Sets the title and the manifest, so that the app is installed under its localised name. */
 function localiseApp(): void {
-  document.title = `Actors · ${texts.text('title')}`;
+  const appName = P('app name', 'Print');
+  setText(byId('title'), appName);
+  document.title = `Actors · ${appName}`;
   const link = document.querySelector<HTMLLinkElement>('link[rel=manifest]') ?? create('link', '');
   link.rel = 'manifest';
-  link.href = `/print.${texts.language}.webmanifest`;
+  link.href = `/print.${getLanguage()}.webmanifest`;
   document.head.append(link);
 }
 
-byId('forget').addEventListener('click', () => {
-  if (!window.confirm(texts.text('forget-sure'))) return;
-  forgetAll();
-  // Delete the saved data again when the page unloads, because a request still in progress may save more.
-  window.addEventListener('pagehide', forgetAll);
-  location.reload();
-});
-byId('owner').addEventListener('submit', (event) => event.preventDefault());
-setUpLocalisedPage(texts, savePrintLanguage, () => {
+await setUpLanguage(catalogs, () => {
   localiseApp();
   show();
 });
+byId('forget').addEventListener('click', () => {
+  if (
+    !window.confirm(
+      L(
+        'Clear your details and file list from this device? Your files can still be printed until they expire, so write down any PINs you need.',
+      ),
+    )
+  )
+    return;
+  clearDeviceStorage();
+  // Delete the saved data again when the page unloads, because a request still in progress may save more.
+  window.addEventListener('pagehide', clearDeviceStorage);
+  location.reload();
+});
+byId('owner').addEventListener('submit', (event) => event.preventDefault());
+localiseApp();
+show();
 // A failure is not fatal, because only receiving shared files needs the service worker.
 setUpApp().catch(console.warn);
 void initialise();

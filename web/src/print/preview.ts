@@ -1,9 +1,9 @@
 import type { PDFDocumentProxy } from 'pdfjs-dist';
+import { L } from '../i18n';
 import { expandPageRange } from '../printing/pages';
 import { openPdf, renderPage } from '../printing/pdf';
 import { button, create, setText } from '../ui/dom';
 import type { SentFile } from './sent-file';
-import type { PrintTexts } from './texts';
 
 const thumbnailsPerView = 12;
 const thumbnailDpi = 22;
@@ -26,7 +26,6 @@ export class Preview {
   constructor(
     card: HTMLElement,
     private readonly file: SentFile,
-    private readonly texts: PrintTexts,
   ) {
     const findElement = (selector: string) => card.querySelector<HTMLElement>(selector)!;
     this.help = findElement('.preview-help');
@@ -49,9 +48,13 @@ export class Preview {
   }
 
   show(): void {
-    const { texts } = this;
     const count = this.pdf?.numPages ?? 0;
-    setText(this.help, texts.text(this.hasFailed ? 'preview-failed' : 'preview-help'));
+    setText(
+      this.help,
+      this.hasFailed
+        ? L('No preview is available, but you can still print this file.')
+        : L('Tap a page to include or exclude it.'),
+    );
     this.help.hidden = !this.hasFailed && count < 2;
     this.previousButton.hidden = this.firstPage === 1;
     this.nextButton.hidden = this.firstPage + thumbnailsPerView > count;
@@ -59,7 +62,7 @@ export class Preview {
     for (const thumbnail of this.grid.querySelectorAll<HTMLButtonElement>('button')) {
       const page = Number(thumbnail.value);
       thumbnail.setAttribute('aria-pressed', String(chosen.includes(page)));
-      thumbnail.setAttribute('aria-label', texts.text('page', { page }));
+      thumbnail.setAttribute('aria-label', L('Page {page}', { page }));
     }
   }
 

@@ -1,14 +1,22 @@
+import type { CameraErrorKind } from '../camera/camera';
+import { L } from '../i18n';
 import { byId, setText } from '../ui/dom';
-import type { Problem } from './api';
-import type { Scanner } from './scanner';
-import type { PrintTexts } from './texts';
+import type { CodeScanner } from './code-scanner';
+import { describeProblem, type Problem } from './problem-messages';
+
+const cameraErrors: Readonly<Record<CameraErrorKind, () => string>> = {
+  denied: () => L('Camera access is blocked. Allow it in your browser settings or enter the code.'),
+  missing: () => L('No camera found. Enter the code instead.'),
+  busy: () => L('Another app is using the camera. Close it or enter the code.'),
+  failed: () => L('The camera could not start. Enter the code instead.'),
+};
 
 /** Prompts the user to scan or type the terminal's code. */
 export class PrintDialog {
   private readonly dialog = byId<HTMLDialogElement>('print-dialog');
   private readonly code = byId<HTMLInputElement>('code');
   private isBusy = false;
-  private scanner: Scanner | null = null;
+  private scanner: CodeScanner | null = null;
   /** Counts camera stops. If it changes while the camera is starting, the camera is turned off again. */
   private cameraGeneration = 0;
 
@@ -18,13 +26,12 @@ export class PrintDialog {
    */
   constructor(
     private readonly prefix: string,
-    private readonly texts: PrintTexts,
     private readonly print: (code: string) => Promise<Problem | null>,
   ) {
     byId('print-form').addEventListener('submit', (event) => {
       event.preventDefault();
       const code = normaliseCode(this.code.value, this.prefix);
-      if (code === '') this.showProblem(this.texts.text('code-missing'));
+      if (code === '') this.showProblem(L('Scan or enter the terminal’s code.'));
       else void this.send(code);
     });
     byId('print-close').addEventListener('click', () => this.dialog.close());
@@ -47,7 +54,7 @@ export class PrintDialog {
     this.stopCamera();
     const { cameraGeneration } = this;
     this.showCamera(true, '');
-    const { startScanner: scan } = await import('./scanner');
+    const { startCodeScanner: scan } = await import('./code-scanner');
     const onCode = (text: string) => void this.send(text);
     const result = await scan(byId<HTMLVideoElement>('video'), onCode, () => this.stopCamera('failed'));
     const isStillNeeded = cameraGeneration === this.cameraGeneration;
@@ -59,17 +66,20 @@ export class PrintDialog {
     }
   }
 
-  private stopCamera(error?: 'denied' | 'missing' | 'busy' | 'failed'): void {
+  private stopCamera(error?: CameraErrorKind): void {
     this.cameraGeneration++;
     this.scanner?.stop();
     this.scanner = null;
-    this.showCamera(false, error ? this.texts.text(`camera-${error}`) : '');
+    this.showCamera(false, error ? cameraErrors[error]() : '');
   }
 
   private showCamera(isOn: boolean, error: string): void {
     byId('scan').hidden = !isOn;
     setText(byId('camera-problem'), error);
-    setText(byId('code-label'), this.texts.text(isOn ? 'code' : 'code-only'));
+    setText(
+      byId('code-label'),
+      isOn ? L('Or enter the code shown below it') : L('Enter the code shown below the terminal’s QR code'),
+    );
   }
 
   private async send(code: string): Promise<void> {
@@ -78,7 +88,7 @@ export class PrintDialog {
     this.showProblem('');
     const problem = await this.print(code);
     this.isBusy = false;
-    if (problem) this.showProblem(this.texts.text(problem.key, problem.values));
+    if (problem) this.showProblem(describeProblem(problem));
     else this.dialog.close();
   }
 

@@ -1,19 +1,11 @@
-import { isInProgress, type Job, type PrintConfiguration } from '../printing/jobs';
+import { isJobInProgress, type Job, type PrintConfiguration } from '../printing/jobs';
 import { expandPageRange, countSheets, type PrintOptions } from '../printing/pages';
 import type { ApiResult } from '../ui/ask';
-import {
-  isUploadedAlready,
-  getLimitPlaceholders,
-  createProblem,
-  toProblem,
-  type Operation,
-  type Owner,
-  type PrintApi,
-  type PrintFile,
-  type Problem,
-} from './api';
+import { forgetFile, rememberFile, type MyFile } from './device-storage';
 import { detectFormat } from './formats';
-import { forgetFile, rememberFile, type MyFile } from './my-files';
+import { isFileAlreadyUploaded, type Owner, type PrintApi, type PrintFile } from './print-api';
+import type { Problem, ProblemKey } from './problem-messages';
+import { createProblem, getLimitValues, toProblem, type Operation } from './problems';
 
 /** The services shared by all files on the page. */
 export interface PrintService {
@@ -25,9 +17,9 @@ export interface PrintService {
   isHidden(): boolean;
 }
 
-export type Phase = 'waiting' | 'sending' | 'checking' | 'refused' | 'ready' | 'removed';
+export type FilePhase = 'waiting' | 'sending' | 'checking' | 'refused' | 'ready' | 'removed';
 
-const retryableProblemKeys: readonly string[] = [
+const retryableProblemKeys: readonly ProblemKey[] = [
   'offline',
   'wait',
   'busy',
@@ -46,14 +38,14 @@ export function getPollIntervalMs(job: Job | null, isHidden: boolean): number | 
   if (isHidden) return null;
   // Poll every second while the job is queued or printing. Do not do so in the `taken` state, which never
   // ends if the terminal does not report progress.
-  if (isInProgress(job) && job?.state !== 'taken') return 1_000;
+  if (isJobInProgress(job) && job?.state !== 'taken') return 1_000;
   // Otherwise poll slowly, because the user may type the PIN at a terminal at any time.
   return job?.state === 'done' ? 15_000 : 3_000;
 }
 
 /** Tracks one file from selection through upload and printing until it is deleted. */
 export class SentFile {
-  phase: Phase;
+  phase: FilePhase;
   /** The upload progress, from 0 to 1. */
   progress = 0;
   problem: Problem | null = null;
@@ -147,7 +139,7 @@ export class SentFile {
       this.format === 'pdf' ? null : { fill: this.fill },
     );
     if (signal.aborted) return;
-    if (result.kind !== 'ok' && !isUploadedAlready(result))
+    if (result.kind !== 'ok' && !isFileAlreadyUploaded(result))
       return this.setPhase('refused', this.toProblem('upload', result));
     this.needsApproval = this.format !== 'pdf';
     this.isSelected = !this.needsApproval;
@@ -296,8 +288,8 @@ export class SentFile {
 
   private validate(file: File): Problem | null {
     const { limits } = this.service;
-    if (this.format === null) return createProblem('wrong-format', getLimitPlaceholders(limits));
-    if (file.size > limits.maxSize) return createProblem('too-large', getLimitPlaceholders(limits));
+    if (this.format === null) return createProblem('wrong-format', getLimitValues(limits));
+    if (file.size > limits.maxSize) return createProblem('too-large', getLimitValues(limits));
     if (file.size === 0) return createProblem(this.format === 'pdf' ? 'corrupted' : 'not-converted');
     return this.optionsError;
   }
@@ -311,7 +303,7 @@ export class SentFile {
     return toProblem(operation, result, this.service.limits, this.pageCount);
   }
 
-  private setPhase(phase: Phase, reason: Problem | null = null): void {
+  private setPhase(phase: FilePhase, reason: Problem | null = null): void {
     if (this.isRemoved()) return;
     this.phase = phase;
     this.showProblem(reason);

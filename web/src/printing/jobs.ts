@@ -13,7 +13,7 @@ export interface Job {
 }
 
 /** Returns whether a job has not reached a final state. */
-export function isInProgress(job: Job | null): boolean {
+export function isJobInProgress(job: Job | null): boolean {
   return job !== null && !['done', 'failed', 'unknown', 'cancelled'].includes(job.state);
 }
 

@@ -1,28 +1,29 @@
-import type { PrintLanguage } from '../i18n/preference';
-import { createDictionaries } from '../ui/page-texts';
+import { L } from '../i18n';
 
-/** The localised reasons that terminals report for a stopped or failed job. */
-const reasons = createDictionaries(['ru', 'fr', 'en'], {
-  'paper-out': ['кончилась бумага', 'plus de papier', 'no paper'],
-  'paper-jam': ['застряла бумага', 'bourrage papier', 'paper jam'],
-  'toner-out': ['кончился тонер', 'plus de toner', 'no toner'],
-  'cover-open': ['открыта крышка', 'capot ouvert', 'its cover is open'],
-  offline: ['принтер выключен', 'imprimante éteinte', 'the printer is off'],
-  'no-answer': ['принтер не отвечает', 'l’imprimante ne répond pas', 'the printer does not answer'],
-  'not-taken': ['принтер не принял задание', 'l’imprimante l’a refusé', 'the printer did not take it'],
-  'file-missing': [
-    'файл не удалось получить',
-    'le fichier n’a pas pu être récupéré',
-    'the file could not be fetched',
-  ],
-  'file-unreadable': ['файл не читается', 'le fichier est illisible', 'the file could not be read'],
-  'pages-missing': [
-    'в файле нет таких страниц',
-    'le fichier n’a pas ces pages',
-    'the file does not have these pages',
-  ],
-});
-
-/** Translates the reason for a stopped or failed job. Returns an unknown reason unchanged. */
-export const describeReason = (reason: string, language: PrintLanguage): string =>
-  (reasons[language] as Readonly<Record<string, string>>)[reason] ?? reason;
+/** Returns a sentence that explains why a job stopped or failed. An unknown reason is quoted as it was reported. */
+export function describeReason(reason: string): string {
+  switch (reason) {
+    case 'paper-out':
+      return L('The printer is out of paper.');
+    case 'paper-jam':
+      return L('The printer has a paper jam.');
+    case 'toner-out':
+      return L('The printer is out of toner.');
+    case 'cover-open':
+      return L('The printer cover is open.');
+    case 'offline':
+      return L('The printer is offline.');
+    case 'no-answer':
+      return L('The printer is not responding.');
+    case 'not-taken':
+      return L('The printer rejected the job.');
+    case 'file-missing':
+      return L('The terminal could not download the file.');
+    case 'file-unreadable':
+      return L('The terminal could not read the file.');
+    case 'pages-missing':
+      return L('The selected pages are not in the file.');
+    default:
+      return L('The terminal reported an error ({reason}).', { reason });
+  }
+}

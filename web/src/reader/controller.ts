@@ -1,19 +1,25 @@
+import { L } from '../i18n';
 import { byId } from '../ui/dom';
 import { requestBackgroundSync } from '../ui/worker';
-import { ScanResultView, isAcceptedScan, LastScanView } from './answer-view';
+import { CameraView } from './camera-view';
+import { CounterView } from './counter-view';
 import type { DoorsView } from './doors-view';
+import { describeApiError } from './error-messages';
 import { playFeedback, unlockSound } from './feedback';
-import { isAcceptedWithIncompleteData, type ScanResult } from './judge';
-import { KioskMode } from './kiosk';
-import { notices, translator } from './messages';
-import { ReviewList } from './review';
+import { listenToKeyboardScanner } from './keyboard-scanner';
+import { KioskMode } from './kiosk-mode';
+import { LastScanView } from './last-scan-view';
+import { notices, showDatabaseNotice } from './notices';
+import { ReviewList } from './review-list';
+import { isAcceptedScan, isAcceptedWithIncompleteData, type ScanResult } from './scan-evaluator';
+import { ScanResultView } from './scan-result-view';
 import { ScanService } from './scan-service';
-import { listenToShortCodes, listenToTabs, SearchPanel } from './search';
+import { SearchPanel } from './search-panel';
 import type { Session, SessionSnapshot } from './session';
-import { CameraView } from './stage';
-import { CounterView, StatusBar } from './status';
+import { listenToShortCodes } from './short-code-form';
+import { StatusBar } from './status-bar';
 import { checkEviction, warnIfAtRisk } from './storage';
-import { listenToKeyboardScanner } from './wedge';
+import { listenToTabs } from './tabs';
 
 const tickMs = 1_000;
 const undoNoticeMs = 4_000;
@@ -115,14 +121,13 @@ export class Controller {
       notices.hide('database');
       this.reviews.scheduleRefresh();
       this.search.refresh();
-      if (cursor.refusal)
-        notices.show('refused', { values: { reason: translator.describeApiError(cursor.refusal) } });
+      if (cursor.refusal) showUploadRefusedNotice(cursor.refusal.code);
       else notices.hide('refused');
       await warnIfAtRisk(pending);
       await this.scans.recheck();
     } catch (error) {
       console.error(error);
-      notices.show('database');
+      showDatabaseNotice();
     } finally {
       this.isRefreshing = false;
     }
@@ -134,8 +139,7 @@ export class Controller {
 
   /** Renders the page again after a language change. */
   renderAfterLanguageChange(): void {
-    for (const part of [this.cameraView, this.kiosk, this.lastScan, notices, this.reviews, this])
-      part.render();
+    for (const part of [this.cameraView, this.kiosk, this.lastScan, this.reviews, this]) part.render();
     this.search.refresh();
   }
 
@@ -209,8 +213,14 @@ export class Controller {
   private async undo(event: string): Promise<void> {
     await this.session.undo(event);
     this.lastScan.forget();
-    notices.show('undone');
+    notices.show('undone', { text: () => L('Scan undone.') });
     self.setTimeout(() => notices.hide('undone'), undoNoticeMs);
     await this.refresh();
   }
+}
+
+function showUploadRefusedNotice(code: string): void {
+  notices.show('refused', {
+    text: () => `${L('Scans cannot sync, but are saved on this device.')} ${describeApiError(code)}`,
+  });
 }

@@ -1,10 +1,11 @@
+import { getLanguage, L, N } from '../i18n';
 import type { Door } from '../peers/doors';
 import { byId, create, setText } from '../ui/dom';
-import { translator } from './messages';
+import type { CameraView } from './camera-view';
 import { Pairing } from './pairing';
 import { Peers } from './peers';
 import type { Session } from './session';
-import type { CameraView } from './stage';
+import { formatAgo } from './time-format';
 
 /** The number of doors on the main screen. The dialog lists all of them. */
 const maxVisibleDoors = 3;
@@ -84,17 +85,23 @@ export class DoorsView {
     byId('doors-connect').hidden = !isIsolated && !(canLink && isOffline && hasUnreachableDoor);
     byId('doors-add').hidden = !canLink;
     byId('doors-advice').hidden = !isIsolated;
-    setText(byId('doors-advice'), translator.text(doors.length > 0 ? 'doors.advice' : 'doors.advice-alone'));
+    const advice =
+      doors.length > 0
+        ? L('No internet. Connect to the other door to catch tickets used twice.')
+        : L('No internet. If there is another door, connect to it to catch tickets used twice.');
+    setText(byId('doors-advice'), advice);
     const lines = doors
       .slice(0, maxVisibleDoors)
-      .map((door) => ({ way: door.way, text: this.describeDoor(door, 'doors') }));
+      .map((door) => ({ way: door.way, text: this.summariseDoor(door) }));
     const hiddenCount = doors.length - lines.length;
-    const json = JSON.stringify([lines, hiddenCount, translator.language]);
+    const json = JSON.stringify([lines, hiddenCount, getLanguage()]);
     if (json !== this.lastRenderedJson) {
       this.lastRenderedJson = json;
       byId('doors-lines').replaceChildren(
         ...lines.map(({ way, text }) => setWayAttribute(create('span', 'door', text), way)),
-        ...(hiddenCount > 0 ? [create('span', '', translator.plural('doors.more', hiddenCount))] : []),
+        ...(hiddenCount > 0
+          ? [create('span', '', N('{count} more door', '{count} more doors', hiddenCount))]
+          : []),
       );
     }
     if (this.dialog.open) this.renderDialog();
@@ -104,17 +111,50 @@ export class DoorsView {
   private renderDialog(): void {
     const rows = this.doors.flatMap((door) => [
       create('dt', '', door.name),
-      setWayAttribute(create('dd', 'door', this.describeDoor(door, 'doors.long')), door.way),
+      setWayAttribute(create('dd', 'door', this.describeDoor(door)), door.way),
     ]);
     byId('doors-rows').replaceChildren(...rows);
-    setText(byId('doors-text'), translator.text(rows.length > 0 ? 'doors.text' : 'counter.reader-none'));
+    const explanation =
+      rows.length > 0
+        ? L(
+            'Connected phones share their scans, even without internet. Keep this page open and the screen on.',
+          )
+        : L('No other scanners yet.');
+    setText(byId('doors-text'), explanation);
   }
 
-  private describeDoor(door: Door, texts: 'doors' | 'doors.long'): string {
-    return translator.text(`${texts}.${door.way}`, {
-      name: door.name,
-      ago: translator.formatAgo(Math.max(0, this.session.now - door.knownAt)),
-    });
+  /** Returns the door's line on the main screen. */
+  private summariseDoor({ way, name, knownAt }: Door): string {
+    const ago = formatAgo(Math.max(0, this.session.now - knownAt));
+    switch (way) {
+      case 'linked':
+        return L('Connected to {name}', { name });
+      case 'broken':
+        return L('{name}: out of range ({ago}). Reconnecting…', { name, ago });
+      case 'relayed':
+        return L('{name}: via another phone, {ago}', { name, ago });
+      case 'server':
+        return L('{name}: online', { name });
+      case 'silent':
+        return L('{name}: last contact {ago}', { name, ago });
+    }
+  }
+
+  /** Returns the door's explanation in the details dialog. */
+  private describeDoor({ way, knownAt }: Door): string {
+    const ago = formatAgo(Math.max(0, this.session.now - knownAt));
+    switch (way) {
+      case 'linked':
+        return L('Connected directly. Scans arrive instantly, even without internet.');
+      case 'broken':
+        return L('Out of range. Last contact {ago}. If this continues, connect the phones again.', { ago });
+      case 'relayed':
+        return L('Scans arrive through another phone. Last contact {ago}.', { ago });
+      case 'server':
+        return L('Scans arrive over the internet only. Last contact {ago}.', { ago });
+      case 'silent':
+        return L('Last contact {ago}. Newer scans have not reached this phone.', { ago });
+    }
   }
 }
 

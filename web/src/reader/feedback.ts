@@ -1,4 +1,4 @@
-import type { ScanResult } from './judge';
+import type { ScanResult } from './scan-evaluator';
 import { localData } from '../ui/site-data';
 
 const storageKey = 'actors.sound';

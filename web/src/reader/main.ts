@@ -1,42 +1,42 @@
+import catalogs from 'virtual:catalogs/scanner';
 import wasmUrl from 'zxing-wasm/reader/zxing_reader.wasm?url';
 import decoderUrl from '../camera/zxing.worker.ts?worker&url';
-import { saveLanguage, getPreferredLanguage } from '../i18n';
+import { L } from '../i18n';
+import { setUpLanguage } from '../i18n/page';
 import { parseReaderPath } from '../shared/bridge';
 import { getValidityAt } from '../shared/certificate';
 import { onDatabaseTrouble, openDatabase, type StoredReader } from '../shared/database';
 import { countPending } from '../shared/tally';
-import { byId, create } from '../ui/dom';
+import { create } from '../ui/dom';
 import { registerWorker } from '../ui/worker';
 import { Controller } from './controller';
-import { notices, offerInstallation, StartScreen, setLanguage, translator } from './messages';
+import { notices, offerInstallation, showDatabaseNotice, showDismissibleNotice } from './notices';
 import { openReader, Session } from './session';
+import { StartScreen } from './start-screen';
 import { openStorage } from './storage';
 
 const offlineReadyNoticeMs = 8_000;
 const retryMs = 5_000;
 
-setLanguage(getPreferredLanguage());
 const startScreen = new StartScreen();
 let session: Session | null = null;
 let controller: Controller | null = null;
 
 function main(): void {
-  byId('language').addEventListener('click', switchLanguage);
-  byId('opening-language').addEventListener('click', switchLanguage);
   const address = parseReaderPath(location.pathname);
   if (!address) {
-    startScreen.show('unknown');
+    startScreen.show({ kind: 'unknown' });
   } else if (!self.isSecureContext) {
-    startScreen.show('insecure');
+    startScreen.show({ kind: 'insecure' });
   } else {
-    startScreen.show('loading');
+    startScreen.show({ kind: 'loading' });
     const manifest = create('link', '');
     manifest.rel = 'manifest';
     manifest.href = `/qrcode/${encodeURIComponent(address.campaign)}/reader/${address.reader}/manifest.webmanifest`;
     document.head.append(manifest);
     offerInstallation();
     onDatabaseTrouble((trouble) => {
-      if (trouble === 'blocked') notices.show('database');
+      if (trouble === 'blocked') showDatabaseNotice();
       else void controller?.refresh();
     });
     void open(address.reader);
@@ -44,22 +44,22 @@ function main(): void {
   }
 }
 
-function switchLanguage(): void {
-  const language = translator.language === 'fr' ? 'en' : 'fr';
-  saveLanguage(language);
-  setLanguage(language);
+function onLanguageChanged(): void {
   startScreen.render();
+  notices.render();
   controller?.renderAfterLanguageChange();
 }
 
 function onOfflineReady(): void {
-  const hide = () => notices.hide('offline-ready');
-  self.setTimeout(hide, offlineReadyNoticeMs);
-  notices.show('offline-ready', { actions: [['notice.understood', hide]] });
+  self.setTimeout(() => notices.hide('offline-ready'), offlineReadyNoticeMs);
+  showDismissibleNotice('offline-ready', () => L('This scanner now works offline.'));
 }
 
 function onUpdate(apply: () => void): void {
-  notices.show('update', { actions: [['notice.update-action', apply]] });
+  notices.show('update', {
+    text: () => L('Update available. Reload when there is no queue.'),
+    actions: [[() => L('Reload'), apply]],
+  });
 }
 
 /** Opens the reader from the stored configuration, if any, and then refreshes it from the API. */
@@ -73,7 +73,7 @@ async function open(uuid: string): Promise<void> {
     else waitForNetwork(uuid);
   } catch (error) {
     console.error(error);
-    startScreen.show('storage');
+    startScreen.show({ kind: 'storage' });
   }
 }
 
@@ -105,7 +105,7 @@ async function onSessionChanged(): Promise<void> {
   if (validity !== 'valid') {
     controller.suspend();
     const time = validity === 'expired' ? reader.validityEnd : reader.validityStart;
-    startScreen.show(validity, { time: translator.formatTime(time!) }, await countUnsent(reader.uuid));
+    startScreen.show({ kind: validity, time: time! }, await countUnsent(reader.uuid));
   } else if (problem) {
     controller.suspend();
     await showProblem(reader.uuid, problem);
@@ -116,14 +116,15 @@ async function onSessionChanged(): Promise<void> {
 }
 
 async function showProblem(uuid: string, problem: NonNullable<Session['problem']>): Promise<void> {
-  const kind = problem.status === 404 ? 'unknown' : 'refused';
-  startScreen.show(kind, { reason: translator.describeApiError(problem) }, await countUnsent(uuid));
+  const unsentCount = await countUnsent(uuid);
+  if (problem.status === 404) startScreen.show({ kind: 'unknown' }, unsentCount);
+  else startScreen.show({ kind: 'refused', code: problem.code }, unsentCount);
 }
 
 const countUnsent = async (uuid: string): Promise<number> => countPending(await openDatabase(), uuid);
 
 function waitForNetwork(uuid: string): void {
-  startScreen.show('offline');
+  startScreen.show({ kind: 'offline' });
   const retry = () => {
     self.clearTimeout(timer);
     self.removeEventListener('online', retry);
@@ -133,4 +134,5 @@ function waitForNetwork(uuid: string): void {
   self.addEventListener('online', retry);
 }
 
+await setUpLanguage(catalogs, onLanguageChanged);
 main();

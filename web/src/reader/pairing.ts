@@ -1,15 +1,28 @@
-import { formatDisplayCode, decidePairingAction } from '../peers/code';
+import { L } from '../i18n';
+import { formatDisplayCode, decidePairingAction } from '../peers/link-code';
+import type { LinkRejection } from '../peers/gossip';
 import type { Link } from '../peers/link';
 import { byId, setText } from '../ui/dom';
 import { createQrSvg } from '../ui/qr-picture';
+import type { CameraView } from './camera-view';
 import { playFeedback } from './feedback';
-import { translator } from './messages';
 import type { Peers } from './peers';
-import type { CameraView } from './stage';
 
 const connectTimeoutMs = 15_000;
 /** How long the panel stays open after pairing, because the other phone may still be scanning this screen. */
 const closeAfterPairingMs = 4_000;
+
+type PairingState =
+  | LinkRejection
+  | 'starting'
+  | 'scan'
+  | 'again'
+  | 'scanned'
+  | 'unreachable'
+  | 'no-network'
+  | 'no-pass'
+  | 'failed'
+  | 'done';
 
 /** Links two phones without the API. Each phone shows its connection details as a QR code and scans the other's. */
 export class Pairing {
@@ -76,7 +89,7 @@ export class Pairing {
     if (performance.now() - (this.joinedAt ?? Infinity) > closeAfterPairingMs) return this.close();
     byId('pairing').dataset.state = state;
     const name = this.link?.peer?.pass.name ?? '';
-    setText(byId('pairing-text'), translator.text(`pairing.${state}`, { name }));
+    setText(byId('pairing-text'), describeState(state, name));
     const isInProgress = ['starting', 'scan', 'again', 'scanned'].includes(state);
     byId('pairing-code').hidden = !isInProgress && state !== 'no-network' && state !== 'unreachable';
     byId('pairing-retry').hidden = isInProgress || state === 'done';
@@ -84,7 +97,7 @@ export class Pairing {
       this.handledFingerprint = this.link.connection.other!.fingerprint;
   }
 
-  private getState() {
+  private getState(): PairingState {
     const { link } = this;
     const ledger = this.peers.mesh?.ledger;
     if (ledger?.isRevoked(ledger.own?.pass.reader ?? '')) return 'refused';
@@ -134,5 +147,41 @@ export class Pairing {
     this.link = this.joinedAt = null;
     this.isFailed = this.isRescanNeeded = false;
     byId('pairing-code').replaceChildren();
+  }
+}
+
+/** @param name The name of the other phone's reader, once it is known. */
+function describeState(state: PairingState, name: string): string {
+  switch (state) {
+    case 'starting':
+      return L('Preparing the code…');
+    case 'scan':
+      return L(
+        'Scan this code with the other phone, then scan theirs. Both phones must be on the same Wi-Fi.',
+      );
+    case 'again':
+      return L('Scan this code with the other phone first, then scan theirs again.');
+    case 'scanned':
+      return L('Code scanned. Now scan this one with the other phone, if you have not already.');
+    case 'unreachable':
+      return L(
+        'Scanned both codes? Then the phones cannot reach each other. Turn on the hotspot on one, join it from the other and try again.',
+      );
+    case 'no-network':
+      return L(
+        'This phone is not on Wi-Fi. Join the other phone’s network and try again. If this phone is the hotspot, scan anyway.',
+      );
+    case 'done':
+      return L('Connected to {name}', { name });
+    case 'stranger':
+      return L('The other phone is not a scanner for this event. No scans were shared.');
+    case 'ended':
+      return L('The other scanner was deactivated or has been offline for too long. No scans were shared.');
+    case 'refused':
+      return L('The other phone rejected this scanner. Go online briefly, or ask the organiser.');
+    case 'no-pass':
+      return L('This phone has been offline for too long. Go online briefly, then try again.');
+    case 'failed':
+      return L('Could not connect. Try again on both phones.');
   }
 }

@@ -5,7 +5,7 @@ import { Mesh } from '../peers/mesh';
 import { Rendezvous } from '../peers/rendezvous';
 import { onChangeAnnounced } from '../shared/bridge';
 import { isOwn } from '../shared/database';
-import type { ReaderLastSeen } from '../shared/server';
+import type { ReaderLastSeen } from '../shared/reader-api';
 import type { Session } from './session';
 import { isInMemory } from './storage';
 

@@ -1,6 +1,6 @@
 import { openDatabase, type StoredCertificate } from '../shared/database';
-import type { ScanResultView } from './answer-view';
-import type { ScanResult } from './judge';
+import type { ScanResult } from './scan-evaluator';
+import type { ScanResultView } from './scan-result-view';
 import type { Session } from './session';
 
 const maxQueuedScans = 8;

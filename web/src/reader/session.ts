@@ -20,10 +20,10 @@ import {
   parseCounters,
   parseOutcome,
   type EventOutcome,
-  type Failure,
+  type ApiFailure,
   type ReaderLastSeen,
   type ApiReply,
-} from '../shared/server';
+} from '../shared/reader-api';
 import {
   getBackoffMs,
   syncWithoutLock,
@@ -49,9 +49,10 @@ import {
   saveCounters,
   unsentInsideChange,
 } from '../shared/tally';
-import { ScanEvaluator, getStoredOutcome, type SubmitResult } from './judge';
-import { ConnectivityTracker, SyncLoop } from './live';
+import { ConnectivityTracker } from './connectivity-tracker';
+import { ScanEvaluator, getStoredOutcome, type SubmitResult } from './scan-evaluator';
 import { isInMemory } from './storage';
+import { SyncLoop } from './sync-loop';
 
 export type SessionSnapshot = Awaited<ReturnType<Session['loadSnapshot']>>;
 
@@ -74,7 +75,7 @@ export class Session {
   /** The direction that the operator selected. Used only if the reader scans both entries and exits. */
   selectedDirection: Direction = 'entry';
   /** The error with which the API last rejected this reader, or null if the API accepts the reader. */
-  problem: Extract<Failure, { kind: 'refused' }> | null = null;
+  problem: Extract<ApiFailure, { kind: 'refused' }> | null = null;
   /** The links to other phones, or null until that module has loaded. */
   doors: { share(): void; readonly areAllReachable: boolean } | null = null;
   private readonly hub: ReconnectingHub;

@@ -1,6 +1,7 @@
+import { L } from '../i18n';
 import { openDatabase, type ActorsDb } from '../shared/database';
 import { localData } from '../ui/site-data';
-import { notices } from './messages';
+import { notices, showDismissibleNotice } from './notices';
 
 const markerKey = 'marker';
 const localKey = 'actors.marker';
@@ -20,7 +21,11 @@ export async function openStorage(): Promise<ActorsDb> {
     // @ts-expect-error the package exports no types for this entry, which only replaces the globals
     await import('fake-indexeddb/auto');
     isInMemory = true;
-    notices.show('memory', { actions: [['notice.understood', () => notices.hide('memory')]] });
+    showDismissibleNotice('memory', () =>
+      L(
+        'This browser blocks site data. You can scan, but closing or reloading the page loses unsynced scans and ends kiosk mode. The scanner will not open offline.',
+      ),
+    );
     return openDatabase();
   }
 }
@@ -35,7 +40,9 @@ export async function checkEviction(): Promise<void> {
   if (marker !== current) await db.put('meta', current, markerKey);
   localData.setItem(localKey, current);
   if (marker === current || expected === null) return;
-  notices.show('evicted', { actions: [['notice.understood', () => notices.hide('evicted')]] });
+  showDismissibleNotice('evicted', () =>
+    L('This browser erased the scanner’s data. Unsynced scans may be lost. Tell the organiser.'),
+  );
 }
 
 /** Asked from a gesture, when the person has shown that this page matters. */
@@ -48,18 +55,27 @@ export async function askForPersistence(): Promise<void> {
 export async function warnIfAtRisk(pending: number): Promise<void> {
   self.onbeforeunload = isInMemory && pending > 0 ? (event) => event.preventDefault() : null;
   if (isInMemory && pending > 0) {
-    notices.show('eviction', { text: 'notice.memory-unsent' });
+    notices.show('eviction', {
+      text: () => L('Some scans have not synced. Keep this page open until you are back online.'),
+    });
     return;
   }
   if (pending === 0 || (await isPersisted())) {
     notices.hide('eviction');
     return;
   }
+  if (isRefused) {
+    notices.show('eviction', {
+      text: () =>
+        L('This browser may erase unsynced scans. Install the scanner, or go online before closing it.'),
+    });
+    return;
+  }
   const protect = () => void askForPersistence().then(() => warnIfAtRisk(pending));
-  notices.show(
-    'eviction',
-    isRefused ? { text: 'notice.eviction-refused' } : { actions: [['notice.protect', protect]] },
-  );
+  notices.show('eviction', {
+    text: () => L('This browser may erase unsynced scans.'),
+    actions: [[() => L('Protect scans'), protect]],
+  });
 }
 
 const isPersisted = async (): Promise<boolean> =>

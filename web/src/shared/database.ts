@@ -32,7 +32,7 @@ export interface TallyRecord {
   readonly answer?: 'confirmed' | 'local' | 'unconfirmed' | 'seen' | 'refused';
   /** Of an own event, by how much it changes the number inside, as far as this device knew. */
   readonly insideChange?: number;
-  /** The server will never take it; kept so that a person can see it. */
+  /** The error code with which the API rejected this event for good. Version 0.1.0 stored the message. */
   readonly refusal?: string;
   /** Of an undo, the event that is taken back; of a resolve, the scan that is dealt with. */
   readonly related?: string | undefined;
@@ -114,7 +114,7 @@ export interface StoredCursor {
   /** When certificates were last received. Server clock, seconds. */
   readonly certificatesAt?: number;
   /** Why the server refuses this reader's scans, until it takes them again. */
-  readonly refusal: { readonly code: string; readonly description: string } | null;
+  readonly refusal: { readonly code: string } | null;
 }
 
 export interface StoredCertificate {

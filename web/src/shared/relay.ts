@@ -1,6 +1,6 @@
 import { estimateApiTime } from './clock';
 import type { ActorsDb, PeerScan, StoredReader } from './database';
-import { postRelay } from './server';
+import { postRelay } from './reader-api';
 
 const batchSize = 500;
 const maxBatches = 400;

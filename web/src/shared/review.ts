@@ -1,6 +1,6 @@
 import type { TallyRecord } from './database';
 import { isScanProblem } from './outcomes';
-import type { ReaderLastSeen } from './server';
+import type { ReaderLastSeen } from './reader-api';
 import { currentVisit } from './tally';
 
 /**

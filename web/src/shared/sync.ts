@@ -5,11 +5,11 @@ import {
   fetchCertificates,
   fetchConfiguration,
   postSync,
-  type Failure,
+  type ApiFailure,
   type ApiReply,
   type SyncResponse,
   type SyncOptions,
-} from './server';
+} from './reader-api';
 import {
   applyCertificates,
   applySync,
@@ -23,7 +23,7 @@ import {
 
 export type SyncResult =
   | { readonly kind: 'synced'; readonly unconfirmed: number }
-  | Failure
+  | ApiFailure
   /** Another tab or the service worker is already syncing. */
   | { readonly kind: 'busy' };
 
@@ -81,12 +81,9 @@ export async function syncWithoutLock(db: ActorsDb, reader: StoredReader): Promi
         size = Math.ceil(batch.length / 4);
         continue;
       }
-      if (await diagnoseRejection(db, reader, batch[0], reply.description || reply.code)) continue;
+      if (await diagnoseRejection(db, reader, batch[0], reply.code)) continue;
     }
-    if (reply.kind === 'refused') {
-      const { code, description } = reply;
-      await updateCursor(db, reader.uuid, { refusal: { code, description } });
-    }
+    if (reply.kind === 'refused') await updateCursor(db, reader.uuid, { refusal: { code: reply.code } });
     if (reply.kind !== 'ok') return reply;
     for (const { event_uuid } of batch) tried.add(event_uuid);
     const outcomes = [...reply.value.outcomes.values()];
@@ -154,11 +151,11 @@ async function diagnoseRejection(
   db: ActorsDb,
   reader: StoredReader,
   rejectedScan: TallyRecord | undefined,
-  refusal: string,
+  errorCode: string,
 ): Promise<boolean> {
   const probe = rejectedScan && (await sendSyncRequest(db, reader, [], { limit: 1, more: true }));
   if (rejectedScan && probe?.kind === 'ok') {
-    await updateRecord(db, rejectedScan.event_uuid, { sent: 1, refusal });
+    await updateRecord(db, rejectedScan.event_uuid, { sent: 1, refusal: errorCode });
     return true;
   }
   const { events } = await loadCursor(db, reader.uuid);

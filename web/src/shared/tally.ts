@@ -17,7 +17,7 @@ import {
   type EventOutcome,
   type LoggedEvent,
   type SyncResponse,
-} from './server';
+} from './reader-api';
 
 /** What this device knows of a certificate that is shown. */
 type Verdict =

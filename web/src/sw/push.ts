@@ -1,3 +1,6 @@
+import languages from 'virtual:catalogs/notifications';
+import { chooseLanguage } from '../i18n/negotiation';
+import { activateLanguage, L } from '../i18n/translate';
 import {
   decodeBase64Url,
   closeNotifications,
@@ -58,7 +61,10 @@ async function onPush(text: string): Promise<void> {
 async function handleRemovePush(id: string): Promise<void> {
   await closeNotifications(self.registration, id);
   if (navigator.userAgent.includes('Chrome/')) return;
-  const title = navigator.language.startsWith('fr') ? 'Notification lue' : 'Notification read';
+  // A service worker cannot read the language cookie, so only the browser's languages count.
+  const { code, load } = chooseLanguage(languages, navigator.languages);
+  activateLanguage(code, await load?.());
+  const title = L('Notification read');
   await self.registration.showNotification(title, { tag: 'actors', silent: true });
 }
 

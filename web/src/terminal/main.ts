@@ -1,8 +1,20 @@
-import { getPreferredPrintLanguage, printLanguages, type PrintLanguage } from '../i18n/preference';
+import catalogs from 'virtual:catalogs/terminal';
+import { getLanguage, L } from '../i18n';
+import { getOfferedLanguages, setLanguage, setUpLanguage } from '../i18n/page';
 import type { PrintConfiguration } from '../printing/jobs';
 import { request, retryUntilOk, pause } from '../ui/ask';
-import { button, byId, create, setText } from '../ui/dom';
-import { translatePage } from '../ui/page-texts';
+import { button, byId, setText } from '../ui/dom';
+import { BrowserPrinter } from './browser-printer';
+import { IdleTimer } from './idle-timer';
+import { JobQueue } from './job-queue';
+import { PinView } from './pin-view';
+import { PrintFailure, printJob, type PrintTarget } from './print-job';
+import { PrintedJobs } from './printed-jobs';
+import { PrinterMonitor } from './printer-monitor';
+import { QrView } from './qr-view';
+import { SimulatedPrinter } from './simulated-printer';
+import { describeConnection, describeStoppedPrinter } from './status-messages';
+import { StatusView } from './status-view';
 import {
   getErrorCode,
   TerminalHub,
@@ -11,21 +23,15 @@ import {
   type KioskCommand,
   type KioskJob,
   type QrToken,
-} from './hub';
+} from './terminal-hub';
 import {
   forgetIdentity,
   parseIdentity,
-  pair,
+  pairTerminal,
   saveIdentity,
   takeIdentity,
   type TerminalIdentity,
-} from './identity';
-import { IdleTimer, PinView } from './pin';
-import { BrowserPrinter, PrintFailure, printJob, SimulatedPrinter, type PrintTarget } from './printer';
-import { PrinterMonitor } from './printer-watch';
-import { JobQueue, PrintedJobs } from './queue';
-import { QrView, StatusView } from './screen';
-import { TerminalTexts } from './texts';
+} from './terminal-identity';
 
 const languageResetMs = 60_000;
 const retryMs = 5_000;
@@ -33,37 +39,61 @@ const maxDownloadAttempts = 5;
 const downloadTimeoutMs = 300_000;
 const rebootTimeoutMs = 60_000;
 
-const defaultLanguage = getPreferredPrintLanguage();
-const texts = new TerminalTexts(defaultLanguage);
-const status = new StatusView(texts);
-const languageResetTimer = new IdleTimer(languageResetMs, () => setLanguage(defaultLanguage));
+const status = new StatusView();
 let connection: ConnectionState = 'connecting';
 /** Why the printer has stopped, or null if no fault is reported. */
 let printerFault: string | null = null;
 let name = '';
 let pin: PinView | undefined;
+/** The pairing code, or null if the API could not be reached. It is undefined until the first request ends. */
+let pairingCode: string | null | undefined;
 
-function setLanguage(lang: PrintLanguage): void {
-  texts.language = lang;
-  render();
+/** Switches the language without saving it, because the terminal is shared. */
+function switchLanguage(code: string): void {
+  void setLanguage(code, { save: false });
+}
+
+/** Adds a large button for each language, and restores the default language for the next user. */
+function setUpLanguageButtons(): void {
+  for (const language of getOfferedLanguages()) {
+    const choice = button('', language.code.toUpperCase(), () => switchLanguage(language.code));
+    choice.lang = language.code;
+    choice.title = language.name;
+    byId('languages').append(choice);
+  }
+  const defaultLanguage = getLanguage();
+  const resetTimer = new IdleTimer(languageResetMs, () => switchLanguage(defaultLanguage));
+  for (const event of ['pointerdown', 'keydown'])
+    document.addEventListener(event, () => resetTimer.restart());
 }
 
 function render(): void {
-  translatePage(texts);
   for (const choice of byId('languages').querySelectorAll('button')) {
-    choice.setAttribute('aria-pressed', String(choice.lang === texts.language));
+    choice.setAttribute('aria-pressed', String(choice.lang === getLanguage()));
   }
-  setText(byId('name'), name === '' ? texts.text('title') : name);
-  setText(byId('scan-help'), texts.text('scan-help', { address: `${location.host}/print` }));
+  setText(byId('name'), name === '' ? L('Print terminal') : name);
+  setText(
+    byId('scan-help'),
+    L('Scan this code with your phone or go to {address}', { address: `${location.host}/print` }),
+  );
   const stopReason = connection === 'connected' ? printerFault : null;
-  const words =
-    stopReason === null
-      ? texts.text(connection)
-      : texts.text('now.stopped', { reason: texts.describeFault(stopReason) });
-  setText(byId('connection'), words);
+  const message = stopReason === null ? describeConnection(connection) : describeStoppedPrinter(stopReason);
+  setText(byId('connection'), message);
   byId('connection').dataset['state'] = stopReason === null ? connection : 'stands';
   pin?.render();
   status.render();
+  renderPairing();
+}
+
+function renderPairing(): void {
+  if (pairingCode === undefined) return;
+  setText(byId('pairing-code'), pairingCode ?? '· · ·');
+  const address = `${location.host}/terminals`;
+  const instructions =
+    pairingCode === null
+      ? L('Cannot connect to the print service. Retrying…')
+      : L('Staff: go to {address}, select “Add a kiosk” and enter this code.', { address });
+  setText(byId('pairing-words'), instructions);
 }
 
 function startTerminal(
@@ -94,7 +124,7 @@ function startTerminal(
       execute: ({ command }) => {
         if (command !== 'reboot') return location.reload();
         isRebootRequested = true;
-        setText(byId('connection'), texts.text('rebooting'));
+        setText(byId('connection'), L('Restarting…'));
         window.setTimeout(() => location.reload(), rebootTimeoutMs);
       },
       print: async (job, onSheet) => {
@@ -139,7 +169,7 @@ function startTerminal(
       location.reload();
     },
   );
-  pin = new PinView(configuration, texts, (typed) => void printByPin(hub, typed));
+  pin = new PinView(configuration, (typed) => void printByPin(hub, typed));
 }
 
 async function printByPin(hub: TerminalHub, typed: string): Promise<void> {
@@ -148,8 +178,7 @@ async function printByPin(hub: TerminalHub, typed: string): Promise<void> {
     await hub.print(typed);
     pin?.accept();
   } catch (error) {
-    const code = getErrorCode(error).replace('files_unknown', 'pin_unknown');
-    pin?.showMessage(texts.has(code) ? code : 'refused');
+    pin?.showError(getErrorCode(error).replace('files_unknown', 'pin_unknown'));
   }
 }
 
@@ -166,18 +195,11 @@ async function fetchFile(prefix: string, token: string, { filename }: JobFile): 
 }
 
 /** Pairs this terminal. The printer settings come from the URL fragment. */
-async function pairTerminal(hash: string): Promise<TerminalIdentity> {
+async function runPairing(hash: string): Promise<TerminalIdentity> {
   byId('pairing').hidden = false;
-  const confirmed = await pair((code) => {
-    setText(byId('pairing-code'), code ?? '· · ·');
-    const words = printLanguages.map((lang) => {
-      const key = code === null ? 'pair-offline' : 'pair';
-      const text = new TerminalTexts(lang).text(key, { address: `${location.host}/terminals` });
-      const line = create('p', '', text);
-      line.lang = lang;
-      return line;
-    });
-    byId('pairing-words').replaceChildren(...words);
+  const confirmed = await pairTerminal((code) => {
+    pairingCode = code;
+    renderPairing();
   });
   const parameters = new URLSearchParams(hash.replace(/^#/, ''));
   for (const [key, value] of Object.entries(confirmed)) parameters.set(key, value);
@@ -190,7 +212,7 @@ async function pairTerminal(hash: string): Promise<TerminalIdentity> {
 async function run(): Promise<void> {
   render();
   const { hash } = location;
-  const identity = takeIdentity() ?? (await pairTerminal(hash));
+  const identity = takeIdentity() ?? (await runPairing(hash));
   name = identity.name;
   render();
   startTerminal(identity, await retryUntilOk<PrintConfiguration>('/api/print/configuration', retryMs));
@@ -201,12 +223,6 @@ async function run(): Promise<void> {
   render();
 }
 
-for (const lang of printLanguages) {
-  const choice = button('', lang.toUpperCase(), () => setLanguage(lang));
-  choice.lang = lang;
-  choice.title = new Intl.DisplayNames(lang, { type: 'language' }).of(lang)!;
-  byId('languages').append(choice);
-}
-for (const touch of ['pointerdown', 'keydown'])
-  document.addEventListener(touch, () => languageResetTimer.restart());
+await setUpLanguage(catalogs, render);
+setUpLanguageButtons();
 void run();

@@ -7,7 +7,7 @@ export interface ErrorResponse {
   readonly status: number;
   /** The error code from the problem details, or an empty string. */
   readonly code: string;
-  /** The API's error message, in English. */
+  /** The API's error message, in the visitor's language. Legacy routes answer in English. */
   readonly message: string;
   /** The Retry-After delay in seconds, or null. */
   readonly retryAfterSeconds: number | null;

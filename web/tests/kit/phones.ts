@@ -2,7 +2,7 @@ import { IDBFactory } from 'fake-indexeddb';
 import { vi } from 'vitest';
 import { Gossip, type LinkRejection } from '../../src/peers/gossip';
 import { Ledger } from '../../src/peers/ledger';
-import { createKey, sign } from '../../src/peers/signed';
+import { createKeyPair, signMessage } from '../../src/peers/signatures';
 import type { ActorsDb, Direction, StoredReader, TallyRecord } from '../../src/shared/database';
 import { recordScan, updateRecord } from '../../src/shared/tally';
 import { storedReader } from './readers';
@@ -11,10 +11,10 @@ export const passSeconds = 12 * 3600;
 
 /** Signs like the API. `PeerTests` verifies that the API produces the same shapes. */
 export class PassOffice {
-  readonly key = createKey();
+  readonly key = createKeyPair();
 
   async revocations(readers: readonly string[], issued = Date.now() / 1000) {
-    return sign((await this.key).privateKey, 'revocations', { readers, issued });
+    return signMessage((await this.key).privateKey, 'revocations', { readers, issued });
   }
 
   async news({ id, reader, ledger, now }: Pick<TestPhone, 'id' | 'reader' | 'ledger' | 'now'>, claims = {}) {
@@ -30,7 +30,7 @@ export class PassOffice {
     };
     const revocations = await this.revocations([], 0);
     return {
-      pass: await sign(privateKey, 'pass', pass),
+      pass: await signMessage(privateKey, 'pass', pass),
       passKey: publicKey,
       revocations,
       phones: [],

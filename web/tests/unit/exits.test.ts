@@ -1,8 +1,7 @@
 import { beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { Translator } from '../../src/i18n';
-import { ScanEvaluator, type SubmitResult } from '../../src/reader/judge';
-import { KioskModeLock } from '../../src/reader/kiosk';
-import { formatOccupancy } from '../../src/reader/status';
+import { ScanEvaluator, type SubmitResult } from '../../src/reader/scan-evaluator';
+import { KioskModeLock } from '../../src/reader/kiosk-mode-lock';
+import { formatOccupancy } from '../../src/reader/counter-view';
 import {
   openDatabase,
   type ActorsDb,
@@ -11,7 +10,7 @@ import {
   type TallyRecord,
 } from '../../src/shared/database';
 import { otherReaders } from '../../src/shared/review';
-import { parseCounters } from '../../src/shared/server';
+import { parseCounters } from '../../src/shared/reader-api';
 import { syncReader } from '../../src/shared/sync';
 import {
   currentVisit,
@@ -161,12 +160,9 @@ describe('the sync request', () => {
 describe('the counter', () => {
   it('shows the age of its counts', () => {
     const counters = { inside: 812, entries: 900, exits: 88, limit: 1000, gates: [], heardAt: 100 };
-    const translator = new Translator('en');
-    expect(formatOccupancy(counters, null, translator)).toBe('Inside: 812 of 1,000');
-    expect(formatOccupancy(counters, 300, translator)).toBe(
-      'Inside: about 812 of 1,000 (other doors: 5 minutes ago)',
-    );
-    expect(formatOccupancy({ ...counters, limit: null }, null, translator)).toBe('Inside: 812');
+    expect(formatOccupancy(counters, null)).toBe('Inside: 812 of 1,000');
+    expect(formatOccupancy(counters, 300)).toBe('Inside: about 812 of 1,000 (other doors: 5 minutes ago)');
+    expect(formatOccupancy({ ...counters, limit: null }, null)).toBe('Inside: 812');
   });
 
   it('ignores malformed counters', () => {

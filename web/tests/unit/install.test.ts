@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { offerInstallation, type Notice, type NoticeId } from '../../src/reader/messages';
+import { offerInstallation, type Notice, type NoticeId } from '../../src/reader/notices';
 
 let browser: EventTarget;
 let memory: Map<string, string>;

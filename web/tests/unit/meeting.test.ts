@@ -8,7 +8,8 @@ import {
   getLobbyState,
   type Lobby,
 } from '../../src/meeting/lobby';
-import { MeetingTexts } from '../../src/meeting/texts';
+import { formatMeetingTime } from '../../src/meeting/texts';
+import { useLanguage } from '../kit/language';
 
 const start = new Date(2026, 10, 23, 10, 0, 0);
 const at = (minutes: number) => start.getTime() + minutes * 60_000;
@@ -114,9 +115,9 @@ describe('the join URL', () => {
 
 describe('the texts', () => {
   it('name the day and the time zone', () => {
-    expect(new MeetingTexts('fr').when(lobby.start!, 30)).toMatch(
-      /^lundi 23 novembre 2026 à 10:00 .+, 30 minutes$/,
-    );
-    expect(new MeetingTexts('en').when(lobby.start!, null)).toMatch(/^Monday,? 23 November 2026 at 10:00/);
+    useLanguage('fr');
+    expect(formatMeetingTime(lobby.start!, 30)).toMatch(/^lundi 23 novembre 2026 à 10:00 .+, 30 minutes$/);
+    useLanguage('en');
+    expect(formatMeetingTime(lobby.start!, null)).toMatch(/^Monday,? 23 November 2026 at 10:00/);
   });
 });

@@ -98,10 +98,7 @@ describe('the outbox', () => {
     };
     expect(await syncReader(db, reader)).toMatchObject({ kind: 'refused', status: 403 });
     expect(await countPending(db, north)).toBe(1);
-    expect((await db.get('cursors', north))?.refusal).toEqual({
-      code: 'reader-expired',
-      description: 'too late',
-    });
+    expect((await db.get('cursors', north))?.refusal).toEqual({ code: 'reader-expired' });
     network.fault = null;
     await syncReader(db, reader);
     expect((await db.get('cursors', north))?.refusal).toBeNull();
@@ -113,7 +110,7 @@ describe('the outbox', () => {
     expect((await syncReader(db, reader)).kind).toBe('synced');
     expect(door.log).toHaveLength(39);
     expect(await countPending(db, north)).toBe(0);
-    expect(await db.get('pointage', scans[17]!.event_uuid)).toMatchObject({ refusal: 'bad request' });
+    expect(await db.get('pointage', scans[17]!.event_uuid)).toMatchObject({ refusal: 'bad-request' });
   });
 
   it('does not reject a scan because of an invalid cursor', async () => {

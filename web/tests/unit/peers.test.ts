@@ -8,7 +8,7 @@ import {
   decidePairingAction,
   parseCode,
   type LinkCode,
-} from '../../src/peers/code';
+} from '../../src/peers/link-code';
 import { listDoors } from '../../src/peers/doors';
 import { hasScansToRelay, relayScans } from '../../src/shared/relay';
 import { review } from '../../src/shared/review';

@@ -1,5 +1,4 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { describeOutcome, checkPermit, formatSiret, type Permit } from '../../src/permit/answer';
 import {
   parseBirthDate,
   buildSharedLink,
@@ -7,7 +6,9 @@ import {
   parseSharedLink,
   formatInputDate,
 } from '../../src/permit/input';
-import { PermitTexts } from '../../src/permit/texts';
+import { checkPermit, type Permit } from '../../src/permit/permit-check';
+import { describeOutcome, formatSiret } from '../../src/permit/result-texts';
+import { useLanguage } from '../kit/language';
 
 const today = new Date('2026-12-17T15:00:00Z');
 const question = { number: '378335', born: '1990-12-31' };
@@ -113,24 +114,26 @@ describe('a check', () => {
 });
 
 describe('the displayed result', () => {
-  const [fr, en] = [new PermitTexts('fr'), new PermitTexts('en')];
+  afterEach(() => useLanguage('en'));
   const plain = (text: string) => text.replaceAll('\u00a0', ' ');
 
   it("shows the permit's end date and employer", () => {
-    const answer = describeOutcome({ kind: 'valid', permit }, question, today, fr);
+    useLanguage('fr');
+    const answer = describeOutcome({ kind: 'valid', permit }, question, today);
     expect(plain(answer.meaning)).toBe(
       'Cette autorisation de travail est valable du 18 mars 2026 au 31 décembre 2026 inclus.',
     );
     expect(answer.facts.map(({ name, value }) => [name, plain(value)])).toEqual([
       ['Titulaire', '*e** **** *a***'],
-      ['Né(e) le', '31 décembre 1990'],
-      ['Numéro', '378335'],
+      ['Date de naissance', '31 décembre 1990'],
+      ['Numéro de l’autorisation', '378335'],
       ['SIRET de l’employeur', '123 456 789 00012'],
       ['Emploi occupé', 'Boulanger'],
       ['Nombre d’heures', '35'],
     ]);
-    expect(plain(answer.steps.at(-1) ?? '')).toContain('Après le 31 décembre 2026');
-    expect(describeOutcome({ kind: 'valid', permit }, question, today, en).facts.at(-2)?.name).toBe('Job');
+    expect(plain(answer.steps.at(-1) ?? '')).toContain('après le 31 décembre 2026');
+    useLanguage('en');
+    expect(describeOutcome({ kind: 'valid', permit }, question, today).facts.at(-2)?.name).toBe('Occupation');
   });
 
   it('omits missing dates', () => {
@@ -140,9 +143,9 @@ describe('the displayed result', () => {
       date_de_debut_apt: null,
       date_de_fin_apt: null,
     };
-    const answer = describeOutcome({ kind: 'valid', permit: introduction }, question, today, en);
-    expect(answer.meaning).toContain('it has no dates');
-    expect([answer.meaning, ...answer.steps].join(' ')).not.toMatch(/\{|After /);
+    const answer = describeOutcome({ kind: 'valid', permit: introduction }, question, today);
+    expect(answer.meaning).toContain('has no start or end date');
+    expect([answer.meaning, ...answer.steps].join(' ')).not.toMatch(/\{|new permit after/);
   });
 
   it.each([
@@ -150,8 +153,8 @@ describe('the displayed result', () => {
     ['busy', { kind: 'busy' }],
     ['offline', { kind: 'offline' }],
   ] as const)('to %s says that it tells nothing', (_, outcome) => {
-    const answer = describeOutcome(outcome, question, today, en);
-    expect(answer.meaning).toContain('This says nothing about the permit.');
+    const answer = describeOutcome(outcome, question, today);
+    expect(answer.meaning).toContain('it may or may not be valid');
     expect(answer.verdict).not.toContain('alid');
     expect(answer.steps.join(' ')).not.toContain('{');
   });

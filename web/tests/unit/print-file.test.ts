@@ -1,14 +1,14 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { PrintConfiguration } from '../../src/printing/jobs';
-import type { Owner, PrintApi, PrintFile } from '../../src/print/api';
+import type { Owner, PrintApi, PrintFile } from '../../src/print/print-api';
 import {
-  forgetAll,
+  clearDeviceStorage,
   forgetFile,
   loadMyFiles,
   rememberFile,
   rememberOwner,
   loadOwner,
-} from '../../src/print/my-files';
+} from '../../src/print/device-storage';
 import { SentFile, type PrintService } from '../../src/print/sent-file';
 import type { ApiResult } from '../../src/ui/ask';
 
@@ -224,7 +224,7 @@ describe('my files', () => {
       expect(loadMyFiles(now)).toEqual([]);
       expect(loadOwner()).toBeNull();
     }
-    forgetAll();
+    clearDeviceStorage();
     expect(localStorage.getItem('actors.print.files')).toBeNull();
   });
 
@@ -235,7 +235,7 @@ describe('my files', () => {
     expect(loadMyFiles(now).map(({ pin }) => pin)).toEqual(['NEW', 'OLD']);
     const sent = chosen();
     await sent.send();
-    forgetAll();
+    clearDeviceStorage();
     for (const file of [...files, sent]) await file.refresh();
     expect(loadMyFiles(now)).toEqual([]);
   });

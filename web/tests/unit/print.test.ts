@@ -1,14 +1,16 @@
-import { describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it } from 'vitest';
 import type { Job } from '../../src/printing/jobs';
-import { isUploadedAlready, toProblem, type Operation } from '../../src/print/api';
-import { describeJob, formatTimeUntil } from '../../src/print/file-card';
+import { formatTimeUntil } from '../../src/print/file-card';
+import { describeJob } from '../../src/print/job-status';
+import { isFileAlreadyUploaded } from '../../src/print/print-api';
+import { describeProblem } from '../../src/print/problem-messages';
+import { toProblem, type Operation } from '../../src/print/problems';
 import { formatPageRanges, togglePage } from '../../src/print/preview';
 import { parseQrTokenFromHash, normaliseCode } from '../../src/print/print-dialog';
 import { getPollIntervalMs } from '../../src/print/sent-file';
-import { words, type PrintTexts } from '../../src/print/texts';
-import { PageTexts } from '../../src/ui/page-texts';
+import { useLanguage } from '../kit/language';
 
-const textsOf = (language: PrintTexts['language']): PrintTexts => new PageTexts(language, words);
+afterEach(() => useLanguage('en'));
 
 const job = (part: Partial<Job>): Job => ({
   id: 'j',
@@ -89,43 +91,50 @@ describe('an error response', () => {
   });
 
   it('includes the wait time, size limit and sheet count', () => {
-    const told = (deed: Operation, answer: ReturnType<typeof refused>) => {
-      const { key, values } = toProblem(deed, answer, limits)!;
-      return textsOf('en').text(key, values);
-    };
-    expect(told('print', refused(429, '', 90))).toContain('Wait 90 s');
+    const told = (deed: Operation, answer: ReturnType<typeof refused>, pages = 0) =>
+      describeProblem(toProblem(deed, answer, limits, pages));
+    expect(told('print', refused(429, '', 90))).toContain('in 90 seconds');
     expect(told('print', refused(429, '', 541))).toContain('in 10 minutes');
     expect(told('print', refused(403, '5 sheets a month are allowed, 1 are left'))).toContain(
-      'this month: 1.',
+      'only 1 sheet left',
     );
-    expect(told('upload', refused(413))).toContain('more than 25 MB');
+    expect(told('print', refused(403, '5 sheets a month are allowed, 0 are left'))).toContain(
+      'no sheets left',
+    );
+    expect(told('print', refused(403))).toContain('not have enough sheets');
+    expect(told('upload', refused(413))).toContain('larger than 25 MB');
     expect(told('change', refused(413))).toContain('more than 50 sheets');
-    expect(told('upload', refused(416))).toContain('it has ?');
+    expect(told('upload', refused(416))).toContain('not in this file');
+    expect(told('upload', refused(416), 12)).toContain('only 12 pages');
     expect(toProblem('upload', { kind: 'offline' }, limits)?.key).toBe('offline');
     expect(toProblem('upload', { kind: 'ok', value: null }, limits)).toBeNull();
   });
 
+  it('is shown in the language that is current when it is displayed', () => {
+    const problem = toProblem('upload', refused(413), limits);
+    useLanguage('de');
+    expect(describeProblem(problem)).toContain('größer als 25 MB');
+  });
+
   it('for a repeated upload counts as success', () => {
-    expect(isUploadedAlready(refused(415, 'File has been already uploaded'))).toBe(true);
-    expect(isUploadedAlready(refused(415, 'File is corrupted'))).toBe(false);
+    expect(isFileAlreadyUploaded(refused(415, 'File has been already uploaded'))).toBe(true);
+    expect(isFileAlreadyUploaded(refused(415, 'File is corrupted'))).toBe(false);
   });
 });
 
 describe('the job status texts', () => {
-  const texts = textsOf('en');
-
   it.each<[Partial<Job>, string]>([
-    [{ state: 'printing', sheet: 7, of: 12 }, 'Hall is printing: sheet 7 of 12'],
-    [{ state: 'printing' }, 'Hall is printing'],
+    [{ state: 'printing', sheet: 7, of: 12 }, 'Hall · Printing sheet 7 of 12'],
+    [{ state: 'printing' }, 'Hall · Printing…'],
     [
       { state: 'stopped', reason: 'paper-out' },
-      'Hall has stopped: no paper. It goes on when that is mended.',
+      'Hall · Printing is paused. The printer is out of paper. Printing will resume once the problem is fixed.',
     ],
-    [{ state: 'done', terminal: null }, 'Printed at the terminal'],
-  ])('%j', (part, words) => expect(describeJob(job(part), texts)).toBe(words));
+    [{ state: 'done', terminal: null }, 'Your printout is ready'],
+  ])('%j', (part, words) => expect(describeJob(job(part))).toBe(words));
 
   it('show an untranslated reason unchanged', () => {
-    expect(describeJob(job({ state: 'failed', reason: 'E-42' }), texts)).toContain('E-42');
+    expect(describeJob(job({ state: 'failed', reason: 'E-42' }))).toContain('E-42');
   });
 
   it('exist for every state in every language', () => {
@@ -139,11 +148,15 @@ describe('the job status texts', () => {
       'unknown',
       'cancelled',
     ] as const;
-    for (const language of ['ru', 'fr', 'en'] as const)
-      for (const state of states)
-        expect(describeJob(job({ state, terminal: 'Z-1' }), textsOf(language)).replace('Z-1', '')).toMatch(
-          /\p{L}{4}/u,
-        );
+    const describeStates = () => states.map((state) => describeJob(job({ state, terminal: null })));
+    const english = describeStates();
+    for (const language of ['ru', 'fr', 'de']) {
+      useLanguage(language);
+      for (const text of describeStates()) {
+        expect(text).toMatch(/\p{L}{4}/u);
+        expect(english).not.toContain(text);
+      }
+    }
   });
 });
 

@@ -12,10 +12,8 @@ import {
 } from '../../src/shared/push';
 import 'fake-indexeddb/auto';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { getOutcomeKey } from '../../src/notifications/devices-view';
-import { words } from '../../src/notifications/texts';
-import { listSenders } from '../../src/notifications/wishes-view';
-import { Texts } from '../../src/ui/page-texts';
+import { getTestOutcome } from '../../src/notifications/devices-view';
+import { listSenders } from '../../src/notifications/preferences-view';
 
 describe('a push payload', () => {
   it('is parsed without its optional fields', () => {
@@ -126,10 +124,10 @@ describe('a status report', () => {
 describe('the page', () => {
   it('shows the outcome of a test notification', () => {
     const delivery = { device: 'd', state: 'sent', lastStatus: 201, shown: null } as const;
-    expect(getOutcomeKey(undefined)).toBe('test-pending');
-    expect(getOutcomeKey(delivery)).toBe('test-sent');
-    expect(getOutcomeKey({ ...delivery, state: 'gone' })).toBe('test-gone');
-    expect(getOutcomeKey({ ...delivery, shown: '2026-01-01T00:00:00Z' })).toBe('test-shown');
+    expect(getTestOutcome(undefined)).toBe('pending');
+    expect(getTestOutcome(delivery)).toBe('sent');
+    expect(getTestOutcome({ ...delivery, state: 'gone' })).toBe('gone');
+    expect(getTestOutcome({ ...delivery, shown: '2026-01-01T00:00:00Z' })).toBe('shown');
   });
 
   it('lists the services that have sent notifications or are muted', () => {
@@ -144,16 +142,5 @@ describe('the page', () => {
     };
     const notices = ['permits', 'test', 'permits', 'élus'].map((origin) => ({ ...notice, origin }));
     expect(listSenders(notices, ['library', 'permits'])).toEqual(['élus', 'library', 'permits']);
-  });
-
-  it('pluralises in both languages', () => {
-    const [fr, en] = [new Texts('fr', words), new Texts('en', words)];
-    expect([1, 2].map((count) => en.plural('list-title', count))).toEqual([
-      '1 new notification',
-      '2 new notifications',
-    ]);
-    expect(fr.plural('list-title', 1)).toBe('1 notification nouvelle');
-    expect(fr.plural('list-title', 1000)).toMatch(/^1.000 notifications nouvelles$/);
-    expect(fr.plural('list-title', 1_000_000)).toMatch(/notifications nouvelles$/);
   });
 });

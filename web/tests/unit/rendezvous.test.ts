@@ -3,7 +3,7 @@ import type { Mesh } from '../../src/peers/mesh';
 import { Rendezvous } from '../../src/peers/rendezvous';
 import { north, storedReader } from '../kit/readers';
 
-vi.mock('../../src/peers/code', () => ({ parseCode: (text: string) => text, formatCode: () => 'own' }));
+vi.mock('../../src/peers/link-code', () => ({ parseCode: (text: string) => text, formatCode: () => 'own' }));
 
 afterEach(() => vi.unstubAllGlobals());
 

@@ -1,13 +1,15 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { KioskJob, ProgressReport } from '../../src/terminal/hub';
-import { parseIdentity, pair } from '../../src/terminal/identity';
-import { PinEntry } from '../../src/terminal/pin';
-import { toBatches, PrintFailure, layOutSheets, listPagesBySide } from '../../src/terminal/printer';
-import { PrinterMonitor, parseStopReason } from '../../src/terminal/printer-watch';
-import { JobQueue, PrintedJobs, type QueueHandlers } from '../../src/terminal/queue';
-import { groupInThrees } from '../../src/terminal/screen';
+import type { KioskJob, ProgressReport } from '../../src/terminal/terminal-hub';
+import { parseIdentity, pairTerminal } from '../../src/terminal/terminal-identity';
+import { PinEntry } from '../../src/terminal/pin-entry';
+import { toBatches, PrintFailure, layOutSheets, listPagesBySide } from '../../src/terminal/print-job';
+import { PrinterMonitor, parseStopReason } from '../../src/terminal/printer-monitor';
+import { JobQueue, type QueueHandlers } from '../../src/terminal/job-queue';
+import { PrintedJobs } from '../../src/terminal/printed-jobs';
+import { describeReport } from '../../src/terminal/status-messages';
+import { groupCharactersInThrees } from '../../src/terminal/qr-view';
 import { buildQrPath } from '../../src/ui/qr-picture';
-import { TerminalTexts } from '../../src/terminal/texts';
+import { useLanguage } from '../kit/language';
 
 const job = (id: string): KioskJob => ({
   id,
@@ -301,7 +303,7 @@ describe('pairing', () => {
         : Promise.reject(answer ?? new Error('asked again'));
     });
     const shown: (string | null)[] = [];
-    const confirmed = await pair(
+    const confirmed = await pairTerminal(
       (code) => shown.push(code),
       () => Promise.resolve(),
     );
@@ -326,18 +328,33 @@ it('merges runs of dark modules into one rectangle', () => {
 });
 
 it('groups a code in threes', () => {
-  expect([groupInThrees('AB12CD'), groupInThrees('AB12'), groupInThrees('')]).toEqual([
-    'AB1 2CD',
-    'AB1 2',
-    '',
-  ]);
+  expect([
+    groupCharactersInThrees('AB12CD'),
+    groupCharactersInThrees('AB12'),
+    groupCharactersInThrees(''),
+  ]).toEqual(['AB1 2CD', 'AB1 2', '']);
 });
 
-it('applies Russian plural rules', () => {
-  const texts = new TerminalTexts('ru');
-  expect([1, 3, 7].map((of) => texts.plural('now.done', of))).toEqual([
-    'Готово: заберите 1 лист',
-    'Готово: заберите 3 листа',
-    'Готово: заберите 7 листов',
-  ]);
+describe('the job status', () => {
+  afterEach(() => useLanguage('en'));
+
+  it('applies Russian plural rules', () => {
+    useLanguage('ru');
+    expect([1, 3, 7].map((of) => describeReport({ id: 'j', state: 'done', sheet: of, of }))).toEqual([
+      'Готово: заберите 1 лист',
+      'Готово: заберите 3 листа',
+      'Готово: заберите 7 листов',
+    ]);
+  });
+
+  it.each([
+    [0, 'file-missing', 'Printing failed. The terminal could not download the file.'],
+    [
+      2,
+      'not-taken',
+      'Printing stopped after sheet 2 of 3. The printer rejected the job. Please tell a member of staff.',
+    ],
+  ])('explains a failure after %i sheets because of %s', (sheet, reason, text) =>
+    expect(describeReport({ id: 'j', state: 'failed', sheet, of: 3, reason })).toBe(text),
+  );
 });

@@ -15,7 +15,24 @@ public sealed class MailTemplatesTests : IDisposable
         Assert.NotEmpty(mail.Subject);
         Assert.StartsWith("Bonjour,", mail.Text, StringComparison.Ordinal);
         Assert.DoesNotContain("{", mail.Text + mail.Html, StringComparison.Ordinal);
-        Assert.Contains($"<title>{mail.Subject}</title>", mail.Html, StringComparison.Ordinal);
+        Assert.Contains($"<title>{mail.Subject}</title>", WebUtility.HtmlDecode(mail.Html), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Render_InGerman_TranslatesTextsAndDates()
+    {
+        var mail = Render("alert-103", "de");
+
+        Assert.Contains("<html lang=\"de\">", mail.Html, StringComparison.Ordinal);
+        Assert.Contains("vom 01.03.2026 bis zum 01.05.2027", mail.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Render_TranslateFilterInHtml_EncodesTheTextAndItsValues()
+    {
+        Write("alert-100.html", """{{ "<b>{one} {two}" | translate: "<i>", dossier }}""");
+
+        Assert.Contains("&lt;b&gt;&lt;i&gt; 567890", Render("alert-100").Html, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -82,11 +99,12 @@ public sealed class MailTemplatesTests : IDisposable
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
-    private RenderedMail Render(string name) =>
-        new MailTemplates(new MailOptions { Templates = _folder }).Render(
-            name,
-            MailTemplates.Find(name)!.CreateExampleValues()
-        );
+    private RenderedMail Render(string name, string languageCode = "fr")
+    {
+        var language = Languages.Find(languageCode)!;
+        var templates = new MailTemplates(new MailOptions { Templates = _folder });
+        return templates.Render(name, MailTemplates.Find(name)!.CreateExampleValues(language), language);
+    }
 
     private IEnumerable<string> GetValidationErrors() =>
         MailTemplates.Validate(new MailOptions { Templates = _folder });

@@ -7,6 +7,7 @@ namespace Actors.Unit.Tests.Permits.Sheets;
 public sealed class AlertSheetTests
 {
     private const string Name = "Dossiers en souffrance";
+    private static readonly Language s_french = Languages.Find("fr")!;
     private static readonly PermitAlert s_alert = PermitExamples.CreateAlert();
     private static readonly string[] s_header =
     [
@@ -70,6 +71,7 @@ public sealed class AlertSheetTests
                 .Range(1, MaxAlertsPerSheet + 2)
                 .Select(number => s_alert with { Key = $"1-{number}" })
                 .ToAsyncEnumerable(),
+            s_french,
             file,
             Cancel
         );
@@ -123,8 +125,10 @@ public sealed class AlertSheetTests
 
     [Fact]
     public void EveryAlertCode_HasADescription() =>
-        Assert.All(Enum.GetValues<AlertCode>(), code => Assert.NotEmpty(AlertTexts.GetFrenchDescription(code)));
+        Assert.All(Enum.GetValues<AlertCode>(), code => Assert.NotEmpty(AlertTexts.Describe(code).ToString()));
 
     private static Task<WorkbookReader> WriteAsync(params PermitAlert[] alerts) =>
-        WorkbookReader.CreateAsync(output => AlertSheet.WriteAsync(alerts.ToAsyncEnumerable(), output, Cancel));
+        WorkbookReader.CreateAsync(output =>
+            AlertSheet.WriteAsync(alerts.ToAsyncEnumerable(), s_french, output, Cancel)
+        );
 }

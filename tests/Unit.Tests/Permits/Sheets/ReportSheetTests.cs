@@ -95,7 +95,7 @@ public sealed class ReportSheetTests
             [
                 $"Décisions du mois | '{SummarySheetName}'!$G$4:$G$6 | '{SummarySheetName}'!$H$4:$H$6 | "
                     + "APT acceptées, APT refusées, APT sans suite, 7, 2, 3",
-                $"APT + 3mois : nationalités | '{SummarySheetName}'!$B$17:$B$18 | '{SummarySheetName}'!$C$17:$C$18 | "
+                $"APT + 3mois\u00a0: nationalités | '{SummarySheetName}'!$B$17:$B$18 | '{SummarySheetName}'!$C$17:$C$18 | "
                     + "Malienne, Indienne, 4, 3",
             ],
             book.DescribeCharts()
@@ -116,6 +116,6 @@ public sealed class ReportSheetTests
 
     private static Task<WorkbookReader> WriteAsync(StoredReport report) =>
         WorkbookReader.CreateAsync(output =>
-            ReportSheet.WriteAsync(report, output, TestContext.Current.CancellationToken)
+            ReportSheet.WriteAsync(report, Languages.Find("fr")!, output, TestContext.Current.CancellationToken)
         );
 }

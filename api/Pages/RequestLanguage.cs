@@ -1,0 +1,54 @@
+using Microsoft.Net.Http.Headers;
+
+namespace Actors.Api.Pages;
+
+/// <summary>Chooses the language of a response. web/src/i18n/preference.ts applies the same rule in the browser.</summary>
+/// <remarks>
+/// The preferences are, in order, the <c>language</c> query parameter, the language that the person last selected on any
+/// page, and the <c>Accept-Language</c> header. The first language that is offered is used. If none is, English is.
+/// </remarks>
+internal static class RequestLanguage
+{
+    /// <summary>The cookie in which the pages and the console remember the selected language.</summary>
+    public const string CookieName = "actors-language";
+
+    /// <summary>The value of the Vary header for a response that depends on the language.</summary>
+    public const string VaryHeaders = "Accept-Language, Cookie";
+
+    private const int MaxPreferences = 20;
+
+    /// <summary>Returns the requested language, or <c>Public:Language</c> if the request states no preference.</summary>
+    /// <param name="area">The area in which the language must be offered, or null for any.</param>
+    public static Language GetLanguage(this HttpContext http, string? area) =>
+        http.FindRequestedLanguage(area)
+        ?? Languages.Choose([http.RequestServices.GetRequiredService<PublicOptions>().Language], area);
+
+    /// <summary>Returns the requested language, or null if the request states no preference.</summary>
+    /// <param name="area">The area in which the language must be offered, or null for any.</param>
+    public static Language? FindRequestedLanguage(this HttpContext http, string? area)
+    {
+        var preferred = http.GetPreferredLanguageTags();
+        return preferred.IsEmpty ? null : Languages.Choose(preferred, area);
+    }
+
+    /// <summary>Returns the BCP 47 tags that the request states, the most preferred first.</summary>
+    public static ImmutableArray<string> GetPreferredLanguageTags(this HttpContext http)
+    {
+        var request = http.Request;
+        var accepted = StringWithQualityHeaderValue.TryParseList(request.Headers.AcceptLanguage, out var parsed)
+            ? parsed
+            : [];
+        string?[] tags =
+        [
+            request.Query["language"].FirstOrDefault(),
+            request.Cookies[CookieName],
+            .. accepted
+                .Where(language => language.Quality is not 0)
+                .OrderByDescending(language => language.Quality ?? 1)
+                .Select(language => language.Value.ToString()),
+        ];
+
+        // Some HTTP libraries send "Accept-Language: *" by default, which is not a preference.
+        return [.. tags.OfType<string>().Where(tag => tag is not ("" or "*")).Take(MaxPreferences)];
+    }
+}

@@ -1,0 +1,46 @@
+namespace Actors.Permits;
+
+/// <summary>
+/// Stores a message as a code and its values, so that it can be shown in any language. The format is a JSON array of
+/// strings, such as <c>["NotAList","champs"]</c>. It is kept in the same members and columns in which version 0.1.0
+/// stored French sentences (see <see cref="LegacyTexts"/>).
+/// </summary>
+internal static class CodedText
+{
+    private const int MaxValueLength = 150;
+
+    public static string Encode<TCode>(TCode code, params string[] values)
+        where TCode : struct, Enum
+    {
+        string[] parts = [code.ToString(), .. values.Select(Truncate)];
+        return Encoding.UTF8.GetString(DossierCodec.Encode(parts));
+    }
+
+    /// <summary>Returns the code and the values. The code is null if it is unknown or the text is not coded.</summary>
+    public static (TCode? Code, string[] Values) Decode<TCode>(string text)
+        where TCode : struct, Enum
+    {
+        if (!text.StartsWith("[\"", StringComparison.Ordinal))
+        {
+            return (null, []);
+        }
+
+        try
+        {
+            var parts = DossierCodec.Decode<string[]>(Encoding.UTF8.GetBytes(text));
+            if (Enum.TryParse<TCode>(parts[0], out var code))
+            {
+                return (code, parts[1..]);
+            }
+        }
+        catch (JsonException)
+        {
+            // This is a plain message that happens to start like a JSON array.
+        }
+
+        return (null, []);
+    }
+
+    private static string Truncate(string value) =>
+        value.Length <= MaxValueLength ? value : value[..MaxValueLength] + "…";
+}

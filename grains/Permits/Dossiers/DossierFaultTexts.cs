@@ -1,0 +1,55 @@
+namespace Actors.Permits;
+
+/// <summary>Describes the stored faults of a dossier for staff.</summary>
+public static class DossierFaultTexts
+{
+    /// <summary>Describes an element of <see cref="Dossier.Faults"/>. An unknown one is returned as it is.</summary>
+    public static LocalizableText Describe(string stored) =>
+        CodedText.Decode<DossierFault>(LegacyTexts.UpgradeFault(stored)) switch
+        {
+            (DossierFault.NotAnObject, [var name]) => Translatable("{property} is not an object", name),
+            (DossierFault.NotAList, [var name]) => Translatable("{property} is not a list", name),
+            (DossierFault.NotText, [var name]) => Translatable("{property} is not text", name),
+            (DossierFault.NotUnicode, [var name]) => Translatable("{property} is not valid Unicode", name),
+            (DossierFault.NotAnInteger, [var name]) => Translatable("{property} is not a whole number", name),
+            (DossierFault.NotADate, [var name, var value]) => Translatable(
+                "{property} is “{value}”, which is not a date",
+                name,
+                value
+            ),
+            (DossierFault.FieldNotADate, [var label, var value]) => Translatable(
+                "“{field}” is “{value}”, which is not a date",
+                label,
+                value
+            ),
+            (DossierFault.DuplicateField, [var label]) => Translatable(
+                "“{field}” appears twice: the first value is used",
+                label
+            ),
+            (DossierFault.StateMissing, _) => Translatable("metadata.state is missing"),
+            (DossierFault.StateUnknown, [var value]) => Translatable(
+                "metadata.state is “{value}”, which is not a known state",
+                value
+            ),
+            (DossierFault.InitiatedAtMissing, _) => Translatable(
+                "metadata.initiated_at is missing: the waiting time is not monitored"
+            ),
+            (DossierFault.ReceivedAtMissing, _) => Translatable(
+                "metadata.received_at is missing: the review time is not monitored"
+            ),
+            (DossierFault.ProcessedAtMissing, _) => Translatable(
+                "metadata.processed_at is missing: the dossier is not in any monthly report"
+            ),
+            (DossierFault.BirthDateMissing, _) => Translatable(
+                "“{field}” is missing: the permit cannot be checked",
+                DossierReader.BirthDateLabel
+            ),
+            (DossierFault.GroupMissing, _) => Translatable(
+                "metadata.group.id is missing: the dossier has no department"
+            ),
+            _ => Verbatim(stored),
+        };
+
+    public static ImmutableArray<string> Translate(ImmutableArray<string> stored, Language language) =>
+        [.. stored.Select(fault => language.Translate(Describe(fault)))];
+}

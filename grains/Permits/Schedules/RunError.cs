@@ -1,0 +1,19 @@
+namespace Actors.Permits;
+
+/// <summary>
+/// Why a run of a scheduled job failed. The names are stored: never rename them. <see cref="RunErrorTexts"/> shows
+/// which values each one takes.
+/// </summary>
+internal enum RunError
+{
+    Interrupted,
+    Unexpected,
+    KintoTruncated,
+    KintoCredentials,
+    KintoNotFound,
+    KintoNotJson,
+    KintoRejected,
+    KintoTimeout,
+    KintoUnavailable,
+    KintoUnreachable,
+}

@@ -1,0 +1,129 @@
+using System.Text.RegularExpressions;
+using NGettext.Plural;
+
+namespace Actors.Localization;
+
+/// <summary>
+/// A language and its catalog from <c>locales/</c>. It translates texts and formats dates and numbers. A text that the
+/// catalog lacks is returned in English.
+/// </summary>
+/// <remarks>
+/// <see cref="L"/>, <see cref="N"/> and <see cref="P"/> are gettext, ngettext and pgettext. Their arguments follow the
+/// rules of <see cref="LocalizableTexts"/>.
+/// </remarks>
+public sealed partial class Language
+{
+    private const string CountPlaceholder = "{count}";
+
+    private readonly PoFile _catalog;
+    private readonly IPluralRule _pluralRule;
+
+    /// <param name="code">The BCP 47 tag, such as <c>de</c> or <c>pt-BR</c>.</param>
+    /// <param name="catalog">The content of a PO file.</param>
+    internal Language(string code, TextReader catalog)
+    {
+        _catalog = new PoFile(catalog);
+        var pluralRules = new AstPluralRuleGenerator();
+        pluralRules.SetPluralRuleText(_catalog.FindHeader("Plural-Forms") ?? "nplurals=2; plural=(n != 1);");
+        _pluralRule = pluralRules.CreateRule(CultureInfo.InvariantCulture);
+
+        Code = code;
+        Areas = [.. _catalog.FindHeader("X-Areas")?.Split(' ', StringSplitOptions.RemoveEmptyEntries) ?? []];
+        Culture = LanguageCulture.Create(this);
+    }
+
+    /// <summary>The language of the source texts.</summary>
+    public static Language English { get; } = new("en", TextReader.Null);
+
+    /// <summary>The BCP 47 tag, which is the name of the catalog file.</summary>
+    public string Code { get; }
+
+    /// <summary>The name of the language in that language, such as "Deutsch".</summary>
+    public string Name => P("name of this language", "English");
+
+    /// <summary>The areas that the catalog's <c>X-Areas</c> header lists. Empty means the whole product.</summary>
+    public ImmutableArray<string> Areas { get; }
+
+    /// <summary>The separators, month names and date patterns from the catalog, for use in <c>ToString</c>.</summary>
+    public CultureInfo Culture { get; }
+
+    /// <summary>Returns whether people are offered this language in an area, such as <c>console/print</c>.</summary>
+    public bool IsOfferedIn(string area) =>
+        Areas.IsEmpty || Areas.Any(listed => area == listed || area.StartsWith(listed + "/", StringComparison.Ordinal));
+
+    /// <summary>Translates a text.</summary>
+    public string L(string english, params object?[] values) => Translate(new LocalizableText(english, values));
+
+    /// <summary>Translates a text with plural forms.</summary>
+    public string N(string singular, string plural, long count, params object?[] values) =>
+        Translate(new LocalizableText(singular, values) { EnglishPlural = plural, Count = count });
+
+    /// <summary>Translates a text in a context, which distinguishes it from the same English text elsewhere.</summary>
+    public string P(string context, string english, params object?[] values) =>
+        Translate(new LocalizableText(english, values) { Context = context });
+
+    public string Translate(LocalizableText text)
+    {
+        var template = SelectTemplate(text);
+        if (text is { Values.Count: 0, EnglishPlural: null })
+        {
+            return template;
+        }
+
+        // Replace all placeholders in one pass, so that braces inside a value are never treated as a placeholder.
+        var values = BindValues(text);
+        return PlaceholderRegex().Replace(template, match => values.GetValueOrDefault(match.Value, match.Value));
+    }
+
+    /// <summary>Formats a whole number with thousands separators.</summary>
+    public string FormatNumber(long number) => number.ToString("N0", Culture);
+
+    /// <summary>Formats a date in its short form, such as "3 Mar 2027" or "03/03/2027".</summary>
+    public string FormatDate(DateOnly date) => date.ToString("d", Culture);
+
+    /// <summary>Formats a date with the names of its day and month, such as "Wednesday 3 March 2027".</summary>
+    public string FormatLongDate(DateOnly date) => date.ToString("D", Culture);
+
+    /// <summary>Formats a time of day without seconds.</summary>
+    public string FormatTime(TimeOnly time) => time.ToString("t", Culture);
+
+    public override string ToString() => Code;
+
+    private string SelectTemplate(LocalizableText text)
+    {
+        var forms = _catalog.FindTranslation(text.Context, text.English);
+        if (text.EnglishPlural is null)
+        {
+            return forms?[0] ?? text.English;
+        }
+
+        var english = text.Count == 1 ? text.English : text.EnglishPlural;
+        return forms?.ElementAtOrDefault(_pluralRule.Evaluate(Math.Abs(text.Count))) ?? english;
+    }
+
+    private Dictionary<string, string> BindValues(LocalizableText text)
+    {
+        var bound = new Dictionary<string, string>(StringComparer.Ordinal);
+        if (text.EnglishPlural is not null)
+        {
+            bound[CountPlaceholder] = FormatNumber(text.Count);
+        }
+
+        var placeholders = PlaceholderRegex()
+            .Matches(text.EnglishPlural ?? text.English)
+            .Select(match => match.Value)
+            .Except(bound.Keys, StringComparer.Ordinal)
+            .ToList();
+        foreach (var (placeholder, value) in placeholders.Zip(text.Values))
+        {
+            bound[placeholder] = value is LocalizableText inner
+                ? Translate(inner)
+                : Convert.ToString(value, CultureInfo.InvariantCulture) ?? "";
+        }
+
+        return bound;
+    }
+
+    [GeneratedRegex(@"\{[A-Za-z][A-Za-z0-9]*\}", RegexOptions.NonBacktracking)]
+    private static partial Regex PlaceholderRegex();
+}

@@ -1,0 +1,51 @@
+namespace Actors.Localization;
+
+/// <summary>
+/// Builds the number and date formats of a language from its catalog. The runtime has none of its own, because the
+/// product runs with InvariantGlobalization.
+/// </summary>
+internal static class LanguageCulture
+{
+    public static CultureInfo Create(Language language)
+    {
+        var culture = (CultureInfo)CultureInfo.InvariantCulture.Clone();
+        culture.NumberFormat.NumberGroupSeparator = language.P("thousands separator", ",");
+        culture.NumberFormat.NumberDecimalSeparator = language.P("decimal separator", ".");
+
+        var dates = culture.DateTimeFormat;
+        dates.ShortDatePattern = language.P(".NET format of a short date", "d MMM yyyy");
+        dates.LongDatePattern = language.P(".NET format of a long date", "dddd d MMMM yyyy");
+        dates.ShortTimePattern = language.P(".NET format of a time", "HH:mm");
+
+        var days = language.P("day names", "Sunday,Monday,Tuesday,Wednesday,Thursday,Friday,Saturday").Split(',');
+        if (days.Length == 7)
+        {
+            dates.DayNames = days;
+        }
+
+        var months = SplitMonths(
+            language.P(
+                "month names",
+                "January,February,March,April,May,June,July,August,September,October,November,December"
+            )
+        );
+        if (months is not null)
+        {
+            dates.MonthNames = months;
+            dates.MonthGenitiveNames = months;
+        }
+
+        var shortMonths = SplitMonths(language.P("month names", "Jan,Feb,Mar,Apr,May,Jun,Jul,Aug,Sep,Oct,Nov,Dec"));
+        if (shortMonths is not null)
+        {
+            dates.AbbreviatedMonthNames = shortMonths;
+            dates.AbbreviatedMonthGenitiveNames = shortMonths;
+        }
+
+        return CultureInfo.ReadOnly(culture);
+    }
+
+    /// <summary>Returns twelve names and the empty thirteenth that .NET requires, or null for another number.</summary>
+    private static string[]? SplitMonths(string names) =>
+        names.Split(',') is { Length: 12 } months ? [.. months, ""] : null;
+}

@@ -1,0 +1,47 @@
+namespace Actors.Localization;
+
+/// <summary>The available languages: English, and one for each catalog in <c>locales/</c>.</summary>
+public static class Languages
+{
+    private const string ResourcePrefix = "locales/";
+
+    public static ImmutableArray<Language> All { get; } = [Language.English, .. LoadCatalogs()];
+
+    /// <summary>Returns the language for a BCP 47 tag such as <c>fr-CA</c>, or null if there is none.</summary>
+    /// <param name="area">The area in which the language must be offered, or null for any.</param>
+    public static Language? Find(string? tag, string? area = null)
+    {
+        if (tag is null)
+        {
+            return null;
+        }
+
+        var offered = All.Where(language => area is null || language.IsOfferedIn(area)).ToList();
+        return offered.Find(language => AreEqual(language.Code, tag))
+            ?? offered.Find(language => AreEqual(GetPrimaryTag(language.Code), GetPrimaryTag(tag)));
+    }
+
+    /// <summary>Returns the first of a person's preferred languages that is offered, or else English.</summary>
+    /// <param name="preferred">BCP 47 tags, the most preferred first.</param>
+    /// <param name="area">The area in which the language must be offered, or null for any.</param>
+    public static Language Choose(IEnumerable<string?> preferred, string? area = null) =>
+        preferred.Select(tag => Find(tag, area)).FirstOrDefault(language => language is not null) ?? Language.English;
+
+    private static string GetPrimaryTag(string tag) => tag.Split('-', '_')[0];
+
+    private static bool AreEqual(string left, string right) => left.Equals(right, StringComparison.OrdinalIgnoreCase);
+
+    private static IEnumerable<Language> LoadCatalogs()
+    {
+        var assembly = typeof(Languages).Assembly;
+        var resources = assembly
+            .GetManifestResourceNames()
+            .Where(name => name.StartsWith(ResourcePrefix, StringComparison.Ordinal))
+            .OrderBy(name => name, StringComparer.Ordinal);
+        foreach (var resource in resources)
+        {
+            using var reader = new StreamReader(assembly.GetManifestResourceStream(resource)!);
+            yield return new Language(resource[ResourcePrefix.Length..], reader);
+        }
+    }
+}

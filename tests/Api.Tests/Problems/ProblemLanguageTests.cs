@@ -1,0 +1,107 @@
+using System.ComponentModel.DataAnnotations;
+using System.Reflection;
+using Actors.Api.Pages;
+using Actors.Api.Problems;
+using Microsoft.AspNetCore.Http;
+
+namespace Actors.Api.Tests.Problems;
+
+public sealed class ProblemLanguageTests(SharedApiFactory api)
+{
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Theory]
+    [InlineData("", "", null, "home", "fr")]
+    [InlineData("", "", "*", "home", "fr")]
+    [InlineData("", "", ";;;,,,", "home", "fr")]
+    [InlineData("", "", "en-GB,en;q=0.9,fr;q=0.8", "home", "en")]
+    [InlineData("", "", "ja, en;q=0.5, FR-ca;q=0.7", "home", "fr")]
+    [InlineData("", "", "en;q=0, fr;q=0.1", "home", "fr")]
+    [InlineData("", "", "ja", "home", "en")]
+    [InlineData("", "", "de-AT", "home", "de")]
+    [InlineData("", "", "de-AT", "console", "en")]
+    [InlineData("", "de", "fr", "home", "de")]
+    [InlineData("", "de", "fr", "console", "fr")]
+    [InlineData("en", "de", "fr", "home", "en")]
+    [InlineData("../x", "", "fr", "home", "fr")]
+    public void GetLanguage_UsesTheFirstPreferenceThatIsOffered(
+        string parameter,
+        string cookie,
+        string? header,
+        string area,
+        string expected
+    )
+    {
+        using var services = new ServiceCollection().AddSingleton(new PublicOptions()).BuildServiceProvider();
+        var http = new DefaultHttpContext { RequestServices = services };
+        http.Request.QueryString = QueryString.Create("language", parameter);
+        http.Request.Headers.Cookie = $"{RequestLanguage.CookieName}={cookie}";
+        http.Request.Headers.AcceptLanguage = header;
+
+        Assert.Equal(expected, http.GetLanguage(area).Code);
+    }
+
+    [Theory]
+    [InlineData("*", "There is no scope 'x'.")]
+    [InlineData("fr-FR", "Le droit «\u00a0x\u00a0» n’existe pas.")]
+    [InlineData("de", "There is no scope 'x'.")]
+    public async Task Problem_IsTranslated_WithEnglishAsTheFallback(string language, string expected)
+    {
+        var problem = await PostAsync("/api/tokens", new { name = "a", scopes = new[] { "x" } }, language);
+
+        Assert.Equal(["code", "detail", "errors", "status", "title", "traceId", "type"], GetMemberNames(problem));
+        Assert.Equal("invalid", (string?)problem["code"]);
+        Assert.Equal(expected, (string?)problem["detail"]);
+        Assert.Equal(expected, (string?)problem["errors"]!["scopes"]![0]);
+    }
+
+    [Fact]
+    public async Task Problem_FromAValidationAttribute_IsTranslated()
+    {
+        var body = new
+        {
+            user = "ada",
+            origin = "portal",
+            summary = "Two\nlines",
+        };
+
+        var problem = await PostAsync("/api/notifications", body, "fr");
+
+        Assert.Equal("La requête contient des valeurs non autorisées.", (string?)problem["title"]);
+        Assert.Equal("Summary ne doit pas contenir de caractères de contrôle.", (string?)problem["detail"]);
+        Assert.Equal((string?)problem["detail"], (string?)problem["errors"]!["summary"]![0]);
+    }
+
+    [Fact]
+    public void EveryValidationAttribute_OfARequestBody_HasAFrenchMessage()
+    {
+        // Settings are reported to operators in English, and the legacy print routes have fixed English messages.
+        var messages = typeof(Problem)
+            .Assembly.GetTypes()
+            .Where(type => !type.IsAssignableTo(typeof(ISettings)) && type.Namespace != "Actors.Api.Printing")
+            .SelectMany(type => type.GetProperties())
+            .SelectMany(property => property.GetCustomAttributes<ValidationAttribute>())
+            .Select(attribute => attribute.FormatErrorMessage("Name"))
+            .ToHashSet(StringComparer.Ordinal);
+
+        Assert.NotEmpty(messages);
+        Assert.All(messages, message =>
+        {
+            var text = ValidationMessages.Recognize(message);
+            Assert.Equal(message, text.ToString());
+            Assert.NotEqual(message, Languages.Find("fr")!.Translate(text));
+        });
+    }
+
+    private static IEnumerable<string> GetMemberNames(JsonObject problem) =>
+        problem.Select(member => member.Key).Order(StringComparer.Ordinal);
+
+    private async Task<JsonObject> PostAsync(string path, object body, string language)
+    {
+        using var client = api.CreateClientWithToken();
+        client.DefaultRequestHeaders.AcceptLanguage.ParseAdd(language);
+        using var response = await client.PostAsJsonAsync(path, body, Cancel);
+        Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
+        return (await response.Content.ReadFromJsonAsync<JsonObject>(Cancel))!;
+    }
+}

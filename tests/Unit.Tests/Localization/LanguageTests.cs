@@ -1,0 +1,100 @@
+namespace Actors.Unit.Tests.Localization;
+
+public sealed class LanguageTests
+{
+    private static readonly Language s_polish = new(
+        "pl",
+        new StringReader(
+            """
+            msgid ""
+            msgstr ""
+            "Plural-Forms: nplurals=3; plural=(n==1 ? 0 : n%10>=2 && n%10<=4 && "
+            "(n%100<10 || n%100>=20) ? 1 : 2);\n"
+            "X-Areas: print console/print\n"
+
+            #: api/Example.cs
+            msgid ""
+            "{first} before "
+            "{second}"
+            msgstr "\"{second}\" po\n{first}"
+            msgctxt "verb"
+            msgid "Print"
+            msgstr "Drukuj"
+
+            #, fuzzy
+            msgid "Draft"
+            msgstr "Szkic"
+
+            msgid "Empty"
+            msgstr ""
+
+            #, fuzzy
+            #~ msgid "Obsolete"
+            #~ msgstr "Stary"
+
+            msgid "{count} file in {folder}"
+            msgid_plural "{count} files in {folder}"
+            msgstr[0] "{count} plik w {folder}"
+            msgstr[1] "{count} pliki w {folder}"
+            msgstr[2] "{count} plików w {folder}"
+            """
+        )
+    );
+
+    [Fact]
+    public void L_WithReorderedPlaceholders_BindsValuesInEnglishOrderAndLiterally() =>
+        Assert.Equal("\"$1\" po\n{second}", s_polish.L("{first} before {second}", "{second}", "$1"));
+
+    [Theory]
+    [InlineData("Draft")]
+    [InlineData("Empty")]
+    [InlineData("Obsolete")]
+    [InlineData("Print")]
+    public void L_WithoutAUsableTranslation_ReturnsEnglish(string english) =>
+        Assert.Equal(english, s_polish.L(english));
+
+    [Theory]
+    [InlineData(1, "1 plik w Drukuj")]
+    [InlineData(22, "22 pliki w Drukuj")]
+    [InlineData(1012, "1,012 plików w Drukuj")]
+    public void N_AppliesTheCatalogsPluralRule_AndTranslatesNestedTexts(long count, string expected) =>
+        Assert.Equal(
+            expected,
+            s_polish.N("{count} file in {folder}", "{count} files in {folder}", count, TranslatableIn("verb", "Print"))
+        );
+
+    [Theory]
+    [InlineData("print", true)]
+    [InlineData("console/print", true)]
+    [InlineData("console", false)]
+    [InlineData("printer", false)]
+    public void IsOfferedIn_FollowsTheAreasHeader(string area, bool expected) =>
+        Assert.Equal(expected, s_polish.IsOfferedIn(area));
+
+    [Theory]
+    [InlineData("en", "1,234,567 | 3 Mar 2027 | Wednesday 3 March 2027")]
+    [InlineData("fr", "1\u202f234\u202f567 | 03/03/2027 | mercredi 3 mars 2027")]
+    [InlineData("de", "1.234.567 | 03.03.2027 | Mittwoch, 3. März 2027")]
+    public void Formats_ComeFromTheCatalog(string code, string expected)
+    {
+        var language = Languages.Find(code)!;
+        var date = new DateOnly(2027, 3, 3);
+
+        Assert.Equal(
+            expected,
+            $"{language.FormatNumber(1_234_567)} | {language.FormatDate(date)} | {language.FormatLongDate(date)}"
+        );
+    }
+
+    [Fact]
+    public void EveryCatalog_HasItsOwnNameAndValidDateFormats()
+    {
+        Assert.Distinct(Languages.All.Select(language => language.Name));
+        Assert.All(Languages.All, language =>
+        {
+            Assert.Contains("27", language.FormatDate(new DateOnly(2027, 3, 3)), StringComparison.Ordinal);
+            Assert.Contains("27", language.FormatLongDate(new DateOnly(2027, 3, 3)), StringComparison.Ordinal);
+            Assert.Contains("45", language.FormatTime(new TimeOnly(9, 45)), StringComparison.Ordinal);
+        });
+    }
+}

@@ -1,0 +1,30 @@
+import { getLanguage } from './translate';
+
+/**
+ * Returns the locale for dates and times: the page's language plus the visitor's region, such as `fr-CA`. For
+ * English, the default is `en-GB`. Many browsers list `en-US` as a fallback, so it counts only if it is
+ * listed first.
+ */
+export function getLocale(): string {
+  const language = getLanguage();
+  const tags = (globalThis.navigator?.languages ?? []).filter((tag, index) => index === 0 || tag !== 'en-US');
+  const regional = tags.find((tag) => /^[a-z]{2}-[A-Za-z]{2}$/.test(tag) && tag.startsWith(language));
+  return regional ?? (language === 'en' ? 'en-GB' : language);
+}
+
+/** Formats a date without a time. */
+export const formatDate = (iso: string): string =>
+  withNonBreakingSpaces(format(iso, { dateStyle: 'medium' }));
+
+export const formatDateTime = (time: string | Date): string =>
+  format(time, { dateStyle: 'medium', timeStyle: 'short' });
+
+/** Formats a calendar date given as `yyyy-mm-dd`. */
+export const formatCalendarDate = (iso: string): string =>
+  withNonBreakingSpaces(format(iso, { dateStyle: 'long', timeZone: 'UTC' }));
+
+const format = (time: string | Date, options: Intl.DateTimeFormatOptions): string =>
+  new Intl.DateTimeFormat(getLocale(), options).format(new Date(time));
+
+/** Replaces spaces with non-breaking ones, so that a date stays on one line. */
+const withNonBreakingSpaces = (date: string): string => date.replaceAll(' ', '\u00a0');

@@ -1,0 +1,70 @@
+import { create } from '../ui/dom';
+import type { OfferedLanguage } from './catalog';
+import { translateElements } from './elements';
+import { chooseLanguage } from './negotiation';
+import { getPreferredLanguages, saveLanguage } from './preference';
+import { activateLanguage, getLanguage, L } from './translate';
+
+let offeredLanguages: readonly OfferedLanguage[] = [];
+let onLanguageChange = (): void => {};
+let selector: HTMLSelectElement | undefined;
+let latestRequestId = 0;
+
+/**
+ * Translates the page into the visitor's language, and adds a language selector to `#language`, if the page
+ * has that element. The page is invisible until then (see base.css).
+ * @param languages The default export of `virtual:catalogs/<area>`.
+ * @param onChange Redraws the texts that the page's code has set. It is called after each later change.
+ */
+export async function setUpLanguage(
+  languages: readonly OfferedLanguage[],
+  onChange: () => void = () => {},
+): Promise<void> {
+  offeredLanguages = languages;
+  selector = createSelector();
+  document.getElementById('language')?.replaceChildren(selector);
+  await loadLanguage(chooseLanguage(languages, getPreferredLanguages()));
+  translatePage();
+  delete document.documentElement.dataset['untranslated'];
+  onLanguageChange = onChange;
+}
+
+export const getOfferedLanguages = (): readonly OfferedLanguage[] => offeredLanguages;
+
+/** Switches the page to another language. If its catalog cannot be downloaded, the language does not change. */
+export async function setLanguage(code: string, { save = true } = {}): Promise<void> {
+  const language = chooseLanguage(offeredLanguages, [code]);
+  if (save) saveLanguage(language.code);
+  await loadLanguage(language);
+  translatePage();
+  onLanguageChange();
+}
+
+async function loadLanguage({ code, load }: OfferedLanguage): Promise<void> {
+  const requestId = ++latestRequestId;
+  try {
+    const catalog = await load?.();
+    // Ignore a slow download if the visitor has selected another language in the meantime.
+    if (requestId === latestRequestId) activateLanguage(code, catalog);
+  } catch (error) {
+    console.warn(`The texts for "${code}" could not be downloaded.`, error);
+  }
+}
+
+function translatePage(): void {
+  document.documentElement.lang = getLanguage();
+  translateElements(document);
+  if (selector) {
+    selector.value = getLanguage();
+    selector.setAttribute('aria-label', L('Language'));
+  }
+}
+
+function createSelector(): HTMLSelectElement {
+  const options = offeredLanguages.map(({ code, name }) =>
+    Object.assign(create('option', '', name), { value: code, lang: code }),
+  );
+  const select = create('select', 'language-select', ...options);
+  select.addEventListener('change', () => void setLanguage(select.value));
+  return select;
+}

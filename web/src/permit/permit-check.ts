@@ -1,0 +1,46 @@
+import { request } from '../ui/ask';
+import type { PermitQuery } from './input';
+
+/** A currently valid permit, as returned by the API. */
+export interface Permit {
+  readonly type: 'autorisation' | 'introduction';
+  readonly ds_id: number;
+  readonly siret: string | null;
+  readonly prenom: string;
+  readonly nom: string;
+  readonly date_de_naissance: string;
+  readonly date_de_debut_apt: string | null;
+  readonly date_de_fin_apt: string | null;
+  readonly champs: readonly {
+    readonly value: string | null;
+    readonly type_de_champ: { readonly libelle: string };
+  }[];
+}
+
+/** The result of a check. Only `valid` and `invalid` say anything about the permit. */
+export type Outcome =
+  | { readonly kind: 'valid'; readonly permit: Permit }
+  | { readonly kind: 'invalid' }
+  /** The client was rate limited after too many failed lookups. */
+  | { readonly kind: 'limited'; readonly waitSeconds: number }
+  | { readonly kind: 'busy' }
+  | { readonly kind: 'offline' };
+
+const defaultWaitSeconds = 60;
+
+/** Checks a permit. Returns `invalid` only when the API says so explicitly, never after an error. */
+export async function checkPermit({ number, born }: PermitQuery): Promise<Outcome> {
+  const result = await request(`/api/v1/apt_validity_check/${number}/${born}`, {
+    // A response that is not JSON comes from a proxy or a Wi-Fi login page. Treat it as empty.
+    read: async (response): Promise<unknown> => response.json().catch(() => null),
+  });
+  if (result.kind === 'offline') return result;
+  if (result.kind === 'refused')
+    return result.status === 429
+      ? { kind: 'limited', waitSeconds: result.retryAfterSeconds || defaultWaitSeconds }
+      : { kind: 'busy' };
+  const { status, data } = (result.value ?? {}) as { status?: string; data?: readonly Permit[] };
+  const permit = data?.[0];
+  if (status === 'valid' && permit) return { kind: 'valid', permit };
+  return { kind: status === 'invalid' ? 'invalid' : 'busy' };
+}

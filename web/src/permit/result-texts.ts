@@ -1,0 +1,126 @@
+import { formatCalendarDate, getLocale, L, P } from '../i18n';
+import type { PermitQuery } from './input';
+import type { Outcome, Permit } from './permit-check';
+
+/** The texts displayed for an outcome. */
+export interface ResultTexts {
+  readonly verdict: string;
+  readonly meaning: string;
+  readonly facts: readonly Fact[];
+  readonly steps: readonly string[];
+}
+
+export interface Fact {
+  readonly name: string;
+  readonly value: string;
+  /** The language of a value that is copied from the permit application. Such a value is not translated. */
+  readonly language?: string;
+}
+
+/** The language in which permit applications are filled in. */
+const applicationLanguage = 'fr';
+
+export function describeOutcome(outcome: Outcome, query: PermitQuery, at: Date): ResultTexts {
+  switch (outcome.kind) {
+    case 'valid':
+      return describeValidPermit(outcome.permit);
+    case 'invalid':
+      return describeInvalidPermit(query);
+    case 'limited': {
+      const format = new Intl.DateTimeFormat(getLocale(), { hour: '2-digit', minute: '2-digit' });
+      const time = format.format(addAndRoundUpToMinute(at, outcome.waitSeconds));
+      return describeFailedCheck(L('Too many attempts'), [
+        L(
+          'To protect holders’ data, checks are paused after several unsuccessful searches. Try again at {time}.',
+          { time },
+        ),
+        L('In the meantime, check the number and date of birth on the document.'),
+      ]);
+    }
+    case 'busy':
+      return describeFailedCheck(L('Service unavailable'), [L('Try again in a minute.')]);
+    case 'offline':
+      return describeFailedCheck(L('No connection'), [L('Check your connection and try again.')]);
+  }
+}
+
+function describeValidPermit(permit: Permit): ResultTexts {
+  const from = permit.date_de_debut_apt ? formatCalendarDate(permit.date_de_debut_apt) : '';
+  const to = permit.date_de_fin_apt ? formatCalendarDate(permit.date_de_fin_apt) : '';
+  const steps = [
+    L(
+      'Compare the details with an identity document. For privacy, only the second letter of each name is shown.',
+    ),
+  ];
+  if (permit.siret) steps.push(L('Check the SIRET number: the permit is only valid for this employer.'));
+  if (to) steps.push(L('The holder will need a new permit after {to}.', { to }));
+  const meaning = to
+    ? L('This work permit is valid from {from} to {to} inclusive.', { from, to })
+    : L(
+        'This permit is valid. It was issued for a worker recruited from outside France, and has no start or end date.',
+      );
+  return { verdict: P('permit', 'Valid'), meaning, facts: listFacts(permit), steps };
+}
+
+const describeInvalidPermit = ({ number, born }: PermitQuery): ResultTexts => ({
+  verdict: P('permit', 'Not valid'),
+  meaning: L('No currently valid permit matches the number {number} and the date of birth {born}.', {
+    number,
+    born: formatCalendarDate(born),
+  }),
+  facts: [],
+  steps: [
+    L('Check the number and date of birth on the document, and correct them below.'),
+    L(
+      'If they are correct, the permit has expired, is not valid yet, or has been withdrawn or amended. Ask the holder for an up-to-date document.',
+    ),
+    L('If you are the holder, contact the issuing office through the messages in your online application.'),
+  ],
+});
+
+const describeFailedCheck = (verdict: string, steps: readonly string[]): ResultTexts => ({
+  verdict,
+  meaning: L('The permit was not checked, so it may or may not be valid.'),
+  facts: [],
+  steps,
+});
+
+function listFacts(permit: Permit): readonly Fact[] {
+  return [
+    { name: L('Permit holder'), value: `${permit.prenom} ${permit.nom}` },
+    { name: L('Date of birth'), value: formatCalendarDate(permit.date_de_naissance) },
+    { name: L('Permit number'), value: String(permit.ds_id) },
+    { name: L('Employer’s SIRET'), value: formatSiret(permit.siret ?? '') },
+    ...permit.champs.map(({ value, type_de_champ: field }) => ({
+      name: translateFieldLabel(field.libelle),
+      value: value ?? '',
+      language: applicationLanguage,
+    })),
+  ].filter((fact) => fact.value.trim() !== '');
+}
+
+/** Translates the known fields of a permit application, which the API identifies only by their French labels. */
+function translateFieldLabel(label: string): string {
+  switch (label.trim().replace('’', "'")) {
+    case 'Lieu de naissance':
+      return L('Place of birth');
+    case 'Nationalité':
+      return L('Nationality');
+    case 'Type de contrat':
+      return L('Contract type');
+    case 'Emploi occupé':
+      return L('Occupation');
+    case "Nombre d'heures":
+      return L('Number of hours');
+    default:
+      return label;
+  }
+}
+
+/** Formats a SIRET number as `123 456 789 00012`. */
+export const formatSiret = (siret: string): string =>
+  siret.replace(/^(\d{3})(\d{3})(\d{3})(\d{5})$/, '$1 $2 $3 $4');
+
+/** Returns the time `seconds` after `from`, rounded up to a whole minute because it is displayed without seconds. */
+const addAndRoundUpToMinute = (from: Date, seconds: number): Date =>
+  new Date(Math.ceil((from.getTime() + seconds * 1_000) / 60_000) * 60_000);

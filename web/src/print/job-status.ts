@@ -1,0 +1,33 @@
+import { L } from '../i18n';
+import type { Job } from '../printing/jobs';
+import { describeReason } from '../printing/reasons';
+
+/** Describes a job's state, preceded by the name of its terminal if it has one. */
+export function describeJob(job: Job): string {
+  const status = describeState(job).join(' ');
+  return job.terminal ? `${job.terminal} · ${status}` : status;
+}
+
+/** Returns the sentences that describe a job's state. */
+function describeState({ state, sheet, of: total, reason }: Job): string[] {
+  const explanation = reason ? [describeReason(reason)] : [];
+  switch (state) {
+    case 'queued':
+      return [L('Waiting to print')];
+    case 'taken':
+      return [L('Sent to the printer')];
+    case 'printing':
+      if (sheet === null || total === null) return [L('Printing…')];
+      return [L('Printing sheet {sheet} of {total}', { sheet, total })];
+    case 'stopped':
+      return [L('Printing is paused.'), ...explanation, L('Printing will resume once the problem is fixed.')];
+    case 'done':
+      return [L('Your printout is ready')];
+    case 'failed':
+      return [L('Printing failed.'), ...explanation, L('Try again or use another terminal.')];
+    case 'unknown':
+      return [L('The terminal went offline while printing. Check the output tray before you print again.')];
+    case 'cancelled':
+      return [L('Printing cancelled')];
+  }
+}

@@ -1,0 +1,131 @@
+import type { Job } from '../printing/jobs';
+import type { PrintOptions } from '../printing/pages';
+import { request, readProblem, type ApiResult } from '../ui/ask';
+
+/** A file, as returned by the API. */
+export interface PrintFile {
+  readonly pin: string;
+  readonly name: string;
+  /** The name under which the API stores the content, or null before the upload. */
+  readonly storedName: string | null;
+  readonly options: PrintOptions;
+  readonly pages: number;
+  readonly sheets: number;
+  readonly expiresAt: string;
+  readonly job: Job | null;
+}
+
+/** The member who owns a file. */
+export interface Owner {
+  readonly surname: string;
+  readonly number: string;
+}
+
+/**
+ * The client for the printing API. Requests are authorised by a file's PIN, not by a token. They also include the
+ * owner's surname, which the API requires whenever it suspects PIN guessing.
+ */
+export class PrintApi {
+  constructor(
+    private readonly prefix: string,
+    private readonly surname: () => string | undefined,
+  ) {}
+
+  register(
+    owner: Owner,
+    filename: string,
+    options: PrintOptions,
+  ): Promise<ApiResult<{ readonly pin: string }>> {
+    const body = { ...owner, filename, source: 'actors-print', options: toApiOptions(options) };
+    return request(`${this.prefix}/file`, { body });
+  }
+
+  change(pin: string, options: PrintOptions): Promise<ApiResult<unknown>> {
+    return request(this.buildUrl(`${this.prefix}/file`, pin), {
+      method: 'PATCH',
+      body: { options: toApiOptions(options) },
+    });
+  }
+
+  remove(pin: string, owner: Owner): Promise<ApiResult<unknown>> {
+    const query = new URLSearchParams({ ...owner }).toString();
+    return request(`${this.prefix}/file/${encodeURIComponent(pin)}?${query}`, { method: 'DELETE' });
+  }
+
+  print(qrToken: string, pins: readonly string[]): Promise<ApiResult<unknown>> {
+    return request(`${this.prefix}/qr`, {
+      body: { qr_token: qrToken, files: pins, surname: this.surname() },
+    });
+  }
+
+  find(pin: string): Promise<ApiResult<PrintFile>> {
+    return request(this.buildUrl('/api/print/files', pin));
+  }
+
+  cancelJob(pin: string): Promise<ApiResult<unknown>> {
+    return request(this.buildUrl('/api/print/files', pin, '/job'), { method: 'DELETE' });
+  }
+
+  /** Downloads a file for the preview. Returns null on failure. */
+  async content(storedName: string): Promise<Uint8Array | null> {
+    try {
+      // The content is immutable, so allow the HTTP cache.
+      const response = await fetch(`${this.prefix}/static/${encodeURIComponent(storedName)}`);
+      return response.ok ? new Uint8Array(await response.arrayBuffer()) : null;
+    } catch {
+      return null;
+    }
+  }
+
+  /**
+   * Uploads a file. Uses XMLHttpRequest because fetch does not report upload progress.
+   * @param conversion The conversion options, or null for a PDF.
+   */
+  upload(
+    pin: string,
+    file: File,
+    onProgress: (fraction: number) => void,
+    signal: AbortSignal,
+    conversion: { readonly fill: boolean } | null,
+  ): Promise<ApiResult<unknown>> {
+    return new Promise((resolve) => {
+      const xhr = new XMLHttpRequest();
+      const form = new FormData();
+      // Files picked on a phone may have no MIME type.
+      form.append('file', new File([file], file.name, { type: 'application/pdf' }));
+      xhr.upload.addEventListener('progress', ({ loaded, total }) => onProgress(loaded / total));
+      // `loadend` fires on success, error and abort.
+      xhr.addEventListener('loadend', () => {
+        const { status, responseText } = xhr;
+        if (status === 0) resolve({ kind: 'offline' });
+        else if (status < 400) resolve({ kind: 'ok', value: null });
+        else resolve(readProblem(status, responseText, xhr.getResponseHeader('retry-after')));
+      });
+      signal.addEventListener('abort', () => xhr.abort());
+      // Ask for English errors, as the legacy route sends them, because the page recognises some by their wording.
+      const query = { ...conversion, language: 'en' };
+      if (conversion) xhr.open('PUT', this.buildUrl('/api/print/files', pin, '/document', query));
+      else xhr.open('POST', this.buildUrl(`${this.prefix}/file`, pin));
+      xhr.send(conversion ? file : form);
+    });
+  }
+
+  private buildUrl(route: string, pin: string, suffix = '', extraQuery: object = {}): string {
+    const surname = this.surname();
+    const query = new URLSearchParams({
+      ...extraQuery,
+      ...(surname === undefined ? {} : { surname }),
+    }).toString();
+    return `${route}/${encodeURIComponent(pin)}${suffix}${query && '?'}${query}`;
+  }
+}
+
+const toApiOptions = ({ pages, copies, twoSided }: PrintOptions): object => ({
+  pages,
+  copies,
+  two_sided: twoSided,
+});
+
+/** Returns whether a retried upload was rejected only because an earlier attempt succeeded. */
+export const isFileAlreadyUploaded = (result: ApiResult<unknown>): boolean =>
+  result.kind === 'refused' && result.status === 415 && result.message.includes('already');

@@ -1,0 +1,241 @@
+import { getLanguage, L } from '../i18n';
+import type { PrintConfiguration } from '../printing/jobs';
+import { request, type ApiResult } from '../ui/ask';
+import { byId, setText } from '../ui/dom';
+import { isPrinterFromLink, loadPrinterSecret, rememberPrinter } from './device-storage';
+import type { Owner } from './print-api';
+import { describeProblem, type Problem } from './problem-messages';
+import { createProblem, createProblemFromCode, toProblem } from './problems';
+
+interface PrinterMail {
+  /** The email address to which the member sends documents. */
+  readonly to: string;
+  /** The member's confirmed sender address, or null if there is none. */
+  readonly from: string | null;
+  /** The sender address that awaits confirmation, or null if there is none or its code has expired. */
+  readonly pending: string | null;
+}
+
+interface Printer {
+  readonly name: string;
+  readonly surname: string;
+  readonly address: string;
+  readonly mail: PrinterMail | null;
+  readonly jobs: readonly { id: number; name: string; pin: string | null; problem: string | null }[];
+}
+
+/** What the personal printer panel needs from the print page. */
+export interface PrinterPage {
+  readonly limits: PrintConfiguration;
+  owner(): Owner | null;
+  onOwnerAccepted(owner: Owner): void;
+  promptForOwner(reason: 'not-a-member' | 'printer-who'): void;
+  /** Adds a file that was received by IPP or email. */
+  add(pin: string, name: string): void;
+}
+
+const route = '/api/print/printers';
+const pollIntervalMs = 4_000;
+const maxFiles = 50;
+
+/** Shows the member's personal printer: its IPP address and the PINs of the documents sent to it. */
+export class PrinterPanel {
+  private secret = loadPrinterSecret();
+  private isFromLink = isPrinterFromLink();
+  private printer: Printer | null = null;
+  private problem: Problem | null = null;
+  private mailProblem: Problem | null = null;
+  private timer = 0;
+  private readonly addedJobIds = new Set<number>();
+
+  constructor(private readonly page: PrinterPage) {
+    const actions = { create: () => this.create(), notify: () => this.notify(), end: () => this.end() };
+    for (const [name, act] of Object.entries(actions))
+      byId(`printer-${name}`).addEventListener('click', () => void act());
+    this.setUpMailForm('mail-request', 'POST', 'mail/codes', 'address');
+    this.setUpMailForm('mail-confirm', 'PUT', 'mail', 'code');
+    document.addEventListener('visibilitychange', () => void this.refresh());
+    window.addEventListener('hashchange', () => void this.refresh());
+    byId('printer').hidden = false;
+  }
+
+  /** Fetches the printer's state and keeps polling while the page is visible. */
+  async refresh(): Promise<void> {
+    await this.importPrinterFromLink();
+    const { secret } = this;
+    if (secret === null || document.hidden) return this.show();
+    const result = await request<Printer>(`${route}/${secret}`);
+    if (secret !== this.secret) return;
+    if (result.kind === 'ok') this.applyPrinterState(result.value);
+    else if (result.kind === 'refused' && result.status === 404)
+      this.setPrinter(null, createProblem('printer-gone'));
+    this.show();
+    window.clearTimeout(this.timer);
+    this.timer = window.setTimeout(() => void this.refresh(), pollIntervalMs);
+  }
+
+  show(): void {
+    const { printer } = this;
+    setText(byId('printer-problem'), describeProblem(this.problem));
+    byId('printer-new').hidden = this.secret !== null;
+    byId('printer-known').hidden = printer === null;
+    const newest = printer?.jobs[0];
+    const reason = newest?.problem ? createProblemFromCode(newest.problem, this.page.limits) : null;
+    setText(byId('printer-refused'), reason ? `${newest?.name} — ${describeProblem(reason)}` : '');
+    if (!printer) return;
+    const { address, mail } = printer;
+    const command = `lpadmin -p counter -E -v ${address} -m everywhere`;
+    const lines = { address, linux: command, macos: command, windows: address.replace(/^ipp/, 'http') };
+    for (const [name, line] of Object.entries(lines)) setText(byId(`printer-${name}`), line);
+    setText(
+      byId('printer-owner'),
+      L('Printer address for {surname}. Keep it private: anyone who has it can print in your name.', {
+        surname: printer.surname,
+      }),
+    );
+    const code = byId<HTMLImageElement>('printer-code');
+    code.alt = L('QR code for your personal printer');
+    if (!code.src.includes(this.secret ?? '')) code.src = `${route}/${this.secret}/qr.svg`;
+    byId<HTMLAnchorElement>('printer-ios').href = `${route}/${this.secret}/printer.mobileconfig`;
+    byId('printer-mail').hidden = mail === null;
+    if (!mail) return;
+    const { to, from, pending } = mail;
+    setText(byId('printer-mail-help'), this.describeMail(mail));
+    setText(byId('mail-address-label'), from ? L('Change email address') : L('Your email address'));
+    setText(byId('mail-code-label'), L('Enter the code sent to {address}', { address: pending ?? '' }));
+    setText(byId('mail-problem'), describeProblem(this.mailProblem));
+    // Hide the email forms for a printer opened from a link. A stranger may have created the link, and would
+    // receive the documents that the member sends by email.
+    byId('mail-request').hidden = this.isFromLink;
+    byId('mail-confirm').hidden = this.isFromLink || pending === null;
+    const mailLink = byId<HTMLAnchorElement>('printer-write');
+    mailLink.hidden = from === null;
+    mailLink.href = `mailto:${to}`;
+  }
+
+  private describeMail({ from, to }: PrinterMail): string {
+    if (from) return L('To print by email, send your files from {from} to {to}.', { from, to });
+    if (this.isFromLink) return L('Set up printing by email on the device where you created this printer.');
+    return L('To print by email, confirm the address you will send files from.');
+  }
+
+  /**
+   * Makes a form send its one field to the API when it is submitted. `path` is relative to the printer's URL.
+   */
+  private setUpMailForm(id: string, method: string, path: string, field: 'address' | 'code'): void {
+    const input = byId<HTMLInputElement>(`mail-${field}`);
+    let isSending = false;
+    const send = async () => {
+      isSending = true;
+      const result = await request(`${route}/${this.secret}/${path}`, {
+        method,
+        body: { [field]: input.value },
+      });
+      isSending = false;
+      this.mailProblem = this.toProblem(result);
+      if (result.kind === 'ok') input.value = '';
+      await this.refresh();
+      if (result.kind === 'ok' && field === 'address') byId('mail-code').focus();
+    };
+    byId(id).addEventListener('submit', (event) => {
+      event.preventDefault();
+      if (input.value.trim() === '') input.focus();
+      else if (!isSending) void send();
+    });
+  }
+
+  private applyPrinterState(printer: Printer): void {
+    this.printer = printer;
+    for (const { id, pin, name } of printer.jobs.slice(0, maxFiles).reverse()) {
+      if (pin !== null && !this.addedJobIds.has(id)) this.page.add(pin, name);
+      this.addedJobIds.add(id);
+    }
+  }
+
+  /**
+   * If the URL ends in `#printer=…`, saves that personal printer on this device. The user is first asked to
+   * confirm the owner's surname, because the printer's owner can read everything that is printed through it.
+   */
+  private async importPrinterFromLink(): Promise<void> {
+    const linked = /^#printer=(\w+)$/.exec(location.hash)?.[1];
+    if (linked === undefined) return;
+    history.replaceState(null, '', location.pathname);
+    byId<HTMLDetailsElement>('printer').open = true;
+    if (linked === this.secret) return;
+    // Never let a link replace the printer saved on this device. A stranger can create a printer in the
+    // member's name, send the link, and then read the member's documents.
+    if (await this.hasPrinter()) {
+      this.problem = createProblem('printer-kept');
+      return;
+    }
+    const result = await request<Printer>(`${route}/${linked}`);
+    if (result.kind !== 'ok') this.problem = this.toProblem(result);
+    else if (
+      window.confirm(
+        L(
+          'Use the printer for {surname} on this device? Only continue if you created it yourself. The person who created it can see everything you print.',
+          { surname: result.value.surname },
+        ),
+      )
+    )
+      this.setPrinter(linked, null, true);
+  }
+
+  private async hasPrinter(): Promise<boolean> {
+    if (this.secret === null) return false;
+    const result = await request(`${route}/${this.secret}`);
+    return result.kind !== 'refused' || result.status !== 404;
+  }
+
+  private async create(): Promise<void> {
+    const owner = this.page.owner();
+    if (!owner) return this.page.promptForOwner('printer-who');
+    const button = byId<HTMLButtonElement>('printer-create');
+    button.disabled = true;
+    const result = await request<{ secret: string }>(route, {
+      body: { ...owner, language: getLanguage() },
+    });
+    button.disabled = false;
+    if (result.kind === 'refused' && result.status === 403) return this.page.promptForOwner('not-a-member');
+    if (result.kind === 'ok') this.page.onOwnerAccepted(owner);
+    this.setPrinter(result.kind === 'ok' ? result.value.secret : null, this.toProblem(result));
+    await this.refresh();
+  }
+
+  /** Requests a token for this printer's push notifications and opens the notifications page with it. */
+  private async notify(): Promise<void> {
+    const result = await request<{ token: string }>(`${route}/${this.secret}/tokens`, { method: 'POST' });
+    if (result.kind === 'ok') location.assign(`/notifications#token=${result.value.token}`);
+    this.problem = this.toProblem(result);
+    this.show();
+  }
+
+  /** Deletes the personal printer after the user confirms. */
+  private async end(): Promise<void> {
+    if (
+      !window.confirm(
+        L(
+          'Delete your printer? It will stop working on all your devices. Write down any PINs you need first.',
+        ),
+      )
+    )
+      return;
+    const result = await request(`${route}/${this.secret}`, { method: 'DELETE' });
+    if (result.kind === 'ok') this.setPrinter(null);
+    else this.problem = this.toProblem(result);
+    this.show();
+  }
+
+  private setPrinter(secret: string | null, reason: Problem | null = null, isFromLink = false): void {
+    this.isFromLink = isFromLink;
+    this.secret = secret;
+    this.printer = null;
+    this.mailProblem = null;
+    const isStored = rememberPrinter(secret, isFromLink);
+    this.problem = isStored || secret === null ? reason : createProblem('printer-no-storage');
+  }
+
+  private toProblem(result: ApiResult<unknown>): Problem | null {
+    return toProblem('printer', result, this.page.limits);
+  }
+}

@@ -1,0 +1,152 @@
+import { L, N } from '../i18n';
+
+/** An error to display. It is translated each time it is shown, because the language can change. */
+export interface Problem {
+  readonly key: ProblemKey;
+  readonly values: ProblemValues;
+}
+
+export type ProblemKey = keyof typeof messages;
+
+/** The values that an error message can mention. */
+export interface ProblemValues {
+  /** The names of the accepted file formats. */
+  readonly formats?: string;
+  /** The maximum file size in megabytes. */
+  readonly size?: number;
+  /** The maximum number of sheets per file. */
+  readonly sheets?: number;
+  /** The maximum number of files per job. */
+  readonly files?: number;
+  /** The file's page count, or 0 if it is unknown. */
+  readonly pages?: number;
+  /** The number of sheets left in the monthly quota, or null if it is unknown. */
+  readonly sheetsLeft?: number | null;
+  /** How long to wait before retrying. */
+  readonly seconds?: number;
+  /** The HTTP status. */
+  readonly status?: number;
+}
+
+/** A retry delay of at least this long is displayed in minutes instead of seconds. */
+const longWaitSeconds = 100;
+
+const messages = {
+  // Any request
+  offline: () => L('Cannot connect. Check your internet connection and try again.'),
+  wait: ({ seconds = 0 }) => describeWait(seconds),
+  busy: () => L('The print service is busy. Try again in a moment.'),
+  failed: ({ status = 0 }) =>
+    L('Something went wrong (error {status}). Try again, and tell a member of staff if it keeps happening.', {
+      status,
+    }),
+
+  // The member
+  'owner-missing': () => L('Enter your surname and card number to upload your files.'),
+  'not-a-member': () =>
+    L('No union member matches this surname and number. Check both against your union card.'),
+
+  // Uploading and deleting files
+  'bad-name': () => L('This file name is not allowed. Rename the file, for example to “document.pdf”.'),
+  'too-large': ({ size = 0 }) =>
+    L('This file is larger than {size} MB. Compress it or split it into smaller files.', { size }),
+  'too-much-kept': () => L('You have reached your file limit. Delete some files and try again.'),
+  'wrong-format': ({ formats = '' }) =>
+    L('Only {formats} files can be printed here. Save your document as a PDF and try again.', { formats }),
+  'not-converted': () =>
+    L(
+      'This file could not be opened. It may be damaged, password-protected or too complex. Save it as a PDF and try again.',
+    ),
+  truncated: () =>
+    L(
+      'This PDF is incomplete, probably because its download was interrupted. Download it again, then upload the new copy.',
+    ),
+  corrupted: () =>
+    L('This PDF is damaged or password-protected. Save a copy without a password and try again.'),
+  'pin-gone': () => L('This file is no longer available. Upload it again.'),
+  'not-yours': () =>
+    L(
+      'Only the person who uploaded this file can delete it. It will be deleted automatically when it expires.',
+    ),
+
+  // Print options
+  'pages-form': () => L('Enter page numbers or ranges, such as 1-5, 8.'),
+  beyond: ({ pages = 0 }) => describeMissingPage(pages),
+  'copies-form': ({ sheets = 0 }) => L('Enter a number of copies from 1 to {sheets}.', { sheets }),
+  'too-many-sheets': ({ sheets = 0 }) =>
+    N(
+      'This file needs more than {count} sheet. Choose fewer pages or copies, or print double-sided.',
+      'This file needs more than {count} sheets. Choose fewer pages or copies, or print double-sided.',
+      sheets,
+    ),
+
+  // Printing
+  'file-gone': () => L('One of the files has expired or been deleted. Upload it again.'),
+  'not-uploaded': () => L('One of the files did not finish uploading. Upload it again.'),
+  'qr-unknown': () => L('This code is wrong or has expired. Scan the code now shown on the terminal.'),
+  'terminal-full': () => L('This terminal’s queue is full. Wait a few minutes or use another terminal.'),
+  quota: ({ sheetsLeft = null }) => describeQuota(sheetsLeft),
+  'too-many-files': ({ files = 0 }) =>
+    N(
+      'You can print up to {count} file at a time. Select fewer files.',
+      'You can print up to {count} files at a time. Select fewer files.',
+      files,
+    ),
+  'job-taken': () => L('Printing has already started and cannot be cancelled.'),
+  'no-job': () => L('This file is no longer being printed.'),
+
+  // The personal printer
+  'printer-who': () => L('Enter your surname and card number first.'),
+  'printer-kept': () =>
+    L(
+      'The link was ignored because this device already has a printer. To use another one, delete your current printer first.',
+    ),
+  'printer-gone': () => L('This printer has been deleted. Create a new one.'),
+  'printers-too-many': () => L('You have too many printers. Delete one or ask a member of staff.'),
+  'printer-no-storage': () =>
+    L(
+      'This browser cannot save your printer. Scan the code with your phone so that you can still see your PINs.',
+    ),
+  'mail-address-invalid': () => L('Enter a valid email address.'),
+  'mail-code-invalid': () => L('The code is wrong or has expired. Check it or request a new one.'),
+  'mail-codes-too-many': () => L('Too many codes have been requested. Try again tomorrow.'),
+} satisfies Record<string, (values: ProblemValues) => string>;
+
+/** Returns the message for a problem, or an empty string if there is none. */
+export const describeProblem = (problem: Problem | null): string =>
+  problem ? messages[problem.key](problem.values) : '';
+
+function describeWait(seconds: number): string {
+  if (seconds < longWaitSeconds)
+    return N(
+      'Too many wrong PINs or codes from your network. Try again in {count} second.',
+      'Too many wrong PINs or codes from your network. Try again in {count} seconds.',
+      seconds,
+    );
+  return N(
+    'Too many wrong PINs or codes from your network. Try again in {count} minute, or use another network.',
+    'Too many wrong PINs or codes from your network. Try again in {count} minutes, or use another network.',
+    Math.ceil(seconds / 60),
+  );
+}
+
+function describeMissingPage(pageCount: number): string {
+  if (pageCount === 0)
+    return L('Some of the selected pages are not in this file. Change your page selection.');
+  return N(
+    'This file has only {count} page. Change your page selection.',
+    'This file has only {count} pages. Change your page selection.',
+    pageCount,
+  );
+}
+
+function describeQuota(sheetsLeft: number | null): string {
+  if (sheetsLeft === null)
+    return L('You do not have enough sheets left this month. Choose fewer pages or ask a member of staff.');
+  if (sheetsLeft === 0) return L('You have no sheets left this month. Ask a member of staff.');
+  return N(
+    'You have only {count} sheet left this month. Choose fewer pages or ask a member of staff.',
+    'You have only {count} sheets left this month. Choose fewer pages or ask a member of staff.',
+    sheetsLeft,
+  );
+}

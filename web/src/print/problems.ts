@@ -1,0 +1,99 @@
+import type { ApiResult, ErrorResponse } from '../ui/ask';
+import { joinFormatNames } from './formats';
+import type { Problem, ProblemKey, ProblemValues } from './problem-messages';
+
+/**
+ * What a request was trying to do. The same HTTP status gets a different error message for each operation.
+ */
+export type Operation = 'register' | 'upload' | 'change' | 'print' | 'cancel' | 'remove' | 'printer';
+
+interface Limits {
+  readonly maxSize: number;
+  readonly maxSheets: number;
+  readonly formats: readonly string[];
+}
+
+export const createProblem = (key: ProblemKey, values: ProblemValues = {}): Problem => ({ key, values });
+
+export const toMegabytes = (bytes: number): number => Math.floor(bytes / 1024 / 1024);
+
+export const getLimitValues = ({ maxSize, maxSheets, formats }: Limits): ProblemValues => ({
+  size: toMegabytes(maxSize),
+  sheets: maxSheets,
+  formats: joinFormatNames(formats),
+});
+
+/**
+ * Returns the message that explains why the personal printer rejected a document, given the API's error code.
+ */
+export const createProblemFromCode = (code: string, limits: Limits): Problem =>
+  createProblem(problemKeys[code] ?? 'not-converted', getLimitValues(limits));
+
+/**
+ * Returns the error message for a result, or null on success.
+ * @param pages The file's page count, or 0 if it is unknown.
+ */
+export function toProblem(
+  operation: Operation,
+  result: ApiResult<unknown>,
+  limits: Limits,
+  pages = 0,
+): Problem | null {
+  if (result.kind === 'ok') return null;
+  if (result.kind === 'offline') return createProblem('offline');
+  // Read the number of sheets left in the quota from the error message. The legacy API has no field for it.
+  const sheetsLeft = /(\d+) are left/.exec(result.message)?.[1];
+  return createProblem(getProblemKey(operation, result), {
+    ...getLimitValues(limits),
+    status: result.status,
+    pages,
+    seconds: result.retryAfterSeconds ?? 60,
+    sheetsLeft: sheetsLeft === undefined ? null : Number(sheetsLeft),
+  });
+}
+
+/**
+ * Maps API errors to problem keys. An entry is looked up first by error code, then by operation and HTTP status, and
+ * finally by HTTP status alone.
+ */
+const problemKeys: Readonly<Record<string, ProblemKey>> = {
+  file_format: 'wrong-format',
+  file_not_converted: 'not-converted',
+  file_too_large: 'too-large',
+  file_too_long: 'too-many-sheets',
+  files_too_many: 'too-much-kept',
+  mail_address_invalid: 'mail-address-invalid',
+  mail_code_invalid: 'mail-code-invalid',
+  mail_codes_too_many: 'mail-codes-too-many',
+  page_unknown: 'beyond',
+  printer_unknown: 'printer-gone',
+  printers_too_many: 'printers-too-many',
+  'print 400': 'qr-unknown',
+  403: 'not-yours',
+  'register 403': 'not-a-member',
+  'print 403': 'quota',
+  404: 'pin-gone',
+  'print 404': 'file-gone',
+  'cancel 404': 'no-job',
+  'cancel 409': 'job-taken',
+  413: 'too-large',
+  'change 413': 'too-many-sheets',
+  415: 'wrong-format',
+  'print 415': 'not-uploaded',
+  416: 'beyond',
+  422: 'pages-form',
+  'register 422': 'bad-name',
+  'print 422': 'qr-unknown',
+  429: 'wait',
+  503: 'busy',
+  'print 503': 'terminal-full',
+};
+
+function getProblemKey(operation: Operation, { status, code, message }: ErrorResponse): ProblemKey {
+  // The legacy routes return no error code, so these errors can be distinguished only by their English message.
+  if (message.includes('too many files')) return 'too-much-kept';
+  if (operation === 'upload' && message.includes('count of page')) return 'too-many-sheets';
+  if (operation === 'upload' && message.includes('end is missing')) return 'truncated';
+  if (operation === 'upload' && message.includes('orrupted')) return 'corrupted';
+  return problemKeys[code] ?? problemKeys[`${operation} ${status}`] ?? problemKeys[status] ?? 'failed';
+}

@@ -1,0 +1,140 @@
+import { formatNumber, L } from '../i18n';
+import type { KnownCounters } from '../shared/tally';
+import { byId, create, setText } from '../ui/dom';
+import { playFeedback } from './feedback';
+import { notices } from './notices';
+import type { Session } from './session';
+import { formatAgo } from './time-format';
+
+/** Occupancy counters older than this are shown as estimates. */
+const estimateAfterSeconds = 60;
+/** A door that has not been in contact for longer than this is flagged as possibly disconnected. */
+const disconnectedAfterSeconds = 300;
+
+/** Shows the occupancy, with a dialog for the totals per gate. */
+export class CounterView {
+  private readonly button = byId('counter');
+  private readonly dialog = byId<HTMLDialogElement>('counter-dialog');
+  private counters: KnownCounters | null = null;
+  private isFull = false;
+  private isEstimate = false;
+
+  constructor(private readonly session: Session) {
+    this.button.addEventListener('click', () => {
+      this.renderDialog();
+      void this.refreshReaders();
+      this.dialog.showModal();
+    });
+    byId('counter-close').addEventListener('click', () => this.dialog.close());
+  }
+
+  /**
+   * Renders the occupancy, and shows a notice when the capacity is reached.
+   * @param doorsKnownAt The time up to which this phone has every other door's scans, or null without peer links.
+   */
+  render(counters: KnownCounters | null, doorsKnownAt: number | null): void {
+    this.counters = counters;
+    this.button.hidden =
+      counters === null || (counters.limit === null && counters.entries + counters.inside === 0);
+    if (!counters) return;
+    const age = Math.max(0, this.session.now - counters.heardAt);
+    this.isEstimate = this.session.connectivity.status !== 'online' || age > estimateAfterSeconds;
+    this.button.dataset.estimate = String(this.isEstimate);
+    const doorsAge = Math.min(age, Math.max(0, this.session.now - (doorsKnownAt ?? 0)));
+    setText(byId('counter-text'), formatOccupancy(counters, this.isEstimate ? doorsAge : null));
+    const isFull = counters.limit !== null && counters.inside >= counters.limit;
+    this.button.dataset.full = String(isFull);
+    if (isFull && !this.isFull) {
+      playFeedback('refused');
+      notices.show('full', { text: () => this.describeFullCapacity() });
+    }
+    if (!isFull && this.isFull) notices.hide('full');
+    this.isFull = isFull;
+    if (this.dialog.open) this.renderDialog();
+  }
+
+  /** Returns the capacity warning for an accepted entry, or an empty string. */
+  getCapacityWarning(): string {
+    return this.isFull ? this.describeFullCapacity() : '';
+  }
+
+  private describeFullCapacity(): string {
+    return L('At capacity: {inside} of {limit} inside.', {
+      inside: formatNumber(this.counters?.inside ?? 0),
+      limit: formatNumber(this.counters?.limit ?? 0),
+    });
+  }
+
+  /** Renders the cached readers immediately, then refreshes them from the API. */
+  private async refreshReaders(): Promise<void> {
+    await this.renderReaders();
+    if (await this.session.refreshReadersLastSeen()) await this.renderReaders();
+  }
+
+  private async renderReaders(): Promise<void> {
+    const readers = await this.session.listOtherReaders();
+    const getAge = (time: number) => Math.max(0, this.session.now - time);
+    const rows = readers.flatMap(({ name, at, scan }) => {
+      const contact = L('Last contact {ago}', { ago: formatAgo(getAge(at)) });
+      const last = scan === null ? '' : L('Last scan {ago}', { ago: formatAgo(getAge(scan)) });
+      const when = create('dd', '', last ? `${contact} · ${last}` : contact);
+      when.dataset.silent = String(getAge(at) > disconnectedAfterSeconds);
+      return [create('dt', '', name), when];
+    });
+    byId('counter-readers').replaceChildren(
+      rows.length > 0 ? create('dl', 'counter-gates', ...rows) : create('p', '', L('No other scanners yet.')),
+    );
+  }
+
+  private renderDialog(): void {
+    const { counters } = this;
+    if (!counters) return;
+    const formatTotals = (of: { readonly entries: number; readonly exits: number }) =>
+      L('Check-ins: {entries} · Check-outs: {exits}', {
+        entries: formatNumber(of.entries),
+        exits: formatNumber(of.exits),
+      });
+    const ago = formatAgo(Math.max(0, this.session.now - counters.heardAt));
+    const gates = counters.gates.flatMap((gate) => [
+      create('dt', '', gate.gate),
+      create('dd', '', formatTotals(gate)),
+    ]);
+    byId('counter-body').replaceChildren(
+      create('p', 'counter-inside', formatOccupancy(counters, null)),
+      ...(this.isEstimate
+        ? [
+            create(
+              'p',
+              '',
+              L(
+                'This is an estimate. It adds scans from this phone and connected phones to the last synced count. Recent scans at other doors are missing.',
+              ),
+            ),
+          ]
+        : []),
+      create('p', '', formatTotals(counters)),
+      create('p', 'counter-age', L('Count updated {ago}', { ago })),
+      gates.length > 0
+        ? create('dl', 'counter-gates', ...gates)
+        : create('p', '', L('No scans at any door yet.')),
+    );
+  }
+}
+
+/**
+ * Formats the number of attendees inside.
+ * @param age The age of an estimated count in seconds, or null if the count is current.
+ */
+export function formatOccupancy(counters: KnownCounters, age: number | null): string {
+  const inside = formatNumber(counters.inside);
+  const limit = counters.limit === null ? null : formatNumber(counters.limit);
+  if (age === null) {
+    return limit === null
+      ? L('Inside: {inside}', { inside })
+      : L('Inside: {inside} of {limit}', { inside, limit });
+  }
+  const ago = formatAgo(age);
+  return limit === null
+    ? L('Inside: about {inside} (other doors: {ago})', { inside, ago })
+    : L('Inside: about {inside} of {limit} (other doors: {ago})', { inside, limit, ago });
+}

@@ -1,0 +1,156 @@
+import { looksLikeCertificate, parseCertificateText } from '../shared/certificate';
+
+type Keystroke = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'altKey' | 'timeStamp'>;
+
+interface Character {
+  /** The character that the key produces in the device's keyboard layout. */
+  readonly typed: string;
+  /** The character that the key produces on a US keyboard, which is the layout that most scanners assume. */
+  readonly asUs: string;
+  readonly time: number;
+  /** The value of the focused field before this character was typed. */
+  readonly fieldBefore: string;
+}
+
+/** A code typed by a barcode scanner that acts as a keyboard. */
+export interface KeyboardScan {
+  readonly text: string;
+  /** The value of the focused field before the scanner typed into it. */
+  readonly fieldBefore: string;
+}
+
+/**
+ * The longest pause allowed between two characters of one code. Wireless scanners and busy phones can stall.
+ */
+const maxPauseMs = 5_000;
+const maxFastTypingGapMs = 50;
+const minFastTypedLength = 6;
+const minCertificateLength = 20;
+const maxLength = 8_192;
+const carriageReturn = 13;
+
+/**
+ * Detects input from a barcode scanner that acts as a keyboard. Certificates are recognised by their `AC1:`
+ * prefix, and other codes by the typing speed.
+ */
+export class KeyboardScanDetector {
+  private characters: Character[] = [];
+  private altCode = 0;
+
+  /** Processes a keystroke. Returns the scan when Enter or Tab completes one, otherwise null. */
+  press({ key, code, shiftKey, altKey, timeStamp: time }: Keystroke, fieldBefore = ''): KeyboardScan | null {
+    const pauseMs = time - (this.characters.at(-1)?.time ?? time);
+    if (pauseMs > maxPauseMs || this.characters.length >= maxLength) this.characters = [];
+    let asUs = getUsLayoutCharacter(code, shiftKey);
+    if (altKey && /^Numpad\d$/.test(code)) {
+      // Some scanners type a character as Alt plus its decimal code, such as Alt+6, Alt+5 for "A". The
+      // smallest code in use is 13 (Enter), so a smaller value needs another digit.
+      this.altCode = this.altCode * 10 + Number(asUs);
+      if (this.altCode < carriageReturn) return null;
+      key = asUs = String.fromCharCode(this.altCode);
+    }
+    this.altCode = 0;
+    if (['Enter', 'Tab', '\r'].includes(key) || code === 'Enter') return this.finish(time);
+    // If `key` is a name such as "Dead" instead of a character, use the US keyboard's character. Certificates
+    // are in upper case, so convert letters in case Caps Lock has inverted them.
+    const typed = key.length === 1 ? key.toUpperCase().charAt(0) : asUs;
+    if (typed) this.characters.push({ typed, asUs: asUs ?? typed, time, fieldBefore });
+    return null;
+  }
+
+  /** Whether the characters typed so far include a certificate's `AC1:` prefix. */
+  get isScanning(): boolean {
+    return this.findCertificateCandidates().length > 0;
+  }
+
+  private finish(time: number): KeyboardScan | null {
+    const candidates = this.findCertificateCandidates().filter(
+      ({ text }) => text.length >= minCertificateLength,
+    );
+    const parsed = candidates.find(({ text }) => parseCertificateText(text));
+    const scan = parsed ?? candidates[0] ?? this.findFastTypedText(time);
+    this.characters = [];
+    return scan;
+  }
+
+  /**
+   * Returns the possible certificates in the typed characters: the text from each `AC1:` to the end, in both
+   * keyboard layouts. Earlier characters, such as the remains of an interrupted scan, are dropped.
+   */
+  private findCertificateCandidates(): KeyboardScan[] {
+    return (['typed', 'asUs'] as const).flatMap((layout) => {
+      const all = this.characters.map((character) => character[layout]).join('');
+      return this.characters
+        .map(({ fieldBefore }, start) => ({ text: all.slice(start), fieldBefore }))
+        .filter(({ text }) => looksLikeCertificate(text));
+    });
+  }
+
+  /** Returns the trailing characters that arrived faster than a person can type. */
+  private findFastTypedText(end: number): KeyboardScan | null {
+    const all = this.characters;
+    const pause = all.findLastIndex(({ time }, i) => (all[i + 1]?.time ?? end) - time > maxFastTypingGapMs);
+    const burst = all.slice(pause + 1);
+    if (burst.length < minFastTypedLength) return null;
+    return { text: burst.map(({ typed }) => typed).join(''), fieldBefore: burst[0]!.fieldBefore };
+  }
+}
+
+/**
+ * Listens for a barcode scanner that acts as a keyboard. Removes what the scanner typed from the focused
+ * field.
+ */
+export function listenToKeyboardScanner(onScan: (text: string) => void): void {
+  const detector = new KeyboardScanDetector();
+  document.addEventListener(
+    'keydown',
+    (event) => {
+      // Ignore shortcuts and repeats. Ctrl+Alt is let through, because that is how Windows reports AltGr.
+      if (event.metaKey || (event.ctrlKey && !event.altKey) || event.repeat) return;
+      const field = event.target instanceof HTMLInputElement ? event.target : null;
+      const scan = detector.press(event, field?.value);
+      if (!scan) {
+        // While a scanner is typing, block the keys that trigger browser actions. Space presses the focused
+        // button, and a slash or apostrophe opens Firefox's quick find. In the language switch, letters
+        // select a language.
+        const triggersBrowserAction =
+          event.target instanceof HTMLSelectElement ||
+          event.code === 'Space' ||
+          [' ', '/', "'"].includes(event.key);
+        if (triggersBrowserAction && !field && detector.isScanning) event.preventDefault();
+        return;
+      }
+      event.preventDefault();
+      event.stopPropagation();
+      if (field) field.value = scan.fieldBefore;
+      onScan(scan.text);
+    },
+    { capture: true },
+  );
+}
+
+const shiftedDigits = ')!@#$%^&*(';
+
+const otherKeys: Readonly<Record<string, readonly [string, string]>> = {
+  Minus: ['-', '_'],
+  Equal: ['=', '+'],
+  Period: ['.', '>'],
+  Comma: [',', '<'],
+  Slash: ['/', '?'],
+  Semicolon: [';', ':'],
+  Space: [' ', ' '],
+  NumpadAdd: ['+', '+'],
+  NumpadSubtract: ['-', '-'],
+  NumpadMultiply: ['*', '*'],
+  NumpadDivide: ['/', '/'],
+  NumpadDecimal: ['.', '.'],
+};
+
+/** Returns the US-layout character of a physical key, or null for keys that certificates do not use. */
+function getUsLayoutCharacter(code: string, shift: boolean): string | null {
+  const letter = /^Key([A-Z])$/.exec(code)?.[1];
+  if (letter) return letter;
+  const digit = /^(?:Digit|Numpad)([0-9])$/.exec(code)?.[1];
+  if (digit) return shift && code.startsWith('Digit') ? shiftedDigits.charAt(Number(digit)) : digit;
+  return otherKeys[code]?.[shift ? 1 : 0] ?? null;
+}

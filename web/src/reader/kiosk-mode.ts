@@ -1,0 +1,62 @@
+import { L, N } from '../i18n';
+import { byId, setText } from '../ui/dom';
+import { KioskModeLock, kioskStorageKey, minCodeLength } from './kiosk-mode-lock';
+
+/** Locks the page for unattended use and unlocks it with a code. */
+export class KioskMode {
+  private readonly dialog = byId<HTMLDialogElement>('kiosk-dialog');
+  private readonly field = byId<HTMLInputElement>('kiosk-code');
+  private readonly lock = new KioskModeLock();
+
+  constructor(private readonly onChange: (isLocked: boolean) => void) {
+    byId('kiosk').addEventListener('click', () => {
+      this.field.value = '';
+      setText(byId('kiosk-error'), '');
+      this.dialog.showModal();
+      this.field.focus();
+    });
+    byId('kiosk-cancel').addEventListener('click', () => this.dialog.close());
+    byId('kiosk-form').addEventListener('submit', (event) => {
+      event.preventDefault();
+      void this.submit();
+    });
+    // Update this page when another tab turns kiosk mode on or off.
+    self.addEventListener('storage', ({ key }) => {
+      if (key === kioskStorageKey) this.render();
+    });
+    this.render();
+  }
+
+  render(): void {
+    const { isLocked } = this.lock;
+    document.body.dataset.kiosk = String(isLocked);
+    const label = isLocked ? L('Exit kiosk mode') : L('Start kiosk mode');
+    byId('kiosk').setAttribute('aria-label', label);
+    byId('kiosk').title = label;
+    setText(byId('kiosk-title'), label);
+    setText(byId('kiosk-submit'), isLocked ? L('Unlock') : L('Lock'));
+    byId('kiosk-text').hidden = isLocked;
+    this.onChange(isLocked);
+  }
+
+  private async submit(): Promise<void> {
+    const error = await this.toggle(this.field.value);
+    setText(byId('kiosk-error'), error);
+    this.field.value = '';
+    if (error) return;
+    this.dialog.close();
+    this.render();
+  }
+
+  /** Turns kiosk mode on or off. Returns an error message, or an empty string on success. */
+  private async toggle(code: string): Promise<string> {
+    if (!this.lock.isLocked) {
+      if (await this.lock.lock(code)) return '';
+      return N('Enter at least {count} character.', 'Enter at least {count} characters.', minCodeLength);
+    }
+    const result = await this.lock.unlock(code);
+    if (result === 'unlocked') return '';
+    if (result === 'wrong') return L('Wrong code. Try again.');
+    return L('Too many attempts. Try again in {seconds} s.', { seconds: result.waitSeconds });
+  }
+}

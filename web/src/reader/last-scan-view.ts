@@ -1,0 +1,37 @@
+import { P } from '../i18n';
+import { byId, setText } from '../ui/dom';
+import { formatShortId, splitNameFromData } from './attendee-name';
+import { isAcceptedScan, type ScanResult } from './scan-evaluator';
+import { formatTime } from './time-format';
+
+/** Shows the last entry or exit on this device, with an undo button. */
+export class LastScanView {
+  private last: { readonly event: string; readonly name: string; readonly at: number } | null = null;
+
+  constructor(onUndo: (event: string) => void) {
+    byId('last-scan-undo').addEventListener('click', () => {
+      if (this.last) onUndo(this.last.event);
+      this.forget();
+    });
+  }
+
+  remember(result: ScanResult, at: number): void {
+    if (!isAcceptedScan(result)) return;
+    const name = splitNameFromData(result.certificate.data).name || formatShortId(result.certificate);
+    this.last = { event: result.event, name, at };
+    this.render();
+  }
+
+  forget(): void {
+    this.last = null;
+    this.render();
+  }
+
+  render(): void {
+    byId('last-scan').hidden = this.last === null;
+    if (!this.last) return;
+    setText(byId('last-scan-undo'), P('last scan', 'Undo'));
+    const { at, name } = this.last;
+    setText(byId('last-scan-text'), `${formatTime(at)} · ${name}`);
+  }
+}

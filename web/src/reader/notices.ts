@@ -1,0 +1,91 @@
+import { L } from '../i18n';
+import { button, byId, create } from '../ui/dom';
+import { offerInstallWhenAvailable } from '../ui/installable';
+
+/** The severity of each notice. The notices are listed in order of display priority. */
+const noticeLevels = {
+  database: 'error',
+  refused: 'error',
+  full: 'error',
+  undone: 'info',
+  evicted: 'error',
+  conflict: 'warning',
+  eviction: 'warning',
+  memory: 'warning',
+  update: 'info',
+  install: 'info',
+  'offline-ready': 'info',
+} as const;
+
+export type NoticeId = keyof typeof noticeLevels;
+
+/** A notice's texts are functions, so that they are translated again when the language changes. */
+export interface Notice {
+  readonly text: () => string;
+  readonly actions?: readonly NoticeAction[];
+}
+
+type NoticeAction = readonly [label: () => string, run: () => void];
+
+/**
+ * Shows notices above the camera view. To leave room for the camera, shows at most two notices, and never two
+ * of the `info` level.
+ */
+class Notices {
+  private readonly shown = new Map<NoticeId, Notice>();
+
+  show(id: NoticeId, notice: Notice): void {
+    this.shown.set(id, notice);
+    this.render();
+  }
+
+  hide(id: NoticeId): void {
+    if (this.shown.delete(id)) this.render();
+  }
+
+  render(): void {
+    const all = (Object.keys(noticeLevels) as NoticeId[]).filter((id) => this.shown.has(id));
+    const firstInfoId = all.find((id) => noticeLevels[id] === 'info');
+    const visible = all.filter((id) => id === firstInfoId || noticeLevels[id] !== 'info').slice(0, 2);
+    byId('notices').replaceChildren(
+      ...visible.map((id) => this.createNoticeElement(id, this.shown.get(id)!)),
+    );
+  }
+
+  private createNoticeElement(id: NoticeId, { text, actions = [] }: Notice): HTMLElement {
+    const buttons = actions.map(([label, run]) => button('notice-action', label(), run));
+    const element = create('div', 'notice', create('p', 'notice-text', text()), ...buttons);
+    element.dataset.level = noticeLevels[id];
+    element.dataset.notice = id;
+    return element;
+  }
+}
+
+export const notices = new Notices();
+
+/** Shows a notice with a button that hides it. */
+export function showDismissibleNotice(id: NoticeId, text: () => string): void {
+  notices.show(id, { text, actions: [[() => L('Got it'), () => notices.hide(id)]] });
+}
+
+export function showDatabaseNotice(): void {
+  notices.show('database', {
+    text: () => L('Scans cannot be saved on this device. Close other tabs or restart the browser.'),
+  });
+}
+
+/** Shows an installation notice if the browser supports installation. */
+export function offerInstallation(target: Pick<Notices, 'show' | 'hide'> = notices): void {
+  offerInstallWhenAvailable('actors.install-later', {
+    show(install, later) {
+      target.show('install', {
+        text: () => L('Add the scanner to your home screen to open it in one tap, even offline.'),
+        actions: [
+          [() => L('Install'), install],
+          [() => L('Not now'), later],
+        ],
+      });
+    },
+    hide: () => target.hide('install'),
+  });
+}

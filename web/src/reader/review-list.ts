@@ -1,0 +1,142 @@
+import { getLanguage, L, N } from '../i18n';
+import { isOwn, openDatabase, type StoredCertificate, type TallyRecord } from '../shared/database';
+import type { ReviewItem } from '../shared/review';
+import { isScanProblem } from '../shared/outcomes';
+import { button, byId, create, setText } from '../ui/dom';
+import { splitNameFromData } from './attendee-name';
+import { describeApiError, describeScanProblem } from './error-messages';
+import { playFeedback } from './feedback';
+import { notices } from './notices';
+import { getProblemTime } from './scan-evaluator';
+import type { Session } from './session';
+import { formatTime } from './time-format';
+
+const minPauseMs = 250;
+/**
+ * The pause between refreshes, as a multiple of the last refresh's duration. This keeps refreshes of a large
+ * database from slowing down scanning.
+ */
+const pauseToRefreshRatio = 20;
+const maxRows = 200;
+
+/** Lists the scans that need manual review, and alerts the operator to new duplicate entries. */
+export class ReviewList {
+  private readonly dialog = byId<HTMLDialogElement>('review-dialog');
+  private items: readonly ReviewItem[] = [];
+  private conflicts: ReadonlySet<string> | null = null;
+  private lastRenderedJson = '';
+  private timer: number | null = null;
+  private pauseMs = 0;
+
+  constructor(private readonly session: Session) {
+    byId('review').addEventListener('click', () => this.open());
+    byId('review-close').addEventListener('click', () => this.dialog.close());
+  }
+
+  /** Schedules a refresh, coalescing repeated requests. */
+  scheduleRefresh(): void {
+    this.timer ??= self.setTimeout(() => void this.refresh(), this.pauseMs);
+  }
+
+  render(): void {
+    const count = this.items.length;
+    byId('review').hidden = count === 0;
+    byId('review-empty').hidden = count > 0;
+    byId('review').dataset.count = String(count);
+    setText(byId('review-count'), N('{count} scan to review', '{count} scans to review', count));
+    if (this.dialog.open) void this.renderRows();
+  }
+
+  private async refresh(): Promise<void> {
+    this.timer = null;
+    const startedAt = performance.now();
+    try {
+      this.items = await this.session.listReviewItems();
+    } catch {
+      // Ignore a failed read. The code that writes to the database already reports storage failures.
+      return;
+    } finally {
+      this.pauseMs = Math.max(minPauseMs, (performance.now() - startedAt) * pauseToRefreshRatio);
+    }
+    this.render();
+    const previousConflicts = this.conflicts;
+    const conflicts = this.items.flatMap(({ kind, record }) =>
+      kind === 'conflict' ? record.event_uuid : [],
+    );
+    this.conflicts = new Set(conflicts);
+    if (conflicts.length === 0) notices.hide('conflict');
+    if (previousConflicts && conflicts.some((event) => !previousConflicts.has(event))) {
+      playFeedback('unconfirmed');
+      notices.show('conflict', {
+        text: () => L('A ticket was used twice.'),
+        actions: [[() => L('View'), () => this.open()]],
+      });
+    }
+  }
+
+  private open(): void {
+    notices.hide('conflict');
+    void this.renderRows();
+    if (!this.dialog.open) this.dialog.showModal();
+  }
+
+  private async renderRows(): Promise<void> {
+    const items = this.items.slice(0, maxRows);
+    // Do not rebuild the list if it has not changed. Rebuilding could replace a button while it is being
+    // tapped.
+    const content = JSON.stringify([getLanguage(), items]);
+    if (content === this.lastRenderedJson) return;
+    this.lastRenderedJson = content;
+    const db = await openDatabase();
+    const rows = items.map(async (item) => {
+      const certificate = await db.get('certificates', item.certificate);
+      const row = create(
+        'li',
+        'review-item',
+        create('p', 'review-kind', getItemTitle(item)),
+        create('p', 'review-name', splitNameFromData(certificate?.data).name || item.certificate.slice(0, 8)),
+        create('p', '', this.describeItem(item, certificate)),
+        button('button button-quiet', L('Mark as resolved'), () => {
+          byId('review-close').focus();
+          void this.session.resolve(item.record);
+        }),
+      );
+      row.dataset.kind = item.kind;
+      row.dataset.certificate = item.certificate;
+      return row;
+    });
+    byId('review-list').replaceChildren(...(await Promise.all(rows)));
+  }
+
+  private describeItem(item: ReviewItem, certificate: StoredCertificate | undefined): string {
+    const { record } = item;
+    if (item.kind === 'conflict') {
+      return L('First scan: {firstTime} ({firstScanner}). Second scan: {laterTime} ({laterScanner}).', {
+        firstTime: formatTime(item.first.time),
+        firstScanner: this.getReaderName(item.first),
+        laterTime: formatTime(record.time),
+        laterScanner: this.getReaderName(record),
+      });
+    }
+    const time = formatTime(record.time);
+    if (record.refusal) return `${time} · ${describeApiError(record.refusal)}`;
+    if (!isScanProblem(record.outcome)) return time;
+    return `${time} · ${describeScanProblem(record.outcome, getProblemTime(record.outcome, certificate))}`;
+  }
+
+  private getReaderName({ reader, reader_name }: TallyRecord): string {
+    if (isOwn(this.session.reader, reader)) return L('this scanner');
+    return reader_name || L('another scanner');
+  }
+}
+
+function getItemTitle({ kind }: ReviewItem): string {
+  switch (kind) {
+    case 'conflict':
+      return L('Ticket used twice');
+    case 'refused-later':
+      return L('Accepted offline, refused later');
+    case 'not-taken':
+      return L('Scan could not sync');
+  }
+}

@@ -1,0 +1,295 @@
+import {
+  CertificateVerifier,
+  getValidityAt,
+  type VerificationResult,
+  type SigningKey,
+} from '../shared/certificate';
+import { estimateApiTime } from '../shared/clock';
+import {
+  isOwn,
+  openDatabase,
+  type ActorsDb,
+  type Direction,
+  type StoredCertificate,
+  type StoredReader,
+  type TallyRecord,
+} from '../shared/database';
+import type { ScanProblem } from '../shared/outcomes';
+import type { EventOutcome } from '../shared/reader-api';
+import {
+  isIncomplete,
+  loadCursor,
+  recordScan,
+  rememberCertificate,
+  updateRecord,
+  yieldToEarlier,
+} from '../shared/tally';
+
+export type ProblemReason = ScanProblem | 'malformed' | 'too-large' | 'not-saved';
+
+interface CertificateContext {
+  /** The newest known version of the certificate. */
+  readonly certificate: StoredCertificate;
+  /** Whether the scanned QR code holds an older version than `certificate`. */
+  readonly outdated: boolean;
+  /** Whether this device had not yet downloaded all scans and revocations when it looked the certificate up. */
+  readonly incomplete?: boolean;
+}
+
+interface RecordedScan extends CertificateContext {
+  readonly event: string;
+  /**
+   * If this scan repeats one that the API had not confirmed, the time of the earlier scan. Otherwise null.
+   */
+  readonly ownScanAt: number | null;
+  /** Whether this is a re-entry after an exit. */
+  readonly returning: boolean;
+}
+
+/** The earlier entry of an attendee who is already checked in. */
+interface EarlierEntry {
+  readonly time: number;
+  readonly readerName: string;
+  /** Whether this reader made the earlier scan. */
+  readonly mine: boolean;
+  /** Whether the earlier scan has not reached the API yet. */
+  readonly pending: boolean;
+}
+
+/** The result shown to the operator. `tone` selects the colour, icon and sound. */
+export type ScanResult =
+  /** The certificate is valid. Nothing is recorded, because this reader only verifies certificates. */
+  | (CertificateContext & { readonly tone: 'valid' })
+  /** An accepted entry (`first`) or exit (`left`). `local` means that this device decided without the API. */
+  | (RecordedScan & { readonly tone: 'first' | 'left'; readonly local: boolean })
+  /** The scan is stored, but the API has not confirmed it yet. */
+  | (RecordedScan & { readonly tone: 'unconfirmed' })
+  /** The attendee is already checked in. */
+  | (CertificateContext & { readonly tone: 'seen'; readonly first: EarlierEntry | null })
+  | (Partial<CertificateContext> & {
+      readonly tone: 'refused';
+      readonly reason: ProblemReason;
+      readonly time: number | null;
+      readonly detail?: string;
+    });
+
+/** Returns whether the result is an accepted entry or exit, which can be undone. */
+export const isAcceptedScan = (
+  result: ScanResult,
+): result is Extract<ScanResult, { tone: 'first' | 'left' }> =>
+  result.tone === 'first' || result.tone === 'left';
+
+/**
+ * Returns whether the attendee was accepted using incomplete data: without the API, and before this device
+ * had downloaded all scans and revocations.
+ */
+export function isAcceptedWithIncompleteData(result: ScanResult): boolean {
+  const isLocalAccept = result.tone === 'valid' || (result.tone === 'first' && result.local);
+  return isLocalAccept && result.incomplete === true;
+}
+
+/** The result of submitting one scan to the API. */
+export type SubmitResult =
+  | { readonly kind: 'decided'; readonly outcome: EventOutcome }
+  | { readonly kind: 'offline' }
+  /** The request timed out, but may have been processed. */
+  | { readonly kind: 'unknown' };
+
+/** The members of `Session` that `ScanEvaluator` uses. */
+export interface ScanEvaluationContext {
+  readonly reader: StoredReader;
+  readonly direction: Direction;
+  /** Reloads the signing keys and returns whether they changed. */
+  refreshKeys(): Promise<boolean>;
+  /** Submits a scan to the API. */
+  submit(record: TallyRecord): Promise<SubmitResult>;
+}
+
+/** Verifies a scanned code, records the scan and determines the result to display. */
+export class ScanEvaluator {
+  private verifier: { keys: readonly SigningKey[]; verifier: CertificateVerifier } | null = null;
+
+  constructor(
+    /** The reader's `Session`, narrowed to the members that this class uses. */
+    private readonly session: ScanEvaluationContext,
+    private readonly database: () => Promise<ActorsDb> = openDatabase,
+  ) {}
+
+  async evaluateText(text: string): Promise<ScanResult> {
+    let verification = await this.verifyText(text);
+    if (verification.kind === 'foreign' && (await this.session.refreshKeys()))
+      verification = await this.verifyText(text);
+    if (verification.kind !== 'signed') return createRefusedResult(verification.kind);
+    const { certificate, issuedAt, notBefore, expires, data } = verification.claims;
+    return this.evaluate({
+      certificate,
+      campaign: this.session.reader.campaign.slug,
+      version: issuedAt,
+      revoked: false,
+      validityStart: notBefore,
+      validityEnd: expires,
+      data,
+      dataVersion: issuedAt,
+    });
+  }
+
+  /**
+   * Decides whether to accept a certificate, and records the scan. The certificate must be authentic: from a
+   * verified QR code, a short code lookup or a name search.
+   */
+  async evaluate(presented: StoredCertificate): Promise<ScanResult> {
+    // Check whether the downloaded data is complete before reading it. In the opposite order, the download
+    // could finish in between, and a result based on partial data would be marked as complete.
+    const incomplete = await this.isIncomplete();
+    const certificate = await this.saveCertificate(presented);
+    const { reader, direction } = this.session;
+    const context = { certificate, outdated: certificate.version > presented.version, incomplete };
+    // Allow an exit even if the certificate has since expired or been revoked.
+    if (reader.tally && direction === 'exit') return this.recordAndDecide(context, direction);
+    if (certificate.revoked) return createRefusedResult('revoked', context);
+    const validity = getValidityAt(certificate, estimateApiTime(reader));
+    if (validity !== 'valid') return createRefusedResult(validity, context);
+    return reader.tally ? this.recordAndDecide(context, direction) : { tone: 'valid', ...context };
+  }
+
+  private async recordAndDecide(context: CertificateContext, direction: Direction): Promise<ScanResult> {
+    const { reader } = this.session;
+    try {
+      const db = await this.database();
+      const { kind, record } = await recordScan(db, reader, context.certificate.certificate, direction);
+      if (kind === 'seen') return createDuplicateResult(record, reader, context);
+      const ownScanAt = kind === 'mine' ? record.time : null;
+      const event = { event: record.event_uuid, ownScanAt, returning: record.returning ?? false, ...context };
+      const submission = getStoredOutcome(record) ?? (await this.session.submit(record));
+      const earlier =
+        kind === 'new' && submission.kind === 'offline' ? await yieldToEarlier(db, reader, record) : null;
+      if (earlier) return createDuplicateResult(earlier, reader, context);
+      const result =
+        submission.kind === 'decided'
+          ? createResultFromDecision(event, submission.outcome, reader)
+          : createLocalResult(event, submission.kind, direction);
+      await updateRecord(db, record.event_uuid, { answer: toStoredAnswer(result) });
+      return result;
+    } catch (error) {
+      // The scan could not be stored, so reject it.
+      const detail = error instanceof Error ? error.message : String(error);
+      return { ...createRefusedResult('not-saved', context), detail };
+    }
+  }
+
+  /** Verifies the signature of a scanned QR code's text against the reader's signing keys. */
+  private async verifyText(text: string): Promise<VerificationResult> {
+    const { keys } = this.session.reader;
+    if (this.verifier?.keys !== keys) this.verifier = { keys, verifier: new CertificateVerifier(keys) };
+    return this.verifier.verifier.read(text);
+  }
+
+  private async isIncomplete(): Promise<boolean> {
+    const { reader } = this.session;
+    try {
+      return isIncomplete(reader, await loadCursor(await this.database(), reader.uuid));
+    } catch {
+      // If storage fails, this device cannot know about revocations, so its data counts as incomplete.
+      return true;
+    }
+  }
+
+  private async saveCertificate(presented: StoredCertificate): Promise<StoredCertificate> {
+    try {
+      return await rememberCertificate(await this.database(), presented);
+    } catch {
+      // Ignore the storage failure, because a reader that only verifies certificates needs no storage. A
+      // reader that records scans reports the failure when it stores the scan.
+      return presented;
+    }
+  }
+}
+
+/** Returns the API's decision on a scan if it is stored on this device, or null. */
+export function getStoredOutcome({
+  sent,
+  outcome,
+  first,
+  returning = false,
+}: TallyRecord): SubmitResult | null {
+  if (sent === 0 || !outcome) return null;
+  return { kind: 'decided', outcome: { outcome, first: first ?? null, returning } };
+}
+
+function createDuplicateResult(
+  record: TallyRecord,
+  reader: StoredReader,
+  context: CertificateContext,
+): ScanResult {
+  const { time, reader_name: readerName, sent } = record;
+  return {
+    tone: 'seen',
+    first: { time, readerName, mine: isOwn(reader, record.reader), pending: sent === 0 },
+    ...context,
+  };
+}
+
+function createResultFromDecision(
+  event: RecordedScan,
+  decision: EventOutcome,
+  reader: StoredReader,
+): ScanResult {
+  const { outcome, first, returning = false } = decision;
+  const { certificate, outdated } = event;
+  switch (outcome) {
+    case 'first':
+    case 'left':
+      return { tone: outcome, local: false, ...event, returning, incomplete: false };
+    case 'duplicate':
+      return {
+        tone: 'seen',
+        first: first && { ...first, mine: isOwn(reader, first.reader), pending: false },
+        certificate,
+        outdated,
+      };
+    case 'unconfirmed':
+    case 'undone':
+    case 'reinstated':
+    case 'unchanged':
+    case 'resolved':
+      // Only `unconfirmed` is expected here. The other four are outcomes of undo and resolve events.
+      return { tone: 'unconfirmed', ...event };
+    default:
+      return createRefusedResult(outcome, { certificate, outdated });
+  }
+}
+
+/**
+ * Returns the result to show when the API gave no decision. If the phone is offline and the scan is new, the
+ * attendee is accepted. After a timeout, or if the scan repeats an unconfirmed one, the result is
+ * `unconfirmed`.
+ */
+function createLocalResult(
+  event: RecordedScan,
+  submission: 'offline' | 'unknown',
+  direction: Direction,
+): ScanResult {
+  return submission === 'offline' && event.ownScanAt === null
+    ? { tone: direction === 'exit' ? 'left' : 'first', local: true, ...event }
+    : { tone: 'unconfirmed', ...event };
+}
+
+type RefusedResult = Extract<ScanResult, { tone: 'refused' }>;
+
+const createRefusedResult = (reason: ProblemReason, context?: CertificateContext): RefusedResult => ({
+  tone: 'refused',
+  reason,
+  time: getProblemTime(reason, context?.certificate),
+  ...context,
+});
+
+/** Returns the end of validity for `expired`, the start of validity for `early`, and otherwise null. */
+export function getProblemTime(reason: ProblemReason, certificate?: StoredCertificate | null): number | null {
+  if (reason === 'expired') return certificate?.validityEnd ?? null;
+  return reason === 'early' ? (certificate?.validityStart ?? null) : null;
+}
+
+function toStoredAnswer(result: ScanResult): NonNullable<TallyRecord['answer']> {
+  if (result.tone === 'first' || result.tone === 'left') return result.local ? 'local' : 'confirmed';
+  return result.tone === 'valid' ? 'confirmed' : result.tone;
+}

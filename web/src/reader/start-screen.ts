@@ -1,0 +1,96 @@
+import { L, N } from '../i18n';
+import { byId, setText } from '../ui/dom';
+import { describeApiError } from './error-messages';
+import { formatTime } from './time-format';
+
+type StartScreenState =
+  | { readonly kind: 'loading' | 'insecure' | 'unknown' | 'offline' | 'storage' }
+  /** `time` is the end or the start of the reader's validity, in Unix seconds. */
+  | { readonly kind: 'expired' | 'early'; readonly time: number }
+  /** `code` is the API's error code. */
+  | { readonly kind: 'refused'; readonly code: string };
+
+/** The loading or error screen that is shown instead of the reader. */
+export class StartScreen {
+  private state: StartScreenState = { kind: 'loading' };
+  private unsentCount = 0;
+
+  constructor() {
+    byId('opening-retry').addEventListener('click', () => location.reload());
+  }
+
+  show(state: StartScreenState, unsentCount = 0): void {
+    this.state = state;
+    this.unsentCount = unsentCount;
+    byId('app').hidden = true;
+    byId('opening').hidden = false;
+    if (state.kind !== 'loading') byId('opening').dataset.fatal = state.kind;
+    byId('opening-retry').hidden = state.kind === 'loading' || state.kind === 'insecure';
+    moveLanguageSwitch(byId('opening'));
+    this.render();
+  }
+
+  /** Renders the texts in the current language. */
+  render(): void {
+    const { title = '', text } = describeState(this.state);
+    setText(byId('opening-title'), title);
+    setText(byId('opening-text'), text);
+    const unsent = N(
+      '{count} unsynced scan is saved on this device.',
+      '{count} unsynced scans are saved on this device.',
+      this.unsentCount,
+    );
+    setText(byId('opening-pending'), this.unsentCount > 0 ? unsent : '');
+  }
+
+  hide(): void {
+    byId('opening').hidden = true;
+    byId('app').hidden = false;
+    moveLanguageSwitch(byId('bar-language'));
+  }
+}
+
+/** Moves the page's only language switch to the visible screen. */
+function moveLanguageSwitch(parent: HTMLElement): void {
+  const languageSwitch = byId('language');
+  // Appending it to the same parent again would close its list and remove the focus.
+  if (languageSwitch.parentElement !== parent) parent.append(languageSwitch);
+}
+
+function describeState(state: StartScreenState): { readonly title?: string; readonly text: string } {
+  switch (state.kind) {
+    case 'loading':
+      return { text: L('Opening the scanner…') };
+    case 'insecure':
+      return {
+        text: L('The scanner needs a secure link. Ask the organiser for one that starts with https://.'),
+      };
+    case 'unknown':
+      return {
+        title: L('Scanner not found'),
+        text: L('This link is wrong or no longer works. Ask the organiser for a new one.'),
+      };
+    case 'expired':
+      return {
+        title: L('Scanner link expired'),
+        text: L('Expired: {time}. Ask the organiser for a new link.', { time: formatTime(state.time) }),
+      };
+    case 'early':
+      return {
+        title: L('Scanner not active yet'),
+        text: L('Scanning starts: {time}', { time: formatTime(state.time) }),
+      };
+    case 'refused':
+      return { title: L('Scanner unavailable'), text: describeApiError(state.code) };
+    case 'offline':
+      return {
+        title: L('No internet connection'),
+        text: L('The scanner needs internet the first time. It will open as soon as you are back online.'),
+      };
+    case 'storage':
+      return {
+        title: L('Storage unavailable'),
+        text: L('This browser cannot save scans. Turn off private browsing or use another browser.'),
+      };
+  }
+}

@@ -1,0 +1,27 @@
+import { getLanguage, getLocale, L } from '../i18n';
+
+/** Formats how long ago something happened, such as "1 minute ago". */
+export function formatAgo(seconds: number): string {
+  if (seconds < 5) return L('just now');
+  const [value, unit] = toLargestUnit(seconds);
+  const style = unit === 'second' ? 'short' : 'long';
+  const format = new Intl.RelativeTimeFormat(getLanguage(), { numeric: 'always', style });
+  return format.format(-value, unit);
+}
+
+/** Formats a Unix time in seconds, omitting the date if it is today. */
+export function formatTime(seconds: number, now = new Date()): string {
+  const date = new Date(seconds * 1000);
+  const isToday = date.toDateString() === now.toDateString();
+  const hour: Intl.DateTimeFormatOptions = { hour: '2-digit', minute: '2-digit' };
+  const day: Intl.DateTimeFormatOptions = { day: 'numeric', month: 'long', year: 'numeric' };
+  const options: Intl.DateTimeFormatOptions = isToday ? { ...hour, second: '2-digit' } : { ...day, ...hour };
+  return new Intl.DateTimeFormat(getLocale(), options).format(date);
+}
+
+function toLargestUnit(seconds: number): [number, Intl.RelativeTimeFormatUnit] {
+  if (seconds < 60) return [Math.floor(seconds), 'second'];
+  if (seconds < 3600) return [Math.floor(seconds / 60), 'minute'];
+  if (seconds < 86_400) return [Math.floor(seconds / 3600), 'hour'];
+  return [Math.floor(seconds / 86_400), 'day'];
+}

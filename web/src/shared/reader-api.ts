@@ -1,0 +1,405 @@
+import { getClockOrigin } from './clock';
+import type { SigningKey } from './certificate';
+import type { Signed, StoredCertificate, StoredReader, TallyRecord } from './database';
+import { finalOutcomes, type FirstScan, type Outcome } from './outcomes';
+
+/** The result of an API request. Error responses and network failures are returned as values, not thrown. */
+export type ApiReply<T> = { readonly kind: 'ok'; readonly value: T } | ApiFailure;
+export type ApiFailure =
+  | { readonly kind: 'refused'; readonly status: number; readonly code: string; readonly description: string }
+  /** The request failed with a network error. */
+  | { readonly kind: 'offline' }
+  /** The request may have been processed, but there was no usable response. */
+  | { readonly kind: 'unknown'; readonly retryAfterSeconds: number | null };
+
+/** The API's decision on one scan event. */
+export interface EventOutcome {
+  readonly outcome: Outcome;
+  /** For a duplicate, the earlier entry with the same certificate. */
+  readonly first: FirstScan | null;
+  /** Whether this is a re-entry after an exit. */
+  readonly returning?: boolean;
+}
+
+/** A scan event from the API's log of the campaign. */
+export type LoggedEvent = Omit<TallyRecord, 'campaign'>;
+
+export interface SyncResponse {
+  readonly cursor: string;
+  readonly more: boolean;
+  /** Whether events are missing from this response because the API could not read the log. */
+  readonly gap: boolean;
+  readonly events: readonly LoggedEvent[];
+  readonly outcomes: ReadonlyMap<string, EventOutcome>;
+  readonly counters: Counters | null;
+}
+
+/** The occupancy counters, as computed by the API. */
+export interface Counters {
+  readonly inside: number;
+  readonly entries: number;
+  readonly exits: number;
+  /** The capacity, or null if there is no limit. */
+  readonly limit: number | null;
+  readonly gates: readonly { readonly gate: string; readonly entries: number; readonly exits: number }[];
+}
+
+/** When a reader was last online. `contact` is in Unix seconds (API clock). */
+export interface ReaderLastSeen {
+  readonly reader: string;
+  readonly name: string;
+  readonly contact: number;
+}
+
+/** A certificate's record as the API returns it: its version, revocation flag, validity dates and data. */
+export type CertificateStatus = Omit<StoredCertificate, 'campaign'>;
+
+export interface CertificatePage {
+  readonly cursor: string;
+  readonly more: boolean;
+  readonly certificates: readonly CertificateStatus[];
+}
+
+export interface SyncOptions {
+  readonly limit: number;
+  /**
+   * Whether this device has more unsent scans. If so, the API expects older scans to follow and does not
+   * treat them as late.
+   */
+  readonly more: boolean;
+  /** The number of unsent scans that are not in this request. It is shown to staff. */
+  readonly unsent?: number;
+  readonly timeoutMs?: number;
+}
+
+/** A connection offer or answer that the API forwards from one phone to another. */
+export interface PeerSignal {
+  /** The ID of the other phone: the recipient in a request, or the sender in a response. */
+  readonly phone: string;
+  /** The sender's WebRTC connection details, as a formatted `LinkCode`. */
+  readonly code: string;
+  /** In an answer, the `code` of the offer being answered. It is not set in an offer. */
+  readonly answers?: string | null | undefined;
+  /** The public ID of the sender's reader. Set only in responses. */
+  readonly reader?: string | null;
+}
+
+/** The response to `POST /pointage/peers`, which phones poll to set up direct links to each other. */
+export interface PeersResponse {
+  /** The credential with which this phone authenticates to other phones. */
+  readonly pass: Signed;
+  /** The public key that verifies the API's signature on passes and revocation lists. */
+  readonly passKey: string;
+  readonly revocations: Signed;
+  /** The IDs of the phones that this phone may connect to, best candidates first. */
+  readonly phones: readonly string[];
+  readonly calls: readonly PeerSignal[];
+}
+
+const defaultTimeoutMs = 15_000;
+/** The timeout for requests that an operator is waiting for. */
+const interactiveTimeoutMs = 5_000;
+
+export async function fetchConfiguration(reader: string): Promise<ApiReply<StoredReader>> {
+  const sentAt = Date.now() / 1000;
+  return request(`/pointage/configuration?uuid=${reader}`, (body) =>
+    parseConfiguration(body, (sentAt + Date.now() / 1000) / 2),
+  );
+}
+
+export const fetchReadersLastSeen = (reader: string): Promise<ApiReply<ReaderLastSeen[]>> =>
+  request(`/pointage/readers?uuid=${reader}`, parseReadersLastSeen);
+
+export const fetchCertificates = (
+  reader: string,
+  cursor: string | null,
+): Promise<ApiReply<CertificatePage>> =>
+  request(
+    `/pointage/certificates?${new URLSearchParams({ uuid: reader, ...(cursor === null ? {} : { cursor }) })}`,
+    parseCertificatePage,
+  );
+
+export const fetchByShortCode = (reader: string, code: string): Promise<ApiReply<CertificateStatus>> =>
+  request(`/pointage/code/${code}?uuid=${reader}`, parseCertificate, interactiveTimeoutMs);
+
+export const fetchMetadata = (
+  campaign: string,
+  reader: string,
+  certificate: string,
+): Promise<ApiReply<Record<string, string>>> =>
+  request(
+    `/qrcode/${encodeURIComponent(campaign)}/read-metadata/${reader}?certificate=${certificate}`,
+    parseStringMap,
+    interactiveTimeoutMs,
+  );
+
+/** Uploads scans and fetches the events logged since the cursor. */
+export async function postSync(
+  reader: string,
+  records: readonly TallyRecord[],
+  since: string | null,
+  { limit, more, unsent, timeoutMs }: SyncOptions,
+): Promise<ApiReply<SyncResponse>> {
+  const events = records.map(
+    ({ certificate_uuid, event_uuid, timestamp, type, related, reason, answer }) => ({
+      // A forged code has no certificate ID.
+      certificate: certificate_uuid || undefined,
+      event: event_uuid,
+      timestamp,
+      type,
+      related,
+      reason: reason || undefined,
+      // Tell the API if the operator was shown a result before the API had decided the scan.
+      offline: answer === 'local' || answer === 'unconfirmed' || undefined,
+    }),
+  );
+  // Undefined properties are omitted from the JSON.
+  const body = {
+    events,
+    since: since ?? undefined,
+    now: Date.now() / 1000,
+    limit,
+    more: more || undefined,
+    unsent,
+  };
+  const keepalive = events.length > 0 && events.length <= 50;
+  return request(`/pointage/?uuid=${reader}`, parseSyncResponse, timeoutMs, { ...jsonPost(body), keepalive });
+}
+
+/**
+ * Renews this phone's pass and exchanges connection offers with other phones through the API.
+ * @param key This phone's public key, for which the API issues the pass.
+ */
+export const postPeers = (
+  reader: string,
+  key: string,
+  calls: readonly PeerSignal[],
+): Promise<ApiReply<PeersResponse>> =>
+  request(
+    `/pointage/peers?uuid=${reader}`,
+    (data) => (isJsonObject(data) && isJsonObject(data.pass) ? (data as JsonObject & PeersResponse) : null),
+    defaultTimeoutMs,
+    jsonPost({ key, calls }),
+  );
+
+/** Uploads scans shared between phones. Returns the outcome of each validly signed scan, by event ID. */
+export const postRelay = (
+  reader: string,
+  passes: readonly Signed[],
+  scans: readonly Signed[],
+): Promise<ApiReply<Record<string, string>>> =>
+  request(
+    `/pointage/relay?uuid=${reader}`,
+    (data) => (isJsonObject(data) ? parseStringMap(data.outcomes) : null),
+    defaultTimeoutMs,
+    jsonPost({ passes, scans }),
+  );
+
+const jsonPost = (body: object): RequestInit => ({
+  method: 'POST',
+  headers: { 'content-type': 'application/json' },
+  body: JSON.stringify(body),
+});
+
+async function request<T>(
+  url: string,
+  parse: (data: unknown) => T | null,
+  timeoutMs = defaultTimeoutMs,
+  init: RequestInit = {},
+): Promise<ApiReply<T>> {
+  let response: Response;
+  let body: unknown;
+  try {
+    response = await fetch(url, { ...init, cache: 'no-store', signal: AbortSignal.timeout(timeoutMs) });
+    body = await response.json().catch((error: unknown) => {
+      // A body that is not JSON comes from a captive portal or proxy.
+      if (error instanceof SyntaxError) return undefined;
+      throw error;
+    });
+  } catch (error) {
+    const timedOut = error instanceof DOMException && error.name === 'TimeoutError';
+    return timedOut ? { kind: 'unknown', retryAfterSeconds: null } : { kind: 'offline' };
+  }
+  const { ok, status, headers } = response;
+  if (ok) {
+    const value = parse(isJsonObject(body) && 'err' in body ? body.data : body);
+    return value === null ? { kind: 'unknown', retryAfterSeconds: null } : { kind: 'ok', value };
+  }
+  if (status >= 400 && status < 500 && ![408, 425, 429].includes(status) && isJsonObject(body)) {
+    const code = asString(body.err_class) || asString(body.code) || String(status);
+    const description = asString(body.err_desc) || asString(body.detail) || asString(body.title);
+    return { kind: 'refused', status, code, description };
+  }
+  const retryAfter = Number(headers.get('retry-after') ?? Number.NaN);
+  return { kind: 'unknown', retryAfterSeconds: Number.isFinite(retryAfter) ? retryAfter : null };
+}
+
+export type JsonObject = Readonly<Record<string, unknown>>;
+
+export const isJsonObject = (value: unknown): value is JsonObject =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+const asString = (value: unknown): string => (typeof value === 'string' ? value : '');
+
+const asObjectList = (value: unknown): readonly JsonObject[] =>
+  Array.isArray(value) ? value.filter(isJsonObject) : [];
+
+/** Parses a number or an ISO date as Unix seconds. */
+function parseUnixSeconds(value: unknown): number | null {
+  const time = typeof value === 'string' ? Date.parse(value) / 1000 : value;
+  return typeof time === 'number' && Number.isFinite(time) ? time : null;
+}
+
+/** Parses an object as a string map, converting numbers and booleans to strings. */
+function parseStringMap(value: unknown): Record<string, string> | null {
+  if (!isJsonObject(value)) return null;
+  const pairs = Object.entries(value).filter(([, entry]) => entry !== null && typeof entry !== 'object');
+  return Object.fromEntries(pairs.map(([key, entry]) => [key, String(entry)]));
+}
+
+/** Returns a cursor as an opaque string, or null if it is missing. */
+const parseCursor = (value: unknown): string | null =>
+  typeof value === 'number' ? String(value) : asString(value) || null;
+
+function parseConfiguration(body: unknown, deviceNow: number): StoredReader | null {
+  if (!isJsonObject(body) || !isJsonObject(body.reader) || !isJsonObject(body.campaign)) return null;
+  const { reader, campaign } = { reader: body.reader, campaign: body.campaign };
+  const { direction, readableMetadata } = reader;
+  return {
+    uuid: asString(reader.uuid),
+    id: asString(reader.id),
+    name: asString(reader.name),
+    tally: reader.tally === true,
+    direction: direction === 'exit' || direction === 'both' ? direction : 'entry',
+    readableMetadata: Array.isArray(readableMetadata) ? readableMetadata.map(asString) : [],
+    validityStart: parseUnixSeconds(reader.validityStart),
+    validityEnd: parseUnixSeconds(reader.validityEnd),
+    campaign: { slug: asString(campaign.slug), name: asString(campaign.name) },
+    keys: asObjectList(body.keys).filter(
+      (key): key is JsonObject & SigningKey => typeof key.kid === 'string',
+    ),
+    clockOffset: (parseUnixSeconds(body.now) ?? deviceNow) - deviceNow,
+    clockOrigin: getClockOrigin(),
+    openedAt: deviceNow,
+  };
+}
+
+/**
+ * Returns the outcome of a scan from the API's JSON. For compatibility with older pages, the API sends the
+ * outcome `direction` as `{ outcome: 'absent', reason: 'direction' }`.
+ */
+const getRawOutcome = ({ outcome, reason }: JsonObject): unknown =>
+  reason === 'direction' ? reason : outcome;
+
+export function parseOutcome(value: unknown): EventOutcome | null {
+  if (!isJsonObject(value)) return null;
+  const outcome = [...finalOutcomes, 'unconfirmed' as const].find((known) => known === getRawOutcome(value));
+  return outcome
+    ? { outcome, first: parseFirstScan(value.first), returning: value.returning === true }
+    : null;
+}
+
+/** Parses the earlier entry of a duplicate scan. The hub and the HTTP API use different property names. */
+function parseFirstScan(value: unknown): FirstScan | null {
+  if (!isJsonObject(value)) return null;
+  const time = parseUnixSeconds(value.timestamp ?? value.time);
+  const readerName = asString(value.reader_name ?? value.readerName);
+  return time === null
+    ? null
+    : { event: asString(value.event) || null, reader: asString(value.reader), readerName, time };
+}
+
+export const parseEvents = (value: unknown): LoggedEvent[] => asObjectList(value).flatMap(parseEvent);
+
+function parseEvent(value: JsonObject): LoggedEvent[] {
+  const { certificate, event } = value;
+  const time = parseUnixSeconds(value.timestamp);
+  if (!asString(certificate) || !asString(event) || time === null) return [];
+  return [
+    {
+      event_uuid: asString(event),
+      certificate_uuid: asString(certificate),
+      sent: 1,
+      timestamp: time,
+      time,
+      received: parseUnixSeconds(value.received) ?? undefined,
+      offline: value.offline === true,
+      reader: asString(value.reader),
+      reader_name: asString(value.reader_name),
+      type: asString(value.type) || 'seen',
+      own: false,
+      outcome: finalOutcomes.find((known) => known === getRawOutcome(value)),
+      related: asString(value.related) || undefined,
+    },
+  ];
+}
+
+function parseSyncResponse(value: unknown): SyncResponse | null {
+  if (!isJsonObject(value)) return null;
+  const cursor = parseCursor(value.timestamp);
+  if (cursor === null) return null;
+  const outcomes = new Map<string, EventOutcome>();
+  for (const [event, entry] of Object.entries(isJsonObject(value.outcomes) ? value.outcomes : {})) {
+    const outcome = parseOutcome(entry);
+    if (outcome) outcomes.set(event, outcome);
+  }
+  const counters = parseCounters(value.counters);
+  return {
+    cursor,
+    more: value.more === true,
+    gap: value.gap === true,
+    events: parseEvents(value.events),
+    outcomes,
+    counters,
+  };
+}
+
+const asNumber = (value: unknown): number => (typeof value === 'number' ? value : 0);
+
+export function parseCounters(value: unknown): Counters | null {
+  if (!isJsonObject(value) || typeof value.inside !== 'number') return null;
+  return {
+    inside: value.inside,
+    entries: asNumber(value.entries),
+    exits: asNumber(value.exits),
+    limit: typeof value.limit === 'number' ? value.limit : null,
+    gates: asObjectList(value.gates).map(({ gate, entries, exits }) => ({
+      gate: asString(gate),
+      entries: asNumber(entries),
+      exits: asNumber(exits),
+    })),
+  };
+}
+
+const parseReadersLastSeen = (value: unknown): ReaderLastSeen[] | null =>
+  isJsonObject(value) && Array.isArray(value.readers)
+    ? asObjectList(value.readers).map((row) => ({
+        reader: asString(row.reader),
+        name: asString(row.reader_name),
+        contact: parseUnixSeconds(row.contact) ?? 0,
+      }))
+    : null;
+
+function parseCertificate(value: unknown): CertificateStatus | null {
+  if (!isJsonObject(value) || !asString(value.certificate)) return null;
+  const version = parseUnixSeconds(value.version) ?? 0;
+  const data = parseStringMap(value.data);
+  return {
+    certificate: asString(value.certificate),
+    revoked: value.revoked === true,
+    version,
+    validityStart: parseUnixSeconds(value.validityStart),
+    validityEnd: parseUnixSeconds(value.validityEnd),
+    data,
+    dataVersion: data ? version : 0,
+  };
+}
+
+function parseCertificatePage(value: unknown): CertificatePage | null {
+  if (!isJsonObject(value)) return null;
+  const cursor = parseCursor(value.cursor);
+  const certificates = asObjectList(value.certificates)
+    .map(parseCertificate)
+    .filter((certificate) => certificate !== null);
+  return cursor === null ? null : { cursor, more: value.more === true, certificates };
+}

@@ -1,0 +1,128 @@
+import { L } from '../i18n';
+import type { PrintConfiguration } from '../printing/jobs';
+import { button, byId, create, setText } from '../ui/dom';
+import { IdleTimer } from './idle-timer';
+import { PinEntry, pinSymbolPattern } from './pin-entry';
+
+const idleResetMs = 30_000;
+const allSymbols = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ';
+
+/** The messages below the PIN. Those for errors are keyed by the hub's error code. */
+const messages = {
+  asking: () => L('Please wait…'),
+  accepted: () => L('Preparing your file…'),
+  pin_unknown: () => L('PIN not found. Check it or upload your file again.'),
+  file_absent: () => L('This file has not been uploaded yet.'),
+  terminal_full: () => L('The print queue is full. Try again in a few minutes.'),
+  quota_exceeded: () => L('You do not have enough sheets left this month.'),
+  too_many_misses: () => L('Too many wrong PINs. Try again in a few minutes.'),
+  offline: () => L('No connection. Nothing was printed. Try again.'),
+  refused: () => L('This file cannot be printed right now.'),
+};
+
+type PinMessage = keyof typeof messages;
+
+const isPinMessage = (code: string): code is PinMessage => Object.hasOwn(messages, code);
+
+/**
+ * Returns the Latin letter or digit for a key press. If the layout produces another character, as Russian layouts
+ * and AZERTY's top row do, uses the physical key instead.
+ */
+const getKey = ({ key, code }: KeyboardEvent): string =>
+  pinSymbolPattern.test(key) ? key : (/^(?:Key|Digit|Numpad)(.)$/.exec(code)?.[1] ?? key);
+
+/** Handles the on-screen keypad, keyboard input and the PIN status message. Resets after inactivity. */
+export class PinView {
+  private readonly entry: PinEntry;
+  private readonly idle = new IdleTimer(idleResetMs, () => this.reset());
+  private message: PinMessage | null = null;
+
+  constructor(
+    private readonly configuration: PrintConfiguration,
+    submit: (pin: string) => void,
+  ) {
+    const { pinLength, pinSymbols } = configuration;
+    const submitOnce = (pin: string) => {
+      if (this.message !== 'asking') submit(pin);
+    };
+    this.entry = new PinEntry(pinLength, () => this.showPin(), submitOnce);
+    this.showKeys(pinSymbols);
+    const extraSymbols = [...allSymbols].filter((key) => !pinSymbols.includes(key));
+    const more = byId('more-keys');
+    more.hidden = extraSymbols.length === 0;
+    setText(more, extraSymbols.slice(0, 4).join(' '));
+    more.addEventListener('click', () => {
+      this.showKeys(allSymbols);
+      this.idle.restart();
+    });
+    byId('erase').addEventListener('click', () => this.press('Backspace'));
+    byId('clear').addEventListener('click', () => this.press('Escape'));
+    byId('print').addEventListener('click', () => this.entry.submit());
+    document.addEventListener('keydown', (event) => {
+      if (event.ctrlKey || event.altKey || event.metaKey) return;
+      // Let Enter activate a focused button.
+      if (event.key === 'Enter' && event.target instanceof HTMLButtonElement) return;
+      if (!this.press(getKey(event))) return;
+      event.preventDefault();
+      // Remove the focus, so that the next Enter submits the PIN instead of pressing this button.
+      if (event.target instanceof HTMLButtonElement) event.target.blur();
+    });
+    this.showPin();
+  }
+
+  showMessage(message: PinMessage | null): void {
+    this.message = message;
+    this.render();
+    this.idle.restart();
+  }
+
+  /** Shows the message for an error code, or a general message if the code has none. */
+  showError(code: string): void {
+    this.showMessage(isPinMessage(code) ? code : 'refused');
+  }
+
+  /** Clears the PIN and shows that it was accepted. */
+  accept(): void {
+    this.reset();
+    this.showMessage('accepted');
+  }
+
+  /**
+   * Clears the status message if it says "accepted". Any other message may be for the next user, so it stays.
+   */
+  clearAccepted(): void {
+    if (this.message === 'accepted') this.showMessage(null);
+  }
+
+  render(): void {
+    const messageElement = byId('pin-answer');
+    messageElement.dataset['bad'] = String(!['asking', 'accepted', null].includes(this.message));
+    setText(messageElement, this.message ? messages[this.message]() : '');
+  }
+
+  private reset(): void {
+    this.showKeys(this.configuration.pinSymbols);
+    this.entry.press('Escape');
+    this.message = null;
+    this.render();
+  }
+
+  private press(key: string): boolean {
+    const isHandled = this.entry.press(key);
+    if (isHandled && key !== 'Enter') this.showMessage(null);
+    return isHandled;
+  }
+
+  private showKeys(symbols: string): void {
+    const keys = [...symbols].sort().map((key) => button('key', key, () => this.press(key)));
+    byId('keys').replaceChildren(...keys);
+  }
+
+  private showPin(): void {
+    const { pin, length } = this.entry;
+    byId('pin').replaceChildren(
+      ...Array.from({ length }, (_, i) => create('span', 'pin-cell', pin[i] ?? '')),
+    );
+    byId<HTMLButtonElement>('print').disabled = pin.length < length;
+  }
+}

@@ -1,0 +1,121 @@
+import { expandPageRange, type PrintOptions } from '../printing/pages';
+import { openPdf, renderPage } from '../printing/pdf';
+import type { JobFile, KioskJob } from './terminal-hub';
+
+const a4Points = { width: 595, height: 842 };
+
+/** The print failures that the browser can detect. */
+export type FailureReason = 'file-missing' | 'file-unreadable' | 'pages-missing' | 'no-answer' | 'not-taken';
+
+export class PrintFailure extends Error {
+  constructor(readonly reason: FailureReason) {
+    super(reason);
+  }
+}
+
+/** The page numbers on the two sides of a sheet. */
+export interface Sheet {
+  readonly front: number;
+  readonly back: number | null;
+}
+
+/**
+ * Lays out a file's sheets in print order, starting each copy on a new sheet. Returns null if the page range
+ * is invalid.
+ */
+export function layOutSheets(options: PrintOptions, pageCount: number): readonly Sheet[] | null {
+  const pages = expandPageRange(options.pages, pageCount);
+  if (typeof pages === 'string') return null;
+  const copy: Sheet[] = [];
+  const step = options.twoSided ? 2 : 1;
+  for (let i = 0; i < pages.length; i += step) {
+    copy.push({ front: pages[i]!, back: (options.twoSided ? pages[i + 1] : undefined) ?? null });
+  }
+  return Array.from({ length: options.copies }, () => copy).flat();
+}
+
+export function toBatches<T>(all: readonly T[], size: number): readonly (readonly T[])[] {
+  return Array.from({ length: Math.ceil(all.length / size) }, (_, i) => all.slice(i * size, (i + 1) * size));
+}
+
+/**
+ * Lists the page to print on each side of the sheets, with null for a blank side. On a printer that always
+ * prints both sides, a one-sided sheet gets a blank back, so that the next page starts on a new sheet.
+ */
+export function listPagesBySide(sheets: readonly Sheet[], isDuplex: boolean): readonly (number | null)[] {
+  const sides = sheets.flatMap(({ front, back }) => (isDuplex || back !== null ? [front, back] : [front]));
+  return sides.at(-1) === null ? sides.slice(0, -1) : sides;
+}
+
+/** A rendered side of a sheet. `picture` is null for a blank side. */
+export interface SheetSide {
+  readonly picture: Blob | null;
+  /** The paper size, in points (1/72 inch). */
+  readonly width: number;
+  readonly height: number;
+}
+
+/** A real or simulated printer. */
+export interface PrintTarget {
+  readonly batchSize: number;
+  readonly dotsPerInch: number;
+  /** Whether the printer always prints on both sides. */
+  readonly isDuplex: boolean;
+  print(sides: readonly SheetSide[]): Promise<void>;
+}
+
+/** Prints a job's files in order, in batches of sheets to bound memory use. */
+export async function printJob(
+  job: KioskJob,
+  fetchFile: (file: JobFile) => Promise<Uint8Array>,
+  target: PrintTarget,
+  onSheet: (sheet: number) => void,
+): Promise<void> {
+  let sheet = 0;
+  for (const file of job.files) {
+    const data = await fetchFile(file);
+    const pdf = await openPdf(data).catch(() => {
+      throw new PrintFailure('file-unreadable');
+    });
+    try {
+      const sheets = layOutSheets(file.options, pdf.numPages);
+      if (!sheets) throw new PrintFailure('pages-missing');
+      for (const batch of toBatches(sheets, target.batchSize)) {
+        const sides: SheetSide[] = [];
+        for (const number of listPagesBySide(batch, target.isDuplex)) {
+          sides.push(
+            number === null
+              ? createBlankSide(sides.at(-1))
+              : await renderSide(pdf, number, target.dotsPerInch),
+          );
+        }
+        await target.print(sides);
+        sheet += batch.length;
+        onSheet(sheet);
+      }
+    } finally {
+      await pdf.loadingTask.destroy();
+    }
+  }
+}
+
+const createBlankSide = (side: SheetSide | undefined): SheetSide => ({
+  picture: null,
+  width: side?.width ?? a4Points.width,
+  height: side?.height ?? a4Points.height,
+});
+
+async function renderSide(
+  pdf: Awaited<ReturnType<typeof openPdf>>,
+  number: number,
+  dotsPerInch: number,
+): Promise<SheetSide> {
+  const { canvas, width, height } = await renderPage(pdf, number, dotsPerInch, 'print').catch(() => {
+    throw new PrintFailure('file-unreadable');
+  });
+  const picture = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve, 'image/png'));
+  // Free the pixels now instead of waiting for garbage collection.
+  canvas.width = canvas.height = 0;
+  if (!picture) throw new PrintFailure('file-unreadable');
+  return { picture, width, height };
+}

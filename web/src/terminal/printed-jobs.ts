@@ -1,0 +1,31 @@
+import { localData } from '../ui/site-data';
+
+const storageKey = 'actors.terminal.printed';
+const maxStoredJobs = 200;
+
+/** Persists the IDs of started jobs across reloads, so that no job is printed twice. */
+export class PrintedJobs {
+  private ids: readonly string[] = [];
+
+  constructor(private readonly storage: Pick<Storage, 'getItem' | 'setItem'> = localData) {
+    try {
+      const ids: unknown = JSON.parse(storage.getItem(storageKey) ?? '[]');
+      if (Array.isArray(ids)) this.ids = ids.map(String);
+    } catch {
+      // Ignore a corrupt value.
+    }
+  }
+
+  has(id: string): boolean {
+    return this.ids.includes(id);
+  }
+
+  /**
+   * Records that a job has started. If storage is blocked, the record is lost on reload. That is safe, because the
+   * API does not redeliver acknowledged jobs.
+   */
+  remember(id: string): void {
+    this.ids = [...this.ids, id].slice(-maxStoredJobs);
+    this.storage.setItem(storageKey, JSON.stringify(this.ids));
+  }
+}

@@ -1,0 +1,104 @@
+import { PrintFailure } from './print-job';
+
+declare global {
+  interface Window {
+    /**
+     * Called every few seconds by the launcher script, deploy/kiosk/actors-kiosk, to report the printer's status.
+     * The arguments are omitted if there is no printer. Returning `reboot` restarts the machine.
+     */
+    actorsMachine?: (alerts?: string, waiting?: number, newest?: number) => 'reboot' | '';
+  }
+}
+
+/**
+ * Maps CUPS printer alerts to the reason shown to the user. Most patterns accept any severity suffix, because
+ * some printers send even a fatal alert as a mere `-report`. The exception is `media-empty-report`, which can
+ * mean that only one of several trays is empty.
+ */
+const stopReasons: readonly (readonly [RegExp, string])[] = [
+  [/^(offline|paused|shutdown|timed-out)/, 'offline'],
+  [/^media-jam/, 'paper-jam'],
+  [/^(media-needed|media-empty(-error)?$)/, 'paper-out'],
+  [/^(toner|marker-supply|marker-ink)-empty/, 'toner-out'],
+  [/^(cover|door|interlock)-open/, 'cover-open'],
+];
+
+/** Returns why a printer has stopped, given the alerts from `lpstat -l -p`, or null if it has not. */
+export function parseStopReason(alerts: string): string | null {
+  const blockingAlerts = alerts.split(/[\s,]+/).filter((alert) => !alert.endsWith('-warning'));
+  return stopReasons.find(([pattern]) => blockingAlerts.some((alert) => pattern.test(alert)))?.[1] ?? null;
+}
+
+/**
+ * If a job has not appeared in CUPS after this many status updates with an empty queue, it counts as
+ * rejected.
+ */
+const idleUpdatesUntilRejected = 8;
+const launcherTimeoutMs = 30_000;
+/** How long a newly loaded page waits for the first status update from the launcher script. */
+const launcherStartMs = 10_000;
+
+/**
+ * Tracks the printer's status as reported by the launcher script in deploy/kiosk, which runs the browser. Without
+ * that script, a job counts as printed once the browser has spooled it.
+ */
+export class PrinterMonitor {
+  reason: string | null = null;
+  /** The number of the newest CUPS job, or null before the first update. */
+  newestJobNumber: number | null = null;
+  private onUpdate: ((waiting: number) => void) | null = null;
+  private updateDeadline = performance.now() + launcherStartMs;
+
+  constructor(private readonly onReason: (reason: string | null) => void) {}
+
+  /**
+   * Records a status update from the launcher.
+   * @param alerts The printer's CUPS alerts.
+   * @param waiting The number of unfinished jobs.
+   * @param newest The number of the newest job.
+   */
+  update(alerts: string, waiting: number, newest: number): void {
+    this.newestJobNumber = newest;
+    this.updateDeadline = performance.now() + launcherTimeoutMs;
+    // Ignore the alerts of an idle printer. They may be out of date, because CUPS refreshes them only while
+    // printing.
+    const reason = waiting > 0 ? parseStopReason(alerts) : null;
+    if (reason !== this.reason) {
+      this.reason = reason;
+      this.onReason(reason);
+    }
+    this.onUpdate?.(waiting);
+  }
+
+  /**
+   * Resolves when the printer's queue is empty. Rejects if the printer never accepted the job.
+   * @param previousJobNumber The newest job number before printing, or null if it was unknown.
+   */
+  async waitUntilPrinted(previousJobNumber: number | null): Promise<void> {
+    // Wait for two status updates with an empty queue, because the first may be from before the job was
+    // submitted. Also wait until CUPS reports a new job number.
+    for (
+      let idleUpdates = 0;
+      idleUpdates < 2 || (previousJobNumber !== null && this.newestJobNumber === previousJobNumber);
+    ) {
+      const waiting = await this.waitForUpdate();
+      if (waiting === null) return;
+      idleUpdates = waiting === 0 ? idleUpdates + 1 : 0;
+      if (idleUpdates === idleUpdatesUntilRejected) throw new PrintFailure('not-taken');
+    }
+  }
+
+  /** Waits for the next update and returns the number of unfinished jobs, or null on timeout. */
+  private waitForUpdate(): Promise<number | null> {
+    const remainingMs = this.updateDeadline - performance.now();
+    if (remainingMs <= 0) return Promise.resolve(null);
+    return new Promise((resolve) => {
+      const timer = setTimeout(() => resolve(null), remainingMs);
+      this.onUpdate = (waiting) => {
+        clearTimeout(timer);
+        this.onUpdate = null;
+        resolve(waiting);
+      };
+    });
+  }
+}

@@ -1,0 +1,32 @@
+import { pause } from '../ui/ask';
+import { create } from '../ui/dom';
+import type { PrintTarget, SheetSide } from './print-job';
+
+const simulatedSheetMs = 1_000;
+const maxSimulatedSheets = 12;
+
+/** A simulated printer that displays its sheets on the page. */
+export class SimulatedPrinter implements PrintTarget {
+  readonly batchSize = 1;
+  readonly dotsPerInch = 40;
+  readonly isDuplex = false;
+
+  constructor(private readonly list: HTMLElement) {}
+
+  async print(sides: readonly SheetSide[]): Promise<void> {
+    await pause(simulatedSheetMs);
+    const sheet = create('li', 'tray-sheet');
+    for (const side of sides) {
+      const image = create('img', '');
+      image.alt = '';
+      image.src = side.picture ? URL.createObjectURL(side.picture) : '';
+      sheet.append(image);
+    }
+    this.list.prepend(sheet);
+    while (this.list.children.length > maxSimulatedSheets) {
+      const oldest = this.list.lastElementChild!;
+      for (const image of oldest.querySelectorAll('img')) URL.revokeObjectURL(image.src);
+      oldest.remove();
+    }
+  }
+}

@@ -1,0 +1,50 @@
+import { L, N } from '../i18n';
+import { describeReason } from '../printing/reasons';
+import type { ConnectionState, ProgressReport } from './terminal-hub';
+
+/** The failure reasons that users can recover from without help from staff. */
+const transientReasons = ['file-missing', 'file-unreadable', 'pages-missing', 'no-answer'];
+
+export function describeConnection(state: ConnectionState): string {
+  switch (state) {
+    case 'connecting':
+      return L('Connecting…');
+    case 'connected':
+      return L('Ready for printing');
+    case 'lost':
+      return L('No connection. Reconnecting…');
+    case 'elsewhere':
+      return L('This terminal is open in another window.');
+  }
+}
+
+export function describeReport({ state, sheet, of: total, reason = '' }: ProgressReport): string {
+  switch (state) {
+    case 'printing':
+      return sheet === 0
+        ? L('Preparing to print…')
+        : L('Printing sheet {sheet} of {total}', { sheet, total });
+    case 'stopped':
+      return describeStoppedPrinter(reason);
+    case 'done':
+      return N('Done. Collect your sheet.', 'Done. Collect your {count} sheets.', total);
+    case 'failed': {
+      const summary =
+        sheet === 0
+          ? L('Printing failed.')
+          : L('Printing stopped after sheet {sheet} of {total}.', { sheet, total });
+      return explainFault(summary, reason);
+    }
+  }
+}
+
+export const describeStoppedPrinter = (reason: string): string =>
+  explainFault(L('Printing is paused.'), reason);
+
+/** Follows a summary with sentences that say what went wrong and what to do. */
+function explainFault(summary: string, reason: string): string {
+  const sentences = [summary];
+  if (reason !== '') sentences.push(describeReason(reason));
+  if (!transientReasons.includes(reason)) sentences.push(L('Please tell a member of staff.'));
+  return sentences.join(' ');
+}

@@ -1,0 +1,44 @@
+import { N } from '../i18n';
+import { byId, setText } from '../ui/dom';
+import { describeReport } from './status-messages';
+import type { KioskJob, ProgressReport } from './terminal-hub';
+
+const resultDisplayMs = 15_000;
+
+/** Shows the current job's progress, and its result for a short time afterwards. */
+export class StatusView {
+  private current: {
+    readonly report: ProgressReport;
+    readonly job: KioskJob;
+    readonly waiting: number;
+  } | null = null;
+  private timer = 0;
+
+  show(report: ProgressReport, job: KioskJob, waiting: number): void {
+    window.clearTimeout(this.timer);
+    this.current = { report, job, waiting };
+    if (report.state === 'done' || report.state === 'failed') {
+      this.timer = window.setTimeout(() => {
+        this.current = null;
+        this.render();
+      }, resultDisplayMs);
+    }
+    this.render();
+  }
+
+  render(): void {
+    const now = byId('now');
+    now.hidden = this.current === null;
+    if (!this.current) return;
+    const { report, job, waiting } = this.current;
+    now.dataset['state'] = report.state;
+    setText(byId('now-words'), describeReport(report));
+    const progress = byId<HTMLProgressElement>('now-progress');
+    progress.max = Math.max(1, report.of);
+    progress.value = report.sheet;
+    const files = job.files.map(({ name }) => name);
+    if (waiting > 0)
+      files.push(N('{count} more job in the queue', '{count} more jobs in the queue', waiting));
+    setText(byId('now-files'), files.join(' · '));
+  }
+}

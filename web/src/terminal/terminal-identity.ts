@@ -1,0 +1,91 @@
+import { request, pause, type ApiResult } from '../ui/ask';
+import { localData } from '../ui/site-data';
+
+const storageKey = 'actors.terminal';
+const pollMs = 2_000;
+const retryMs = 10_000;
+
+/** The terminal's credentials and printer settings. */
+export interface TerminalIdentity {
+  readonly token: string;
+  readonly name: string;
+  /** Whether sheets are displayed on the screen instead of printed. */
+  readonly simulate: boolean;
+  /** Whether the printer always prints on both sides of a sheet. */
+  readonly duplex: boolean;
+}
+
+/**
+ * Saves the identity in local storage. If that is blocked, uses `history.state`, which survives a reload but not a
+ * browser restart.
+ */
+export function saveIdentity(identity: TerminalIdentity): void {
+  if (!localData.setItem(storageKey, JSON.stringify(identity))) history.replaceState(identity, '');
+}
+
+export function forgetIdentity(): void {
+  localData.removeItem(storageKey);
+  history.replaceState(null, '');
+}
+
+function loadIdentity(): TerminalIdentity | null {
+  try {
+    const stored = JSON.parse(localData.getItem(storageKey) ?? 'null') as TerminalIdentity | null;
+    return typeof stored?.token === 'string' ? stored : null;
+  } catch {
+    return null;
+  }
+}
+
+/**
+ * Reads the terminal's token and settings from a URL fragment: `#token=…&name=…&simulate&duplex`. A setting
+ * that is omitted keeps its previous value. To turn a flag off, use `=no`, as in `&duplex=no`.
+ */
+export function parseIdentity(hash: string, previous: TerminalIdentity | null): TerminalIdentity | null {
+  const parameters = new URLSearchParams(hash.replace(/^#/, ''));
+  const token = parameters.get('token') ?? previous?.token;
+  if (!token) return null;
+  const known = token === previous?.token ? previous : null;
+  const readFlag = (name: 'simulate' | 'duplex') =>
+    parameters.has(name) ? parameters.get(name) !== 'no' : known?.[name] === true;
+  return {
+    token,
+    name: parameters.get('name') ?? known?.name ?? '',
+    simulate: readFlag('simulate'),
+    duplex: readFlag('duplex'),
+  };
+}
+
+/** Loads the identity and removes it from the URL, so that the token is not visible on the screen. */
+export function takeIdentity(): TerminalIdentity | null {
+  const identity = parseIdentity(location.hash, (history.state as TerminalIdentity | null) ?? loadIdentity());
+  if (location.hash !== '') history.replaceState(null, '', location.pathname);
+  if (identity) saveIdentity(identity);
+  return identity;
+}
+
+/**
+ * Pairs this terminal with the API and returns its token and name. Shows a pairing code until staff confirm it, and
+ * replaces the code whenever it expires.
+ */
+export async function pairTerminal(
+  show: (code: string | null) => void,
+  wait = pause,
+): Promise<Pick<TerminalIdentity, 'token' | 'name'>> {
+  for (;;) {
+    const pairing = await request<{ id: string; code: string }>('/api/print/pairings', { method: 'POST' });
+    show(pairing.kind === 'ok' ? pairing.value.code : null);
+    if (pairing.kind !== 'ok') {
+      await wait(retryMs);
+      continue;
+    }
+    let pollResult: ApiResult<{ token: string | null; name: string | null }>;
+    do {
+      await wait(pollMs);
+      pollResult = await request(`/api/print/pairings/${encodeURIComponent(pairing.value.id)}`);
+      if (pollResult.kind === 'ok' && pollResult.value.token)
+        return { token: pollResult.value.token, name: pollResult.value.name ?? '' };
+      // Keep polling after transient failures. Only 404 means that the code has expired.
+    } while (pollResult.kind !== 'refused' || pollResult.status !== 404);
+  }
+}

@@ -1,0 +1,18 @@
+import { join } from 'node:path';
+import { runInNewContext } from 'node:vm';
+import { readCatalogs } from '../../build/translations/catalog.mjs';
+import { activateLanguage } from '../../src/i18n/translate';
+
+const catalogs = readCatalogs(join(import.meta.dirname, '../../..'));
+
+/** Translates with the real catalog of a language from now on. `en` restores the source texts. */
+export function useLanguage(code: string): void {
+  if (code === 'en') return activateLanguage(code, undefined);
+  const catalog = catalogs.find(({ language }) => language === code);
+  if (!catalog?.plurals) throw new Error(`There is no valid catalog for "${code}".`);
+  const { expression } = catalog.plurals;
+  activateLanguage(code, {
+    translations: Object.fromEntries(catalog.translations),
+    selectPluralForm: (n) => Number(runInNewContext(expression, { n })),
+  });
+}

@@ -1,0 +1,104 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { ConnectivityTracker, type Connectivity } from '../../src/reader/connectivity-tracker';
+import { SyncLoop } from '../../src/reader/sync-loop';
+import { getBackoffMs, type SyncResult } from '../../src/shared/sync';
+
+describe('backoffMs', () => {
+  it('grows, is capped, and differs between phones', () => {
+    const highest = [1, 2, 3, 10, 1000].map((failures) => getBackoffMs(failures, () => 1));
+    expect(highest).toEqual([2_000, 4_000, 8_000, 120_000, 120_000]);
+    expect(getBackoffMs(3, () => 0)).toBe(4_000);
+  });
+});
+
+beforeEach(() => {
+  vi.useFakeTimers({ now: 0 });
+  vi.stubGlobal('self', globalThis);
+});
+
+afterEach(() => {
+  vi.useRealTimers();
+  vi.unstubAllGlobals();
+});
+
+describe('LinkState', () => {
+  const network = (onLine: boolean) => vi.stubGlobal('navigator', { onLine });
+  let seen: Connectivity[];
+  let link: ConnectivityTracker;
+
+  beforeEach(() => {
+    network(true);
+    seen = [];
+    link = new ConnectivityTracker((state) => seen.push(state));
+  });
+
+  it('skips the API after two timeouts', () => {
+    link.record('unknown');
+    expect(link.isKnownToBeDown).toBe(false);
+    link.record('unknown');
+    expect(link.isKnownToBeDown).toBe(true);
+    vi.advanceTimersByTime(20_000);
+    expect(link.isKnownToBeDown).toBe(false);
+    link.record('unknown');
+    link.record('ok');
+    expect(link.isKnownToBeDown).toBe(false);
+    expect(seen.at(-1)).toBe('online');
+  });
+
+  it('skips the API after a network error until a request succeeds', () => {
+    link.record('offline');
+    expect([link.status, link.isKnownToBeDown]).toEqual(['offline', true]);
+    vi.advanceTimersByTime(11_000);
+    expect(link.isKnownToBeDown).toBe(false);
+    link.record('offline');
+    link.record('ok');
+    expect([link.status, link.isKnownToBeDown]).toEqual(['online', false]);
+  });
+
+  it('is offline without a network and retries when it returns', () => {
+    network(false);
+    link.handleNetworkChange();
+    expect([link.status, link.isKnownToBeDown]).toEqual(['offline', true]);
+    network(true);
+    link.handleNetworkChange();
+    expect(link.isKnownToBeDown).toBe(false);
+  });
+});
+
+describe('SyncLoop', () => {
+  const settle = () => vi.advanceTimersByTimeAsync(0);
+
+  function start(results: SyncResult[]) {
+    const startedAt: number[] = [];
+    const loop = new SyncLoop(
+      () => Promise.resolve(results[Math.min(startedAt.push(Date.now()), results.length) - 1]!),
+      () => {},
+    );
+    return { loop, startedAt };
+  }
+
+  it('coalesces requests made during a sync into one more sync', async () => {
+    const { loop, startedAt } = start([{ kind: 'synced', unconfirmed: 0 }]);
+    for (let i = 0; i < 5; i++) loop.request();
+    await settle();
+    expect(startedAt).toEqual([0, 0]);
+    await vi.advanceTimersByTimeAsync(30_000);
+    expect(startedAt).toEqual([0, 0, 30_000]);
+  });
+
+  it('backs off after each failure and honours Retry-After', async () => {
+    const { loop, startedAt } = start([
+      { kind: 'offline' },
+      { kind: 'offline' },
+      { kind: 'unknown', retryAfterSeconds: 300 },
+      { kind: 'synced', unconfirmed: 0 },
+    ]);
+    loop.request();
+    await vi.advanceTimersByTimeAsync(340_000);
+    const delays = startedAt.slice(1).map((at, i) => at - startedAt[i]!);
+    expect(delays[0]).toBeLessThanOrEqual(2_000);
+    expect(delays[1]).toBeGreaterThanOrEqual(2_000);
+    expect(delays[2]).toBe(300_000);
+    expect(delays[3]).toBe(30_000);
+  });
+});

@@ -1,0 +1,105 @@
+import { describe, expect, it } from 'vitest';
+import { CodeDeduplicator } from '../../src/camera/scan-loop';
+import { KeyboardScanDetector } from '../../src/reader/keyboard-scanner';
+import { Issuer } from '../kit/issuer';
+
+const symbols = ' $%*+-./:';
+const symbolKeys = 'Space Digit4 Digit5 Digit8 Equal Minus Period Slash Semicolon'.split(' ');
+const issuer = await Issuer.create();
+let certificate = '';
+while (![...symbols].every((symbol) => certificate.includes(symbol))) certificate = await issuer.sign({});
+
+const key = (key: string, code = key, shiftKey = false, altKey = false) => ({ key, code, shiftKey, altKey });
+
+/** Returns US keystrokes as seen by a system whose layout differs in the given characters. */
+const keysOf = (text: string, layout: Record<string, string> = {}) =>
+  [...text].map((us) => {
+    const code = symbolKeys[symbols.indexOf(us)] ?? (/\d/.test(us) ? `Digit${us}` : `Key${us}`);
+    return key(layout[us] ?? us, code, /[A-Z$%*+:]/.test(us));
+  });
+
+function scan(keys: ReturnType<typeof keysOf>, gapMs: (place: number) => number = () => 8) {
+  const detector = new KeyboardScanDetector();
+  let timeStamp = 0;
+  return [...keys, key('Enter')].flatMap(
+    (stroke, place) => detector.press({ ...stroke, timeStamp: (timeStamp += gapMs(place)) })?.text ?? [],
+  );
+}
+
+describe('WedgeDetector', () => {
+  it.each<[string, Record<string, string>]>([
+    ['US', {}],
+    ['German', { '+': 'Dead', ':': 'Ö', '-': 'ß', '/': '-', '*': '(', Y: 'Z', Z: 'Y' }],
+    ['Swiss', { '+': 'Dead', ':': 'é', '-': "'", '/': '-', $: 'ç', Y: 'Z', Z: 'Y' }],
+    ['Swedish', { '+': 'Dead', ':': 'Ö', '-': '+', '/': '-', $: '¤' }],
+    ['French', { A: 'Q', Q: 'A', 1: '&', 0: 'à', ':': 'M', '/': '!', '.': ':' }],
+    ['Canadian', { '/': 'é' }],
+    ['Russian', { A: 'Ф', C: 'С', ':': 'Ж', '/': '.' }],
+    ['input method', { A: 'Process', C: 'Process' }],
+  ])('reads a US scanner on the layout: %s', (_, layout) => {
+    expect(scan(keysOf(certificate, layout))).toEqual([certificate]);
+  });
+
+  it('reads a scanner that is set to the layout of the system, with Caps Lock on', () => {
+    expect(scan([...certificate.toLowerCase()].map((typed) => key(typed, 'KeyX')))).toEqual([certificate]);
+  });
+
+  it('reads characters typed with Alt and the number pad', () => {
+    const keys = [...certificate].flatMap((character) => [
+      key('Alt'),
+      ...[...`0${character.charCodeAt(0)}`].map((digit) => key(digit, `Numpad${digit}`, false, true)),
+    ]);
+    expect(scan(keys)).toEqual([certificate]);
+  });
+
+  it.each([70, 400, 3000])('tolerates pauses of %d ms', (pauseMs) => {
+    expect(scan(keysOf(certificate), (place) => (place === 40 ? pauseMs : 8))).toEqual([certificate]);
+    expect(scan(keysOf(certificate), () => pauseMs)).toEqual([certificate]);
+  });
+
+  it('drops a prefix and an incomplete scan', () => {
+    expect(scan(keysOf(`Q1${certificate.slice(0, 50)}${certificate}`))).toEqual([certificate]);
+  });
+
+  it('detects consecutive other codes by speed, excluding earlier manual input', () => {
+    const keys = [...keysOf('XYABCDEFGH'), key('Tab'), ...keysOf('HGFEDCBA')];
+    expect(scan(keys, (place) => (place < 3 ? 200 : 8))).toEqual(['ABCDEFGH', 'HGFEDCBA']);
+  });
+
+  it('ignores manual typing, a short burst and a late Enter', () => {
+    expect(scan(keysOf('7K2M9QXD'), () => 140)).toEqual([]);
+    expect(scan(keysOf('ABC'))).toEqual([]);
+    expect(scan(keysOf('ABCDEFGH'), (place) => (place === 8 ? 1000 : 8))).toEqual([]);
+  });
+});
+
+describe('Presence', () => {
+  const frames = (presence: CodeDeduplicator, texts: readonly string[], from: number, count: number) =>
+    Array.from({ length: count }, (_, index) => presence.observe(texts, from + index * 100)).flat();
+
+  it('reports a code once while it stays in view', () => {
+    expect(frames(new CodeDeduplicator(), ['A'], 0, 50)).toEqual(['A']);
+  });
+
+  it('reports it again when it comes back after having left', () => {
+    const presence = new CodeDeduplicator();
+    frames(presence, ['A'], 0, 5);
+    frames(presence, [], 500, 15);
+    expect(frames(presence, ['A'], 2000, 5)).toEqual(['A']);
+  });
+
+  it('does not treat a blurred frame or a slow decoder as an absence', () => {
+    const presence = new CodeDeduplicator();
+    frames(presence, ['A'], 0, 5);
+    frames(presence, [], 500, 2);
+    expect(frames(presence, ['A'], 700, 3)).toEqual([]);
+    presence.observe([], 9000);
+    expect(presence.observe(['A'], 9100)).toEqual([]);
+  });
+
+  it('reports a second code immediately', () => {
+    const presence = new CodeDeduplicator();
+    frames(presence, ['A'], 0, 3);
+    expect(presence.observe(['A', 'B'], 300)).toEqual(['B']);
+  });
+});

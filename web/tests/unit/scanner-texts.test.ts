@@ -1,0 +1,56 @@
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import { describeApiError, describeScanProblem } from '../../src/reader/error-messages';
+import { formatAgo, formatTime } from '../../src/reader/time-format';
+import { useLanguage } from '../kit/language';
+
+afterEach(() => {
+  vi.unstubAllGlobals();
+  useLanguage('en');
+});
+
+describe('formatAgo', () => {
+  it.each([
+    ['fr', 2, 'à l’instant'],
+    ['fr', 59, 'il y a 59\u00a0s'],
+    ['fr', 60, 'il y a 1 minute'],
+    ['fr', 150, 'il y a 2 minutes'],
+    ['fr', 7200, 'il y a 2 heures'],
+    ['fr', 90_000, 'il y a 1 jour'],
+    ['en', 2, 'just now'],
+    ['en', 60, '1 minute ago'],
+    ['en', 3600, '1 hour ago'],
+    ['de', 2, 'gerade eben'],
+    ['de', 150, 'vor 2 Minuten'],
+  ])('in %s formats %d seconds as %s', (language, seconds, expected) => {
+    useLanguage(language);
+    expect(formatAgo(seconds)).toBe(expected);
+  });
+});
+
+describe('formatTime', () => {
+  it.each([
+    [['en-GB', 'en-US'], /^1 July 2027.* 15:00$/],
+    [['de-DE', 'en-US', 'en'], /^1 July 2027.* 15:00$/],
+    [['en'], /^1 July 2027.* 15:00$/],
+    [['en-US'], /^July 1, 2027.* 03:00\sPM$/],
+  ])('on an English page in a browser set to %j matches %s', (languages, expected) => {
+    vi.stubGlobal('navigator', { languages });
+    expect(formatTime(new Date(2027, 6, 1, 15).getTime() / 1000, new Date(0))).toMatch(expected);
+  });
+});
+
+describe('error messages', () => {
+  it('translate a stored error code into the current language', () => {
+    expect(describeApiError('reader_expired')).toBe('This scanner link has expired.');
+    useLanguage('de');
+    expect(describeApiError('reader_expired')).toBe('Dieser Scanner-Link ist abgelaufen.');
+  });
+
+  it('show the error message that version 0.1.0 stored instead of a code', () => {
+    expect(describeApiError('bad request')).toBe('Server error: bad request');
+  });
+
+  it('omit the expiry time if it is unknown', () => {
+    expect(describeScanProblem('expired', null)).toBe('Ticket expired.');
+  });
+});
