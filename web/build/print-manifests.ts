@@ -50,7 +50,7 @@ function createManifest(language: string, name: string): object {
       { src: '/icons/maskable-512.png', sizes: '512x512', type: 'image/png', purpose: 'maskable' },
     ],
     share_target: {
-      // Must match sharePath in src/shared/shared-files.ts.
+      // Must match shareTargetPath in src/shared/share-target.ts.
       action: '/print/share',
       method: 'POST',
       enctype: 'multipart/form-data',

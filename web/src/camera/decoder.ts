@@ -1,7 +1,7 @@
 import type { DecodeReply } from './zxing.worker';
 
 /** Decodes the QR codes in a video frame. */
-export interface Decoder {
+export interface QrDecoder {
   /** Returns the decoded texts. A thorough pass finds more codes but takes several times as long. */
   decode(frame: HTMLCanvasElement, thorough: boolean): Promise<string[]>;
 }
@@ -14,11 +14,11 @@ interface NativeDetector {
 }
 
 /** Returns the browser's BarcodeDetector if it can read QR codes, otherwise the WebAssembly decoder. */
-export async function createDecoder(): Promise<Decoder> {
+export async function createQrDecoder(): Promise<QrDecoder> {
   return (await createNativeDecoder()) ?? createZxingDecoder();
 }
 
-async function createNativeDecoder(): Promise<Decoder | null> {
+async function createNativeDecoder(): Promise<QrDecoder | null> {
   const { BarcodeDetector } = globalThis as { BarcodeDetector?: NativeDetector };
   if (!BarcodeDetector) return null;
   try {
@@ -37,7 +37,7 @@ async function createNativeDecoder(): Promise<Decoder | null> {
 }
 
 /** Creates a decoder that runs in a worker, so that the video stays smooth. */
-function createZxingDecoder(): Decoder {
+function createZxingDecoder(): QrDecoder {
   const worker = new Worker(new URL('./zxing.worker.ts', import.meta.url), { type: 'module' });
   const pendingRequests = new Map<
     number,

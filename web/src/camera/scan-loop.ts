@@ -1,15 +1,13 @@
-import type { Decoder } from './decoder';
+import type { QrDecoder } from './decoder';
 
 const fallbackFrameIntervalMs = 100;
 const minAbsenceMs = 1_000;
 const minAbsentFrames = 3;
 
-/**
- * The longest side, in pixels, of the image in a quick decoding pass. Two frames in three get a quick pass.
- */
-const quickMaxSide = 720;
-/** The longest side, in pixels, of the image in a thorough pass, which finds small or blurred codes. */
-const thoroughMaxSide = 1080;
+/** Two frames in three are scaled down to this size (longest side, in pixels) and decoded quickly. */
+const quickPassSizePixels = 720;
+/** Every third frame is decoded thoroughly at this larger size, to find small or blurred codes. */
+const thoroughPassSizePixels = 1080;
 const framesPerThoroughPass = 3;
 
 /** Decodes video frames continuously, one at a time. */
@@ -18,11 +16,12 @@ export class ScanLoop {
   private readonly thoroughCanvas = document.createElement('canvas');
   private frameCount = 0;
   private deduplicator = new CodeDeduplicator();
+  /** Incremented at each start and stop, so that frames from an earlier run are discarded. */
   private generation = 0;
 
   constructor(
     private readonly video: HTMLVideoElement,
-    private readonly decoder: Decoder,
+    private readonly decoder: QrDecoder,
     private readonly onCode: (text: string) => void,
   ) {}
 
@@ -46,10 +45,10 @@ export class ScanLoop {
     try {
       const isThorough = this.frameCount++ % framesPerThoroughPass === framesPerThoroughPass - 1;
       const canvas = isThorough ? this.thoroughCanvas : this.quickCanvas;
-      const isDrawn = this.drawFrame(canvas, isThorough ? thoroughMaxSide : quickMaxSide);
+      const isDrawn = this.drawFrame(canvas, isThorough ? thoroughPassSizePixels : quickPassSizePixels);
       const texts = isDrawn ? await this.decoder.decode(canvas, isThorough) : [];
       if (generation !== this.generation) return;
-      for (const text of this.deduplicator.observe(texts, performance.now())) this.onCode(text);
+      for (const text of this.deduplicator.recordFrame(texts, performance.now())) this.onCode(text);
     } catch (error) {
       // Skip a frame that fails to decode.
       console.warn(error);
@@ -82,20 +81,21 @@ export class ScanLoop {
 
 /** Deduplicates QR codes across video frames. A code is reported again only after it has left the view. */
 export class CodeDeduplicator {
-  private readonly inView = new Map<string, { seenAt: number; absences: number }>();
+  private readonly visibleCodes = new Map<string, { seenAt: number; missedFrames: number }>();
 
   /** Records the codes of one frame and returns those that just came into view. */
-  observe(texts: readonly string[], nowMs: number): string[] {
-    for (const [text, state] of this.inView) {
+  recordFrame(texts: readonly string[], nowMs: number): string[] {
+    for (const [text, state] of this.visibleCodes) {
       if (texts.includes(text)) continue;
-      state.absences++;
+      state.missedFrames++;
       // Forget a code only after it has been missing for 3 frames and at least 1 second. Otherwise, one
       // blurred frame would make the same code count as a new scan.
-      if (state.absences >= minAbsentFrames && nowMs - state.seenAt >= minAbsenceMs) this.inView.delete(text);
+      if (state.missedFrames >= minAbsentFrames && nowMs - state.seenAt >= minAbsenceMs)
+        this.visibleCodes.delete(text);
     }
     return texts.filter((text) => {
-      const isNew = !this.inView.has(text);
-      this.inView.set(text, { seenAt: nowMs, absences: 0 });
+      const isNew = !this.visibleCodes.has(text);
+      this.visibleCodes.set(text, { seenAt: nowMs, missedFrames: 0 });
       return isNew;
     });
   }

@@ -30,7 +30,7 @@ async function reconnect(): Promise<void> {
   }
 }
 
-export function connect(): Promise<void> {
+export function startBlazor(): Promise<void> {
   // Blazor does not report a failure of the first connection, so detect it with a timeout.
   setTimeout(() => document.querySelector('main') ?? void reconnect(), 30_000);
   return Blazor.start({

@@ -5,7 +5,8 @@ import { sessionData } from '../ui/site-data';
 type Drafts = Record<string, Record<string, string | boolean> | undefined>;
 
 const draftFieldSelector = 'form[data-draft] [name]:not([type=password], [type=file])';
-const sentMarker = '(sent)';
+/** The extra key in a draft that records that its form was submitted. */
+const submittedMarker = '(sent)';
 const seenElements = new WeakSet<Element>();
 
 const getStorageKey = (): string => `drafts:${document.querySelector('main')?.dataset['user'] ?? ''}`;
@@ -26,13 +27,13 @@ export function saveDraft({ target }: Event): void {
   storeDrafts({ ...drafts, [getDraftName(field)]: Object.fromEntries([...others, [field.name, value]]) });
 }
 
-/** Marks a draft as submitted, so that the form is restored with a warning if the response is lost. */
-export function markSent({ target }: Event): void {
+/** Marks a form's draft as submitted. If the response is lost, the restored form then shows a warning. */
+export function markDraftSubmitted({ target }: Event): void {
   const drafts = loadDrafts();
   const form = target as HTMLElement;
   const draft = drafts[form.dataset['draft'] ?? ''];
   form.removeAttribute('data-sent');
-  if (draft) draft[sentMarker] = true;
+  if (draft) draft[submittedMarker] = true;
   storeDrafts(drafts);
 }
 
@@ -57,7 +58,7 @@ export function restoreDrafts(resend = false): void {
   }
   for (const form of document.querySelectorAll<HTMLFormElement>('form[data-draft]')) {
     const draft = drafts[form.dataset['draft'] ?? ''] ?? {};
-    if (markIfNew(form) && draft[sentMarker]) form.toggleAttribute('data-sent');
+    if (markIfNew(form) && draft[submittedMarker]) form.toggleAttribute('data-sent');
     const order = Object.keys(draft);
     const inputs = [...form.querySelectorAll<HTMLInputElement>(draftFieldSelector)];
     for (const field of inputs.sort((a, b) => order.indexOf(a.name) - order.indexOf(b.name))) {
@@ -80,6 +81,7 @@ function restoreField(field: HTMLElement, value: string | boolean | undefined, r
   for (const type of ['input', 'change']) field.dispatchEvent(new Event(type, { bubbles: true }));
 }
 
+/** Remembers an element, and returns true if it had not been seen before. */
 function markIfNew(element: Element): boolean {
   const isKnown = seenElements.has(element);
   seenElements.add(element);

@@ -1,9 +1,9 @@
-// JavaScript interop for the console's Razor components (api/Console), which call the exports as
-// `staffConsole.…`.
+// The functions that the console's Razor components (api/Console) call through JavaScript interop, for
+// example as `staffConsole.saveFile`.
 import { saveLanguage } from '../i18n/preference';
-import { connect } from './connection';
+import { startBlazor } from './connection';
 import './console.css';
-import { forgetDraft, forgetDrafts, markSent, restoreDrafts, saveDraft } from './drafts';
+import { forgetDraft, forgetDrafts, markDraftSubmitted, restoreDrafts, saveDraft } from './drafts';
 
 export { forgetDraft };
 
@@ -20,7 +20,8 @@ export async function saveFile(
 /** Maps each open dialog to the element that had the focus before it opened. */
 const dialogOpeners = new Map<HTMLDialogElement, Element | null>();
 
-function showDialogs(): void {
+/** Opens the dialogs that Blazor has added to the page, and restores the focus for those it has removed. */
+function updateDialogs(): void {
   for (const [dialog, opener] of dialogOpeners) {
     if (dialog.isConnected) continue;
     dialogOpeners.delete(dialog);
@@ -38,7 +39,7 @@ function showDialogs(): void {
  * Selects an element's text and copies it to the clipboard. Without HTTPS, the text is selected but not
  * copied.
  */
-async function copy(button: Element, text: Element): Promise<void> {
+async function copyToClipboard(button: Element, text: Element): Promise<void> {
   getSelection()?.selectAllChildren(text);
   await navigator.clipboard.writeText(text.textContent);
   button.classList.add('copied');
@@ -46,8 +47,8 @@ async function copy(button: Element, text: Element): Promise<void> {
 }
 
 /**
- * Ignores the second click of a double click on an action button. The action often completes between the clicks and
- * would otherwise run twice.
+ * Ignores the second click of a double click on an action button. The action often completes between the
+ * clicks and would otherwise run twice.
  */
 function ignoreSecondClick(event: MouseEvent): void {
   if (event.detail < 2 || !(event.target as Element).closest('[type=submit], [data-action]')) return;
@@ -61,7 +62,7 @@ document.addEventListener('click', ({ target }) => {
   if (button.matches('[data-close]')) button.closest('dialog')?.close();
   if (button.matches('[data-sign-out] *')) forgetDrafts();
   if (button.matches('[data-copy]'))
-    copy(button, button.previousElementSibling ?? button).catch(() => undefined);
+    copyToClipboard(button, button.previousElementSibling ?? button).catch(() => undefined);
   if (button.matches('[data-language]')) {
     saveLanguage(button.lang);
     location.reload();
@@ -70,11 +71,11 @@ document.addEventListener('click', ({ target }) => {
 
 if ('Blazor' in window) {
   document.addEventListener('input', saveDraft);
-  document.addEventListener('submit', markSent);
+  document.addEventListener('submit', markDraftSubmitted);
   window.addEventListener('click', ignoreSecondClick, { capture: true });
   new MutationObserver(() => {
-    showDialogs();
+    updateDialogs();
     restoreDrafts();
   }).observe(document.body, { childList: true, subtree: true });
-  void connect();
+  void startBlazor();
 }

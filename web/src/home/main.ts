@@ -1,12 +1,12 @@
 import languages from 'virtual:catalogs/home';
 import { L } from '../i18n';
 import { setUpLanguage } from '../i18n/page';
-import { parseReaderPath } from '../shared/bridge';
+import { parseReaderPath } from '../shared/worker-bridge';
 import { listReaders } from '../shared/database';
-import { registerWorker } from '../ui/worker';
+import { registerServiceWorker } from '../ui/service-worker';
 import { byId, create, setText } from '../ui/dom';
 
-async function showKnownReaders(): Promise<void> {
+async function showSavedReaders(): Promise<void> {
   const readers = await listReaders();
   const items = readers.map((reader) => {
     const link = create('a', '', create('strong', '', reader.name), create('span', '', reader.campaign.name));
@@ -35,7 +35,7 @@ byId('paste').addEventListener('submit', (event) => {
   if (path) location.assign(path);
   else setText(byId('paste-error'), L('This is not a scanner link for this site.'));
 });
-showKnownReaders().catch((error: unknown) => console.error(error));
-registerWorker({ onOfflineReady: () => {}, onUpdate: () => {} }).catch((error: unknown) =>
+showSavedReaders().catch((error: unknown) => console.error(error));
+registerServiceWorker({ onOfflineReady: () => {}, onUpdate: () => {} }).catch((error: unknown) =>
   console.error(error),
 );

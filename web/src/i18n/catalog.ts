@@ -1,6 +1,9 @@
 /** The translations that one page needs in one language. The build generates them from `locales/`. */
 export interface Catalog {
-  /** The translations, one for each plural form, by English text. A context precedes the text, ended by U+0004. */
+  /**
+   * Maps each English text to its translations, one per plural form. For a text with a context (see `P`), the
+   * key is the context, the character U+0004 and the text.
+   */
   readonly translations: Readonly<Record<string, readonly string[]>>;
   /** Returns the index of the plural form for a number. */
   readonly selectPluralForm: (count: number) => number;

@@ -2,8 +2,8 @@ import { getLanguage } from './translate';
 
 /**
  * Returns the locale for dates and times: the page's language plus the visitor's region, such as `fr-CA`. For
- * English, the default is `en-GB`. Many browsers list `en-US` as a fallback, so it counts only if it is
- * listed first.
+ * English, the default is `en-GB`. `en-US` is used only if it is the browser's first language, because many
+ * browsers outside the US list it as a fallback.
  */
 export function getLocale(): string {
   const language = getLanguage();

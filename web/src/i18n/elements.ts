@@ -1,12 +1,12 @@
 import { L } from './translate';
 
 /**
- * Translates the markup under `root`. An element with `data-text` contains an English text. `data-label` holds
- * the English text of a tooltip and `aria-label`.
+ * Translates the elements under `root`. `data-text` marks an element whose content is an English text to
+ * translate. `data-label` holds an English text to use as the tooltip and `aria-label`.
  */
 export function translateElements(root: ParentNode): void {
   for (const element of root.querySelectorAll<HTMLElement>('[data-text]')) {
-    // Keep the English text in the attribute, because the next language is also translated from English.
+    // Save the English text in the attribute. It is needed again at the next language change.
     const english = element.dataset['text'] || element.textContent.replace(/[ \t\r\n]+/g, ' ').trim();
     element.dataset['text'] = english;
     element.textContent = L(english);

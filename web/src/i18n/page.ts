@@ -11,10 +11,10 @@ let selector: HTMLSelectElement | undefined;
 let latestRequestId = 0;
 
 /**
- * Translates the page into the visitor's language, and adds a language selector to `#language`, if the page
- * has that element. The page is invisible until then (see base.css).
+ * Translates the page into the visitor's language. The page is invisible until then (see base.css). If the
+ * page has a `#language` element, a language selector is added to it.
  * @param languages The default export of `virtual:catalogs/<area>`.
- * @param onChange Redraws the texts that the page's code has set. It is called after each later change.
+ * @param onChange Called whenever the language changes later, to redraw the texts that are set from code.
  */
 export async function setUpLanguage(
   languages: readonly OfferedLanguage[],
@@ -31,7 +31,9 @@ export async function setUpLanguage(
 
 export const getOfferedLanguages = (): readonly OfferedLanguage[] => offeredLanguages;
 
-/** Switches the page to another language. If its catalog cannot be downloaded, the language does not change. */
+/**
+ * Switches the page to another language. If its catalog cannot be downloaded, the language does not change.
+ */
 export async function setLanguage(code: string, { save = true } = {}): Promise<void> {
   const language = chooseLanguage(offeredLanguages, [code]);
   if (save) saveLanguage(language.code);

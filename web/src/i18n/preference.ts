@@ -1,14 +1,22 @@
 import { localData } from '../ui/site-data';
 
-/** The choice is a cookie, so that the API and the console follow it too (api/Pages/RequestLanguage.cs). */
+/**
+ * The cookie that stores the chosen language. The API and the console also read it
+ * (api/Pages/RequestLanguage.cs).
+ */
 const cookieName = 'actors-language';
 const cookieLifetimeSeconds = 365 * 86_400;
 const queryParameter = 'language';
 
-/** Where 0.1.0 stored the choice. These keys are only read. */
+/**
+ * The local storage keys in which version 0.1.0 saved the chosen language. They are read but never written.
+ */
 const legacyStorageKeys = ['actors.language', 'actors.print.language'];
 
-/** Returns the visitor's languages as BCP 47 tags: from the URL, their last choice, and then the browser's. */
+/**
+ * Returns the visitor's languages as BCP 47 tags, in order of priority: the `language` query parameter, the
+ * saved choice, and the browser's languages.
+ */
 export function getPreferredLanguages(): string[] {
   return [
     new URLSearchParams(location.search).get(queryParameter),
@@ -18,15 +26,18 @@ export function getPreferredLanguages(): string[] {
   ].filter((tag) => tag !== null);
 }
 
-/** Remembers the visitor's choice for all pages. If cookies are blocked, it lasts until the next page load. */
+/**
+ * Saves the chosen language for all pages. If cookies are blocked, the choice lasts until the next page load.
+ */
 export function saveLanguage(code: string): void {
   const url = new URL(location.href);
   if (url.searchParams.has(queryParameter)) {
-    // Otherwise the URL would override the choice after a reload.
+    // Remove `?language=` from the URL, because it would override the saved choice after a reload.
     url.searchParams.delete(queryParameter);
     history.replaceState(history.state, '', url);
   }
-  // 0.1.0 set a cookie of the same name for the console only, which would take precedence there.
+  // Delete the cookie that version 0.1.0 set for `/console`. It has the same name and would override the new
+  // one in the console.
   document.cookie = `${cookieName}=; path=/console; max-age=0`;
   document.cookie = `${cookieName}=${code}; path=/; max-age=${cookieLifetimeSeconds}; samesite=lax`;
 }

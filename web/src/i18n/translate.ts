@@ -1,7 +1,7 @@
 import type { Catalog } from './catalog';
 
 /** The values of a text's placeholders: `{ name: 'Ada' }` for `{name}`. */
-export type Values = Readonly<Record<string, string | number>>;
+export type PlaceholderValues = Readonly<Record<string, string | number>>;
 
 let language = 'en';
 let catalog: Catalog | undefined;
@@ -9,27 +9,27 @@ let catalog: Catalog | undefined;
 /** Returns the BCP 47 tag of the current language. */
 export const getLanguage = (): string => language;
 
-/** Makes a language the current one. Texts that its catalog lacks stay in English. */
+/** Switches to a language. Texts that are missing from its catalog stay in English. */
 export function activateLanguage(code: string, texts: Catalog | undefined): void {
   language = code;
   catalog = texts;
 }
 
 /** Translates a text (gettext). The text must be a literal, because the build extracts it. */
-export function L(english: string, values: Values = {}): string {
-  return fillPlaceholders(findForms(english)?.[0] ?? english, values);
+export function L(english: string, values: PlaceholderValues = {}): string {
+  return fillPlaceholders(findTranslations(english)?.[0] ?? english, values);
 }
 
 /** Translates a text with plural forms (ngettext), and fills in `{count}`. */
-export function N(singular: string, plural: string, count: number, values: Values = {}): string {
-  const translation = catalog && findForms(singular)?.[catalog.selectPluralForm(Math.abs(count))];
+export function N(singular: string, plural: string, count: number, values: PlaceholderValues = {}): string {
+  const translation = catalog && findTranslations(singular)?.[catalog.selectPluralForm(Math.abs(count))];
   const english = count === 1 ? singular : plural;
   return fillPlaceholders(translation ?? english, { ...values, count: formatNumber(count) });
 }
 
-/** Translates a text that needs a different translation from the same English text elsewhere (pgettext). */
-export function P(context: string, english: string, values: Values = {}): string {
-  return fillPlaceholders(findForms(`${context}\u0004${english}`)?.[0] ?? english, values);
+/** Translates a text whose meaning depends on a context (pgettext), such as "Open" as a verb. */
+export function P(context: string, english: string, values: PlaceholderValues = {}): string {
+  return fillPlaceholders(findTranslations(`${context}\u0004${english}`)?.[0] ?? english, values);
 }
 
 export function formatNumber(value: number, digits = 0): string {
@@ -37,7 +37,7 @@ export function formatNumber(value: number, digits = 0): string {
   return new Intl.NumberFormat(language, options).format(value);
 }
 
-const findForms = (key: string) => catalog?.translations[key];
+const findTranslations = (key: string) => catalog?.translations[key];
 
-const fillPlaceholders = (text: string, values: Values): string =>
+const fillPlaceholders = (text: string, values: PlaceholderValues): string =>
   text.replace(/\{(\w+)\}/g, (placeholder, name: string) => String(values[name] ?? placeholder));

@@ -1,15 +1,18 @@
-/** A meeting's lobby information, as returned by the API. */
+/** The data of a meeting's lobby page, where visitors wait until they can join, as returned by the API. */
 export interface Lobby {
   readonly name: string;
   readonly start: string | null;
+  /** The planned duration in minutes, or null. */
   readonly duration: number | null;
   readonly place: string | null;
+  /** The things that visitors should prepare before the meeting. */
   readonly prepare: readonly string[];
   readonly opens: string | null;
   readonly closes: string | null;
   readonly over: boolean;
   readonly running: boolean;
   readonly participants: number;
+  /** Whether the page asks visitors to enter their name. */
   readonly asksName: boolean;
   readonly joinUrl: string;
   /** The name under which the visitor joins, if the join link was issued to one person. Otherwise null. */
@@ -42,7 +45,7 @@ export function getLobbyState(lobby: Lobby, now: number): LobbyState {
 }
 
 /** Returns whether the visitor may join. */
-export const isOpen = (state: LobbyState): boolean => state === 'waiting' || state === 'running';
+export const canJoin = (state: LobbyState): boolean => state === 'waiting' || state === 'running';
 
 /** Formats the remaining time as `1:05:09` or `5:09`, stopping at `0:00`. */
 export function formatCountdown(ms: number): string {
@@ -54,10 +57,10 @@ export function formatCountdown(ms: number): string {
 }
 
 /**
- * Applies a live update to the lobby. If the visitor's link is personal, ignores the opening and closing
- * times in the update, because such a link has its own.
+ * Applies a live update to the lobby. A personal join link has its own opening and closing times, so the
+ * update does not change those.
  */
-export const applyChange = (lobby: Lobby, change: LobbyChange): Lobby =>
+export const applyLobbyChange = (lobby: Lobby, change: LobbyChange): Lobby =>
   lobby.person === null
     ? { ...lobby, ...change }
     : { ...lobby, ...change, opens: lobby.opens, closes: lobby.closes };

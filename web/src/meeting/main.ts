@@ -3,13 +3,13 @@ import { L } from '../i18n';
 import { setUpLanguage } from '../i18n/page';
 import { ClockJumpDetector } from '../shared/clock';
 import { ReconnectingHub } from '../shared/hub';
-import { request, pause } from '../ui/ask';
+import { request, sleep } from '../ui/http';
 import { byId, create, setText } from '../ui/dom';
 import { localData } from '../ui/site-data';
 import {
-  applyChange,
+  applyLobbyChange,
   formatCountdown,
-  isOpen,
+  canJoin,
   parseLinkKey,
   buildJoinUrl,
   getLobbyState,
@@ -19,12 +19,12 @@ import {
 import { describeState, formatMeetingTime, type LinkError, type PageState } from './texts';
 
 const pollIntervalMs = 10_000;
-const retryMs = 5_000;
-const tickMs = 1_000;
+const retryDelayMs = 5_000;
+const renderIntervalMs = 1_000;
 const nameStorageKey = 'actors.meeting.name';
 
 const linkKey = parseLinkKey(location.hash);
-const guid = decodeURIComponent(location.pathname.split('/')[2] ?? '');
+const meetingId = decodeURIComponent(location.pathname.split('/')[2] ?? '');
 let lobby: Lobby | null = null;
 let linkError: LinkError | null = null;
 let isHubConnected = false;
@@ -53,7 +53,7 @@ function show(): void {
   showState(state);
   byId('countdown').hidden = state !== 'early';
   setText(byId('countdown'), state === 'early' ? formatCountdown(Date.parse(lobby.opens!) - now) : '');
-  byId('enter').hidden = !isOpen(state);
+  byId('enter').hidden = !canJoin(state);
   setText(
     byId('enter-button'),
     person === null ? L('Join the meeting') : L('Join as {name}', { name: person }),
@@ -71,7 +71,7 @@ function showState(state: PageState): void {
 
 async function refresh(): Promise<void> {
   const headers: Record<string, string> = linkKey === '' ? {} : { 'X-Meeting-Link': linkKey };
-  const result = await request<Lobby>(`/api/meetings/${encodeURIComponent(guid)}`, { headers });
+  const result = await request<Lobby>(`/api/meetings/${encodeURIComponent(meetingId)}`, { headers });
   isOffline = result.kind === 'offline';
   if (result.kind === 'ok') {
     clockOffsetMs = Date.parse(result.value.now) - Date.now();
@@ -99,23 +99,23 @@ async function run(): Promise<void> {
   byId<HTMLInputElement>('full-name').value = localData.getItem(nameStorageKey) ?? '';
   await refresh();
   while (!lobby && !linkError) {
-    await pause(retryMs);
+    await sleep(retryDelayMs);
     await refresh();
   }
   if (linkError) return;
   const onChange = (change: LobbyChange) => {
-    lobby = applyChange(lobby!, change);
+    lobby = applyLobbyChange(lobby!, change);
     show();
   };
   void new ReconnectingHub(
-    `/hubs/meetings?guid=${encodeURIComponent(guid)}`,
+    `/hubs/meetings?guid=${encodeURIComponent(meetingId)}`,
     { State: onChange },
     (connected) => {
       isHubConnected = connected;
     },
   ).start();
   const clock = new ClockJumpDetector();
-  window.setInterval(() => (clock.takeJump() === 0 ? show() : void refresh()), tickMs);
+  window.setInterval(() => (clock.takeJumpSeconds() === 0 ? show() : void refresh()), renderIntervalMs);
   window.setInterval(() => {
     if (!isHubConnected) void refresh();
   }, pollIntervalMs);

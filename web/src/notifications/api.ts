@@ -1,12 +1,14 @@
 /** A notification, as returned by the API. */
 export interface NotificationItem {
   readonly id: string;
+  /** The name of the sender. */
   readonly origin: string;
   readonly summary: string;
   readonly body: string;
   readonly url: string | null;
   readonly locale: string | null;
   readonly created: string;
+  /** Whether the user has read the notification. */
   readonly acked: boolean;
 }
 
@@ -21,11 +23,10 @@ export interface Device {
   readonly name: string | null;
   readonly label: string;
   readonly lastSuccess: string | null;
-  /**
-   * The number of deliveries that the push service rejected, or 0 if one succeeded after the last rejection.
-   */
+  /** The number of deliveries that the push service rejected. It is 0 if a later delivery succeeded. */
   readonly strikes: number;
   readonly lastStatus: number | null;
+  /** False if the user has paused notifications for this device. */
   readonly on: boolean;
 }
 
@@ -34,6 +35,7 @@ export interface Preferences {
   readonly quiet: { readonly from: string; readonly to: string; readonly timeZone: string } | null;
 }
 
+/** The state of sending one notification to one device. */
 export interface Delivery {
   readonly device: string;
   readonly state: 'pending' | 'retrying' | 'sent' | 'failed' | 'expired' | 'gone';
@@ -42,7 +44,7 @@ export interface Delivery {
 }
 
 /** Gives the views access to the API on behalf of the current user. */
-export interface UserService {
+export interface NotificationClient {
   /** Sends a request to a path under /push/. Throws if it fails. */
   request<T>(method: string, path: string, body?: unknown): Promise<T>;
   /** Runs an action and displays any request error. */
@@ -54,7 +56,7 @@ export interface UserService {
  * @param cursor The cursor from the previous page, or null for the first page.
  */
 export function fetchNotifications(
-  service: UserService,
+  service: NotificationClient,
   onlyNew: boolean,
   cursor: string | null,
 ): Promise<NotificationPage> {

@@ -1,12 +1,12 @@
 import { formatDateTime, L, N } from '../i18n';
-import { createActionButton } from '../ui/actions';
-import { ApiError, pause } from '../ui/ask';
+import { createActionButton } from '../ui/action-button';
+import { ApiError, sleep } from '../ui/http';
 import { byId, create, setText } from '../ui/dom';
-import type { Delivery, UserService, Device } from './api';
+import type { Delivery, NotificationClient, Device } from './api';
 import { describeTestOutcome, type TestOutcome } from './texts';
 
-const pollMs = 500;
-const maxPolls = 40;
+const testPollIntervalMs = 500;
+const maxTestPolls = 40;
 
 const getDevicePath = (device: string): string => `subscriptions/${encodeURIComponent(device)}`;
 
@@ -22,12 +22,12 @@ export class DevicesView {
   private readonly statusTexts = new Map<string, string>();
 
   constructor(
-    private readonly service: UserService,
+    private readonly service: NotificationClient,
     private readonly onRemoved: (device: string | null) => void,
   ) {
     byId('remove-all').addEventListener('click', () => {
       if (window.confirm(L('Remove all devices? They will stop receiving notifications.')))
-        void this.remove(null);
+        void this.removeDevices(null);
     });
   }
 
@@ -67,7 +67,7 @@ export class DevicesView {
         test,
         button(L('Rename'), () => this.rename(device)),
         button(device.on ? L('Pause') : L('Resume'), () => this.updateDevice(device, { on: !device.on })),
-        button(L('Remove'), () => this.remove(device.id)),
+        button(L('Remove'), () => this.removeDevices(device.id)),
       ),
       statusLine,
     );
@@ -103,7 +103,7 @@ export class DevicesView {
   }
 
   /** Removes one device, or all devices if `device` is null. */
-  private remove(device: string | null): Promise<void> {
+  private removeDevices(device: string | null): Promise<void> {
     return this.service.runAndShowErrors(async () => {
       await this.service.request('DELETE', device === null ? 'subscriptions' : getDevicePath(device));
       this.onRemoved(device);
@@ -116,7 +116,7 @@ export class DevicesView {
       try {
         const { id } = await this.service.request<{ id: string }>('POST', `${getDevicePath(device.id)}/test`);
         this.showStatus(device, 'pending', null);
-        for (let i = 0; i < maxPolls; i++) {
+        for (let i = 0; i < maxTestPolls; i++) {
           const { items } = await this.service.request<{ items: readonly Delivery[] }>(
             'GET',
             `notifications/${id}/deliveries`,
@@ -125,7 +125,7 @@ export class DevicesView {
           const outcome = getTestOutcome(delivery);
           this.showStatus(device, outcome, delivery?.lastStatus ?? null);
           if (['shown', 'failed', 'expired', 'gone'].includes(outcome)) break;
-          await pause(pollMs);
+          await sleep(testPollIntervalMs);
         }
         await this.refresh(this.ownDeviceId);
       } catch (error) {

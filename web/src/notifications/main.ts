@@ -2,46 +2,46 @@ import languages from 'virtual:catalogs/notifications';
 import { L } from '../i18n';
 import { setUpLanguage } from '../i18n/page';
 import { ReconnectingHub } from '../shared/hub';
-import { closeNotifications, loadOwnDevice } from '../shared/push';
-import { registerWorker } from '../ui/worker';
+import { closeNotifications, loadDeviceRegistration } from '../shared/push';
+import { registerServiceWorker } from '../ui/service-worker';
 import { state, subscribe, unsubscribe, update, type PushState } from '../push/client';
-import { ApiError, requestOrThrow } from '../ui/ask';
+import { ApiError, requestOrThrow } from '../ui/http';
 import { byId, setText } from '../ui/dom';
 import { sessionData } from '../ui/site-data';
-import type { UserService } from './api';
+import type { NotificationClient } from './api';
 import { DevicesView } from './devices-view';
-import { ListView } from './list-view';
+import { NotificationListView } from './notification-list-view';
 import { PreferencesView } from './preferences-view';
 import { describePushState } from './texts';
 
 const pollIntervalMs = 15_000;
-const tokenKey = 'actors.user-token';
+const tokenStorageKey = 'actors.user-token';
 
-const token = takeToken();
+const token = takeUserToken();
 let pushState: PushState | 'loading' = 'loading';
 /** Returns the error message in the current language. Null if there is no error. */
 let describeError: (() => string) | null = null;
 let isHubConnected = false;
 let isOffline = false;
 
-const service: UserService = {
+const service: NotificationClient = {
   // `keepalive` lets a POST finish even if the user leaves the page, as when opening a notification's link.
   request: (method, path, body) =>
     requestOrThrow(`/push/${path}`, { method, body, token, keepalive: method === 'POST' }),
   runAndShowErrors,
 };
-const list = new ListView(service);
-const devices = new DevicesView(service, (device) => void onRemoved(device));
+const list = new NotificationListView(service);
+const devices = new DevicesView(service, (device) => void onDeviceRemoved(device));
 const preferences = new PreferencesView(service, () => setText(byId('connection'), L('Preferences saved.')));
 
 /** Returns the user token, moving it from the URL fragment to session storage. */
-function takeToken(): string {
+function takeUserToken(): string {
   const linkToken = new URLSearchParams(location.hash.replace(/^#/, '')).get('token');
   if (linkToken) {
-    sessionData.setItem(tokenKey, linkToken);
+    sessionData.setItem(tokenStorageKey, linkToken);
     history.replaceState(null, '', location.pathname + location.search);
   }
-  return sessionData.getItem(tokenKey) ?? '';
+  return sessionData.getItem(tokenStorageKey) ?? '';
 }
 
 function show(): void {
@@ -64,7 +64,7 @@ async function runAndShowErrors(action: () => Promise<void>): Promise<void> {
     if (!(error instanceof ApiError)) throw error;
     isOffline = error.code === 'offline';
     if (error.code === 'user_token_expired' || error.code === 'user_token_needed') {
-      sessionData.removeItem(tokenKey);
+      sessionData.removeItem(tokenStorageKey);
       showFatalError(() => L('Your session has expired. Open this page again from your portal.'));
     } else if (!isOffline) {
       describeError = () => L('Something went wrong: {reason}', { reason: error.message });
@@ -93,11 +93,11 @@ async function changeSubscription(action: () => Promise<unknown>): Promise<void>
   }
   pushState = await state();
   show();
-  await devices.refresh((await loadOwnDevice())?.id ?? null);
+  await devices.refresh((await loadDeviceRegistration())?.id ?? null);
 }
 
-async function onRemoved(device: string | null): Promise<void> {
-  const own = (await loadOwnDevice())?.id;
+async function onDeviceRemoved(device: string | null): Promise<void> {
+  const own = (await loadDeviceRegistration())?.id;
   if (own !== undefined && (device === null || device === own)) await changeSubscription(() => unsubscribe());
   else await devices.refresh(own ?? null);
 }
@@ -109,10 +109,10 @@ async function refreshList(): Promise<void> {
 }
 
 /**
- * Handles a notification that was read or deleted elsewhere: reloads the list and closes the notification's
- * pop-up. In Firefox and Safari, no push message closes the pop-up, so the page must do it.
+ * Reloads the list and closes a notification's pop-up after it was read or deleted elsewhere. Chromium gets a
+ * push message that closes the pop-up, but in Firefox and Safari the page must do it.
  */
-async function onRead(id: string): Promise<void> {
+async function onNotificationRemoved(id: string): Promise<void> {
   await refreshList();
   if (pushState === 'on') await closeNotifications(await navigator.serviceWorker.ready, id);
 }
@@ -123,13 +123,18 @@ async function run(): Promise<void> {
   if (token === '')
     return showFatalError(() => L('To see your notifications, open this page from your portal.'));
   byId('push').hidden = false;
-  await registerWorker({ onOfflineReady: () => undefined, onUpdate: (apply) => apply() }).catch(
+  await registerServiceWorker({ onOfflineReady: () => undefined, onUpdate: (apply) => apply() }).catch(
     () => undefined,
   );
   show();
   await Promise.all([refreshList(), preferences.refresh(), changeSubscription(() => update({ token }))]);
   // Every hub event reloads the list.
-  const methods = { Notification: refreshList, Unread: refreshList, Removed: onRead, Missed: refreshList };
+  const methods = {
+    Notification: refreshList,
+    Unread: refreshList,
+    Removed: onNotificationRemoved,
+    Missed: refreshList,
+  };
   const onConnection = (connected: boolean) => {
     if (connected && !isHubConnected) void refreshList();
     isHubConnected = connected;

@@ -1,26 +1,26 @@
 import { L } from '../i18n';
 import { byId, create, setText } from '../ui/dom';
-import { fetchNotifications, type UserService, type NotificationItem, type Preferences } from './api';
+import { fetchNotifications, type NotificationClient, type NotificationItem, type Preferences } from './api';
 
 /** The sender name (`origin`) of test notifications. It is left out of the senders that a user can mute. */
 const testOrigin = 'test';
 
-/** Returns the sorted names of the senders of `notices`, plus the senders that the user has muted. */
-export function listSenders(notices: readonly NotificationItem[], muted: readonly string[]): string[] {
-  return [...new Set([...notices.map((notice) => notice.origin), ...muted])]
+/** Returns the sorted names of the senders of `notifications`, plus the senders that the user has muted. */
+export function listSenders(notifications: readonly NotificationItem[], muted: readonly string[]): string[] {
+  return [...new Set([...notifications.map((notification) => notification.origin), ...muted])]
     .filter((origin) => origin !== testOrigin)
     .sort((one, other) => one.localeCompare(other));
 }
 
 /** The form for the user's preferences: quiet hours and muted senders. */
 export class PreferencesView {
-  private readonly zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+  private readonly timeZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
   private readonly quietHoursCheckbox = byId<HTMLInputElement>('quiet-on');
-  private readonly from = byId<HTMLInputElement>('quiet-from');
-  private readonly to = byId<HTMLInputElement>('quiet-to');
+  private readonly quietFromField = byId<HTMLInputElement>('quiet-from');
+  private readonly quietToField = byId<HTMLInputElement>('quiet-to');
 
   constructor(
-    private readonly service: UserService,
+    private readonly service: NotificationClient,
     private readonly onSaved: () => void,
   ) {
     this.quietHoursCheckbox.addEventListener('change', () => this.show());
@@ -34,7 +34,7 @@ export class PreferencesView {
     setText(
       byId('quiet-help'),
       L('Notifications that are not urgent are held until the end time (time zone: {zone}).', {
-        zone: this.zone,
+        zone: this.timeZone,
       }),
     );
     // Hide the time fields while quiet hours are off.
@@ -49,8 +49,8 @@ export class PreferencesView {
       ]);
       this.quietHoursCheckbox.checked = quiet !== null;
       if (quiet) {
-        this.from.value = quiet.from;
-        this.to.value = quiet.to;
+        this.quietFromField.value = quiet.from;
+        this.quietToField.value = quiet.to;
       }
       this.show();
       this.showSenders(listSenders(items, mutedOrigins), mutedOrigins);
@@ -59,9 +59,9 @@ export class PreferencesView {
   }
 
   private save(): Promise<void> {
-    const from = this.from.value;
-    const to = this.to.value;
-    const timeZone = this.zone;
+    const from = this.quietFromField.value;
+    const to = this.quietToField.value;
+    const timeZone = this.timeZone;
     const services = [...byId('service-items').querySelectorAll<HTMLInputElement>('input')];
     return this.service.runAndShowErrors(async () => {
       await this.service.request('PUT', 'preferences', {

@@ -13,22 +13,22 @@ export interface Door {
    * - `server`: through the API, because both phones are online.
    * - `silent`: no scans are arriving.
    */
-  readonly way: 'linked' | 'broken' | 'relayed' | 'server' | 'silent';
+  readonly route: 'linked' | 'broken' | 'relayed' | 'server' | 'silent';
   /** The time up to which this phone has all of the door's scans, in Unix seconds (API clock). */
-  readonly knownAt: number;
+  readonly upToDateAt: number;
 }
 
 /** Another phone that this phone knows about, through a direct link or through other phones. */
 export interface PeerPhone {
   readonly reader: string;
   readonly name: string;
-  readonly knownAt: number;
-  readonly link: 'up' | 'down' | null;
+  readonly upToDateAt: number;
+  readonly linkState: 'up' | 'down' | null;
 }
 
 /**
- * A door counts as reachable if this phone's copy of its scans is at most this old. The value leaves room for
- * the 20-second heartbeat between phones and the 30-second refresh from the API.
+ * A door counts as reachable if this phone's copy of its scans is at most this old. The value must exceed the
+ * update intervals: 20 seconds between phones and 30 seconds from the API.
  */
 const reachableWithinSeconds = 70;
 /** A door that has not been heard from for this long is hidden. It was probably used on an earlier day. */
@@ -43,38 +43,38 @@ export function listDoors(
   contacts: readonly ReaderLastSeen[],
   { now, lastSync, isOnline }: { now: number; lastSync: number; isOnline: boolean },
 ): Door[] {
-  const hasLink = phones.some(({ link }) => link === 'up');
+  const hasLink = phones.some(({ linkState }) => linkState === 'up');
   const doors = new Map<string, Door>();
   const addOrMerge = (door: Door) => {
     const known = doors.get(door.reader);
     const best = known && getConnectionRank(known) <= getConnectionRank(door) ? known : door;
-    doors.set(door.reader, { ...best, knownAt: Math.max(door.knownAt, known?.knownAt ?? 0) });
+    doors.set(door.reader, { ...best, upToDateAt: Math.max(door.upToDateAt, known?.upToDateAt ?? 0) });
   };
-  for (const { reader, name, knownAt, link } of phones) {
-    // The phone's scans arrive through other phones if its data is recent without a direct link. This test
-    // does not work for a link that has just gone down, because the data from that link is still recent.
-    const isRelayed = hasLink && knownAt > now - (link === 'down' ? 0 : reachableWithinSeconds);
-    addOrMerge({ reader, name, way: getPeerWay(link, isRelayed), knownAt });
+  for (const { reader, name, upToDateAt, linkState } of phones) {
+    // Recent data without a direct link must have come through other phones. The exception is a link that has
+    // just gone down, because the data that came over it is still recent.
+    const isRelayed = hasLink && upToDateAt > now - (linkState === 'down' ? 0 : reachableWithinSeconds);
+    addOrMerge({ reader, name, route: getPeerRoute(linkState, isRelayed), upToDateAt });
   }
   for (const { reader, name, contact } of contacts) {
     const knownAt = Math.min(contact, lastSync);
     addOrMerge({
       reader,
       name,
-      way: isOnline && knownAt > now - reachableWithinSeconds ? 'server' : 'silent',
-      knownAt,
+      route: isOnline && knownAt > now - reachableWithinSeconds ? 'server' : 'silent',
+      upToDateAt: knownAt,
     });
   }
   return [...doors.values()]
-    .filter(({ way, knownAt }) => way === 'linked' || knownAt > now - hideAfterSeconds)
+    .filter(({ route, upToDateAt }) => route === 'linked' || upToDateAt > now - hideAfterSeconds)
     .sort((a, b) => getConnectionRank(b) - getConnectionRank(a) || a.name.localeCompare(b.name));
 }
 
-function getPeerWay(link: PeerPhone['link'], isRelayed: boolean): Door['way'] {
+function getPeerRoute(link: PeerPhone['linkState'], isRelayed: boolean): Door['route'] {
   if (link === 'up') return 'linked';
   if (isRelayed) return 'relayed';
   return link === 'down' ? 'broken' : 'silent';
 }
 
-const getConnectionRank = ({ way }: Door): number =>
-  ['linked', 'server', 'relayed', 'broken', 'silent'].indexOf(way);
+const getConnectionRank = ({ route }: Door): number =>
+  ['linked', 'server', 'relayed', 'broken', 'silent'].indexOf(route);

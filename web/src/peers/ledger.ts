@@ -16,7 +16,7 @@ import { createKeyPair, importPublicKey, signMessage, verifyMessage } from './si
  * A peer pass: a credential, signed by the API, which states that a phone acts as one of this campaign's
  * readers. Times are Unix seconds (API clock).
  */
-export interface Pass {
+export interface PeerPass {
   readonly phone: string;
   /** The reader's public ID. */
   readonly reader: string;
@@ -31,7 +31,7 @@ export interface Pass {
 
 /** The local copy of one phone's signed scans, which are numbered from 1. */
 export interface PhoneLog {
-  pass: Pass;
+  pass: PeerPass;
   signedPass: Signed;
   readonly key: CryptoKey;
   /** The sequence number of the newest scan stored here. */
@@ -60,7 +60,7 @@ interface SharedScan {
 }
 
 /** This phone's key pair and ID. The optional fields are missing until the API has issued the first pass. */
-interface Identity {
+interface PhoneIdentity {
   readonly privateKey: CryptoKey;
   readonly publicKey: string;
   /** The ID of this phone. */
@@ -82,20 +82,21 @@ export const maxPhones = 500;
  * enough phones to reach `maxPhones` and lock out the other readers.
  */
 const maxPhonesPerReader = 50;
-const maxScanLength = 500;
+/** The maximum length of one signed scan's JSON text. */
+const maxScanTextLength = 500;
 /**
- * How long a new scan waits for the API's decision before it may be sent to peers without one. It must be
- * shorter than `shareAfterMs` in reader/session.ts, the timer that triggers the sending.
+ * A new scan is held back from peers for this long, to give the API time to decide it. It must be shorter
+ * than `shareAfterMs` in reader/reader-session.ts, the timer that triggers the sending.
  */
 const decisionWaitSeconds = 0.2;
 /**
- * A peer may skip some of a phone's scans only if they are at least this old, because old scans get deleted.
- * The value is the retention period minus one hour for clock skew.
+ * A gap in a phone's scan numbers is accepted only if it is at least this old, because the peer may have
+ * deleted those scans. The value is the retention period minus one hour for clock differences.
  */
 const minGapAgeSeconds = keptSeconds - 3600;
 /**
- * If a peer says that the API already has a scan, this phone waits this long to see the scan in the scan log.
- * If the scan does not appear, this phone relays it.
+ * How long this phone waits for a scan to appear in the scan log, when a peer says that the API already has
+ * it. After that, this phone uploads the scan itself.
  */
 const relayAfterSeconds = 120;
 /** How far in the future a head's time may be. The margin allows for clock differences between phones. */
@@ -103,40 +104,42 @@ const maxClockSkewSeconds = 300;
 /** How long a scan is kept if it may not have reached the API. */
 const undeliveredRetentionSeconds = 30 * 86_400;
 /**
- * The API issues a new pass at every poll, but this phone keeps its current pass while more than 98% of its
- * lifetime remains. That saves traffic, because each new pass must be sent to every phone.
+ * The API issues a new pass at every poll. This phone ignores it until less than this fraction of the current
+ * pass's lifetime remains. That saves traffic, because each new pass must be sent to every phone.
  */
-const renewalThreshold = 0.98;
+const passRenewalFraction = 0.98;
 
-/** Stores the campaign's phones and their scans. Accepts only data with a valid signature. */
+/**
+ * Stores the campaign's phones and the scans that they have signed. Accepts only data with a valid signature.
+ */
 export class Ledger {
   readonly logs = new Map<string, PhoneLog>();
   revocations: { signed: Signed; readers: ReadonlySet<string>; issued: number } | null = null;
   private passKey: CryptoKey | null = null;
-  private queue: Promise<unknown> = Promise.resolve();
+  private changeQueue: Promise<unknown> = Promise.resolve();
 
   private constructor(
     private readonly context: ReaderContext,
-    private readonly database: () => Promise<ActorsDb>,
-    private identity: Identity,
+    private readonly getDatabase: () => Promise<ActorsDb>,
+    private identity: PhoneIdentity,
   ) {}
 
   /**
-   * Loads the ledger from the database. If no key pair is stored, creates one. Other phones then see this
-   * device as a new phone.
+   * Loads the ledger from the database. If this phone has no key pair, creates one, which gives it a new
+   * phone ID.
    */
   static async open(context: ReaderContext, database = openDatabase): Promise<Ledger> {
     const db = await database();
-    const stored = (await db.get('meta', `identity-${context.reader.uuid}`)) as Identity | undefined;
+    const stored = (await db.get('meta', `identity-${context.reader.uuid}`)) as PhoneIdentity | undefined;
     const ledger = new Ledger(context, database, stored ?? (await createKeyPair()));
     if (!stored?.passKey) return ledger;
     ledger.passKey = await importPublicKey(stored.passKey);
     for (const { pass: signedPass, count, last, knownAt } of await db.getAllFromIndex(
       'phones',
       'campaign',
-      ledger.campaign,
+      ledger.campaignSlug,
     )) {
-      const pass = JSON.parse(signedPass.text) as Pass;
+      const pass = JSON.parse(signedPass.text) as PeerPass;
       ledger.logs.set(pass.phone, {
         pass,
         signedPass,
@@ -156,30 +159,30 @@ export class Ledger {
   }
 
   /** This phone's log, or null until the API has issued a pass. */
-  get own(): PhoneLog | null {
+  get ownLog(): PhoneLog | null {
     return this.logs.get(this.identity.phone ?? '') ?? null;
   }
 
   isRevoked = (reader: string): boolean => this.revocations?.readers.has(reader) ?? false;
 
-  mayLink = (log: PhoneLog | null): boolean =>
+  hasValidPass = (log: PhoneLog | null): boolean =>
     log !== null && log.pass.expires > this.context.now && !this.isRevoked(log.pass.reader);
 
   sign = (kind: string, fields: object): Promise<Signed> =>
     signMessage(this.identity.privateKey, kind, fields);
 
   async acceptPollResponse({ pass, passKey, revocations }: PeersResponse): Promise<void> {
-    const newPass = JSON.parse(pass.text) as Pass;
+    const newPass = JSON.parse(pass.text) as PeerPass;
     if (this.identity.phone !== newPass.phone || this.identity.passKey !== passKey) {
       await this.saveIdentity({ phone: newPass.phone, passKey });
       this.passKey = await importPublicKey(passKey);
     }
-    const currentPass = this.own?.pass;
+    const currentPass = this.ownLog?.pass;
     const remainingFraction = currentPass
       ? (currentPass.expires - newPass.issued) / (newPass.expires - newPass.issued)
       : 0;
     const hasChanged = currentPass?.name !== newPass.name || currentPass.direction !== newPass.direction;
-    if (remainingFraction < renewalThreshold || remainingFraction > 1 || hasChanged)
+    if (remainingFraction < passRenewalFraction || remainingFraction > 1 || hasChanged)
       await this.acceptPass(pass);
     await this.acceptRevocations(revocations);
   }
@@ -194,10 +197,11 @@ export class Ledger {
     return this.enqueue(async () => {
       const verified = this.passKey && (await verifyMessage(this.passKey, 'pass', value));
       if (!verified) return null;
-      const pass = verified.payload as JsonObject & Pass;
+      const pass = verified.payload as JsonObject & PeerPass;
       const known = this.logs.get(pass.phone);
       if (known && known.pass.issued >= pass.issued) return known;
-      if (pass.expires < this.context.now - keptSeconds || (!known && !this.hasRoomFor(pass))) return null;
+      if (pass.expires < this.context.now - keptSeconds || (!known && !this.isWithinPhoneLimits(pass)))
+        return null;
       const passes = { pass, signedPass: verified.signed };
       const log = known
         ? Object.assign(known, passes)
@@ -226,19 +230,19 @@ export class Ledger {
    */
   signNewScans(): Promise<boolean> {
     return this.enqueue(async () => {
-      const { own } = this;
-      const db = await this.database();
+      const { ownLog } = this;
+      const db = await this.getDatabase();
       const { reader, now } = this.context;
       const ready = (await db.getAllFromIndex('pointage', 'unshared', reader.uuid))
         .filter(({ answer, related, time }) => answer ?? related ?? time < now - decisionWaitSeconds)
         .sort((a, b) => a.time - b.time);
-      if (!own || ready.length === 0) return false;
+      if (!ownLog || ready.length === 0) return false;
       // Rejected scans are not shared.
       const shared = ready.filter(({ answer }) => answer !== 'seen' && answer !== 'refused');
       const scans = shared.map((record, index) => ({
-        phone: own.pass.phone,
-        number: own.count + index + 1,
-        after: Math.min(shared[index - 1]?.time ?? own.last, record.time),
+        phone: ownLog.pass.phone,
+        number: ownLog.count + index + 1,
+        after: Math.min(shared[index - 1]?.time ?? ownLog.last, record.time),
         event: record.event_uuid,
         certificate: record.certificate_uuid,
         timestamp: record.time,
@@ -247,7 +251,7 @@ export class Ledger {
         offline: record.answer !== 'confirmed',
       }));
       const rows = await Promise.all(
-        scans.map(async (scan) => this.toRow(scan, await this.sign('scan', scan))),
+        scans.map(async (scan) => this.toPeerScan(scan, await this.sign('scan', scan))),
       );
       const tx = db.transaction(['pointage', 'peerScans', 'phones'], 'readwrite', { durability: 'strict' });
       const tally = tx.objectStore('pointage');
@@ -255,38 +259,38 @@ export class Ledger {
         const record = await tally.get(event_uuid);
         if (record) await tally.put({ ...record, unshared: undefined });
       };
-      const next = { ...own, count: own.count + rows.length, last: shared.at(-1)?.time ?? own.last };
+      const next = { ...ownLog, count: ownLog.count + rows.length, last: shared.at(-1)?.time ?? ownLog.last };
       await Promise.all([
         ...rows.map((row) => tx.objectStore('peerScans').add(row)),
         ...ready.map(clearUnshared),
         this.putPhone(tx.objectStore('phones'), next),
         tx.done,
       ]);
-      Object.assign(own, next);
+      Object.assign(ownLog, next);
       return rows.length > 0;
     });
   }
 
   /**
-   * Signs this phone's head (its scan count and the current time), so that peers can tell how current their copy
-   * is.
+   * Signs this phone's scan count and the current time (its head). Peers use it to tell how current their
+   * copy of this phone's scans is.
    */
   async signHead(): Promise<void> {
-    const { own } = this;
-    if (!own) return;
-    const head = { count: own.count, time: this.context.now };
-    own.head = { ...head, signed: await this.sign('head', { phone: own.pass.phone, ...head }) };
+    const { ownLog } = this;
+    if (!ownLog) return;
+    const head = { count: ownLog.count, time: this.context.now };
+    ownLog.head = { ...head, signed: await this.sign('head', { phone: ownLog.pass.phone, ...head }) };
   }
 
   acceptHead(log: PhoneLog, value: unknown): Promise<void> {
     return this.enqueue(async () => {
-      const verified = this.canAcceptFrom(log) && (await verifyMessage(log.key, 'head', value));
+      const verified = this.canAcceptDataFrom(log) && (await verifyMessage(log.key, 'head', value));
       if (!verified) return;
       const { phone, count, time } = verified.payload;
       if (phone !== log.pass.phone || typeof count !== 'number' || typeof time !== 'number') return;
       if (time <= (log.head?.time ?? 0) || time > this.context.now + maxClockSkewSeconds) return;
       log.head = { signed: verified.signed, count, time };
-      log.knownAt = this.knownAt(log);
+      log.knownAt = this.getUpToDateTime(log);
       await this.savePhone(log);
     });
   }
@@ -294,17 +298,19 @@ export class Ledger {
   /**
    * Verifies scans from a peer and appends the new ones to a phone's log, stopping at the first invalid scan.
    * Returns the number appended.
+   * @param first The sequence number of the first scan in `values`.
    */
   acceptScans(log: PhoneLog, first: number, values: readonly unknown[]): Promise<number> {
     return this.enqueue(async () => {
-      if (!this.canAcceptFrom(log)) return 0;
+      if (!this.canAcceptDataFrom(log)) return 0;
       const newValues = values.slice(Math.max(0, log.count - first + 1));
       const next = { ...log };
       const scans: { scan: SharedScan; signed: Signed }[] = [];
       for (const verified of await Promise.all(
         newValues.map((value) => verifyMessage(log.key, 'scan', value)),
       )) {
-        const scan = verified && verified.signed.text.length <= maxScanLength && parseScan(verified.payload);
+        const scan =
+          verified && verified.signed.text.length <= maxScanTextLength && parseScan(verified.payload);
         if (!scan || scan.phone !== log.pass.phone) break;
         if (scan.number <= next.count) continue;
         // Stop if scan numbers were skipped, unless the skipped scans are old enough to have been deleted.
@@ -314,16 +320,17 @@ export class Ledger {
         Object.assign(next, { count: scan.number, last: Math.min(scan.timestamp, this.context.now) });
       }
       if (scans.length === 0) return 0;
-      next.knownAt = this.knownAt(next);
+      next.knownAt = this.getUpToDateTime(next);
       await this.storeScans(next, scans);
       Object.assign(log, next);
       return scans.length;
     });
   }
 
-  async read(log: PhoneLog, after: number, limit: number): Promise<PeerScan[]> {
+  /** Returns up to `limit` of a phone's scans whose sequence numbers are greater than `after`. */
+  async readScans(log: PhoneLog, after: number, limit: number): Promise<PeerScan[]> {
     const { phone } = log.pass;
-    return (await this.database()).getAll(
+    return (await this.getDatabase()).getAll(
       'peerScans',
       IDBKeyRange.bound([phone, after + 1], [phone, Infinity]),
       limit,
@@ -334,10 +341,10 @@ export class Ledger {
    * Deletes old scans. A scan that may not have reached the API is kept until it is 30 days old. Then deletes
    * each phone that has no scans left and whose pass expired more than 24 hours ago.
    */
-  prune(): Promise<void> {
+  deleteOldData(): Promise<void> {
     return this.enqueue(async () => {
       const { now } = this.context;
-      const tx = (await this.database()).transaction(['peerScans', 'phones'], 'readwrite');
+      const tx = (await this.getDatabase()).transaction(['peerScans', 'phones'], 'readwrite');
       const scans = tx.objectStore('peerScans');
       const old = await scans.index('time').getAll(IDBKeyRange.upperBound(now - keptSeconds));
       const deletable = old.filter(
@@ -345,7 +352,7 @@ export class Ledger {
       );
       await Promise.all(deletable.map(({ phone, number }) => scans.delete([phone, number])));
       for (const [phone, log] of this.logs) {
-        if (log === this.own || log.pass.expires >= now - keptSeconds) continue;
+        if (log === this.ownLog || log.pass.expires >= now - keptSeconds) continue;
         if ((await scans.count(IDBKeyRange.bound([phone, 0], [phone, Infinity]))) > 0) continue;
         await tx.objectStore('phones').delete(phone);
         this.logs.delete(phone);
@@ -354,31 +361,35 @@ export class Ledger {
     });
   }
 
-  private get campaign(): string {
+  private get campaignSlug(): string {
     return this.context.reader.campaign.slug;
   }
 
-  private hasRoomFor({ phone, reader }: Pass): boolean {
+  private isWithinPhoneLimits({ phone, reader }: PeerPass): boolean {
     const readerPhoneCount = [...this.logs.values()].filter(({ pass }) => pass.reader === reader).length;
     return (
       phone === this.identity.phone || (this.logs.size < maxPhones && readerPhoneCount < maxPhonesPerReader)
     );
   }
 
-  private canAcceptFrom = (log: PhoneLog): boolean => log !== this.own && !this.isRevoked(log.pass.reader);
+  private canAcceptDataFrom = (log: PhoneLog): boolean =>
+    log !== this.ownLog && !this.isRevoked(log.pass.reader);
 
-  private knownAt({ knownAt, last, count, head }: PhoneLog): number {
+  /** Returns the time up to which a log contains all of its phone's scans, in Unix seconds. */
+  private getUpToDateTime({ knownAt, last, count, head }: PhoneLog): number {
     const headTime = head && head.count <= count ? head.time : 0;
     return Math.min(this.context.now, Math.max(knownAt, last, headTime));
   }
 
-  /** Stores each scan twice: as a `TallyRecord` for duplicate checks, and in its signed form for forwarding. */
+  /**
+   * Stores each scan twice: as a `TallyRecord` for duplicate checks, and in its signed form for forwarding.
+   */
   private async storeScans(
     log: PhoneLog,
     scans: readonly { scan: SharedScan; signed: Signed }[],
   ): Promise<void> {
     const { reader, now } = this.context;
-    const tx = (await this.database()).transaction(['pointage', 'peerScans', 'phones'], 'readwrite');
+    const tx = (await this.getDatabase()).transaction(['pointage', 'peerScans', 'phones'], 'readwrite');
     const tally = tx.objectStore('pointage');
     const certificates = [...new Set(scans.map(({ scan }) => scan.certificate))];
     const [existingRecords, lists] = await Promise.all([
@@ -391,9 +402,9 @@ export class Ledger {
     const byCertificate = new Map(certificates.map((certificate, index) => [certificate, lists[index]!]));
     const writes: Promise<unknown>[] = [this.putPhone(tx.objectStore('phones'), log), tx.done];
     for (const { scan, signed } of scans) {
-      writes.push(tx.objectStore('peerScans').put(this.toRow(scan, signed)));
+      writes.push(tx.objectStore('peerScans').put(this.toPeerScan(scan, signed)));
       // Ignore the scan locally if its direction is not allowed, such as an exit from an entry-only reader.
-      // It is still relayed to the API, which knows whether the reader's direction was different at the time.
+      // Still relay it, because only the API knows which direction the reader had when the scan was made.
       if (!allowsScanType(log.pass, scan.type)) continue;
       const known = byCertificate.get(scan.certificate)!;
       const isUndoTargetOfSameReader = ({ event_uuid, reader: by }: TallyRecord) =>
@@ -418,7 +429,7 @@ export class Ledger {
         offline: scan.offline,
         reader: log.pass.reader,
         reader_name: log.pass.name,
-        campaign: this.campaign,
+        campaign: this.campaignSlug,
         type: scan.type,
         own: false,
         related: scan.related,
@@ -433,17 +444,17 @@ export class Ledger {
     await Promise.all(writes);
   }
 
-  private toRow({ phone, number, event, timestamp, offline }: SharedScan, signed: Signed): PeerScan {
+  private toPeerScan({ phone, number, event, timestamp, offline }: SharedScan, signed: Signed): PeerScan {
     const time = Math.min(timestamp, this.context.now);
-    // Set when to relay the scan to the API: now if it was made offline, and in two minutes if a peer made it
-    // online. The second case guards against a peer that falsely claims that the API has the scan.
+    // `due` is when to upload the scan to the API. An offline scan is due immediately. A peer's online scan
+    // is due two minutes later, in case the peer's claim that the API has it is false.
     const dueIfOnline = phone === this.identity.phone ? undefined : time + relayAfterSeconds;
     const due = offline ? time : dueIfOnline;
-    return { phone, number, campaign: this.campaign, event, time, signed, due };
+    return { phone, number, campaign: this.campaignSlug, event, time, signed, due };
   }
 
   private async savePhone(log: PhoneLog): Promise<void> {
-    const tx = (await this.database()).transaction('phones', 'readwrite');
+    const tx = (await this.getDatabase()).transaction('phones', 'readwrite');
     await Promise.all([this.putPhone(tx.store, log), tx.done]);
   }
 
@@ -457,23 +468,23 @@ export class Ledger {
   ): Promise<void> {
     const stored = await phones.get(phone);
     const progress = stored && stored.count > count ? stored : { count, last, knownAt };
-    await phones.put({ ...progress, phone, campaign: this.campaign, pass });
+    await phones.put({ ...progress, phone, campaign: this.campaignSlug, pass });
   }
 
-  private async saveIdentity(change: Partial<Identity>): Promise<void> {
+  private async saveIdentity(change: Partial<PhoneIdentity>): Promise<void> {
     this.identity = { ...this.identity, ...change };
-    await (await this.database()).put('meta', this.identity, `identity-${this.context.reader.uuid}`);
+    await (await this.getDatabase()).put('meta', this.identity, `identity-${this.context.reader.uuid}`);
   }
 
   /** Runs changes one at a time, because several links may deliver the same data concurrently. */
   private enqueue<T>(work: () => Promise<T>): Promise<T> {
-    const result = this.queue.then(work);
-    this.queue = result.catch(() => {});
+    const result = this.changeQueue.then(work);
+    this.changeQueue = result.catch(() => {});
     return result;
   }
 }
 
-function allowsScanType({ direction }: Pass, type: string): boolean {
+function allowsScanType({ direction }: PeerPass, type: string): boolean {
   if (type === 'exit') return direction !== 'entry';
   return type !== 'seen' || direction !== 'exit';
 }

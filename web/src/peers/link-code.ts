@@ -2,6 +2,7 @@
 export interface LinkCode {
   /** The SHA-256 hash of the DTLS certificate, in base64 without padding. */
   readonly fingerprint: string;
+  /** The ICE username fragment. With `password`, it authenticates the connection attempts. */
   readonly ufrag: string;
   readonly password: string;
   /**
@@ -14,17 +15,17 @@ export interface LinkCode {
 /** The maximum number of IP addresses in a link code. More would make its QR code hard to scan. */
 const maxAddresses = 3;
 
-// Matches a formatted link code. The fields are later inserted into SDP, so they must not contain spaces or line
-// breaks. RFC 8839 §5.4 gives the lengths.
+// Matches a formatted link code. The fields are later inserted into a WebRTC session description (SDP), so
+// they must not contain spaces or line breaks. RFC 8839 §5.4 gives the lengths.
 const linkCodePattern =
   /^AL1:([A-Za-z\d+/]{43}) ([A-Za-z\d+/]{4,64}) ([A-Za-z\d+/]{22,64})((?: (?:[\da-f.:]{2,45}|[\da-f-]{36}\.local) \d{1,5}){0,3})$/;
 
-export function formatCode({ fingerprint, ufrag, password, addresses }: LinkCode): string {
+export function formatLinkCode({ fingerprint, ufrag, password, addresses }: LinkCode): string {
   const endpoints = addresses.flatMap(({ host, port }) => [host, port]);
   return [`AL1:${fingerprint}`, ufrag, password, ...endpoints].join(' ');
 }
 
-export function parseCode(text: unknown): LinkCode | null {
+export function parseLinkCode(text: unknown): LinkCode | null {
   const [, fingerprint, ufrag, password, endpoints = ''] =
     (typeof text === 'string' && linkCodePattern.exec(text)) || [];
   if (!fingerprint || !ufrag || !password) return null;
@@ -33,12 +34,12 @@ export function parseCode(text: unknown): LinkCode | null {
 }
 
 /**
- * Returns the text of the QR code that this phone shows for pairing: its own link code. If it has already
- * scanned the other phone, `=` and a tag (four characters of the scanned fingerprint) follow. The tag tells
- * the other phone which of its link codes was scanned.
+ * Returns the text of the QR code that this phone shows for pairing, which is its own link code. Once this
+ * phone has scanned the other, `=` and a tag are appended. The tag is the start of the scanned fingerprint,
+ * and tells the other phone which of its link codes was scanned.
  */
-export const formatDisplayCode = (own: LinkCode, scanned: LinkCode | null): string =>
-  scanned ? `${formatCode(own)}=${getFingerprintTag(scanned)}` : formatCode(own);
+export const formatPairingCode = (own: LinkCode, scanned: LinkCode | null): string =>
+  scanned ? `${formatLinkCode(own)}=${getFingerprintTag(scanned)}` : formatLinkCode(own);
 
 /**
  * Decides what to do with a link code scanned from another phone's screen.
@@ -48,14 +49,14 @@ export const formatDisplayCode = (own: LinkCode, scanned: LinkCode | null): stri
  */
 export function decidePairingAction(
   text: string,
-  own: { readonly code: LinkCode; readonly other: LinkCode | null } | null,
+  own: { readonly ownCode: LinkCode; readonly peerCode: LinkCode | null } | null,
 ) {
   const [codeText, tag] = text.split('=');
-  const code = parseCode(codeText);
-  if (!code || code.fingerprint === own?.code.fingerprint) return null;
-  const isUsable = tag === undefined || (own !== null && tag === getFingerprintTag(own.code));
-  if (isUsable && code.fingerprint === own?.other?.fingerprint) return null;
-  const renew = !own || own.other !== null;
+  const code = parseLinkCode(codeText);
+  if (!code || code.fingerprint === own?.ownCode.fingerprint) return null;
+  const isUsable = tag === undefined || (own !== null && tag === getFingerprintTag(own.ownCode));
+  if (isUsable && code.fingerprint === own?.peerCode?.fingerprint) return null;
+  const renew = !own || own.peerCode !== null;
   // Do not connect if the tag shows that the other phone scanned an outdated code of this phone. The other
   // phone must scan the new code first.
   return { code, renew, connect: tag === undefined || (isUsable && !renew) };
@@ -80,8 +81,8 @@ export function extractLinkCode(sdp: string): LinkCode {
 }
 
 /**
- * Builds a WebRTC answer (SDP) from the other phone's link code. Both phones act as the caller and build the
- * answer locally, so it does not matter which phone scans the other first.
+ * Builds a WebRTC answer (SDP) from the other phone's link code. Normally one side sends an offer and the
+ * other answers. Here each phone makes an offer and builds the answer itself, so either can scan first.
  */
 export function buildSdpAnswer(own: LinkCode, other: LinkCode): string {
   const bytes = [...atob(other.fingerprint)].map((byte) => byte.charCodeAt(0).toString(16).padStart(2, '0'));

@@ -1,30 +1,32 @@
 import type { JsonObject } from '../shared/reader-api';
-import { formatCode, mayShareNetwork, parseCode, type LinkCode } from './link-code';
+import { formatLinkCode, mayShareNetwork, parseLinkCode, type LinkCode } from './link-code';
 import { Connection } from './connection';
 import { Gossip, type LinkRejection } from './gossip';
 import type { Ledger, PhoneLog } from './ledger';
 
 /**
- * A link counts as down after this long without a message (two missed heartbeats). A page that the phone has
- * suspended stays connected but sends nothing, so silence is the only sign.
+ * A link counts as down after this long without a message (two missed heartbeats). The connection state is
+ * not enough, because a suspended page stays connected but sends nothing.
  */
 const idleTimeoutMs = 50_000;
 /** The delay before an ended link is closed, so that its last message can still be sent. */
 const closeDelayMs = 1_000;
 const networkProbeIntervalMs = 5_000;
+/** How long a replacement link gets to finish its handshake after it is no longer needed. */
 const replacementGraceMs = 10_000;
 
+/** What a link needs from the `Mesh` that manages it. */
 export interface LinkOwner {
   readonly ledger: Ledger;
-  onJoined(link: Link): void;
+  onHandshakeComplete(link: Link): void;
   onUpdate(kind: 'scans' | 'doors'): void;
 }
 
 /** The two spare connections that a phone prepares, so that it can reconnect to a peer without the API. */
-interface SparePair<T> {
+interface SpareConnections<T> {
   /**
-   * The spare connection that opens its ports in advance. The peer learns its addresses while the link still
-   * works.
+   * The spare connection that opens its ports in advance. Its IP addresses are sent to the peer while the
+   * link still works.
    */
   readonly home: T;
   /**
@@ -35,12 +37,12 @@ interface SparePair<T> {
 }
 
 /**
- * A link to one other phone. It holds the WebRTC connection, the `Gossip` session that runs over it, and two spare
- * connections for reconnecting.
+ * A link to one other phone. It holds the WebRTC connection, the `Gossip` session that runs over it, and two
+ * spare connections for reconnecting.
  */
 export class Link {
   gossip: Gossip | null = null;
-  refusal: LinkRejection | null = null;
+  rejection: LinkRejection | null = null;
   isEnded = false;
   /** The `performance.now()` time at which the link went down, or null while it is up. */
   downSince: number | null = null;
@@ -49,19 +51,21 @@ export class Link {
    * started.
    */
   replacementLinks: Link[] | null = null;
-  private spares: SparePair<Connection> | null = null;
-  private peerSpares: SparePair<LinkCode> | null = null;
-  private generation = 0;
-  private isRenewing = false;
+  private spares: SpareConnections<Connection> | null = null;
+  private peerSpares: SpareConnections<LinkCode> | null = null;
+  /** Counts the renewals of the spare connections. Only spares of the same generation can connect. */
+  private spareGeneration = 0;
+  private isRenewingSpares = false;
 
   /**
    * Creates a link over a connection that may not be open yet.
-   * @param deadline The `performance.now()` time by which the handshake must finish, or the link is dropped.
+   * @param handshakeDeadline The `performance.now()` time by which the handshake must finish, or the link is
+   * dropped.
    */
   constructor(
     private readonly owner: LinkOwner,
     readonly connection: Connection,
-    public deadline: number,
+    public handshakeDeadline: number,
   ) {
     // Firefox may deliver a message before the open event.
     connection.channel.onopen = () => this.ensureGossip();
@@ -69,8 +73,8 @@ export class Link {
   }
 
   /** This phone's copy of the peer's scans, or null until the handshake is complete. */
-  get peer(): PhoneLog | null {
-    return this.gossip?.isHandshakeComplete ? this.gossip.peer : null;
+  get peerLog(): PhoneLog | null {
+    return this.gossip?.isHandshakeComplete ? this.gossip.peerLog : null;
   }
 
   get isUp(): boolean {
@@ -78,31 +82,34 @@ export class Link {
   }
 
   get isConnected(): boolean {
-    return !this.isEnded && this.peer !== null && this.connection.isConnected;
+    return !this.isEnded && this.peerLog !== null && this.connection.isConnected;
   }
 
   /**
-   * Replaces this link's spare connections and sends their link codes to the peer. The peer responds by
-   * replacing its own spares, because each spare can be matched with only one remote connection.
+   * Replaces this link's spare connections and sends their link codes to the peer. The peer then replaces its
+   * spares too, because its old ones may already be tied to this phone's old ones.
    */
-  async renewSpares(generation = this.generation + 1): Promise<void> {
+  async renewSpares(generation = this.spareGeneration + 1): Promise<void> {
     this.dropSpares();
-    this.generation = generation;
-    if (this.isRenewing) return;
-    this.isRenewing = true;
+    this.spareGeneration = generation;
+    if (this.isRenewingSpares) return;
+    this.isRenewingSpares = true;
     try {
-      const spares = { home: await Connection.createListening(), away: await Connection.prepare() };
+      const spares = {
+        home: await Connection.createListening(),
+        away: await Connection.createWithoutListening(),
+      };
       if (this.isEnded) return closeSpares(spares);
       this.spares = spares;
-      const [home, away] = [spares.home, spares.away].map(({ code }) => formatCode(code));
-      this.gossip!.send({ kind: 'spares', generation: this.generation, home, away });
+      const [home, away] = [spares.home, spares.away].map(({ ownCode }) => formatLinkCode(ownCode));
+      this.gossip!.send({ kind: 'spares', generation: this.spareGeneration, home, away });
     } finally {
-      this.isRenewing = false;
+      this.isRenewingSpares = false;
     }
   }
 
-  /** Reconnects over the spare connections, passing each new link to `adopt`. */
-  async reconnect(adopt: (link: Link) => void): Promise<void> {
+  /** Reconnects over the spare connections. Calls `onLinkCreated` with each replacement link. */
+  async reconnect(onLinkCreated: (link: Link) => void): Promise<void> {
     const { spares, peerSpares } = this;
     const replacementLinks: Link[] = [];
     this.replacementLinks = replacementLinks;
@@ -111,9 +118,9 @@ export class Link {
     replacementLinks.push(
       ...[spares.home, spares.away].map((spare) => new Link(this.owner, spare, Infinity)),
     );
-    replacementLinks.forEach(adopt);
-    // The addresses of the peer's `away` connection are not known yet, and Firefox times out without any
-    // address. Pass the addresses of the peer's `home` connection as placeholders.
+    replacementLinks.forEach(onLinkCreated);
+    // The peer's `away` connection has no IP addresses yet, but Firefox times out unless it is given at least
+    // one. Use the addresses of the peer's `home` connection as placeholders.
     await spares.home.connectTo({ ...peerSpares.away, addresses: peerSpares.home.addresses });
     while (!(await isOnSameNetwork(peerSpares.home))) {
       await new Promise((resolve) => self.setTimeout(resolve, networkProbeIntervalMs));
@@ -133,14 +140,14 @@ export class Link {
   private ensureGossip(): Gossip {
     const { connection, owner } = this;
     return (this.gossip ??= new Gossip(owner.ledger, {
-      fingerprints: { own: connection.code.fingerprint, other: connection.other!.fingerprint },
+      fingerprints: { own: connection.ownCode.fingerprint, other: connection.peerCode!.fingerprint },
       send: (text) => connection.channel.send(text),
-      onJoined: () => {
+      onHandshakeComplete: () => {
         this.renewSpares().catch(console.warn);
-        owner.onJoined(this);
+        owner.onHandshakeComplete(this);
       },
       onEnded: (refusal) => {
-        this.refusal = refusal;
+        this.rejection = refusal;
         self.setTimeout(() => this.close(), closeDelayMs);
       },
       onUpdate: (kind) => owner.onUpdate(kind),
@@ -150,20 +157,21 @@ export class Link {
 
   private handleSpares(message: JsonObject): void {
     const generation = Number(message.generation);
-    const [home, away] = [parseCode(message.home), parseCode(message.away)];
-    if (generation > this.generation) this.renewSpares(generation).catch(console.warn);
-    if (generation === this.generation && home && away) this.peerSpares = { home, away };
+    const [home, away] = [parseLinkCode(message.home), parseLinkCode(message.away)];
+    if (generation > this.spareGeneration) this.renewSpares(generation).catch(console.warn);
+    if (generation === this.spareGeneration && home && away) this.peerSpares = { home, away };
   }
 
   private dropSpares(): void {
     if (this.spares) closeSpares(this.spares);
     // Give the replacement links 10 more seconds before they are dropped. The peer may already be using one.
-    for (const link of this.replacementLinks ?? []) link.deadline = performance.now() + replacementGraceMs;
+    for (const link of this.replacementLinks ?? [])
+      link.handshakeDeadline = performance.now() + replacementGraceMs;
     this.spares = this.peerSpares = this.replacementLinks = null;
   }
 }
 
-function closeSpares({ home, away }: SparePair<Connection>): void {
+function closeSpares({ home, away }: SpareConnections<Connection>): void {
   home.close();
   away.close();
 }
@@ -175,5 +183,5 @@ function closeSpares({ home, away }: SparePair<Connection>): void {
 async function isOnSameNetwork(other: LinkCode): Promise<boolean> {
   const probe = await Connection.createListening();
   probe.close();
-  return mayShareNetwork(probe.code, other);
+  return mayShareNetwork(probe.ownCode, other);
 }

@@ -3,7 +3,7 @@ import type { Ledger } from './ledger';
 import { Link, type LinkOwner } from './link';
 
 const linkCheckIntervalMs = 1_000;
-const heartbeatMs = 20_000;
+const heartbeatIntervalMs = 20_000;
 /** How long a link must be down before its spare connections are used. Most interruptions end sooner. */
 const reconnectAfterMs = 3_000;
 const dropAfterDownMs = 3_600_000;
@@ -13,7 +13,7 @@ export class Mesh implements LinkOwner {
   private readonly links = new Set<Link>();
   private readonly timers = [
     self.setInterval(() => this.checkLinks(), linkCheckIntervalMs),
-    self.setInterval(() => void this.heartbeat(), heartbeatMs),
+    self.setInterval(() => void this.sendHeartbeats(), heartbeatIntervalMs),
   ];
   private isStopped = false;
 
@@ -24,21 +24,22 @@ export class Mesh implements LinkOwner {
   ) {}
 
   /** The links that have completed the handshake, including those that are reconnecting. */
-  get joined(): Link[] {
-    return [...this.links].filter(({ peer }) => peer !== null);
+  get establishedLinks(): Link[] {
+    return [...this.links].filter(({ peerLog }) => peerLog !== null);
   }
 
   /**
-   * Creates a link and starts listening. The caller connects it once the other phone's link code is known.
+   * Creates a link that waits for a connection. Call `link.connection.connectTo` once the other phone's link
+   * code is known.
    */
-  async open(timeoutMs: number): Promise<Link> {
+  async openLink(timeoutMs: number): Promise<Link> {
     const link = new Link(this, await Connection.createListening(), performance.now() + timeoutMs);
     this.addLink(link);
     return link;
   }
 
   /** Sends new local scans to the peers. */
-  async share(): Promise<void> {
+  async shareNewScans(): Promise<void> {
     try {
       if (!this.isStopped && (await this.ledger.signNewScans()))
         for (const link of this.links) link.gossip?.shareScans();
@@ -49,78 +50,81 @@ export class Mesh implements LinkOwner {
   }
 
   /** Sends the peers any revocations and heads (signed scan counts) that they lack. */
-  shareDoors(): void {
-    for (const link of this.links) link.gossip?.shareDoors();
+  shareHeadsAndRevocations(): void {
+    for (const link of this.links) link.gossip?.shareHeadsAndRevocations();
   }
 
   stop(): void {
     this.isStopped = true;
     for (const timer of this.timers) self.clearInterval(timer);
-    for (const link of this.links) this.drop(link);
+    for (const link of this.links) this.dropLink(link);
   }
 
-  onJoined(link: Link): void {
-    // Only the phone with the smaller ID drops duplicate links. Otherwise, each phone could close the link that the
-    // other kept.
-    const hasSmallerId = this.ledger.own!.pass.phone < link.peer!.pass.phone;
-    if (hasSmallerId) for (const duplicate of this.findDuplicates(link)) this.drop(duplicate);
-    void this.heartbeat();
+  onHandshakeComplete(link: Link): void {
+    // If two phones have several links to each other, only the phone with the smaller ID drops the extra
+    // ones. Otherwise, each phone could close the link that the other kept.
+    const hasSmallerId = this.ledger.ownLog!.pass.phone < link.peerLog!.pass.phone;
+    if (hasSmallerId) for (const duplicate of this.findOtherLinksToSamePeer(link)) this.dropLink(duplicate);
+    void this.sendHeartbeats();
     this.onChange('doors');
   }
 
   onUpdate(kind: 'scans' | 'doors'): void {
-    if (kind === 'doors') this.shareDoors();
+    if (kind === 'doors') this.shareHeadsAndRevocations();
     else for (const link of this.links) link.gossip?.shareScans();
     this.onChange(kind);
   }
 
-  private async heartbeat(): Promise<void> {
-    await this.share();
-    if (this.joined.length === 0) return;
+  private async sendHeartbeats(): Promise<void> {
+    await this.shareNewScans();
+    if (this.establishedLinks.length === 0) return;
     await this.ledger.signHead();
-    for (const link of this.links) if (link.isConnected) link.gossip!.heartbeat();
+    for (const link of this.links) if (link.isConnected) link.gossip!.sendHeartbeat();
   }
 
   private checkLinks(): void {
     const now = performance.now();
     for (const link of this.links) {
-      if (link.isEnded) this.drop(link);
-      else if (!link.peer) this.checkHandshake(link, now);
+      if (link.isEnded) this.dropLink(link);
+      else if (!link.peerLog) this.checkHandshake(link, now);
       else if (link.isConnected) this.handleLinkUp(link);
       else this.handleLinkDown(link, now);
     }
   }
 
   private checkHandshake(link: Link, now: number): void {
-    if (link.refusal) return;
-    if (now > link.deadline || link.connection.isClosed) this.drop(link);
+    if (link.rejection) return;
+    if (now > link.handshakeDeadline || link.connection.isClosed) this.dropLink(link);
   }
 
   private handleLinkUp(link: Link): void {
     if (link.downSince === null) return;
     link.downSince = null;
     if (link.replacementLinks) link.renewSpares().catch(console.warn);
-    void this.heartbeat();
+    void this.sendHeartbeats();
   }
 
   private handleLinkDown(link: Link, now: number): void {
     link.downSince ??= now;
     const downMs = now - link.downSince;
-    if (downMs > dropAfterDownMs || this.findDuplicates(link).some(({ isConnected }) => isConnected))
-      this.drop(link);
+    if (
+      downMs > dropAfterDownMs ||
+      this.findOtherLinksToSamePeer(link).some(({ isConnected }) => isConnected)
+    )
+      this.dropLink(link);
     else if (downMs >= reconnectAfterMs && !link.replacementLinks)
       link.reconnect((next) => this.addLink(next)).catch(console.warn);
   }
 
-  private findDuplicates = (link: Link): Link[] =>
-    this.joined.filter((other) => other !== link && other.peer === link.peer);
+  private findOtherLinksToSamePeer = (link: Link): Link[] =>
+    this.establishedLinks.filter((other) => other !== link && other.peerLog === link.peerLog);
 
   private addLink(link: Link): void {
     if (this.isStopped) link.close();
     else this.links.add(link);
   }
 
-  private drop(link: Link): void {
+  private dropLink(link: Link): void {
     link.close();
     this.links.delete(link);
   }

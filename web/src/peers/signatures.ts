@@ -4,11 +4,11 @@ import { isJsonObject } from '../shared/reader-api';
 const curve = { name: 'ECDSA', namedCurve: 'P-256' };
 const algorithm = { name: 'ECDSA', hash: 'SHA-256' };
 /** The maximum length of a signed text. The longest one is the list of revoked readers. */
-const maxLength = 100_000;
+const maxSignedTextLength = 100_000;
 
 const toBase64 = (bytes: ArrayBuffer): string => btoa(String.fromCharCode(...new Uint8Array(bytes)));
 const fromBase64 = (text: string) => Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
-const encode = (text: string) => new TextEncoder().encode(text);
+const encodeUtf8 = (text: string) => new TextEncoder().encode(text);
 
 /** Creates a non-extractable private key and its public key (SubjectPublicKeyInfo in base64). */
 export async function createKeyPair(): Promise<{ privateKey: CryptoKey; publicKey: string }> {
@@ -21,20 +21,22 @@ export const importPublicKey = (publicKey: string): Promise<CryptoKey> =>
 
 /**
  * Serialises and signs a JSON payload.
- * @param kind The payload type. It is signed too, so that one type of payload cannot be passed off as another.
+ * @param kind The payload type. It is signed too, so that one type of payload cannot be passed off as
+ * another.
  */
 export async function signMessage(key: CryptoKey, kind: string, fields: object): Promise<Signed> {
   const text = JSON.stringify({ kind, ...fields });
-  return { text, signature: toBase64(await crypto.subtle.sign(algorithm, key, encode(text))) };
+  return { text, signature: toBase64(await crypto.subtle.sign(algorithm, key, encodeUtf8(text))) };
 }
 
 /** Verifies the signature and kind of a signed value and returns its payload, or null if it is invalid. */
 export async function verifyMessage(key: CryptoKey, kind: string, value: unknown) {
   if (!isJsonObject(value)) return null;
   const { text, signature } = value;
-  if (typeof text !== 'string' || typeof signature !== 'string' || text.length > maxLength) return null;
+  if (typeof text !== 'string' || typeof signature !== 'string' || text.length > maxSignedTextLength)
+    return null;
   try {
-    if (!(await crypto.subtle.verify(algorithm, key, fromBase64(signature), encode(text)))) return null;
+    if (!(await crypto.subtle.verify(algorithm, key, fromBase64(signature), encodeUtf8(text)))) return null;
     const payload: unknown = JSON.parse(text);
     return isJsonObject(payload) && payload.kind === kind ? { payload, signed: { text, signature } } : null;
   } catch {

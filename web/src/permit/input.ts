@@ -13,8 +13,8 @@ export function parsePermitNumber(text: string): string | null {
 }
 
 /**
- * Parses a day-first date (31/12/1990, 31.12.1990, 31121990) or an ISO date (1990-12-31). Returns null if it is
- * invalid or in the future.
+ * Parses a day-first date (31/12/1990, 31.12.1990, 31121990) or an ISO date (1990-12-31). Returns null if it
+ * is invalid or in the future.
  */
 export function parseBirthDate(text: string, today: Date): string | null {
   const typed = text.trim();

@@ -2,7 +2,7 @@ import languages from 'virtual:catalogs/permit';
 import { formatDateTime, L } from '../i18n';
 import { setUpLanguage } from '../i18n/page';
 import { byId, create, setText } from '../ui/dom';
-import { checkPermit, type Outcome } from './permit-check';
+import { checkPermit, type CheckResult } from './permit-check';
 import {
   parseBirthDate,
   buildSharedLink,
@@ -11,10 +11,10 @@ import {
   formatInputDate,
   type PermitQuery,
 } from './input';
-import { describeOutcome, type ResultTexts } from './result-texts';
+import { describeCheckResult, type ResultTexts } from './result-texts';
 
 /** The SVG icon path for each outcome, so that outcomes do not differ by colour alone. */
-const iconPaths: Readonly<Record<Outcome['kind'], string>> = {
+const iconPaths: Readonly<Record<CheckResult['kind'], string>> = {
   valid: 'M4 13l5 5L20 6',
   invalid: 'M5 5l14 14M19 5L5 19',
   limited: 'M12 6v7l4 3M12 2a10 10 0 1 1 0 20a10 10 0 1 1 0-20',
@@ -22,7 +22,8 @@ const iconPaths: Readonly<Record<Outcome['kind'], string>> = {
   offline: 'M12 4v10M12 19v.5',
 };
 
-let lastCheck: { readonly query: PermitQuery; readonly outcome: Outcome; readonly at: Date } | null = null;
+let lastCheck: { readonly query: PermitQuery; readonly outcome: CheckResult; readonly at: Date } | null =
+  null;
 let isChecking = false;
 /** The fields that failed validation at the last submission. */
 let invalidFields: readonly ('number' | 'born')[] = [];
@@ -40,26 +41,26 @@ function show(): void {
     getInput(id).setAttribute('aria-invalid', String(invalidFields.includes(id)));
   }
   byId('answer').hidden = lastCheck === null;
-  const result = lastCheck && describeOutcome(lastCheck.outcome, lastCheck.query, lastCheck.at);
+  const result = lastCheck && describeCheckResult(lastCheck.outcome, lastCheck.query, lastCheck.at);
   const title = L('Check a work permit');
   document.title = `${result?.verdict ?? 'Actors'} · ${title}`;
   if (lastCheck && result) showResult(lastCheck.outcome, result, lastCheck.at);
 }
 
-function showResult(outcome: Outcome, answer: ResultTexts, at: Date): void {
+function showResult(outcome: CheckResult, answer: ResultTexts, at: Date): void {
   const hasVerdict = outcome.kind === 'valid' || outcome.kind === 'invalid';
   byId('answer').dataset['kind'] = outcome.kind;
   document.getElementById('sign')?.setAttribute('d', iconPaths[outcome.kind]);
   setText(byId('verdict'), answer.verdict);
-  setText(byId('meaning'), answer.meaning);
+  setText(byId('meaning'), answer.explanation);
   byId('facts').replaceChildren(
-    ...answer.facts.map(({ name, value, language }) => {
+    ...answer.details.map(({ name, value, language }) => {
       const definition = create('dd', '', value);
       if (language) definition.lang = language;
       return create('div', '', create('dt', '', name), definition);
     }),
   );
-  byId('steps').replaceChildren(...answer.steps.map((step) => create('li', '', step)));
+  byId('steps').replaceChildren(...answer.nextSteps.map((step) => create('li', '', step)));
   setText(byId('moment'), L('Result as of {time}.', { time: formatDateTime(at) }));
   setText(byId('shared'), '');
   byId('again').hidden = hasVerdict;
@@ -96,7 +97,7 @@ function submitForm(): void {
   else if (invalidFields[0]) getInput(invalidFields[0]).focus();
 }
 
-async function share(query: PermitQuery): Promise<void> {
+async function copySharedLink(query: PermitQuery): Promise<void> {
   const link = buildSharedLink(query, location.href);
   try {
     await navigator.clipboard.writeText(link);
@@ -125,7 +126,7 @@ byId('again').addEventListener('click', () => {
   if (lastCheck) void runCheck(lastCheck.query);
 });
 byId('share').addEventListener('click', () => {
-  if (lastCheck) void share(lastCheck.query);
+  if (lastCheck) void copySharedLink(lastCheck.query);
 });
 window.addEventListener('hashchange', checkSharedLink);
 await setUpLanguage(languages, show);

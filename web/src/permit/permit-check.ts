@@ -1,7 +1,11 @@
-import { request } from '../ui/ask';
+import { request } from '../ui/http';
 import type { PermitQuery } from './input';
 
-/** A currently valid permit, as returned by the API. */
+/**
+ * A currently valid work permit, as returned by the API. The property names are French: `nom` is the surname,
+ * `prenom` the given name, and `champs` the fields of the application form. `ds_id` is the permit number, and
+ * `siret` the employer's registration number.
+ */
 export interface Permit {
   readonly type: 'autorisation' | 'introduction';
   readonly ds_id: number;
@@ -17,8 +21,8 @@ export interface Permit {
   }[];
 }
 
-/** The result of a check. Only `valid` and `invalid` say anything about the permit. */
-export type Outcome =
+/** The result of checking a permit. Any kind other than `valid` and `invalid` means that the check failed. */
+export type CheckResult =
   | { readonly kind: 'valid'; readonly permit: Permit }
   | { readonly kind: 'invalid' }
   /** The client was rate limited after too many failed lookups. */
@@ -29,7 +33,7 @@ export type Outcome =
 const defaultWaitSeconds = 60;
 
 /** Checks a permit. Returns `invalid` only when the API says so explicitly, never after an error. */
-export async function checkPermit({ number, born }: PermitQuery): Promise<Outcome> {
+export async function checkPermit({ number, born }: PermitQuery): Promise<CheckResult> {
   const result = await request(`/api/v1/apt_validity_check/${number}/${born}`, {
     // A response that is not JSON comes from a proxy or a Wi-Fi login page. Treat it as empty.
     read: async (response): Promise<unknown> => response.json().catch(() => null),

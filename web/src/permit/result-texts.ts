@@ -1,16 +1,17 @@
 import { formatCalendarDate, getLocale, L, P } from '../i18n';
 import type { PermitQuery } from './input';
-import type { Outcome, Permit } from './permit-check';
+import type { CheckResult, Permit } from './permit-check';
 
 /** The texts displayed for an outcome. */
 export interface ResultTexts {
   readonly verdict: string;
-  readonly meaning: string;
-  readonly facts: readonly Fact[];
-  readonly steps: readonly string[];
+  readonly explanation: string;
+  readonly details: readonly PermitDetail[];
+  readonly nextSteps: readonly string[];
 }
 
-export interface Fact {
+/** One labelled detail of a permit, such as the holder's date of birth. */
+export interface PermitDetail {
   readonly name: string;
   readonly value: string;
   /** The language of a value that is copied from the permit application. Such a value is not translated. */
@@ -20,7 +21,7 @@ export interface Fact {
 /** The language in which permit applications are filled in. */
 const applicationLanguage = 'fr';
 
-export function describeOutcome(outcome: Outcome, query: PermitQuery, at: Date): ResultTexts {
+export function describeCheckResult(outcome: CheckResult, query: PermitQuery, at: Date): ResultTexts {
   switch (outcome.kind) {
     case 'valid':
       return describeValidPermit(outcome.permit);
@@ -59,17 +60,22 @@ function describeValidPermit(permit: Permit): ResultTexts {
     : L(
         'This permit is valid. It was issued for a worker recruited from outside France, and has no start or end date.',
       );
-  return { verdict: P('permit', 'Valid'), meaning, facts: listFacts(permit), steps };
+  return {
+    verdict: P('permit', 'Valid'),
+    explanation: meaning,
+    details: listPermitDetails(permit),
+    nextSteps: steps,
+  };
 }
 
 const describeInvalidPermit = ({ number, born }: PermitQuery): ResultTexts => ({
   verdict: P('permit', 'Not valid'),
-  meaning: L('No currently valid permit matches the number {number} and the date of birth {born}.', {
+  explanation: L('No currently valid permit matches the number {number} and the date of birth {born}.', {
     number,
     born: formatCalendarDate(born),
   }),
-  facts: [],
-  steps: [
+  details: [],
+  nextSteps: [
     L('Check the number and date of birth on the document, and correct them below.'),
     L(
       'If they are correct, the permit has expired, is not valid yet, or has been withdrawn or amended. Ask the holder for an up-to-date document.',
@@ -80,12 +86,12 @@ const describeInvalidPermit = ({ number, born }: PermitQuery): ResultTexts => ({
 
 const describeFailedCheck = (verdict: string, steps: readonly string[]): ResultTexts => ({
   verdict,
-  meaning: L('The permit was not checked, so it may or may not be valid.'),
-  facts: [],
-  steps,
+  explanation: L('The permit was not checked, so it may or may not be valid.'),
+  details: [],
+  nextSteps: steps,
 });
 
-function listFacts(permit: Permit): readonly Fact[] {
+function listPermitDetails(permit: Permit): readonly PermitDetail[] {
   return [
     { name: L('Permit holder'), value: `${permit.prenom} ${permit.nom}` },
     { name: L('Date of birth'), value: formatCalendarDate(permit.date_de_naissance) },
@@ -99,7 +105,9 @@ function listFacts(permit: Permit): readonly Fact[] {
   ].filter((fact) => fact.value.trim() !== '');
 }
 
-/** Translates the known fields of a permit application, which the API identifies only by their French labels. */
+/**
+ * Translates the known fields of a permit application, which the API identifies only by their French labels.
+ */
 function translateFieldLabel(label: string): string {
   switch (label.trim().replace('’', "'")) {
     case 'Lieu de naissance':
@@ -121,6 +129,6 @@ function translateFieldLabel(label: string): string {
 export const formatSiret = (siret: string): string =>
   siret.replace(/^(\d{3})(\d{3})(\d{3})(\d{5})$/, '$1 $2 $3 $4');
 
-/** Returns the time `seconds` after `from`, rounded up to a whole minute because it is displayed without seconds. */
+/** Returns the time `seconds` after `from`, rounded up to a whole minute for display. */
 const addAndRoundUpToMinute = (from: Date, seconds: number): Date =>
   new Date(Math.ceil((from.getTime() + seconds * 1_000) / 60_000) * 60_000);

@@ -1,5 +1,5 @@
 import { Camera, CameraError, type CameraErrorKind } from '../camera/camera';
-import { createDecoder, type Decoder } from '../camera/decoder';
+import { createQrDecoder, type QrDecoder } from '../camera/decoder';
 import { ScanLoop } from '../camera/scan-loop';
 
 export interface CodeScanner {
@@ -7,7 +7,7 @@ export interface CodeScanner {
 }
 
 /** The decoder is created once and reused each time the camera opens. */
-let decoderPromise: Promise<Decoder> | null = null;
+let decoderPromise: Promise<QrDecoder> | null = null;
 
 /** Starts the camera and reports each code that comes into view until stopped. */
 export async function startCodeScanner(
@@ -17,7 +17,7 @@ export async function startCodeScanner(
 ): Promise<CodeScanner | CameraErrorKind> {
   const camera = new Camera(video, onEnded);
   try {
-    decoderPromise ??= createDecoder();
+    decoderPromise ??= createQrDecoder();
     const [decoder] = await Promise.all([decoderPromise, camera.start()]);
     const loop = new ScanLoop(video, decoder, onCode);
     loop.start();

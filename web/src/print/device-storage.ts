@@ -1,8 +1,8 @@
-import type { Owner } from './print-api';
+import type { FileOwner } from './print-api';
 import { localData } from '../ui/site-data';
 
 /** A file that was sent from this device. */
-export interface MyFile {
+export interface SavedFile {
   readonly pin: string;
   readonly name: string;
   /** When the API deletes the file, in Unix milliseconds. */
@@ -16,46 +16,53 @@ const printerFromLinkKey = 'actors.print.printer-from-link';
 const maxFiles = 50;
 
 /** Returns the unexpired files, newest first. */
-export function loadMyFiles(now: number): readonly MyFile[] {
+export function loadSavedFiles(now: number): readonly SavedFile[] {
   const files = readJson(filesKey);
-  return (Array.isArray(files) ? (files as (Partial<MyFile> | null)[]) : [])
-    .filter((file): file is MyFile => typeof file?.pin === 'string' && typeof file.name === 'string')
+  return (Array.isArray(files) ? (files as (Partial<SavedFile> | null)[]) : [])
+    .filter((file): file is SavedFile => typeof file?.pin === 'string' && typeof file.name === 'string')
     .filter(({ expiresAt }) => expiresAt > now)
     .slice(0, maxFiles);
 }
 
-export function rememberFile(file: MyFile, now: number): void {
-  writeJson(filesKey, [file, ...loadMyFiles(now).filter(({ pin }) => pin !== file.pin)].slice(0, maxFiles));
+export function addSavedFile(file: SavedFile, now: number): void {
+  writeJson(
+    filesKey,
+    [file, ...loadSavedFiles(now).filter(({ pin }) => pin !== file.pin)].slice(0, maxFiles),
+  );
 }
 
-export function forgetFile(pinToForget: string, now: number): void {
-  const others = loadMyFiles(now).filter(({ pin }) => pin !== pinToForget);
+export function removeSavedFile(pinToForget: string, now: number): void {
+  const others = loadSavedFiles(now).filter(({ pin }) => pin !== pinToForget);
   writeJson(filesKey, others);
 }
 
-export function loadOwner(): Owner | null {
-  const owner = readJson(ownerKey) as Partial<Owner> | null;
-  return typeof owner?.surname === 'string' && typeof owner.number === 'string' ? (owner as Owner) : null;
+export function loadOwner(): FileOwner | null {
+  const owner = readJson(ownerKey) as Partial<FileOwner> | null;
+  return typeof owner?.surname === 'string' && typeof owner.number === 'string' ? (owner as FileOwner) : null;
 }
 
 /** Saves the member's surname and number on this device. Returns false if storage is unavailable. */
-export function rememberOwner(owner: Owner): boolean {
+export function saveOwner(owner: FileOwner): boolean {
   return writeJson(ownerKey, owner);
 }
 
-/** Returns the secret that identifies the member's personal printer, or null if none is saved on this device. */
+/**
+ * Returns the secret that identifies the member's personal printer, or null if none is saved on this device.
+ */
 export function loadPrinterSecret(): string | null {
   const secret = readJson(printerKey);
   return typeof secret === 'string' ? secret : null;
 }
 
-/** Returns whether the saved personal printer was opened from a link instead of being created on this device. */
+/**
+ * Returns whether the saved personal printer was opened from a link instead of being created on this device.
+ */
 export function isPrinterFromLink(): boolean {
   return readJson(printerFromLinkKey) === true;
 }
 
 /** Saves the printer's secret. Returns false if storage is unavailable. */
-export function rememberPrinter(secret: string | null, isFromLink: boolean): boolean {
+export function savePrinterSecret(secret: string | null, isFromLink: boolean): boolean {
   return writeJson(printerFromLinkKey, isFromLink) && writeJson(printerKey, secret);
 }
 

@@ -4,20 +4,20 @@ import { isPhoto } from './formats';
 import { describeJob } from './job-status';
 import { Preview } from './preview';
 import { describeProblem } from './problem-messages';
-import type { SentFile } from './sent-file';
+import type { FileUpload } from './file-upload';
 
 const copiedLabelMs = 2_000;
 
-let lastId = 0;
+let lastCardId = 0;
 
 /** Clones the card template and makes its element IDs unique. */
 function createCardElement(): HTMLElement {
   const { content } = byId<HTMLTemplateElement>('file-card');
   const element = content.firstElementChild!.cloneNode(true) as HTMLElement;
-  lastId++;
+  lastCardId++;
   for (const name of ['id', 'for', 'aria-describedby']) {
     for (const part of element.querySelectorAll(`[${name}]`))
-      part.setAttribute(name, `${part.getAttribute(name)}-${lastId}`);
+      part.setAttribute(name, `${part.getAttribute(name)}-${lastCardId}`);
   }
   translateElements(element);
   return element;
@@ -26,57 +26,57 @@ function createCardElement(): HTMLElement {
 /** Displays one file with its PIN, options and status. */
 export class FileCard {
   readonly element: HTMLElement;
-  private readonly pages: HTMLInputElement;
-  private readonly copies: HTMLInputElement;
-  private readonly twoSided: HTMLInputElement;
+  private readonly pagesField: HTMLInputElement;
+  private readonly copiesField: HTMLInputElement;
+  private readonly twoSidedCheckbox: HTMLInputElement;
   private readonly preview: Preview;
   private isCopied = false;
   /**
-   * The `storedName` of the upload whose preview was last opened automatically. It stops the preview from
-   * reopening after the user has closed it.
+   * The `storedName` of the last upload whose preview opened automatically. Remembering it prevents the
+   * preview from opening again after the user closes it.
    */
-  private previewedName: string | null = null;
+  private lastPreviewedName: string | null = null;
 
   constructor(
-    readonly file: SentFile,
+    readonly file: FileUpload,
     onRetry: () => void,
   ) {
     this.element = createCardElement();
-    this.pages = this.part('[name=pages]');
-    this.copies = this.part('[name=copies]');
-    this.twoSided = this.part('[name=two-sided]');
+    this.pagesField = this.findElement('[name=pages]');
+    this.copiesField = this.findElement('[name=copies]');
+    this.twoSidedCheckbox = this.findElement('[name=two-sided]');
     this.preview = new Preview(this.element, file);
     const actions = {
-      copy: () => this.copy(),
-      share: () => this.share(),
+      copy: () => this.copyPin(),
+      share: () => this.sharePin(),
       'take-back': () => file.cancelJob(),
       again: onRetry,
       approve: () => this.approve(),
       refit: () => {
-        this.part<HTMLDetailsElement>('details').open = false;
+        this.findElement<HTMLDetailsElement>('details').open = false;
         file.setPhotoFill(!file.fill);
         onRetry();
       },
-      stop: () => file.stop(),
+      stop: () => file.cancelUpload(),
       remove: () => this.remove(),
     };
     for (const [name, act] of Object.entries(actions)) {
-      this.part(`[name=${name}]`).addEventListener('click', () => void act());
+      this.findElement(`[name=${name}]`).addEventListener('click', () => void act());
     }
-    const select = this.part<HTMLInputElement>('[name=select]');
+    const select = this.findElement<HTMLInputElement>('[name=select]');
     select.addEventListener('change', () => {
       file.isSelected = select.checked;
       file.onChange();
     });
-    const options = this.part<HTMLDetailsElement>('details');
+    const options = this.findElement<HTMLDetailsElement>('details');
     options.addEventListener('input', () =>
       file.setOptions({
-        pages: this.pages.value.replace(/\s/g, ''),
-        copies: this.copies.valueAsNumber,
-        twoSided: this.twoSided.checked,
+        pages: this.pagesField.value.replace(/\s/g, ''),
+        copies: this.copiesField.valueAsNumber,
+        twoSided: this.twoSidedCheckbox.checked,
       }),
     );
-    options.addEventListener('change', () => (file.canRetry ? onRetry() : void file.save()));
+    options.addEventListener('change', () => (file.canRetry ? onRetry() : void file.saveOptions()));
     options.addEventListener('toggle', () => {
       if (options.open) this.preview.open();
       else this.preview.close();
@@ -89,19 +89,19 @@ export class FileCard {
     const { phase, job, problem, needsApproval } = file;
     const isReady = phase === 'ready' && !needsApproval;
     const isSending = phase === 'sending' || phase === 'checking';
-    const select = this.part<HTMLInputElement>('[name=select]');
+    const select = this.findElement<HTMLInputElement>('[name=select]');
     select.checked = file.isSelected;
     select.setAttribute('aria-label', L('Print “{name}”', { name: file.name }));
-    const bar = this.part<HTMLProgressElement>('progress');
+    const bar = this.findElement<HTMLProgressElement>('progress');
     if (phase === 'checking') bar.removeAttribute('value');
     else bar.value = file.progress;
     this.setElementText('.name', file.name);
     this.setElementText('.phase', this.describePhase());
     this.setElementText('.pin', isReady ? (file.pin ?? '') : '');
     const spelledPin = [...(file.pin ?? '')].join(' ');
-    this.part('.pin').setAttribute('aria-label', L('PIN {pin}', { pin: spelledPin }));
+    this.findElement('.pin').setAttribute('aria-label', L('PIN {pin}', { pin: spelledPin }));
     this.setElementText('.job', job ? describeJob(job) : '');
-    this.part('.job').dataset['state'] = job?.state ?? '';
+    this.findElement('.job').dataset['state'] = job?.state ?? '';
     this.setElementText('.problem', describeProblem(problem));
     this.setElementText('.expiry', isReady ? this.describeExpiry() : '');
     this.setElementText('[name=copy]', this.isCopied ? L('Copied') : L('Copy'));
@@ -117,12 +117,13 @@ export class FileCard {
       remove: phase === 'ready' || phase === 'refused',
       options: file.pin !== null && (isReady || file.canRetry || (needsApproval && file.storedName !== null)),
     };
-    for (const [name, isShown] of Object.entries(visibility)) this.part(`[name=${name}]`).hidden = !isShown;
+    for (const [name, isShown] of Object.entries(visibility))
+      this.findElement(`[name=${name}]`).hidden = !isShown;
     bar.hidden = !isSending;
     this.element.classList.toggle('is-proof', needsApproval);
-    if (needsApproval && file.storedName !== null && file.storedName !== this.previewedName) {
-      this.previewedName = file.storedName;
-      this.part<HTMLDetailsElement>('details').open = true;
+    if (needsApproval && file.storedName !== null && file.storedName !== this.lastPreviewedName) {
+      this.lastPreviewedName = file.storedName;
+      this.findElement<HTMLDetailsElement>('details').open = true;
     }
     this.showOptions();
   }
@@ -134,34 +135,34 @@ export class FileCard {
   }
 
   private approve(): void {
-    this.part<HTMLDetailsElement>('details').open = false;
+    this.findElement<HTMLDetailsElement>('details').open = false;
     this.file.approve();
-    this.part('[name=select]').focus();
+    this.findElement('[name=select]').focus();
   }
 
   private showOptions(): void {
-    const { sheets, optionsError, options } = this.file;
-    const count = sheets === null ? '' : ' · ' + N('{count} sheet', '{count} sheets', sheets);
+    const { sheetCount, optionsError, options } = this.file;
+    const count = sheetCount === null ? '' : ' · ' + N('{count} sheet', '{count} sheets', sheetCount);
     this.setElementText('summary', L('Print options') + count);
-    this.pages.placeholder = L('All pages');
-    this.pages.setAttribute(
+    this.pagesField.placeholder = L('All pages');
+    this.pagesField.setAttribute(
       'aria-invalid',
       String(optionsError?.key === 'pages-form' || optionsError?.key === 'beyond'),
     );
-    this.copies.setAttribute('aria-invalid', String(optionsError?.key === 'copies-form'));
+    this.copiesField.setAttribute('aria-invalid', String(optionsError?.key === 'copies-form'));
     // Do not overwrite a field while the user is typing in it.
-    if (document.activeElement !== this.pages) this.pages.value = options.pages;
-    if (document.activeElement !== this.copies) this.copies.value = String(options.copies);
-    this.twoSided.checked = options.twoSided;
+    if (document.activeElement !== this.pagesField) this.pagesField.value = options.pages;
+    if (document.activeElement !== this.copiesField) this.copiesField.value = String(options.copies);
+    this.twoSidedCheckbox.checked = options.twoSided;
     this.preview.show();
   }
 
-  private part<T extends HTMLElement>(selector: string): T {
+  private findElement<T extends HTMLElement>(selector: string): T {
     return this.element.querySelector<T>(selector)!;
   }
 
   private setElementText(selector: string, words: string): void {
-    setText(this.part(selector), words);
+    setText(this.findElement(selector), words);
   }
 
   private describePhase(): string {
@@ -183,7 +184,7 @@ export class FileCard {
     return L('Expires {relativeTime} ({date})', { relativeTime, date });
   }
 
-  private async copy(): Promise<void> {
+  private async copyPin(): Promise<void> {
     try {
       await navigator.clipboard.writeText(this.file.pin ?? '');
     } catch {
@@ -198,7 +199,7 @@ export class FileCard {
     }, copiedLabelMs);
   }
 
-  private async share(): Promise<void> {
+  private async sharePin(): Promise<void> {
     const text = L('{name}: PIN {pin}', { name: this.file.name, pin: this.file.pin ?? '' });
     try {
       await navigator.share({ text });
@@ -208,7 +209,7 @@ export class FileCard {
   }
 
   private remove(): void {
-    if (this.file.phase !== 'ready' || this.file.needsApproval) this.file.stop();
+    if (this.file.phase !== 'ready' || this.file.needsApproval) this.file.cancelUpload();
     else if (window.confirm(L('Delete “{name}”? Its PIN will stop working.', { name: this.file.name })))
       void this.file.remove();
   }

@@ -1,8 +1,8 @@
 /**
- * Formats with several file extensions. For any other format, the extension is its name. The page uses extensions only
- * as a quick check before the upload; the API checks the content.
+ * Formats with several file extensions. For any other format, the extension is its name. The page uses
+ * extensions only as a quick check before the upload. The API checks the content.
  */
-const extensions: Readonly<Record<string, readonly string[]>> = {
+const extensionsByFormat: Readonly<Record<string, readonly string[]>> = {
   jpeg: ['jpg', 'jpeg'],
   heic: ['heic', 'heif'],
 };
@@ -15,7 +15,7 @@ export const isPhoto = (format: string | null): boolean => photoFormats.includes
 /** Returns the extensions and MIME types for a file picker or share target. */
 export const getAcceptedTypes = (formats: readonly string[]): string[] =>
   formats.flatMap((format) => [
-    ...(extensions[format] ?? [format]).map((extension) => `.${extension}`),
+    ...(extensionsByFormat[format] ?? [format]).map((extension) => `.${extension}`),
     ...getMimeTypes(format),
   ]);
 

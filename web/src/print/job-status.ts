@@ -1,16 +1,16 @@
 import { L } from '../i18n';
-import type { Job } from '../printing/jobs';
-import { describeReason } from '../printing/reasons';
+import type { PrintJob } from '../printing/jobs';
+import { describePrintFault } from '../printing/fault-messages';
 
 /** Describes a job's state, preceded by the name of its terminal if it has one. */
-export function describeJob(job: Job): string {
+export function describeJob(job: PrintJob): string {
   const status = describeState(job).join(' ');
   return job.terminal ? `${job.terminal} · ${status}` : status;
 }
 
 /** Returns the sentences that describe a job's state. */
-function describeState({ state, sheet, of: total, reason }: Job): string[] {
-  const explanation = reason ? [describeReason(reason)] : [];
+function describeState({ state, sheet, of: total, reason }: PrintJob): string[] {
+  const explanation = reason ? [describePrintFault(reason)] : [];
   switch (state) {
     case 'queued':
       return [L('Waiting to print')];

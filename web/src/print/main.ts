@@ -2,31 +2,31 @@ import catalogs from 'virtual:catalogs/print';
 import { getLanguage, getLocale, L, N, P } from '../i18n';
 import { setUpLanguage } from '../i18n/page';
 import type { PrintConfiguration } from '../printing/jobs';
-import { takeSharedFiles } from '../shared/shared-files';
-import { retryUntilOk } from '../ui/ask';
+import { takeShareTargetFiles } from '../shared/share-target';
+import { getUntilSuccessful } from '../ui/http';
 import { byId, create, setText } from '../ui/dom';
-import { offerInstallWhenAvailable } from '../ui/installable';
-import { clearDeviceStorage, loadMyFiles, loadOwner, rememberOwner } from './device-storage';
+import { offerInstallWhenAvailable } from '../ui/install-offer';
+import { clearDeviceStorage, loadSavedFiles, loadOwner, saveOwner } from './device-storage';
 import { FileCard } from './file-card';
 import { getAcceptedTypes, joinFormatNames } from './formats';
-import { PrintApi, type Owner } from './print-api';
+import { PrintApi, type FileOwner } from './print-api';
 import { parseQrTokenFromHash, PrintDialog } from './print-dialog';
 import { PrinterPanel } from './printer-panel';
 import { describeProblem, type Problem, type ProblemKey } from './problem-messages';
 import { createProblem, toMegabytes, toProblem } from './problems';
-import { SentFile, type PrintService } from './sent-file';
-import { claimTerminal, getCurrentClaim, setClaim, type Claim } from './terminal-claim';
+import { FileUpload, type PrintContext } from './file-upload';
+import { claimTerminal, getCurrentClaim, setClaim, type TerminalClaim } from './terminal-claim';
 
 const retryDelayMs = 5_000;
 const maxFilesPerJob = 10;
 
 let owner = loadOwner();
-let limits: PrintConfiguration | null = null;
+let printConfiguration: PrintConfiguration | null = null;
 let cards: readonly FileCard[] = [];
 /** The upload queue. Uploads run one at a time, so that the first file is ready sooner. */
 let uploadQueue: Promise<void> = Promise.resolve();
 let claimTimer = 0;
-let printer: PrinterPanel | null = null;
+let printerPanel: PrinterPanel | null = null;
 
 const getInput = (id: string) => byId<HTMLInputElement>(id);
 
@@ -34,8 +34,8 @@ function show(): void {
   byId('owner').hidden = owner !== null;
   byId('known-owner').hidden = owner === null;
   if (owner) setText(byId('owner-name'), `${owner.surname} · ${owner.number}`);
-  if (limits) setText(byId('limits'), describeLimits(limits));
-  printer?.show();
+  if (printConfiguration) setText(byId('limits'), describeLimits(printConfiguration));
+  printerPanel?.show();
   showClaim();
   for (const card of cards) card.show();
   showSelection();
@@ -52,7 +52,7 @@ function describeLimits(configuration: PrintConfiguration): string {
   );
 }
 
-function describeClaim({ terminal, expiresAt }: Claim): string {
+function describeClaim({ terminal, expiresAt }: TerminalClaim): string {
   const time = new Date(expiresAt).toLocaleTimeString(getLocale(), { timeStyle: 'short' });
   if (!terminal)
     return L('Connected to the print terminal. Choose your files and select “Print now” by {time}.', {
@@ -77,14 +77,14 @@ function showProblem(id: string, shown: Problem | null): void {
   setText(byId(id), describeProblem(shown));
 }
 
-async function claimTerminalFromLink(service: PrintService): Promise<void> {
+async function claimTerminalFromLink(context: PrintContext): Promise<void> {
   const code = parseQrTokenFromHash(location.hash);
   if (code === '') return;
-  showProblem('page-problem', toProblem('print', await claimTerminal(code), service.limits));
+  showProblem('page-problem', toProblem('print', await claimTerminal(code), context.configuration));
   showClaim();
 }
 
-function getSelectedFiles(): readonly SentFile[] {
+function getSelectedFiles(): readonly FileUpload[] {
   return cards.map(({ file }) => file).filter((file) => file.isSelected && file.phase === 'ready');
 }
 
@@ -92,7 +92,7 @@ function showSelection(): void {
   const files = getSelectedFiles();
   byId('no-files').hidden = cards.length > 0;
   byId('selection').hidden = files.length === 0;
-  const sheets = files.reduce((sum, file) => sum + (file.sheets ?? 0), 0);
+  const sheets = files.reduce((sum, file) => sum + (file.sheetCount ?? 0), 0);
   const lines = [
     N('{count} file', '{count} files', files.length),
     N('{count} sheet', '{count} sheets', sheets),
@@ -100,29 +100,29 @@ function showSelection(): void {
   setText(byId('selection-words'), lines.join('\n'));
 }
 
-function readOwnerForm(): Owner | null {
+function readOwnerForm(): FileOwner | null {
   const surname = getInput('surname').value.trim();
   const number = getInput('number').value.trim();
   return surname === '' || number === '' ? null : { surname, number };
 }
 
-function createService(configuration: PrintConfiguration): PrintService {
+function createPrintContext(configuration: PrintConfiguration): PrintContext {
   return {
     api: new PrintApi(configuration.prefix, () => owner?.surname),
-    limits: configuration,
-    owner: () => owner ?? readOwnerForm(),
+    configuration,
+    getOwner: () => owner ?? readOwnerForm(),
     onOwnerAccepted: (known) => {
       owner = known;
-      byId('no-storage').hidden = rememberOwner(known);
+      byId('no-storage').hidden = saveOwner(known);
       setText(byId('owner-problem'), '');
       show();
       retryUploads('not-a-member', 'owner-missing');
     },
-    isHidden: () => document.hidden,
+    isPageHidden: () => document.hidden,
   };
 }
 
-function addCard(file: SentFile, isNew: boolean): void {
+function addCard(file: FileUpload, isNew: boolean): void {
   const card = new FileCard(file, () => enqueueUpload(file));
   let { phase } = file;
   file.onChange = () => {
@@ -154,8 +154,8 @@ function promptForOwner(reason: ProblemKey): void {
   show();
 }
 
-function enqueueUpload(file: SentFile): void {
-  uploadQueue = uploadQueue.then(() => file.send());
+function enqueueUpload(file: FileUpload): void {
+  uploadQueue = uploadQueue.then(() => file.upload());
 }
 
 /** Retries the files that failed for one of these reasons, after the current upload completes. */
@@ -163,7 +163,7 @@ function retryUploads(...reasons: readonly ProblemKey[]): void {
   uploadQueue = uploadQueue.then(async () => {
     for (const { file } of cards) {
       if (file.phase !== 'refused' || !reasons.some((reason) => reason === file.problem?.key)) continue;
-      await file.send();
+      await file.upload();
       // Stop if the API still rejects the surname and number. Each further upload would count as another
       // wrong guess.
       if (file.problem?.key === 'not-a-member') return;
@@ -171,28 +171,28 @@ function retryUploads(...reasons: readonly ProblemKey[]): void {
   });
 }
 
-function addFiles(service: PrintService, files: readonly File[]): void {
+function addFiles(context: PrintContext, files: readonly File[]): void {
   if (files.length === 0) return;
   for (const chosen of files) {
-    const file = new SentFile(service, chosen.name, chosen);
+    const file = new FileUpload(context, chosen.name, chosen);
     addCard(file, true);
     enqueueUpload(file);
   }
-  if (!service.owner()) {
+  if (!context.getOwner()) {
     promptForOwner('owner-missing');
     (getInput('surname').value.trim() === '' ? getInput('surname') : getInput('number')).focus();
   }
   show();
 }
 
-async function print(service: PrintService, code: string): Promise<Problem | null> {
+async function printSelectedFiles(context: PrintContext, code: string): Promise<Problem | null> {
   const files = getSelectedFiles();
   if (files.length > maxFilesPerJob) return createProblem('too-many-files', { files: maxFilesPerJob });
   for (const file of files) {
-    if (!(await file.save())) return file.problem;
+    if (!(await file.saveOptions())) return file.problem;
   }
   const pins = files.map((file) => file.pin ?? '');
-  const refused = toProblem('print', await service.api.print(code, pins), service.limits);
+  const refused = toProblem('print', await context.api.print(code, pins), context.configuration);
   if (!refused || ['qr-unknown', 'terminal-full'].includes(refused.key)) setClaim(null);
   showProblem('page-problem', null);
   if (refused?.key === 'offline') return refused;
@@ -205,23 +205,25 @@ async function print(service: PrintService, code: string): Promise<Problem | nul
 /**
  * Prints the selected files. If the user has not scanned a terminal's QR code yet, first asks for the code.
  */
-async function printNow(service: PrintService, dialog: PrintDialog): Promise<void> {
+async function printNow(context: PrintContext, dialog: PrintDialog): Promise<void> {
   showProblem('selection-problem', null);
   const claim = getCurrentClaim();
   if (!claim) return dialog.open();
   const button = byId<HTMLButtonElement>('print-now');
   button.disabled = true;
-  showProblem('selection-problem', await print(service, claim.claim));
+  showProblem('selection-problem', await printSelectedFiles(context, claim.claim));
   button.disabled = false;
 }
 
-function addEventListeners(service: PrintService): void {
-  const dialog = new PrintDialog(service.limits.qrTokenPrefix, (code) => print(service, code));
+function addEventListeners(context: PrintContext): void {
+  const dialog = new PrintDialog(context.configuration.qrTokenPrefix, (code) =>
+    printSelectedFiles(context, code),
+  );
   const picker = getInput('picker');
-  picker.accept = getAcceptedTypes(service.limits.formats).join();
+  picker.accept = getAcceptedTypes(context.configuration.formats).join();
   picker.disabled = false;
   picker.addEventListener('change', () => {
-    addFiles(service, [...(picker.files ?? [])]);
+    addFiles(context, [...(picker.files ?? [])]);
     // Reset the picker, so that the same file can be selected again.
     picker.value = '';
   });
@@ -241,34 +243,34 @@ function addEventListeners(service: PrintService): void {
   page.addEventListener('drop', (event) => {
     event.preventDefault();
     page.classList.remove('is-dragging');
-    addFiles(service, [...(event.dataTransfer?.files ?? [])]);
+    addFiles(context, [...(event.dataTransfer?.files ?? [])]);
   });
-  byId('print-now').addEventListener('click', () => void printNow(service, dialog));
+  byId('print-now').addEventListener('click', () => void printNow(context, dialog));
   for (const event of ['hashchange', 'online'])
-    window.addEventListener(event, () => void claimTerminalFromLink(service));
+    window.addEventListener(event, () => void claimTerminalFromLink(context));
   window.addEventListener('online', () => retryUploads('offline'));
   window.addEventListener('beforeunload', (event) => {
     const isSending = cards.some(({ file }) => ['waiting', 'sending', 'checking'].includes(file.phase));
     if (isSending) event.preventDefault();
   });
   document.addEventListener('visibilitychange', () => {
-    if (!document.hidden) void refreshAll();
+    if (!document.hidden) void refreshAllFiles();
   });
 }
 
-async function refreshAll(): Promise<void> {
+async function refreshAllFiles(): Promise<void> {
   for (const { file } of cards) await file.refresh();
 }
 
-function createPrinterPanel(service: PrintService): PrinterPanel {
+function createPrinterPanel(context: PrintContext): PrinterPanel {
   return new PrinterPanel({
-    ...service,
+    ...context,
     promptForOwner: (reason) => {
       promptForOwner(reason);
       getInput('surname').focus();
     },
-    add: (pin, name) => {
-      const file = SentFile.fromExistingPin(service, { pin, name, expiresAt: null });
+    addFile: (pin, name) => {
+      const file = FileUpload.fromExistingPin(context, { pin, name, expiresAt: null });
       addCard(file, true);
       void file.refresh();
     },
@@ -276,25 +278,28 @@ function createPrinterPanel(service: PrintService): PrinterPanel {
 }
 
 async function initialise(): Promise<void> {
-  limits = await retryUntilOk<PrintConfiguration>('/api/print/configuration', retryDelayMs, (isAnswered) =>
-    setText(byId('page-problem'), isAnswered ? '' : L('Cannot connect to the print service. Retrying…')),
+  printConfiguration = await getUntilSuccessful<PrintConfiguration>(
+    '/api/print/configuration',
+    retryDelayMs,
+    (isAnswered) =>
+      setText(byId('page-problem'), isAnswered ? '' : L('Cannot connect to the print service. Retrying…')),
   );
-  const service = createService(limits);
-  addEventListeners(service);
-  void claimTerminalFromLink(service);
-  for (const file of loadMyFiles(Date.now())) addCard(SentFile.fromExistingPin(service, file), false);
-  printer = createPrinterPanel(service);
-  void printer.refresh();
+  const context = createPrintContext(printConfiguration);
+  addEventListeners(context);
+  void claimTerminalFromLink(context);
+  for (const file of loadSavedFiles(Date.now())) addCard(FileUpload.fromExistingPin(context, file), false);
+  printerPanel = createPrinterPanel(context);
+  void printerPanel.refresh();
   show();
   // Add the files that another app shared with this page. If the browser blocks storage, there are none.
-  addFiles(service, await takeSharedFiles().catch(() => []));
+  addFiles(context, await takeShareTargetFiles().catch(() => []));
   if (location.hash === '#share-lost')
     setText(byId('page-problem'), L('The shared file could not be received. Choose it here instead.'));
-  await refreshAll();
+  await refreshAllFiles();
 }
 
 /** Makes the page installable and registers the service worker that receives shared files. */
-async function setUpApp(): Promise<void> {
+async function setUpInstallableApp(): Promise<void> {
   offerInstallWhenAvailable('actors.print.install-later', {
     show(install, later) {
       byId('install-now').onclick = install;
@@ -340,5 +345,5 @@ byId('owner').addEventListener('submit', (event) => event.preventDefault());
 localiseApp();
 show();
 // A failure is not fatal, because only receiving shared files needs the service worker.
-setUpApp().catch(console.warn);
+setUpInstallableApp().catch(console.warn);
 void initialise();

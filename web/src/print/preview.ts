@@ -3,7 +3,7 @@ import { L } from '../i18n';
 import { expandPageRange } from '../printing/pages';
 import { openPdf, renderPage } from '../printing/pdf';
 import { button, create, setText } from '../ui/dom';
-import type { SentFile } from './sent-file';
+import type { FileUpload } from './file-upload';
 
 const thumbnailsPerView = 12;
 const thumbnailDpi = 22;
@@ -14,7 +14,7 @@ let loadQueue: Promise<void> = Promise.resolve();
 
 /** Shows page thumbnails, twelve at a time. Tapping one includes or excludes that page. */
 export class Preview {
-  private readonly help: HTMLElement;
+  private readonly helpText: HTMLElement;
   private readonly grid: HTMLElement;
   private readonly previousButton: HTMLElement;
   private readonly nextButton: HTMLElement;
@@ -25,15 +25,15 @@ export class Preview {
 
   constructor(
     card: HTMLElement,
-    private readonly file: SentFile,
+    private readonly file: FileUpload,
   ) {
     const findElement = (selector: string) => card.querySelector<HTMLElement>(selector)!;
-    this.help = findElement('.preview-help');
+    this.helpText = findElement('.preview-help');
     this.grid = findElement('.thumbnails');
     this.previousButton = findElement('[name=earlier]');
     this.nextButton = findElement('[name=later]');
-    this.previousButton.addEventListener('click', () => this.moveBy(-thumbnailsPerView));
-    this.nextButton.addEventListener('click', () => this.moveBy(thumbnailsPerView));
+    this.previousButton.addEventListener('click', () => this.scrollByPages(-thumbnailsPerView));
+    this.nextButton.addEventListener('click', () => this.scrollByPages(thumbnailsPerView));
   }
 
   open(): void {
@@ -50,12 +50,12 @@ export class Preview {
   show(): void {
     const count = this.pdf?.numPages ?? 0;
     setText(
-      this.help,
+      this.helpText,
       this.hasFailed
         ? L('No preview is available, but you can still print this file.')
         : L('Tap a page to include or exclude it.'),
     );
-    this.help.hidden = !this.hasFailed && count < 2;
+    this.helpText.hidden = !this.hasFailed && count < 2;
     this.previousButton.hidden = this.firstPage === 1;
     this.nextButton.hidden = this.firstPage + thumbnailsPerView > count;
     const chosen = this.getSelectedPages(count);
@@ -77,7 +77,7 @@ export class Preview {
       this.hasFailed = true;
     }
     this.show();
-    await this.draw();
+    await this.drawThumbnails();
     if (this.file.needsApproval) this.grid.closest('li')?.scrollIntoView({ block: 'start' });
   }
 
@@ -89,12 +89,12 @@ export class Preview {
     await pdf?.destroy();
   }
 
-  private moveBy(by: number): void {
+  private scrollByPages(by: number): void {
     this.firstPage += by;
-    void this.draw();
+    void this.drawThumbnails();
   }
 
-  private async draw(): Promise<void> {
+  private async drawThumbnails(): Promise<void> {
     const { pdf, firstPage: first } = this;
     if (!pdf) return;
     const count = Math.min(thumbnailsPerView, pdf.numPages - first + 1);
@@ -114,19 +114,19 @@ export class Preview {
   }
 
   private createThumbnail(page: number): HTMLButtonElement {
-    const thumbnail = button('thumbnail', '', () => this.toggle(page));
+    const thumbnail = button('thumbnail', '', () => this.togglePageSelection(page));
     thumbnail.append(create('span', '', String(page)));
     thumbnail.value = String(page);
     return thumbnail;
   }
 
-  private toggle(page: number): void {
+  private togglePageSelection(page: number): void {
     const count = this.pdf?.numPages ?? 0;
     const pages = togglePage(this.getSelectedPages(count), page, count);
     // At least one page must stay selected.
     if (pages === null) return;
     this.file.setOptions({ ...this.file.options, pages });
-    void this.file.save();
+    void this.file.saveOptions();
   }
 
   private getSelectedPages(count: number): readonly number[] {

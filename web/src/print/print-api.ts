@@ -1,6 +1,6 @@
-import type { Job } from '../printing/jobs';
+import type { PrintJob } from '../printing/jobs';
 import type { PrintOptions } from '../printing/pages';
-import { request, readProblem, type ApiResult } from '../ui/ask';
+import { request, parseErrorResponse, type ApiResult } from '../ui/http';
 
 /** A file, as returned by the API. */
 export interface PrintFile {
@@ -12,27 +12,28 @@ export interface PrintFile {
   readonly pages: number;
   readonly sheets: number;
   readonly expiresAt: string;
-  readonly job: Job | null;
+  readonly job: PrintJob | null;
 }
 
 /** The member who owns a file. */
-export interface Owner {
+export interface FileOwner {
   readonly surname: string;
   readonly number: string;
 }
 
 /**
- * The client for the printing API. Requests are authorised by a file's PIN, not by a token. They also include the
- * owner's surname, which the API requires whenever it suspects PIN guessing.
+ * The client for the printing API. Requests are authorised by a file's PIN, not by a token. They also include
+ * the owner's surname, which the API requires when it suspects that PINs are being guessed.
  */
 export class PrintApi {
   constructor(
     private readonly prefix: string,
-    private readonly surname: () => string | undefined,
+    private readonly getSurname: () => string | undefined,
   ) {}
 
-  register(
-    owner: Owner,
+  /** Creates a file without content and returns its PIN. Call `upload` next. */
+  createFile(
+    owner: FileOwner,
     filename: string,
     options: PrintOptions,
   ): Promise<ApiResult<{ readonly pin: string }>> {
@@ -40,25 +41,25 @@ export class PrintApi {
     return request(`${this.prefix}/file`, { body });
   }
 
-  change(pin: string, options: PrintOptions): Promise<ApiResult<unknown>> {
+  updateOptions(pin: string, options: PrintOptions): Promise<ApiResult<unknown>> {
     return request(this.buildUrl(`${this.prefix}/file`, pin), {
       method: 'PATCH',
       body: { options: toApiOptions(options) },
     });
   }
 
-  remove(pin: string, owner: Owner): Promise<ApiResult<unknown>> {
+  deleteFile(pin: string, owner: FileOwner): Promise<ApiResult<unknown>> {
     const query = new URLSearchParams({ ...owner }).toString();
     return request(`${this.prefix}/file/${encodeURIComponent(pin)}?${query}`, { method: 'DELETE' });
   }
 
   print(qrToken: string, pins: readonly string[]): Promise<ApiResult<unknown>> {
     return request(`${this.prefix}/qr`, {
-      body: { qr_token: qrToken, files: pins, surname: this.surname() },
+      body: { qr_token: qrToken, files: pins, surname: this.getSurname() },
     });
   }
 
-  find(pin: string): Promise<ApiResult<PrintFile>> {
+  getFile(pin: string): Promise<ApiResult<PrintFile>> {
     return request(this.buildUrl('/api/print/files', pin));
   }
 
@@ -67,7 +68,7 @@ export class PrintApi {
   }
 
   /** Downloads a file for the preview. Returns null on failure. */
-  async content(storedName: string): Promise<Uint8Array | null> {
+  async downloadContent(storedName: string): Promise<Uint8Array | null> {
     try {
       // The content is immutable, so allow the HTTP cache.
       const response = await fetch(`${this.prefix}/static/${encodeURIComponent(storedName)}`);
@@ -99,10 +100,11 @@ export class PrintApi {
         const { status, responseText } = xhr;
         if (status === 0) resolve({ kind: 'offline' });
         else if (status < 400) resolve({ kind: 'ok', value: null });
-        else resolve(readProblem(status, responseText, xhr.getResponseHeader('retry-after')));
+        else resolve(parseErrorResponse(status, responseText, xhr.getResponseHeader('retry-after')));
       });
       signal.addEventListener('abort', () => xhr.abort());
-      // Ask for English errors, as the legacy route sends them, because the page recognises some by their wording.
+      // Ask for error messages in English, because the page recognises some of them by their wording. The
+      // legacy upload route always uses English.
       const query = { ...conversion, language: 'en' };
       if (conversion) xhr.open('PUT', this.buildUrl('/api/print/files', pin, '/document', query));
       else xhr.open('POST', this.buildUrl(`${this.prefix}/file`, pin));
@@ -111,7 +113,7 @@ export class PrintApi {
   }
 
   private buildUrl(route: string, pin: string, suffix = '', extraQuery: object = {}): string {
-    const surname = this.surname();
+    const surname = this.getSurname();
     const query = new URLSearchParams({
       ...extraQuery,
       ...(surname === undefined ? {} : { surname }),

@@ -14,8 +14,8 @@ const cameraErrors: Readonly<Record<CameraErrorKind, () => string>> = {
 /** Prompts the user to scan or type the terminal's code. */
 export class PrintDialog {
   private readonly dialog = byId<HTMLDialogElement>('print-dialog');
-  private readonly code = byId<HTMLInputElement>('code');
-  private isBusy = false;
+  private readonly codeField = byId<HTMLInputElement>('code');
+  private isSubmitting = false;
   private scanner: CodeScanner | null = null;
   /** Counts camera stops. If it changes while the camera is starting, the camera is turned off again. */
   private cameraGeneration = 0;
@@ -25,14 +25,14 @@ export class PrintDialog {
    * @param print Prints at the terminal with the given code. Returns the error, or null on success.
    */
   constructor(
-    private readonly prefix: string,
+    private readonly qrTokenPrefix: string,
     private readonly print: (code: string) => Promise<Problem | null>,
   ) {
     byId('print-form').addEventListener('submit', (event) => {
       event.preventDefault();
-      const code = normaliseCode(this.code.value, this.prefix);
+      const code = normaliseTerminalCode(this.codeField.value, this.qrTokenPrefix);
       if (code === '') this.showProblem(L('Scan or enter the terminal’s code.'));
-      else void this.send(code);
+      else void this.printWithCode(code);
     });
     byId('print-close').addEventListener('click', () => this.dialog.close());
     this.dialog.addEventListener('close', () => this.stopCamera());
@@ -45,7 +45,7 @@ export class PrintDialog {
 
   open(): void {
     this.showProblem('');
-    this.code.value = '';
+    this.codeField.value = '';
     this.dialog.showModal();
     void this.startCamera();
   }
@@ -55,7 +55,7 @@ export class PrintDialog {
     const { cameraGeneration } = this;
     this.showCamera(true, '');
     const { startCodeScanner: scan } = await import('./code-scanner');
-    const onCode = (text: string) => void this.send(text);
+    const onCode = (text: string) => void this.printWithCode(text);
     const result = await scan(byId<HTMLVideoElement>('video'), onCode, () => this.stopCamera('failed'));
     const isStillNeeded = cameraGeneration === this.cameraGeneration;
     if (typeof result !== 'string') {
@@ -82,12 +82,12 @@ export class PrintDialog {
     );
   }
 
-  private async send(code: string): Promise<void> {
-    if (this.isBusy || !this.dialog.open) return;
-    this.isBusy = true;
+  private async printWithCode(code: string): Promise<void> {
+    if (this.isSubmitting || !this.dialog.open) return;
+    this.isSubmitting = true;
     this.showProblem('');
     const problem = await this.print(code);
-    this.isBusy = false;
+    this.isSubmitting = false;
     if (problem) this.showProblem(describeProblem(problem));
     else this.dialog.close();
   }
@@ -101,7 +101,7 @@ export class PrintDialog {
  * Normalises a terminal code. A scanned code, which starts with `prefix`, is only trimmed. A typed code is
  * converted to upper case, and its spaces and hyphens are removed.
  */
-export function normaliseCode(text: string, prefix: string): string {
+export function normaliseTerminalCode(text: string, prefix: string): string {
   const trimmed = text.trim();
   if (prefix !== '' && trimmed.startsWith(prefix)) return trimmed;
   const symbols = [...trimmed.replace(/[\s-]/g, '').toUpperCase()];

@@ -1,9 +1,9 @@
 import { getLanguage, L } from '../i18n';
 import type { PrintConfiguration } from '../printing/jobs';
-import { request, type ApiResult } from '../ui/ask';
+import { request, type ApiResult } from '../ui/http';
 import { byId, setText } from '../ui/dom';
-import { isPrinterFromLink, loadPrinterSecret, rememberPrinter } from './device-storage';
-import type { Owner } from './print-api';
+import { isPrinterFromLink, loadPrinterSecret, savePrinterSecret } from './device-storage';
+import type { FileOwner } from './print-api';
 import { describeProblem, type Problem } from './problem-messages';
 import { createProblem, createProblemFromCode, toProblem } from './problems';
 
@@ -16,7 +16,7 @@ interface PrinterMail {
   readonly pending: string | null;
 }
 
-interface Printer {
+interface PersonalPrinter {
   readonly name: string;
   readonly surname: string;
   readonly address: string;
@@ -25,16 +25,16 @@ interface Printer {
 }
 
 /** What the personal printer panel needs from the print page. */
-export interface PrinterPage {
-  readonly limits: PrintConfiguration;
-  owner(): Owner | null;
-  onOwnerAccepted(owner: Owner): void;
+export interface PrintPageContext {
+  readonly configuration: PrintConfiguration;
+  getOwner(): FileOwner | null;
+  onOwnerAccepted(owner: FileOwner): void;
   promptForOwner(reason: 'not-a-member' | 'printer-who'): void;
   /** Adds a file that was received by IPP or email. */
-  add(pin: string, name: string): void;
+  addFile(pin: string, name: string): void;
 }
 
-const route = '/api/print/printers';
+const printersRoute = '/api/print/printers';
 const pollIntervalMs = 4_000;
 const maxFiles = 50;
 
@@ -42,14 +42,18 @@ const maxFiles = 50;
 export class PrinterPanel {
   private secret = loadPrinterSecret();
   private isFromLink = isPrinterFromLink();
-  private printer: Printer | null = null;
+  private printer: PersonalPrinter | null = null;
   private problem: Problem | null = null;
   private mailProblem: Problem | null = null;
-  private timer = 0;
+  private pollTimer = 0;
   private readonly addedJobIds = new Set<number>();
 
-  constructor(private readonly page: PrinterPage) {
-    const actions = { create: () => this.create(), notify: () => this.notify(), end: () => this.end() };
+  constructor(private readonly page: PrintPageContext) {
+    const actions = {
+      create: () => this.createPrinter(),
+      notify: () => this.openNotificationSettings(),
+      end: () => this.deletePrinter(),
+    };
     for (const [name, act] of Object.entries(actions))
       byId(`printer-${name}`).addEventListener('click', () => void act());
     this.setUpMailForm('mail-request', 'POST', 'mail/codes', 'address');
@@ -64,14 +68,14 @@ export class PrinterPanel {
     await this.importPrinterFromLink();
     const { secret } = this;
     if (secret === null || document.hidden) return this.show();
-    const result = await request<Printer>(`${route}/${secret}`);
+    const result = await request<PersonalPrinter>(`${printersRoute}/${secret}`);
     if (secret !== this.secret) return;
     if (result.kind === 'ok') this.applyPrinterState(result.value);
     else if (result.kind === 'refused' && result.status === 404)
       this.setPrinter(null, createProblem('printer-gone'));
     this.show();
-    window.clearTimeout(this.timer);
-    this.timer = window.setTimeout(() => void this.refresh(), pollIntervalMs);
+    window.clearTimeout(this.pollTimer);
+    this.pollTimer = window.setTimeout(() => void this.refresh(), pollIntervalMs);
   }
 
   show(): void {
@@ -80,7 +84,7 @@ export class PrinterPanel {
     byId('printer-new').hidden = this.secret !== null;
     byId('printer-known').hidden = printer === null;
     const newest = printer?.jobs[0];
-    const reason = newest?.problem ? createProblemFromCode(newest.problem, this.page.limits) : null;
+    const reason = newest?.problem ? createProblemFromCode(newest.problem, this.page.configuration) : null;
     setText(byId('printer-refused'), reason ? `${newest?.name} — ${describeProblem(reason)}` : '');
     if (!printer) return;
     const { address, mail } = printer;
@@ -95,8 +99,8 @@ export class PrinterPanel {
     );
     const code = byId<HTMLImageElement>('printer-code');
     code.alt = L('QR code for your personal printer');
-    if (!code.src.includes(this.secret ?? '')) code.src = `${route}/${this.secret}/qr.svg`;
-    byId<HTMLAnchorElement>('printer-ios').href = `${route}/${this.secret}/printer.mobileconfig`;
+    if (!code.src.includes(this.secret ?? '')) code.src = `${printersRoute}/${this.secret}/qr.svg`;
+    byId<HTMLAnchorElement>('printer-ios').href = `${printersRoute}/${this.secret}/printer.mobileconfig`;
     byId('printer-mail').hidden = mail === null;
     if (!mail) return;
     const { to, from, pending } = mail;
@@ -104,8 +108,8 @@ export class PrinterPanel {
     setText(byId('mail-address-label'), from ? L('Change email address') : L('Your email address'));
     setText(byId('mail-code-label'), L('Enter the code sent to {address}', { address: pending ?? '' }));
     setText(byId('mail-problem'), describeProblem(this.mailProblem));
-    // Hide the email forms for a printer opened from a link. A stranger may have created the link, and would
-    // receive the documents that the member sends by email.
+    // Hide the email forms if the printer was opened from a link. The link may lead to a stranger's printer,
+    // and the stranger would then receive the documents that the member sends by email.
     byId('mail-request').hidden = this.isFromLink;
     byId('mail-confirm').hidden = this.isFromLink || pending === null;
     const mailLink = byId<HTMLAnchorElement>('printer-write');
@@ -120,14 +124,14 @@ export class PrinterPanel {
   }
 
   /**
-   * Makes a form send its one field to the API when it is submitted. `path` is relative to the printer's URL.
+   * Sends a form's only field to the API when the form is submitted. `path` is relative to the printer's URL.
    */
   private setUpMailForm(id: string, method: string, path: string, field: 'address' | 'code'): void {
     const input = byId<HTMLInputElement>(`mail-${field}`);
     let isSending = false;
     const send = async () => {
       isSending = true;
-      const result = await request(`${route}/${this.secret}/${path}`, {
+      const result = await request(`${printersRoute}/${this.secret}/${path}`, {
         method,
         body: { [field]: input.value },
       });
@@ -144,10 +148,10 @@ export class PrinterPanel {
     });
   }
 
-  private applyPrinterState(printer: Printer): void {
+  private applyPrinterState(printer: PersonalPrinter): void {
     this.printer = printer;
     for (const { id, pin, name } of printer.jobs.slice(0, maxFiles).reverse()) {
-      if (pin !== null && !this.addedJobIds.has(id)) this.page.add(pin, name);
+      if (pin !== null && !this.addedJobIds.has(id)) this.page.addFile(pin, name);
       this.addedJobIds.add(id);
     }
   }
@@ -168,7 +172,7 @@ export class PrinterPanel {
       this.problem = createProblem('printer-kept');
       return;
     }
-    const result = await request<Printer>(`${route}/${linked}`);
+    const result = await request<PersonalPrinter>(`${printersRoute}/${linked}`);
     if (result.kind !== 'ok') this.problem = this.toProblem(result);
     else if (
       window.confirm(
@@ -183,16 +187,16 @@ export class PrinterPanel {
 
   private async hasPrinter(): Promise<boolean> {
     if (this.secret === null) return false;
-    const result = await request(`${route}/${this.secret}`);
+    const result = await request(`${printersRoute}/${this.secret}`);
     return result.kind !== 'refused' || result.status !== 404;
   }
 
-  private async create(): Promise<void> {
-    const owner = this.page.owner();
+  private async createPrinter(): Promise<void> {
+    const owner = this.page.getOwner();
     if (!owner) return this.page.promptForOwner('printer-who');
     const button = byId<HTMLButtonElement>('printer-create');
     button.disabled = true;
-    const result = await request<{ secret: string }>(route, {
+    const result = await request<{ secret: string }>(printersRoute, {
       body: { ...owner, language: getLanguage() },
     });
     button.disabled = false;
@@ -203,15 +207,17 @@ export class PrinterPanel {
   }
 
   /** Requests a token for this printer's push notifications and opens the notifications page with it. */
-  private async notify(): Promise<void> {
-    const result = await request<{ token: string }>(`${route}/${this.secret}/tokens`, { method: 'POST' });
+  private async openNotificationSettings(): Promise<void> {
+    const result = await request<{ token: string }>(`${printersRoute}/${this.secret}/tokens`, {
+      method: 'POST',
+    });
     if (result.kind === 'ok') location.assign(`/notifications#token=${result.value.token}`);
     this.problem = this.toProblem(result);
     this.show();
   }
 
   /** Deletes the personal printer after the user confirms. */
-  private async end(): Promise<void> {
+  private async deletePrinter(): Promise<void> {
     if (
       !window.confirm(
         L(
@@ -220,7 +226,7 @@ export class PrinterPanel {
       )
     )
       return;
-    const result = await request(`${route}/${this.secret}`, { method: 'DELETE' });
+    const result = await request(`${printersRoute}/${this.secret}`, { method: 'DELETE' });
     if (result.kind === 'ok') this.setPrinter(null);
     else this.problem = this.toProblem(result);
     this.show();
@@ -231,11 +237,11 @@ export class PrinterPanel {
     this.secret = secret;
     this.printer = null;
     this.mailProblem = null;
-    const isStored = rememberPrinter(secret, isFromLink);
+    const isStored = savePrinterSecret(secret, isFromLink);
     this.problem = isStored || secret === null ? reason : createProblem('printer-no-storage');
   }
 
   private toProblem(result: ApiResult<unknown>): Problem | null {
-    return toProblem('printer', result, this.page.limits);
+    return toProblem('printer', result, this.page.configuration);
   }
 }

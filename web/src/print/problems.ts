@@ -1,13 +1,13 @@
-import type { ApiResult, ErrorResponse } from '../ui/ask';
+import type { ApiResult, ErrorResponse } from '../ui/http';
 import { joinFormatNames } from './formats';
 import type { Problem, ProblemKey, ProblemValues } from './problem-messages';
 
 /**
  * What a request was trying to do. The same HTTP status gets a different error message for each operation.
  */
-export type Operation = 'register' | 'upload' | 'change' | 'print' | 'cancel' | 'remove' | 'printer';
+export type PrintOperation = 'register' | 'upload' | 'change' | 'print' | 'cancel' | 'remove' | 'printer';
 
-interface Limits {
+interface FileLimits {
   readonly maxSize: number;
   readonly maxSheets: number;
   readonly formats: readonly string[];
@@ -17,26 +17,24 @@ export const createProblem = (key: ProblemKey, values: ProblemValues = {}): Prob
 
 export const toMegabytes = (bytes: number): number => Math.floor(bytes / 1024 / 1024);
 
-export const getLimitValues = ({ maxSize, maxSheets, formats }: Limits): ProblemValues => ({
+export const getLimitMessageValues = ({ maxSize, maxSheets, formats }: FileLimits): ProblemValues => ({
   size: toMegabytes(maxSize),
   sheets: maxSheets,
   formats: joinFormatNames(formats),
 });
 
-/**
- * Returns the message that explains why the personal printer rejected a document, given the API's error code.
- */
-export const createProblemFromCode = (code: string, limits: Limits): Problem =>
-  createProblem(problemKeys[code] ?? 'not-converted', getLimitValues(limits));
+/** Returns the problem to display for a document that the personal printer rejected with this error code. */
+export const createProblemFromCode = (code: string, limits: FileLimits): Problem =>
+  createProblem(problemKeys[code] ?? 'not-converted', getLimitMessageValues(limits));
 
 /**
- * Returns the error message for a result, or null on success.
+ * Returns the problem to display for a failed request, or null if the request succeeded.
  * @param pages The file's page count, or 0 if it is unknown.
  */
 export function toProblem(
-  operation: Operation,
+  operation: PrintOperation,
   result: ApiResult<unknown>,
-  limits: Limits,
+  limits: FileLimits,
   pages = 0,
 ): Problem | null {
   if (result.kind === 'ok') return null;
@@ -44,7 +42,7 @@ export function toProblem(
   // Read the number of sheets left in the quota from the error message. The legacy API has no field for it.
   const sheetsLeft = /(\d+) are left/.exec(result.message)?.[1];
   return createProblem(getProblemKey(operation, result), {
-    ...getLimitValues(limits),
+    ...getLimitMessageValues(limits),
     status: result.status,
     pages,
     seconds: result.retryAfterSeconds ?? 60,
@@ -53,8 +51,8 @@ export function toProblem(
 }
 
 /**
- * Maps API errors to problem keys. An entry is looked up first by error code, then by operation and HTTP status, and
- * finally by HTTP status alone.
+ * Maps API errors to the keys of the messages in problem-messages.ts. An entry is looked up first by error
+ * code, then by operation and HTTP status, and finally by HTTP status alone.
  */
 const problemKeys: Readonly<Record<string, ProblemKey>> = {
   file_format: 'wrong-format',
@@ -89,8 +87,8 @@ const problemKeys: Readonly<Record<string, ProblemKey>> = {
   'print 503': 'terminal-full',
 };
 
-function getProblemKey(operation: Operation, { status, code, message }: ErrorResponse): ProblemKey {
-  // The legacy routes return no error code, so these errors can be distinguished only by their English message.
+function getProblemKey(operation: PrintOperation, { status, code, message }: ErrorResponse): ProblemKey {
+  // The legacy routes return no error code, so these errors are recognised by their English message.
   if (message.includes('too many files')) return 'too-much-kept';
   if (operation === 'upload' && message.includes('count of page')) return 'too-many-sheets';
   if (operation === 'upload' && message.includes('end is missing')) return 'truncated';

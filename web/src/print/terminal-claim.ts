@@ -1,7 +1,7 @@
-import { request, type ApiResult } from '../ui/ask';
+import { request, type ApiResult } from '../ui/http';
 
 /** A short-lived permission to send one job to the terminal whose QR code opened this page. */
-export interface Claim {
+export interface TerminalClaim {
   readonly claim: string;
   readonly terminal: string | null;
   /** The expiry time in Unix milliseconds (device clock). */
@@ -12,16 +12,19 @@ export interface Claim {
  * Returns the current claim, or null if there is none or it has expired. The claim is kept in
  * `history.state`, which survives a reload even if the browser blocks local storage.
  */
-export function getCurrentClaim(): Claim | null {
-  const claim = history.state as Claim | null;
+export function getCurrentClaim(): TerminalClaim | null {
+  const claim = history.state as TerminalClaim | null;
   return claim && claim.expiresAt > Date.now() ? claim : null;
 }
 
 /** Stores the claim and removes the QR token from the URL. */
-export const setClaim = (claim: Claim | null): void => history.replaceState(claim, '', location.pathname);
+export const setClaim = (claim: TerminalClaim | null): void =>
+  history.replaceState(claim, '', location.pathname);
 
 export async function claimTerminal(qrToken: string): Promise<ApiResult<unknown>> {
-  const result = await request<Claim & { expiresIn: number }>('/api/print/claims', { body: { qrToken } });
+  const result = await request<TerminalClaim & { expiresIn: number }>('/api/print/claims', {
+    body: { qrToken },
+  });
   if (result.kind === 'ok')
     setClaim({ ...result.value, expiresAt: Date.now() + result.value.expiresIn * 1_000 });
   // Remove the QR token from the URL only after a permanent rejection. After a transient failure, a reload

@@ -2,24 +2,27 @@
 export type JobState =
   'queued' | 'taken' | 'printing' | 'stopped' | 'done' | 'failed' | 'unknown' | 'cancelled';
 
-export interface Job {
+export interface PrintJob {
   readonly id: string;
   readonly terminal: string | null;
   readonly state: JobState;
+  /** The number of sheets printed so far, or null if the terminal has not reported it. */
   readonly sheet: number | null;
+  /** The total number of sheets, or null if the terminal has not reported it. */
   readonly of: number | null;
   readonly reason: string | null;
   readonly queuedAt: string;
 }
 
 /** Returns whether a job has not reached a final state. */
-export function isJobInProgress(job: Job | null): boolean {
+export function isJobInProgress(job: PrintJob | null): boolean {
   return job !== null && !['done', 'failed', 'unknown', 'cancelled'].includes(job.state);
 }
 
 export interface PrintConfiguration {
   /** The path prefix of the routes that are compatible with the older print-api service. */
   readonly prefix: string;
+  /** The maximum file size in bytes. */
   readonly maxSize: number;
   readonly maxSheets: number;
   readonly pinLength: number;

@@ -2,15 +2,15 @@ import {
   decodeBase64Url,
   closeNotifications,
   flushOutbox,
-  forgetDevice,
-  hasStorage,
-  usesKey,
-  saveDevice,
-  loadOwnDevice,
+  deleteDeviceRegistration,
+  isStorageAvailable,
+  usesVapidKey,
+  saveDeviceRegistration,
+  loadDeviceRegistration,
 } from '../shared/push';
-import { request, ApiError, requestOrThrow } from '../ui/ask';
+import { request, ApiError, requestOrThrow } from '../ui/http';
 
-export { ApiError as PushError } from '../ui/ask';
+export { ApiError as PushError } from '../ui/http';
 
 /** The options that a portal page passes to the push client. */
 export interface PushOptions {
@@ -30,20 +30,20 @@ export interface Subscribed {
   readonly id: string;
 }
 
-/** This browser's device ID if it is subscribed for a different user than the current one. Otherwise null. */
+/** If this browser is subscribed for another user than the current one, its device ID. Otherwise null. */
 let otherUsersDeviceId: string | null = null;
 
 /**
- * Returns the push state for the user whose token was last passed to `update`. `install` means that the site must
- * first be added to the home screen (iOS).
+ * Returns whether this browser receives notifications for the user whose token was last passed to `update`.
+ * `install` means that the site must first be added to the home screen (iOS).
  */
 export async function state(): Promise<PushState> {
   if (!('serviceWorker' in navigator) || !('Notification' in window) || !('PushManager' in window)) {
     return /iPhone|iPad/.test(navigator.userAgent) ? 'install' : 'unsupported';
   }
-  if (!(await hasStorage())) return 'unsupported';
+  if (!(await isStorageAvailable())) return 'unsupported';
   if (Notification.permission === 'denied') return 'denied';
-  const own = await loadOwnDevice();
+  const own = await loadDeviceRegistration();
   return Notification.permission === 'granted' && own && own.id !== otherUsersDeviceId ? 'on' : 'off';
 }
 
@@ -52,8 +52,8 @@ export async function subscribe(options: PushOptions): Promise<Subscribed> {
   if ((await Notification.requestPermission()) !== 'granted') {
     throw new ApiError('denied', 'Notification permission was denied.');
   }
-  if (!(await hasStorage())) throw new ApiError('unsupported', 'The browser blocks site data.');
-  const own = await loadOwnDevice();
+  if (!(await isStorageAvailable())) throw new ApiError('unsupported', 'The browser blocks site data.');
+  const own = await loadDeviceRegistration();
   if (own && (await fetchDeviceStatus(own.id, options)) !== 'listed') {
     // This browser has a subscription that is not registered for this user. End it first, so that messages
     // meant for the previous user do not arrive.
@@ -65,7 +65,7 @@ export async function subscribe(options: PushOptions): Promise<Subscribed> {
 /** Renews this user's subscription, or returns undefined if there is none. Call it on every page load. */
 export async function update(options: PushOptions): Promise<Subscribed | undefined> {
   otherUsersDeviceId = null;
-  const own = await loadOwnDevice();
+  const own = await loadDeviceRegistration();
   if (!own || (await state()) !== 'on') return undefined;
   if (parseUserId(own.token) !== parseUserId(options.token)) {
     otherUsersDeviceId = own.id;
@@ -76,7 +76,7 @@ export async function update(options: PushOptions): Promise<Subscribed | undefin
   if (status === 'listed') return registerSubscription(options);
   // The API no longer lists this device. Subscribe again if the subscription expired. Otherwise the user
   // removed this device on purpose, so unsubscribe.
-  const subscription = await (await getWorker(options)).pushManager.getSubscription();
+  const subscription = await (await getWorkerRegistration(options)).pushManager.getSubscription();
   if (!subscription || status === 'expired') {
     await subscription?.unsubscribe();
     return registerSubscription(options);
@@ -87,8 +87,8 @@ export async function update(options: PushOptions): Promise<Subscribed | undefin
 
 /** Unsubscribes this browser. Does nothing if the subscription belongs to a different user. */
 export async function unsubscribe(options: Partial<PushOptions> = {}): Promise<void> {
-  if (!(await hasStorage())) return;
-  const own = await loadOwnDevice();
+  if (!(await isStorageAvailable())) return;
+  const own = await loadDeviceRegistration();
   const belongsToOtherUser =
     own && options.token
       ? parseUserId(own.token) !== parseUserId(options.token)
@@ -98,20 +98,24 @@ export async function unsubscribe(options: Partial<PushOptions> = {}): Promise<v
 
 const getBaseUrl = (options: PushOptions): string => (options.base ?? location.origin).replace(/\/$/, '');
 
-const getWorker = async (options: Partial<PushOptions>) => options.worker ?? navigator.serviceWorker.ready;
+const getWorkerRegistration = async (options: Partial<PushOptions>) =>
+  options.worker ?? navigator.serviceWorker.ready;
 
-/** Returns the user ID, which is the third line of a token's claims. See UserTokens in api/Notifications. */
+/**
+ * Returns the user ID from a user token. It is the third line of the decoded payload (see UserTokens in
+ * api/Notifications).
+ */
 const parseUserId = (token: string): string | undefined =>
   new TextDecoder().decode(decodeBase64Url(token.slice('usr_'.length, token.indexOf('.')))).split('\n')[2];
 
 async function registerSubscription(options: PushOptions): Promise<Subscribed> {
   const base = getBaseUrl(options);
-  const worker = await getWorker(options);
+  const worker = await getWorkerRegistration(options);
   const { publicKey } = await requestOrThrow<{ publicKey: string }>(`${base}/push/public-key`, {
     token: options.token,
   });
   let subscription = await worker.pushManager.getSubscription();
-  if (subscription && !usesKey(subscription, publicKey)) {
+  if (subscription && !usesVapidKey(subscription, publicKey)) {
     await subscription.unsubscribe();
     subscription = null;
   }
@@ -119,7 +123,7 @@ async function registerSubscription(options: PushOptions): Promise<Subscribed> {
     userVisibleOnly: true,
     applicationServerKey: decodeBase64Url(publicKey),
   });
-  const replaces = (await loadOwnDevice())?.id ?? null;
+  const replaces = (await loadDeviceRegistration())?.id ?? null;
   const { device, token } = await requestOrThrow<{ device: Subscribed; token: string }>(
     `${base}/push/subscriptions`,
     {
@@ -127,13 +131,13 @@ async function registerSubscription(options: PushOptions): Promise<Subscribed> {
       body: { ...subscription.toJSON(), replaces },
     },
   );
-  await saveDevice({ base, id: device.id, token, key: publicKey });
+  await saveDeviceRegistration({ base, id: device.id, token, key: publicKey });
   return device;
 }
 
 /**
- * Returns `listed` if the device is registered for this user, `expired` if the push service ended its subscription,
- * and otherwise `unknown`.
+ * Returns `listed` if the device is registered for this user, `expired` if the push service ended its
+ * subscription, and otherwise `unknown`.
  */
 async function fetchDeviceStatus(
   id: string,
@@ -148,10 +152,10 @@ async function fetchDeviceStatus(
 }
 
 async function endSubscription(options: Partial<PushOptions>): Promise<void> {
-  const worker = await getWorker(options);
+  const worker = await getWorkerRegistration(options);
   await (await worker.pushManager.getSubscription())?.unsubscribe();
   await closeNotifications(worker);
-  const own = await loadOwnDevice();
+  const own = await loadDeviceRegistration();
   // Tell the API, but ignore a failure. The API also finds out from the push service when it next sends a
   // message.
   if (own)
@@ -159,5 +163,5 @@ async function endSubscription(options: Partial<PushOptions>): Promise<void> {
       method: 'DELETE',
       token: own.token,
     });
-  await forgetDevice();
+  await deleteDeviceRegistration();
 }

@@ -1,5 +1,5 @@
 import { Camera, CameraError } from '../camera/camera';
-import { createDecoder, type Decoder } from '../camera/decoder';
+import { createQrDecoder, type QrDecoder } from '../camera/decoder';
 import { ScanLoop } from '../camera/scan-loop';
 import { L } from '../i18n';
 import { byId, setText, setIcon } from '../ui/dom';
@@ -15,10 +15,10 @@ export class CameraView {
   private readonly video = byId<HTMLVideoElement>('video');
   private readonly message = byId('camera-message');
   private readonly hint = byId('stage-hint');
-  private readonly torch = byId<HTMLButtonElement>('torch');
+  private readonly torchButton = byId<HTMLButtonElement>('torch');
   private readonly camera = new Camera(this.video, () => this.stop());
-  private decoder: Promise<Decoder> | null = null;
-  private loop: ScanLoop | null = null;
+  private decoder: Promise<QrDecoder> | null = null;
+  private scanLoop: ScanLoop | null = null;
   private isStarting = false;
   /** Why the camera last failed to start, or null. It is kept so that the message can be translated again. */
   private startError: unknown = null;
@@ -39,7 +39,7 @@ export class CameraView {
       toggleSound();
       this.render();
     });
-    this.torch.addEventListener('click', () => void this.toggleTorch());
+    this.torchButton.addEventListener('click', () => void this.toggleTorch());
   }
 
   /** Starts the camera automatically if permission was already granted. */
@@ -56,12 +56,12 @@ export class CameraView {
     await this.startScanning(() => this.camera.start());
   }
 
-  async startUnlessOn(): Promise<void> {
+  async startIfOff(): Promise<void> {
     if (!this.camera.isOn) await this.start();
   }
 
   stop(): void {
-    this.loop?.stop();
+    this.scanLoop?.stop();
     this.camera.stop();
     void this.wakeLock?.release();
     this.wakeLock = null;
@@ -70,13 +70,13 @@ export class CameraView {
 
   /** Pauses decoding while the page or the camera tab is hidden. */
   pause(): void {
-    this.loop?.stop();
+    this.scanLoop?.stop();
   }
 
   resume(): void {
     if (!this.camera.isOn) return;
-    this.loop?.start();
-    void this.keepAwake();
+    this.scanLoop?.start();
+    void this.keepScreenOn();
   }
 
   setBusy(busy: boolean): void {
@@ -93,8 +93,8 @@ export class CameraView {
     byId('stage-tools').hidden = !this.camera.isOn;
     this.showHint();
     this.showMessage();
-    const isLit = this.torch.getAttribute('aria-pressed') === 'true';
-    setLabel(this.torch, isLit ? L('Turn off torch') : L('Turn on torch'));
+    const isLit = this.torchButton.getAttribute('aria-pressed') === 'true';
+    setLabel(this.torchButton, isLit ? L('Turn off torch') : L('Turn on torch'));
     const soundOn = isSoundOn();
     setLabel(byId('sound'), soundOn ? L('Turn off sound') : L('Turn on sound'));
     byId('sound').setAttribute('aria-pressed', String(soundOn));
@@ -113,22 +113,23 @@ export class CameraView {
   private async startScanning(start: () => Promise<void>): Promise<void> {
     if (this.isStarting) return;
     this.isStarting = true;
-    this.loop?.stop();
+    this.scanLoop?.stop();
     this.startError = null;
     this.showMessage();
     this.root.dataset.camera = 'starting';
     try {
-      const decoder = (this.decoder ??= createDecoder());
-      // Suppress the unhandled rejection while the camera starts. A failure is handled by `await decoder` below.
+      const decoder = (this.decoder ??= createQrDecoder());
+      // Prevent an "unhandled rejection" error if the decoder fails while the camera is starting. The failure
+      // is handled at `await decoder` below.
       decoder.catch(() => {});
       await start();
-      this.loop ??= new ScanLoop(this.video, await decoder, this.onCode);
+      this.scanLoop ??= new ScanLoop(this.video, await decoder, this.onCode);
       setText(this.message, '');
-      this.loop.start();
-      this.torch.hidden = !this.camera.hasTorch;
-      this.torch.setAttribute('aria-pressed', 'false');
+      this.scanLoop.start();
+      this.torchButton.hidden = !this.camera.hasTorch;
+      this.torchButton.setAttribute('aria-pressed', 'false');
       byId('switch').hidden = !(await this.camera.canSwitch());
-      void this.keepAwake();
+      void this.keepScreenOn();
     } catch (error) {
       this.decoder = null;
       this.camera.stop();
@@ -155,19 +156,19 @@ export class CameraView {
   }
 
   private async toggleTorch(): Promise<void> {
-    const lit = this.torch.getAttribute('aria-pressed') !== 'true';
+    const lit = this.torchButton.getAttribute('aria-pressed') !== 'true';
     try {
       await this.camera.setTorch(lit);
-      this.torch.setAttribute('aria-pressed', String(lit));
+      this.torchButton.setAttribute('aria-pressed', String(lit));
     } catch {
       // The camera advertised a torch that does not work.
-      this.torch.hidden = true;
+      this.torchButton.hidden = true;
     }
     this.render();
   }
 
   /** Keeps the screen on while the camera is running. */
-  private async keepAwake(): Promise<void> {
+  private async keepScreenOn(): Promise<void> {
     try {
       this.wakeLock = (await navigator.wakeLock?.request('screen')) ?? null;
     } catch {

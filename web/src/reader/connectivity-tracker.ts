@@ -1,5 +1,6 @@
 import type { SyncResult } from '../shared/sync';
 
+/** Whether the API is reachable. `slow` means that the last request got no usable response. */
 export type Connectivity = 'online' | 'offline' | 'slow';
 
 const timeoutsBeforeSkippingApi = 2;
@@ -8,45 +9,48 @@ const skipAfterTimeoutsMs = 15_000;
 /** After a network error, scans are decided locally for this long, or until a sync succeeds. */
 const skipAfterNetworkErrorMs = 10_000;
 
-/** Tracks API connectivity as a circuit breaker, so that scans do not wait for repeated timeouts. */
+/**
+ * Tracks whether the API is reachable. It acts as a circuit breaker: after failures, scans skip the API
+ * instead of each waiting for a timeout.
+ */
 export class ConnectivityTracker {
-  private timeouts = 0;
-  private downUntil = 0;
-  private current: Connectivity = 'online';
+  private timeoutCount = 0;
+  private skipApiUntil = 0;
+  private lastStatus: Connectivity = 'online';
 
-  constructor(private readonly onChange: (link: Connectivity) => void) {}
+  constructor(private readonly onChange: (status: Connectivity) => void) {}
 
   get status(): Connectivity {
-    return navigator.onLine ? this.current : 'offline';
+    return navigator.onLine ? this.lastStatus : 'offline';
   }
 
   /** Whether to decide scans locally without calling the API. Background syncs continue to try the API. */
   get isKnownToBeDown(): boolean {
-    return !navigator.onLine || performance.now() < this.downUntil;
+    return !navigator.onLine || performance.now() < this.skipApiUntil;
   }
 
   /** Records the result of a request. */
-  record(result: SyncResult['kind'] | 'ok'): void {
+  recordResult(result: SyncResult['kind'] | 'ok'): void {
     if (result === 'busy') return;
     if (result === 'offline') {
-      this.downUntil = Math.max(this.downUntil, performance.now() + skipAfterNetworkErrorMs);
-      this.current = 'offline';
+      this.skipApiUntil = Math.max(this.skipApiUntil, performance.now() + skipAfterNetworkErrorMs);
+      this.lastStatus = 'offline';
     } else if (result === 'unknown') {
-      this.timeouts++;
-      if (this.timeouts >= timeoutsBeforeSkippingApi)
-        this.downUntil = performance.now() + skipAfterTimeoutsMs;
-      this.current = 'slow';
+      this.timeoutCount++;
+      if (this.timeoutCount >= timeoutsBeforeSkippingApi)
+        this.skipApiUntil = performance.now() + skipAfterTimeoutsMs;
+      this.lastStatus = 'slow';
     } else {
-      this.timeouts = 0;
-      this.downUntil = 0;
-      this.current = 'online';
+      this.timeoutCount = 0;
+      this.skipApiUntil = 0;
+      this.lastStatus = 'online';
     }
     this.onChange(this.status);
   }
 
   /** Handles the browser's online and offline events. */
   handleNetworkChange(): void {
-    if (navigator.onLine) this.downUntil = 0;
+    if (navigator.onLine) this.skipApiUntil = 0;
     this.onChange(this.status);
   }
 }

@@ -2,36 +2,37 @@ import { getLanguage, L, N } from '../i18n';
 import type { Door } from '../peers/doors';
 import { byId, create, setText } from '../ui/dom';
 import type { CameraView } from './camera-view';
-import { Pairing } from './pairing';
-import { Peers } from './peers';
-import type { Session } from './session';
+import { PairingPanel } from './pairing-panel';
+import { PeerManager } from './peer-manager';
+import type { ReaderSession } from './reader-session';
 import { formatAgo } from './time-format';
 
 /** The number of doors on the main screen. The dialog lists all of them. */
 const maxVisibleDoors = 3;
+/** A door counts as active if this phone has had news of it within this time. */
 const activeWithinSeconds = 600;
 
 /** Shows the connection to each other door and how recent its data is, in a summary and a details dialog. */
 export class DoorsView {
-  readonly peers: Peers;
-  readonly pairing: Pairing;
+  readonly peers: PeerManager;
+  readonly pairing: PairingPanel;
   private readonly dialog = byId<HTMLDialogElement>('doors-dialog');
   private doors: readonly Door[] = [];
-  private lastSync: number | null = null;
+  private lastSyncAt: number | null = null;
   private lastRenderedJson = '';
 
   constructor(
-    private readonly session: Session,
+    private readonly session: ReaderSession,
     cameraView: CameraView,
     onChange: () => void,
     showCamera: () => void,
   ) {
-    this.peers = new Peers(session, onChange);
+    this.peers = new PeerManager(session, onChange);
     session.doors = this;
-    this.pairing = new Pairing(this.peers, cameraView, showCamera);
+    this.pairing = new PairingPanel(this.peers, cameraView, showCamera);
     byId('doors-list').addEventListener('click', () => {
       this.dialog.showModal();
-      this.render(this.lastSync);
+      this.render(this.lastSyncAt);
     });
     byId('doors-close').addEventListener('click', () => this.dialog.close());
     for (const id of ['doors-connect', 'doors-add']) {
@@ -44,46 +45,46 @@ export class DoorsView {
 
   /** The names of the directly linked doors. */
   get linkedDoorNames(): string[] {
-    return this.doors.filter(({ way }) => way === 'linked').map(({ name }) => name);
+    return this.doors.filter(({ route }) => route === 'linked').map(({ name }) => name);
   }
 
   /**
    * Whether this phone receives the scans of every recently active door, directly or through other phones.
    */
   get areAllReachable(): boolean {
-    const doors = this.peers.getDoors(this.lastSync);
-    const isMissing = ({ way, knownAt }: Door) =>
-      way !== 'linked' && way !== 'relayed' && knownAt > this.session.now - activeWithinSeconds;
-    return doors.some(({ way }) => way === 'linked') && !doors.some(isMissing);
+    const doors = this.peers.getDoors(this.lastSyncAt);
+    const isMissing = ({ route, upToDateAt }: Door) =>
+      route !== 'linked' && route !== 'relayed' && upToDateAt > this.session.now - activeWithinSeconds;
+    return doors.some(({ route }) => route === 'linked') && !doors.some(isMissing);
   }
 
   /**
    * The time up to which this phone has the scans of all other doors. Null if no door is linked to this
    * phone.
    */
-  get knownAt(): number | null {
-    if (!this.doors.some(({ way }) => way !== 'server' && way !== 'silent')) return null;
-    return Math.min(...this.doors.map((door) => door.knownAt));
+  get allDoorsUpToDateAt(): number | null {
+    if (!this.doors.some(({ route }) => route !== 'server' && route !== 'silent')) return null;
+    return Math.min(...this.doors.map((door) => door.upToDateAt));
   }
 
-  share(): void {
-    this.peers.share();
+  shareNewScans(): void {
+    this.peers.shareNewScans();
   }
 
   render(lastSync: number | null): void {
-    this.lastSync = lastSync;
+    this.lastSyncAt = lastSync;
     const doors = this.peers.getDoors(lastSync);
     this.doors = doors;
-    const { canLink } = this.peers;
+    const { supportsLinks } = this.peers;
     const isOffline = this.session.connectivity.status !== 'online';
-    const hasUnreachableDoor = doors.some(({ way }) => way === 'broken' || way === 'silent');
-    const isIsolated = canLink && isOffline && doors.every(({ way }) => way === 'silent');
+    const hasUnreachableDoor = doors.some(({ route }) => route === 'broken' || route === 'silent');
+    const isIsolated = supportsLinks && isOffline && doors.every(({ route }) => route === 'silent');
     const root = byId('doors');
     root.hidden = !this.session.reader.tally || (doors.length === 0 && !isIsolated);
     root.dataset.linked = String(this.linkedDoorNames.length > 0);
     root.dataset.trouble = String(isOffline && hasUnreachableDoor);
-    byId('doors-connect').hidden = !isIsolated && !(canLink && isOffline && hasUnreachableDoor);
-    byId('doors-add').hidden = !canLink;
+    byId('doors-connect').hidden = !isIsolated && !(supportsLinks && isOffline && hasUnreachableDoor);
+    byId('doors-add').hidden = !supportsLinks;
     byId('doors-advice').hidden = !isIsolated;
     const advice =
       doors.length > 0
@@ -92,13 +93,13 @@ export class DoorsView {
     setText(byId('doors-advice'), advice);
     const lines = doors
       .slice(0, maxVisibleDoors)
-      .map((door) => ({ way: door.way, text: this.summariseDoor(door) }));
+      .map((door) => ({ route: door.route, text: this.summariseDoor(door) }));
     const hiddenCount = doors.length - lines.length;
     const json = JSON.stringify([lines, hiddenCount, getLanguage()]);
     if (json !== this.lastRenderedJson) {
       this.lastRenderedJson = json;
       byId('doors-lines').replaceChildren(
-        ...lines.map(({ way, text }) => setWayAttribute(create('span', 'door', text), way)),
+        ...lines.map(({ route, text }) => setRouteAttribute(create('span', 'door', text), route)),
         ...(hiddenCount > 0
           ? [create('span', '', N('{count} more door', '{count} more doors', hiddenCount))]
           : []),
@@ -111,7 +112,7 @@ export class DoorsView {
   private renderDialog(): void {
     const rows = this.doors.flatMap((door) => [
       create('dt', '', door.name),
-      setWayAttribute(create('dd', 'door', this.describeDoor(door)), door.way),
+      setRouteAttribute(create('dd', 'door', this.describeDoor(door)), door.route),
     ]);
     byId('doors-rows').replaceChildren(...rows);
     const explanation =
@@ -124,9 +125,9 @@ export class DoorsView {
   }
 
   /** Returns the door's line on the main screen. */
-  private summariseDoor({ way, name, knownAt }: Door): string {
-    const ago = formatAgo(Math.max(0, this.session.now - knownAt));
-    switch (way) {
+  private summariseDoor({ route, name, upToDateAt }: Door): string {
+    const ago = formatAgo(Math.max(0, this.session.now - upToDateAt));
+    switch (route) {
       case 'linked':
         return L('Connected to {name}', { name });
       case 'broken':
@@ -141,9 +142,9 @@ export class DoorsView {
   }
 
   /** Returns the door's explanation in the details dialog. */
-  private describeDoor({ way, knownAt }: Door): string {
-    const ago = formatAgo(Math.max(0, this.session.now - knownAt));
-    switch (way) {
+  private describeDoor({ route, upToDateAt }: Door): string {
+    const ago = formatAgo(Math.max(0, this.session.now - upToDateAt));
+    switch (route) {
       case 'linked':
         return L('Connected directly. Scans arrive instantly, even without internet.');
       case 'broken':
@@ -158,7 +159,7 @@ export class DoorsView {
   }
 }
 
-function setWayAttribute(element: HTMLElement, way: Door['way']): HTMLElement {
-  element.dataset.way = way;
+function setRouteAttribute(element: HTMLElement, route: Door['route']): HTMLElement {
+  element.dataset.way = route;
   return element;
 }

@@ -1,5 +1,5 @@
 import { L } from '../i18n';
-import type { ProblemReason } from './scan-evaluator';
+import type { RejectionReason } from './scan-evaluator';
 import { formatTime } from './time-format';
 
 /** Returns the message for an API error code. A code without its own message is shown as it is. */
@@ -22,7 +22,7 @@ export function describeApiError(code: string): string {
  * Returns why a ticket was refused.
  * @param time The end of validity for `expired`, or the start of validity for `early`, in Unix seconds.
  */
-export function describeScanProblem(reason: ProblemReason, time: number | null): string {
+export function describeScanProblem(reason: RejectionReason, time: number | null): string {
   switch (reason) {
     case 'malformed':
       return L('This code is not a ticket.');

@@ -2,7 +2,7 @@ import type { ScanResult } from './scan-evaluator';
 import { localData } from '../ui/site-data';
 
 const storageKey = 'actors.sound';
-let audio: AudioContext | null = null;
+let audioContext: AudioContext | null = null;
 
 const createNote =
   (wave: OscillatorType, frequency: number, start: number, seconds: number) =>
@@ -21,15 +21,15 @@ const createNote =
     oscillator.stop(from + seconds + 0.02);
   };
 
-const acceptedSignal = {
+const acceptedFeedback = {
   vibration: [60],
   notes: [createNote('sine', 880, 0, 0.12), createNote('sine', 1320, 0.12, 0.2)],
 };
 
 /** The sound and vibration of each result, distinct enough to recognise without looking at the screen. */
-const signals = {
-  valid: acceptedSignal,
-  first: acceptedSignal,
+const feedbackByTone = {
+  valid: acceptedFeedback,
+  first: acceptedFeedback,
   left: { vibration: [60], notes: [createNote('sine', 1320, 0, 0.12), createNote('sine', 880, 0.12, 0.2)] },
   seen: {
     vibration: [120, 100, 120],
@@ -56,13 +56,13 @@ export function toggleSound(): void {
 /** Enables audio. Call it from a user gesture, which browsers require before playing sound. */
 export function unlockSound(): void {
   if (!isSoundOn() || !('AudioContext' in self)) return;
-  audio ??= new AudioContext();
-  if (audio.state === 'suspended') void audio.resume();
+  audioContext ??= new AudioContext();
+  if (audioContext.state === 'suspended') void audioContext.resume();
 }
 
 export function playFeedback(tone: ScanResult['tone']): void {
-  const { vibration, notes } = signals[tone];
+  const { vibration, notes } = feedbackByTone[tone];
   navigator.vibrate?.(vibration);
-  if (!isSoundOn() || audio?.state !== 'running') return;
-  for (const play of notes) play(audio);
+  if (!isSoundOn() || audioContext?.state !== 'running') return;
+  for (const play of notes) play(audioContext);
 }

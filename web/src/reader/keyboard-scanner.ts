@@ -2,31 +2,32 @@ import { looksLikeCertificate, parseCertificateText } from '../shared/certificat
 
 type Keystroke = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'altKey' | 'timeStamp'>;
 
-interface Character {
+interface TypedCharacter {
   /** The character that the key produces in the device's keyboard layout. */
   readonly typed: string;
   /** The character that the key produces on a US keyboard, which is the layout that most scanners assume. */
-  readonly asUs: string;
+  readonly usLayout: string;
   readonly time: number;
   /** The value of the focused field before this character was typed. */
-  readonly fieldBefore: string;
+  readonly previousFieldValue: string;
 }
 
 /** A code typed by a barcode scanner that acts as a keyboard. */
 export interface KeyboardScan {
   readonly text: string;
   /** The value of the focused field before the scanner typed into it. */
-  readonly fieldBefore: string;
+  readonly previousFieldValue: string;
 }
 
 /**
  * The longest pause allowed between two characters of one code. Wireless scanners and busy phones can stall.
  */
 const maxPauseMs = 5_000;
+/** Keystrokes that are at most this far apart are assumed to come from a scanner, not a person. */
 const maxFastTypingGapMs = 50;
 const minFastTypedLength = 6;
 const minCertificateLength = 20;
-const maxLength = 8_192;
+const maxScanLength = 8_192;
 const carriageReturn = 13;
 
 /**
@@ -34,27 +35,30 @@ const carriageReturn = 13;
  * prefix, and other codes by the typing speed.
  */
 export class KeyboardScanDetector {
-  private characters: Character[] = [];
+  private characters: TypedCharacter[] = [];
   private altCode = 0;
 
   /** Processes a keystroke. Returns the scan when Enter or Tab completes one, otherwise null. */
-  press({ key, code, shiftKey, altKey, timeStamp: time }: Keystroke, fieldBefore = ''): KeyboardScan | null {
+  handleKey(
+    { key, code, shiftKey, altKey, timeStamp: time }: Keystroke,
+    previousFieldValue = '',
+  ): KeyboardScan | null {
     const pauseMs = time - (this.characters.at(-1)?.time ?? time);
-    if (pauseMs > maxPauseMs || this.characters.length >= maxLength) this.characters = [];
-    let asUs = getUsLayoutCharacter(code, shiftKey);
+    if (pauseMs > maxPauseMs || this.characters.length >= maxScanLength) this.characters = [];
+    let usLayout = getUsLayoutCharacter(code, shiftKey);
     if (altKey && /^Numpad\d$/.test(code)) {
       // Some scanners type a character as Alt plus its decimal code, such as Alt+6, Alt+5 for "A". The
-      // smallest code in use is 13 (Enter), so a smaller value needs another digit.
-      this.altCode = this.altCode * 10 + Number(asUs);
+      // smallest code in use is 13 (Enter), so wait for another digit while the value is below that.
+      this.altCode = this.altCode * 10 + Number(usLayout);
       if (this.altCode < carriageReturn) return null;
-      key = asUs = String.fromCharCode(this.altCode);
+      key = usLayout = String.fromCharCode(this.altCode);
     }
     this.altCode = 0;
-    if (['Enter', 'Tab', '\r'].includes(key) || code === 'Enter') return this.finish(time);
+    if (['Enter', 'Tab', '\r'].includes(key) || code === 'Enter') return this.finishScan(time);
     // If `key` is a name such as "Dead" instead of a character, use the US keyboard's character. Certificates
     // are in upper case, so convert letters in case Caps Lock has inverted them.
-    const typed = key.length === 1 ? key.toUpperCase().charAt(0) : asUs;
-    if (typed) this.characters.push({ typed, asUs: asUs ?? typed, time, fieldBefore });
+    const typed = key.length === 1 ? key.toUpperCase().charAt(0) : usLayout;
+    if (typed) this.characters.push({ typed, usLayout: usLayout ?? typed, time, previousFieldValue });
     return null;
   }
 
@@ -63,7 +67,7 @@ export class KeyboardScanDetector {
     return this.findCertificateCandidates().length > 0;
   }
 
-  private finish(time: number): KeyboardScan | null {
+  private finishScan(time: number): KeyboardScan | null {
     const candidates = this.findCertificateCandidates().filter(
       ({ text }) => text.length >= minCertificateLength,
     );
@@ -74,14 +78,14 @@ export class KeyboardScanDetector {
   }
 
   /**
-   * Returns the possible certificates in the typed characters: the text from each `AC1:` to the end, in both
-   * keyboard layouts. Earlier characters, such as the remains of an interrupted scan, are dropped.
+   * Returns each part of the typed text that could be a certificate: from an `AC1:` prefix to the end. Both
+   * keyboard layouts are tried. Characters before the prefix, such as an interrupted scan, are dropped.
    */
   private findCertificateCandidates(): KeyboardScan[] {
-    return (['typed', 'asUs'] as const).flatMap((layout) => {
+    return (['typed', 'usLayout'] as const).flatMap((layout) => {
       const all = this.characters.map((character) => character[layout]).join('');
       return this.characters
-        .map(({ fieldBefore }, start) => ({ text: all.slice(start), fieldBefore }))
+        .map(({ previousFieldValue }, start) => ({ text: all.slice(start), previousFieldValue }))
         .filter(({ text }) => looksLikeCertificate(text));
     });
   }
@@ -92,7 +96,10 @@ export class KeyboardScanDetector {
     const pause = all.findLastIndex(({ time }, i) => (all[i + 1]?.time ?? end) - time > maxFastTypingGapMs);
     const burst = all.slice(pause + 1);
     if (burst.length < minFastTypedLength) return null;
-    return { text: burst.map(({ typed }) => typed).join(''), fieldBefore: burst[0]!.fieldBefore };
+    return {
+      text: burst.map(({ typed }) => typed).join(''),
+      previousFieldValue: burst[0]!.previousFieldValue,
+    };
   }
 }
 
@@ -108,7 +115,7 @@ export function listenToKeyboardScanner(onScan: (text: string) => void): void {
       // Ignore shortcuts and repeats. Ctrl+Alt is let through, because that is how Windows reports AltGr.
       if (event.metaKey || (event.ctrlKey && !event.altKey) || event.repeat) return;
       const field = event.target instanceof HTMLInputElement ? event.target : null;
-      const scan = detector.press(event, field?.value);
+      const scan = detector.handleKey(event, field?.value);
       if (!scan) {
         // While a scanner is typing, block the keys that trigger browser actions. Space presses the focused
         // button, and a slash or apostrophe opens Firefox's quick find. In the language switch, letters
@@ -122,7 +129,7 @@ export function listenToKeyboardScanner(onScan: (text: string) => void): void {
       }
       event.preventDefault();
       event.stopPropagation();
-      if (field) field.value = scan.fieldBefore;
+      if (field) field.value = scan.previousFieldValue;
       onScan(scan.text);
     },
     { capture: true },
@@ -131,7 +138,7 @@ export function listenToKeyboardScanner(onScan: (text: string) => void): void {
 
 const shiftedDigits = ')!@#$%^&*(';
 
-const otherKeys: Readonly<Record<string, readonly [string, string]>> = {
+const usSymbolKeys: Readonly<Record<string, readonly [string, string]>> = {
   Minus: ['-', '_'],
   Equal: ['=', '+'],
   Period: ['.', '>'],
@@ -152,5 +159,5 @@ function getUsLayoutCharacter(code: string, shift: boolean): string | null {
   if (letter) return letter;
   const digit = /^(?:Digit|Numpad)([0-9])$/.exec(code)?.[1];
   if (digit) return shift && code.startsWith('Digit') ? shiftedDigits.charAt(Number(digit)) : digit;
-  return otherKeys[code]?.[shift ? 1 : 0] ?? null;
+  return usSymbolKeys[code]?.[shift ? 1 : 0] ?? null;
 }

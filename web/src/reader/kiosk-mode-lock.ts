@@ -5,7 +5,7 @@ const pbkdf2Iterations = 200_000;
 const attemptsBeforeBackoff = 5;
 const firstWaitMs = 30_000;
 const maxWaitMs = 900_000;
-export const minCodeLength = 4;
+export const minUnlockCodeLength = 4;
 
 interface StoredLock {
   readonly salt: string;
@@ -27,9 +27,9 @@ export class KioskModeLock {
 
   /** Turns kiosk mode on, with `code` as the unlock code. Returns false if the code is too short. */
   async lock(code: string): Promise<boolean> {
-    if (code.length < minCodeLength) return false;
+    if (code.length < minUnlockCodeLength) return false;
     const salt = toHex(crypto.getRandomValues(new Uint8Array(16)));
-    this.store({ salt, hash: await hashUnlockCode(code, salt), tries: 0, waitUntil: 0 });
+    this.saveLock({ salt, hash: await hashUnlockCode(code, salt), tries: 0, waitUntil: 0 });
     return true;
   }
 
@@ -38,8 +38,8 @@ export class KioskModeLock {
     if (stored === null) return 'unlocked';
     const lock = JSON.parse(stored) as StoredLock;
     const remainingMs = lock.waitUntil - Date.now();
-    // Enforce the wait after wrong codes. Skip it if it exceeds the maximum, which means that the clock was
-    // set back.
+    // Enforce the wait after wrong codes. A remaining time above the maximum means that the clock was set
+    // back, so ignore the wait in that case.
     if (remainingMs > 0 && remainingMs <= maxWaitMs) return { waitSeconds: Math.ceil(remainingMs / 1000) };
     if ((await hashUnlockCode(code, lock.salt)) === lock.hash) {
       localData.removeItem(kioskStorageKey);
@@ -50,11 +50,11 @@ export class KioskModeLock {
       tries < attemptsBeforeBackoff
         ? 0
         : Math.min(maxWaitMs, firstWaitMs * 2 ** Math.min(10, tries - attemptsBeforeBackoff));
-    this.store({ ...lock, tries, waitUntil: waitMs > 0 ? Date.now() + waitMs : 0 });
+    this.saveLock({ ...lock, tries, waitUntil: waitMs > 0 ? Date.now() + waitMs : 0 });
     return waitMs > 0 ? { waitSeconds: Math.ceil(waitMs / 1000) } : 'wrong';
   }
 
-  private store(lock: StoredLock): void {
+  private saveLock(lock: StoredLock): void {
     localData.setItem(kioskStorageKey, JSON.stringify(lock));
   }
 }

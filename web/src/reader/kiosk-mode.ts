@@ -1,6 +1,6 @@
 import { L, N } from '../i18n';
 import { byId, setText } from '../ui/dom';
-import { KioskModeLock, kioskStorageKey, minCodeLength } from './kiosk-mode-lock';
+import { KioskModeLock, kioskStorageKey, minUnlockCodeLength } from './kiosk-mode-lock';
 
 /** Locks the page for unattended use and unlocks it with a code. */
 export class KioskMode {
@@ -52,7 +52,11 @@ export class KioskMode {
   private async toggle(code: string): Promise<string> {
     if (!this.lock.isLocked) {
       if (await this.lock.lock(code)) return '';
-      return N('Enter at least {count} character.', 'Enter at least {count} characters.', minCodeLength);
+      return N(
+        'Enter at least {count} character.',
+        'Enter at least {count} characters.',
+        minUnlockCodeLength,
+      );
     }
     const result = await this.lock.unlock(code);
     if (result === 'unlocked') return '';

@@ -6,32 +6,32 @@ import { formatTime } from './time-format';
 
 /** Shows the last entry or exit on this device, with an undo button. */
 export class LastScanView {
-  private last: { readonly event: string; readonly name: string; readonly at: number } | null = null;
+  private lastScan: { readonly event: string; readonly name: string; readonly at: number } | null = null;
 
   constructor(onUndo: (event: string) => void) {
     byId('last-scan-undo').addEventListener('click', () => {
-      if (this.last) onUndo(this.last.event);
-      this.forget();
+      if (this.lastScan) onUndo(this.lastScan.event);
+      this.clear();
     });
   }
 
-  remember(result: ScanResult, at: number): void {
+  showIfAccepted(result: ScanResult, at: number): void {
     if (!isAcceptedScan(result)) return;
     const name = splitNameFromData(result.certificate.data).name || formatShortId(result.certificate);
-    this.last = { event: result.event, name, at };
+    this.lastScan = { event: result.event, name, at };
     this.render();
   }
 
-  forget(): void {
-    this.last = null;
+  clear(): void {
+    this.lastScan = null;
     this.render();
   }
 
   render(): void {
-    byId('last-scan').hidden = this.last === null;
-    if (!this.last) return;
+    byId('last-scan').hidden = this.lastScan === null;
+    if (!this.lastScan) return;
     setText(byId('last-scan-undo'), P('last scan', 'Undo'));
-    const { at, name } = this.last;
+    const { at, name } = this.lastScan;
     setText(byId('last-scan-text'), `${formatTime(at)} · ${name}`);
   }
 }

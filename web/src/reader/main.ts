@@ -3,24 +3,24 @@ import wasmUrl from 'zxing-wasm/reader/zxing_reader.wasm?url';
 import decoderUrl from '../camera/zxing.worker.ts?worker&url';
 import { L } from '../i18n';
 import { setUpLanguage } from '../i18n/page';
-import { parseReaderPath } from '../shared/bridge';
+import { parseReaderPath } from '../shared/worker-bridge';
 import { getValidityAt } from '../shared/certificate';
 import { onDatabaseTrouble, openDatabase, type StoredReader } from '../shared/database';
 import { countPending } from '../shared/tally';
 import { create } from '../ui/dom';
-import { registerWorker } from '../ui/worker';
-import { Controller } from './controller';
-import { notices, offerInstallation, showDatabaseNotice, showDismissibleNotice } from './notices';
-import { openReader, Session } from './session';
+import { registerServiceWorker } from '../ui/service-worker';
+import { ReaderController } from './reader-controller';
+import { notices, offerInstallation, showDatabaseErrorNotice, showDismissibleNotice } from './notices';
+import { fetchAndStoreReader, ReaderSession } from './reader-session';
 import { StartScreen } from './start-screen';
 import { openStorage } from './storage';
 
 const offlineReadyNoticeMs = 8_000;
-const retryMs = 5_000;
+const retryDelayMs = 5_000;
 
 const startScreen = new StartScreen();
-let session: Session | null = null;
-let controller: Controller | null = null;
+let session: ReaderSession | null = null;
+let controller: ReaderController | null = null;
 
 function main(): void {
   const address = parseReaderPath(location.pathname);
@@ -36,11 +36,13 @@ function main(): void {
     document.head.append(manifest);
     offerInstallation();
     onDatabaseTrouble((trouble) => {
-      if (trouble === 'blocked') showDatabaseNotice();
+      if (trouble === 'blocked') showDatabaseErrorNotice();
       else void controller?.refresh();
     });
-    void open(address.reader);
-    registerWorker({ onOfflineReady, onUpdate }).catch((error: unknown) => console.error(error));
+    void openReader(address.reader);
+    registerServiceWorker({ onOfflineReady, onUpdate: showUpdateNotice }).catch((error: unknown) =>
+      console.error(error),
+    );
   }
 }
 
@@ -55,7 +57,7 @@ function onOfflineReady(): void {
   showDismissibleNotice('offline-ready', () => L('This scanner now works offline.'));
 }
 
-function onUpdate(apply: () => void): void {
+function showUpdateNotice(apply: () => void): void {
   notices.show('update', {
     text: () => L('Update available. Reload when there is no queue.'),
     actions: [[() => L('Reload'), apply]],
@@ -63,13 +65,13 @@ function onUpdate(apply: () => void): void {
 }
 
 /** Opens the reader from the stored configuration, if any, and then refreshes it from the API. */
-async function open(uuid: string): Promise<void> {
+async function openReader(uuid: string): Promise<void> {
   try {
     const stored = await (await openStorage()).get('readers', uuid);
-    if (!stored) preload();
-    const reply = stored ? ({ kind: 'ok', value: stored } as const) : await openReader(uuid);
-    if (reply.kind === 'ok') await run(reply.value);
-    else if (reply.kind === 'refused') await showProblem(uuid, reply);
+    if (!stored) preloadLibraries();
+    const reply = stored ? ({ kind: 'ok', value: stored } as const) : await fetchAndStoreReader(uuid);
+    if (reply.kind === 'ok') await startReader(reply.value);
+    else if (reply.kind === 'refused') await showReaderRejection(uuid, reply);
     else waitForNetwork(uuid);
   } catch (error) {
     console.error(error);
@@ -77,16 +79,18 @@ async function open(uuid: string): Promise<void> {
   }
 }
 
-/** Downloads SignalR and the QR decoder in advance. Called on the first visit, while the configuration loads. */
-function preload(): void {
+/**
+ * Downloads SignalR and the QR decoder in advance. Called on the first visit, while the configuration loads.
+ */
+function preloadLibraries(): void {
   const urls = 'BarcodeDetector' in self ? [] : [decoderUrl, wasmUrl];
   const files = urls.map(async (url) => (await fetch(url, { priority: 'low' })).arrayBuffer());
   void Promise.allSettled([import('@microsoft/signalr'), ...files]);
 }
 
-async function run(reader: StoredReader): Promise<void> {
-  session = new Session(reader, () => void onSessionChanged());
-  controller = new Controller(session);
+async function startReader(reader: StoredReader): Promise<void> {
+  session = new ReaderSession(reader, () => void onSessionChanged());
+  controller = new ReaderController(session);
   await onSessionChanged();
   const refreshed = session.refreshConfiguration();
   await controller.start();
@@ -99,38 +103,41 @@ async function run(reader: StoredReader): Promise<void> {
  */
 async function onSessionChanged(): Promise<void> {
   if (!session || !controller) return;
-  await session.checkClock();
-  const { reader, problem } = session;
+  await session.correctForClockJump();
+  const { reader, readerRejection } = session;
   const validity = getValidityAt(reader, session.now);
   if (validity !== 'valid') {
-    controller.suspend();
+    controller.stopScanning();
     const time = validity === 'expired' ? reader.validityEnd : reader.validityStart;
-    startScreen.show({ kind: validity, time: time! }, await countUnsent(reader.uuid));
-  } else if (problem) {
-    controller.suspend();
-    await showProblem(reader.uuid, problem);
+    startScreen.show({ kind: validity, time: time! }, await countUnsentScans(reader.uuid));
+  } else if (readerRejection) {
+    controller.stopScanning();
+    await showReaderRejection(reader.uuid, readerRejection);
   } else {
     startScreen.hide();
   }
   await controller.refresh();
 }
 
-async function showProblem(uuid: string, problem: NonNullable<Session['problem']>): Promise<void> {
-  const unsentCount = await countUnsent(uuid);
+async function showReaderRejection(
+  uuid: string,
+  problem: NonNullable<ReaderSession['readerRejection']>,
+): Promise<void> {
+  const unsentCount = await countUnsentScans(uuid);
   if (problem.status === 404) startScreen.show({ kind: 'unknown' }, unsentCount);
   else startScreen.show({ kind: 'refused', code: problem.code }, unsentCount);
 }
 
-const countUnsent = async (uuid: string): Promise<number> => countPending(await openDatabase(), uuid);
+const countUnsentScans = async (uuid: string): Promise<number> => countPending(await openDatabase(), uuid);
 
 function waitForNetwork(uuid: string): void {
   startScreen.show({ kind: 'offline' });
   const retry = () => {
     self.clearTimeout(timer);
     self.removeEventListener('online', retry);
-    void open(uuid);
+    void openReader(uuid);
   };
-  const timer = self.setTimeout(retry, retryMs);
+  const timer = self.setTimeout(retry, retryDelayMs);
   self.addEventListener('online', retry);
 }
 

@@ -1,6 +1,6 @@
 import { L } from '../i18n';
 import { button, byId, create } from '../ui/dom';
-import { offerInstallWhenAvailable } from '../ui/installable';
+import { offerInstallWhenAvailable } from '../ui/install-offer';
 
 /** The severity of each notice. The notices are listed in order of display priority. */
 const noticeLevels = {
@@ -19,7 +19,10 @@ const noticeLevels = {
 
 export type NoticeId = keyof typeof noticeLevels;
 
-/** A notice's texts are functions, so that they are translated again when the language changes. */
+/**
+ * A message shown above the camera view. Its texts are functions, so that they can be translated again when
+ * the language changes.
+ */
 export interface Notice {
   readonly text: () => string;
   readonly actions?: readonly NoticeAction[];
@@ -28,27 +31,27 @@ export interface Notice {
 type NoticeAction = readonly [label: () => string, run: () => void];
 
 /**
- * Shows notices above the camera view. To leave room for the camera, shows at most two notices, and never two
- * of the `info` level.
+ * Shows notices above the camera view. To leave room for the camera, at most two are visible, and at most one
+ * of those has the `info` level.
  */
 class Notices {
-  private readonly shown = new Map<NoticeId, Notice>();
+  private readonly activeNotices = new Map<NoticeId, Notice>();
 
   show(id: NoticeId, notice: Notice): void {
-    this.shown.set(id, notice);
+    this.activeNotices.set(id, notice);
     this.render();
   }
 
   hide(id: NoticeId): void {
-    if (this.shown.delete(id)) this.render();
+    if (this.activeNotices.delete(id)) this.render();
   }
 
   render(): void {
-    const all = (Object.keys(noticeLevels) as NoticeId[]).filter((id) => this.shown.has(id));
+    const all = (Object.keys(noticeLevels) as NoticeId[]).filter((id) => this.activeNotices.has(id));
     const firstInfoId = all.find((id) => noticeLevels[id] === 'info');
     const visible = all.filter((id) => id === firstInfoId || noticeLevels[id] !== 'info').slice(0, 2);
     byId('notices').replaceChildren(
-      ...visible.map((id) => this.createNoticeElement(id, this.shown.get(id)!)),
+      ...visible.map((id) => this.createNoticeElement(id, this.activeNotices.get(id)!)),
     );
   }
 
@@ -68,7 +71,7 @@ export function showDismissibleNotice(id: NoticeId, text: () => string): void {
   notices.show(id, { text, actions: [[() => L('Got it'), () => notices.hide(id)]] });
 }
 
-export function showDatabaseNotice(): void {
+export function showDatabaseErrorNotice(): void {
   notices.show('database', {
     text: () => L('Scans cannot be saved on this device. Close other tabs or restart the browser.'),
   });

@@ -7,14 +7,14 @@ import { splitNameFromData } from './attendee-name';
 import { describeApiError, describeScanProblem } from './error-messages';
 import { playFeedback } from './feedback';
 import { notices } from './notices';
-import { getProblemTime } from './scan-evaluator';
-import type { Session } from './session';
+import { getViolatedValidityTime } from './scan-evaluator';
+import type { ReaderSession } from './reader-session';
 import { formatTime } from './time-format';
 
-const minPauseMs = 250;
+const minRefreshDelayMs = 250;
 /**
- * The pause between refreshes, as a multiple of the last refresh's duration. This keeps refreshes of a large
- * database from slowing down scanning.
+ * The pause between refreshes, as a multiple of the last refresh's duration. With a large database, the list
+ * is refreshed less often, so that scanning does not slow down.
  */
 const pauseToRefreshRatio = 20;
 const maxRows = 200;
@@ -23,19 +23,19 @@ const maxRows = 200;
 export class ReviewList {
   private readonly dialog = byId<HTMLDialogElement>('review-dialog');
   private items: readonly ReviewItem[] = [];
-  private conflicts: ReadonlySet<string> | null = null;
+  private conflictEventIds: ReadonlySet<string> | null = null;
   private lastRenderedJson = '';
-  private timer: number | null = null;
-  private pauseMs = 0;
+  private refreshTimer: number | null = null;
+  private refreshDelayMs = 0;
 
-  constructor(private readonly session: Session) {
+  constructor(private readonly session: ReaderSession) {
     byId('review').addEventListener('click', () => this.open());
     byId('review-close').addEventListener('click', () => this.dialog.close());
   }
 
-  /** Schedules a refresh, coalescing repeated requests. */
+  /** Schedules a refresh, unless one is already scheduled. */
   scheduleRefresh(): void {
-    this.timer ??= self.setTimeout(() => void this.refresh(), this.pauseMs);
+    this.refreshTimer ??= self.setTimeout(() => void this.refresh(), this.refreshDelayMs);
   }
 
   render(): void {
@@ -48,7 +48,7 @@ export class ReviewList {
   }
 
   private async refresh(): Promise<void> {
-    this.timer = null;
+    this.refreshTimer = null;
     const startedAt = performance.now();
     try {
       this.items = await this.session.listReviewItems();
@@ -56,14 +56,17 @@ export class ReviewList {
       // Ignore a failed read. The code that writes to the database already reports storage failures.
       return;
     } finally {
-      this.pauseMs = Math.max(minPauseMs, (performance.now() - startedAt) * pauseToRefreshRatio);
+      this.refreshDelayMs = Math.max(
+        minRefreshDelayMs,
+        (performance.now() - startedAt) * pauseToRefreshRatio,
+      );
     }
     this.render();
-    const previousConflicts = this.conflicts;
+    const previousConflicts = this.conflictEventIds;
     const conflicts = this.items.flatMap(({ kind, record }) =>
       kind === 'conflict' ? record.event_uuid : [],
     );
-    this.conflicts = new Set(conflicts);
+    this.conflictEventIds = new Set(conflicts);
     if (conflicts.length === 0) notices.hide('conflict');
     if (previousConflicts && conflicts.some((event) => !previousConflicts.has(event))) {
       playFeedback('unconfirmed');
@@ -98,7 +101,7 @@ export class ReviewList {
         create('p', '', this.describeItem(item, certificate)),
         button('button button-quiet', L('Mark as resolved'), () => {
           byId('review-close').focus();
-          void this.session.resolve(item.record);
+          void this.session.markResolved(item.record);
         }),
       );
       row.dataset.kind = item.kind;
@@ -121,7 +124,7 @@ export class ReviewList {
     const time = formatTime(record.time);
     if (record.refusal) return `${time} · ${describeApiError(record.refusal)}`;
     if (!isScanProblem(record.outcome)) return time;
-    return `${time} · ${describeScanProblem(record.outcome, getProblemTime(record.outcome, certificate))}`;
+    return `${time} · ${describeScanProblem(record.outcome, getViolatedValidityTime(record.outcome, certificate))}`;
   }
 
   private getReaderName({ reader, reader_name }: TallyRecord): string {

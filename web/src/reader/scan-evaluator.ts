@@ -25,23 +25,24 @@ import {
   yieldToEarlier,
 } from '../shared/tally';
 
-export type ProblemReason = ScanProblem | 'malformed' | 'too-large' | 'not-saved';
+export type RejectionReason = ScanProblem | 'malformed' | 'too-large' | 'not-saved';
 
-interface CertificateContext {
+interface CheckedCertificate {
   /** The newest known version of the certificate. */
   readonly certificate: StoredCertificate;
   /** Whether the scanned QR code holds an older version than `certificate`. */
   readonly outdated: boolean;
-  /** Whether this device had not yet downloaded all scans and revocations when it looked the certificate up. */
+  /** Whether this device was still missing some scans or revocations when it checked the certificate. */
   readonly incomplete?: boolean;
 }
 
-interface RecordedScan extends CertificateContext {
+interface RecordedScan extends CheckedCertificate {
   readonly event: string;
   /**
-   * If this scan repeats one that the API had not confirmed, the time of the earlier scan. Otherwise null.
+   * If the ticket was scanned again because its first scan was unconfirmed, the time of that first scan.
+   * Otherwise null.
    */
-  readonly ownScanAt: number | null;
+  readonly unconfirmedScanAt: number | null;
   /** Whether this is a re-entry after an exit. */
   readonly returning: boolean;
 }
@@ -56,19 +57,22 @@ interface EarlierEntry {
   readonly pending: boolean;
 }
 
-/** The result shown to the operator. `tone` selects the colour, icon and sound. */
+/**
+ * The result of a scan, as shown to the operator. `tone` is the kind of result, and selects the colour, icon
+ * and sound.
+ */
 export type ScanResult =
   /** The certificate is valid. Nothing is recorded, because this reader only verifies certificates. */
-  | (CertificateContext & { readonly tone: 'valid' })
+  | (CheckedCertificate & { readonly tone: 'valid' })
   /** An accepted entry (`first`) or exit (`left`). `local` means that this device decided without the API. */
   | (RecordedScan & { readonly tone: 'first' | 'left'; readonly local: boolean })
   /** The scan is stored, but the API has not confirmed it yet. */
   | (RecordedScan & { readonly tone: 'unconfirmed' })
   /** The attendee is already checked in. */
-  | (CertificateContext & { readonly tone: 'seen'; readonly first: EarlierEntry | null })
-  | (Partial<CertificateContext> & {
+  | (CheckedCertificate & { readonly tone: 'seen'; readonly first: EarlierEntry | null })
+  | (Partial<CheckedCertificate> & {
       readonly tone: 'refused';
-      readonly reason: ProblemReason;
+      readonly reason: RejectionReason;
       readonly time: number | null;
       readonly detail?: string;
     });
@@ -80,8 +84,8 @@ export const isAcceptedScan = (
   result.tone === 'first' || result.tone === 'left';
 
 /**
- * Returns whether the attendee was accepted using incomplete data: without the API, and before this device
- * had downloaded all scans and revocations.
+ * Returns whether the attendee was accepted without the API, while this device was still missing some scans
+ * or revocations. The ticket may then be used or revoked.
  */
 export function isAcceptedWithIncompleteData(result: ScanResult): boolean {
   const isLocalAccept = result.tone === 'valid' || (result.tone === 'first' && result.local);
@@ -95,33 +99,34 @@ export type SubmitResult =
   /** The request timed out, but may have been processed. */
   | { readonly kind: 'unknown' };
 
-/** The members of `Session` that `ScanEvaluator` uses. */
-export interface ScanEvaluationContext {
+/** The members of `ReaderSession` that `ScanEvaluator` uses. */
+export interface ReaderSessionView {
   readonly reader: StoredReader;
   readonly direction: Direction;
   /** Reloads the signing keys and returns whether they changed. */
   refreshKeys(): Promise<boolean>;
   /** Submits a scan to the API. */
-  submit(record: TallyRecord): Promise<SubmitResult>;
+  submitScan(record: TallyRecord): Promise<SubmitResult>;
 }
 
 /** Verifies a scanned code, records the scan and determines the result to display. */
 export class ScanEvaluator {
-  private verifier: { keys: readonly SigningKey[]; verifier: CertificateVerifier } | null = null;
+  private cachedVerifier: { keys: readonly SigningKey[]; verifier: CertificateVerifier } | null = null;
 
   constructor(
-    /** The reader's `Session`, narrowed to the members that this class uses. */
-    private readonly session: ScanEvaluationContext,
-    private readonly database: () => Promise<ActorsDb> = openDatabase,
+    /** The reader's `ReaderSession`, limited to the members that this class uses. */
+    private readonly session: ReaderSessionView,
+    private readonly getDatabase: () => Promise<ActorsDb> = openDatabase,
   ) {}
 
-  async evaluateText(text: string): Promise<ScanResult> {
-    let verification = await this.verifyText(text);
+  /** Verifies the signature of a scanned QR code, then evaluates its certificate. */
+  async evaluateQrCode(text: string): Promise<ScanResult> {
+    let verification = await this.verifyQrCode(text);
     if (verification.kind === 'foreign' && (await this.session.refreshKeys()))
-      verification = await this.verifyText(text);
+      verification = await this.verifyQrCode(text);
     if (verification.kind !== 'signed') return createRefusedResult(verification.kind);
     const { certificate, issuedAt, notBefore, expires, data } = verification.claims;
-    return this.evaluate({
+    return this.evaluateCertificate({
       certificate,
       campaign: this.session.reader.campaign.slug,
       version: issuedAt,
@@ -137,10 +142,11 @@ export class ScanEvaluator {
    * Decides whether to accept a certificate, and records the scan. The certificate must be authentic: from a
    * verified QR code, a short code lookup or a name search.
    */
-  async evaluate(presented: StoredCertificate): Promise<ScanResult> {
-    // Check whether the downloaded data is complete before reading it. In the opposite order, the download
-    // could finish in between, and a result based on partial data would be marked as complete.
-    const incomplete = await this.isIncomplete();
+  async evaluateCertificate(presented: StoredCertificate): Promise<ScanResult> {
+    // First check whether the download of scans and revocations is complete, then read them. In the opposite
+    // order, the download could finish in between, and a result based on partial data would count as
+    // reliable.
+    const incomplete = await this.isLocalDataIncomplete();
     const certificate = await this.saveCertificate(presented);
     const { reader, direction } = this.session;
     const context = { certificate, outdated: certificate.version > presented.version, incomplete };
@@ -152,23 +158,28 @@ export class ScanEvaluator {
     return reader.tally ? this.recordAndDecide(context, direction) : { tone: 'valid', ...context };
   }
 
-  private async recordAndDecide(context: CertificateContext, direction: Direction): Promise<ScanResult> {
+  private async recordAndDecide(context: CheckedCertificate, direction: Direction): Promise<ScanResult> {
     const { reader } = this.session;
     try {
-      const db = await this.database();
+      const db = await this.getDatabase();
       const { kind, record } = await recordScan(db, reader, context.certificate.certificate, direction);
       if (kind === 'seen') return createDuplicateResult(record, reader, context);
-      const ownScanAt = kind === 'mine' ? record.time : null;
-      const event = { event: record.event_uuid, ownScanAt, returning: record.returning ?? false, ...context };
-      const submission = getStoredOutcome(record) ?? (await this.session.submit(record));
+      const unconfirmedScanAt = kind === 'mine' ? record.time : null;
+      const event = {
+        event: record.event_uuid,
+        unconfirmedScanAt,
+        returning: record.returning ?? false,
+        ...context,
+      };
+      const submission = getStoredOutcome(record) ?? (await this.session.submitScan(record));
       const earlier =
         kind === 'new' && submission.kind === 'offline' ? await yieldToEarlier(db, reader, record) : null;
       if (earlier) return createDuplicateResult(earlier, reader, context);
       const result =
         submission.kind === 'decided'
           ? createResultFromDecision(event, submission.outcome, reader)
-          : createLocalResult(event, submission.kind, direction);
-      await updateRecord(db, record.event_uuid, { answer: toStoredAnswer(result) });
+          : createResultWithoutApi(event, submission.kind, direction);
+      await updateRecord(db, record.event_uuid, { answer: toStoredResult(result) });
       return result;
     } catch (error) {
       // The scan could not be stored, so reject it.
@@ -178,16 +189,17 @@ export class ScanEvaluator {
   }
 
   /** Verifies the signature of a scanned QR code's text against the reader's signing keys. */
-  private async verifyText(text: string): Promise<VerificationResult> {
+  private async verifyQrCode(text: string): Promise<VerificationResult> {
     const { keys } = this.session.reader;
-    if (this.verifier?.keys !== keys) this.verifier = { keys, verifier: new CertificateVerifier(keys) };
-    return this.verifier.verifier.read(text);
+    if (this.cachedVerifier?.keys !== keys)
+      this.cachedVerifier = { keys, verifier: new CertificateVerifier(keys) };
+    return this.cachedVerifier.verifier.verify(text);
   }
 
-  private async isIncomplete(): Promise<boolean> {
+  private async isLocalDataIncomplete(): Promise<boolean> {
     const { reader } = this.session;
     try {
-      return isIncomplete(reader, await loadCursor(await this.database(), reader.uuid));
+      return isIncomplete(reader, await loadCursor(await this.getDatabase(), reader.uuid));
     } catch {
       // If storage fails, this device cannot know about revocations, so its data counts as incomplete.
       return true;
@@ -196,7 +208,7 @@ export class ScanEvaluator {
 
   private async saveCertificate(presented: StoredCertificate): Promise<StoredCertificate> {
     try {
-      return await rememberCertificate(await this.database(), presented);
+      return await rememberCertificate(await this.getDatabase(), presented);
     } catch {
       // Ignore the storage failure, because a reader that only verifies certificates needs no storage. A
       // reader that records scans reports the failure when it stores the scan.
@@ -219,7 +231,7 @@ export function getStoredOutcome({
 function createDuplicateResult(
   record: TallyRecord,
   reader: StoredReader,
-  context: CertificateContext,
+  context: CheckedCertificate,
 ): ScanResult {
   const { time, reader_name: readerName, sent } = record;
   return {
@@ -264,32 +276,35 @@ function createResultFromDecision(
  * attendee is accepted. After a timeout, or if the scan repeats an unconfirmed one, the result is
  * `unconfirmed`.
  */
-function createLocalResult(
+function createResultWithoutApi(
   event: RecordedScan,
   submission: 'offline' | 'unknown',
   direction: Direction,
 ): ScanResult {
-  return submission === 'offline' && event.ownScanAt === null
+  return submission === 'offline' && event.unconfirmedScanAt === null
     ? { tone: direction === 'exit' ? 'left' : 'first', local: true, ...event }
     : { tone: 'unconfirmed', ...event };
 }
 
 type RefusedResult = Extract<ScanResult, { tone: 'refused' }>;
 
-const createRefusedResult = (reason: ProblemReason, context?: CertificateContext): RefusedResult => ({
+const createRefusedResult = (reason: RejectionReason, context?: CheckedCertificate): RefusedResult => ({
   tone: 'refused',
   reason,
-  time: getProblemTime(reason, context?.certificate),
+  time: getViolatedValidityTime(reason, context?.certificate),
   ...context,
 });
 
 /** Returns the end of validity for `expired`, the start of validity for `early`, and otherwise null. */
-export function getProblemTime(reason: ProblemReason, certificate?: StoredCertificate | null): number | null {
+export function getViolatedValidityTime(
+  reason: RejectionReason,
+  certificate?: StoredCertificate | null,
+): number | null {
   if (reason === 'expired') return certificate?.validityEnd ?? null;
   return reason === 'early' ? (certificate?.validityStart ?? null) : null;
 }
 
-function toStoredAnswer(result: ScanResult): NonNullable<TallyRecord['answer']> {
+function toStoredResult(result: ScanResult): NonNullable<TallyRecord['answer']> {
   if (result.tone === 'first' || result.tone === 'left') return result.local ? 'local' : 'confirmed';
   return result.tone === 'valid' ? 'confirmed' : result.tone;
 }

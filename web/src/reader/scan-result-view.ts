@@ -6,7 +6,7 @@ import { isAcceptedScan, isAcceptedWithIncompleteData, type ScanResult } from '.
 import { formatAgo, formatTime } from './time-format';
 
 const dismissAfterMs = 2_500;
-const localDismissAfterMs = 4_000;
+const offlineDismissAfterMs = 4_000;
 const metadataDismissAfterMs = 6_000;
 /** How long a warning or error stays on the screen in kiosk mode, where no operator can dismiss it. */
 const kioskDismissAfterMs = 5_000;
@@ -21,15 +21,15 @@ const problemMinDisplayMs = 2_000;
 export class ScanResultView {
   result: ScanResult | null = null;
   /** In kiosk mode, all results are dismissed automatically and undo is hidden. */
-  isKiosk = false;
+  isKioskMode = false;
   private readonly dialog = byId<HTMLDialogElement>('answer');
-  private timer = 0;
+  private dismissTimer = 0;
   private isAutoDismissing = false;
   private shownAt = 0;
 
   constructor(
     /** Returns the warning to show with an accepted entry, if any. */
-    private readonly getWarning: () => string,
+    private readonly getCapacityWarning: () => string,
     /** Returns the names of the doors that are directly linked to this phone. */
     private readonly getLinkedDoorNames: () => readonly string[],
     onDismissed: () => void,
@@ -85,21 +85,21 @@ export class ScanResultView {
     const fallbackName = certificate ? L('Ticket {id}', { id: formatShortId(certificate) }) : '';
     setText(byId('answer-name'), name || fallbackName);
     byId('answer-data').replaceChildren(...createDefinitionRows(entries));
-    const lines = [tone === 'first' ? this.getWarning() : '', ...getNoteLines(result)];
+    const lines = [tone === 'first' ? this.getCapacityWarning() : '', ...getNoteLines(result)];
     setText(byId('answer-notes'), lines.filter(Boolean).join('\n'));
-    byId('answer-undo').hidden = this.isKiosk || !isAcceptedScan(result);
+    byId('answer-undo').hidden = this.isKioskMode || !isAcceptedScan(result);
     byId('answer-metadata').replaceChildren();
     if (!this.dialog.open) this.dialog.showModal();
     byId('answer-dismiss').focus();
     this.dialog.querySelector('.answer-body')!.scrollTop = 0;
     if (isAcceptedScan(result) && !isUnreliable)
-      this.dismissAfter(isLocal ? localDismissAfterMs : dismissAfterMs);
-    else this.dismissAfter(this.isKiosk ? kioskDismissAfterMs : null);
+      this.dismissAfter(isLocal ? offlineDismissAfterMs : dismissAfterMs);
+    else this.dismissAfter(this.isKioskMode ? kioskDismissAfterMs : null);
   }
 
   /**
-   * Adds a certificate's metadata (the fields stored on the server) to the displayed result, and keeps the
-   * result on the screen for longer. If `metadata` is null, says that it is unavailable offline.
+   * Adds a certificate's metadata (fields that are not in the QR code) to the displayed result, and keeps the
+   * result on the screen for longer. If `metadata` is null, shows that it is unavailable.
    */
   showMetadata(certificate: string, metadata: Readonly<Record<string, string>> | null): void {
     if (this.result?.certificate?.certificate !== certificate) return;
@@ -117,9 +117,9 @@ export class ScanResultView {
   }
 
   private dismissAfter(delayMs: number | null): void {
-    self.clearTimeout(this.timer);
+    self.clearTimeout(this.dismissTimer);
     this.isAutoDismissing = delayMs !== null;
-    if (delayMs !== null) this.timer = self.setTimeout(() => this.dismiss(), delayMs);
+    if (delayMs !== null) this.dismissTimer = self.setTimeout(() => this.dismiss(), delayMs);
   }
 }
 
@@ -173,14 +173,16 @@ function getReasonLines(result: ScanResult, now: number): string[] {
     case 'valid':
       return [];
     case 'unconfirmed':
-      if (result.ownScanAt === null)
+      if (result.unconfirmedScanAt === null)
         return [L('Genuine ticket, scan saved, but no reply from the server. Wait or scan again.')];
       return [
-        L('Your scan ({time}) is still waiting for the server.', { time: formatTime(result.ownScanAt) }),
+        L('Your scan ({time}) is still waiting for the server.', {
+          time: formatTime(result.unconfirmedScanAt),
+        }),
       ];
     default:
-      if (result.ownScanAt === null) return [];
-      return [L('Your scan ({time}) is now confirmed.', { time: formatTime(result.ownScanAt) })];
+      if (result.unconfirmedScanAt === null) return [];
+      return [L('Your scan ({time}) is now confirmed.', { time: formatTime(result.unconfirmedScanAt) })];
   }
 }
 

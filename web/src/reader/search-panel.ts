@@ -3,27 +3,27 @@ import type { StoredCertificate } from '../shared/database';
 import { matchesName, splitNameIntoWords } from '../shared/names';
 import { byId, create, setText } from '../ui/dom';
 import { formatShortId, splitNameFromData } from './attendee-name';
-import type { Session } from './session';
+import type { ReaderSession } from './reader-session';
 
 const maxResults = 30;
 const debounceMs = 150;
 
 /** Searches the certificates stored on this device by name. */
 export class SearchPanel {
-  private readonly field = byId<HTMLInputElement>('search');
+  private readonly searchField = byId<HTMLInputElement>('search');
   private readonly results = byId('search-results');
-  private timer = 0;
+  private debounceTimer = 0;
   private lastRenderedJson = '';
 
   constructor(
-    private readonly session: Session,
-    private readonly onChosen: (certificate: StoredCertificate) => void,
+    private readonly session: ReaderSession,
+    private readonly onCertificateChosen: (certificate: StoredCertificate) => void,
   ) {
-    this.field.addEventListener('input', () => this.scheduleSearch());
+    this.searchField.addEventListener('input', () => this.scheduleSearch());
   }
 
   open(): void {
-    this.field.focus();
+    this.searchField.focus();
     void this.search();
   }
 
@@ -33,13 +33,13 @@ export class SearchPanel {
   }
 
   private scheduleSearch(): void {
-    self.clearTimeout(this.timer);
-    this.timer = self.setTimeout(() => void this.search(), debounceMs);
+    self.clearTimeout(this.debounceTimer);
+    this.debounceTimer = self.setTimeout(() => void this.search(), debounceMs);
   }
 
   private async search(): Promise<void> {
     const named = (await this.session.listCertificates()).filter(({ data }) => data !== null);
-    const found = findByName(named, this.field.value);
+    const found = findByName(named, this.searchField.value);
     setText(byId('search-status'), this.describeResults(found.length, named.length));
     this.show(found.slice(0, maxResults));
   }
@@ -57,7 +57,7 @@ export class SearchPanel {
 
   private describeResults(found: number, known: number): string {
     if (known === 0) return L('No tickets on this device yet.');
-    if (this.field.value.trim() === '') return '';
+    if (this.searchField.value.trim() === '') return '';
     if (found > 0) return N('{count} attendee found', '{count} attendees found', found);
     return N(
       'No match in the {count} ticket on this device.',
@@ -77,7 +77,7 @@ export class SearchPanel {
     );
     button.type = 'button';
     button.dataset.certificate = certificate.certificate;
-    button.addEventListener('click', () => this.onChosen(certificate));
+    button.addEventListener('click', () => this.onCertificateChosen(certificate));
     return button;
   }
 }

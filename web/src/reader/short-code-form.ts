@@ -2,11 +2,11 @@ import { L } from '../i18n';
 import { parseShortCode } from '../shared/certificate';
 import type { StoredCertificate } from '../shared/database';
 import { byId, setText } from '../ui/dom';
-import type { Session, ShortCodeProblem } from './session';
+import type { ReaderSession, ShortCodeProblem } from './reader-session';
 
 /** Sets up the form for the short code that is printed under a QR code. */
-export function listenToShortCodes(
-  session: Session,
+export function setUpShortCodeForm(
+  session: ReaderSession,
   onFound: (certificate: StoredCertificate) => void,
 ): void {
   const field = byId<HTMLInputElement>('code');

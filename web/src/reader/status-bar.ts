@@ -3,7 +3,7 @@ import type { Direction } from '../shared/database';
 import { isIncomplete, lastFullSync } from '../shared/tally';
 import { byId, setText } from '../ui/dom';
 import type { Connectivity } from './connectivity-tracker';
-import type { Session, SessionSnapshot } from './session';
+import type { ReaderSession, SessionSnapshot } from './reader-session';
 import { formatAgo } from './time-format';
 
 const directions: readonly Direction[] = ['entry', 'exit'];
@@ -13,8 +13,8 @@ const syncStaleAfterSeconds = 300;
 export class StatusBar {
   private readonly root = document.querySelector<HTMLElement>('.status')!;
 
-  constructor(private readonly session: Session) {
-    byId('sync').addEventListener('click', () => session.syncLoop.request());
+  constructor(private readonly session: ReaderSession) {
+    byId('sync').addEventListener('click', () => session.syncLoop.requestSync());
     for (const direction of directions) {
       byId(`direction-${direction}`).addEventListener('click', () => this.selectDirection(direction));
     }
@@ -46,7 +46,9 @@ export class StatusBar {
     this.renderDirection();
   }
 
-  /** Shows the time since the last sync. `lastSync` is null until all scans and revocations are downloaded. */
+  /**
+   * Shows the time since the last sync. `lastSync` is null until all scans and revocations are downloaded.
+   */
   private renderSync(lastSync: number | null, isSyncing: boolean): void {
     const age = lastSync === null ? null : Math.max(0, this.session.now - lastSync);
     const isStale = age === null || (age > syncStaleAfterSeconds && !this.session.doors?.areAllReachable);

@@ -1,28 +1,30 @@
 import { getBackoffMs, type SyncResult } from '../shared/sync';
 
-const intervalMs = 30_000;
-const refusedIntervalMs = 300_000;
-const busyRetryMs = 3_000;
+const syncIntervalMs = 30_000;
+/** The delay before the next sync after the API has rejected one. */
+const delayAfterRejectionMs = 300_000;
+/** The delay before the next sync if another tab or the service worker was already syncing. */
+const delayWhenBusyMs = 3_000;
 
 /** Runs one sync at a time, on request or every 30 seconds, with backoff after failures. */
 export class SyncLoop {
   isRunning = false;
   private isRerunRequested = false;
-  private failures = 0;
-  private timer = 0;
+  private failureCount = 0;
+  private nextSyncTimer = 0;
 
   constructor(
-    private readonly run: () => Promise<SyncResult>,
+    private readonly sync: () => Promise<SyncResult>,
     /** Called with null when a sync starts, and with the result when it ends. */
     private readonly onChange: (result: SyncResult | null) => void,
   ) {}
 
-  request(): void {
+  requestSync(): void {
     if (this.isRunning) {
       this.isRerunRequested = true;
       return;
     }
-    self.clearTimeout(this.timer);
+    self.clearTimeout(this.nextSyncTimer);
     void this.runOnce();
   }
 
@@ -31,7 +33,7 @@ export class SyncLoop {
     this.onChange(null);
     let result: SyncResult;
     try {
-      result = await this.run();
+      result = await this.sync();
     } catch (error) {
       // Storage failures may be transient, so keep the loop running.
       console.error(error);
@@ -39,26 +41,26 @@ export class SyncLoop {
     }
     this.isRunning = false;
     const failed = result.kind === 'offline' || result.kind === 'unknown';
-    this.failures = failed ? this.failures + 1 : 0;
+    this.failureCount = failed ? this.failureCount + 1 : 0;
     this.onChange(result);
     const runAgain = this.isRerunRequested && !failed;
     this.isRerunRequested = false;
     if (runAgain) void this.runOnce();
-    else this.timer = self.setTimeout(() => this.request(), this.getNextDelayMs(result));
+    else this.nextSyncTimer = self.setTimeout(() => this.requestSync(), this.getNextDelayMs(result));
   }
 
   private getNextDelayMs(result: SyncResult): number {
     switch (result.kind) {
       case 'busy':
-        return busyRetryMs;
+        return delayWhenBusyMs;
       case 'refused':
-        return refusedIntervalMs;
+        return delayAfterRejectionMs;
       case 'synced':
-        return result.unconfirmed > 0 ? getBackoffMs(2) : intervalMs;
+        return result.unconfirmedCount > 0 ? getBackoffMs(2) : syncIntervalMs;
       case 'offline':
-        return getBackoffMs(this.failures);
+        return getBackoffMs(this.failureCount);
       case 'unknown':
-        return Math.max(getBackoffMs(this.failures), (result.retryAfterSeconds ?? 0) * 1000);
+        return Math.max(getBackoffMs(this.failureCount), (result.retryAfterSeconds ?? 0) * 1000);
     }
   }
 }

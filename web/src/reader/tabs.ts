@@ -1,26 +1,26 @@
 import { byId } from '../ui/dom';
 
-const modes = ['scan', 'code', 'search'] as const;
-type Mode = (typeof modes)[number];
+const tabNames = ['scan', 'code', 'search'] as const;
+type TabName = (typeof tabNames)[number];
 
 /** Sets up the camera, code and search tabs. Returns a function that selects a tab. */
-export function listenToTabs(onMode: (mode: Mode) => void): (mode: Mode) => void {
-  const select = (mode: Mode) => {
-    for (const other of modes) {
+export function setUpTabs(onTabSelected: (mode: TabName) => void): (mode: TabName) => void {
+  const select = (mode: TabName) => {
+    for (const other of tabNames) {
       byId(`tab-${other}`).setAttribute('aria-selected', String(other === mode));
       byId(`tab-${other}`).tabIndex = other === mode ? 0 : -1;
       byId(`panel-${other}`).hidden = other !== mode;
     }
-    onMode(mode);
+    onTabSelected(mode);
   };
-  for (const [i, mode] of modes.entries()) {
+  for (const [i, mode] of tabNames.entries()) {
     const tab = byId(`tab-${mode}`);
     tab.addEventListener('click', () => select(mode));
     tab.addEventListener('keydown', (event) => {
       const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
       if (step === undefined) return;
       event.preventDefault();
-      const next = modes[(i + step + modes.length) % modes.length]!;
+      const next = tabNames[(i + step + tabNames.length) % tabNames.length]!;
       select(next);
       byId(`tab-${next}`).focus();
     });

@@ -9,40 +9,40 @@ export class CborTag {
   ) {}
 }
 
-class MalformedCbor extends Error {}
+class MalformedCborError extends Error {}
 
 const maxBytes = 4096;
 const maxDepth = 8;
 const maxItems = 1024;
 
 /**
- * Decodes one CBOR item. Returns null if it is malformed, is followed by more bytes, or does not use the shortest
- * encoding (RFC 8949 §4.2.1). Map keys may be in any order.
+ * Decodes one CBOR item. Returns null if it is malformed, is followed by more bytes, or does not use the
+ * shortest encoding (RFC 8949 §4.2.1). Map keys may be in any order.
  */
 export function decodeCbor(bytes: Uint8Array): CborValue | null {
   if (bytes.length > maxBytes) return null;
   try {
-    const reader = new Reader(bytes);
-    const value = reader.read(0);
-    return reader.atEnd ? value : null;
+    const reader = new CborReader(bytes);
+    const value = reader.readItem(0);
+    return reader.isAtEnd ? value : null;
   } catch (error) {
-    if (error instanceof MalformedCbor) return null;
+    if (error instanceof MalformedCborError) return null;
     throw error;
   }
 }
 
-class Reader {
+class CborReader {
   private position = 0;
   private itemCount = 0;
 
   constructor(private readonly bytes: Uint8Array) {}
 
-  get atEnd(): boolean {
+  get isAtEnd(): boolean {
     return this.position === this.bytes.length;
   }
 
-  read(depth: number): CborValue {
-    if (depth > maxDepth || ++this.itemCount > maxItems) throw new MalformedCbor();
+  readItem(depth: number): CborValue {
+    if (depth > maxDepth || ++this.itemCount > maxItems) throw new MalformedCborError();
     const initial = this.readByte();
     const info = initial & 0x1f;
     switch (initial >> 5) {
@@ -51,40 +51,40 @@ class Reader {
       case 1:
         return -1 - this.readArgument(info);
       case 2:
-        return this.slice(this.readArgument(info));
+        return this.readBytes(this.readArgument(info));
       case 3:
-        return decodeText(this.slice(this.readArgument(info)));
+        return decodeText(this.readBytes(this.readArgument(info)));
       case 4:
         return this.readArray(this.readArgument(info), depth);
       case 5:
         return this.readMap(this.readArgument(info), depth);
       case 6:
-        return new CborTag(this.readArgument(info), this.read(depth + 1));
+        return new CborTag(this.readArgument(info), this.readItem(depth + 1));
       default:
         if (info === 20 || info === 21) return info === 21;
-        throw new MalformedCbor();
+        throw new MalformedCborError();
     }
   }
 
   private readByte(): number {
     const value = this.bytes[this.position++];
-    if (value === undefined) throw new MalformedCbor();
+    if (value === undefined) throw new MalformedCborError();
     return value;
   }
 
   private readArgument(info: number): number {
     if (info < 24) return info;
-    if (info > 27) throw new MalformedCbor();
+    if (info > 27) throw new MalformedCborError();
     const length = 1 << (info - 24);
     let value = 0;
     for (let i = 0; i < length; i++) value = value * 256 + this.readByte();
     const shortest = info === 24 ? value >= 24 : value >= 2 ** (length * 4);
-    if (!shortest || value > Number.MAX_SAFE_INTEGER) throw new MalformedCbor();
+    if (!shortest || value > Number.MAX_SAFE_INTEGER) throw new MalformedCborError();
     return value;
   }
 
-  private slice(length: number): Uint8Array<ArrayBuffer> {
-    if (length > this.bytes.length - this.position) throw new MalformedCbor();
+  private readBytes(length: number): Uint8Array<ArrayBuffer> {
+    if (length > this.bytes.length - this.position) throw new MalformedCborError();
     const slice = this.bytes.slice(this.position, this.position + length);
     this.position += length;
     return slice;
@@ -92,16 +92,17 @@ class Reader {
 
   private readArray(length: number, depth: number): CborValue[] {
     const values: CborValue[] = [];
-    for (let i = 0; i < length; i++) values.push(this.read(depth + 1));
+    for (let i = 0; i < length; i++) values.push(this.readItem(depth + 1));
     return values;
   }
 
   private readMap(length: number, depth: number): CborMap {
     const map: CborMap = new Map();
     for (let i = 0; i < length; i++) {
-      const key = this.read(depth + 1);
-      if ((typeof key !== 'number' && typeof key !== 'string') || map.has(key)) throw new MalformedCbor();
-      map.set(key, this.read(depth + 1));
+      const key = this.readItem(depth + 1);
+      if ((typeof key !== 'number' && typeof key !== 'string') || map.has(key))
+        throw new MalformedCborError();
+      map.set(key, this.readItem(depth + 1));
     }
     return map;
   }
@@ -114,6 +115,6 @@ function decodeText(bytes: Uint8Array): string {
     return utf8.decode(bytes);
   } catch {
     // The decoder throws a TypeError for invalid UTF-8.
-    throw new MalformedCbor();
+    throw new MalformedCborError();
   }
 }

@@ -1,11 +1,12 @@
 import { CborTag, decodeCbor, type CborValue } from './cbor';
 
+/** A public key that verifies a campaign's certificates. `kid` is its key ID. */
 export interface SigningKey extends JsonWebKey {
   readonly kid: string;
 }
 
-/** The CWT claims (RFC 8392) in a certificate's QR code. Times are Unix seconds. */
-export interface Claims {
+/** The contents of a certificate's QR code: CBOR Web Token claims (RFC 8392). Times are Unix seconds. */
+export interface CertificateClaims {
   readonly certificate: string;
   readonly issuedAt: number;
   readonly notBefore: number | null;
@@ -13,24 +14,27 @@ export interface Claims {
   readonly data: Record<string, string>;
 }
 
-/** The result of verifying a QR code. `forged` has a bad signature, and `foreign` is signed with an unknown key. */
+/**
+ * The result of verifying a QR code. `forged` means that the signature is wrong, and `foreign` means that the
+ * signing key is unknown.
+ */
 export type VerificationResult =
-  | { readonly kind: 'signed'; readonly claims: Claims }
+  | { readonly kind: 'signed'; readonly claims: CertificateClaims }
   | { readonly kind: 'malformed' | 'too-large' | 'forged' | 'foreign' };
 
-const prefix = 'AC1:';
-const maxLength = 4096 * 1.5 + prefix.length;
+const certificatePrefix = 'AC1:';
+const maxQrTextLength = 4096 * 1.5 + certificatePrefix.length;
 const cose = { sign1Tag: 18, algorithm: 1, keyId: 4, es256: -7 } as const;
 const claimKeys = { expires: 4, notBefore: 5, issuedAt: 6, id: 7, data: -65537 } as const;
-const knownClaims: readonly unknown[] = Object.values(claimKeys);
+const knownClaimKeys: readonly unknown[] = Object.values(claimKeys);
 const maxDataEntries = 64;
 const maxUnixSeconds = 253402300799;
 
-export const looksLikeCertificate = (text: string): boolean => text.startsWith(prefix);
+export const looksLikeCertificate = (text: string): boolean => text.startsWith(certificatePrefix);
 
 /** Parses the text of a QR code without verifying its signature. Returns null if it is malformed. */
 export function parseCertificateText(text: string) {
-  const bytes = looksLikeCertificate(text) ? decodeBase45(text.slice(prefix.length)) : null;
+  const bytes = looksLikeCertificate(text) ? decodeBase45(text.slice(certificatePrefix.length)) : null;
   return bytes && parseCoseSign1(bytes);
 }
 
@@ -42,8 +46,8 @@ export class CertificateVerifier {
     this.keys = importKeys(jwks);
   }
 
-  async read(text: string): Promise<VerificationResult> {
-    if (text.length > maxLength) return { kind: 'too-large' };
+  async verify(text: string): Promise<VerificationResult> {
+    if (text.length > maxQrTextLength) return { kind: 'too-large' };
     const message = parseCertificateText(text);
     if (!message) return { kind: 'malformed' };
     // Key IDs are short and may collide, so try every key with this ID.
@@ -129,8 +133,8 @@ export function parseCoseSign1(bytes: Uint8Array) {
   }
   const header = decodeCbor(protectedHeader);
   if (!(header instanceof Map) || header.get(cose.algorithm) !== cose.es256) return null;
-  // Reject headers other than the algorithm and key ID. An unknown header could be a critical one, which a
-  // verifier must not ignore (RFC 9052 §3.1).
+  // Reject headers other than the algorithm and key ID. The signer may have marked such a header as critical,
+  // and a verifier must not ignore critical headers (RFC 9052 §3.1).
   if ([...header.keys()].some((label) => label !== cose.algorithm && label !== cose.keyId)) return null;
   const keyId = header.get(cose.keyId);
   return keyId instanceof Uint8Array ? { protectedHeader, keyId, payload, signature } : null;
@@ -153,14 +157,14 @@ function encodeByteString(bytes: ArrayLike<number>): number[] {
   return [...(length < 24 ? [0x40 | length] : longHeader), ...Array.from(bytes)];
 }
 
-export function decodeClaims(payload: Uint8Array): Claims | null {
+export function decodeClaims(payload: Uint8Array): CertificateClaims | null {
   const map = decodeCbor(payload);
-  if (!(map instanceof Map) || [...map.keys()].some((key) => !knownClaims.includes(key))) return null;
+  if (!(map instanceof Map) || [...map.keys()].some((key) => !knownClaimKeys.includes(key))) return null;
   const id = map.get(claimKeys.id);
-  const issuedAt = parseTime(map.get(claimKeys.issuedAt));
-  const notBefore = parseTime(map.get(claimKeys.notBefore));
-  const expires = parseTime(map.get(claimKeys.expires));
-  const data = parseData(map.get(claimKeys.data));
+  const issuedAt = parseTimeClaim(map.get(claimKeys.issuedAt));
+  const notBefore = parseTimeClaim(map.get(claimKeys.notBefore));
+  const expires = parseTimeClaim(map.get(claimKeys.expires));
+  const data = parseDataClaim(map.get(claimKeys.data));
   if (!(id instanceof Uint8Array) || id.length !== 16) return null;
   if (typeof issuedAt !== 'number' || notBefore === false || expires === false || !data) return null;
   const hex = Array.from(id, (byte) => byte.toString(16).padStart(2, '0')).join('');
@@ -169,12 +173,12 @@ export function decodeClaims(payload: Uint8Array): Claims | null {
 }
 
 /** Returns a time claim, null if it is absent, or false if it is invalid. */
-function parseTime(value: CborValue | undefined): number | null | false {
+function parseTimeClaim(value: CborValue | undefined): number | null | false {
   if (value === undefined) return null;
   return typeof value === 'number' && value >= 0 && value <= maxUnixSeconds ? value : false;
 }
 
-function parseData(value: CborValue | undefined): Record<string, string> | null {
+function parseDataClaim(value: CborValue | undefined): Record<string, string> | null {
   if (!(value instanceof Map) || value.size > maxDataEntries) return null;
   const isText = [...value].every(([key, text]) => typeof key === 'string' && typeof text === 'string');
   return isText ? (Object.fromEntries(value) as Record<string, string>) : null;

@@ -1,5 +1,6 @@
 import type { StoredReader } from './database';
 
+/** A smaller change of the device clock is ignored. */
 const minJumpSeconds = 2;
 /** A user who corrects the device clock by hand is assumed to be accurate to within this many seconds. */
 const manualClockAccuracySeconds = 120;
@@ -8,15 +9,12 @@ const manualClockAccuracySeconds = 120;
 export const estimateApiTime = (reader: StoredReader): number => Date.now() / 1000 + reader.clockOffset;
 
 /**
- * Returns when this page or worker started, in Unix seconds (device clock). The value changes only if the device
- * clock jumps, so it is used to detect such jumps.
+ * Returns the clock origin: the device clock's time minus the time since this page or worker started, in
+ * seconds. It stays constant unless the device clock jumps, which makes jumps detectable.
  */
 export const getClockOrigin = (): number => (Date.now() - performance.now()) / 1000;
 
-/**
- * Returns whether a saved `getClockOrigin()` value was taken by this page, and the clock has not jumped
- * since.
- */
+/** Returns whether a saved clock origin still matches. It does not after a page reload or a clock jump. */
 export const isCurrentOrigin = (savedOrigin: number | undefined): boolean =>
   savedOrigin !== undefined && Math.abs(getClockOrigin() - savedOrigin) < minJumpSeconds;
 
@@ -25,7 +23,7 @@ export class ClockJumpDetector {
   private origin = getClockOrigin();
 
   /** Returns the clock jump since the last detected one, in seconds, or 0 if there is none. */
-  takeJump(): number {
+  takeJumpSeconds(): number {
     const jump = getClockOrigin() - this.origin;
     if (Math.abs(jump) < minJumpSeconds) return 0;
     this.origin += jump;
@@ -34,18 +32,23 @@ export class ClockJumpDetector {
 }
 
 /**
- * Estimates the new clock offset (API clock minus device clock) after the device clock jumps. Values are
+ * Estimates the clock offset (API clock minus device clock) after the device clock jumps. All values are in
  * seconds.
- * A forward jump usually means that the phone woke from sleep, so the offset stays the same. It changes only
- * if the jump is about the size of the offset, which means that the user corrected the clock.
- * A backward jump changes the offset, unless it undoes one of the forward jumps in `ignored`.
+ * - A forward jump usually means that the phone woke from sleep, which does not affect the offset. However, a
+ *   jump of about the size of the offset means that the user corrected the clock.
+ * - A backward jump changes the offset, unless it cancels out one of `ignoredJumps`.
+ * @param ignoredJumps Earlier forward jumps that did not change the offset.
  */
 export function estimateOffsetAfterJump(
   offset: number,
   jump: number,
-  ignored: readonly number[] = [],
+  ignoredJumps: readonly number[] = [],
 ): number {
-  if (ignored.some((forward) => Math.abs(forward + jump) < Math.min(manualClockAccuracySeconds, forward / 4)))
+  if (
+    ignoredJumps.some(
+      (forward) => Math.abs(forward + jump) < Math.min(manualClockAccuracySeconds, forward / 4),
+    )
+  )
     return offset;
   const isCorrection = Math.abs(offset - jump) < Math.min(manualClockAccuracySeconds, offset / 4);
   return jump < 0 || isCorrection ? offset - jump : offset;

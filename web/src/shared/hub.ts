@@ -1,5 +1,6 @@
 import type { HubConnection } from '@microsoft/signalr';
 
+/** The handlers for the messages that a SignalR hub sends, by method name. */
 export type HubMethods = Readonly<Record<string, (message: never) => unknown>>;
 
 /** Builds a SignalR connection without starting it. Loads the library on first use. */
@@ -25,26 +26,27 @@ export async function buildHub(
 export class ReconnectingHub {
   private connection: HubConnection | null = null;
   private isStarting = false;
-  private failures = 0;
-  private timer = 0;
+  private failureCount = 0;
+  private reconnectTimer = 0;
 
-  /** @param onConnection Called on every connect, disconnect and failed attempt. */
+  /** @param onConnectionChange Called on every connect, disconnect and failed attempt. */
   constructor(
     private readonly url: string,
     private readonly methods: HubMethods,
-    private readonly onConnection: (connected: boolean, error?: Error) => void,
-    private readonly options: { token?: string; delayMs?: (failures: number) => number } = {},
+    private readonly onConnectionChange: (connected: boolean, error?: Error) => void,
+    private readonly options: { token?: string; getRetryDelayMs?: (failures: number) => number } = {},
   ) {}
 
   /** The connection, or null while disconnected. */
   get activeConnection(): HubConnection | null {
-    // Compare with the string value, because importing the enum would load the library eagerly.
+    // Compare with a string instead of SignalR's `HubConnectionState` enum. Importing the enum would download
+    // the library before it is needed.
     return this.connection?.state === ('Connected' as HubConnection['state']) ? this.connection : null;
   }
 
   /**
-   * Invokes a hub method. Throws if the hub is disconnected. Unlike `activeConnection`, this also works from a
-   * message handler that runs before `start` has completed.
+   * Invokes a hub method. Throws if the hub is disconnected. Unlike `activeConnection`, this also works from
+   * a message handler that runs before `start` has completed.
    */
   async invoke<T>(method: string, value: unknown): Promise<T> {
     if (!this.connection) throw new Error('not connected');
@@ -54,7 +56,7 @@ export class ReconnectingHub {
   /** Connects. Call it again when the network may have returned, to skip the retry delay. */
   async start(): Promise<void> {
     if (this.isStarting || this.activeConnection) return;
-    self.clearTimeout(this.timer);
+    self.clearTimeout(this.reconnectTimer);
     this.isStarting = true;
     try {
       if (!this.connection) {
@@ -62,8 +64,8 @@ export class ReconnectingHub {
         this.connection.onclose((error) => this.scheduleReconnect(error));
       }
       await this.connection.start();
-      this.failures = 0;
-      this.onConnection(true);
+      this.failureCount = 0;
+      this.onConnectionChange(true);
     } catch {
       // WebSockets are blocked or the API is down. The page uses HTTP in the meantime.
       this.scheduleReconnect();
@@ -73,8 +75,8 @@ export class ReconnectingHub {
   }
 
   private scheduleReconnect(error?: Error): void {
-    this.onConnection(false, error);
-    const delay = this.options.delayMs?.(++this.failures) ?? 5_000;
-    this.timer = self.setTimeout(() => void this.start(), delay);
+    this.onConnectionChange(false, error);
+    const delay = this.options.getRetryDelayMs?.(++this.failureCount) ?? 5_000;
+    this.reconnectTimer = self.setTimeout(() => void this.start(), delay);
   }
 }

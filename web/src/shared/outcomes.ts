@@ -9,7 +9,10 @@ const scanProblems = [
   'direction',
 ] as const;
 
-/** The final outcomes that the API can give a scan. */
+/**
+ * The API's possible decisions on a scan, undo or resolve event. `unconfirmed` is left out, because it means
+ * that there is no decision yet.
+ */
 export const finalOutcomes = [
   ...scanProblems,
   'first',

@@ -1,7 +1,7 @@
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
 
 /** This browser's registration with the API as a device that receives push notifications. */
-export interface OwnDevice {
+export interface DeviceRegistration {
   /** The API's base URL, without a trailing slash. */
   readonly base: string;
   readonly id: string;
@@ -18,7 +18,7 @@ interface OutboxRequest {
 }
 
 interface PushSchema extends DBSchema {
-  device: { key: 'own'; value: OwnDevice };
+  device: { key: 'own'; value: DeviceRegistration };
   outbox: { key: number; value: OutboxRequest };
 }
 
@@ -26,7 +26,7 @@ interface PushSchema extends DBSchema {
 export const pushSyncTag = 'actors-push';
 
 const maxOutboxSize = 500;
-const timeoutMs = 10_000;
+const requestTimeoutMs = 10_000;
 let databasePromise: Promise<IDBPDatabase<PushSchema>> | null = null;
 
 /** Opens the push database, which this origin's pages and service worker share. */
@@ -47,17 +47,17 @@ export async function openPushDatabase(): Promise<IDBPDatabase<PushSchema>> {
 }
 
 /** Returns false if the browser blocks site data. */
-export const hasStorage = (): Promise<boolean> => openPushDatabase().then(Boolean, () => false);
+export const isStorageAvailable = (): Promise<boolean> => openPushDatabase().then(Boolean, () => false);
 
-export const loadOwnDevice = async (): Promise<OwnDevice | undefined> =>
-  (await hasStorage()) ? (await openPushDatabase()).get('device', 'own') : undefined;
+export const loadDeviceRegistration = async (): Promise<DeviceRegistration | undefined> =>
+  (await isStorageAvailable()) ? (await openPushDatabase()).get('device', 'own') : undefined;
 
-export async function saveDevice(device: OwnDevice): Promise<void> {
+export async function saveDeviceRegistration(device: DeviceRegistration): Promise<void> {
   await (await openPushDatabase()).put('device', device, 'own');
 }
 
 /** Deletes the device registration and clears the outbox. */
-export async function forgetDevice(): Promise<void> {
+export async function deleteDeviceRegistration(): Promise<void> {
   const transaction = (await openPushDatabase()).transaction(['device', 'outbox'], 'readwrite');
   await Promise.all([
     transaction.objectStore('device').clear(),
@@ -67,10 +67,10 @@ export async function forgetDevice(): Promise<void> {
 }
 
 /**
- * Tells the API that a notification was shown, read (`ack`) or deleted (`forget`). The request goes through the
- * outbox. Returns false if a retry is needed.
+ * Tells the API that a notification was shown, read (`ack`) or deleted (`forget`). The request goes through
+ * the outbox. Returns false if a retry is needed.
  */
-export const reportNotification = (id: string, verb: 'shown' | 'ack' | 'forget'): Promise<boolean> =>
+export const reportNotificationStatus = (id: string, verb: 'shown' | 'ack' | 'forget'): Promise<boolean> =>
   enqueueAndFlush({ path: `/push/notifications/${encodeURIComponent(id)}/${verb}`, body: null });
 
 /** Sends this device's new push subscription to the API. Returns false if a retry is needed. */
@@ -78,12 +78,12 @@ export const reportSubscription = (subscription: PushSubscriptionJSON): Promise<
   enqueueAndFlush({ path: '/push/subscriptions', body: JSON.stringify(subscription) });
 
 async function enqueueAndFlush(next: OutboxRequest): Promise<boolean> {
-  await enqueueReport(next);
+  await addToOutbox(next);
   return flushOutbox();
 }
 
 /** Adds a request to the outbox. If the outbox is full, drops its oldest requests. */
-export async function enqueueReport(next: OutboxRequest): Promise<void> {
+export async function addToOutbox(next: OutboxRequest): Promise<void> {
   const transaction = (await openPushDatabase()).transaction('outbox', 'readwrite');
   await transaction.store.add(next);
   const keys = await transaction.store.getAllKeys();
@@ -92,20 +92,20 @@ export async function enqueueReport(next: OutboxRequest): Promise<void> {
 }
 
 /**
- * Sends the requests in the outbox, oldest first. Returns false if a retry is needed. A Web Lock prevents pages and
- * the service worker from sending concurrently.
+ * Sends the requests in the outbox, oldest first. Returns false if a retry is needed. A Web Lock prevents
+ * pages and the service worker from sending concurrently.
  */
 export async function flushOutbox(): Promise<boolean> {
   return navigator.locks.request('actors-push-outbox', async () => {
-    const device = await loadOwnDevice();
+    const device = await loadDeviceRegistration();
     const database = await openPushDatabase();
     for (const key of await database.getAllKeys('outbox')) {
       const next = await database.get('outbox', key);
       if (!next || !device) break;
-      const status = await send(device, next);
+      const status = await postOutboxRequest(device, next);
       if (status === 401) {
         // The device is no longer registered, so the API would reject the rest of the outbox too.
-        await forgetDevice();
+        await deleteDeviceRegistration();
         return true;
       }
       if (status === 0 || status >= 500 || [408, 425, 429].includes(status)) return false;
@@ -115,13 +115,17 @@ export async function flushOutbox(): Promise<boolean> {
   });
 }
 
-async function send({ base, token }: OwnDevice, { path, body }: OutboxRequest): Promise<number> {
+/** Sends one request and returns its HTTP status, or 0 if there was no response. */
+async function postOutboxRequest(
+  { base, token }: DeviceRegistration,
+  { path, body }: OutboxRequest,
+): Promise<number> {
   const headers = {
     Authorization: `Bearer ${token}`,
     ...(body === null ? {} : { 'Content-Type': 'application/json' }),
   };
   try {
-    const signal = AbortSignal.timeout(timeoutMs);
+    const signal = AbortSignal.timeout(requestTimeoutMs);
     return (await fetch(base + path, { method: 'POST', headers, body, signal })).status;
   } catch {
     return 0;
@@ -140,16 +144,19 @@ export const decodeBase64Url = (text: string): Uint8Array<ArrayBuffer> =>
   Uint8Array.from(atob(text.replace(/-/g, '+').replace(/_/g, '/')), (character) => character.charCodeAt(0));
 
 /** Returns whether a subscription was created with this VAPID public key. */
-export function usesKey(subscription: PushSubscription, key: string): boolean {
+export function usesVapidKey(subscription: PushSubscription, key: string): boolean {
   const subscriptionKey = subscription.options.applicationServerKey;
   return subscriptionKey !== null && new Uint8Array(subscriptionKey).join() === decodeBase64Url(key).join();
 }
 
-/** The payload of a push message. If `remove` is true, the message closes a notification instead of showing one. */
-export type PushPayload = NonNullable<ReturnType<typeof readPayload>>;
+/**
+ * The payload of a push message. If `remove` is true, the message closes a notification instead of showing
+ * one.
+ */
+export type PushPayload = NonNullable<ReturnType<typeof parsePushPayload>>;
 
 /** Parses a push payload. Returns null if it is not an Actors notification. */
-export function readPayload(text: string) {
+export function parsePushPayload(text: string) {
   let json: unknown;
   try {
     json = JSON.parse(text);

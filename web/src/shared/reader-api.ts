@@ -12,7 +12,7 @@ export type ApiFailure =
   /** The request may have been processed, but there was no usable response. */
   | { readonly kind: 'unknown'; readonly retryAfterSeconds: number | null };
 
-/** The API's decision on one scan event. */
+/** The API's decision on one scan, such as checked in or duplicate. */
 export interface EventOutcome {
   readonly outcome: Outcome;
   /** For a duplicate, the earlier entry with the same certificate. */
@@ -24,6 +24,9 @@ export interface EventOutcome {
 /** A scan event from the API's log of the campaign. */
 export type LoggedEvent = Omit<TallyRecord, 'campaign'>;
 
+/**
+ * The response to a sync: new events from the scan log, and the outcomes of the uploaded scans by event ID.
+ */
 export interface SyncResponse {
   readonly cursor: string;
   readonly more: boolean;
@@ -44,27 +47,28 @@ export interface Counters {
   readonly gates: readonly { readonly gate: string; readonly entries: number; readonly exits: number }[];
 }
 
-/** When a reader was last online. `contact` is in Unix seconds (API clock). */
+/** When a reader was last online. `contact` is that time, in Unix seconds (API clock). */
 export interface ReaderLastSeen {
   readonly reader: string;
   readonly name: string;
   readonly contact: number;
 }
 
-/** A certificate's record as the API returns it: its version, revocation flag, validity dates and data. */
-export type CertificateStatus = Omit<StoredCertificate, 'campaign'>;
+/** A certificate as the API returns it: its version, revocation flag, validity dates and data. */
+export type CertificateRecord = Omit<StoredCertificate, 'campaign'>;
 
 export interface CertificatePage {
   readonly cursor: string;
   readonly more: boolean;
-  readonly certificates: readonly CertificateStatus[];
+  readonly certificates: readonly CertificateRecord[];
 }
 
 export interface SyncOptions {
+  /** The maximum number of log events in the response. */
   readonly limit: number;
   /**
-   * Whether this device has more unsent scans. If so, the API expects older scans to follow and does not
-   * treat them as late.
+   * Whether this device has more unsent scans. If so, the API expects further requests with older scans, and
+   * does not treat those as late.
    */
   readonly more: boolean;
   /** The number of unsent scans that are not in this request. It is shown to staff. */
@@ -93,6 +97,7 @@ export interface PeersResponse {
   readonly revocations: Signed;
   /** The IDs of the phones that this phone may connect to, best candidates first. */
   readonly phones: readonly string[];
+  /** The connection offers and answers that other phones have sent to this phone. */
   readonly calls: readonly PeerSignal[];
 }
 
@@ -100,10 +105,10 @@ const defaultTimeoutMs = 15_000;
 /** The timeout for requests that an operator is waiting for. */
 const interactiveTimeoutMs = 5_000;
 
-export async function fetchConfiguration(reader: string): Promise<ApiReply<StoredReader>> {
+export async function fetchReaderConfiguration(reader: string): Promise<ApiReply<StoredReader>> {
   const sentAt = Date.now() / 1000;
   return request(`/pointage/configuration?uuid=${reader}`, (body) =>
-    parseConfiguration(body, (sentAt + Date.now() / 1000) / 2),
+    parseReaderConfiguration(body, (sentAt + Date.now() / 1000) / 2),
   );
 }
 
@@ -119,10 +124,13 @@ export const fetchCertificates = (
     parseCertificatePage,
   );
 
-export const fetchByShortCode = (reader: string, code: string): Promise<ApiReply<CertificateStatus>> =>
+export const fetchCertificateByShortCode = (
+  reader: string,
+  code: string,
+): Promise<ApiReply<CertificateRecord>> =>
   request(`/pointage/code/${code}?uuid=${reader}`, parseCertificate, interactiveTimeoutMs);
 
-export const fetchMetadata = (
+export const fetchCertificateMetadata = (
   campaign: string,
   reader: string,
   certificate: string,
@@ -149,7 +157,7 @@ export async function postSync(
       type,
       related,
       reason: reason || undefined,
-      // Tell the API if the operator was shown a result before the API had decided the scan.
+      // `offline` tells the API that the operator was shown a result before the API had decided the scan.
       offline: answer === 'local' || answer === 'unconfirmed' || undefined,
     }),
   );
@@ -163,7 +171,10 @@ export async function postSync(
     unsent,
   };
   const keepalive = events.length > 0 && events.length <= 50;
-  return request(`/pointage/?uuid=${reader}`, parseSyncResponse, timeoutMs, { ...jsonPost(body), keepalive });
+  return request(`/pointage/?uuid=${reader}`, parseSyncResponse, timeoutMs, {
+    ...createJsonPost(body),
+    keepalive,
+  });
 }
 
 /**
@@ -179,10 +190,13 @@ export const postPeers = (
     `/pointage/peers?uuid=${reader}`,
     (data) => (isJsonObject(data) && isJsonObject(data.pass) ? (data as JsonObject & PeersResponse) : null),
     defaultTimeoutMs,
-    jsonPost({ key, calls }),
+    createJsonPost({ key, calls }),
   );
 
-/** Uploads scans shared between phones. Returns the outcome of each validly signed scan, by event ID. */
+/**
+ * Uploads scans on behalf of the phones that signed them. Returns the outcome of each validly signed scan, by
+ * event ID.
+ */
 export const postRelay = (
   reader: string,
   passes: readonly Signed[],
@@ -192,10 +206,10 @@ export const postRelay = (
     `/pointage/relay?uuid=${reader}`,
     (data) => (isJsonObject(data) ? parseStringMap(data.outcomes) : null),
     defaultTimeoutMs,
-    jsonPost({ passes, scans }),
+    createJsonPost({ passes, scans }),
   );
 
-const jsonPost = (body: object): RequestInit => ({
+const createJsonPost = (body: object): RequestInit => ({
   method: 'POST',
   headers: { 'content-type': 'application/json' },
   body: JSON.stringify(body),
@@ -261,7 +275,7 @@ function parseStringMap(value: unknown): Record<string, string> | null {
 const parseCursor = (value: unknown): string | null =>
   typeof value === 'number' ? String(value) : asString(value) || null;
 
-function parseConfiguration(body: unknown, deviceNow: number): StoredReader | null {
+function parseReaderConfiguration(body: unknown, deviceNow: number): StoredReader | null {
   if (!isJsonObject(body) || !isJsonObject(body.reader) || !isJsonObject(body.campaign)) return null;
   const { reader, campaign } = { reader: body.reader, campaign: body.campaign };
   const { direction, readableMetadata } = reader;
@@ -380,7 +394,7 @@ const parseReadersLastSeen = (value: unknown): ReaderLastSeen[] | null =>
       }))
     : null;
 
-function parseCertificate(value: unknown): CertificateStatus | null {
+function parseCertificate(value: unknown): CertificateRecord | null {
   if (!isJsonObject(value) || !asString(value.certificate)) return null;
   const version = parseUnixSeconds(value.version) ?? 0;
   const data = parseStringMap(value.data);

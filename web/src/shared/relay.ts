@@ -5,21 +5,21 @@ import { postRelay } from './reader-api';
 const batchSize = 500;
 const maxBatches = 400;
 /**
- * Maps each retryable outcome to the delay before the scan is relayed again. `reader_ended` (the reader is no
- * longer valid) is retryable because staff may make the reader valid again.
+ * How long to wait before relaying a scan again, by outcome. Other outcomes are final. `reader_ended` (the
+ * reader is no longer valid) is retried because staff may make the reader valid again.
  */
 const retrySecondsByOutcome = { reader_ended: 600, unconfirmed: 20 } as Readonly<Record<string, number>>;
 
-const getDueRange = (reader: StoredReader) =>
+const getDueScansKeyRange = (reader: StoredReader) =>
   IDBKeyRange.bound([reader.campaign.slug, 0], [reader.campaign.slug, estimateApiTime(reader)]);
 
 /**
- * Returns the database keys of the scans that are due to be relayed. `own` lists only those made on this
- * phone.
+ * Returns the database keys of the scans that should be relayed (uploaded to the API) now. `own` is the
+ * subset that this phone made.
  */
 async function listScansDueForRelay(db: ActorsDb, reader: StoredReader) {
   const own = (await db.get('meta', `identity-${reader.uuid}`)) as { phone?: string } | undefined;
-  const due = await db.getAllKeysFromIndex('peerScans', 'due', getDueRange(reader));
+  const due = await db.getAllKeysFromIndex('peerScans', 'due', getDueScansKeyRange(reader));
   return { all: due, own: due.filter(([phone]) => phone === own?.phone) };
 }
 
@@ -51,14 +51,14 @@ export async function dequeueDeliveredScans(db: ActorsDb, reader: StoredReader):
 export async function relayScans(db: ActorsDb, reader: StoredReader): Promise<boolean> {
   let hasSent = false;
   for (let batch = 0; batch < maxBatches; batch++) {
-    const rows = await db.getAllFromIndex('peerScans', 'due', getDueRange(reader), batchSize);
+    const rows = await db.getAllFromIndex('peerScans', 'due', getDueScansKeyRange(reader), batchSize);
     if (rows.length === 0) break;
     const tally = db.transaction('pointage').store;
     const records = await Promise.all(rows.map(({ event }) => tally.get(event)));
     const missingFromApi = rows.filter(
       (_, index) => records[index]?.outcome === undefined || records[index].sent === 0,
     );
-    const outcomes = await send(db, reader, missingFromApi);
+    const outcomes = await uploadSignedScans(db, reader, missingFromApi);
     if (!outcomes) break;
     hasSent ||= missingFromApi.length > 0;
     const tx = db.transaction(['peerScans', 'pointage'], 'readwrite');
@@ -67,8 +67,9 @@ export async function relayScans(db: ActorsDb, reader: StoredReader): Promise<bo
       const retryDelaySeconds = retrySecondsByOutcome[outcome];
       const due = retryDelaySeconds === undefined ? undefined : estimateApiTime(reader) + retryDelaySeconds;
       await tx.objectStore('peerScans').put({ ...row, due });
-      // If the API did not record the scan, remove it from the local occupancy count, and let later scans of
-      // the same certificate stop waiting for it. A recorded scan gets the same update from the next sync.
+      // If the API did not record the scan, remove it from the local occupancy count (`peerChange`). Also
+      // stop holding back later scans of the same certificate (`awaited`). For a recorded scan, the next sync
+      // clears both fields.
       const record =
         outcome === '' || outcome === 'reader_ended' ? await tx.objectStore('pointage').get(row.event) : null;
       if (record?.peerChange !== undefined)
@@ -79,7 +80,8 @@ export async function relayScans(db: ActorsDb, reader: StoredReader): Promise<bo
   return hasSent;
 }
 
-async function send(db: ActorsDb, reader: StoredReader, rows: readonly PeerScan[]) {
+/** Uploads scans with their phones' passes. Returns the outcomes by event ID, or null on failure. */
+async function uploadSignedScans(db: ActorsDb, reader: StoredReader, rows: readonly PeerScan[]) {
   if (rows.length === 0) return {};
   const phones = await Promise.all(
     [...new Set(rows.map(({ phone }) => phone))].map((id) => db.get('phones', id)),

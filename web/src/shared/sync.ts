@@ -3,7 +3,7 @@ import type { ActorsDb, StoredReader, TallyRecord } from './database';
 import { hasScansToRelay, relayScans, dequeueDeliveredScans } from './relay';
 import {
   fetchCertificates,
-  fetchConfiguration,
+  fetchReaderConfiguration,
   postSync,
   type ApiFailure,
   type ApiReply,
@@ -21,31 +21,33 @@ import {
   updateRecord,
 } from './tally';
 
+/** The result of a sync. `unconfirmedCount` is the number of sent scans that the API could not decide yet. */
 export type SyncResult =
-  | { readonly kind: 'synced'; readonly unconfirmed: number }
+  | { readonly kind: 'synced'; readonly unconfirmedCount: number }
   | ApiFailure
   /** Another tab or the service worker is already syncing. */
   | { readonly kind: 'busy' };
 
 const batchSize = 500;
-const maxRounds = 400;
+/** The maximum number of requests in one loop of a sync. It guarantees that the loop ends. */
+const maxRequestsPerLoop = 400;
 /**
  * A scan's timestamp is corrected only if it is off by more than this. A smaller error may be network delay.
  */
 const timestampToleranceSeconds = 15;
-const baseDelayMs = 2_000;
-const maxDelayMs = 120_000;
+const firstRetryDelayMs = 2_000;
+const maxRetryDelayMs = 120_000;
 
 /**
- * Returns an exponential backoff with jitter, so that phones that lost the same network do not retry
- * together.
+ * Returns the delay before the next retry, which doubles with each failure. It is partly random, so that
+ * phones that lost the same network do not all retry at the same moment.
  */
 export function getBackoffMs(failures: number, random: () => number = Math.random): number {
-  const ceiling = Math.min(maxDelayMs, baseDelayMs * 2 ** Math.max(0, failures - 1));
+  const ceiling = Math.min(maxRetryDelayMs, firstRetryDelayMs * 2 ** Math.max(0, failures - 1));
   return Math.round(ceiling * (0.5 + random() / 2));
 }
 
-/** Sends the reader's unsent scans and fetches other readers' scan events, until none of either remain. */
+/** Uploads all of the reader's unsent scans and downloads all new scan events of other readers. */
 export async function syncReader(db: ActorsDb, reader: StoredReader): Promise<SyncResult> {
   return navigator.locks.request(`actors-sync-${reader.uuid}`, { ifAvailable: true }, (lock) =>
     lock ? syncWithoutLock(db, reader) : { kind: 'busy' as const },
@@ -63,13 +65,13 @@ export async function syncWithoutLock(db: ActorsDb, reader: StoredReader): Promi
   const tried = new Set<string>();
   let size = batchSize;
   let unconfirmed = 0;
-  for (let round = 0; round < maxRounds; round++) {
+  for (let round = 0; round < maxRequestsPerLoop; round++) {
     const pending = await pendingOf(db, reader.uuid, tried.size + size + 1);
     const untried = pending.filter(({ event_uuid }) => !tried.has(event_uuid));
     const next = untried.slice(0, size);
     const isWaitingForRelay = await Promise.all(next.map((record) => awaitsRelay(db, record)));
     for (const { event_uuid } of next.filter((_, index) => isWaitingForRelay[index])) tried.add(event_uuid);
-    const batch = await dropEventsWithUnsentTarget(
+    const batch = await withoutPrematureEvents(
       db,
       next.filter((_, index) => !isWaitingForRelay[index]),
     );
@@ -81,7 +83,7 @@ export async function syncWithoutLock(db: ActorsDb, reader: StoredReader): Promi
         size = Math.ceil(batch.length / 4);
         continue;
       }
-      if (await diagnoseRejection(db, reader, batch[0], reply.code)) continue;
+      if (await recoverFromInvalidRequest(db, reader, batch[0], reply.code)) continue;
     }
     if (reply.kind === 'refused') await updateCursor(db, reader.uuid, { refusal: { code: reply.code } });
     if (reply.kind !== 'ok') return reply;
@@ -91,20 +93,20 @@ export async function syncWithoutLock(db: ActorsDb, reader: StoredReader): Promi
     if (!reply.value.more && !more) break;
   }
   await dequeueDeliveredScans(db, reader);
-  return { kind: 'synced', unconfirmed };
+  return { kind: 'synced', unconfirmedCount: unconfirmed };
 }
 
 /** Uploads other phones' scans. Reads the API's log first, to skip scans that another phone has uploaded. */
 async function relayPeerScans(db: ActorsDb, reader: StoredReader): Promise<ApiReply<unknown>> {
   if (!(await hasScansToRelay(db, reader))) return { kind: 'ok', value: null };
-  const read = await readLog(db, reader);
-  return read.kind === 'ok' && (await relayScans(db, reader)) ? readLog(db, reader) : read;
+  const read = await downloadScanLog(db, reader);
+  return read.kind === 'ok' && (await relayScans(db, reader)) ? downloadScanLog(db, reader) : read;
 }
 
-async function readLog(db: ActorsDb, reader: StoredReader): Promise<ApiReply<unknown>> {
+async function downloadScanLog(db: ActorsDb, reader: StoredReader): Promise<ApiReply<unknown>> {
   for (let round = 1; ; round++) {
     const reply = await sendSyncRequest(db, reader, [], { limit: batchSize, more: true });
-    if (reply.kind !== 'ok' || !reply.value.more || round === maxRounds) return reply;
+    if (reply.kind !== 'ok' || !reply.value.more || round === maxRequestsPerLoop) return reply;
   }
 }
 
@@ -113,7 +115,7 @@ async function correctTimestamps(db: ActorsDb, reader: string): Promise<ApiReply
   const pending = await pendingOf(db, reader);
   const suspectRecords = pending.filter(({ clockOrigin }) => clockOrigin && !isCurrentOrigin(clockOrigin));
   if (suspectRecords.length === 0) return { kind: 'ok', value: null };
-  const reply = await fetchConfiguration(reader);
+  const reply = await fetchReaderConfiguration(reader);
   if (reply.kind !== 'ok') return reply;
   for (const record of suspectRecords) {
     const timestamp = record.time - reply.value.clockOffset;
@@ -124,13 +126,10 @@ async function correctTimestamps(db: ActorsDb, reader: string): Promise<ApiReply
 }
 
 /**
- * Filters a batch of events. An undo or resolve event is dropped if the scan that it refers to is neither
- * sent nor in this batch.
+ * Removes from a batch each undo or resolve event that would reach the API before the scan it refers to. The
+ * event is sent later.
  */
-async function dropEventsWithUnsentTarget(
-  db: ActorsDb,
-  batch: readonly TallyRecord[],
-): Promise<TallyRecord[]> {
+async function withoutPrematureEvents(db: ActorsDb, batch: readonly TallyRecord[]): Promise<TallyRecord[]> {
   const sent = new Set(batch.map(({ event_uuid }) => event_uuid));
   const kept: TallyRecord[] = [];
   for (const record of batch) {
@@ -142,12 +141,12 @@ async function dropEventsWithUnsentTarget(
 }
 
 /**
- * Handles a sync request that the API rejected as invalid, by repeating the request without its one scan. If
- * the repeat succeeds, the scan was at fault and is marked as rejected. If the repeat is rejected too, or
- * there was no scan, the cursor is reset.
+ * Finds out why the API rejected a sync request as invalid, by repeating the request without its scan. If
+ * that succeeds, the scan was at fault and is marked as rejected. If it is rejected too, or there was no
+ * scan, the log cursor is assumed to be at fault and is reset.
  * @returns Whether something was changed, so that the sync is worth retrying.
  */
-async function diagnoseRejection(
+async function recoverFromInvalidRequest(
   db: ActorsDb,
   reader: StoredReader,
   rejectedScan: TallyRecord | undefined,
@@ -196,7 +195,7 @@ async function sendSyncRequest(
 
 /** Downloads certificate updates and revocations, page by page. */
 export async function syncCertificates(db: ActorsDb, reader: StoredReader): Promise<ApiReply<null>> {
-  for (let round = 0; round < maxRounds; round++) {
+  for (let round = 0; round < maxRequestsPerLoop; round++) {
     const since = (await loadCursor(db, reader.uuid)).certificates;
     const reply = await fetchCertificates(reader.uuid, since);
     if (reply.kind !== 'ok') return reply;

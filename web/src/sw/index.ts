@@ -1,15 +1,20 @@
-import { announceChange, scanSyncTag, parseReaderPath, skipWaitingMessage } from '../shared/bridge';
+import {
+  broadcastDatabaseChange,
+  scanSyncTag,
+  parseReaderPath,
+  skipWaitingMessage,
+} from '../shared/worker-bridge';
 import { listReaders, openDatabase } from '../shared/database';
 import { hasScansToRelay } from '../shared/relay';
 import { syncReader } from '../shared/sync';
 import { countPending } from '../shared/tally';
-import { listenToPushes, type RoutedInstallEvent, type SyncEvent } from './push';
+import { listenToPushMessages, type RoutedInstallEvent, type SyncEvent } from './push';
 
 declare const self: ServiceWorkerGlobalScope;
 declare const __PRECACHE__: { readonly version: string; readonly urls: readonly string[] };
 
-const prefix = 'actors-shell-';
-const cacheName = prefix + __PRECACHE__.version;
+const cacheNamePrefix = 'actors-shell-';
+const cacheName = cacheNamePrefix + __PRECACHE__.version;
 
 self.addEventListener('install', (event) => {
   // Let API requests bypass the service worker, in browsers that support `addRoutes`.
@@ -36,7 +41,7 @@ self.addEventListener('fetch', (event) => {
     // Serve the page from the cache, so that it opens immediately and offline.
     event.respondWith(cacheFirst('/reader.html', request));
     // Send unsent scans whenever a reader page opens, because some browsers lack Background Sync.
-    event.waitUntil(sendPending());
+    event.waitUntil(sendUnsentScans());
   } else if (request.mode === 'navigate' && pathname === '/') {
     event.respondWith(networkFirst('/index.html', request));
   } else if (__PRECACHE__.urls.includes(pathname) && !pathname.endsWith('.html')) {
@@ -45,10 +50,10 @@ self.addEventListener('fetch', (event) => {
 });
 
 self.addEventListener('sync', ((event: SyncEvent) => {
-  if (event.tag === scanSyncTag) event.waitUntil(sendPending({ failIfPending: true }));
+  if (event.tag === scanSyncTag) event.waitUntil(sendUnsentScans({ failIfPending: true }));
 }) as EventListener);
 
-listenToPushes();
+listenToPushMessages();
 
 /**
  * Downloads all of the app's files into this version's cache. `no-cache` prevents the browser's HTTP cache
@@ -61,21 +66,21 @@ async function precache(): Promise<void> {
 
 /** Deletes the precaches of older versions, leaving unrelated caches alone. */
 async function dropOldCaches(): Promise<void> {
-  const old = (await caches.keys()).filter((name) => name.startsWith(prefix) && name !== cacheName);
+  const old = (await caches.keys()).filter((name) => name.startsWith(cacheNamePrefix) && name !== cacheName);
   await Promise.all(old.map((name) => caches.delete(name)));
 }
 
-const getCached = async (path: string): Promise<Response | undefined> =>
+const getCachedResponse = async (path: string): Promise<Response | undefined> =>
   (await caches.open(cacheName)).match(path);
 
 const cacheFirst = async (path: string, request: Request): Promise<Response> =>
-  (await getCached(path)) ?? fetch(request);
+  (await getCachedResponse(path)) ?? fetch(request);
 
 async function networkFirst(path: string, request: Request): Promise<Response> {
   try {
     return await fetch(request);
   } catch (error) {
-    const response = await getCached(path);
+    const response = await getCachedResponse(path);
     if (response) return response;
     throw error;
   }
@@ -85,14 +90,14 @@ async function networkFirst(path: string, request: Request): Promise<Response> {
  * Sends the unsent scans of every reader on this device. With `failIfPending`, throws if any remain, so that
  * Background Sync retries.
  */
-async function sendPending({ failIfPending = false } = {}): Promise<void> {
+async function sendUnsentScans({ failIfPending = false } = {}): Promise<void> {
   const db = await openDatabase();
   let unsentCount = 0;
   for (const reader of await listReaders()) {
     if (!reader.tally) continue;
     if ((await countPending(db, reader.uuid)) === 0 && !(await hasScansToRelay(db, reader))) continue;
     const result = await syncReader(db, reader);
-    if (result.kind === 'synced') announceChange();
+    if (result.kind === 'synced') broadcastDatabaseChange();
     // Retrying does not help if the API rejects the reader.
     if (result.kind !== 'refused') unsentCount += await countPending(db, reader.uuid);
   }

@@ -1,4 +1,4 @@
-import { saveSharedFiles, sharePath } from '../shared/shared-files';
+import { saveShareTargetFiles, shareTargetPath } from '../shared/share-target';
 import type { RoutedInstallEvent } from './push';
 
 declare const self: ServiceWorkerGlobalScope;
@@ -12,12 +12,12 @@ self.addEventListener('install', (event) => {
 
 self.addEventListener('fetch', (event) => {
   const { request } = event;
-  if (request.method === 'POST' && new URL(request.url).pathname === sharePath)
+  if (request.method === 'POST' && new URL(request.url).pathname === shareTargetPath)
     event.respondWith(handleShare(request));
 });
 
 async function handleShare(request: Request): Promise<Response> {
   const form = await request.formData();
-  await saveSharedFiles(form.getAll('file').filter((part) => part instanceof File));
+  await saveShareTargetFiles(form.getAll('file').filter((part) => part instanceof File));
   return Response.redirect('/print', 303);
 }

@@ -6,10 +6,10 @@ import {
   closeNotifications,
   flushOutbox,
   toHttpUrl,
-  loadOwnDevice,
+  loadDeviceRegistration,
   pushSyncTag,
-  readPayload,
-  reportNotification,
+  parsePushPayload,
+  reportNotificationStatus,
   reportSubscription,
   type PushPayload,
 } from '../shared/push';
@@ -34,29 +34,29 @@ interface BackgroundSyncSupport {
 type NotificationData = Pick<PushPayload, 'id' | 'url' | 'actions'>;
 
 /** Displays push notifications and reports their status to the API. */
-export function listenToPushes(): void {
+export function listenToPushMessages(): void {
   self.addEventListener('push', (event) => event.waitUntil(onPush(event.data?.text() ?? '')));
   self.addEventListener('notificationclick', (event) => {
     event.notification.close();
-    event.waitUntil(onClick(event.action, event.notification.data as NotificationData | null));
+    event.waitUntil(onNotificationClick(event.action, event.notification.data as NotificationData | null));
   });
   self.addEventListener('pushsubscriptionchange', (event) => event.waitUntil(onSubscriptionChange(event)));
   self.addEventListener('sync', ((event: SyncEvent) => {
-    if (event.tag === pushSyncTag) event.waitUntil(flushOrFail());
+    if (event.tag === pushSyncTag) event.waitUntil(flushOutboxOrThrow());
   }) as EventListener);
 }
 
 async function onPush(text: string): Promise<void> {
-  const payload = readPayload(text);
+  const payload = parsePushPayload(text);
   if (payload?.remove) return handleRemovePush(payload.id);
-  await show(payload);
-  if (payload) await retryIfUnsent(reportNotification(payload.id, 'shown'));
+  await showNotification(payload);
+  if (payload) await retryIfUnsent(reportNotificationStatus(payload.id, 'shown'));
 }
 
 /**
  * Closes a notification in response to a `remove` push message. Browsers other than Chromium require every
- * push to display something, so they show "Notification read". This is rare, because the API sends `remove`
- * only to browsers that it takes for Chromium.
+ * push message to display something, so they show "Notification read". This is rare, because the API sends
+ * `remove` only to browsers that appear to be Chromium.
  */
 async function handleRemovePush(id: string): Promise<void> {
   await closeNotifications(self.registration, id);
@@ -69,11 +69,11 @@ async function handleRemovePush(id: string): Promise<void> {
 }
 
 /**
- * Displays a notification, even for an invalid payload. Browsers revoke a subscription whose pushes display
- * nothing.
+ * Displays a notification, even if the payload is invalid. Browsers cancel a subscription if its push
+ * messages display nothing.
  */
-async function show(payload: PushPayload | null): Promise<void> {
-  const base = (await loadOwnDevice())?.base ?? '';
+async function showNotification(payload: PushPayload | null): Promise<void> {
+  const base = (await loadDeviceRegistration())?.base ?? '';
   const options = {
     body: payload?.body ?? '',
     tag: payload?.tag ?? 'actors',
@@ -86,15 +86,16 @@ async function show(payload: PushPayload | null): Promise<void> {
   await self.registration.showNotification(payload?.summary || self.location.hostname, options);
 }
 
-async function onClick(action: string, shown: NotificationData | null): Promise<void> {
+async function onNotificationClick(action: string, shown: NotificationData | null): Promise<void> {
   if (!shown) return;
-  if (action === 'ack' || action === 'forget') return retryIfUnsent(reportNotification(shown.id, action));
+  if (action === 'ack' || action === 'forget')
+    return retryIfUnsent(reportNotificationStatus(shown.id, action));
   const actionUrl = shown.actions.find((item) => item.action === action)?.url ?? null;
   const url = toAbsoluteUrl(actionUrl ?? shown.url);
   // Opening a notification marks it as read.
   await Promise.all([
     url ? focusOrOpenWindow(url) : undefined,
-    retryIfUnsent(reportNotification(shown.id, 'ack')),
+    retryIfUnsent(reportNotificationStatus(shown.id, 'ack')),
   ]);
 }
 
@@ -106,9 +107,12 @@ async function focusOrOpenWindow(url: string): Promise<void> {
   else await self.clients.openWindow(url);
 }
 
-/** Sends the device's new push subscription to the API. If the browser did not create one, subscribes again first. */
+/**
+ * Sends the device's new push subscription to the API. If the browser did not create one, subscribes again
+ * first.
+ */
 async function onSubscriptionChange(event: PushSubscriptionChangeEvent): Promise<void> {
-  const device = await loadOwnDevice();
+  const device = await loadDeviceRegistration();
   if (!device) return;
   const subscription =
     event.newSubscription ??
@@ -119,10 +123,7 @@ async function onSubscriptionChange(event: PushSubscriptionChangeEvent): Promise
   await retryIfUnsent(reportSubscription(subscription.toJSON()));
 }
 
-/**
- * Waits for a request to the API, and schedules a Background Sync to retry it if it was not delivered
- * (false).
- */
+/** Schedules a Background Sync to send the outbox again if `report` resolves to false (not delivered). */
 async function retryIfUnsent(report: Promise<boolean>): Promise<void> {
   if (await report) return;
   try {
@@ -134,7 +135,7 @@ async function retryIfUnsent(report: Promise<boolean>): Promise<void> {
   }
 }
 
-async function flushOrFail(): Promise<void> {
+async function flushOutboxOrThrow(): Promise<void> {
   if (!(await flushOutbox())) throw new Error('The outbox could not be sent.');
 }
 

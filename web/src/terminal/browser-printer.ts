@@ -6,7 +6,7 @@ const printTimeoutMs = 180_000;
 /** Prints through `window.print()`. A browser started with --kiosk-printing shows no dialog. */
 export class BrowserPrinter implements PrintTarget {
   /** The number of sheets per `window.print()` call. It limits the rendered images held in memory. */
-  readonly batchSize = 10;
+  readonly sheetsPerBatch = 10;
   readonly dotsPerInch = 200;
 
   constructor(

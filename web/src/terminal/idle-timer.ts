@@ -3,12 +3,12 @@ export class IdleTimer {
   private timer = 0;
 
   constructor(
-    private readonly afterMs: number,
-    private readonly run: () => void,
+    private readonly timeoutMs: number,
+    private readonly onIdle: () => void,
   ) {}
 
   restart(): void {
     window.clearTimeout(this.timer);
-    this.timer = window.setTimeout(this.run, this.afterMs);
+    this.timer = window.setTimeout(this.onIdle, this.timeoutMs);
   }
 }

@@ -12,8 +12,8 @@ export interface QueueHandlers {
   /** Reports progress to the API and on the screen. */
   readonly report: (report: ProgressReport, job: KioskJob, waiting: number) => void;
   /**
-   * Recovers after a print timeout, when the printer's state is unknown. Resolves when the next job may
-   * start.
+   * Restarts the page after a print timeout, when the printer's state is unknown. The next job waits for the
+   * returned promise.
    */
   readonly restart: () => Promise<void>;
 }
@@ -22,43 +22,43 @@ type JobOrCommand = KioskJob | KioskCommand;
 
 /** Runs print jobs and commands one at a time. Each runs at most once, even if the API sends it again. */
 export class JobQueue {
-  private waiting: readonly JobOrCommand[] = [];
-  private current: string | null = null;
-  private notify: ((state: ProgressReport['state'], reason?: string) => void) | null = null;
+  private queuedItems: readonly JobOrCommand[] = [];
+  private currentItemId: string | null = null;
+  private reportCurrentJob: ((state: ProgressReport['state'], reason?: string) => void) | null = null;
   private printerFault: string | null = null;
 
   constructor(
     private readonly handlers: QueueHandlers,
-    private readonly printed: PrintedJobs,
+    private readonly printedJobs: PrintedJobs,
   ) {}
 
   /** Drops the waiting jobs and commands. The API sends them again when the terminal reconnects. */
   clear(): void {
-    this.waiting = [];
+    this.queuedItems = [];
   }
 
   add(item: JobOrCommand): void {
-    if (this.current === item.id || this.waiting.some(({ id }) => id === item.id)) return;
-    this.waiting = [...this.waiting, item];
-    if (this.current === null) void this.run();
+    if (this.currentItemId === item.id || this.queuedItems.some(({ id }) => id === item.id)) return;
+    this.queuedItems = [...this.queuedItems, item];
+    if (this.currentItemId === null) void this.processQueue();
   }
 
   cancel(id: string): void {
-    this.waiting = this.waiting.filter((item) => item.id !== id);
+    this.queuedItems = this.queuedItems.filter((item) => item.id !== id);
   }
 
   /** Records why the printer has stopped, or null when it resumes. */
   setPrinterFault(reason: string | null): void {
     this.printerFault = reason;
-    this.notify?.('printing');
+    this.reportCurrentJob?.('printing');
   }
 
-  private async run(): Promise<void> {
-    for (let item = this.waiting[0]; item; item = this.waiting[0]) {
-      this.waiting = this.waiting.slice(1);
-      this.current = item.id;
+  private async processQueue(): Promise<void> {
+    for (let item = this.queuedItems[0]; item; item = this.queuedItems[0]) {
+      this.queuedItems = this.queuedItems.slice(1);
+      this.currentItemId = item.id;
       try {
-        if ((await this.handlers.acknowledge(item.id)) && !this.printed.has(item.id))
+        if ((await this.handlers.acknowledge(item.id)) && !this.printedJobs.has(item.id))
           await this.runItem(item);
       } catch (error) {
         // The connection was lost. After reconnecting, the API resends every job or command that was not
@@ -66,12 +66,12 @@ export class JobQueue {
         console.warn(error);
       }
     }
-    this.current = null;
+    this.currentItemId = null;
   }
 
   private async runItem(item: JobOrCommand): Promise<void> {
     if (!('command' in item)) return this.print(item);
-    this.printed.remember(item.id);
+    this.printedJobs.add(item.id);
     this.handlers.execute(item);
   }
 
@@ -83,25 +83,25 @@ export class JobQueue {
       const state = isStopped ? 'stopped' : reportedState;
       const reason = isStopped ? this.printerFault : failureReason;
       const report = { id: job.id, state, sheet, of, ...(reason ? { reason } : {}) };
-      this.handlers.report(report, job, this.waiting.length);
+      this.handlers.report(report, job, this.queuedItems.length);
     };
     try {
-      this.printed.remember(job.id);
-      this.notify = notify;
+      this.printedJobs.add(job.id);
+      this.reportCurrentJob = notify;
       notify('printing');
       await this.handlers.print(job, (done) => {
         sheet = done;
         notify('printing');
       });
-      this.notify = null;
+      this.reportCurrentJob = null;
       notify('done');
     } catch (error) {
-      this.notify = null;
+      this.reportCurrentJob = null;
       console.error(error);
       const reason = error instanceof PrintFailure ? error.reason : 'file-unreadable';
       notify('failed', reason);
-      // After a timeout, restart the page. Otherwise, a late `afterprint` event from this job would be mistaken for
-      // the end of the next job.
+      // After a timeout, restart the page. Otherwise, a late `afterprint` event from this job would be
+      // mistaken for the end of the next job.
       if (reason === 'no-answer') await this.handlers.restart();
     }
   }

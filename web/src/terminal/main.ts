@@ -2,7 +2,7 @@ import catalogs from 'virtual:catalogs/terminal';
 import { getLanguage, L } from '../i18n';
 import { getOfferedLanguages, setLanguage, setUpLanguage } from '../i18n/page';
 import type { PrintConfiguration } from '../printing/jobs';
-import { request, retryUntilOk, pause } from '../ui/ask';
+import { request, getUntilSuccessful, sleep } from '../ui/http';
 import { button, byId, setText } from '../ui/dom';
 import { BrowserPrinter } from './browser-printer';
 import { IdleTimer } from './idle-timer';
@@ -29,23 +29,26 @@ import {
   parseIdentity,
   pairTerminal,
   saveIdentity,
-  takeIdentity,
+  resolveIdentity,
   type TerminalIdentity,
 } from './terminal-identity';
 
 const languageResetMs = 60_000;
-const retryMs = 5_000;
+const retryDelayMs = 5_000;
 const maxDownloadAttempts = 5;
 const downloadTimeoutMs = 300_000;
 const rebootTimeoutMs = 60_000;
 
-const status = new StatusView();
-let connection: ConnectionState = 'connecting';
+const statusView = new StatusView();
+let connectionState: ConnectionState = 'connecting';
 /** Why the printer has stopped, or null if no fault is reported. */
 let printerFault: string | null = null;
-let name = '';
-let pin: PinView | undefined;
-/** The pairing code, or null if the API could not be reached. It is undefined until the first request ends. */
+let terminalName = '';
+let pinView: PinView | undefined;
+/**
+ * The code that staff enter to register this terminal. It is null if the API could not be reached, and
+ * undefined until the first request ends.
+ */
 let pairingCode: string | null | undefined;
 
 /** Switches the language without saving it, because the terminal is shared. */
@@ -53,7 +56,10 @@ function switchLanguage(code: string): void {
   void setLanguage(code, { save: false });
 }
 
-/** Adds a large button for each language, and restores the default language for the next user. */
+/**
+ * Adds a large button for each language. After a minute without input, the default language is restored for
+ * the next user.
+ */
 function setUpLanguageButtons(): void {
   for (const language of getOfferedLanguages()) {
     const choice = button('', language.code.toUpperCase(), () => switchLanguage(language.code));
@@ -71,17 +77,18 @@ function render(): void {
   for (const choice of byId('languages').querySelectorAll('button')) {
     choice.setAttribute('aria-pressed', String(choice.lang === getLanguage()));
   }
-  setText(byId('name'), name === '' ? L('Print terminal') : name);
+  setText(byId('name'), terminalName === '' ? L('Print terminal') : terminalName);
   setText(
     byId('scan-help'),
     L('Scan this code with your phone or go to {address}', { address: `${location.host}/print` }),
   );
-  const stopReason = connection === 'connected' ? printerFault : null;
-  const message = stopReason === null ? describeConnection(connection) : describeStoppedPrinter(stopReason);
+  const stopReason = connectionState === 'connected' ? printerFault : null;
+  const message =
+    stopReason === null ? describeConnection(connectionState) : describeStoppedPrinter(stopReason);
   setText(byId('connection'), message);
-  byId('connection').dataset['state'] = stopReason === null ? connection : 'stands';
-  pin?.render();
-  status.render();
+  byId('connection').dataset['state'] = stopReason === null ? connectionState : 'stands';
+  pinView?.render();
+  statusView.render();
   renderPairing();
 }
 
@@ -112,10 +119,10 @@ function startTerminal(
     render();
   });
   let isRebootRequested = false;
-  // The launcher script in deploy/kiosk calls this to report the printer's status and check for a reboot request. A
-  // web page can neither query the printer nor reboot the machine.
+  // The launcher script in deploy/kiosk calls this to report the printer's status and check for a reboot
+  // request. A web page can neither query the printer nor reboot the machine.
   window.actorsMachine = (alerts, waiting = 0, newest = 0) => {
-    if (alerts !== undefined) printer.update(alerts, waiting, newest);
+    if (alerts !== undefined) printer.recordStatus(alerts, waiting, newest);
     return isRebootRequested ? 'reboot' : '';
   };
   const queue = new JobQueue(
@@ -133,9 +140,9 @@ function startTerminal(
         if (!simulate) await printer.waitUntilPrinted(before);
       },
       report: (report, job, waiting) => {
-        hub.report(report);
-        pin?.clearAccepted();
-        status.show(report, job, waiting);
+        hub.reportProgress(report);
+        pinView?.clearAcceptedMessage();
+        statusView.show(report, job, waiting);
       },
       restart: async () => {
         await hub.waitUntilReportsSent();
@@ -157,7 +164,7 @@ function startTerminal(
       Alive: () => true,
     },
     (now) => {
-      connection = now;
+      connectionState = now;
       if (now !== 'connected') {
         qr.hide();
         queue.clear();
@@ -169,16 +176,16 @@ function startTerminal(
       location.reload();
     },
   );
-  pin = new PinView(configuration, (typed) => void printByPin(hub, typed));
+  pinView = new PinView(configuration, (typed) => void printByPin(hub, typed));
 }
 
 async function printByPin(hub: TerminalHub, typed: string): Promise<void> {
-  pin?.showMessage('asking');
+  pinView?.showMessage('asking');
   try {
-    await hub.print(typed);
-    pin?.accept();
+    await hub.printByPin(typed);
+    pinView?.showAccepted();
   } catch (error) {
-    pin?.showError(getErrorCode(error).replace('files_unknown', 'pin_unknown'));
+    pinView?.showError(getErrorCode(error).replace('files_unknown', 'pin_unknown'));
   }
 }
 
@@ -190,7 +197,7 @@ async function fetchFile(prefix: string, token: string, { filename }: JobFile): 
     if (result.kind === 'ok') return result.value;
     const isRefused = result.kind === 'refused' && result.status < 500 && result.status !== 429;
     if (isRefused || attempt === maxDownloadAttempts) throw new PrintFailure('file-missing');
-    await pause(attempt * 1_000);
+    await sleep(attempt * 1_000);
   }
 }
 
@@ -212,14 +219,17 @@ async function runPairing(hash: string): Promise<TerminalIdentity> {
 async function run(): Promise<void> {
   render();
   const { hash } = location;
-  const identity = takeIdentity() ?? (await runPairing(hash));
-  name = identity.name;
+  const identity = resolveIdentity() ?? (await runPairing(hash));
+  terminalName = identity.name;
   render();
-  startTerminal(identity, await retryUntilOk<PrintConfiguration>('/api/print/configuration', retryMs));
+  startTerminal(
+    identity,
+    await getUntilSuccessful<PrintConfiguration>('/api/print/configuration', retryDelayMs),
+  );
   // Staff may have renamed the terminal.
   const me = await request<{ name?: string }>('/auth/me', { token: identity.token });
-  name = (me.kind === 'ok' && me.value.name) || name;
-  if (name !== identity.name) saveIdentity({ ...identity, name });
+  terminalName = (me.kind === 'ok' && me.value.name) || terminalName;
+  if (terminalName !== identity.name) saveIdentity({ ...identity, name: terminalName });
   render();
 }
 

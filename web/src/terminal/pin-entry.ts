@@ -15,7 +15,7 @@ export class PinEntry {
   ) {}
 
   /** Processes a key and returns whether it was handled. */
-  press(key: string): boolean {
+  handleKey(key: string): boolean {
     if (key === 'Enter') this.submit();
     else if (key === 'Backspace') this.setPin(this.pin.slice(0, -1));
     else if (key === 'Escape') this.setPin('');

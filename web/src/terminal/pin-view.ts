@@ -25,16 +25,16 @@ type PinMessage = keyof typeof messages;
 const isPinMessage = (code: string): code is PinMessage => Object.hasOwn(messages, code);
 
 /**
- * Returns the Latin letter or digit for a key press. If the layout produces another character, as Russian layouts
- * and AZERTY's top row do, uses the physical key instead.
+ * Returns the Latin letter or digit for a key press. Russian layouts and AZERTY's top row produce other
+ * characters, so the key's position is used in those cases.
  */
-const getKey = ({ key, code }: KeyboardEvent): string =>
+const getLatinKey = ({ key, code }: KeyboardEvent): string =>
   pinSymbolPattern.test(key) ? key : (/^(?:Key|Digit|Numpad)(.)$/.exec(code)?.[1] ?? key);
 
 /** Handles the on-screen keypad, keyboard input and the PIN status message. Resets after inactivity. */
 export class PinView {
   private readonly entry: PinEntry;
-  private readonly idle = new IdleTimer(idleResetMs, () => this.reset());
+  private readonly idleTimer = new IdleTimer(idleResetMs, () => this.reset());
   private message: PinMessage | null = null;
 
   constructor(
@@ -53,16 +53,16 @@ export class PinView {
     setText(more, extraSymbols.slice(0, 4).join(' '));
     more.addEventListener('click', () => {
       this.showKeys(allSymbols);
-      this.idle.restart();
+      this.idleTimer.restart();
     });
-    byId('erase').addEventListener('click', () => this.press('Backspace'));
-    byId('clear').addEventListener('click', () => this.press('Escape'));
+    byId('erase').addEventListener('click', () => this.handleKey('Backspace'));
+    byId('clear').addEventListener('click', () => this.handleKey('Escape'));
     byId('print').addEventListener('click', () => this.entry.submit());
     document.addEventListener('keydown', (event) => {
       if (event.ctrlKey || event.altKey || event.metaKey) return;
       // Let Enter activate a focused button.
       if (event.key === 'Enter' && event.target instanceof HTMLButtonElement) return;
-      if (!this.press(getKey(event))) return;
+      if (!this.handleKey(getLatinKey(event))) return;
       event.preventDefault();
       // Remove the focus, so that the next Enter submits the PIN instead of pressing this button.
       if (event.target instanceof HTMLButtonElement) event.target.blur();
@@ -73,7 +73,7 @@ export class PinView {
   showMessage(message: PinMessage | null): void {
     this.message = message;
     this.render();
-    this.idle.restart();
+    this.idleTimer.restart();
   }
 
   /** Shows the message for an error code, or a general message if the code has none. */
@@ -82,15 +82,15 @@ export class PinView {
   }
 
   /** Clears the PIN and shows that it was accepted. */
-  accept(): void {
+  showAccepted(): void {
     this.reset();
     this.showMessage('accepted');
   }
 
   /**
-   * Clears the status message if it says "accepted". Any other message may be for the next user, so it stays.
+   * Clears the "accepted" status message. Other messages stay, because they may be meant for the next user.
    */
-  clearAccepted(): void {
+  clearAcceptedMessage(): void {
     if (this.message === 'accepted') this.showMessage(null);
   }
 
@@ -102,19 +102,19 @@ export class PinView {
 
   private reset(): void {
     this.showKeys(this.configuration.pinSymbols);
-    this.entry.press('Escape');
+    this.entry.handleKey('Escape');
     this.message = null;
     this.render();
   }
 
-  private press(key: string): boolean {
-    const isHandled = this.entry.press(key);
+  private handleKey(key: string): boolean {
+    const isHandled = this.entry.handleKey(key);
     if (isHandled && key !== 'Enter') this.showMessage(null);
     return isHandled;
   }
 
   private showKeys(symbols: string): void {
-    const keys = [...symbols].sort().map((key) => button('key', key, () => this.press(key)));
+    const keys = [...symbols].sort().map((key) => button('key', key, () => this.handleKey(key)));
     byId('keys').replaceChildren(...keys);
   }
 

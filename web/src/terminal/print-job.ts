@@ -2,7 +2,7 @@ import { expandPageRange, type PrintOptions } from '../printing/pages';
 import { openPdf, renderPage } from '../printing/pdf';
 import type { JobFile, KioskJob } from './terminal-hub';
 
-const a4Points = { width: 595, height: 842 };
+const a4SizeInPoints = { width: 595, height: 842 };
 
 /** The print failures that the browser can detect. */
 export type FailureReason = 'file-missing' | 'file-unreadable' | 'pages-missing' | 'no-answer' | 'not-taken';
@@ -57,7 +57,7 @@ export interface SheetSide {
 
 /** A real or simulated printer. */
 export interface PrintTarget {
-  readonly batchSize: number;
+  readonly sheetsPerBatch: number;
   readonly dotsPerInch: number;
   /** Whether the printer always prints on both sides. */
   readonly isDuplex: boolean;
@@ -80,7 +80,7 @@ export async function printJob(
     try {
       const sheets = layOutSheets(file.options, pdf.numPages);
       if (!sheets) throw new PrintFailure('pages-missing');
-      for (const batch of toBatches(sheets, target.batchSize)) {
+      for (const batch of toBatches(sheets, target.sheetsPerBatch)) {
         const sides: SheetSide[] = [];
         for (const number of listPagesBySide(batch, target.isDuplex)) {
           sides.push(
@@ -101,8 +101,8 @@ export async function printJob(
 
 const createBlankSide = (side: SheetSide | undefined): SheetSide => ({
   picture: null,
-  width: side?.width ?? a4Points.width,
-  height: side?.height ?? a4Points.height,
+  width: side?.width ?? a4SizeInPoints.width,
+  height: side?.height ?? a4SizeInPoints.height,
 });
 
 async function renderSide(

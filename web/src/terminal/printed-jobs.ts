@@ -21,10 +21,10 @@ export class PrintedJobs {
   }
 
   /**
-   * Records that a job has started. If storage is blocked, the record is lost on reload. That is safe, because the
-   * API does not redeliver acknowledged jobs.
+   * Records that a job has started. If storage is blocked, the record is lost on reload. That is safe,
+   * because the API does not resend a job that the terminal has acknowledged.
    */
-  remember(id: string): void {
+  add(id: string): void {
     this.ids = [...this.ids, id].slice(-maxStoredJobs);
     this.storage.setItem(storageKey, JSON.stringify(this.ids));
   }

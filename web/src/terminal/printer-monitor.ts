@@ -3,19 +3,20 @@ import { PrintFailure } from './print-job';
 declare global {
   interface Window {
     /**
-     * Called every few seconds by the launcher script, deploy/kiosk/actors-kiosk, to report the printer's status.
-     * The arguments are omitted if there is no printer. Returning `reboot` restarts the machine.
+     * Receives the printer's status. The launcher script, deploy/kiosk/actors-kiosk, calls it every few
+     * seconds, without arguments if there is no printer. If it returns `reboot`, the script restarts the
+     * machine.
      */
     actorsMachine?: (alerts?: string, waiting?: number, newest?: number) => 'reboot' | '';
   }
 }
 
 /**
- * Maps CUPS printer alerts to the reason shown to the user. Most patterns accept any severity suffix, because
- * some printers send even a fatal alert as a mere `-report`. The exception is `media-empty-report`, which can
- * mean that only one of several trays is empty.
+ * Maps alerts from CUPS (the Linux print system) to the reason shown to the user. An alert can end in a
+ * severity, such as `-report` or `-error`. Most patterns accept both, because some printers send fatal alerts
+ * as `-report`. The exception is `media-empty-report`, which can mean that only one tray is empty.
  */
-const stopReasons: readonly (readonly [RegExp, string])[] = [
+const stopReasonsByAlert: readonly (readonly [RegExp, string])[] = [
   [/^(offline|paused|shutdown|timed-out)/, 'offline'],
   [/^media-jam/, 'paper-jam'],
   [/^(media-needed|media-empty(-error)?$)/, 'paper-out'],
@@ -26,30 +27,29 @@ const stopReasons: readonly (readonly [RegExp, string])[] = [
 /** Returns why a printer has stopped, given the alerts from `lpstat -l -p`, or null if it has not. */
 export function parseStopReason(alerts: string): string | null {
   const blockingAlerts = alerts.split(/[\s,]+/).filter((alert) => !alert.endsWith('-warning'));
-  return stopReasons.find(([pattern]) => blockingAlerts.some((alert) => pattern.test(alert)))?.[1] ?? null;
+  return (
+    stopReasonsByAlert.find(([pattern]) => blockingAlerts.some((alert) => pattern.test(alert)))?.[1] ?? null
+  );
 }
 
-/**
- * If a job has not appeared in CUPS after this many status updates with an empty queue, it counts as
- * rejected.
- */
+/** A job counts as rejected if it has not reached the printer's queue after this many status updates. */
 const idleUpdatesUntilRejected = 8;
-const launcherTimeoutMs = 30_000;
+const updateTimeoutMs = 30_000;
 /** How long a newly loaded page waits for the first status update from the launcher script. */
-const launcherStartMs = 10_000;
+const firstUpdateTimeoutMs = 10_000;
 
 /**
- * Tracks the printer's status as reported by the launcher script in deploy/kiosk, which runs the browser. Without
- * that script, a job counts as printed once the browser has spooled it.
+ * Tracks the printer's status, as reported by the launcher script in deploy/kiosk that runs the browser.
+ * Without that script, a job counts as printed once the browser has handed it to the operating system.
  */
 export class PrinterMonitor {
-  reason: string | null = null;
+  stopReason: string | null = null;
   /** The number of the newest CUPS job, or null before the first update. */
   newestJobNumber: number | null = null;
   private onUpdate: ((waiting: number) => void) | null = null;
-  private updateDeadline = performance.now() + launcherStartMs;
+  private updateDeadline = performance.now() + firstUpdateTimeoutMs;
 
-  constructor(private readonly onReason: (reason: string | null) => void) {}
+  constructor(private readonly onStopReasonChanged: (reason: string | null) => void) {}
 
   /**
    * Records a status update from the launcher.
@@ -57,15 +57,15 @@ export class PrinterMonitor {
    * @param waiting The number of unfinished jobs.
    * @param newest The number of the newest job.
    */
-  update(alerts: string, waiting: number, newest: number): void {
+  recordStatus(alerts: string, waiting: number, newest: number): void {
     this.newestJobNumber = newest;
-    this.updateDeadline = performance.now() + launcherTimeoutMs;
+    this.updateDeadline = performance.now() + updateTimeoutMs;
     // Ignore the alerts of an idle printer. They may be out of date, because CUPS refreshes them only while
     // printing.
     const reason = waiting > 0 ? parseStopReason(alerts) : null;
-    if (reason !== this.reason) {
-      this.reason = reason;
-      this.onReason(reason);
+    if (reason !== this.stopReason) {
+      this.stopReason = reason;
+      this.onStopReasonChanged(reason);
     }
     this.onUpdate?.(waiting);
   }

@@ -1,9 +1,9 @@
 import { byId, setText } from '../ui/dom';
-import { createQrSvg } from '../ui/qr-picture';
+import { createQrSvg } from '../ui/qr-svg';
 import type { QrToken } from './terminal-hub';
 
 /**
- * How long a QR token stays on the screen past its expiry time. The API still accepts it during this period.
+ * How long a QR code stays on the screen after its expiry time. The API still accepts it during this period.
  */
 const expiryGraceMs = 3_000;
 const maxLifetimeMs = 600_000;
@@ -11,30 +11,33 @@ const maxLifetimeMs = 600_000;
 /** Shows the QR code with a ring that counts down to its expiry. */
 export class QrView {
   private readonly container = byId('qr');
-  private readonly ring = document.querySelector<SVGElement>('#ring')!;
-  private timer = 0;
+  private readonly countdownRing = document.querySelector<SVGElement>('#ring')!;
+  private hideTimer = 0;
   private animation: Animation | null = null;
 
-  /** @param length How many of the QR token's last characters to display as the code that users can type. */
-  constructor(private readonly length: number) {}
+  /**
+   * @param typedCodeLength The length of the code that users can type instead of scanning. That code is the
+   * end of the QR token.
+   */
+  constructor(private readonly typedCodeLength: number) {}
 
   show({ qrToken, expires }: QrToken): void {
     this.hide();
     this.container.replaceChildren(createQrSvg(qrToken));
     this.container.dataset['token'] = qrToken;
-    setText(byId('code'), groupCharactersInThrees(qrToken.slice(-this.length)));
+    setText(byId('code'), groupCharactersInThrees(qrToken.slice(-this.typedCodeLength)));
     // Use a default lifetime if the remaining time is implausible, because the device clock may be wrong.
     const remainingMs = Date.parse(expires) - Date.now();
     const lifetimeMs = remainingMs > 1_000 && remainingMs < maxLifetimeMs ? remainingMs : 30_000;
-    this.animation = this.ring.animate([{ strokeDashoffset: 0 }, { strokeDashoffset: 1 }], {
+    this.animation = this.countdownRing.animate([{ strokeDashoffset: 0 }, { strokeDashoffset: 1 }], {
       duration: lifetimeMs,
       fill: 'forwards',
     });
-    this.timer = window.setTimeout(() => this.hide(), lifetimeMs + expiryGraceMs);
+    this.hideTimer = window.setTimeout(() => this.hide(), lifetimeMs + expiryGraceMs);
   }
 
   hide(): void {
-    window.clearTimeout(this.timer);
+    window.clearTimeout(this.hideTimer);
     this.animation?.cancel();
     this.container.replaceChildren();
     delete this.container.dataset['token'];

@@ -1,4 +1,4 @@
-import { pause } from '../ui/ask';
+import { sleep } from '../ui/http';
 import { create } from '../ui/dom';
 import type { PrintTarget, SheetSide } from './print-job';
 
@@ -7,14 +7,14 @@ const maxSimulatedSheets = 12;
 
 /** A simulated printer that displays its sheets on the page. */
 export class SimulatedPrinter implements PrintTarget {
-  readonly batchSize = 1;
+  readonly sheetsPerBatch = 1;
   readonly dotsPerInch = 40;
   readonly isDuplex = false;
 
   constructor(private readonly list: HTMLElement) {}
 
   async print(sides: readonly SheetSide[]): Promise<void> {
-    await pause(simulatedSheetMs);
+    await sleep(simulatedSheetMs);
     const sheet = create('li', 'tray-sheet');
     for (const side of sides) {
       const image = create('img', '');

@@ -1,9 +1,9 @@
 import { L, N } from '../i18n';
-import { describeReason } from '../printing/reasons';
+import { describePrintFault } from '../printing/fault-messages';
 import type { ConnectionState, ProgressReport } from './terminal-hub';
 
 /** The failure reasons that users can recover from without help from staff. */
-const transientReasons = ['file-missing', 'file-unreadable', 'pages-missing', 'no-answer'];
+const reasonsNotNeedingStaff = ['file-missing', 'file-unreadable', 'pages-missing', 'no-answer'];
 
 export function describeConnection(state: ConnectionState): string {
   switch (state) {
@@ -18,7 +18,7 @@ export function describeConnection(state: ConnectionState): string {
   }
 }
 
-export function describeReport({ state, sheet, of: total, reason = '' }: ProgressReport): string {
+export function describeProgress({ state, sheet, of: total, reason = '' }: ProgressReport): string {
   switch (state) {
     case 'printing':
       return sheet === 0
@@ -44,7 +44,7 @@ export const describeStoppedPrinter = (reason: string): string =>
 /** Follows a summary with sentences that say what went wrong and what to do. */
 function explainFault(summary: string, reason: string): string {
   const sentences = [summary];
-  if (reason !== '') sentences.push(describeReason(reason));
-  if (!transientReasons.includes(reason)) sentences.push(L('Please tell a member of staff.'));
+  if (reason !== '') sentences.push(describePrintFault(reason));
+  if (!reasonsNotNeedingStaff.includes(reason)) sentences.push(L('Please tell a member of staff.'));
   return sentences.join(' ');
 }

@@ -1,6 +1,6 @@
 import { N } from '../i18n';
 import { byId, setText } from '../ui/dom';
-import { describeReport } from './status-messages';
+import { describeProgress } from './status-messages';
 import type { KioskJob, ProgressReport } from './terminal-hub';
 
 const resultDisplayMs = 15_000;
@@ -12,13 +12,13 @@ export class StatusView {
     readonly job: KioskJob;
     readonly waiting: number;
   } | null = null;
-  private timer = 0;
+  private hideTimer = 0;
 
   show(report: ProgressReport, job: KioskJob, waiting: number): void {
-    window.clearTimeout(this.timer);
+    window.clearTimeout(this.hideTimer);
     this.current = { report, job, waiting };
     if (report.state === 'done' || report.state === 'failed') {
-      this.timer = window.setTimeout(() => {
+      this.hideTimer = window.setTimeout(() => {
         this.current = null;
         this.render();
       }, resultDisplayMs);
@@ -32,7 +32,7 @@ export class StatusView {
     if (!this.current) return;
     const { report, job, waiting } = this.current;
     now.dataset['state'] = report.state;
-    setText(byId('now-words'), describeReport(report));
+    setText(byId('now-words'), describeProgress(report));
     const progress = byId<HTMLProgressElement>('now-progress');
     progress.max = Math.max(1, report.of);
     progress.value = report.sheet;

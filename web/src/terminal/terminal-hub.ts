@@ -1,6 +1,6 @@
 import { type HubMethods, ReconnectingHub } from '../shared/hub';
 import type { PrintOptions } from '../printing/pages';
-import { request, pause } from '../ui/ask';
+import { request, sleep } from '../ui/http';
 
 export interface JobFile {
   /** The name under which the API stores the file. It is part of the download URL. */
@@ -24,7 +24,9 @@ export interface KioskCommand {
 export interface ProgressReport {
   readonly id: string;
   readonly state: 'printing' | 'stopped' | 'done' | 'failed';
+  /** The number of sheets printed so far. */
   readonly sheet: number;
+  /** The total number of sheets in the job. */
   readonly of: number;
   readonly reason?: string;
 }
@@ -47,7 +49,7 @@ export function getErrorCode(error: unknown): string {
 export class TerminalHub {
   private readonly hub: ReconnectingHub;
   private readonly unsentReports = new Map<string, ProgressReport>();
-  private timer = 0;
+  private retryTimer = 0;
 
   /** Connects to the hub. `onRefused` is called when the API no longer accepts the terminal's token. */
   constructor(
@@ -59,7 +61,7 @@ export class TerminalHub {
     const handleConnectionChange = async (isConnected: boolean, error?: Error) => {
       if (isConnected) {
         onConnection('connected');
-        return this.send();
+        return this.sendReports();
       }
       onConnection(error?.message.includes('token_used') ? 'elsewhere' : 'lost');
       const me = await request('/auth/me', { token });
@@ -81,35 +83,35 @@ export class TerminalHub {
     return (await this.hub.invoke('Acknowledge', id)) === true;
   }
 
-  async print(pin: string): Promise<void> {
+  async printByPin(pin: string): Promise<void> {
     await this.hub.invoke('Print', pin);
   }
 
   /** Queues a job's latest progress report. It is retried until delivered, across reconnections. */
-  report(report: ProgressReport): void {
+  reportProgress(report: ProgressReport): void {
     this.unsentReports.set(report.id, report);
-    void this.send();
+    void this.sendReports();
   }
 
   /** Resolves when all reports have been delivered. */
   async waitUntilReportsSent(): Promise<void> {
-    while (this.unsentReports.size > 0) await pause(200);
+    while (this.unsentReports.size > 0) await sleep(200);
   }
 
-  private sendLater(): void {
-    window.clearTimeout(this.timer);
-    this.timer = window.setTimeout(() => void this.send(), 5_000);
+  private scheduleReportRetry(): void {
+    window.clearTimeout(this.retryTimer);
+    this.retryTimer = window.setTimeout(() => void this.sendReports(), 5_000);
   }
 
-  private async send(): Promise<void> {
+  private async sendReports(): Promise<void> {
     for (const [id, report] of [...this.unsentReports]) {
       try {
         await this.hub.invoke('Progress', report);
       } catch (error) {
-        // Keep the report for a retry if the hub is disconnected or the API is unavailable. Drop it after any other
-        // error.
+        // Keep the report for a retry if the hub is disconnected or the API is unavailable. Drop it after any
+        // other error.
         if (getErrorCode(error) === 'offline') return;
-        if (getErrorCode(error) === 'unavailable') return this.sendLater();
+        if (getErrorCode(error) === 'unavailable') return this.scheduleReportRetry();
       }
       if (this.unsentReports.get(id) === report) this.unsentReports.delete(id);
     }

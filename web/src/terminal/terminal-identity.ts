@@ -1,9 +1,9 @@
-import { request, pause, type ApiResult } from '../ui/ask';
+import { request, sleep, type ApiResult } from '../ui/http';
 import { localData } from '../ui/site-data';
 
 const storageKey = 'actors.terminal';
-const pollMs = 2_000;
-const retryMs = 10_000;
+const pollIntervalMs = 2_000;
+const retryDelayMs = 10_000;
 
 /** The terminal's credentials and printer settings. */
 export interface TerminalIdentity {
@@ -16,8 +16,8 @@ export interface TerminalIdentity {
 }
 
 /**
- * Saves the identity in local storage. If that is blocked, uses `history.state`, which survives a reload but not a
- * browser restart.
+ * Saves the terminal's token and settings in local storage. If that is blocked, uses `history.state`, which
+ * survives a reload but not a browser restart.
  */
 export function saveIdentity(identity: TerminalIdentity): void {
   if (!localData.setItem(storageKey, JSON.stringify(identity))) history.replaceState(identity, '');
@@ -56,8 +56,11 @@ export function parseIdentity(hash: string, previous: TerminalIdentity | null): 
   };
 }
 
-/** Loads the identity and removes it from the URL, so that the token is not visible on the screen. */
-export function takeIdentity(): TerminalIdentity | null {
+/**
+ * Returns the terminal's token and settings, from the URL fragment or from storage. Saves them and clears the
+ * fragment, so that the token is not visible on the screen.
+ */
+export function resolveIdentity(): TerminalIdentity | null {
   const identity = parseIdentity(location.hash, (history.state as TerminalIdentity | null) ?? loadIdentity());
   if (location.hash !== '') history.replaceState(null, '', location.pathname);
   if (identity) saveIdentity(identity);
@@ -65,23 +68,23 @@ export function takeIdentity(): TerminalIdentity | null {
 }
 
 /**
- * Pairs this terminal with the API and returns its token and name. Shows a pairing code until staff confirm it, and
- * replaces the code whenever it expires.
+ * Registers this terminal with the API and returns its token and name. Shows a pairing code until staff
+ * confirm it, and replaces the code whenever it expires.
  */
 export async function pairTerminal(
   show: (code: string | null) => void,
-  wait = pause,
+  wait = sleep,
 ): Promise<Pick<TerminalIdentity, 'token' | 'name'>> {
   for (;;) {
     const pairing = await request<{ id: string; code: string }>('/api/print/pairings', { method: 'POST' });
     show(pairing.kind === 'ok' ? pairing.value.code : null);
     if (pairing.kind !== 'ok') {
-      await wait(retryMs);
+      await wait(retryDelayMs);
       continue;
     }
     let pollResult: ApiResult<{ token: string | null; name: string | null }>;
     do {
-      await wait(pollMs);
+      await wait(pollIntervalMs);
       pollResult = await request(`/api/print/pairings/${encodeURIComponent(pairing.value.id)}`);
       if (pollResult.kind === 'ok' && pollResult.value.token)
         return { token: pollResult.value.token, name: pollResult.value.name ?? '' };

@@ -3,13 +3,13 @@
  * SecurityError. Values that cannot be stored are kept in memory.
  */
 class SafeStorage {
-  private readonly unsaved = new Map<string, string>();
+  private readonly unsavedValues = new Map<string, string>();
 
   constructor(private readonly name: 'localStorage' | 'sessionStorage') {}
 
   getItem(key: string): string | null {
     try {
-      return this.unsaved.get(key) ?? globalThis[this.name].getItem(key);
+      return this.unsavedValues.get(key) ?? globalThis[this.name].getItem(key);
     } catch {
       return null;
     }
@@ -19,16 +19,16 @@ class SafeStorage {
   setItem(key: string, value: string): boolean {
     try {
       globalThis[this.name].setItem(key, value);
-      this.unsaved.delete(key);
+      this.unsavedValues.delete(key);
       return true;
     } catch {
-      this.unsaved.set(key, value);
+      this.unsavedValues.set(key, value);
       return false;
     }
   }
 
   removeItem(key: string): void {
-    this.unsaved.delete(key);
+    this.unsavedValues.delete(key);
     try {
       globalThis[this.name].removeItem(key);
     } catch {

@@ -103,10 +103,12 @@ export class TestPhone {
         this.sentMessages.push(text);
         setTimeout(() => send(text));
       },
-      onJoined: () => {},
+      onHandshakeComplete: () => {},
       onEnded: (refusal) => this.ended.push(refusal),
       onUpdate: (kind) =>
-        this.gossips.forEach((each) => (kind === 'scans' ? each.shareScans() : each.shareDoors())),
+        this.gossips.forEach((each) =>
+          kind === 'scans' ? each.shareScans() : each.shareHeadsAndRevocations(),
+        ),
       onSpares: () => {},
     });
     this.gossips.push(gossip);

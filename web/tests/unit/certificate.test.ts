@@ -19,7 +19,7 @@ beforeAll(async () => {
 describe('CertificateVerifier', () => {
   it('reads a certificate signed with a campaign key', async () => {
     const text = await issuer.sign({ certificate, notBefore: 10, expires: 20, data: { nom: 'Éloïse' } });
-    const reading = await new CertificateVerifier([issuer.jwk]).read(text);
+    const reading = await new CertificateVerifier([issuer.jwk]).verify(text);
     expect(reading).toEqual({
       kind: 'signed',
       claims: { certificate, issuedAt: 1_700_000_000, notBefore: 10, expires: 20, data: { nom: 'Éloïse' } },
@@ -29,21 +29,21 @@ describe('CertificateVerifier', () => {
   it('tries every key of the same id', async () => {
     const other = await Issuer.create();
     const verifier = new CertificateVerifier([{ ...other.jwk, kid: issuer.jwk.kid }, issuer.jwk]);
-    expect((await verifier.read(await issuer.sign({}))).kind).toBe('signed');
+    expect((await verifier.verify(await issuer.sign({}))).kind).toBe('signed');
   });
 
   it('distinguishes a forged signature from an unknown key', async () => {
     const other = await Issuer.create();
     const verifier = new CertificateVerifier([{ ...other.jwk, kid: issuer.jwk.kid }]);
     const text = await issuer.sign({});
-    expect((await verifier.read(text)).kind).toBe('forged');
-    expect((await new CertificateVerifier([other.jwk]).read(text)).kind).toBe('foreign');
-    expect((await new CertificateVerifier([]).read(text)).kind).toBe('foreign');
+    expect((await verifier.verify(text)).kind).toBe('forged');
+    expect((await new CertificateVerifier([other.jwk]).verify(text)).kind).toBe('foreign');
+    expect((await new CertificateVerifier([]).verify(text)).kind).toBe('foreign');
   });
 
   it('skips an invalid key', async () => {
     const broken = { ...issuer.jwk, x: 'AAAA' };
-    expect((await new CertificateVerifier([broken, issuer.jwk]).read(await issuer.sign({}))).kind).toBe(
+    expect((await new CertificateVerifier([broken, issuer.jwk]).verify(await issuer.sign({}))).kind).toBe(
       'signed',
     );
   });
@@ -53,25 +53,25 @@ describe('CertificateVerifier', () => {
     const text = await issuer.sign({ certificate });
     for (let at = 0; at < text.length; at++) {
       const changed = text.slice(0, at) + (text[at] === 'A' ? 'B' : 'A') + text.slice(at + 1);
-      expect((await verifier.read(changed)).kind, `at ${at}`).not.toBe('signed');
+      expect((await verifier.verify(changed)).kind, `at ${at}`).not.toBe('signed');
     }
   });
 
   it.each(['', 'AC1:', 'AC2:BB8', 'https://example.org/', 'AC1:BB8', 'ac1:BB8'])(
     'calls %j malformed',
     async (text) => {
-      expect((await new CertificateVerifier([issuer.jwk]).read(text)).kind).toBe('malformed');
+      expect((await new CertificateVerifier([issuer.jwk]).verify(text)).kind).toBe('malformed');
     },
   );
 
   it('reports an oversized text as too large', async () => {
     const text = `AC1:${encodeBase45(new Uint8Array(5000))}`;
-    expect((await new CertificateVerifier([issuer.jwk]).read(text)).kind).toBe('too-large');
+    expect((await new CertificateVerifier([issuer.jwk]).verify(text)).kind).toBe('too-large');
   });
 
   it('reports unexpected signed claims as malformed', async () => {
     const message = await issuer.message(cborMap([cborInt(1), cborText('issuer')]));
-    const reading = await new CertificateVerifier([issuer.jwk]).read(`AC1:${encodeBase45(message)}`);
+    const reading = await new CertificateVerifier([issuer.jwk]).verify(`AC1:${encodeBase45(message)}`);
     expect(reading.kind).toBe('malformed');
   });
 });

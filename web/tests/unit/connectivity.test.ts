@@ -33,25 +33,25 @@ describe('LinkState', () => {
   });
 
   it('skips the API after two timeouts', () => {
-    link.record('unknown');
+    link.recordResult('unknown');
     expect(link.isKnownToBeDown).toBe(false);
-    link.record('unknown');
+    link.recordResult('unknown');
     expect(link.isKnownToBeDown).toBe(true);
     vi.advanceTimersByTime(20_000);
     expect(link.isKnownToBeDown).toBe(false);
-    link.record('unknown');
-    link.record('ok');
+    link.recordResult('unknown');
+    link.recordResult('ok');
     expect(link.isKnownToBeDown).toBe(false);
     expect(seen.at(-1)).toBe('online');
   });
 
   it('skips the API after a network error until a request succeeds', () => {
-    link.record('offline');
+    link.recordResult('offline');
     expect([link.status, link.isKnownToBeDown]).toEqual(['offline', true]);
     vi.advanceTimersByTime(11_000);
     expect(link.isKnownToBeDown).toBe(false);
-    link.record('offline');
-    link.record('ok');
+    link.recordResult('offline');
+    link.recordResult('ok');
     expect([link.status, link.isKnownToBeDown]).toEqual(['online', false]);
   });
 
@@ -78,8 +78,8 @@ describe('SyncLoop', () => {
   }
 
   it('coalesces requests made during a sync into one more sync', async () => {
-    const { loop, startedAt } = start([{ kind: 'synced', unconfirmed: 0 }]);
-    for (let i = 0; i < 5; i++) loop.request();
+    const { loop, startedAt } = start([{ kind: 'synced', unconfirmedCount: 0 }]);
+    for (let i = 0; i < 5; i++) loop.requestSync();
     await settle();
     expect(startedAt).toEqual([0, 0]);
     await vi.advanceTimersByTimeAsync(30_000);
@@ -91,9 +91,9 @@ describe('SyncLoop', () => {
       { kind: 'offline' },
       { kind: 'offline' },
       { kind: 'unknown', retryAfterSeconds: 300 },
-      { kind: 'synced', unconfirmed: 0 },
+      { kind: 'synced', unconfirmedCount: 0 },
     ]);
-    loop.request();
+    loop.requestSync();
     await vi.advanceTimersByTimeAsync(340_000);
     const delays = startedAt.slice(1).map((at, i) => at - startedAt[i]!);
     expect(delays[0]).toBeLessThanOrEqual(2_000);

@@ -1,7 +1,7 @@
 import { beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { ScanEvaluator, type SubmitResult } from '../../src/reader/scan-evaluator';
 import { KioskModeLock } from '../../src/reader/kiosk-mode-lock';
-import { formatOccupancy } from '../../src/reader/counter-view';
+import { formatOccupancy } from '../../src/reader/occupancy-view';
 import {
   openDatabase,
   type ActorsDb,
@@ -83,7 +83,7 @@ describe('a reader at an exit', () => {
         return direction;
       },
       refreshKeys: () => Promise.resolve(false),
-      submit: async (scan) => {
+      submitScan: async (scan) => {
         const answer = server(scan);
         if (answer.kind === 'decided') await recordOutcome(db, scan.event_uuid, answer.outcome);
         return answer;
@@ -92,22 +92,22 @@ describe('a reader at an exit', () => {
   });
 
   it('allows an exit with an expired certificate', async () => {
-    expect(await judge.evaluateText(code)).toMatchObject({ tone: 'left', local: false });
+    expect(await judge.evaluateQrCode(code)).toMatchObject({ tone: 'left', local: false });
     direction = 'entry';
-    expect(await judge.evaluateText(code)).toMatchObject({ tone: 'refused', reason: 'expired' });
+    expect(await judge.evaluateQrCode(code)).toMatchObject({ tone: 'refused', reason: 'expired' });
   });
 
   it('reports an exit without an entry', async () => {
     server = () => ({ kind: 'decided', outcome: { outcome: 'absent', first: null } });
-    expect(await judge.evaluateText(code)).toMatchObject({ tone: 'refused', reason: 'absent' });
+    expect(await judge.evaluateQrCode(code)).toMatchObject({ tone: 'refused', reason: 'absent' });
   });
 
   it('records exits offline and retries an unconfirmed one', async () => {
     server = () => ({ kind: 'offline' });
-    expect(await judge.evaluateText(code)).toMatchObject({ tone: 'left', local: true });
+    expect(await judge.evaluateQrCode(code)).toMatchObject({ tone: 'left', local: true });
     server = () => ({ kind: 'unknown' });
-    expect(await judge.evaluateText(code)).toMatchObject({ tone: 'unconfirmed' });
-    expect(await judge.evaluateText(code)).toMatchObject({ tone: 'unconfirmed' });
+    expect(await judge.evaluateQrCode(code)).toMatchObject({ tone: 'unconfirmed' });
+    expect(await judge.evaluateQrCode(code)).toMatchObject({ tone: 'unconfirmed' });
     expect(await pendingOf(db, north)).toHaveLength(2);
   });
 });

@@ -43,7 +43,7 @@ describe('an independent library and the page', () => {
   it('both accept a certificate signed by the library', async () => {
     const independent = await verify(token, { keys: [jwk as never] });
     expect(independent.claims).toMatchObject({ 6: 1_700_000_000, 7: hex });
-    const reading = await new CertificateVerifier([jwk]).read(token);
+    const reading = await new CertificateVerifier([jwk]).verify(token);
     expect(reading).toMatchObject({
       kind: 'signed',
       claims: { certificate, expires: 2_000_000_000, data: { name: 'Jeanne Élise' } },

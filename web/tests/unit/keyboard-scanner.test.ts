@@ -22,7 +22,7 @@ function scan(keys: ReturnType<typeof keysOf>, gapMs: (place: number) => number 
   const detector = new KeyboardScanDetector();
   let timeStamp = 0;
   return [...keys, key('Enter')].flatMap(
-    (stroke, place) => detector.press({ ...stroke, timeStamp: (timeStamp += gapMs(place)) })?.text ?? [],
+    (stroke, place) => detector.handleKey({ ...stroke, timeStamp: (timeStamp += gapMs(place)) })?.text ?? [],
   );
 }
 
@@ -75,7 +75,7 @@ describe('WedgeDetector', () => {
 
 describe('Presence', () => {
   const frames = (presence: CodeDeduplicator, texts: readonly string[], from: number, count: number) =>
-    Array.from({ length: count }, (_, index) => presence.observe(texts, from + index * 100)).flat();
+    Array.from({ length: count }, (_, index) => presence.recordFrame(texts, from + index * 100)).flat();
 
   it('reports a code once while it stays in view', () => {
     expect(frames(new CodeDeduplicator(), ['A'], 0, 50)).toEqual(['A']);
@@ -93,13 +93,13 @@ describe('Presence', () => {
     frames(presence, ['A'], 0, 5);
     frames(presence, [], 500, 2);
     expect(frames(presence, ['A'], 700, 3)).toEqual([]);
-    presence.observe([], 9000);
-    expect(presence.observe(['A'], 9100)).toEqual([]);
+    presence.recordFrame([], 9000);
+    expect(presence.recordFrame(['A'], 9100)).toEqual([]);
   });
 
   it('reports a second code immediately', () => {
     const presence = new CodeDeduplicator();
     frames(presence, ['A'], 0, 3);
-    expect(presence.observe(['A', 'B'], 300)).toEqual(['B']);
+    expect(presence.recordFrame(['A', 'B'], 300)).toEqual(['B']);
   });
 });

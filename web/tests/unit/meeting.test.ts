@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import {
-  applyChange,
+  applyLobbyChange,
   formatCountdown,
-  isOpen,
+  canJoin,
   parseLinkKey,
   buildJoinUrl,
   getLobbyState,
@@ -67,7 +67,7 @@ describe('a meeting', () => {
   });
 
   it('cannot be joined before it opens or after it closes', () => {
-    expect((['other-day', 'early', 'waiting', 'running', 'over'] as const).filter(isOpen)).toEqual([
+    expect((['other-day', 'early', 'waiting', 'running', 'over'] as const).filter(canJoin)).toEqual([
       'waiting',
       'running',
     ]);
@@ -96,8 +96,12 @@ describe('a personal link', () => {
 
   it('keeps its times when the meeting changes', () => {
     const change = { running: true, participants: 1, opens: null, closes: null, over: false };
-    expect(applyChange(own, change)).toMatchObject({ running: true, opens: own.opens, closes: own.closes });
-    expect(applyChange(lobby, change)).toMatchObject({ running: true, opens: null, closes: null });
+    expect(applyLobbyChange(own, change)).toMatchObject({
+      running: true,
+      opens: own.opens,
+      closes: own.closes,
+    });
+    expect(applyLobbyChange(lobby, change)).toMatchObject({ running: true, opens: null, closes: null });
   });
 
   it('is read from the URL fragment', () => {

@@ -83,7 +83,7 @@ describe('the outbox', () => {
   it('keeps scans that are unconfirmed or missing from the response', async () => {
     await scan('a');
     door.undecided = true;
-    expect(await syncReader(db, reader)).toMatchObject({ kind: 'synced', unconfirmed: 1 });
+    expect(await syncReader(db, reader)).toMatchObject({ kind: 'synced', unconfirmedCount: 1 });
     expect(await pendingOf(db, north)).toMatchObject([{ sent: 0, outcome: 'unconfirmed' }]);
     door.undecided = false;
     await syncReader(db, reader);

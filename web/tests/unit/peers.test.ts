@@ -2,11 +2,11 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import {
   buildSdpAnswer,
   extractLinkCode,
-  formatCode,
-  formatDisplayCode,
+  formatLinkCode,
+  formatPairingCode,
   mayShareNetwork,
   decidePairingAction,
-  parseCode,
+  parseLinkCode,
   type LinkCode,
 } from '../../src/peers/link-code';
 import { listDoors } from '../../src/peers/doors';
@@ -47,9 +47,9 @@ const passTime = (seconds: number) => vi.setSystemTime(Date.now() + seconds * 10
 const hears = (phone: TestPhone, names: string) =>
   until(async () => (await phone.heard()).join('') === names);
 const logOf = async (phone: TestPhone, at: TestPhone) =>
-  (await at.ledger.acceptPass(phone.ledger.own!.signedPass))!;
+  (await at.ledger.acceptPass(phone.ledger.ownLog!.signedPass))!;
 const scansOf = async ({ ledger }: TestPhone) =>
-  (await ledger.read(ledger.own!, 0, 1_000)).map(({ signed }) => signed);
+  (await ledger.readScans(ledger.ownLog!, 0, 1_000)).map(({ signed }) => signed);
 const verdict = async (phone: TestPhone, certificate: string) =>
   judgeLocally(await phone.db.getAllFromIndex('pointage', 'certificate_uuid', certificate), phone.reader.uuid)
     .kind;
@@ -198,7 +198,7 @@ describe('passes', () => {
     await a.link(b);
     await b.link(c);
     await a.ledger.acceptRevocations(await office.revocations([c.reader.id!]));
-    a.gossips[0]!.shareDoors();
+    a.gossips[0]!.shareHeadsAndRevocations();
     await until(() => c.ended.length > 0);
     await b.ledger.acceptRevocations(await office.revocations([], b.now - 60));
     await b.ledger.acceptRevocations(await c.ledger.sign('revocations', { readers: [], issued: b.now + 60 }));
@@ -279,7 +279,7 @@ describe('signed scans', () => {
     const log = await logOf(b, c);
     await c.ledger.acceptScans(log, 1, [await scanBy(b, { type: 'exit', certificate })]);
     expect(await verdict(c, certificate)).toBe('seen');
-    expect(await c.ledger.read(log, 0, 10)).toHaveLength(1);
+    expect(await c.ledger.readScans(log, 0, 10)).toHaveLength(1);
   });
 
   it.each(['before', 'after'])('drops an exit whose rejection arrives in the log %s it', async (order) => {
@@ -341,11 +341,11 @@ describe('signed scans', () => {
     await a.ledger.signHead();
     const [log, scans] = [await logOf(a, c), await scansOf(a)];
     expect(await c.ledger.acceptScans(log, 1, scans.slice(1))).toBe(0);
-    await c.ledger.acceptHead(log, a.ledger.own!.head!.signed);
+    await c.ledger.acceptHead(log, a.ledger.ownLog!.head!.signed);
     await c.ledger.acceptHead(log, await b.ledger.sign('head', { phone: a.id, count: 0, time: a.now + 1 }));
     expect(log.knownAt).toBe(0);
     await c.ledger.acceptScans(log, 1, scans);
-    expect(log.knownAt).toBe(a.ledger.own!.head!.time);
+    expect(log.knownAt).toBe(a.ledger.ownLog!.head!.time);
   });
 
   it('prunes delivered scans after a day, and a new phone starts after the gap', async () => {
@@ -356,7 +356,7 @@ describe('signed scans', () => {
       await a.db.put('peerScans', { ...(await a.db.get('peerScans', [id, 1]))!, due: undefined });
     passTime(40 * 3600);
     await a.ledger.acceptPollResponse(await office.news(a));
-    await a.ledger.prune();
+    await a.ledger.deleteOldData();
     expect(await a.db.getAllKeys('peerScans')).toEqual([[c.id, 1]]);
     expect([...a.ledger.logs.keys()]).toEqual([a.id, c.id]);
     await a.scan();
@@ -449,37 +449,37 @@ describe('link codes', () => {
     const code = codeAt('2A01:db8::1', '100.64.0.1', '10.0.0.2', '192.168.1.20');
     expect(code.addresses.map(({ host }) => host)).toEqual(['192.168.1.20', '10.0.0.2', '100.64.0.1']);
     for (const each of [code, codeAt(), codeAt('fd00::1', `${crypto.randomUUID()}.local`)])
-      expect(parseCode(formatCode(each))).toEqual(each);
+      expect(parseLinkCode(formatLinkCode(each))).toEqual(each);
     expect(buildSdpAnswer(code, code)).toContain(fingerprint);
   });
 
   it.each(['\r\na=x', '\n', ' evil.example 53', ' 10.0.0.1 70000', ' 10.0.0.1', ' 10.0.0.1 1'.repeat(3)])(
     'refuses one that ends with %j',
     (end) => {
-      expect(parseCode(formatCode(codeAt('10.0.0.2')) + end)).toBeNull();
+      expect(parseLinkCode(formatLinkCode(codeAt('10.0.0.2')) + end)).toBeNull();
     },
   );
 
   it('pairs successfully after any sequence of scans and restarts', () => {
     let made = 0;
     const fresh = () => ({
-      code: { ...codeAt(), fingerprint: String(made++).padEnd(43, 'x') },
-      other: null as LinkCode | null,
+      ownCode: { ...codeAt(), fingerprint: String(made++).padEnd(43, 'x') },
+      peerCode: null as LinkCode | null,
     });
     for (let history = 0; history < 4 ** 5; history++) {
       const phones = [fresh(), fresh()];
       const scan = (who: number) => {
         const shown = phones[1 - who]!;
-        const step = decidePairingAction(formatDisplayCode(shown.code, shown.other), phones[who]!);
+        const step = decidePairingAction(formatPairingCode(shown.ownCode, shown.peerCode), phones[who]!);
         if (step?.renew) phones[who] = fresh();
-        if (step?.connect) phones[who]!.other = step.code;
+        if (step?.connect) phones[who]!.peerCode = step.code;
       };
       for (const act of [...history.toString(4).padStart(5, '0')].map(Number)) {
         if (act < 2) scan(act);
         else phones[act - 2] = fresh();
       }
       for (const who of [0, 1, 0]) scan(who);
-      expect(phones.map(({ other }) => other)).toEqual([phones[1]!.code, phones[0]!.code]);
+      expect(phones.map(({ peerCode }) => peerCode)).toEqual([phones[1]!.ownCode, phones[0]!.ownCode]);
     }
   });
 
@@ -495,12 +495,12 @@ describe('the list of doors', () => {
   const phone = (name: string, age: number, link: 'up' | 'down' | null = null) => ({
     reader: name,
     name,
-    knownAt: now - age,
-    link,
+    upToDateAt: now - age,
+    linkState: link,
   });
   const contact = (name: string, age: number) => ({ reader: name, name, contact: now - age });
   const list = (...given: Parameters<typeof listDoors>) =>
-    listDoors(...given).map(({ name, way, knownAt }) => `${name} ${way} ${now - knownAt}`);
+    listDoors(...given).map(({ name, route, upToDateAt }) => `${name} ${route} ${now - upToDateAt}`);
 
   it('lists the worst connected first and omits doors from an earlier day', () => {
     const phones = [

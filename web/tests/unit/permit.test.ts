@@ -7,7 +7,7 @@ import {
   formatInputDate,
 } from '../../src/permit/input';
 import { checkPermit, type Permit } from '../../src/permit/permit-check';
-import { describeOutcome, formatSiret } from '../../src/permit/result-texts';
+import { describeCheckResult, formatSiret } from '../../src/permit/result-texts';
 import { useLanguage } from '../kit/language';
 
 const today = new Date('2026-12-17T15:00:00Z');
@@ -119,11 +119,11 @@ describe('the displayed result', () => {
 
   it("shows the permit's end date and employer", () => {
     useLanguage('fr');
-    const answer = describeOutcome({ kind: 'valid', permit }, question, today);
-    expect(plain(answer.meaning)).toBe(
+    const answer = describeCheckResult({ kind: 'valid', permit }, question, today);
+    expect(plain(answer.explanation)).toBe(
       'Cette autorisation de travail est valable du 18 mars 2026 au 31 décembre 2026 inclus.',
     );
-    expect(answer.facts.map(({ name, value }) => [name, plain(value)])).toEqual([
+    expect(answer.details.map(({ name, value }) => [name, plain(value)])).toEqual([
       ['Titulaire', '*e** **** *a***'],
       ['Date de naissance', '31 décembre 1990'],
       ['Numéro de l’autorisation', '378335'],
@@ -131,9 +131,11 @@ describe('the displayed result', () => {
       ['Emploi occupé', 'Boulanger'],
       ['Nombre d’heures', '35'],
     ]);
-    expect(plain(answer.steps.at(-1) ?? '')).toContain('après le 31 décembre 2026');
+    expect(plain(answer.nextSteps.at(-1) ?? '')).toContain('après le 31 décembre 2026');
     useLanguage('en');
-    expect(describeOutcome({ kind: 'valid', permit }, question, today).facts.at(-2)?.name).toBe('Occupation');
+    expect(describeCheckResult({ kind: 'valid', permit }, question, today).details.at(-2)?.name).toBe(
+      'Occupation',
+    );
   });
 
   it('omits missing dates', () => {
@@ -143,9 +145,9 @@ describe('the displayed result', () => {
       date_de_debut_apt: null,
       date_de_fin_apt: null,
     };
-    const answer = describeOutcome({ kind: 'valid', permit: introduction }, question, today);
-    expect(answer.meaning).toContain('has no start or end date');
-    expect([answer.meaning, ...answer.steps].join(' ')).not.toMatch(/\{|new permit after/);
+    const answer = describeCheckResult({ kind: 'valid', permit: introduction }, question, today);
+    expect(answer.explanation).toContain('has no start or end date');
+    expect([answer.explanation, ...answer.nextSteps].join(' ')).not.toMatch(/\{|new permit after/);
   });
 
   it.each([
@@ -153,10 +155,10 @@ describe('the displayed result', () => {
     ['busy', { kind: 'busy' }],
     ['offline', { kind: 'offline' }],
   ] as const)('to %s says that it tells nothing', (_, outcome) => {
-    const answer = describeOutcome(outcome, question, today);
-    expect(answer.meaning).toContain('it may or may not be valid');
+    const answer = describeCheckResult(outcome, question, today);
+    expect(answer.explanation).toContain('it may or may not be valid');
     expect(answer.verdict).not.toContain('alid');
-    expect(answer.steps.join(' ')).not.toContain('{');
+    expect(answer.nextSteps.join(' ')).not.toContain('{');
   });
 
   it('leaves a number of another length as it is', () => expect(formatSiret('123')).toBe('123'));

@@ -1,18 +1,18 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import type { Job } from '../../src/printing/jobs';
+import type { PrintJob } from '../../src/printing/jobs';
 import { formatTimeUntil } from '../../src/print/file-card';
 import { describeJob } from '../../src/print/job-status';
 import { isFileAlreadyUploaded } from '../../src/print/print-api';
 import { describeProblem } from '../../src/print/problem-messages';
-import { toProblem, type Operation } from '../../src/print/problems';
+import { toProblem, type PrintOperation } from '../../src/print/problems';
 import { formatPageRanges, togglePage } from '../../src/print/preview';
-import { parseQrTokenFromHash, normaliseCode } from '../../src/print/print-dialog';
-import { getPollIntervalMs } from '../../src/print/sent-file';
+import { parseQrTokenFromHash, normaliseTerminalCode } from '../../src/print/print-dialog';
+import { getPollIntervalMs } from '../../src/print/file-upload';
 import { useLanguage } from '../kit/language';
 
 afterEach(() => useLanguage('en'));
 
-const job = (part: Partial<Job>): Job => ({
+const job = (part: Partial<PrintJob>): PrintJob => ({
   id: 'j',
   terminal: 'Hall',
   state: 'queued',
@@ -50,9 +50,9 @@ describe('page selection', () => {
 
 describe('the code of a terminal', () => {
   it('is normalised when typed', () => {
-    expect(normaliseCode(' ab1-2cd ', '')).toBe('AB12CD');
-    expect(normaliseCode('ав2 3сх', '')).toBe('AB23CX');
-    expect(normaliseCode('Https://p/qr/aB12cd', 'Https://p/qr/')).toBe('Https://p/qr/aB12cd');
+    expect(normaliseTerminalCode(' ab1-2cd ', '')).toBe('AB12CD');
+    expect(normaliseTerminalCode('ав2 3сх', '')).toBe('AB23CX');
+    expect(normaliseTerminalCode('Https://p/qr/aB12cd', 'Https://p/qr/')).toBe('Https://p/qr/aB12cd');
   });
 
   it('is read from a link', () => {
@@ -67,7 +67,7 @@ describe('an error response', () => {
   const refused = (status: number, message = '', retryAfterSeconds: number | null = null) =>
     ({ kind: 'refused', status, code: '', message, retryAfterSeconds }) as const;
 
-  it.each<[Operation, number, string, string]>([
+  it.each<[PrintOperation, number, string, string]>([
     ['register', 403, '', 'not-a-member'],
     ['register', 422, '', 'bad-name'],
     ['upload', 413, 'Content too large, 26214400 bytes allowed', 'too-large'],
@@ -91,7 +91,7 @@ describe('an error response', () => {
   });
 
   it('includes the wait time, size limit and sheet count', () => {
-    const told = (deed: Operation, answer: ReturnType<typeof refused>, pages = 0) =>
+    const told = (deed: PrintOperation, answer: ReturnType<typeof refused>, pages = 0) =>
       describeProblem(toProblem(deed, answer, limits, pages));
     expect(told('print', refused(429, '', 90))).toContain('in 90 seconds');
     expect(told('print', refused(429, '', 541))).toContain('in 10 minutes');
@@ -123,7 +123,7 @@ describe('an error response', () => {
 });
 
 describe('the job status texts', () => {
-  it.each<[Partial<Job>, string]>([
+  it.each<[Partial<PrintJob>, string]>([
     [{ state: 'printing', sheet: 7, of: 12 }, 'Hall · Printing sheet 7 of 12'],
     [{ state: 'printing' }, 'Hall · Printing…'],
     [

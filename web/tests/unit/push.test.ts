@@ -1,14 +1,14 @@
 import {
   decodeBase64Url,
   flushOutbox,
-  forgetDevice,
-  saveDevice,
+  deleteDeviceRegistration,
+  saveDeviceRegistration,
   openPushDatabase,
   toHttpUrl,
-  loadOwnDevice,
-  readPayload,
-  enqueueReport,
-  reportNotification,
+  loadDeviceRegistration,
+  parsePushPayload,
+  addToOutbox,
+  reportNotificationStatus,
 } from '../../src/shared/push';
 import 'fake-indexeddb/auto';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
@@ -17,7 +17,7 @@ import { listSenders } from '../../src/notifications/preferences-view';
 
 describe('a push payload', () => {
   it('is parsed without its optional fields', () => {
-    expect(readPayload('{"id":"n1","summary":"Ready"}')).toEqual({
+    expect(parsePushPayload('{"id":"n1","summary":"Ready"}')).toEqual({
       id: 'n1',
       tag: 'n1',
       remove: false,
@@ -29,7 +29,7 @@ describe('a push payload', () => {
       locale: '',
       actions: [],
     });
-    const whole = readPayload(
+    const whole = parsePushPayload(
       '{"id":"n1","tag":"topic:t","remove":true,"url":"/x","actions":[{"action":"ack","title":"OK"},{"action":"go"},7]}',
     );
     expect(whole?.remove).toBe(true);
@@ -40,7 +40,7 @@ describe('a push payload', () => {
   it.each(['', 'null', '7', '[]', '{}', '{"id":7}', '{"id":', '"id"'])(
     'is rejected if malformed: %s',
     (text) => {
-      expect(readPayload(text)).toBeNull();
+      expect(parsePushPayload(text)).toBeNull();
     },
   );
 
@@ -75,16 +75,21 @@ describe('a status report', () => {
         ? Promise.reject(new TypeError('no network'))
         : Promise.resolve(new Response(null, { status: answer }));
     });
-    await saveDevice({ base: 'https://counter.example.org', id: 'd1', token: 'usr_x', key: 'AA' });
+    await saveDeviceRegistration({
+      base: 'https://counter.example.org',
+      id: 'd1',
+      token: 'usr_x',
+      key: 'AA',
+    });
   });
 
   afterEach(async () => {
     vi.unstubAllGlobals();
-    await forgetDevice();
+    await deleteDeviceRegistration();
   });
 
   it('is sent immediately', async () => {
-    expect(await reportNotification('n 1', 'ack')).toBe(true);
+    expect(await reportNotificationStatus('n 1', 'ack')).toBe(true);
     expect(asked).toEqual([
       { url: 'https://counter.example.org/push/notifications/n%201/ack', token: 'Bearer usr_x' },
     ]);
@@ -92,8 +97,8 @@ describe('a status report', () => {
 
   it.each(['none', 500, 503, 429, 408] as const)('is retried in order after %s', async (answer) => {
     answers.push(answer, answer);
-    expect(await reportNotification('n1', 'shown')).toBe(false);
-    expect(await reportNotification('n1', 'ack')).toBe(false);
+    expect(await reportNotificationStatus('n1', 'shown')).toBe(false);
+    expect(await reportNotificationStatus('n1', 'ack')).toBe(false);
     expect(asked).toHaveLength(2);
     expect(await flushOutbox()).toBe(true);
     expect(asked.slice(2).map(({ url }) => url.split('/').pop())).toEqual(['shown', 'ack']);
@@ -101,20 +106,20 @@ describe('a status report', () => {
 
   it('is not retried after a rejection', async () => {
     answers.push(404);
-    expect(await reportNotification('n1', 'ack')).toBe(true);
+    expect(await reportNotificationStatus('n1', 'ack')).toBe(true);
     expect(await (await openPushDatabase()).count('outbox')).toBe(0);
   });
 
   it('is dropped when the device is no longer registered', async () => {
     answers.push('none', 401);
-    await reportNotification('n1', 'ack');
+    await reportNotificationStatus('n1', 'ack');
     expect(await flushOutbox()).toBe(true);
-    expect(await loadOwnDevice()).toBeUndefined();
+    expect(await loadDeviceRegistration()).toBeUndefined();
     expect(await (await openPushDatabase()).count('outbox')).toBe(0);
   });
 
   it('is dropped, oldest first, when the outbox is full', async () => {
-    for (let i = 0; i < 510; i++) await enqueueReport({ path: `/${i}`, body: null });
+    for (let i = 0; i < 510; i++) await addToOutbox({ path: `/${i}`, body: null });
     const kept = await (await openPushDatabase()).getAll('outbox');
     expect(kept).toHaveLength(500);
     expect(kept[0]?.path).toBe('/10');

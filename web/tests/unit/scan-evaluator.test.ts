@@ -44,7 +44,7 @@ function judgeWith(
     },
     direction: 'entry' as const,
     refreshKeys: () => Promise.resolve(false),
-    submit,
+    submitScan: submit,
   };
   return new ScanEvaluator(context, database);
 }
@@ -54,8 +54,8 @@ const silent = (): SubmitResult => ({ kind: 'unknown' });
 
 describe('Judge', () => {
   it('accepts a first entry confirmed by the API, then detects duplicates locally', async () => {
-    expect(await judge.evaluateText(code)).toMatchObject({ tone: 'first', local: false });
-    expect(await judge.evaluateText(code)).toMatchObject({
+    expect(await judge.evaluateQrCode(code)).toMatchObject({ tone: 'first', local: false });
+    expect(await judge.evaluateQrCode(code)).toMatchObject({
       tone: 'seen',
       first: { mine: true, pending: false },
     });
@@ -68,14 +68,14 @@ describe('Judge', () => {
       pending = await countPending(db, north);
       return { kind: 'offline' };
     });
-    await judge.evaluateText(code);
+    await judge.evaluateQrCode(code);
     expect(pending).toBe(1);
   });
 
   it('marks an offline entry as local and rejects a second one', async () => {
     server = offline;
-    expect(await judge.evaluateText(code)).toMatchObject({ tone: 'first', local: true });
-    expect(await judge.evaluateText(code)).toMatchObject({
+    expect(await judge.evaluateQrCode(code)).toMatchObject({ tone: 'first', local: true });
+    expect(await judge.evaluateQrCode(code)).toMatchObject({
       tone: 'seen',
       first: { mine: true, pending: true },
     });
@@ -83,40 +83,40 @@ describe('Judge', () => {
 
   it('does not accept a scan after a timeout, and retries the same scan', async () => {
     server = silent;
-    expect(await judge.evaluateText(code)).toMatchObject({ tone: 'unconfirmed', ownScanAt: null });
+    expect(await judge.evaluateQrCode(code)).toMatchObject({ tone: 'unconfirmed', unconfirmedScanAt: null });
     server = offline;
-    expect(await judge.evaluateText(code)).toMatchObject({ tone: 'unconfirmed' });
+    expect(await judge.evaluateQrCode(code)).toMatchObject({ tone: 'unconfirmed' });
     server = () => ({ kind: 'decided', outcome: { outcome: 'first', first: null } });
-    expect(await judge.evaluateText(code)).toMatchObject({
+    expect(await judge.evaluateQrCode(code)).toMatchObject({
       tone: 'first',
       local: false,
-      ownScanAt: expect.any(Number) as number,
+      unconfirmedScanAt: expect.any(Number) as number,
     });
     expect(new Set(asked.map(({ event_uuid }) => event_uuid)).size).toBe(1);
-    expect(await judge.evaluateText(code)).toMatchObject({ tone: 'seen' });
+    expect(await judge.evaluateQrCode(code)).toMatchObject({ tone: 'seen' });
   });
 
   it('recognises its own scan after a sync has decided it', async () => {
     server = silent;
-    await judge.evaluateText(code);
+    await judge.evaluateQrCode(code);
     await recordOutcome(db, asked[0]!.event_uuid, { outcome: 'first', first: null });
-    expect(await judge.evaluateText(code)).toMatchObject({
+    expect(await judge.evaluateQrCode(code)).toMatchObject({
       tone: 'first',
-      ownScanAt: expect.any(Number) as number,
+      unconfirmedScanAt: expect.any(Number) as number,
     });
     expect(asked).toHaveLength(1);
   });
 
   it('shows an "unconfirmed" outcome as unconfirmed', async () => {
     server = () => ({ kind: 'decided', outcome: { outcome: 'unconfirmed', first: null } });
-    expect(await judge.evaluateText(code)).toMatchObject({ tone: 'unconfirmed' });
+    expect(await judge.evaluateQrCode(code)).toMatchObject({ tone: 'unconfirmed' });
     expect(await countPending(db, north)).toBe(1);
   });
 
   it("reports another reader's entry, from the API or the local database", async () => {
     const first = { event: 'e', reader: south, readerName: 'Sud', time: 500 };
     server = () => ({ kind: 'decided', outcome: { outcome: 'duplicate', first } });
-    expect(await judge.evaluateText(code)).toMatchObject({
+    expect(await judge.evaluateQrCode(code)).toMatchObject({
       tone: 'seen',
       first: { readerName: 'Sud', mine: false },
     });
@@ -129,7 +129,7 @@ describe('Judge', () => {
       sent: 1,
     });
     await db.put('pointage', known);
-    expect(await judge.evaluateText(other)).toMatchObject({ tone: 'seen', first: { readerName: 'Sud' } });
+    expect(await judge.evaluateQrCode(other)).toMatchObject({ tone: 'seen', first: { readerName: 'Sud' } });
     expect(asked).toHaveLength(1);
   });
 
@@ -137,20 +137,20 @@ describe('Judge', () => {
     'refuses when the server says %s',
     async (outcome) => {
       server = () => ({ kind: 'decided', outcome: { outcome, first: null } });
-      expect(await judge.evaluateText(code)).toMatchObject({ tone: 'refused', reason: outcome });
+      expect(await judge.evaluateQrCode(code)).toMatchObject({ tone: 'refused', reason: outcome });
     },
   );
 
   it('rejects expired, early, revoked and foreign certificates without recording a scan', async () => {
     const now = Math.floor(Date.now() / 1000);
     const texts = [await issuer.sign({ expires: now - 1 }), await issuer.sign({ notBefore: now + 60 })];
-    const answers = await Promise.all(texts.map((text) => judge.evaluateText(text)));
+    const answers = await Promise.all(texts.map((text) => judge.evaluateQrCode(text)));
     expect(answers).toMatchObject([
       { reason: 'expired', time: now - 1 },
       { reason: 'early', time: now + 60 },
     ]);
-    expect(await judge.evaluateText('hello')).toMatchObject({ reason: 'malformed' });
-    expect(await judge.evaluateText(await (await Issuer.create()).sign({}))).toMatchObject({
+    expect(await judge.evaluateQrCode('hello')).toMatchObject({ reason: 'malformed' });
+    expect(await judge.evaluateQrCode(await (await Issuer.create()).sign({}))).toMatchObject({
       reason: 'foreign',
     });
     await rememberCertificate(db, {
@@ -163,27 +163,29 @@ describe('Judge', () => {
       data: null,
       dataVersion: 0,
     });
-    expect(await judge.evaluateText(code)).toMatchObject({ reason: 'revoked' });
+    expect(await judge.evaluateQrCode(code)).toMatchObject({ reason: 'revoked' });
     expect(await db.count('pointage')).toBe(0);
   });
 
   it('checks validity against the API clock', async () => {
     const now = Math.floor(Date.now() / 1000);
     reader = { ...reader, clockOffset: 3600 };
-    expect(await judge.evaluateText(await issuer.sign({ expires: now + 60 }))).toMatchObject({
+    expect(await judge.evaluateQrCode(await issuer.sign({ expires: now + 60 }))).toMatchObject({
       reason: 'expired',
     });
   });
 
   it('marks an older code and shows the newest data', async () => {
-    await judge.evaluateText(await issuer.sign({ certificate, issuedAt: 200, data: { name: 'Jeanne D.' } }));
-    const answer = await judge.evaluateText(code);
+    await judge.evaluateQrCode(
+      await issuer.sign({ certificate, issuedAt: 200, data: { name: 'Jeanne D.' } }),
+    );
+    const answer = await judge.evaluateQrCode(code);
     expect(answer).toMatchObject({ outdated: true, certificate: { data: { name: 'Jeanne D.' } } });
   });
 
   it('verifies without recording for a reader that does not tally', async () => {
     reader = { ...reader, tally: false };
-    expect(await judge.evaluateText(code)).toMatchObject({ tone: 'valid' });
+    expect(await judge.evaluateQrCode(code)).toMatchObject({ tone: 'valid' });
     expect(await db.count('pointage')).toBe(0);
   });
 
@@ -192,7 +194,7 @@ describe('Judge', () => {
       () => Promise.reject(new Error('asked')),
       () => Promise.reject(new Error('disk full')),
     );
-    expect(await judge.evaluateText(code)).toMatchObject({
+    expect(await judge.evaluateQrCode(code)).toMatchObject({
       tone: 'refused',
       reason: 'not-saved',
       detail: 'disk full',
@@ -201,6 +203,6 @@ describe('Judge', () => {
 });
 
 async function uuidOf(text: string): Promise<string | null> {
-  const reading = await new CertificateVerifier(reader.keys).read(text);
+  const reading = await new CertificateVerifier(reader.keys).verify(text);
   return reading.kind === 'signed' ? reading.claims.certificate : null;
 }

@@ -6,9 +6,9 @@ import { toBatches, PrintFailure, layOutSheets, listPagesBySide } from '../../sr
 import { PrinterMonitor, parseStopReason } from '../../src/terminal/printer-monitor';
 import { JobQueue, type QueueHandlers } from '../../src/terminal/job-queue';
 import { PrintedJobs } from '../../src/terminal/printed-jobs';
-import { describeReport } from '../../src/terminal/status-messages';
+import { describeProgress } from '../../src/terminal/status-messages';
 import { groupCharactersInThrees } from '../../src/terminal/qr-view';
-import { buildQrPath } from '../../src/ui/qr-picture';
+import { buildQrPath } from '../../src/ui/qr-svg';
 import { useLanguage } from '../kit/language';
 
 const job = (id: string): KioskJob => ({
@@ -223,7 +223,7 @@ describe('PrinterWatch', () => {
 
     const news = async (printer: PrinterMonitor, ...told: readonly [string, number, number][]) => {
       for (const [alerts, waiting, newest] of told) {
-        printer.update(alerts, waiting, newest);
+        printer.recordStatus(alerts, waiting, newest);
         await vi.advanceTimersByTimeAsync(2_000);
       }
     };
@@ -278,9 +278,9 @@ describe('the pin pad', () => {
       (pin) => complete.push(pin),
     );
     for (const key of ['a', '-', '1', 'Shift', 'b', 'Enter', '2', '3', 'Backspace', 'c', 'Enter'])
-      entry.press(key);
+      entry.handleKey(key);
     expect(complete).toEqual(['A1BC']);
-    entry.press('Escape');
+    entry.handleKey('Escape');
     expect(entry.pin).toBe('');
   });
 });
@@ -340,7 +340,7 @@ describe('the job status', () => {
 
   it('applies Russian plural rules', () => {
     useLanguage('ru');
-    expect([1, 3, 7].map((of) => describeReport({ id: 'j', state: 'done', sheet: of, of }))).toEqual([
+    expect([1, 3, 7].map((of) => describeProgress({ id: 'j', state: 'done', sheet: of, of }))).toEqual([
       'Готово: заберите 1 лист',
       'Готово: заберите 3 листа',
       'Готово: заберите 7 листов',
@@ -355,6 +355,6 @@ describe('the job status', () => {
       'Printing stopped after sheet 2 of 3. The printer rejected the job. Please tell a member of staff.',
     ],
   ])('explains a failure after %i sheets because of %s', (sheet, reason, text) =>
-    expect(describeReport({ id: 'j', state: 'failed', sheet, of: 3, reason })).toBe(text),
+    expect(describeProgress({ id: 'j', state: 'failed', sheet, of: 3, reason })).toBe(text),
   );
 });

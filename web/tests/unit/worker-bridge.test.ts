@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { registerWorker } from '../../src/ui/worker';
-import { skipWaitingMessage } from '../../src/shared/bridge';
+import { registerServiceWorker } from '../../src/ui/service-worker';
+import { skipWaitingMessage } from '../../src/shared/worker-bridge';
 
 class FakeWorker extends EventTarget {
   readonly told: unknown[] = [];
@@ -52,7 +52,7 @@ beforeEach(() => {
 afterEach(() => vi.unstubAllGlobals());
 
 const register = () =>
-  registerWorker(
+  registerServiceWorker(
     { onOfflineReady: () => offlineReady++, onUpdate: (apply) => updates.push(apply) },
     () => reloads++,
   );

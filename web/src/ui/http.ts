@@ -45,7 +45,7 @@ export async function request<T>(url: string, options: RequestOptions<T> = {}): 
     });
     return response.ok
       ? { kind: 'ok', value: await read(response) }
-      : readProblem(response.status, await response.text(), response.headers.get('retry-after'));
+      : parseErrorResponse(response.status, await response.text(), response.headers.get('retry-after'));
   } catch {
     return { kind: 'offline' };
   }
@@ -57,9 +57,9 @@ async function readJson<T>(response: Response): Promise<T> {
   return (text === '' ? null : JSON.parse(text)) as T;
 }
 
-export function readProblem(status: number, text: string, retryAfter: string | null): ErrorResponse {
+export function parseErrorResponse(status: number, text: string, retryAfter: string | null): ErrorResponse {
   const retryAfterSeconds = Number(retryAfter ?? Number.NaN);
-  const { code, message, detail, title } = parseProblem(text);
+  const { code, message, detail, title } = parseProblemDetails(text);
   const description = [message, detail, title].find((words) => typeof words === 'string');
   return {
     kind: 'refused',
@@ -70,7 +70,7 @@ export function readProblem(status: number, text: string, retryAfter: string | n
   };
 }
 
-function parseProblem(text: string): Readonly<Record<string, unknown>> {
+function parseProblemDetails(text: string): Readonly<Record<string, unknown>> {
   try {
     return (JSON.parse(text) ?? {}) as Readonly<Record<string, unknown>>;
   } catch {
@@ -98,10 +98,10 @@ export async function requestOrThrow<T>(url: string, options?: RequestOptions<T>
 }
 
 /**
- * Retries a GET request until it succeeds.
- * @param onAttempt Called after each attempt with whether it succeeded.
+ * Repeats a GET request until it succeeds, and returns the response body.
+ * @param onAttempt Called after each attempt. Its argument says whether the attempt succeeded.
  */
-export async function retryUntilOk<T>(
+export async function getUntilSuccessful<T>(
   url: string,
   retryDelayMs: number,
   onAttempt?: (succeeded: boolean) => void,
@@ -110,8 +110,8 @@ export async function retryUntilOk<T>(
     const result = await request<T>(url);
     onAttempt?.(result.kind === 'ok');
     if (result.kind === 'ok') return result.value;
-    await pause(retryDelayMs);
+    await sleep(retryDelayMs);
   }
 }
 
-export const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
+export const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));

@@ -1,23 +1,23 @@
-import { isJobInProgress, type Job, type PrintConfiguration } from '../printing/jobs';
+import { isJobInProgress, type PrintJob, type PrintConfiguration } from '../printing/jobs';
 import { expandPageRange, countSheets, type PrintOptions } from '../printing/pages';
-import type { ApiResult } from '../ui/ask';
-import { forgetFile, rememberFile, type MyFile } from './device-storage';
+import type { ApiResult } from '../ui/http';
+import { removeSavedFile, addSavedFile, type SavedFile } from './device-storage';
 import { detectFormat } from './formats';
-import { isFileAlreadyUploaded, type Owner, type PrintApi, type PrintFile } from './print-api';
+import { isFileAlreadyUploaded, type FileOwner, type PrintApi, type PrintFile } from './print-api';
 import type { Problem, ProblemKey } from './problem-messages';
-import { createProblem, getLimitValues, toProblem, type Operation } from './problems';
+import { createProblem, getLimitMessageValues, toProblem, type PrintOperation } from './problems';
 
 /** The services shared by all files on the page. */
-export interface PrintService {
+export interface PrintContext {
   readonly api: PrintApi;
-  readonly limits: PrintConfiguration;
-  owner(): Owner | null;
+  readonly configuration: PrintConfiguration;
+  getOwner(): FileOwner | null;
   /** Called when the API has confirmed that the owner is a member. */
-  onOwnerAccepted(owner: Owner): void;
-  isHidden(): boolean;
+  onOwnerAccepted(owner: FileOwner): void;
+  isPageHidden(): boolean;
 }
 
-export type FilePhase = 'waiting' | 'sending' | 'checking' | 'refused' | 'ready' | 'removed';
+export type UploadPhase = 'waiting' | 'sending' | 'checking' | 'refused' | 'ready' | 'removed';
 
 const retryableProblemKeys: readonly ProblemKey[] = [
   'offline',
@@ -34,24 +34,24 @@ const retryableProblemKeys: readonly ProblemKey[] = [
 ];
 
 /** Returns a file's polling interval in milliseconds, or null while the page is hidden. */
-export function getPollIntervalMs(job: Job | null, isHidden: boolean): number | null {
+export function getPollIntervalMs(job: PrintJob | null, isHidden: boolean): number | null {
   if (isHidden) return null;
-  // Poll every second while the job is queued or printing. Do not do so in the `taken` state, which never
-  // ends if the terminal does not report progress.
+  // Poll every second while the job is queued or printing. The exception is `taken` (sent to the terminal):
+  // if the terminal does not report progress, the job stays in that state forever.
   if (isJobInProgress(job) && job?.state !== 'taken') return 1_000;
   // Otherwise poll slowly, because the user may type the PIN at a terminal at any time.
   return job?.state === 'done' ? 15_000 : 3_000;
 }
 
 /** Tracks one file from selection through upload and printing until it is deleted. */
-export class SentFile {
-  phase: FilePhase;
+export class FileUpload {
+  phase: UploadPhase;
   /** The upload progress, from 0 to 1. */
   progress = 0;
   problem: Problem | null = null;
   /** The options selected by the user, which may not be saved yet. */
   options: PrintOptions = { pages: '', copies: 1, twoSided: false };
-  job: Job | null = null;
+  job: PrintJob | null = null;
   expiresAt: number | null = null;
   isSelected = false;
   /** Whether the converted document awaits the user's approval. The PIN is hidden until then. */
@@ -63,12 +63,12 @@ export class SentFile {
   onChange: () => void = () => undefined;
   private pageCount = 0;
   private savedOptions: PrintOptions = this.options;
-  private timer: ReturnType<typeof setTimeout> | undefined;
-  private uploadAbort = new AbortController();
+  private pollTimer: ReturnType<typeof setTimeout> | undefined;
+  private uploadAbortController = new AbortController();
   private isSavedOnDevice = false;
 
   constructor(
-    private readonly service: PrintService,
+    private readonly context: PrintContext,
     readonly name: string,
     /** The local file, or null if it was not selected during this page visit. */
     readonly file: File | null,
@@ -78,10 +78,10 @@ export class SentFile {
   }
 
   static fromExistingPin(
-    service: PrintService,
-    { pin, name, expiresAt }: Omit<MyFile, 'expiresAt'> & { expiresAt: number | null },
-  ): SentFile {
-    const file = new SentFile(service, name, null, pin);
+    service: PrintContext,
+    { pin, name, expiresAt }: Omit<SavedFile, 'expiresAt'> & { expiresAt: number | null },
+  ): FileUpload {
+    const file = new FileUpload(service, name, null, pin);
     file.expiresAt = expiresAt;
     file.isSavedOnDevice = true;
     return file;
@@ -89,7 +89,7 @@ export class SentFile {
 
   /** The format of the local file, or null if there is no local file or its format is unsupported. */
   get format(): string | null {
-    return this.file && detectFormat(this.file, this.service.limits.formats);
+    return this.file && detectFormat(this.file, this.context.configuration.formats);
   }
 
   get canRetry(): boolean {
@@ -100,7 +100,7 @@ export class SentFile {
 
   /** The validation error of the print options, or null if they are valid. */
   get optionsError(): Problem | null {
-    const { maxSheets } = this.service.limits;
+    const { maxSheets } = this.context.configuration;
     const { copies, pages } = this.options;
     if (!Number.isInteger(copies) || copies < 1 || copies > maxSheets)
       return createProblem('copies-form', { sheets: maxSheets });
@@ -108,11 +108,13 @@ export class SentFile {
     if (numbers === 'form') return createProblem('pages-form');
     // Report a page number beyond the last page only if the page count is known, which is after the upload.
     if (numbers === 'beyond' && this.pageCount > 0) return createProblem('beyond', { pages: this.pageCount });
-    return (this.sheets ?? 0) > maxSheets ? createProblem('too-many-sheets', { sheets: maxSheets }) : null;
+    return (this.sheetCount ?? 0) > maxSheets
+      ? createProblem('too-many-sheets', { sheets: maxSheets })
+      : null;
   }
 
   /** The number of sheets, or null if the page count is unknown or the page range is invalid. */
-  get sheets(): number | null {
+  get sheetCount(): number | null {
     const numbers = expandPageRange(this.options.pages, this.pageCount);
     return this.pageCount === 0 || typeof numbers === 'string'
       ? null
@@ -120,18 +122,18 @@ export class SentFile {
   }
 
   /** Registers and uploads the file. Can be called again to retry after a failure. */
-  async send(): Promise<void> {
+  async upload(): Promise<void> {
     if (!this.file || this.phase === 'removed' || this.phase === 'ready') return;
     const validationError = this.validate(this.file);
     if (validationError) return this.setPhase('refused', validationError);
-    this.uploadAbort = new AbortController();
-    const { signal } = this.uploadAbort;
+    this.uploadAbortController = new AbortController();
+    const { signal } = this.uploadAbortController;
     this.setPhase('sending');
-    if (this.pin === null) await this.register(signal);
+    if (this.pin === null) await this.createRemoteFile(signal);
     if (this.pin === null || signal.aborted) return;
-    if (this.options !== this.savedOptions && !(await this.save()))
+    if (this.options !== this.savedOptions && !(await this.saveOptions()))
       return this.setPhase('refused', this.problem);
-    const result = await this.service.api.upload(
+    const result = await this.context.api.upload(
       this.pin,
       this.file,
       (fraction) => this.onProgress(fraction),
@@ -155,7 +157,7 @@ export class SentFile {
 
   /**
    * Sets whether a photo is cropped to fill the page. This deletes the uploaded file and its PIN, because an
-   * upload cannot be changed. The caller must then call `send` again.
+   * upload cannot be changed. The caller must then call `upload` again.
    */
   setPhotoFill(fill: boolean): void {
     this.deleteUpload();
@@ -169,8 +171,8 @@ export class SentFile {
   }
 
   /** Cancels the upload and deletes the file and its PIN. */
-  stop(): void {
-    this.uploadAbort.abort();
+  cancelUpload(): void {
+    this.uploadAbortController.abort();
     this.deleteUpload();
     this.markRemoved();
   }
@@ -178,7 +180,7 @@ export class SentFile {
   /** Returns the PDF bytes, from the local file if it is a PDF and otherwise from the API. */
   async loadPdfBytes(): Promise<Uint8Array | null> {
     if (this.file && this.format === 'pdf') return new Uint8Array(await this.file.arrayBuffer());
-    return this.storedName === null ? null : this.service.api.content(this.storedName);
+    return this.storedName === null ? null : this.context.api.downloadContent(this.storedName);
   }
 
   setOptions(options: PrintOptions): void {
@@ -187,12 +189,12 @@ export class SentFile {
   }
 
   /** Saves the print options. Returns false if they are invalid or the request fails. */
-  async save(): Promise<boolean> {
+  async saveOptions(): Promise<boolean> {
     this.showProblem(this.optionsError);
     if (this.problem) return false;
     if (this.pin === null || this.options === this.savedOptions) return true;
     const requested = this.options;
-    const result = await this.service.api.change(this.pin, requested);
+    const result = await this.context.api.updateOptions(this.pin, requested);
     if (result.kind === 'ok') this.savedOptions = requested;
     this.showProblem(this.toProblem('change', result));
     return result.kind === 'ok';
@@ -200,18 +202,18 @@ export class SentFile {
 
   /** Fetches the file's state and schedules the next poll. */
   async refresh(): Promise<void> {
-    clearTimeout(this.timer);
+    clearTimeout(this.pollTimer);
     if (this.pin === null || this.phase !== 'ready') return;
     const { savedOptions, pin } = this;
-    const result = await this.service.api.find(pin);
+    const result = await this.context.api.getFile(pin);
     if (this.isRemoved() || pin !== this.pin) return;
     if (result.kind === 'ok') this.applyFileState(result.value, savedOptions);
     else if (result.kind === 'refused' && result.status === 404) return this.handleDeleted(this.pin);
     this.onChange();
-    const intervalMs = getPollIntervalMs(this.job, this.service.isHidden());
+    const intervalMs = getPollIntervalMs(this.job, this.context.isPageHidden());
     if (intervalMs === null) return;
     const isLimited = result.kind === 'refused' && result.status === 429;
-    this.timer = setTimeout(
+    this.pollTimer = setTimeout(
       () => void this.refresh(),
       isLimited ? (result.retryAfterSeconds ?? 60) * 1_000 : intervalMs,
     );
@@ -219,30 +221,30 @@ export class SentFile {
 
   async cancelJob(): Promise<void> {
     if (this.pin === null) return;
-    this.problem = this.toProblem('cancel', await this.service.api.cancelJob(this.pin));
+    this.problem = this.toProblem('cancel', await this.context.api.cancelJob(this.pin));
     await this.refresh();
     this.onChange();
   }
 
   async remove(): Promise<void> {
-    const owner = this.service.owner();
+    const owner = this.context.getOwner();
     if (this.pin === null) return this.markRemoved();
     if (!owner) return this.showProblem(createProblem('owner-missing'));
-    const result = await this.service.api.remove(this.pin, owner);
+    const result = await this.context.api.deleteFile(this.pin, owner);
     if (result.kind === 'ok' || (result.kind === 'refused' && result.status === 404)) this.markRemoved();
     else this.showProblem(this.toProblem('remove', result));
   }
 
-  private async register(signal: AbortSignal): Promise<void> {
-    const owner = this.service.owner();
+  private async createRemoteFile(signal: AbortSignal): Promise<void> {
+    const owner = this.context.getOwner();
     if (!owner) return this.setPhase('refused', createProblem('owner-missing'));
     const requested = this.options;
-    const result = await this.service.api.register(owner, this.name, requested);
+    const result = await this.context.api.createFile(owner, this.name, requested);
     if (result.kind !== 'ok') return this.setPhase('refused', this.toProblem('register', result));
     this.pin = result.value.pin;
     this.savedOptions = requested;
-    this.service.onOwnerAccepted(owner);
-    if (signal.aborted) void this.service.api.remove(this.pin, owner);
+    this.context.onOwnerAccepted(owner);
+    if (signal.aborted) void this.context.api.deleteFile(this.pin, owner);
   }
 
   private applyFileState(info: PrintFile, savedBefore: PrintOptions): void {
@@ -253,15 +255,15 @@ export class SentFile {
     this.expiresAt = Date.parse(info.expiresAt);
     // Adopt the API's print options, unless the user has unsaved changes or made changes during the request.
     if (this.options === savedBefore) this.options = this.savedOptions = info.options;
-    // Save the file in this device's file list only once. Saving it at every poll would bring it back after
+    // Add the file to the list in local storage only once. Adding it at every poll would bring it back after
     // the user clears the list.
     if (!this.isSavedOnDevice)
-      rememberFile({ pin: info.pin, name: this.name, expiresAt: this.expiresAt }, Date.now());
+      addSavedFile({ pin: info.pin, name: this.name, expiresAt: this.expiresAt }, Date.now());
     this.isSavedOnDevice = true;
   }
 
   private handleDeleted(pin: string): void {
-    forgetFile(pin, Date.now());
+    removeSavedFile(pin, Date.now());
     // If the file was uploaded during this visit, show an error. If it is from an earlier visit, just remove
     // it.
     if (this.file) this.setPhase('refused', createProblem('pin-gone'));
@@ -269,16 +271,16 @@ export class SentFile {
   }
 
   private deleteUpload(): void {
-    clearTimeout(this.timer);
-    const owner = this.service.owner();
+    clearTimeout(this.pollTimer);
+    const owner = this.context.getOwner();
     if (this.pin === null) return;
-    if (owner) void this.service.api.remove(this.pin, owner);
-    forgetFile(this.pin, Date.now());
+    if (owner) void this.context.api.deleteFile(this.pin, owner);
+    removeSavedFile(this.pin, Date.now());
   }
 
   private markRemoved(): void {
-    clearTimeout(this.timer);
-    if (this.pin !== null) forgetFile(this.pin, Date.now());
+    clearTimeout(this.pollTimer);
+    if (this.pin !== null) removeSavedFile(this.pin, Date.now());
     this.setPhase('removed');
   }
 
@@ -287,9 +289,10 @@ export class SentFile {
   }
 
   private validate(file: File): Problem | null {
-    const { limits } = this.service;
-    if (this.format === null) return createProblem('wrong-format', getLimitValues(limits));
-    if (file.size > limits.maxSize) return createProblem('too-large', getLimitValues(limits));
+    const { configuration } = this.context;
+    if (this.format === null) return createProblem('wrong-format', getLimitMessageValues(configuration));
+    if (file.size > configuration.maxSize)
+      return createProblem('too-large', getLimitMessageValues(configuration));
     if (file.size === 0) return createProblem(this.format === 'pdf' ? 'corrupted' : 'not-converted');
     return this.optionsError;
   }
@@ -299,11 +302,11 @@ export class SentFile {
     this.setPhase(fraction < 1 ? 'sending' : 'checking');
   }
 
-  private toProblem(operation: Operation, result: ApiResult<unknown>): Problem | null {
-    return toProblem(operation, result, this.service.limits, this.pageCount);
+  private toProblem(operation: PrintOperation, result: ApiResult<unknown>): Problem | null {
+    return toProblem(operation, result, this.context.configuration, this.pageCount);
   }
 
-  private setPhase(phase: FilePhase, reason: Problem | null = null): void {
+  private setPhase(phase: UploadPhase, reason: Problem | null = null): void {
     if (this.isRemoved()) return;
     this.phase = phase;
     this.showProblem(reason);

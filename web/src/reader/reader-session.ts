@@ -1,4 +1,4 @@
-import { announceChange, onChangeAnnounced } from '../shared/bridge';
+import { broadcastDatabaseChange, onDatabaseChanged } from '../shared/worker-bridge';
 import { ClockJumpDetector, estimateOffsetAfterJump, estimateApiTime } from '../shared/clock';
 import {
   isOwn,
@@ -13,10 +13,10 @@ import { ReconnectingHub } from '../shared/hub';
 import { hasScansToRelay } from '../shared/relay';
 import { otherReaders, review, type OtherReader, type ReviewItem } from '../shared/review';
 import {
-  fetchByShortCode,
-  fetchConfiguration,
+  fetchCertificateByShortCode,
+  fetchReaderConfiguration,
   fetchReadersLastSeen,
-  fetchMetadata,
+  fetchCertificateMetadata,
   parseCounters,
   parseOutcome,
   type EventOutcome,
@@ -54,12 +54,12 @@ import { ScanEvaluator, getStoredOutcome, type SubmitResult } from './scan-evalu
 import { isInMemory } from './storage';
 import { SyncLoop } from './sync-loop';
 
-export type SessionSnapshot = Awaited<ReturnType<Session['loadSnapshot']>>;
+export type SessionSnapshot = Awaited<ReturnType<ReaderSession['loadSnapshot']>>;
 
 export type ShortCodeProblem = 'invalid' | 'not-found' | 'offline' | 'limited';
 
-// The timeout for a scan sent over SignalR, after which the scan is sent again over HTTP. It is short,
-// because the connection may be dead. The API ignores the duplicate, which has the same event ID.
+// The timeout for a scan sent over SignalR, after which it is sent again over HTTP. It is short because a
+// dead connection gives no error. Sending twice is safe, because both requests have the same event ID.
 const hubTimeoutMs = 800;
 const httpTimeoutMs = 2_000;
 /** The longest time to wait for the API's response to a scan before sending the scan to peers. */
@@ -67,19 +67,22 @@ const shareAfterMs = 250;
 const certificateSyncIntervalMs = 60_000;
 const pruneIntervalMs = 3_600_000;
 
-/** Holds the state of an open reader: its storage, API connection and scan evaluation. Does not access the DOM. */
-export class Session {
+/**
+ * Holds the state of an open reader: its storage, API connection and scan evaluation. Does not access the
+ * DOM.
+ */
+export class ReaderSession {
   readonly evaluator = new ScanEvaluator(this);
   readonly connectivity: ConnectivityTracker;
   readonly syncLoop: SyncLoop;
   /** The direction that the operator selected. Used only if the reader scans both entries and exits. */
   selectedDirection: Direction = 'entry';
   /** The error with which the API last rejected this reader, or null if the API accepts the reader. */
-  problem: Extract<ApiFailure, { kind: 'refused' }> | null = null;
+  readerRejection: Extract<ApiFailure, { kind: 'refused' }> | null = null;
   /** The links to other phones, or null until that module has loaded. */
-  doors: { share(): void; readonly areAllReachable: boolean } | null = null;
+  doors: { shareNewScans(): void; readonly areAllReachable: boolean } | null = null;
   private readonly hub: ReconnectingHub;
-  private readonly clock = new ClockJumpDetector();
+  private readonly clockJumpDetector = new ClockJumpDetector();
   /**
    * The forward jumps of the device clock, in seconds, that were assumed to be the phone waking from sleep.
    * The list is cleared whenever the time is fetched from the API.
@@ -106,17 +109,17 @@ export class Session {
       {
         Events: (message) => this.handleEventsMessage(message),
         Counters: (message) => this.handleCountersMessage(message),
-        Conflict: () => this.syncLoop.request(),
+        Conflict: () => this.syncLoop.requestSync(),
         Configuration: () => this.handleConfigurationChange(),
       },
       (connected) => {
-        if (connected) this.connectivity.record('ok');
-        if (connected !== this.isHubConnected) this.syncLoop.request();
+        if (connected) this.connectivity.recordResult('ok');
+        if (connected !== this.isHubConnected) this.syncLoop.requestSync();
         this.isHubConnected = connected;
       },
-      { delayMs: getBackoffMs },
+      { getRetryDelayMs: getBackoffMs },
     );
-    onChangeAnnounced(onChange);
+    onDatabaseChanged(onChange);
   }
 
   /** The direction of the next scan. */
@@ -131,19 +134,19 @@ export class Session {
   }
 
   /** Detects a jump of the device clock and waits until `now` has been corrected for it. */
-  async checkClock(): Promise<void> {
-    const jump = this.clock.takeJump();
+  async correctForClockJump(): Promise<void> {
+    const jump = this.clockJumpDetector.takeJumpSeconds();
     if (jump !== 0) this.pendingClockCorrection = this.handleClockJump(jump).catch(console.error);
     await this.pendingClockCorrection;
   }
 
   start(): void {
     if (this.reader.tally) void this.hub.start();
-    this.syncLoop.request();
+    this.syncLoop.requestSync();
   }
 
   /** Reconnects and syncs. Called when the network may have returned. */
-  wake(): void {
+  reconnectAndSync(): void {
     this.connectivity.handleNetworkChange();
     this.start();
   }
@@ -168,12 +171,12 @@ export class Session {
    * Returns the scans that need review. Reads all of the campaign's scans, so do not call it on every change.
    */
   async listReviewItems(): Promise<ReviewItem[]> {
-    return review(await this.loadRecords());
+    return review(await this.loadCampaignScans());
   }
 
   /** Returns the other readers. Reads all of the campaign's scans, so do not call it on every change. */
   async listOtherReaders(): Promise<OtherReader[]> {
-    return otherReaders(await this.loadRecords(), await this.loadReadersLastSeen(), (id) =>
+    return otherReaders(await this.loadCampaignScans(), await this.loadReadersLastSeen(), (id) =>
       isOwn(this.reader, id),
     );
   }
@@ -186,12 +189,12 @@ export class Session {
 
   /** Starts a sync if there are scans from other phones to relay to the API. */
   async syncIfRelayNeeded(): Promise<void> {
-    if (await hasScansToRelay(await openDatabase(), this.reader)) this.syncLoop.request();
+    if (await hasScansToRelay(await openDatabase(), this.reader)) this.syncLoop.requestSync();
   }
 
   /** Notifies this page and other tabs that the database has changed. */
-  notifyChanged(): void {
-    announceChange();
+  notifyDatabaseChanged(): void {
+    broadcastDatabaseChange();
     this.onChange();
   }
 
@@ -210,53 +213,53 @@ export class Session {
   /** Undoes an entry or exit made on this device. */
   async undo(event: string): Promise<void> {
     await recordUndo(await openDatabase(), this.reader, event);
-    this.syncLoop.request();
-    this.notifyChanged();
+    this.syncLoop.requestSync();
+    this.notifyDatabaseChanged();
   }
 
-  /** Marks a scan in the review list as dealt with, which removes it from every reader's list. */
-  async resolve(scan: TallyRecord): Promise<void> {
+  /** Marks a scan in the review list as resolved, which removes it from every reader's list. */
+  async markResolved(scan: TallyRecord): Promise<void> {
     await recordResolve(await openDatabase(), this.reader, scan);
-    this.syncLoop.request();
-    this.notifyChanged();
+    this.syncLoop.requestSync();
+    this.notifyDatabaseChanged();
   }
 
   /** Records that this device rejected a scanned code, and queues that event for the API. */
   async recordRejectedCode(certificate: string, reason: string): Promise<void> {
     if (!this.reader.tally) return;
     await recordRefused(await openDatabase(), this.reader, certificate, reason);
-    this.syncLoop.request();
+    this.syncLoop.requestSync();
   }
 
   /** Looks up a certificate by its short code. This requires the API. */
   async findByShortCode(code: string): Promise<StoredCertificate | ShortCodeProblem> {
-    const reply = await fetchByShortCode(this.reader.uuid, code);
+    const reply = await fetchCertificateByShortCode(this.reader.uuid, code);
     if (reply.kind === 'ok') return { ...reply.value, campaign: this.reader.campaign.slug };
     if (reply.kind === 'refused') return 'not-found';
     return reply.kind === 'offline' || reply.retryAfterSeconds === null ? 'offline' : 'limited';
   }
 
   /** Fetches a certificate's metadata. Returns null if the API is unreachable. */
-  async loadMetadata(certificate: string): Promise<Record<string, string> | null> {
+  async fetchMetadata(certificate: string): Promise<Record<string, string> | null> {
     if (this.reader.readableMetadata.length === 0) return {};
-    const reply = await fetchMetadata(this.reader.campaign.slug, this.reader.uuid, certificate);
+    const reply = await fetchCertificateMetadata(this.reader.campaign.slug, this.reader.uuid, certificate);
     if (reply.kind === 'ok') return reply.value;
     return reply.kind === 'refused' ? {} : null;
   }
 
   async refreshConfiguration(): Promise<void> {
-    const reply = await openReader(this.reader.uuid);
+    const reply = await fetchAndStoreReader(this.reader.uuid);
     this.needsConfigurationRefresh = reply.kind !== 'ok';
     if (reply.kind === 'ok') {
       this.reader = reply.value;
-      this.problem = null;
+      this.readerRejection = null;
       this.ignoredJumps = [];
     }
-    if (reply.kind === 'refused') this.problem = reply;
+    if (reply.kind === 'refused') this.readerRejection = reply;
     this.onChange();
   }
 
-  /** Reloads the configuration and returns whether the signing keys changed. */
+  /** Reloads the reader's configuration. Returns whether the campaign's signing keys have changed. */
   async refreshKeys(): Promise<boolean> {
     if (this.connectivity.isKnownToBeDown) return false;
     const getKeyIds = () => this.reader.keys.map(({ kid }) => kid).join();
@@ -266,11 +269,11 @@ export class Session {
   }
 
   /** Submits a scan over the hub, falling back to HTTP, and stores the API's decision. */
-  async submit(record: TallyRecord): Promise<SubmitResult> {
+  async submitScan(record: TallyRecord): Promise<SubmitResult> {
     const db = await openDatabase();
-    const shareTimer = self.setTimeout(() => this.doors?.share(), shareAfterMs);
+    const shareTimer = self.setTimeout(() => this.doors?.shareNewScans(), shareAfterMs);
     const submission = await this.sendScan(db, record).finally(() => self.clearTimeout(shareTimer));
-    announceChange();
+    broadcastDatabaseChange();
     if (submission.kind === 'decided') return submission;
     // A background sync may have received the API's decision in the meantime, so check the database.
     const stored = await db.get('pointage', record.event_uuid);
@@ -279,21 +282,21 @@ export class Session {
 
   private async sendScan(db: ActorsDb, record: TallyRecord): Promise<SubmitResult> {
     if (this.connectivity.isKnownToBeDown || (await awaitsRelay(db, record))) return { kind: 'offline' };
-    // Use HTTP instead of SignalR if older scans are still unsent. Only the HTTP request can tell the API
-    // that they will follow.
+    // Use HTTP instead of SignalR if older scans are still unsent. Only the HTTP request has a field (`more`)
+    // to tell the API that older scans will follow.
     const hasOtherUnsent = (await countPending(db, this.reader.uuid)) > 1;
     const decision = hasOtherUnsent ? null : await this.sendScanOverHub(record);
     if (decision) {
       await recordOutcome(db, record.event_uuid, decision);
-      this.connectivity.record('ok');
+      this.connectivity.recordResult('ok');
       return { kind: 'decided', outcome: decision };
     }
     const reply = await syncSingleScan(db, this.reader, record, httpTimeoutMs);
-    if (reply.kind !== 'refused') this.connectivity.record(reply.kind);
+    if (reply.kind !== 'refused') this.connectivity.recordResult(reply.kind);
     if (reply.kind === 'offline') return reply;
-    if (reply.kind === 'ok' && reply.value.more) this.syncLoop.request();
-    // The request got no usable response, perhaps because the Wi-Fi has no internet access. If this phone
-    // receives every door's scans from peers, it can safely decide as if it were offline.
+    if (reply.kind === 'ok' && reply.value.more) this.syncLoop.requestSync();
+    // The request got no usable response, perhaps because the Wi-Fi has no internet access. If linked phones
+    // supply every door's scans, this phone can detect duplicates itself, so decide the scan offline.
     if (reply.kind === 'unknown' && this.doors?.areAllReachable) return { kind: 'offline' };
     const outcome = reply.kind === 'ok' ? reply.value.outcomes.get(record.event_uuid) : undefined;
     return outcome ? { kind: 'decided', outcome } : { kind: 'unknown' };
@@ -326,17 +329,17 @@ export class Session {
     return `contacts-${this.reader.campaign.slug}`;
   }
 
-  private async loadRecords(): Promise<TallyRecord[]> {
+  private async loadCampaignScans(): Promise<TallyRecord[]> {
     return (await openDatabase()).getAllFromIndex('pointage', 'campaign', this.reader.campaign.slug);
   }
 
   private async synchronise(): Promise<SyncResult> {
-    await this.checkClock();
+    await this.correctForClockJump();
     const db = await openDatabase();
     const { tally } = this.reader;
     // Web Locks are unavailable when storage is blocked.
     const sync = isInMemory ? syncWithoutLock : syncReader;
-    const result: SyncResult = tally ? await sync(db, this.reader) : { kind: 'synced', unconfirmed: 0 };
+    const result: SyncResult = tally ? await sync(db, this.reader) : { kind: 'synced', unconfirmedCount: 0 };
     if (result.kind !== 'synced') return result;
     if (this.needsConfigurationRefresh) await this.refreshConfiguration();
     // Delete old scans only after a successful sync. While offline, they are the only way to detect
@@ -353,15 +356,15 @@ export class Session {
   }
 
   private onSyncStateChanged(result: SyncResult | null): void {
-    if (result) this.connectivity.record(result.kind);
+    if (result) this.connectivity.recordResult(result.kind);
     if (result?.kind === 'refused') void this.refreshConfiguration();
-    if (result?.kind === 'synced') announceChange();
+    if (result?.kind === 'synced') broadcastDatabaseChange();
     this.onChange();
   }
 
   private async handleEventsMessage(message: unknown): Promise<void> {
-    if (!(await applyPush(await openDatabase(), this.reader, message))) this.syncLoop.request();
-    this.notifyChanged();
+    if (!(await applyPush(await openDatabase(), this.reader, message))) this.syncLoop.requestSync();
+    this.notifyDatabaseChanged();
   }
 
   private async handleCountersMessage(message: unknown): Promise<void> {
@@ -372,7 +375,7 @@ export class Session {
   private async handleConfigurationChange(): Promise<void> {
     this.certificatesSyncedAt = Number.NEGATIVE_INFINITY;
     await this.refreshConfiguration();
-    this.syncLoop.request();
+    this.syncLoop.requestSync();
   }
 }
 
@@ -381,8 +384,8 @@ const withTimeout = <T>(timeoutMs: number, work: Promise<T> | null): Promise<T |
   Promise.race([work, new Promise<null>((resolve) => self.setTimeout(() => resolve(null), timeoutMs))]);
 
 /** Fetches the reader's configuration and stores it durably before returning. */
-export async function openReader(uuid: string): Promise<ApiReply<StoredReader>> {
-  const reply = await fetchConfiguration(uuid);
+export async function fetchAndStoreReader(uuid: string): Promise<ApiReply<StoredReader>> {
+  const reply = await fetchReaderConfiguration(uuid);
   if (reply.kind !== 'ok') return reply;
   const tx = (await openDatabase()).transaction('readers', 'readwrite', { durability: 'strict' });
   await tx.store.put(reply.value);

@@ -1,21 +1,21 @@
 const cacheName = 'actors-shared-files';
 
 /** The share target URL, to which the browser posts files shared from other apps. */
-export const sharePath = '/print/share';
+export const shareTargetPath = '/print/share';
 
-const nameHeader = 'x-name';
+const fileNameHeader = 'x-name';
 
-/** Stores files that another app shared with the print page, until the page calls `takeSharedFiles`. */
-export async function saveSharedFiles(files: readonly File[]): Promise<void> {
+/** Stores files that another app shared with the print page, until the page calls `takeShareTargetFiles`. */
+export async function saveShareTargetFiles(files: readonly File[]): Promise<void> {
   const cache = await caches.open(cacheName);
   for (const file of files) {
-    const headers = { 'content-type': file.type, [nameHeader]: encodeURIComponent(file.name) };
-    await cache.put(`${sharePath}/${crypto.randomUUID()}`, new Response(file, { headers }));
+    const headers = { 'content-type': file.type, [fileNameHeader]: encodeURIComponent(file.name) };
+    await cache.put(`${shareTargetPath}/${crypto.randomUUID()}`, new Response(file, { headers }));
   }
 }
 
 /** Returns the files that another app shared with the print page, and removes them from the cache. */
-export async function takeSharedFiles(): Promise<readonly File[]> {
+export async function takeShareTargetFiles(): Promise<readonly File[]> {
   // Neither the Cache API nor share targets are available outside a secure context.
   if (!('caches' in globalThis) || !(await caches.has(cacheName))) return [];
   const cache = await caches.open(cacheName);
@@ -23,7 +23,7 @@ export async function takeSharedFiles(): Promise<readonly File[]> {
   for (const key of await cache.keys()) {
     const response = await cache.match(key);
     if (!response) continue;
-    const name = decodeURIComponent(response.headers.get(nameHeader) ?? 'file.pdf');
+    const name = decodeURIComponent(response.headers.get(fileNameHeader) ?? 'file.pdf');
     files.push(new File([await response.blob()], name, { type: response.headers.get('content-type') ?? '' }));
   }
   await caches.delete(cacheName);

@@ -16,9 +16,9 @@ export const skipWaitingMessage = 'skip-waiting';
 export const scanSyncTag = 'tally-outbox';
 
 /** Notifies other tabs and the service worker that the database has changed. */
-export const announceChange = (): void => channel?.postMessage('events');
+export const broadcastDatabaseChange = (): void => channel?.postMessage('events');
 
-export const onChangeAnnounced = (listener: () => void): void =>
+export const onDatabaseChanged = (listener: () => void): void =>
   channel?.addEventListener('message', listener);
 
 /** Extracts the campaign slug and the reader's secret UUID from a reader page's path, or returns null. */

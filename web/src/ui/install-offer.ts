@@ -1,22 +1,25 @@
 import { localData } from './site-data';
 
-interface InstallPrompt extends Event {
+interface InstallPromptEvent extends Event {
   prompt(): Promise<{ readonly outcome: 'accepted' | 'dismissed' }>;
 }
 
-/** The UI with which a page offers installation. */
-export interface InstallOffer {
+/** The banner that offers to install the page as an app. */
+export interface InstallBanner {
   show(install: () => void, later: () => void): void;
   hide(): void;
 }
 
-const snoozeMs = 7 * 86_400_000;
+const hideOfferForMs = 7 * 86_400_000;
 
-/** Offers to install the page as an app if the browser supports it. Choosing "later" hides the offer for a week. */
-export function offerInstallWhenAvailable(storageKey: string, offer: InstallOffer): void {
+/**
+ * Offers to install the page as an app, if the browser supports it. Choosing "later" hides the offer for a
+ * week.
+ */
+export function offerInstallWhenAvailable(storageKey: string, offer: InstallBanner): void {
   self.addEventListener('beforeinstallprompt', (event) => {
     event.preventDefault();
-    if (Date.now() - Number(localData.getItem(storageKey) ?? 0) < snoozeMs) return;
+    if (Date.now() - Number(localData.getItem(storageKey) ?? 0) < hideOfferForMs) return;
     const later = () => {
       offer.hide();
       localData.setItem(storageKey, String(Date.now()));
@@ -24,7 +27,7 @@ export function offerInstallWhenAvailable(storageKey: string, offer: InstallOffe
     const install = async () => {
       offer.hide();
       // The prompt can be shown only once, so treat a dismissal as "later".
-      if ((await (event as InstallPrompt).prompt()).outcome === 'dismissed') later();
+      if ((await (event as InstallPromptEvent).prompt()).outcome === 'dismissed') later();
     };
     offer.show(() => void install(), later);
   });

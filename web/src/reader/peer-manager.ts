@@ -2,11 +2,11 @@ import { listDoors, type Door } from '../peers/doors';
 import { Ledger } from '../peers/ledger';
 import type { Link } from '../peers/link';
 import { Mesh } from '../peers/mesh';
-import { Rendezvous } from '../peers/rendezvous';
-import { onChangeAnnounced } from '../shared/bridge';
+import { AutoConnector } from '../peers/auto-connector';
+import { onDatabaseChanged } from '../shared/worker-bridge';
 import { isOwn } from '../shared/database';
 import type { ReaderLastSeen } from '../shared/reader-api';
-import type { Session } from './session';
+import type { ReaderSession } from './reader-session';
 import { isInMemory } from './storage';
 
 /**
@@ -17,16 +17,16 @@ const reconnectGraceMs = 20_000;
 const lastSeenRefreshIntervalMs = 25_000;
 const pruneIntervalMs = 3_600_000;
 /**
- * The maximum random delay before uploading other phones' scans. It keeps all phones from uploading the same
- * scan at the same time: the later ones find it in the scan log and skip it.
+ * The maximum random delay before uploading other phones' scans. Without it, every phone would upload the
+ * same scan. With it, one phone goes first, and the others find the scan in the scan log and skip it.
  */
 const maxRelayJitterMs = 3_000;
 
 /** Manages a session's links to other phones. Does not access the DOM. */
-export class Peers {
+export class PeerManager {
   /** The open links. Null if the browser lacks WebRTC or another tab of this reader manages the links. */
   mesh: Mesh | null = null;
-  private rendezvous: Rendezvous | null = null;
+  private autoConnector: AutoConnector | null = null;
   private readersLastSeen: readonly ReaderLastSeen[] = [];
   private lastSeenFetchedAt = Number.NEGATIVE_INFINITY;
   private prunedAt = Number.NEGATIVE_INFINITY;
@@ -34,36 +34,36 @@ export class Peers {
   private relayTimer: number | null = null;
 
   constructor(
-    private readonly session: Session,
+    private readonly session: ReaderSession,
     private readonly onChange: () => void,
   ) {
-    onChangeAnnounced(() => this.share());
+    onDatabaseChanged(() => this.shareNewScans());
   }
 
-  get canLink(): boolean {
+  get supportsLinks(): boolean {
     return this.session.reader.tally && 'RTCPeerConnection' in self;
   }
 
   /**
    * Starts or refreshes the links to other phones. Called when the network returns or the tab becomes
-   * visible. If another tab holds the links, this tab takes over only if the API is reachable, because it
-   * needs the API to set them up again.
+   * visible. Taking over from another tab closes that tab's links, so it happens only if the API is reachable
+   * to set up new ones.
    */
-  async wake(): Promise<void> {
-    this.rendezvous?.request();
+  async startOrRefreshLinks(): Promise<void> {
+    this.autoConnector?.pollNow();
     if (document.visibilityState === 'hidden') return;
-    await this.acquireLinks({ ifAvailable: true });
-    if (this.canLink && !this.mesh && (await this.session.refreshReadersLastSeen()))
-      await this.acquireLinks({ steal: true });
+    await this.startLinksWithLock({ ifAvailable: true });
+    if (this.supportsLinks && !this.mesh && (await this.session.refreshReadersLastSeen()))
+      await this.startLinksWithLock({ steal: true });
   }
 
   /**
    * Starts the links to other phones, if this tab obtains the Web Lock. Only one tab per reader may hold
    * links.
    */
-  async acquireLinks(options: LockOptions): Promise<void> {
+  async startLinksWithLock(options: LockOptions): Promise<void> {
     await this.pendingLockRequest;
-    if (this.mesh || !this.canLink) return;
+    if (this.mesh || !this.supportsLinks) return;
     this.pendingLockRequest = new Promise((resolve) => {
       const holdLock = async (lock: object | null) => {
         if (lock) await this.start();
@@ -80,36 +80,36 @@ export class Peers {
   }
 
   /** Sends new local scans and undos to the peers. */
-  share(): void {
-    void this.mesh?.share();
+  shareNewScans(): void {
+    void this.mesh?.shareNewScans();
   }
 
   /** Returns the campaign's other readers, each with the state of its connection to this phone. */
   getDoors(lastSync: number | null): Door[] {
-    const { reader, now, connectivity: link } = this.session;
-    const { ledger, joined = [] } = this.mesh ?? {};
+    const { reader, now, connectivity } = this.session;
+    const { ledger, establishedLinks = [] } = this.mesh ?? {};
     const isReconnecting = ({ downSince }: Link) =>
       performance.now() - (downSince ?? Infinity) < reconnectGraceMs;
     const phones = [...(ledger?.logs.values() ?? [])]
-      .filter((log) => log !== ledger?.own)
+      .filter((log) => log !== ledger?.ownLog)
       .map((log) => {
-        const links = joined.filter(({ peer }) => peer === log);
-        let state: 'up' | 'down' | null = null;
-        if (links.some(({ isUp }) => isUp)) state = 'up';
-        else if (links.some(isReconnecting)) state = 'down';
+        const links = establishedLinks.filter(({ peerLog }) => peerLog === log);
+        let linkState: 'up' | 'down' | null = null;
+        if (links.some(({ isUp }) => isUp)) linkState = 'up';
+        else if (links.some(isReconnecting)) linkState = 'down';
         // A linked phone's data is current if this phone has received as many scans as that phone has
         // announced.
-        const isLive = state === 'up' && log.count >= (log.head?.count ?? 0);
-        return { ...log.pass, knownAt: isLive ? now : log.knownAt, link: state } as const;
+        const isLive = linkState === 'up' && log.count >= (log.head?.count ?? 0);
+        return { ...log.pass, upToDateAt: isLive ? now : log.knownAt, linkState } as const;
       })
-      // Hide phones that use this same reader, unless they are linked. Such a phone is usually this browser
-      // itself, under an ID that it had earlier.
-      .filter((phone) => phone.link !== null || !isOwn(reader, phone.reader));
+      // Hide unlinked phones that use the same reader as this one. Such an entry is usually this phone, under
+      // an ID that it had earlier.
+      .filter((phone) => phone.linkState !== null || !isOwn(reader, phone.reader));
     const contacts = this.readersLastSeen.filter((contact) => !isOwn(reader, contact.reader));
     const doors = listDoors(phones, contacts, {
       now,
       lastSync: lastSync ?? 0,
-      isOnline: link.status === 'online',
+      isOnline: connectivity.status === 'online',
     });
     return doors.filter((door) => !ledger?.isRevoked(door.reader));
   }
@@ -119,21 +119,21 @@ export class Peers {
     const ledger = await Ledger.open(this.session);
     if (this.mesh) return;
     this.mesh = new Mesh(ledger, (kind) => (kind === 'scans' ? this.onPeerScans() : this.onChange()));
-    this.rendezvous = new Rendezvous(this.session, this.mesh, () => this.onPolled(ledger));
-    this.rendezvous.request();
-    this.share();
+    this.autoConnector = new AutoConnector(this.session, this.mesh, () => this.onPolled(ledger));
+    this.autoConnector.pollNow();
+    this.shareNewScans();
     this.onChange();
   }
 
   private stop(): void {
     this.mesh?.stop();
-    this.rendezvous?.stop();
-    this.mesh = this.rendezvous = null;
+    this.autoConnector?.stop();
+    this.mesh = this.autoConnector = null;
     this.onChange();
   }
 
   private onPeerScans(): void {
-    this.session.notifyChanged();
+    this.session.notifyDatabaseChanged();
     if (this.session.connectivity.status !== 'online') return;
     this.relayTimer ??= self.setTimeout(() => {
       this.relayTimer = null;
@@ -151,7 +151,7 @@ export class Peers {
     }
     if (performance.now() - this.prunedAt >= pruneIntervalMs) {
       this.prunedAt = performance.now();
-      await ledger.prune();
+      await ledger.deleteOldData();
     }
   }
 }

@@ -1,7 +1,10 @@
 import { L } from '../i18n';
 
-/** Returns a sentence that explains why a job stopped or failed. An unknown reason is quoted as it was reported. */
-export function describeReason(reason: string): string {
+/**
+ * Returns a sentence that explains why a job stopped or failed. An unknown reason is quoted as it was
+ * reported.
+ */
+export function describePrintFault(reason: string): string {
   switch (reason) {
     case 'paper-out':
       return L('The printer is out of paper.');

@@ -1,12 +1,12 @@
 import { L } from '../i18n';
-import { formatDisplayCode, decidePairingAction } from '../peers/link-code';
+import { formatPairingCode, decidePairingAction } from '../peers/link-code';
 import type { LinkRejection } from '../peers/gossip';
 import type { Link } from '../peers/link';
 import { byId, setText } from '../ui/dom';
-import { createQrSvg } from '../ui/qr-picture';
+import { createQrSvg } from '../ui/qr-svg';
 import type { CameraView } from './camera-view';
 import { playFeedback } from './feedback';
-import type { Peers } from './peers';
+import type { PeerManager } from './peer-manager';
 
 const connectTimeoutMs = 15_000;
 /** How long the panel stays open after pairing, because the other phone may still be scanning this screen. */
@@ -24,23 +24,26 @@ type PairingState =
   | 'failed'
   | 'done';
 
-/** Links two phones without the API. Each phone shows its connection details as a QR code and scans the other's. */
-export class Pairing {
+/**
+ * Links two phones without the API. Each phone shows its connection details as a QR code and scans the
+ * other's.
+ */
+export class PairingPanel {
   private link: Link | null = null;
   private scannedAt = 0;
-  private joinedAt: number | null = null;
+  private pairedAt: number | null = null;
   private isOpen = false;
-  private isFailed = false;
+  private hasFailed = false;
   private isRescanNeeded = false;
   private queue: Promise<void> = Promise.resolve();
   /**
-   * The fingerprint of the last pairing code that led to a link or a rejection. Further scans of that code are
-   * ignored, because it may still be in front of the camera.
+   * The fingerprint of the last pairing code that led to a link or a rejection. Further scans of that code
+   * are ignored, because it may still be in front of the camera.
    */
   private handledFingerprint: string | null = null;
 
   constructor(
-    private readonly peers: Peers,
+    private readonly peers: PeerManager,
     private readonly cameraView: CameraView,
     private readonly showCamera: () => void,
   ) {
@@ -63,7 +66,7 @@ export class Pairing {
   }
 
   /** Handles a pairing code scanned from the other phone, opening the panel if necessary. */
-  handleCode(text: string): Promise<void> {
+  handlePairingCode(text: string): Promise<void> {
     return this.enqueue(async () => {
       const action = decidePairingAction(text, this.link && !this.link.isEnded ? this.link.connection : null);
       if (!action || action.code.fingerprint === this.handledFingerprint) return;
@@ -82,34 +85,34 @@ export class Pairing {
     document.body.dataset.pairing = String(this.isOpen);
     if (!this.isOpen) return;
     const state = this.getState();
-    if (state === 'done' && this.joinedAt === null) {
-      this.joinedAt = performance.now();
+    if (state === 'done' && this.pairedAt === null) {
+      this.pairedAt = performance.now();
       playFeedback('first');
     }
-    if (performance.now() - (this.joinedAt ?? Infinity) > closeAfterPairingMs) return this.close();
+    if (performance.now() - (this.pairedAt ?? Infinity) > closeAfterPairingMs) return this.close();
     byId('pairing').dataset.state = state;
-    const name = this.link?.peer?.pass.name ?? '';
+    const name = this.link?.peerLog?.pass.name ?? '';
     setText(byId('pairing-text'), describeState(state, name));
     const isInProgress = ['starting', 'scan', 'again', 'scanned'].includes(state);
     byId('pairing-code').hidden = !isInProgress && state !== 'no-network' && state !== 'unreachable';
     byId('pairing-retry').hidden = isInProgress || state === 'done';
-    if (this.link?.peer || this.link?.refusal)
-      this.handledFingerprint = this.link.connection.other!.fingerprint;
+    if (this.link?.peerLog || this.link?.rejection)
+      this.handledFingerprint = this.link.connection.peerCode!.fingerprint;
   }
 
   private getState(): PairingState {
     const { link } = this;
     const ledger = this.peers.mesh?.ledger;
-    if (ledger?.isRevoked(ledger.own?.pass.reader ?? '')) return 'refused';
-    if (ledger && !ledger.mayLink(ledger.own)) return 'no-pass';
-    if (link?.refusal) return link.refusal;
-    if (link?.peer) return 'done';
-    if (this.isFailed || link?.isEnded) return 'failed';
+    if (ledger?.isRevoked(ledger.ownLog?.pass.reader ?? '')) return 'refused';
+    if (ledger && !ledger.hasValidPass(ledger.ownLog)) return 'no-pass';
+    if (link?.rejection) return link.rejection;
+    if (link?.peerLog) return 'done';
+    if (this.hasFailed || link?.isEnded) return 'failed';
     if (!link) return 'starting';
-    const { other, code } = link.connection;
-    if (other) return performance.now() - this.scannedAt < connectTimeoutMs ? 'scanned' : 'unreachable';
+    const { peerCode, ownCode } = link.connection;
+    if (peerCode) return performance.now() - this.scannedAt < connectTimeoutMs ? 'scanned' : 'unreachable';
     if (this.isRescanNeeded) return 'again';
-    return code.addresses.length > 0 ? 'scan' : 'no-network';
+    return ownCode.addresses.length > 0 ? 'scan' : 'no-network';
   }
 
   private async startPairing(): Promise<void> {
@@ -119,21 +122,23 @@ export class Pairing {
     this.render();
     byId('pairing-title').focus();
     // Browsers reveal the local IP address only to pages with camera permission.
-    await Promise.all([this.cameraView.startUnlessOn(), this.peers.acquireLinks({ steal: true })]);
-    const link = await this.peers.mesh!.open(Infinity);
+    await Promise.all([this.cameraView.startIfOff(), this.peers.startLinksWithLock({ steal: true })]);
+    const link = await this.peers.mesh!.openLink(Infinity);
     if (!this.isOpen) return link.close();
     this.link = link;
     this.drawPairingCode(link);
   }
 
   private drawPairingCode({ connection }: Link): void {
-    byId('pairing-code').replaceChildren(createQrSvg(formatDisplayCode(connection.code, connection.other)));
+    byId('pairing-code').replaceChildren(
+      createQrSvg(formatPairingCode(connection.ownCode, connection.peerCode)),
+    );
   }
 
   private enqueue(work: () => Promise<void>): Promise<void> {
     const markFailed = (error: unknown) => {
       console.warn(error);
-      this.isFailed = true;
+      this.hasFailed = true;
     };
     this.queue = this.queue
       .then(work)
@@ -143,9 +148,9 @@ export class Pairing {
   }
 
   private reset(): void {
-    if (!this.link?.peer) this.link?.close();
-    this.link = this.joinedAt = null;
-    this.isFailed = this.isRescanNeeded = false;
+    if (!this.link?.peerLog) this.link?.close();
+    this.link = this.pairedAt = null;
+    this.hasFailed = this.isRescanNeeded = false;
     byId('pairing-code').replaceChildren();
   }
 }

@@ -3,7 +3,7 @@ import type { KnownCounters } from '../shared/tally';
 import { byId, create, setText } from '../ui/dom';
 import { playFeedback } from './feedback';
 import { notices } from './notices';
-import type { Session } from './session';
+import type { ReaderSession } from './reader-session';
 import { formatAgo } from './time-format';
 
 /** Occupancy counters older than this are shown as estimates. */
@@ -11,15 +11,15 @@ const estimateAfterSeconds = 60;
 /** A door that has not been in contact for longer than this is flagged as possibly disconnected. */
 const disconnectedAfterSeconds = 300;
 
-/** Shows the occupancy, with a dialog for the totals per gate. */
-export class CounterView {
+/** Shows the number of attendees inside (the occupancy), with a dialog for the totals per door. */
+export class OccupancyView {
   private readonly button = byId('counter');
   private readonly dialog = byId<HTMLDialogElement>('counter-dialog');
   private counters: KnownCounters | null = null;
   private isFull = false;
   private isEstimate = false;
 
-  constructor(private readonly session: Session) {
+  constructor(private readonly session: ReaderSession) {
     this.button.addEventListener('click', () => {
       this.renderDialog();
       void this.refreshReaders();
@@ -30,7 +30,8 @@ export class CounterView {
 
   /**
    * Renders the occupancy, and shows a notice when the capacity is reached.
-   * @param doorsKnownAt The time up to which this phone has every other door's scans, or null without peer links.
+   * @param doorsKnownAt The time up to which this phone has every other door's scans, or null if it is not
+   * linked to any phone.
    */
   render(counters: KnownCounters | null, doorsKnownAt: number | null): void {
     this.counters = counters;
@@ -53,7 +54,7 @@ export class CounterView {
     if (this.dialog.open) this.renderDialog();
   }
 
-  /** Returns the capacity warning for an accepted entry, or an empty string. */
+  /** Returns the warning to show at check-in when the venue is full, or an empty string. */
   getCapacityWarning(): string {
     return this.isFull ? this.describeFullCapacity() : '';
   }

@@ -1,16 +1,16 @@
-import { scanSyncTag, skipWaitingMessage } from '../shared/bridge';
+import { scanSyncTag, skipWaitingMessage } from '../shared/worker-bridge';
 
-export interface WorkerHandlers {
+export interface ServiceWorkerHandlers {
   readonly onOfflineReady: () => void;
   /** Called when a new version is available. Call `apply` once the user agrees. */
   readonly onUpdate: (apply: () => void) => void;
 }
 
-const updateCheckMs = 3_600_000;
+const updateCheckIntervalMs = 3_600_000;
 const reinstallDelayMs = 10_000;
 
-export async function registerWorker(
-  handlers: WorkerHandlers,
+export async function registerServiceWorker(
+  handlers: ServiceWorkerHandlers,
   reload = () => location.reload(),
 ): Promise<void> {
   if (!('serviceWorker' in navigator)) return;
@@ -27,8 +27,8 @@ export async function registerWorker(
   const watch = (worker: ServiceWorker | null): void =>
     worker?.addEventListener('statechange', () => {
       if (worker.state === 'installed' && isControlled) offerUpdate(worker);
-      // The first installation failed, perhaps because of one failed download. Retry it, because the browser
-      // would not do so until the next visit.
+      // The first installation failed, perhaps because one file could not be downloaded. Retry it, because
+      // the browser would wait until the next visit.
       if (worker.state === 'redundant' && !isControlled) reinstall();
     });
   const register = () => container.register('/sw.js', { scope: '/', updateViaCache: 'none' });
@@ -54,7 +54,7 @@ export async function registerWorker(
   if (registration.waiting && isControlled) offerUpdate(registration.waiting);
   watchRegistration(registration);
   // Check for an update every hour. Ignore failures, which are normal while offline.
-  self.setInterval(() => void current.update().catch(() => {}), updateCheckMs);
+  self.setInterval(() => void current.update().catch(() => {}), updateCheckIntervalMs);
 }
 
 /**

@@ -1,9 +1,12 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import type { Mesh } from '../../src/peers/mesh';
-import { Rendezvous } from '../../src/peers/rendezvous';
+import { AutoConnector } from '../../src/peers/auto-connector';
 import { north, storedReader } from '../kit/readers';
 
-vi.mock('../../src/peers/link-code', () => ({ parseCode: (text: string) => text, formatCode: () => 'own' }));
+vi.mock('../../src/peers/link-code', () => ({
+  parseLinkCode: (text: string) => text,
+  formatLinkCode: () => 'own',
+}));
 
 afterEach(() => vi.unstubAllGlobals());
 
@@ -14,11 +17,16 @@ async function report(news: object, open: () => object, joined: object[] = []): 
   vi.stubGlobal('self', { setTimeout: () => 0, clearTimeout: () => {} });
   vi.stubGlobal('fetch', () => Promise.resolve(Response.json({ pass: {}, phones: [], calls: [], ...news })));
   const ledger = { acceptPollResponse: () => {}, logs: new Map() };
-  const mesh = { ledger, joined, shareDoors: () => {}, open } as unknown as Mesh;
+  const mesh = {
+    ledger,
+    establishedLinks: joined,
+    shareHeadsAndRevocations: () => {},
+    openLink: open,
+  } as unknown as Mesh;
 
   await new Promise<void>((resolve) => {
     const context = { reader: storedReader(north, 'Nord'), now: 1_000 };
-    new Rendezvous(context, mesh, () => Promise.resolve(resolve())).request();
+    new AutoConnector(context, mesh, () => Promise.resolve(resolve())).pollNow();
   });
 }
 
@@ -44,7 +52,7 @@ it("limits one reader's phones to half of the links", async () => {
   const open = () => {
     const link = {
       isUp: true,
-      peer: { pass: { reader: 'x' } },
+      peerLog: { pass: { reader: 'x' } },
       connection: { connectTo: () => {} },
       close: () => (link.isUp = false),
     };

@@ -1,27 +1,27 @@
 import { L } from '../i18n';
 import { byId } from '../ui/dom';
-import { requestBackgroundSync } from '../ui/worker';
+import { requestBackgroundSync } from '../ui/service-worker';
 import { CameraView } from './camera-view';
-import { CounterView } from './counter-view';
+import { OccupancyView } from './occupancy-view';
 import type { DoorsView } from './doors-view';
 import { describeApiError } from './error-messages';
 import { playFeedback, unlockSound } from './feedback';
 import { listenToKeyboardScanner } from './keyboard-scanner';
 import { KioskMode } from './kiosk-mode';
 import { LastScanView } from './last-scan-view';
-import { notices, showDatabaseNotice } from './notices';
+import { notices, showDatabaseErrorNotice } from './notices';
 import { ReviewList } from './review-list';
 import { isAcceptedScan, isAcceptedWithIncompleteData, type ScanResult } from './scan-evaluator';
 import { ScanResultView } from './scan-result-view';
-import { ScanService } from './scan-service';
+import { ScanQueue } from './scan-queue';
 import { SearchPanel } from './search-panel';
-import type { Session, SessionSnapshot } from './session';
-import { listenToShortCodes } from './short-code-form';
+import type { ReaderSession, SessionSnapshot } from './reader-session';
+import { setUpShortCodeForm } from './short-code-form';
 import { StatusBar } from './status-bar';
 import { checkEviction, warnIfAtRisk } from './storage';
-import { listenToTabs } from './tabs';
+import { setUpTabs } from './tabs';
 
-const tickMs = 1_000;
+const renderIntervalMs = 1_000;
 const undoNoticeMs = 4_000;
 /**
  * The reasons for rejecting a code that are reported to the API. `malformed` is left out, because the camera
@@ -29,53 +29,53 @@ const undoNoticeMs = 4_000;
  */
 const reportedRejectionReasons: readonly string[] = ['forged', 'foreign', 'expired', 'early', 'revoked'];
 
-/** Connects a session to the page's views. */
-export class Controller {
+/** Connects the reader's `ReaderSession` to the page's views, and handles the page's events. */
+export class ReaderController {
   private readonly resultView = new ScanResultView(
-    () => this.counter.getCapacityWarning(),
-    () => this.doors?.linkedDoorNames ?? [],
+    () => this.occupancyView.getCapacityWarning(),
+    () => this.doorsView?.linkedDoorNames ?? [],
     () => this.render(),
     (event) => void this.undo(event),
   );
-  private readonly lastScan = new LastScanView((event) => void this.undo(event));
+  private readonly lastScanView = new LastScanView((event) => void this.undo(event));
   private readonly cameraView = new CameraView((text) => this.handleScannedText(text));
-  private readonly kiosk: KioskMode;
-  private readonly scans: ScanService;
+  private readonly kioskMode: KioskMode;
+  private readonly scanQueue: ScanQueue;
   private readonly statusBar: StatusBar;
-  private readonly counter: CounterView;
-  private readonly reviews: ReviewList;
-  private readonly search: SearchPanel;
-  private readonly selectTab: ReturnType<typeof listenToTabs>;
+  private readonly occupancyView: OccupancyView;
+  private readonly reviewList: ReviewList;
+  private readonly searchPanel: SearchPanel;
+  private readonly selectTab: ReturnType<typeof setUpTabs>;
   /** The view of the other doors. It is loaded lazily, so that it does not delay the first scan. */
-  private doors: DoorsView | null = null;
+  private doorsView: DoorsView | null = null;
   private snapshot: SessionSnapshot | null = null;
   private isRefreshing = false;
   private isRefreshPending = false;
 
-  constructor(private readonly session: Session) {
-    this.scans = new ScanService(
+  constructor(private readonly session: ReaderSession) {
+    this.scanQueue = new ScanQueue(
       session,
       this.resultView,
       (busy) => this.cameraView.setBusy(busy),
       (result) => this.handleResult(result),
     );
     this.statusBar = new StatusBar(session);
-    this.counter = new CounterView(session);
-    this.reviews = new ReviewList(session);
-    this.search = new SearchPanel(session, (certificate) => this.scans.submit(certificate));
-    listenToShortCodes(session, (certificate) => this.scans.submit(certificate));
-    this.selectTab = listenToTabs((mode) => {
+    this.occupancyView = new OccupancyView(session);
+    this.reviewList = new ReviewList(session);
+    this.searchPanel = new SearchPanel(session, (certificate) => this.scanQueue.enqueue(certificate));
+    setUpShortCodeForm(session, (certificate) => this.scanQueue.enqueue(certificate));
+    this.selectTab = setUpTabs((mode) => {
       if (mode === 'scan') this.cameraView.resume();
       else this.cameraView.pause();
       if (mode === 'code') byId('code').focus();
-      if (mode === 'search') this.search.open();
+      if (mode === 'search') this.searchPanel.open();
     });
-    this.kiosk = new KioskMode((isLocked) => {
-      this.resultView.isKiosk = isLocked;
+    this.kioskMode = new KioskMode((isLocked) => {
+      this.resultView.isKioskMode = isLocked;
       byId<HTMLButtonElement>('counter').disabled = isLocked;
       byId<HTMLButtonElement>('doors-list').disabled = isLocked;
       if (!isLocked) return;
-      this.doors?.pairing.close();
+      this.doorsView?.pairing.close();
       this.selectTab('scan');
       for (const dialog of document.querySelectorAll('dialog')) dialog.close();
     });
@@ -86,30 +86,30 @@ export class Controller {
       this.handleScannedText(text);
     });
     document.addEventListener('visibilitychange', () => this.handleVisibilityChange());
-    self.addEventListener('online', () => this.wake());
-    self.addEventListener('offline', () => this.wake());
+    self.addEventListener('online', () => this.reconnectAndSync());
+    self.addEventListener('offline', () => this.reconnectAndSync());
     document.addEventListener('pointerdown', unlockSound, { once: true });
-    self.setInterval(() => void session.checkClock().then(() => this.tick()), tickMs);
+    self.setInterval(() => void session.correctForClockJump().then(() => this.tick()), renderIntervalMs);
   }
 
   async start(): Promise<void> {
     this.cameraView.render();
     await this.refresh();
     this.session.start();
-    void this.loadDoors();
+    void this.loadDoorsView();
     await checkEviction();
     await this.cameraView.startIfAllowed();
   }
 
   /** Stops scanning while the reader cannot be used. */
-  suspend(): void {
+  stopScanning(): void {
     this.cameraView.stop();
     this.resultView.dismiss();
   }
 
   /** Reloads the state from the database and renders it. */
   async refresh(): Promise<void> {
-    this.doors?.share();
+    this.doorsView?.shareNewScans();
     if (this.isRefreshing) {
       this.isRefreshPending = true;
       return;
@@ -119,15 +119,15 @@ export class Controller {
       this.snapshot = await this.session.loadSnapshot();
       const { cursor, pending } = this.snapshot;
       notices.hide('database');
-      this.reviews.scheduleRefresh();
-      this.search.refresh();
+      this.reviewList.scheduleRefresh();
+      this.searchPanel.refresh();
       if (cursor.refusal) showUploadRefusedNotice(cursor.refusal.code);
       else notices.hide('refused');
       await warnIfAtRisk(pending);
-      await this.scans.recheck();
+      await this.scanQueue.refreshUnconfirmedResult();
     } catch (error) {
       console.error(error);
-      showDatabaseNotice();
+      showDatabaseErrorNotice();
     } finally {
       this.isRefreshing = false;
     }
@@ -139,15 +139,16 @@ export class Controller {
 
   /** Renders the page again after a language change. */
   renderAfterLanguageChange(): void {
-    for (const part of [this.cameraView, this.kiosk, this.lastScan, this.reviews, this]) part.render();
-    this.search.refresh();
+    for (const part of [this.cameraView, this.kioskMode, this.lastScanView, this.reviewList, this])
+      part.render();
+    this.searchPanel.refresh();
   }
 
   /** Renders the status views. Called every second. */
   render(): void {
     this.statusBar.render(this.snapshot);
-    this.doors?.render(this.snapshot?.cursor.lastSync ?? null);
-    this.counter.render(this.snapshot?.counters ?? null, this.doors?.knownAt ?? null);
+    this.doorsView?.render(this.snapshot?.cursor.lastSync ?? null);
+    this.occupancyView.render(this.snapshot?.counters ?? null, this.doorsView?.allDoorsUpToDateAt ?? null);
   }
 
   private tick(): void {
@@ -156,31 +157,31 @@ export class Controller {
     else this.render();
   }
 
-  private async loadDoors(): Promise<void> {
+  private async loadDoorsView(): Promise<void> {
     try {
       const { DoorsView } = await import('./doors-view');
-      this.doors ??= new DoorsView(
+      this.doorsView ??= new DoorsView(
         this.session,
         this.cameraView,
         () => this.render(),
         () => this.selectTab('scan'),
       );
-      await this.doors.peers.wake();
+      await this.doorsView.peers.startOrRefreshLinks();
     } catch (error) {
       // The module could not be downloaded. The import is retried when the network returns.
       console.warn(error);
     }
   }
 
-  private wake(): void {
-    this.session.wake();
-    void this.loadDoors();
+  private reconnectAndSync(): void {
+    this.session.reconnectAndSync();
+    void this.loadDoorsView();
   }
 
   /** Handles a scanned certificate or pairing code. Pairing codes are ignored in kiosk mode. */
   private handleScannedText(text: string): void {
-    if (!text.startsWith('AL1:')) this.scans.submit(text);
-    else if (!this.resultView.isKiosk) void this.doors?.pairing.handleCode(text);
+    if (!text.startsWith('AL1:')) this.scanQueue.enqueue(text);
+    else if (!this.resultView.isKioskMode) void this.doorsView?.pairing.handlePairingCode(text);
   }
 
   private handleVisibilityChange(): void {
@@ -189,30 +190,30 @@ export class Controller {
       if (this.snapshot && this.snapshot.pending > 0) void requestBackgroundSync();
       return;
     }
-    this.wake();
+    this.reconnectAndSync();
     this.cameraView.resume();
   }
 
   private handleResult(result: ScanResult): void {
     playFeedback(isAcceptedWithIncompleteData(result) ? 'unconfirmed' : result.tone);
-    this.lastScan.remember(result, this.session.now);
+    this.lastScanView.showIfAccepted(result, this.session.now);
     const certificate = result.certificate?.certificate ?? '';
     if (result.tone !== 'refused') void this.showMetadata(certificate);
     else if (reportedRejectionReasons.includes(result.reason))
       void this.session.recordRejectedCode(certificate, result.reason);
     void this.refresh();
     if (result.tone !== 'unconfirmed' && !(isAcceptedScan(result) && result.local)) return;
-    this.session.syncLoop.request();
+    this.session.syncLoop.requestSync();
     void requestBackgroundSync();
   }
 
   private async showMetadata(certificate: string): Promise<void> {
-    this.resultView.showMetadata(certificate, await this.session.loadMetadata(certificate));
+    this.resultView.showMetadata(certificate, await this.session.fetchMetadata(certificate));
   }
 
   private async undo(event: string): Promise<void> {
     await this.session.undo(event);
-    this.lastScan.forget();
+    this.lastScanView.clear();
     notices.show('undone', { text: () => L('Scan undone.') });
     self.setTimeout(() => notices.hide('undone'), undoNoticeMs);
     await this.refresh();
