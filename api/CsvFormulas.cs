@@ -61,9 +61,9 @@ internal static class CsvFormulas
         char.IsControl(character) || Separators.Contains(character, StringComparison.Ordinal);
 
     /// <summary>
-    /// Returns whether a spreadsheet may strip this character from the start of a cell, which would expose a formula
-    /// after it. Apostrophes count too, so that a value that already starts with <c>'=</c> survives escaping and
-    /// unescaping.
+    /// Returns whether a formula character after this character still needs escaping. Spreadsheets may strip leading
+    /// quotes and white space, and then run the formula. Apostrophes count too, so that the value <c>'=1</c> is
+    /// unchanged after escaping and unescaping.
     /// </summary>
     private static bool IsPadding(char character) =>
         character is '"' or '\''

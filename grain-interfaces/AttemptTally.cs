@@ -1,8 +1,8 @@
 namespace Actors;
 
 /// <summary>
-/// The number of recent failed attempts. It is counted in fixed ten-minute windows, and the last two windows are
-/// combined to estimate a sliding window.
+/// The number of recent wrong guesses. They are counted in fixed ten-minute windows. The current and the previous
+/// window are combined to estimate the count for the last ten minutes.
 /// </summary>
 /// <param name="Before">The count in the previous window.</param>
 /// <param name="Now">The count in the current window.</param>
@@ -10,11 +10,14 @@ namespace Actors;
 [GenerateSerializer, Immutable, Alias("actors.limits.attempt-tally")]
 public sealed record AttemptTally(int Before, int Now, double Elapsed)
 {
-    /// <summary>The estimated count in the sliding window, assuming that attempts were evenly distributed.</summary>
+    /// <summary>
+    /// The estimated count for the last ten minutes. It assumes that the previous window's attempts were spread evenly.
+    /// </summary>
     public double Value => (Before * (1 - Elapsed)) + Now;
 
     /// <summary>
-    /// Returns how long it takes until <see cref="Value"/> drops below the limit, as a multiple of the window length.
+    /// Returns how long it takes until <see cref="Value"/> drops below the limit. The unit is ten-minute windows, so
+    /// 0.5 means five minutes.
     /// </summary>
     public double WindowsUntilBelow(int limit) =>
         Now < limit

@@ -9,21 +9,21 @@ using Actors.Webhooks;
 
 namespace Actors;
 
-/// <summary>Gets grain references from domain identifiers.</summary>
+/// <summary>Builds grain keys and returns grain references, such as a campaign's grain for its slug.</summary>
 /// <remarks>
 /// Keys have the form <c>kind:id</c>. Without the prefix, a storage provider could read a key as a hexadecimal number,
 /// and two keys could collide. The prefix also lets the log formatter recognize and mask PINs and codes.
 /// <para>
-/// When you add a grain interface, pass a <see cref="GrainId"/> that names the grain type explicitly (<c>foo</c> for
-/// <c>FooGrain</c>). Otherwise calls fail for up to a minute after a rolling upgrade, because an API process refreshes
-/// its list of grain types only once a minute.
+/// When you add a grain interface, get it with a <see cref="GrainId"/> that names the grain type (<c>foo</c> for
+/// <c>FooGrain</c>). Otherwise the API process looks the type up in a list that it refreshes only once a minute. Calls
+/// could then fail for that long after a rolling upgrade.
 /// </para>
 /// </remarks>
 public static class GrainKeys
 {
     /// <summary>
-    /// How many grains share the counting of failed attempts. Each caller is assigned to one of them. A separate grain
-    /// counts the total for all callers.
+    /// The number of grains that count the wrong guesses for each kind of secret. Each caller is assigned to one of
+    /// them. One additional grain counts the total for all callers.
     /// </summary>
     private const int Shards = 16;
 
@@ -33,11 +33,11 @@ public static class GrainKeys
     public static ICampaignAdminGrain GetCampaignAdminGrain(this IGrainFactory grains, string slug) =>
         grains.GetGrain<ICampaignAdminGrain>(GrainId.Create("campaign", "campaign:" + slug));
 
-    /// <summary>Gets the directory of a campaign's readers.</summary>
+    /// <summary>Gets the grain that lists a campaign's readers.</summary>
     public static IReaderDirectoryGrain GetReaderDirectoryGrain(this IGrainFactory grains, string slug) =>
         grains.GetGrain<IReaderDirectoryGrain>("campaign:" + slug);
 
-    /// <summary>Gets the directory through which a campaign's phones connect to each other.</summary>
+    /// <summary>Gets the grain through which a campaign's phones find each other for direct connections.</summary>
     public static IPeerDirectoryGrain GetPeerDirectoryGrain(this IGrainFactory grains, string slug) =>
         grains.GetGrain<IPeerDirectoryGrain>("campaign:" + slug);
 
@@ -59,7 +59,7 @@ public static class GrainKeys
     public static IReaderAdminGrain GetReaderAdminGrain(this IGrainFactory grains, Guid id) =>
         grains.GetGrain<IReaderAdminGrain>(GrainId.Create("reader", $"reader:{id:N}"));
 
-    /// <summary>Gets a print file by its pin, ignoring case.</summary>
+    /// <summary>Gets a print file's grain by its PIN, ignoring case.</summary>
     public static IPrintFileGrain GetPrintFileGrain(this IGrainFactory grains, string pin) =>
         grains.GetGrainCached<IPrintFileGrain>("print-file:" + pin.ToUpperInvariant());
 
@@ -82,7 +82,9 @@ public static class GrainKeys
     public static IPrintQuotaGrain GetPrintQuotaGrain(this IGrainFactory grains, long member) =>
         grains.GetGrain<IPrintQuotaGrain>(string.Create(CultureInfo.InvariantCulture, $"print-quota:{member}"));
 
-    /// <summary>Gets a pairing by the code shown on the terminal's screen, without dashes.</summary>
+    /// <summary>
+    /// Gets the grain for a pairing code, which a new print terminal displays. Pass the code without dashes.
+    /// </summary>
     public static IPairingGrain GetPairingGrain(this IGrainFactory grains, string code) =>
         grains.GetGrain<IPairingGrain>("pairing:" + code);
 
@@ -107,7 +109,7 @@ public static class GrainKeys
     public static IPushQueueGrain GetPushQueueGrain(this IGrainFactory grains, PushQueueKey key) =>
         grains.GetGrain<IPushQueueGrain>(key.ToString());
 
-    /// <summary>Gets the singleton grain that holds push statistics.</summary>
+    /// <summary>Gets the singleton grain that holds the statistics of Web Push deliveries.</summary>
     public static IPushStatisticsGrain GetPushStatisticsGrain(this IGrainFactory grains) =>
         grains.GetGrain<IPushStatisticsGrain>("push-statistics");
 
@@ -143,7 +145,7 @@ public static class GrainKeys
     }
 
     /// <summary>
-    /// Returns the id of a notification user or group, decoded from the Base64url in the grain's key.
+    /// Returns the id that the portal gave to a notification user or group. The grain's key holds it in Base64url.
     /// </summary>
     public static string GetPortalId(this IAddressable grain) =>
         Encoding.UTF8.GetString(Base64Url.DecodeFromChars(grain.GetId()));

@@ -1,8 +1,8 @@
 namespace Actors;
 
 /// <summary>
-/// Counts the wrong guesses of a subset of callers, so that rate limits apply across all API processes. The counts are
-/// kept only in memory and are reset if the silo fails.
+/// Counts callers' wrong guesses, so that rate limits apply across all API processes. The callers are spread over
+/// several of these grains. The counts are kept only in memory, and are lost if the silo fails.
 /// </summary>
 [Alias("actors.limits.attempt-counter")]
 public interface IAttemptCounterGrain : IGrainWithStringKey

@@ -4,8 +4,10 @@ namespace Actors;
 [Alias("actors.push-observer")]
 public interface IPushObserver : IGrainObserver
 {
-    /// <summary>Delivers a push. Delivery is best effort, so correctness must not depend on it.</summary>
-    /// <param name="push">The update. Each capability defines its own <see cref="Push"/> types.</param>
+    /// <summary>Delivers a live update. It may be lost, so pages must also work without it.</summary>
+    /// <param name="push">
+    /// The update. Each feature area, such as tallying, defines its own <see cref="Push"/> types.
+    /// </param>
     [Alias("push"), OneWay]
     Task OnPushAsync(Push push);
 }

@@ -1,8 +1,8 @@
 namespace Actors;
 
 /// <summary>
-/// The key of a Web Push delivery queue. Each browser vendor's push service has several queues, partitioned by user, so
-/// that deliveries run concurrently.
+/// The key of a Web Push delivery queue. The deliveries for each push service (such as Google's) are split by user over
+/// several queues, which send concurrently.
 /// </summary>
 /// <param name="Origin">The push service's scheme and host, such as <c>https://push.example.org</c>.</param>
 /// <param name="Part">The zero-based partition number.</param>

@@ -1,7 +1,7 @@
 namespace Actors;
 
 /// <inheritdoc cref="IAttemptCounterGrain"/>
-// An attempt counts for up to two 10-minute windows, so the activation must stay in memory slightly longer than that.
+// Keep an idle activation for 25 minutes, because a wrong guess affects the count for up to 20 minutes.
 [CollectionAgeLimit(Minutes = 25)]
 internal sealed class AttemptCounterGrain(TimeProvider time) : Grain, IAttemptCounterGrain
 {

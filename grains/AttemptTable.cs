@@ -37,7 +37,7 @@ public sealed class AttemptTable(TimeProvider time, int capacity)
         foreach (var (caller, entry) in _entries)
         {
             // Remove expired entries. If the table is still full, remove others too, which resets those callers'
-            // counts. The pinned total for all callers is kept, so the limit on that total still applies.
+            // counts. Pinned entries are kept, so that the limit on the total for all callers still applies.
             var isExpired = entry.Window < window - 1;
             if (isExpired || (_entries.Count >= capacity && !entry.IsPinned))
             {

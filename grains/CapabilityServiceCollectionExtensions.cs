@@ -25,7 +25,7 @@ public static class CapabilityServiceCollectionExtensions
             .AddWebhookStores()
             .AddSingleton<StatusStore>();
 
-    /// <summary>Adds what the grains and background jobs of all capabilities need in a silo.</summary>
+    /// <summary>Adds the services that grains and background jobs need in a silo, for all capabilities.</summary>
     public static void AddCapabilities(this IServiceCollection services)
     {
         services.AddTallying();

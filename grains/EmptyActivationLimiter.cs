@@ -1,12 +1,13 @@
 namespace Actors;
 
 /// <summary>
-/// Limits the number of grain activations in a silo that hold no data (see <see cref="IMayBeEmpty"/>). Above
+/// Limits how many grain activations without data a silo keeps (see <see cref="IMayBeEmpty"/>). If there are more than
 /// <see cref="Capacity"/>, the oldest is deactivated. Otherwise Orleans would keep each one for 15 minutes.
 /// </summary>
 /// <remarks>
-/// Deactivating an empty grain immediately would be worse. The next call often stores its first state. Also, concurrent
-/// calls to the grain would be forwarded from one short-lived activation to the next, until Orleans rejects them.
+/// Empty grains are not deactivated immediately, for two reasons. The next call often stores the grain's first state.
+/// Also, Orleans would forward concurrent calls from one short-lived activation to the next, and eventually reject
+/// them.
 /// </remarks>
 public sealed class EmptyActivationLimiter : IIncomingGrainCallFilter
 {

@@ -13,7 +13,9 @@ internal static class GrainStateExtensions
         return grain.WriteOrDeactivateAsync(state.WriteStateAsync);
     }
 
-    /// <summary>Runs a write and deactivates the grain if it fails, because its outcome is then unknown.</summary>
+    /// <summary>
+    /// Runs a write. If it fails, deactivates the grain, because the grain cannot know whether the data was stored.
+    /// </summary>
     public static async Task WriteOrDeactivateAsync(this IGrainBase grain, Func<Task> write)
     {
         try

@@ -1,13 +1,16 @@
 namespace Actors.Api.Auth;
 
-/// <summary>Endpoint metadata: a browser is prompted for a token as a Basic password (RFC 7617).</summary>
+/// <summary>
+/// Endpoint metadata: a browser shows its password dialog (Basic authentication, RFC 7617), and the user enters an API
+/// token as the password.
+/// </summary>
 internal sealed record BasicPassword
 {
     private const string Scheme = "Basic ";
 
     /// <summary>
-    /// Returns whether another site caused the request. Such a request may be a CSRF attack, because browsers add
-    /// cached credentials automatically. Returns false if the user followed a link.
+    /// Returns whether a page on another site sent the request, which may be a CSRF attack. Following a link from
+    /// another site does not count.
     /// </summary>
     /// <remarks>The check uses the Sec-Fetch headers, or the Origin header for older browsers.</remarks>
     public static bool IsCrossSite(HttpRequest request)

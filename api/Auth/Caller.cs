@@ -28,8 +28,8 @@ internal sealed record Caller(
     public string Route { get; init; } = "";
 
     /// <summary>
-    /// Returns a copy that keeps the request path out of the audit log. Use it if the path contains a user id, which
-    /// may be personal data.
+    /// Returns a copy whose audit events show the route template instead of the request path. Use it if the path
+    /// contains a user id, which may be personal data.
     /// </summary>
     public Caller WithoutPath() => this with { MethodAndPath = IsConsole ? "" : Route };
 

@@ -1,9 +1,8 @@
 namespace Actors.Api.Auth;
 
 /// <summary>
-/// A local admin credential that is valid until this process exits. It is written to the data folder, readable only by
-/// the owner, so that the <c>demo</c> command can call the running API process without a stored token. It is unrelated
-/// to the ASP.NET <c>machineKey</c> encryption setting.
+/// An admin token that is valid until this process exits. It lets the <c>demo</c> command call the running API process.
+/// It is not stored in the database, but in a file in the data folder that only the owner can read.
 /// </summary>
 internal sealed class MachineKey
 {

@@ -3,8 +3,8 @@ using System.Collections.Concurrent;
 namespace Actors.Api.Auth;
 
 /// <summary>
-/// Closes long-lived hub and terminal connections whose credential has expired or been revoked. ASP.NET Core
-/// authenticates a connection only when it opens, so this service checks each credential again once a second.
+/// Closes hub and terminal connections whose credential has expired or been revoked. It checks each credential once a
+/// second, because ASP.NET Core authenticates a connection only when it opens.
 /// </summary>
 internal sealed partial class OpenConnections(
     TokenService tokens,

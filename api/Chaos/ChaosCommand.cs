@@ -13,7 +13,7 @@ internal static class ChaosCommand
     private const string TokenVariable = "ACTORS_TOKEN";
 
     /// <summary>
-    /// How many scans each reader must get acknowledged after a fault to show that the cluster has recovered.
+    /// After a fault, the cluster counts as recovered once this many scans of each reader have been acknowledged.
     /// </summary>
     private const int ScansForRecovery = 20;
 

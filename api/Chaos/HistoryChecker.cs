@@ -1,9 +1,10 @@
 namespace Actors.Api.Chaos;
 
-/// <summary>
-/// Compares the responses that clients received with the scan log. It checks three invariants: at most one online scan
-/// admits each certificate, every acknowledged scan is in the log exactly once, and a retried scan keeps its outcome.
-/// </summary>
+/// <summary>Compares the responses that clients received with the scan log.</summary>
+/// <remarks>
+/// It checks three invariants. At most one scan of each certificate has the outcome "first". Every acknowledged scan is
+/// in the log exactly once. A retried scan keeps its outcome.
+/// </remarks>
 internal static class HistoryChecker
 {
     /// <summary>Returns the violations of the invariants.</summary>

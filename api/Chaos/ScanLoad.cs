@@ -33,7 +33,7 @@ internal sealed class ScanLoad : IAsyncDisposable
     public static ScanLoad Start(TestCampaign venue, IReadOnlyList<Uri> servers, ScanHistory history) =>
         new(venue, servers, history);
 
-    /// <summary>Waits until each reader has had <paramref name="scans"/> more scans acknowledged.</summary>
+    /// <summary>Waits until each reader has received <paramref name="scans"/> more acknowledgements.</summary>
     /// <param name="scans">The number of scans per reader.</param>
     /// <param name="cancellationToken">Cancels the wait.</param>
     /// <param name="server">If set, waits only for the readers that currently use this API process.</param>

@@ -4,7 +4,7 @@ using Actors.Silo.Hosting;
 
 namespace Actors.Api.Cli;
 
-/// <summary>The commands <c>api backup FILE</c> and <c>api restore FILE</c>, on the configured database.</summary>
+/// <summary>Implements the commands <c>api backup FILE</c> and <c>api restore FILE</c>.</summary>
 internal static class BackupCommands
 {
     private const string StandardStreamArgument = "-";
@@ -46,8 +46,8 @@ internal static class BackupCommands
         IConfiguration configuration
     )
     {
-        // Reject a blank passphrase, although other blank settings count as unset. Otherwise a script that failed to
-        // read its secret file would silently make unencrypted backups.
+        // Reject a blank passphrase instead of treating it as unset. Otherwise a script that failed to read its
+        // passphrase file would silently make unencrypted backups.
         if (configuration["Backup:Passphrase"] is { } configured && string.IsNullOrWhiteSpace(configured))
         {
             return Exit.With(Exit.Refused, "Backup:Passphrase is set but empty. Give it a value, or remove it.");
@@ -119,8 +119,8 @@ internal static class BackupCommands
             .AddAsync(ToolCommands.CreateAuditEvent(parsed.CommandResult.Command.Name, summary));
         return Exit.Done;
 
-        // The first signal cancels gracefully, and a second one kills the process. If the backup is piped, the first
-        // signal kills the process, because a pipe can block indefinitely.
+        // The first Ctrl+C or SIGTERM cancels gracefully, and a second one kills the process. If the backup goes
+        // through a pipe, the first one already kills it, because a blocked pipe cannot be cancelled.
         void Stop(PosixSignalContext signal)
         {
             signal.Cancel = !stop.IsCancellationRequested && file != StandardStreamArgument;

@@ -85,8 +85,8 @@ internal static class CommandRunner
     }
 
     /// <summary>
-    /// Starts the host. If that fails, the services that did start are stopped gracefully, because disposing them while
-    /// they run would log unrelated errors.
+    /// Starts the host. If that fails, it stops the hosted services that did start. Disposing them while they run would
+    /// log misleading errors.
     /// </summary>
     private static async Task StartAsync(WebApplication app)
     {
@@ -109,7 +109,7 @@ internal static class CommandRunner
                             or AggregateException
                 )
             {
-                // A host that failed before starting its services has nothing to stop. The caller reports the cause.
+                // Stopping fails if no service had started. Ignore that, and rethrow the startup error below.
             }
 
             throw;

@@ -5,8 +5,8 @@ using Actors.Api.Https;
 namespace Actors.Api.Cli;
 
 /// <summary>
-/// Manages server.json in the data folder. The file holds the addresses and the <see cref="MachineKey"/> of the running
-/// API process, so that CLI commands can connect to it.
+/// Writes and reads server.json in the data folder, through which CLI commands connect to the running API process. The
+/// file holds that process's addresses and its <see cref="MachineKey"/>.
 /// </summary>
 internal sealed class RunningServer(DataOptions data, MachineKey key)
 {
@@ -60,7 +60,8 @@ internal sealed class RunningServer(DataOptions data, MachineKey key)
             var client = CreateClient(data, address, content.Key);
             try
             {
-                // The file may be stale and the port reused by another program, so check that the key is accepted.
+                // The file may be left over from an earlier run, and another program may now use the port. Check that
+                // the file's admin token is accepted.
                 using var response = await client.GetAsync(new Uri("/api/tokens", UriKind.Relative), cancellationToken);
                 if (response.IsSuccessStatusCode)
                 {

@@ -1,6 +1,6 @@
 namespace Actors.Api.Cli;
 
-/// <summary>An HTTP client with admin rights for the API process that uses a data folder.</summary>
+/// <summary>A CLI command's connection to the running API process, with admin rights.</summary>
 /// <param name="PublicUrl">The base URL for links, without a trailing slash.</param>
 internal sealed record ServerConnection(HttpClient Client, string PublicUrl) : IDisposable
 {

@@ -59,14 +59,14 @@ public abstract class ConsoleComponent : ComponentBase, IHandleEvent, IDisposabl
     /// <summary>Translates a text.</summary>
     protected string L(string english, params object?[] values) => Language.L(english, values);
 
-    /// <summary>Translates a text that was created elsewhere.</summary>
+    /// <summary>Translates a <see cref="LocalizableText"/>, such as an error message from a service.</summary>
     protected string L(LocalizableText text) => Language.Translate(text);
 
     /// <summary>Translates a text with plural forms.</summary>
     protected string N(string singular, string plural, long count, params object?[] values) =>
         Language.N(singular, plural, count, values);
 
-    /// <summary>Translates a text in a context, which distinguishes it from the same English text elsewhere.</summary>
+    /// <summary>Translates an English text that has several meanings. The context says which one is meant.</summary>
     protected string P(string context, string english, params object?[] values) => Language.P(context, english, values);
 
     protected string FormatNumber(long number) => Language.FormatNumber(number);

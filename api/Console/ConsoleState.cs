@@ -18,12 +18,15 @@ internal sealed partial class ConsoleState(
     ILogger<ConsoleState> logger
 ) : CircuitHandler
 {
-    /// <summary>The language area of all pages that are not in <see cref="PrintArea"/>.</summary>
+    /// <summary>
+    /// The language area of all pages that are not in <see cref="PrintArea"/>. A language area is a set of pages for
+    /// which a translation can be offered.
+    /// </summary>
     public const string GeneralArea = "console";
 
     /// <summary>
-    /// The language area of the printing pages, and of what leads to them: the sign-in page, the start page and the
-    /// menu.
+    /// The language area of the printing pages. It includes the sign-in page, the start page and the menu, which users
+    /// need to reach those pages.
     /// </summary>
     public const string PrintArea = "console/print";
 
@@ -31,8 +34,8 @@ internal sealed partial class ConsoleState(
     private const int MaxPollSeconds = 30;
 
     /// <summary>
-    /// The pause between two refreshes, as a multiple of the time that a refresh takes. With three open consoles and a
-    /// refresh of 0.2 s, each pauses for 5 × 3 × 0.2 s = 3 s.
+    /// Determines the pause between refreshes: this factor × the number of open consoles × the duration of a refresh.
+    /// For example, 5 × 3 consoles × 0.2 s = 3 s.
     /// </summary>
     private const int WaitToRefreshRatio = 5;
 
@@ -41,15 +44,17 @@ internal sealed partial class ConsoleState(
     private bool _isConnected;
     private DateTimeOffset _activityRecordedAt;
 
-    /// <summary>Invoked when the notice or a load error changes, so that the layout renders again.</summary>
+    /// <summary>
+    /// Called when <see cref="Notice"/> or a component's load error changes, so that the layout can render again.
+    /// </summary>
     public Action? Changed { get; set; }
 
     /// <summary>The user's language for <see cref="PrintArea"/>, which includes the menu.</summary>
     public Language Language { get; set; } = Language.English;
 
     /// <summary>
-    /// The user's language for <see cref="GeneralArea"/>. It differs from <see cref="Language"/> if that language is
-    /// offered only for printing.
+    /// The user's language for <see cref="GeneralArea"/>. It differs from <see cref="Language"/> if the user's
+    /// preferred language is offered only for the printing pages.
     /// </summary>
     public Language GeneralLanguage { get; set; } = Language.English;
 
@@ -87,8 +92,8 @@ internal sealed partial class ConsoleState(
 
     public override async Task OnCircuitOpenedAsync(Circuit circuit, CancellationToken cancellationToken)
     {
-        // Reload the page if it reconnects with a different session. The browser's cookie may belong to another user by
-        // then.
+        // Reload the page if it reconnects with a different session, because another user may have signed in on this
+        // browser in the meantime.
         authentication.AuthenticationStateChanged += state => _ = ReloadIfSessionChangedAsync(state);
         _user = (await authentication.GetAuthenticationStateAsync()).User;
         navigation.LocationChanged += (_, _) => RecordActivity();

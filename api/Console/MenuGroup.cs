@@ -1,7 +1,10 @@
 namespace Actors.Api.StaffConsole;
 
 /// <summary>A section of the console's menu.</summary>
-/// <param name="Area">The language area of the section's pages. The section is shown in the same language.</param>
+/// <param name="Area">
+/// The language area of the section's pages, such as <see cref="ConsoleState.PrintArea"/>. It determines the language
+/// in which the menu shows the section.
+/// </param>
 internal sealed record MenuGroup(LocalizableText Title, string Area, MenuEntry[] Entries)
 {
     private static readonly MenuGroup[] s_all =

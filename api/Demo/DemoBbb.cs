@@ -21,8 +21,8 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
     private static readonly TimeSpan s_emptyRoomTimeout = TimeSpan.FromMinutes(1);
 
     /// <summary>
-    /// A participant is removed if their page has not polled for this long. It exceeds one minute because browsers let
-    /// a background tab poll only once a minute.
+    /// A participant is removed if their page has not polled for this long. The timeout must exceed one minute, because
+    /// browsers let a background tab poll only once a minute.
     /// </summary>
     private static readonly TimeSpan s_participantTimeout = TimeSpan.FromSeconds(90);
 

@@ -1,8 +1,9 @@
 namespace Actors.Api.Formats;
 
 /// <summary>
-/// Formats and parses paging cursors. A cursor encodes a log position, which is a time in microseconds since the Unix
-/// epoch. Most clients get it as an opaque base-36 string. Clients of the legacy check-in API get it in Unix seconds.
+/// Formats and parses paging cursors. A cursor encodes a position in the scan log or audit log, which is a time in
+/// microseconds since the Unix epoch. Most clients get it as an opaque base-36 string. Clients of the legacy check-in
+/// API get it in Unix seconds.
 /// </summary>
 internal static class Cursors
 {
@@ -24,7 +25,7 @@ internal static class Cursors
         return new string(text[at..]);
     }
 
-    /// <summary>Formats a position as seconds with six decimals, which is lossless.</summary>
+    /// <summary>Formats a log position as a legacy cursor: Unix seconds with six decimals.</summary>
     public static string FormatSeconds(long position) =>
         (position / MicrosecondsPerSecond).ToString("0.000000", CultureInfo.InvariantCulture);
 

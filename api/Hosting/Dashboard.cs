@@ -23,8 +23,8 @@ internal static class Dashboard
     }
 
     /// <summary>
-    /// Builds the dashboard's request pipeline. This is deferred until the first request, because compiling its
-    /// handlers would add 0.6 s and 60 MB to every startup.
+    /// Builds the dashboard's request pipeline. It is called on the first request, because building the pipeline at
+    /// startup would cost 0.6 s and 60 MB.
     /// </summary>
     private static RequestDelegate Build(IApplicationBuilder app)
     {

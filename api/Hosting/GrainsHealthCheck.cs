@@ -17,8 +17,8 @@ internal sealed partial class GrainsHealthCheck(
     private static readonly TimeSpan s_grainTimeout = TimeSpan.FromMilliseconds(500);
 
     /// <summary>
-    /// How long the check still reports healthy after its last successful grain call. This gives the cluster time to
-    /// evict one hung silo, which may happen to host the probed grain.
+    /// How long the check still reports healthy after its last successful grain call. If the silo that hosts the test
+    /// grain hangs, the cluster needs this time to move the grain to another silo.
     /// </summary>
     private static readonly TimeSpan s_gracePeriod = TimeSpan.FromSeconds(6);
 

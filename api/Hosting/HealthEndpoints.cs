@@ -62,8 +62,8 @@ internal static class HealthEndpoints
         var entry = report.Entries[name];
         if (entry.Exception is { } unexpected)
         {
-            // Rethrow instead of reporting the result. When a check throws, its description is the exception's message,
-            // which anonymous callers must not see.
+            // The check threw, so its description is the exception's message, which anonymous callers must not see.
+            // Rethrow the exception instead of returning that description.
             ExceptionDispatchInfo.Throw(unexpected);
         }
 

@@ -13,7 +13,7 @@ namespace Actors.Api.Hosting;
 /// <summary>Configures what all routes share: JSON, compression, CORS, proxies and request logging.</summary>
 internal static partial class HttpPipeline
 {
-    /// <summary>The length of the longest way to write the path segment <c>..</c>, which is <c>%2E%2E</c>.</summary>
+    /// <summary>The length of <c>%2E%2E</c>, which is the longest encoding of the path segment <c>..</c>.</summary>
     private const int MaxDotSegmentLength = 6;
     private static readonly object s_headRequestKey = new();
 
@@ -41,8 +41,8 @@ internal static partial class HttpPipeline
             );
 
         // Compression over HTTPS is safe here. The BREACH attack needs cross-site requests that carry the user's
-        // credentials. Only console pages accept such requests, and they load all their data over an uncompressed
-        // WebSocket.
+        // credentials. Only console pages accept such requests, and their HTML has no user data: they load all data
+        // over an uncompressed WebSocket.
         services.AddResponseCompression(compression =>
         {
             compression.EnableForHttps = true;
@@ -160,7 +160,9 @@ internal static partial class HttpPipeline
             }
         );
 
-    /// <summary>Returns true if the original method was HEAD. A GET endpoint must then skip its side effects.</summary>
+    /// <summary>
+    /// Returns whether this is a HEAD request that was routed as GET. The endpoint must then skip its side effects.
+    /// </summary>
     public static bool IsHeadRequest(this HttpContext context) => context.Items.ContainsKey(s_headRequestKey);
 
     public static void UseConfiguredCors(this WebApplication app)

@@ -5,7 +5,7 @@ internal static class SecurityHeaders
 {
     private const string StyleDirective = "style-src 'self'";
 
-    // The QR decoder needs 'wasm-unsafe-eval'. The blob: source is for its worker and for images that pages generate.
+    // The QR decoder needs 'wasm-unsafe-eval'. Its web worker, and images that pages generate, need blob: URLs.
     private const string Policy =
         "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; "
         + StyleDirective
@@ -15,8 +15,8 @@ internal static class SecurityHeaders
 
     /// <summary>
     /// Relaxes two security headers for the console. The Content Security Policy allows the <c>base</c> element, which
-    /// Blazor needs. The referrer policy becomes <c>same-origin</c>, because <c>no-referrer</c> makes browsers post
-    /// forms with <c>Origin: null</c>.
+    /// Blazor needs. The referrer policy becomes <c>same-origin</c>. With <c>no-referrer</c>, browsers would post forms
+    /// with <c>Origin: null</c>, which looks like a cross-site request.
     /// </summary>
     public static void SetForConsole(IHeaderDictionary headers)
     {
@@ -35,7 +35,8 @@ internal static class SecurityHeaders
         app.Use(
             (context, next) =>
             {
-                // The headers are set when the response starts, because the exception handler clears earlier ones.
+                // Set the headers just before the response is sent, because the exception handler clears any that were
+                // set earlier.
                 context.Response.OnStarting(
                     static state =>
                     {

@@ -7,8 +7,8 @@ using QRCoder;
 namespace Actors.Api.Hosting;
 
 /// <summary>
-/// Runs once the API is listening. It prints the addresses and the certificate instructions for phones, and writes the
-/// file that CLI commands use to find this process.
+/// Prints the API's addresses once it is listening and, with <c>--https</c>, how phones can trust its certificate. Also
+/// writes server.json, through which CLI commands find this process.
 /// </summary>
 internal sealed class StartupAnnouncer(
     IServer server,
@@ -69,8 +69,8 @@ internal sealed class StartupAnnouncer(
 
     private string[] GetTrustInstructions(BindingAddress[] bindings)
     {
-        // Create the certificate now instead of on the first connection, so that the file exists when its path is
-        // printed and an error fails the startup.
+        // Create the certificate now instead of on the first connection. Its file then exists when the path is printed,
+        // and any error stops the startup.
         _ = certificate.Current;
         if (Array.Find(bindings, binding => binding.Scheme == "http") is not { } plain)
         {

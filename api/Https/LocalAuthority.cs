@@ -20,8 +20,8 @@ internal sealed class LocalAuthority(string folder, TimeProvider time)
     private string KeyPath => Path.Combine(folder, "ca.key");
 
     /// <summary>
-    /// Loads the CA certificate. Creates a new one if it is missing, expires soon, or may not issue certificates for
-    /// these host names and IP addresses.
+    /// Loads the CA certificate. Creates a new one if it is missing or expires soon, or if its name constraints do not
+    /// cover these host names and IP addresses.
     /// </summary>
     public X509Certificate2 OpenOrCreate(MachineNames names)
     {

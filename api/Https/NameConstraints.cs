@@ -6,8 +6,8 @@ using System.Security.Cryptography.X509Certificates;
 namespace Actors.Api.Https;
 
 /// <summary>
-/// Writes and reads the X.509 name constraints extension (RFC 5280 §4.2.1.10). It limits the local CA to this machine
-/// and to private networks, so a phone that installs the CA does not trust it for the whole web.
+/// Writes and reads the X.509 name constraints extension (RFC 5280 §4.2.1.10). The extension limits the local CA to
+/// this machine and to private networks. A phone that installs the CA therefore does not trust it for other websites.
 /// </summary>
 internal static class NameConstraints
 {

@@ -8,8 +8,8 @@ namespace Actors.Api.Hubs;
 internal sealed class HubCallBudget(BodyBudget budget) : IHubFilter
 {
     /// <summary>
-    /// The most memory that one byte of JSON can take once parsed. A JsonElement stores the text plus 12 bytes per
-    /// value. In the array <c>[0,0,…]</c>, every 2 bytes therefore take 14.
+    /// How many bytes of memory one byte of JSON can take after parsing. A JsonElement stores the text plus 12 bytes
+    /// per value. The worst case is <c>[0,0,…]</c>, where 2 bytes of text take 14 bytes.
     /// </summary>
     private const int ParsedBytesPerByte = 7;
 

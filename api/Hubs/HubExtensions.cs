@@ -35,8 +35,8 @@ internal static class HubExtensions
     }
 
     /// <summary>
-    /// Maps a hub, and limits the memory that half-open connections can use. It does so by rate-limiting negotiate
-    /// requests and keeping each connection's buffer small.
+    /// Maps a hub, and limits the memory used by clients that start to connect but never finish. Negotiate requests are
+    /// rate-limited, and each connection's buffer is small.
     /// </summary>
     public static HubEndpointConventionBuilder MapLimitedHub<THub>(this IEndpointRouteBuilder app, string path)
         where THub : Hub
@@ -46,8 +46,8 @@ internal static class HubExtensions
         {
             options.AllowStatefulReconnects = false;
 
-            // Keep this buffer small. A long-polling client can fill it before its first poll, and those bytes do not
-            // count against the BodyBudget.
+            // Keep this buffer small, because it does not count against the BodyBudget. A long-polling client can fill
+            // it by sending data without ever polling.
             options.ApplicationMaxBufferSize = BodyBudget.MaxUncountedBytes;
         });
         hub.Add(endpoint =>

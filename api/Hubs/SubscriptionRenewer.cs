@@ -4,8 +4,8 @@ using Actors.Silo.Hosting;
 namespace Actors.Api.Hubs;
 
 /// <summary>
-/// Renews subscriptions to grains, which lose their subscribers when they are deactivated. Renewal runs every five
-/// seconds, and immediately when a silo joins or leaves.
+/// Renews this process's subscriptions to grains, because a grain forgets its subscribers when it is deactivated.
+/// Renewal runs every five seconds, and immediately when a silo joins or leaves.
 /// </summary>
 internal sealed class SubscriptionRenewer(SiloLossMonitor losses, TimeProvider time)
 {

@@ -28,8 +28,8 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
     private const int MaxVisitedCells = 5 * MaxCells;
 
     /// <summary>
-    /// This many formatted columns in a row count as one cell towards <see cref="MaxVisitedCells"/>. ExcelDataReader
-    /// spends a little time on each of them in every row, even if they are empty.
+    /// How many formatted columns cost as much to read as one cell. ExcelDataReader spends a little time on every
+    /// formatted column of every row, even if it is empty. This cost counts towards <see cref="MaxVisitedCells"/>.
     /// </summary>
     private const int FormattedColumnsPerVisitedCell = 64;
 
@@ -254,7 +254,7 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
             _totals.Cells += texts.Length;
         }
 
-        // Empty rows count towards this limit. It is high because a formatted sheet can have a million of them.
+        // Count empty rows too. The limit on this count is high, because a formatted sheet can have a million of them.
         _totals.Lines++;
         CheckSize(
             _totals.Lines <= 2 * Workbook.MaxRows

@@ -147,11 +147,11 @@ public sealed partial record ImportTable(
         );
     }
 
-    /// <summary>
-    /// Returns the number of the header row: the row with the most known column names or, failing that, the most
-    /// values. Returns 0 if the sheet seems to have no header, because that row has no known column name and contains
-    /// an email address or a number.
-    /// </summary>
+    /// <summary>Returns the number of the header row, or 0 if the sheet seems to have none.</summary>
+    /// <remarks>
+    /// The candidate is the row with the most known column names or, in a tie, the most values. If it has no known
+    /// column name but contains an email address or a number, it is treated as data.
+    /// </remarks>
     private static int FindHeader(Sheet sheet, IReadOnlyList<ImportField> fields) =>
         sheet
             .Rows.TakeWhile(row => row.Line <= MaxHeaderLine)

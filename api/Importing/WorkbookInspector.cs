@@ -5,8 +5,7 @@ namespace Actors.Api.Importing;
 
 /// <summary>
 /// Checks an XLSX file before the ExcelDataReader library opens it, and rejects files that would take too much time or
-/// memory. It also finds the last row and column with a value in each sheet, so that the import can skip empty,
-/// formatted cells beyond them.
+/// memory. It also finds each sheet's last row and column that have a value. The import skips the cells beyond them.
 /// </summary>
 internal sealed class WorkbookInspector
 {

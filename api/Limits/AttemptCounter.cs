@@ -1,6 +1,9 @@
 namespace Actors.Api.Limits;
 
-/// <summary>Counts failed attempts in a sliding window, both in this process and in cluster-wide grains.</summary>
+/// <summary>
+/// Counts recent wrong guesses for rate limiting. It keeps one count in this process, and one in grains that all API
+/// processes share.
+/// </summary>
 /// <remarks>
 /// If the grains do not respond, the count in this process still applies, so an outage does not disable the rate limit.
 /// </remarks>

@@ -7,14 +7,14 @@ namespace Actors.Api.Limits;
 internal sealed class BodyBudget(LimitsOptions limits) : SharedBudget(4 * GetShareBytes(limits), GetShareBytes(limits))
 {
     /// <summary>
-    /// The size up to which a body does not count against the budget. Small requests such as scans are therefore served
-    /// even when the budget is exhausted. The value equals the limit for request headers.
+    /// A body up to this size does not count against the budget. Small requests such as scans are therefore served even
+    /// when the budget is exhausted. The value equals the size limit for request headers.
     /// </summary>
     public const int MaxUncountedBytes = 16 << 10;
 
     /// <summary>
-    /// The lower bound for how many bytes one caller may use. It is enough for a dossier, which is the largest body
-    /// that any route buffers by default.
+    /// Each caller may use at least this many bytes of the budget. It is enough for a dossier, which is the largest
+    /// body that any route buffers by default.
     /// </summary>
     private const int MinShareBytes = 64 << 20;
 

@@ -38,8 +38,8 @@ internal static class BodyTimeouts
         where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new OwnTimeoutMetadata());
 
     /// <summary>
-    /// Adds middleware that responds with 408 when a body times out, and counts buffered bodies against the
-    /// <see cref="BodyBudget"/>. Add it after routing. It must come before authentication, which reads form bodies.
+    /// Adds middleware that responds with 408 when a request body times out. It also counts buffered bodies against the
+    /// <see cref="BodyBudget"/>. Add it after routing, and before authentication, which reads form bodies.
     /// </summary>
     public static void UseBodyTimeouts(this IApplicationBuilder app) =>
         app.Use(

@@ -7,9 +7,9 @@ namespace Actors.Api.Limits;
 
 /// <summary>Rate-limits attempts to guess secrets such as tokens, PINs and codes.</summary>
 /// <remarks>
-/// A client with too many wrong guesses is blocked. In addition, many wrong guesses about one record, such as a member
-/// or a permit, delay every client's guesses about that record by up to two seconds. The record is never locked, so an
-/// attacker cannot lock out its owner.
+/// A client with too many wrong guesses is blocked. In addition, many wrong guesses about one record, such as a permit,
+/// delay all further guesses about it by up to two seconds. They are delayed rather than blocked, so that an attacker
+/// cannot lock out the record's owner.
 /// </remarks>
 internal sealed class GuessLimiter(
     AttemptCounter counter,
@@ -19,8 +19,8 @@ internal sealed class GuessLimiter(
 ) : IDisposable
 {
     /// <summary>
-    /// The number of attempts that one requester can run concurrently. Without a limit, a burst of guesses could all
-    /// pass the check before any failure is counted.
+    /// How many guesses from one client are evaluated concurrently. Without this limit, a burst of guesses could all
+    /// pass the rate limit before the first failure is counted.
     /// </summary>
     private const int MaxConcurrentAttempts = 4;
     private const int MaxQueuedAttempts = 1_000;
@@ -43,7 +43,7 @@ internal sealed class GuessLimiter(
 
     public void Dispose() => _concurrency.Dispose();
 
-    /// <summary>Identifies the requester by its token, or else by its IP address.</summary>
+    /// <summary>Identifies the client for rate limiting: by its token, or else by its IP address.</summary>
     public Requester GetRequester(HttpContext http, GuessKind kind)
     {
         if (kind.Scopes.Any(scope => Caller.HasScope(http.User, scope)))
@@ -58,8 +58,8 @@ internal sealed class GuessLimiter(
     }
 
     /// <summary>
-    /// Returns the requester for a reader. It is keyed by the reader's UUID, so that a new IP address does not reset
-    /// the limit.
+    /// Identifies a reader for rate limiting. The reader's UUID is used, so that a new IP address does not reset its
+    /// count.
     /// </summary>
     public Requester GetReaderRequester(Guid reader, HttpContext http) =>
         new($"reader {reader:N}", limits.Misses, GetIpAddress(http));
@@ -146,8 +146,8 @@ internal sealed class GuessLimiter(
         await counter.AddAsync(kind.Name, requester.Key, cancellationToken);
         if (audit is not null)
         {
-            // The key is either a name, such as "token abc", or an IP address, which contains no space. Only a name
-            // belongs in the audit event's Who field.
+            // The requester's key is either a name, such as "token abc", or an IP address. Only names contain a space,
+            // and only they belong in the audit event's Who field.
             var who = requester.Key.Contains(' ', StringComparison.Ordinal) ? Masking.MaskSecrets(requester.Key) : "";
             await audit.AddFailedAttemptAsync(
                 new AuditEvent(who, requester.Address, $"guess {kind.Name}", About: "", Outcome: "wrong")

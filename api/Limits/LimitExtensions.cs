@@ -20,7 +20,8 @@ internal static class LimitExtensions
     /// given in <paramref name="miss"/>. After too many wrong guesses, the caller gets 429 instead of that error.
     /// </summary>
     /// <remarks>
-    /// Successful requests are never blocked, because all the readers at a venue may share one IP address.
+    /// A correct guess succeeds even from a rate-limited IP address, because all the readers at a venue may share that
+    /// address.
     /// </remarks>
     public static TBuilder LimitAttempts<TBuilder>(this TBuilder builder, GuessKind kind, Problem miss)
         where TBuilder : IEndpointConventionBuilder =>

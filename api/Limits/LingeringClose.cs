@@ -57,8 +57,8 @@ internal static class LingeringClose
     {
         using var timeout = new CancellationTokenSource(s_drainTimeout);
 
-        // Stop with CancelPendingRead. Passing a cancellation token to ReadAsync would leave Kestrel's own read
-        // pending.
+        // Time out with CancelPendingRead. Cancelling ReadAsync with a token would end only this wait, and leave
+        // Kestrel's underlying read running.
         await using var registration = timeout.Token.UnsafeRegister(
             static pending => ((PipeReader)pending!).CancelPendingRead(),
             body

@@ -1,4 +1,6 @@
 namespace Actors.Api.Limits;
 
-/// <summary>Thrown by <see cref="RecordLimitStream"/>.</summary>
+/// <summary>
+/// Thrown when a record in an import, such as a CSV row, exceeds the limit of a <see cref="RecordLimitStream"/>.
+/// </summary>
 internal sealed class RecordTooLongException(int maxBytes) : Exception($"The row is longer than {maxBytes} bytes.");

@@ -170,8 +170,8 @@ internal static class RequestBodies
             http.RequestServices.GetRequiredService<TimeProvider>()
         );
 
-        // Time out with CancelPendingRead. Passing a cancellation token to ReadAsync would leave Kestrel's own read
-        // pending. A client disconnect needs no token, because it ends the read anyway.
+        // Time out with CancelPendingRead. Cancelling ReadAsync with a token would end only this wait, and leave
+        // Kestrel's underlying read running. If the client disconnects, the read ends without a token.
         await using var registration = timeout.Token.UnsafeRegister(
             static pending => ((PipeReader)pending!).CancelPendingRead(),
             reader

@@ -10,7 +10,7 @@ namespace Actors.Api.Limits;
 internal readonly record struct Requester(string Key, int Limit, string Address = "")
 {
     /// <summary>
-    /// The requester for any token that is exempt from the rate limit, because it has one of the
+    /// Stands for every client that is exempt from the rate limit, because its token has one of the
     /// <see cref="GuessKind.Scopes"/>.
     /// </summary>
     public static readonly Requester Trusted = new("trusted", int.MaxValue);

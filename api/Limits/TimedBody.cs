@@ -4,8 +4,8 @@ using System.IO.Pipelines;
 namespace Actors.Api.Limits;
 
 /// <summary>
-/// A request body stream with a deadline. A read is cancelled through <see cref="PipeReader.CancelPendingRead"/>,
-/// because cancelling by token would leave Kestrel's own read pending.
+/// A request body stream with a deadline. The deadline is enforced with <see cref="PipeReader.CancelPendingRead"/>,
+/// because a cancellation token would leave Kestrel's underlying read running.
 /// </summary>
 internal sealed class TimedBody(PipeReader reader, HttpContext http, bool isBuffered, CancellationToken deadline)
     : ReadStream

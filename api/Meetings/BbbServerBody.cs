@@ -23,6 +23,9 @@ public sealed record BbbServerBody(
     BbbAlgorithm? Algorithm = null
 )
 {
+    /// <summary>
+    /// The parsed <c>Url</c>, or null unless it is an HTTP or HTTPS URL without credentials or a query.
+    /// </summary>
     internal Uri? Address =>
         Uri.TryCreate(Url, UriKind.Absolute, out var url)
         && url is { Scheme: "http" or "https", UserInfo: "", Query: "" }

@@ -122,8 +122,8 @@ internal sealed class BbbServerService(
 
             var test = check.RunAsync(name, server, cancellationToken);
 
-            // Also update the status that the server's grain has cached. ProbeAsync may reuse a poll made with the old
-            // URL or secret, so poll again if it disagrees with the test.
+            // Also refresh the status that the server's grain has cached. The grain may reuse a recent poll that was
+            // made with the old URL or secret. If its result differs from the test's, force a new poll.
             var grain = grains.GetBbbServerGrain(name);
             var status = await grain.ProbeAsync();
             var result = await test;
@@ -141,8 +141,8 @@ internal sealed class BbbServerService(
         + (body.Secret is null ? "" : ", secret set");
 
     /// <summary>
-    /// Returns a BigBlueButton server that was added at run time. Throws if no server of that name was added, which
-    /// includes servers that are defined only in the settings.
+    /// Returns a BigBlueButton server that was added at run time. Throws if the server is unknown or is defined in the
+    /// settings.
     /// </summary>
     private async Task<AddedBbbServer> FindAddedAsync(string name, CancellationToken cancellationToken) =>
         (await servers.ReadAsync(cancellationToken)).Added.GetValueOrDefault(name)

@@ -85,7 +85,8 @@ internal static class JoinEndpoints
         bool isConfirmed
     )
     {
-        // The lambda runs again on each retry. Call GetHash only once, because each call can set a new cookie.
+        // Compute the visitor's hash only once, although the lambda runs on every retry. Each call to GetHash can set a
+        // new cookie, which would give a different hash.
         string? visitor = null;
         return HandleJoinAsync(http, grains, guid, key, isConfirmed, meeting =>
         {

@@ -8,12 +8,12 @@ namespace Actors.Api.Meetings;
 /// </param>
 /// <param name="Name">The participant's display name.</param>
 /// <param name="Email">The recipient of the invitation. Required if <c>invite</c> is true.</param>
-/// <param name="User">The notification user ID to which a reminder is pushed before the meeting.</param>
+/// <param name="User">The user of the notification service who gets a reminder before the meeting.</param>
 /// <param name="Role"><c>user</c> (the default) or <c>agent</c>. An agent joins as a moderator.</param>
 /// <param name="Use"><c>multi</c> (the default) or <c>single</c> for a link that works only once.</param>
 /// <param name="Locale">
-/// The language of the invitation and the reminder: any language of the meeting pages, such as <c>en</c>, <c>fr</c> or
-/// <c>de</c>. Default: the Public:Language setting.
+/// The language code of the invitation and the reminder, such as <c>en</c>, <c>fr</c> or <c>de</c>. It must be a
+/// language in which the meeting pages are available. Default: the Public:Language setting.
 /// </param>
 /// <param name="NotBefore">When the link becomes valid.</param>
 /// <param name="NotAfter">When the link expires.</param>

@@ -3,6 +3,7 @@ namespace Actors.Api.Meetings;
 /// <summary>A row in the list of BigBlueButton servers.</summary>
 /// <param name="Url">The server's URL, or null for the simulated demo server.</param>
 /// <param name="Slugs">The pools that contain the server, or its own name if it is in no pool.</param>
+/// <param name="FromSettings">Whether the server is defined in the settings, which makes it read-only.</param>
 internal sealed record ListedServer(
     string Name,
     string? Url,

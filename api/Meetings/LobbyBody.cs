@@ -103,8 +103,8 @@ public sealed record LobbyBody(
     }
 
     /// <summary>
-    /// Returns whether the meeting is over: its conference is not running, and either the meeting has expired, or it
-    /// took place and its planned end has passed.
+    /// Returns whether the meeting is over. A meeting with a running conference is never over. Otherwise, it is over if
+    /// it has expired, or if it took place and its planned end has passed.
     /// </summary>
     private static bool IsOver(MeetingInfo meeting, MeetingPresence presence, MeetingPlan plan, DateTimeOffset now)
     {

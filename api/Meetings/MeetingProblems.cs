@@ -1,8 +1,8 @@
 namespace Actors.Api.Meetings;
 
 /// <summary>
-/// The errors of the meeting and link endpoints. Most permanent errors are sent with HTTP 200, as protocols/meetings.md
-/// requires, because existing clients retry after any HTTP error. Unknown resources return 404.
+/// The errors of the meeting and link endpoints. Existing clients retry after any HTTP error status, so most errors
+/// that a retry cannot fix are sent with HTTP 200 (protocols/meetings.md). Unknown resources return 404.
 /// </summary>
 internal static class MeetingProblems
 {

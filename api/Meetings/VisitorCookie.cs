@@ -3,8 +3,8 @@ using System.Buffers.Text;
 namespace Actors.Api.Meetings;
 
 /// <summary>
-/// Identifies a browser by a short-lived cookie. This lets the browser that used a single-use link open it again if the
-/// first response was lost.
+/// Identifies a browser by a short-lived cookie. If a response is lost after a single-use link was used, the same
+/// browser can open the link again.
 /// </summary>
 internal static class VisitorCookie
 {

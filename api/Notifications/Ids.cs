@@ -28,8 +28,8 @@ internal static class Ids
     /// <summary>Returns the user or group id in the route, or null if it is invalid.</summary>
     /// <remarks>
     /// Kestrel does not decode %2F in a path, so the IDs <c>a/b</c> and <c>a%2Fb</c> produce the same route value. To
-    /// tell them apart, the ID is decoded from the raw URL. This is skipped if the request line has an absolute URL
-    /// (RFC 9112, section 3.2.2), because Kestrel then decodes %2F too.
+    /// tell them apart, this method decodes the ID from the raw URL. That is unnecessary if the request line has an
+    /// absolute URL (RFC 9112, section 3.2.2), because Kestrel does decode %2F in that case.
     /// </remarks>
     public static string? FromRoute(HttpContext http)
     {

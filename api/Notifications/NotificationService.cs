@@ -41,8 +41,8 @@ internal sealed class NotificationService(
     }
 
     /// <summary>
-    /// Sends a message to a user, a list of users or a group. A repeated request is recognized by its message ID and is
-    /// not sent again. If the request has no ID, one is derived from the caller and the idempotency key.
+    /// Sends a message to a user, a list of users or a group. A retry with the same message ID does not send the
+    /// message twice. If the request has no ID, one is derived from the caller and the idempotency key.
     /// </summary>
     /// <param name="key">The Idempotency-Key header, or an empty string.</param>
     /// <returns>The message id.</returns>

@@ -13,7 +13,9 @@ internal static class UserAccess
     public static RouteHandlerBuilder AllowDeviceToken(this RouteHandlerBuilder route) =>
         route.WithMetadata(new RequiredUser(OrDevice: true));
 
-    /// <summary>Adds middleware that checks the token before the body is read. Must run after routing.</summary>
+    /// <summary>
+    /// Adds middleware that validates user and device tokens before the request body is read. Call it after routing.
+    /// </summary>
     public static void UseUserAuthentication(this IApplicationBuilder app) =>
         app.Use(
             async (context, next) =>

@@ -1,6 +1,6 @@
 namespace Actors.Api.Notifications;
 
-/// <summary>Converts the updates that a user grain publishes to SignalR messages.</summary>
+/// <summary>Converts a user grain's live updates into SignalR messages.</summary>
 internal sealed class UserPushWriter : IPushWriter
 {
     private static readonly SerializedHubMessage s_missed = HubMessages.CreateInvocation("Missed", true);

@@ -1,6 +1,6 @@
 namespace Actors.Api.Notifications;
 
-/// <summary>The devices, preferences and groups that determine which notifications reach a user.</summary>
+/// <summary>A user's devices, preferences, groups and scheduled messages, as shown to staff.</summary>
 /// <param name="ExpiredDevices">The number of former devices whose subscriptions the push service ended.</param>
 /// <param name="Scheduled">Messages that are not due yet.</param>
 internal sealed record UserReport(

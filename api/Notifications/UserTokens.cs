@@ -3,10 +3,13 @@ using System.Buffers.Text;
 namespace Actors.Api.Notifications;
 
 /// <summary>
-/// Issues and validates the bearer tokens of the notification endpoints. A portal requests a short-lived user token for
-/// a signed-in user's browser. A service worker uses a device token, which is valid until the device is removed. Tokens
-/// are not stored: each contains its claims, signed with HMAC-SHA-256 (RFC 2104).
+/// Issues and validates user tokens and device tokens, the bearer tokens of the notification endpoints.
 /// </summary>
+/// <remarks>
+/// A user token is short-lived. A portal requests it for the browser of a signed-in user. A device token is used by a
+/// service worker, and is valid until the device is removed. Neither is stored: a token contains its own claims, signed
+/// with HMAC-SHA-256 (RFC 2104).
+/// </remarks>
 internal sealed class UserTokens(SettingStore settings, TimeProvider time)
 {
     public const string Prefix = "usr_";

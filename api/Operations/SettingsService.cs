@@ -19,7 +19,9 @@ internal sealed class SettingsService(
     TimeProvider time
 )
 {
-    /// <summary>The user id under which administrators subscribe a device for the push test.</summary>
+    /// <summary>
+    /// The user id under which administrators subscribe their browser to receive a test notification.
+    /// </summary>
     public const string TestUser = "console-test";
     private const int MaxConcurrentSilos = 16;
     private const int MaxAddressLength = 254;
@@ -133,8 +135,8 @@ internal sealed class SettingsService(
         {
             try
             {
-                // Place the probe grain on this silo. A placement hint affects only new activations, so use a new grain
-                // key. The hint needs no reset, because RequestContext changes end with this async method.
+                // Ask Orleans to activate the probe grain on this silo. The placement hint applies only to a new
+                // activation, so use a new grain key. RequestContext drops the hint when this method returns.
                 RequestContext.Set(IPlacementDirector.PlacementHintKey, silo);
                 return await test(grains.GetProbeGrain(Guid.NewGuid()));
             }

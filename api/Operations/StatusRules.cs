@@ -5,6 +5,7 @@ namespace Actors.Api.Operations;
 /// <summary>Detects problems in a status report and suggests remedies.</summary>
 internal static class StatusRules
 {
+    /// <summary>The subject of findings about processes. The next three constants are the other subjects.</summary>
     public const string Processes = "processes";
     public const string Storage = "storage";
     public const string Queues = "queues";
@@ -43,8 +44,8 @@ internal static class StatusRules
             );
         }
 
-        // Include processes that seem to have stopped. If a process's clock is behind, its heartbeats look old although
-        // it is running.
+        // Check even the processes that seem to have stopped. A running process whose clock is behind also looks
+        // stopped, because its heartbeats have old timestamps.
         var skewed = status.Processes.Where(process => Math.Abs(process.ClockAheadSeconds) > MaxClockSkewSeconds);
         foreach (var process in skewed)
         {

@@ -3,8 +3,8 @@ using Actors.Silo.Hosting;
 namespace Actors.Api.Operations;
 
 /// <summary>
-/// Builds the system status report. The grains and the database are queried separately, each with a timeout, so that a
-/// report is available during an outage.
+/// Builds the system status report. The grains and the database are queried separately, each with a timeout. If one of
+/// them is down, the rest of the report is still available.
 /// </summary>
 internal sealed partial class StatusService(
     IGrainFactory grains,
@@ -117,7 +117,8 @@ internal sealed partial class StatusService(
         {
             return await query(queryCancellation.Token).WaitAsync(s_timeout, time, cancellationToken);
         }
-        // Catch more than the usual outage exceptions: an Orleans client that has never connected throws other types.
+        // Catch every exception type, because an Orleans client that has never connected throws types that
+        // Outages.IsOutage does not recognize.
         catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
         {
             await queryCancellation.CancelAsync();

@@ -4,8 +4,8 @@ namespace Actors.Api.Pages;
 
 /// <summary>Chooses the language of a response. web/src/i18n/preference.ts applies the same rule in the browser.</summary>
 /// <remarks>
-/// The preferences are, in order, the <c>language</c> query parameter, the language that the person last selected on any
-/// page, and the <c>Accept-Language</c> header. The first language that is offered is used. If none is, English is.
+/// The preferences are, in order: the <c>language</c> query parameter, the cookie with the user's last selection, and
+/// the <c>Accept-Language</c> header. The first available language is used. If none is available, English is used.
 /// </remarks>
 internal static class RequestLanguage
 {
@@ -18,20 +18,24 @@ internal static class RequestLanguage
     private const int MaxPreferences = 20;
 
     /// <summary>Returns the requested language, or <c>Public:Language</c> if the request states no preference.</summary>
-    /// <param name="area">The area in which the language must be offered, or null for any.</param>
+    /// <param name="area">
+    /// The part of the product that must be translated, such as <c>scanner</c>, or null for any.
+    /// </param>
     public static Language GetLanguage(this HttpContext http, string? area) =>
         http.FindRequestedLanguage(area)
         ?? Languages.Choose([http.RequestServices.GetRequiredService<PublicOptions>().Language], area);
 
     /// <summary>Returns the requested language, or null if the request states no preference.</summary>
-    /// <param name="area">The area in which the language must be offered, or null for any.</param>
+    /// <param name="area">
+    /// The part of the product that must be translated, such as <c>scanner</c>, or null for any.
+    /// </param>
     public static Language? FindRequestedLanguage(this HttpContext http, string? area)
     {
         var preferred = http.GetPreferredLanguageTags();
         return preferred.IsEmpty ? null : Languages.Choose(preferred, area);
     }
 
-    /// <summary>Returns the BCP 47 tags that the request states, the most preferred first.</summary>
+    /// <summary>Returns the request's preferred languages as BCP 47 tags, the most preferred first.</summary>
     public static ImmutableArray<string> GetPreferredLanguageTags(this HttpContext http)
     {
         var request = http.Request;

@@ -3,7 +3,7 @@ using Microsoft.Net.Http.Headers;
 
 namespace Actors.Api.Pages;
 
-/// <summary>Renders a minimal HTML page with a title and a short text, for people who open a link.</summary>
+/// <summary>Renders a minimal HTML page with a title and a short text, such as an error page.</summary>
 internal static class SmallPage
 {
     /// <summary>The inline style sheet. Its colours match web/src/ui/base.css.</summary>

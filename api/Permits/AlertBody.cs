@@ -7,10 +7,11 @@ namespace Actors.Api.Permits;
 /// <param name="Url">The dossier's URL on demarches-simplifiees.fr.</param>
 /// <param name="OpenedAt">When the cause was detected.</param>
 /// <param name="ClosedAt">When the cause was resolved, or null while the alert is open.</param>
-/// <param name="ClosedBecause">Why the alert was closed, in the same language, or null while it is open.</param>
+/// <param name="ClosedBecause">Why the alert was closed, in the language of the request. Null while open.</param>
 /// <param name="HandledAt">When a staff member marked the alert as handled, or null.</param>
 /// <param name="SnoozedUntil">The time until which the alert is snoozed, or null.</param>
 /// <param name="Mail">The status of the email to the applicant.</param>
+/// <param name="MailAt">When that email was queued or blocked, or null.</param>
 /// <param name="Instructors">The email addresses of all past and current instructors of the dossier.</param>
 internal sealed record AlertBody(
     string Dossier,

@@ -45,8 +45,8 @@ internal static class CheckEndpoint
             return Results.Ok(PermitCheckResponse.Invalid);
         }
 
-        // Rate limit failed lookups. Otherwise permits could be guessed, because dossier numbers are sequential and
-        // there are few possible birth dates.
+        // Rate limit failed lookups to prevent guessing. Guessing would be easy, because dossier numbers are sequential
+        // and there are few possible birth dates.
         var client = limiter.GetRequester(http, GuessKind.Permits);
         var guess = await limiter.EvaluateAsync(
             GuessKind.Permits,

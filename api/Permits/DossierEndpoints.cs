@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Mvc;
 namespace Actors.Api.Permits;
 
 /// <summary>
-/// The endpoints that read and write dossiers. API clients can use them to supply dossiers instead of Kinto.
+/// The endpoints that read and write dossiers. They let API clients supply dossiers directly, without Kinto.
 /// </summary>
 internal static class DossierEndpoints
 {
@@ -242,7 +242,7 @@ internal static class DossierEndpoints
         IOptions<PermitOptions> options
     )
     {
-        // Like problem details, the reasons for rejected lines are in English unless a language is requested.
+        // The reasons for rejecting lines are error messages. Like other API errors, they default to English.
         var language = http.FindRequestedLanguage(PermitLanguage.Area) ?? Language.English;
         var counts = new ConcurrentDictionary<SaveDossierStatus, long>();
         var refused = new List<RefusedDossier>();
@@ -332,7 +332,7 @@ internal sealed record SavedDossierBody(bool Changed, ImmutableArray<string> Fau
 /// <summary>A stored dossier and its alerts.</summary>
 /// <param name="Dossier">The dossier's key.</param>
 /// <param name="Url">The dossier's URL on demarches-simplifiees.fr.</param>
-/// <param name="Record">The dossier's data. Message texts are not stored.</param>
+/// <param name="Record">The dossier's data.</param>
 /// <param name="Alerts">The open and closed alerts.</param>
 /// <param name="SavedAt">When the dossier's data last changed.</param>
 /// <param name="NextLook">

@@ -7,7 +7,7 @@ namespace Actors.Api.Permits;
 /// <param name="RefusedCount">The number of rejected lines.</param>
 /// <param name="Refused">The first 1,000 rejected lines.</param>
 /// <param name="Repeated">
-/// The first 1,000 lines that repeat a dossier key from an earlier line. Of two such lines, the newer version of the
+/// The first 1,000 lines that repeat the dossier key of an earlier line. The most recently updated version of such a
 /// dossier is kept. Only the first million dossiers are checked for repeats.
 /// </param>
 internal sealed record ImportReport(

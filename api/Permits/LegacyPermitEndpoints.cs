@@ -3,9 +3,8 @@ using Actors.Spreadsheets;
 namespace Actors.Api.Permits;
 
 /// <summary>
-/// The staff routes that Actors took over from the legacy back office, under <c>/api/{prefix}</c>. In Actors, they
-/// require an API token. Download routes also accept the token as the HTTP Basic password, so that they work in a
-/// browser.
+/// The staff routes under <c>/api/{prefix}</c> that are compatible with the legacy back office. They require an API
+/// token. Download routes also accept the token as the HTTP Basic password, so that they work in a browser.
 /// </summary>
 internal static class LegacyPermitEndpoints
 {

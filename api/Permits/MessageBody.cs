@@ -1,4 +1,4 @@
 namespace Actors.Api.Permits;
 
-/// <summary>A confirmation message, in the legacy format.</summary>
+/// <summary>A response that confirms an operation, in the format of the legacy back office.</summary>
 internal sealed record MessageBody(string Message);

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Actors.Api.Permits;
 
-/// <summary>The response to a validity check, in the legacy format.</summary>
+/// <summary>The result of a public permit validity check, in the format of the legacy back office.</summary>
 /// <param name="Status"><c>valid</c> or <c>invalid</c>.</param>
 /// <param name="Data">The permit if it is valid, otherwise an empty list.</param>
 internal sealed record PermitCheckResponse(

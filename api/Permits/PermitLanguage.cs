@@ -1,6 +1,6 @@
 namespace Actors.Api.Permits;
 
-/// <summary>Chooses the language of the texts in the responses of the staff routes.</summary>
+/// <summary>Chooses the response language for the staff permit endpoints.</summary>
 internal static class PermitLanguage
 {
     public const string Area = "console";

@@ -138,7 +138,7 @@ internal sealed class PermitService(
         return page.Select(alert => AlertBody.From(alert, language));
     }
 
-    /// <summary>Returns all open alerts, page by page.</summary>
+    /// <summary>Reads all alerts that are currently open, page by page.</summary>
     public async IAsyncEnumerable<ImmutableArray<PermitAlert>> OpenAlertsAsync(
         Caller caller,
         [EnumeratorCancellation] CancellationToken cancellationToken
@@ -266,7 +266,7 @@ internal sealed class PermitService(
         return await permits.ListLookupsAsync(number, before, limit, cancellationToken);
     }
 
-    /// <summary>Returns the schedules with their next run time and recent runs.</summary>
+    /// <summary>Returns the scheduled jobs with their next run time and recent runs.</summary>
     public async Task<IReadOnlyList<ScheduleBody>> ListSchedulesAsync(
         Caller caller,
         CancellationToken cancellationToken

@@ -10,8 +10,8 @@ internal static class PermitsExtensions
     }
 
     /// <summary>
-    /// Allows CORS requests to the validity check from any origin. The legacy public site calls it from another origin,
-    /// and it needs no cookies or other credentials.
+    /// Allows CORS requests to the validity check from any origin, because the legacy public website calls it. This is
+    /// safe, because the check uses no cookies or other credentials.
     /// </summary>
     public static void UsePermitCheckCors(this WebApplication app) =>
         app.UseWhen(

@@ -27,7 +27,7 @@ internal static class ReportEndpoints
             .RequireScope(Scopes.PermitsAdmin)
             .WithName("listPermitChecks")
             .WithSummary(
-                "Lists the requests made to the public permit validity check, newest first, with the caller of each."
+                "Lists the public permit validity checks and who requested them, newest first."
             )
             .Produces<LookupPage>();
     }

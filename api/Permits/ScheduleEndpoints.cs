@@ -8,7 +8,7 @@ internal static class ScheduleEndpoints
         app.MapGet("/api/schedules", ListAsync)
             .RequireScope(Scopes.PermitsRead)
             .WithName("listSchedules")
-            .WithSummary("Lists the schedules with their next run time and recent runs.")
+            .WithSummary("Lists the scheduled jobs with their next run time and recent runs.")
             .Produces<IReadOnlyList<ScheduleBody>>();
         app.MapPost("/api/schedules/{name}/run", RunAsync)
             .RequireScope(Scopes.PermitsAdmin)

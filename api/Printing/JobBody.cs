@@ -1,6 +1,7 @@
 namespace Actors.Api.Printing;
 
 /// <summary>A print job on a terminal.</summary>
+/// <param name="Files">The number of files in the job.</param>
 /// <param name="Sheet">The number of the sheet being printed, or null if the terminal has not reported it.</param>
 /// <param name="Reason">Why the job stopped or failed, if the terminal reported a reason.</param>
 /// <param name="IsOpen">Whether the job is unfinished and can be cancelled.</param>

@@ -10,7 +10,9 @@ internal sealed class LegacyErrorShape : IErrorFormat
 
     private const string RussianSourceExtension = "russianSource";
 
-    /// <summary>Sets a text that is translated for the <c>ru</c> field in place of the error's detail.</summary>
+    /// <summary>
+    /// Sets the text to translate for the <c>ru</c> field. By default, the error's detail is translated.
+    /// </summary>
     public static void SetRussianSource(ProblemDetails problem, LocalizableText text) =>
         problem.Extensions[RussianSourceExtension] = new RussianSource(text);
 
@@ -34,8 +36,8 @@ internal sealed class LegacyErrorShape : IErrorFormat
     }
 
     /// <summary>
-    /// Returns the Russian translation of the error's detail, or else of its title, or else of the generic server
-    /// error.
+    /// Returns the error's message in Russian. If the detail has no translation, uses the title. If the title has none
+    /// either, uses the generic server error.
     /// </summary>
     private static string GetRussianMessage(ProblemDetails problem, LocalizableText text)
     {
@@ -44,12 +46,15 @@ internal sealed class LegacyErrorShape : IErrorFormat
         LocalizableText?[] candidates = [(source as RussianSource)?.Text, text, FindTitle(problem)];
         return russian.Translate(Array.Find(candidates, IsTranslated) ?? Problem.Internal.Title);
 
-        // A catalog returns the English text if it has no translation.
+        // A text without a translation comes back unchanged, in English.
         bool IsTranslated(LocalizableText? candidate) =>
             candidate is not null && russian.Translate(candidate) != candidate.ToString();
     }
 
-    /// <summary>Returns the title of a print problem or a shared problem, or null for any other problem.</summary>
+    /// <summary>
+    /// Returns the translatable title for the error's code, or null if the code is neither a printing error nor a
+    /// general API error.
+    /// </summary>
     private static LocalizableText? FindTitle(ProblemDetails problem)
     {
         if (!problem.Extensions.TryGetValue("code", out var value) || value is not string code)
@@ -57,7 +62,8 @@ internal sealed class LegacyErrorShape : IErrorFormat
             return null;
         }
 
-        // FromStatus returns one problem per status, so the others that share a status are listed separately.
+        // FromStatus returns only one problem per HTTP status. Invalid and MissingScope share their status with other
+        // problems, so list them explicitly.
         Problem[] shared =
         [
             Problem.FromStatus(problem.Status ?? StatusCodes.Status500InternalServerError),
@@ -67,6 +73,8 @@ internal sealed class LegacyErrorShape : IErrorFormat
         return (PrintProblems.Find(code) ?? Array.Find(shared, candidate => candidate.Code == code))?.Title;
     }
 
-    /// <summary>Wraps a text, because <see cref="ProblemWriter"/> would turn a bare one into English.</summary>
+    /// <summary>
+    /// Hides a text from <see cref="ProblemWriter"/>, which would otherwise convert it to an English string.
+    /// </summary>
     private sealed record RussianSource(LocalizableText Text);
 }

@@ -217,7 +217,7 @@ internal static class PrintProblems
             : Translatable("Only {allowed} files allowed, but {type} was recieved", allowed, type);
         var details = UnsupportedType.ToDetails(detail);
 
-        // The legacy API's Russian message does not name the received type, so it is not a translation of the detail.
+        // In the legacy API, the Russian message differs from the English one: it omits the received content type.
         LegacyErrorShape.SetRussianSource(details, Translatable("Unsupported file type. Allowed: {allowed}", allowed));
         return Results.Problem(details);
     }

@@ -77,6 +77,7 @@ internal sealed partial class PrintService
             cancellationToken
         );
 
+    /// <summary>Sets a member's individual monthly sheet limit.</summary>
     public Task SetMemberLimitAsync(Caller caller, long id, MemberLimit body, CancellationToken cancellationToken) =>
         WithMemberAsync(
             caller,

@@ -19,8 +19,8 @@ internal sealed partial class PrintService(
     public static readonly TimeSpan RetryTimeout = TimeSpan.FromSeconds(10);
 
     /// <summary>
-    /// Queues the files with these PINs as one job at a terminal, and reserves their sheets in the owners' quotas. A
-    /// rejected job reserves nothing.
+    /// Queues the files with these PINs as one job at a terminal. If the job is accepted, its sheets are reserved in
+    /// the quotas of the files' owners.
     /// </summary>
     /// <param name="token">The scanned QR token without its prefix, or null for a PIN typed at the terminal.</param>
     /// <param name="surname">The surname that each file's owner must have, or null if the PINs are sufficient.</param>

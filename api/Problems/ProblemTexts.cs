@@ -3,8 +3,8 @@ using Microsoft.AspNetCore.Mvc;
 namespace Actors.Api.Problems;
 
 /// <summary>
-/// The untranslated texts of an error response. <see cref="ProblemDetails"/> holds only strings, so they travel to
-/// <see cref="ProblemWriter"/> as an extension member, which it removes.
+/// The title and detail of an error response, before translation. <see cref="ProblemDetails"/> holds only strings, so
+/// they are attached to it as an extension member. <see cref="ProblemWriter"/> removes and translates them.
 /// </summary>
 internal sealed record ProblemTexts(LocalizableText Title, LocalizableText? Detail)
 {

@@ -43,7 +43,8 @@ internal sealed class ProblemWriter(
             return;
         }
 
-        // Programs rarely state a language, and have always received their errors in English.
+        // Default to English rather than Public:Language. API clients rarely request a language, and existing ones
+        // expect English errors.
         Translate(problem, texts, http.FindRequestedLanguage(area: null) ?? Language.English);
         http.Response.Headers.Append(HeaderNames.Vary, RequestLanguage.VaryHeaders);
         await http.Response.WriteAsJsonAsync(
@@ -144,7 +145,7 @@ internal sealed class ProblemWriter(
         }
     }
 
-    /// <summary>Adds the trace id, and the headers that tell the client how to continue.</summary>
+    /// <summary>Adds the trace id, and the Connection or Retry-After header if the status code needs one.</summary>
     private static void AddDiagnostics(HttpContext http, ProblemDetails problem)
     {
         var status = problem.Status;

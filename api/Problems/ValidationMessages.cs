@@ -3,14 +3,16 @@ using System.Text.RegularExpressions;
 namespace Actors.Api.Problems;
 
 /// <summary>
-/// Makes the messages of data annotations translatable. ASP.NET Core's validation reports only finished English
-/// strings, so this class recognizes each message by its template.
+/// Makes the messages of data annotations translatable. ASP.NET Core's validation returns only formatted English
+/// strings. This class matches each string against known templates to recover the template and its values.
 /// </summary>
 internal static partial class ValidationMessages
 {
     private const int MaxValues = 3;
 
-    /// <summary>A message can quote the request, so its length is limited to bound the cost of matching.</summary>
+    /// <summary>
+    /// Longer messages are not translated. A message can quote user input, and matching a huge one would be slow.
+    /// </summary>
     private const int MaxMessageLength = 1000;
 
     /// <summary>The templates of all validation messages that contain a value, such as the field's name.</summary>
@@ -104,7 +106,7 @@ internal static partial class ValidationMessages
             }
         }
 
-        // A message without values is its own key in the catalogs.
+        // No template matches, so assume that the message has no placeholders. It is then translated as a whole.
         return Translatable(message);
     }
 

@@ -4,8 +4,8 @@ namespace Actors.Api.Pushes;
 internal interface IPushWriter
 {
     /// <summary>
-    /// The message that tells a page to reload its data because it has missed updates. Null if every message contains
-    /// the full state, so that missing one does no harm.
+    /// The message that tells a page to reload its data because it has missed updates. Null if that is never needed,
+    /// because every update contains the full state.
     /// </summary>
     SerializedHubMessage? ReloadMessage { get; }
 

@@ -14,8 +14,8 @@ internal sealed partial class PushGroups(IGrainFactory grains, SubscriptionRenew
     private readonly ConcurrentDictionary<string, PushGroup> _byConnection = new(StringComparer.Ordinal);
 
     /// <summary>
-    /// Subscribes a page's hub connection to a grain, which immediately pushes its current state. The
-    /// <paramref name="writer"/> is used only if this is the first page in this process to subscribe to the grain.
+    /// Subscribes a page's hub connection to a grain, which immediately pushes its current state. If another page in
+    /// this process already watches the grain, <paramref name="writer"/> is not used to serialize pushes.
     /// </summary>
     public async Task SubscribeAsync(HubConnectionContext page, IWatchedGrain grain, IPushWriter writer)
     {

@@ -6,8 +6,8 @@ internal sealed class AdminOptions : ISettings
     private const int MinTokenLength = 16;
 
     /// <summary>
-    /// How many distinct differences between neighbouring characters <see cref="Token"/> must have to count as random.
-    /// For example, "abcd" has only one (+1), and "abab" has two (+1 and -1).
+    /// The threshold of a simple randomness check for <see cref="Token"/>. The check subtracts each character from the
+    /// next, and counts the distinct results. For example, "abcd" has only one (+1), and "abab" has two (+1 and -1).
     /// </summary>
     /// <remarks>About one in 400 truly random tokens of 16 hexadecimal digits also fails this check.</remarks>
     private const int MinDistinctDifferences = 9;

@@ -102,8 +102,8 @@ internal sealed class WebhookService(
                     throw new ProblemException(await IsNameTakenAsync(hook, cancellationToken) ? s_exists : s_tooMany);
                 }
 
-                // Start the webhook's grain without waiting. If this call fails, the silos start it within seconds
-                // anyway.
+                // Start the webhook's grain without waiting. If this call fails, WebhookActivator starts the grain
+                // within seconds.
                 grains.GetWebhookGrain(hook.Id).WakeAsync().Ignore();
                 return new WebhookSecret(hook.Id, hook.Secret);
             },

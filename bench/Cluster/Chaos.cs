@@ -78,8 +78,8 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
     public List<string> Timeline { get; } = [];
 
     /// <summary>
-    /// For each kind of fault, one entry per injection: the longest time that a scanning client waited for a response,
-    /// and the longest time that a page waited for a push.
+    /// The interruptions that each kind of fault caused, with one entry per injection. <c>Client</c> is the longest
+    /// wait for the response to a scan. <c>Page</c> is the longest wait for a live update on a reader page.
     /// </summary>
     public SortedDictionary<string, List<(TimeSpan Client, TimeSpan Page)>> Waits { get; } =
         new(StringComparer.Ordinal);

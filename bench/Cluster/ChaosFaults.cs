@@ -3,7 +3,7 @@ namespace Actors.Bench.Cluster;
 /// <summary>A fault that can be injected into the cluster.</summary>
 /// <param name="Name">The label in the report.</param>
 /// <param name="Target">
-/// The affected process and, if the fault is timed, its duration. This text is for the timeline.
+/// Text for the timeline that names the affected process and, for a temporary fault, its duration.
 /// </param>
 /// <param name="RunAsync">Injects the fault and then repairs it.</param>
 internal sealed record ChaosFault(string Name, string Target, Func<Task> RunAsync);

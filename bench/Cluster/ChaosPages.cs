@@ -17,13 +17,13 @@ internal sealed class ChaosPages : IAsyncDisposable
     private ChaosPages(TestCampaign venue, IReadOnlyList<ApiProcess> apis) =>
         _running = Task.WhenAll(venue.Readers.Select((reader, i) => Task.Run(() => ListenAsync(apis, reader, i))));
 
-    /// <summary>Tracks how long each page goes without receiving a push.</summary>
+    /// <summary>Tracks how long each page goes without receiving a live update.</summary>
     public GapTracker Gaps { get; } = new();
 
     /// <summary>Opens one page per reader, distributed round-robin over the API processes.</summary>
     public static ChaosPages Open(TestCampaign venue, IReadOnlyList<ApiProcess> apis) => new(venue, apis);
 
-    /// <summary>Waits until every page has received a new push.</summary>
+    /// <summary>Waits until every page has received a new live update.</summary>
     public async Task WaitForPushesAsync()
     {
         var now = TimeProvider.System.GetUtcNow();

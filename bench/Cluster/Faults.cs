@@ -93,7 +93,7 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
     }
 
     /// <summary>
-    /// Freezes a silo until the others evict it. When it resumes, it must exit so that its supervisor restarts it.
+    /// Freezes a silo until the others declare it dead, then resumes it. The silo must then exit and be restarted.
     /// </summary>
     private async Task FreezeSiloAsync()
     {
@@ -104,7 +104,7 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
     }
 
     /// <summary>
-    /// Cuts a silo off from the other two, but not from the database. The other two must vote it out of the cluster.
+    /// Cuts a silo off from the other two, but not from the database. The other two must declare it dead.
     /// </summary>
     private async Task PartitionSiloAsync(bool fromApisToo)
     {
@@ -158,7 +158,7 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
 
     /// <summary>
     /// Cuts one API process off from all silos, but not from the database. That process must return 503, and must not
-    /// evict any silo from the membership table.
+    /// declare any silo dead.
     /// </summary>
     private async Task CutApiFromSilosAsync(Action<TcpRelay, int> cut)
     {

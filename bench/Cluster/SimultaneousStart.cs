@@ -3,8 +3,8 @@ using System.Net;
 namespace Actors.Bench.Cluster;
 
 /// <summary>
-/// Checks that ten processes starting concurrently on an empty database create one schema, one certificate and one
-/// admin token.
+/// Starts ten processes concurrently on an empty database. Checks that they create only one schema, one cluster TLS
+/// certificate and one admin token.
 /// </summary>
 internal static class SimultaneousStart
 {
@@ -27,7 +27,8 @@ internal static class SimultaneousStart
             .ToList();
         try
         {
-            // With ten processes on few cores, a starting silo can be declared dead. It is then restarted.
+            // Start the silos with retries. Ten processes compete for few cores, so a slow silo can be declared dead
+            // while it starts.
             await Task.WhenAll(silos.Select(silo => silo.StartWithRetriesAsync(deadline.Token)).Concat(apis));
             await CheckAdminTokenAsync(await Task.WhenAll(apis), deadline.Token);
             await CheckDatabaseAsync(database, deadline.Token);

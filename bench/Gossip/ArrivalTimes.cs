@@ -10,7 +10,9 @@ internal sealed class ArrivalTimes(int scans, int pages)
     private readonly long _started = Stopwatch.GetTimestamp();
     private int _arrivals;
 
-    /// <summary>The number of deliveries still expected. Every scan must arrive on every page.</summary>
+    /// <summary>
+    /// The number of arrivals that are still missing. One arrival is expected for each scan on each page.
+    /// </summary>
     public int MissingArrivals => scans * pages - _arrivals;
 
     /// <summary>Scans acknowledged per second.</summary>

@@ -3,8 +3,8 @@ using System.Net;
 namespace Actors.Bench.Gossip;
 
 /// <summary>
-/// Measures how quickly a double entry is detected. Two offline reader pages in Chromium admit the same person, then
-/// reconnect one after the other. The time runs from the second reconnection until each page shows the conflict.
+/// Measures how quickly a conflict (the same ticket admitted twice) is shown. Two offline reader pages in Chromium
+/// admit the same person, then reconnect one after the other. The time is measured from the second reconnection.
 /// </summary>
 internal static class DoubleEntry
 {
@@ -103,7 +103,7 @@ internal static class DoubleEntry
             return await phone.Page.EvaluateAsync<double>("() => window.backAt");
         }
 
-        /// <summary>Types a code as a handheld barcode scanner would, and dismisses the result.</summary>
+        /// <summary>Types a QR code's text as a handheld barcode scanner would, and dismisses the result.</summary>
         public async Task ScanAsync(string code)
         {
             await phone.Page.EvaluateAsync(
@@ -124,8 +124,8 @@ internal static class DoubleEntry
             phone.Page.Locator("#pending", new() { HasText = "Tout est envoyé" }).WaitForAsync();
 
         /// <summary>
-        /// Waits until the page shows at least <paramref name="count"/> double entries. Returns the time at which it
-        /// did, in Unix milliseconds.
+        /// Waits until the page shows at least <paramref name="count"/> conflicts. Returns the time at which it did, in
+        /// Unix milliseconds.
         /// </summary>
         public Task<double> WaitForDoubleEntriesAsync(int count) =>
             phone.Page.EvaluateAsync<double>(

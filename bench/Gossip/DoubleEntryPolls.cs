@@ -3,7 +3,7 @@ using Actors.Bench.Tallying;
 namespace Actors.Bench.Gossip;
 
 /// <summary>
-/// Measures how quickly a double entry is detected by polling, as the baseline for <see cref="DoubleEntry"/>. Like the
+/// The baseline for <see cref="DoubleEntry"/>: measures how quickly readers that poll learn of a conflict. Like the
 /// legacy clients, each reader sends its new scans and fetches the other readers' scans every 10 s.
 /// </summary>
 internal static class DoubleEntryPolls

@@ -3,8 +3,8 @@ using Actors.Bench.Tallying;
 namespace Actors.Bench.Gossip;
 
 /// <summary>
-/// Measures the network traffic and idle CPU time of gossip, by which readers share scans in memory. Runs two silos and
-/// an API process, connected through TCP proxies that count bytes.
+/// Measures the network traffic and idle CPU time of gossip, the mechanism by which readers share scans in the silos'
+/// memory. Runs two silos and an API process, connected through TCP proxies that count bytes.
 /// </summary>
 internal static class GossipWire
 {

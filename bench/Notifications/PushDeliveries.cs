@@ -3,11 +3,13 @@ using System.Net;
 namespace Actors.Bench.Notifications;
 
 /// <summary>
-/// Sends a notification to 100,000 users, and measures how long it takes to store it and to deliver every push. Runs
-/// once normally and once after a one-minute outage of the push service. Also measures the latency of one-user
-/// notifications sent during the bulk delivery. With the argument <c>kill</c>, kills the API process during delivery
-/// and counts lost and duplicate pushes.
+/// Sends a notification to 100,000 users, and measures how long it takes to store it and to complete every delivery. It
+/// runs once normally, and once after a one-minute outage of the push service. Meanwhile, it measures the latency of
+/// notifications to a single user.
 /// </summary>
+/// <remarks>
+/// With the argument <c>kill</c>, it instead kills the API process midway and counts lost and duplicate deliveries.
+/// </remarks>
 internal static class PushDeliveries
 {
     private const int Users = 100_000;

@@ -8,7 +8,8 @@ using Microsoft.AspNetCore.Server.Kestrel.Core;
 namespace Actors.Bench.Notifications;
 
 /// <summary>
-/// A push service over cleartext HTTP/2 that accepts and discards every message, so that only the sender is measured.
+/// A fake push service that accepts and discards every message. It does almost no work and uses HTTP/2 without TLS, so
+/// that the benchmark measures only the API.
 /// </summary>
 internal sealed class PushSink : IAsyncDisposable
 {

@@ -4,7 +4,8 @@ using System.Text.Json.Nodes;
 namespace Actors.Bench.Permits;
 
 /// <summary>
-/// Measures back-office operations on many dossiers over HTTP, against a single process with the embedded database.
+/// Measures dossier import, alert evaluation, monthly reports and permit checks over HTTP. The API runs as a single
+/// process on SQLite.
 /// </summary>
 internal static class PermitOffice
 {

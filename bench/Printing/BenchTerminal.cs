@@ -34,8 +34,8 @@ internal sealed class BenchTerminal(Uri server, string token) : IAsyncDisposable
     }
 
     /// <summary>
-    /// Reconnects after a lost connection, retrying until it succeeds. The benchmarks pass a shorter <paramref
-    /// name="retryDelay"/> than the five seconds of a real legacy terminal.
+    /// Reconnects after a lost connection, retrying until it succeeds. A real legacy terminal waits five seconds
+    /// between attempts. The benchmarks pass a shorter <paramref name="retryDelay"/>.
     /// </summary>
     public async Task ReconnectAsync(TimeSpan retryDelay)
     {

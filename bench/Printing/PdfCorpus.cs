@@ -50,8 +50,8 @@ internal sealed class PdfCorpus : IDisposable
             Console.WriteLine($"{outcome}: {count} of {files.Count}");
         }
 
-        // Make truncated copies of the files that pdfinfo accepts. The selection does not depend on the API's
-        // validation, so runs stay comparable when that validation changes.
+        // Test truncated copies of the files that pdfinfo accepts. Selecting by pdfinfo's result gives the same files
+        // in every run, even after the API's validation has changed.
         var good = files
             .Where(file => file.Outcome is not ("rejected by both" or "accepted here only"))
             .Select(file => file.Path);

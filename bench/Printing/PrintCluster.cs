@@ -66,8 +66,7 @@ internal static class PrintCluster
                 async (terminal, _) => await terminal.ConnectAsync()
             );
             terminals.AddRange(added);
-            // Warm up before measuring. The first round needs more warm-up jobs, because the code is not JIT-compiled
-            // yet.
+            // Warm up before measuring. The first round needs more warm-up jobs, because JIT compilation happens then.
             await PrintJobs.RunAsync(
                 shop,
                 terminals,

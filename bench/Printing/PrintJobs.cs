@@ -12,7 +12,8 @@ internal static class PrintJobs
     public const int MeasuredJobs = 1_000;
 
     /// <summary>
-    /// Runs the jobs and returns their latencies. Except in a warm-up, also prints GET /healthz latency as a baseline.
+    /// Runs the jobs and returns their latencies. A run of at least <see cref="MeasuredJobs"/> jobs also prints the
+    /// latency of GET /healthz as a baseline.
     /// </summary>
     /// <param name="shop">Uploads the file to print.</param>
     /// <param name="terminals">The terminals, which are used in turn.</param>

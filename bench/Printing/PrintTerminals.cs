@@ -41,8 +41,8 @@ internal static class PrintTerminals
     }
 
     /// <summary>
-    /// Measures the memory per idle terminal by connecting more terminals. The first thousand are not measured, because
-    /// they also fill shared pools and caches.
+    /// Connects more terminals and measures how much memory each one adds. The thousand terminals that are already
+    /// connected are not counted, because their memory includes the initial growth of shared pools and caches.
     /// </summary>
     private static async Task MeasureIdleMemoryAsync(ApiProcess server, PrintShop shop, List<BenchTerminal> terminals)
     {

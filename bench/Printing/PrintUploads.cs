@@ -10,7 +10,8 @@ internal static class PrintUploads
     private static readonly TimeSpan s_roundDuration = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// The Authorization header with the admin token. Uploads by a member would exceed the member's quota.
+    /// The Authorization header with the admin token. The benchmark uploads as an administrator to avoid the member
+    /// quota.
     /// </summary>
     private static readonly string s_authorizationHeader = $"Authorization: Bearer {ApiProcess.AdminToken}\r\n";
 

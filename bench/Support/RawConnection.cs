@@ -4,8 +4,8 @@ using System.Net.Sockets;
 namespace Actors.Bench.Support;
 
 /// <summary>
-/// A keep-alive HTTP/1.1 connection that sends prebuilt requests with blocking calls. It uses a tenth of the CPU of
-/// HttpClient, so the client does not distort the measurement.
+/// A keep-alive HTTP/1.1 connection that sends prebuilt requests with blocking calls. It uses a tenth of HttpClient's
+/// CPU time, which leaves more for the API process under test.
 /// </summary>
 internal sealed class RawConnection : IDisposable
 {
@@ -68,7 +68,7 @@ internal sealed class RawConnection : IDisposable
         return count > 0 ? count : throw new IOException("The server closed the connection.");
     }
 
-    /// <summary>Returns the content length, or null for a chunked response, whose body is not decoded.</summary>
+    /// <summary>Returns the content length, or null for a chunked response. Throws if the status is not 200.</summary>
     private static int? ParseContentLength(ReadOnlySpan<byte> headers)
     {
         if (!headers.StartsWith("HTTP/1.1 200 "u8))

@@ -1,8 +1,8 @@
 namespace Actors.Bench.Tallying;
 
 /// <summary>
-/// Measures how long a reader takes to download the scan log as the log grows: both the last 10,000 events and the
-/// whole log. The baseline is a stub server that returns the same amount of data in the same number of responses.
+/// Measures how long a reader takes to download the last 10,000 events and the whole scan log, at several log sizes.
+/// The baseline is a stub server that returns the same amount of data in the same number of responses.
 /// </summary>
 internal static class CatchUp
 {

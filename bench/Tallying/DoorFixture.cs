@@ -32,7 +32,7 @@ internal sealed class DoorFixture(
             await api.RestartAsync(CancellationToken.None);
         };
 
-    /// <summary>Starts a single process with the embedded database.</summary>
+    /// <summary>Starts a single API process on SQLite.</summary>
     public static async Task<DoorFixture> StartAsync(int readerCount)
     {
         var api = await ApiProcess.StartAsync(CancellationToken.None);

@@ -31,8 +31,8 @@ internal static class LinkedPhones
         Console.WriteLine($"  baseline, through the API:  {await MeasureScansAsync(a, b, guests)}");
 
         await api.KillAsync();
-        // Restart the phones. Otherwise connection attempts that began earlier could link them before this benchmark
-        // does.
+        // Restart the phones to discard their earlier connection attempts. Those attempts could link the phones too
+        // early and spoil the measurement without a link.
         await Task.WhenAll(a.RestartAsync(), b.RestartAsync(), c.RestartAsync());
         var alone = await MeasureIdleAsync(a);
         await b.Host.IsolateAsync(isIsolated: false);
@@ -177,8 +177,8 @@ internal static class LinkedPhones
     }
 
     /// <summary>
-    /// Counts the scans that the phone has received only from other phones, and waits until that count meets <paramref
-    /// name="condition"/>, such as <c>&gt;= 10</c>. Returns the seconds waited.
+    /// Polls the number of scans that the phone has received from peers but not yet from the API. Returns the seconds
+    /// until that number meets the condition, such as <c>&gt;= 10</c>.
     /// </summary>
     private static async Task<double> TimeUntilPeerScanCountAsync(DoorPhone phone, string condition)
     {

@@ -4,9 +4,12 @@ namespace Actors.Bench.Tallying;
 
 /// <summary>
 /// Measures whether open staff consoles slow down scans. Scans run at a steady rate in three phases: without consoles,
-/// with consoles open in Chromium, and after closing them. Four in five consoles show the campaign's live page, and the
-/// others show its attendee list. The pages are hidden, so that the browser competes less with the API for CPU time.
+/// with consoles open in Chromium, and after closing them.
 /// </summary>
+/// <remarks>
+/// Four in five consoles show the campaign's live page, and the others show its attendee list. The pages are hidden to
+/// reduce the CPU time that Chromium takes from the API.
+/// </remarks>
 internal static class OpenConsoles
 {
     private const int ConsoleCount = 50;

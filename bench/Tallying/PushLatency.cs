@@ -20,7 +20,7 @@ internal static class PushLatency
     ];
 
     /// <summary>
-    /// The load level for the warm-up, which absorbs JIT compilation. Its results are reported separately.
+    /// The load during the warm-up, in which JIT compilation takes place. Its results are reported separately.
     /// </summary>
     private static readonly (int PerSecond, int Scanning, int Seconds) s_warmUp = (1_000, 50, 6);
 

@@ -5,8 +5,8 @@ using System.Net.WebSockets;
 namespace Actors.Bench.Tallying;
 
 /// <summary>
-/// A lightweight simulation of a reader page. It sends scans as raw bytes and parses only the scan numbers in the
-/// messages it receives, so that a hundred pages take little CPU time from the API process.
+/// A lightweight simulation of a reader page. It sends scans as raw bytes, and parses only the scan numbers from the
+/// messages that it receives. This keeps a hundred pages from taking much CPU time away from the API process.
 /// </summary>
 internal sealed class ScanPage(
     ClientWebSocket socket,

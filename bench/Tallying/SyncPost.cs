@@ -9,8 +9,8 @@ internal sealed class SyncPost
     private const string TimePlaceholder = "0000000000.000000";
 
     /// <summary>
-    /// The time of the most recent scan, in Unix seconds. Requests without scans use it to compute their first
-    /// <c>since</c> cursor.
+    /// The time of the most recent scan, in Unix seconds. A reader that only polls starts its <c>since</c> cursor just
+    /// before this time.
     /// </summary>
     private static double s_lastScan;
 
@@ -38,7 +38,8 @@ internal sealed class SyncPost
                 batch
             )
         );
-        // A request with scans asks for only one event in return, because a real page gets events through SignalR.
+        // When sending scans, request at most one event in the response. A real page receives the other events through
+        // SignalR.
         var body = $$"""{"limit":{{(batch == 0 ? 1_000 : 1)}},"since":{{TimePlaceholder}},"events":[{{rows}}]}""";
         var text =
             $"POST /pointage/?uuid={reader} HTTP/1.1\r\nHost: {server.Authority}\r\nContent-Type: "

@@ -46,7 +46,7 @@ internal sealed class TallyLoad : IDisposable
     }
 
     /// <summary>
-    /// Measures the throughput of duplicate requests, in which each reader keeps resending the same scan.
+    /// Measures the throughput of retries, by having each reader keep resending one scan with the same event ID.
     /// </summary>
     public string MeasureResends(string label, TimeSpan window, Guid certificate)
     {

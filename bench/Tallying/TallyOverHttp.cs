@@ -1,10 +1,12 @@
 namespace Actors.Bench.Tallying;
 
 /// <summary>
-/// Measures scan throughput over HTTP with 50 readers, each sending its next request as soon as it gets a response. The
-/// API acknowledges a scan only after storing it durably. The load generator shares the machine with the API process,
-/// so the CPU time of both is printed.
+/// Measures scan throughput over HTTP with 50 readers. Each reader sends its next request as soon as it gets a
+/// response. The API acknowledges a scan only after storing it durably.
 /// </summary>
+/// <remarks>
+/// The load generator and the API process compete for the same cores, so the CPU time of both is printed.
+/// </remarks>
 internal static class TallyOverHttp
 {
     private const int ReaderCount = 50;

@@ -34,7 +34,7 @@ public interface IBbbServerGrain : IGrainWithStringKey
     /// Records that a conference was just created on this server. The conference then counts towards the server's load,
     /// even before anyone has joined it.
     /// </summary>
-    /// <remarks>A duplicate call is harmless: the load is merely overestimated for 15 minutes.</remarks>
+    /// <remarks>A duplicate call is harmless. It only makes the server look busier for 15 minutes.</remarks>
     [Alias("placed"), Idempotent, AlwaysInterleave]
     Task RecordNewConferenceAsync();
 

@@ -1,8 +1,8 @@
 namespace Actors.Meetings;
 
 /// <summary>
-/// A meeting, keyed by its GUID. Its join links never change. When a participant joins, the grain makes sure that the
-/// meeting's BigBlueButton conference exists, and creates a new one if it has ended or its server has failed.
+/// A meeting, keyed by its GUID. Its join links never change. When a participant joins, the grain creates a new
+/// BigBlueButton conference if the previous one has ended or its server has failed.
 /// </summary>
 [Alias("actors.meetings.meeting")]
 public interface IMeetingGrain : IWatchedGrain
@@ -21,8 +21,8 @@ public interface IMeetingGrain : IWatchedGrain
     Task<MeetingPresence?> GetPresenceAsync();
 
     /// <summary>
-    /// Joins through one of the meeting's two shared links (one for users, one for agents). Validates the link's key,
-    /// creates the conference if necessary and returns the BigBlueButton join URL.
+    /// Validates the key of a shared join link, creates the conference if necessary and returns the BigBlueButton join
+    /// URL. A meeting has two shared links: one for users and one for agents.
     /// </summary>
     [Alias("join"), Idempotent]
     Task<JoinOutcome> JoinAsync(JoinMeeting command);
@@ -67,8 +67,8 @@ public interface IMeetingGrain : IWatchedGrain
     Task<MeetingStatus> EndAsync(bool close);
 
     /// <summary>
-    /// Receives the participant counts that a BigBlueButton server reported for this meeting. Ignores them unless that
-    /// server currently hosts the meeting.
+    /// Updates the meeting's participant counts after a poll of a BigBlueButton server. Does nothing if the meeting is
+    /// now on another server.
     /// </summary>
     [Alias("seen"), Idempotent, AlwaysInterleave]
     Task UpdatePresenceAsync(string server, MeetingPresence presence);

@@ -2,6 +2,7 @@ namespace Actors.Meetings;
 
 /// <summary>A snapshot of a personal link.</summary>
 /// <param name="Key">The secret in the link's URL.</param>
+/// <param name="Revoked">When the link was revoked, or null if it is active.</param>
 /// <param name="Invited">When an invitation was last requested, or null if none was.</param>
 /// <param name="Joined">The number of successful joins through the link.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.link")]

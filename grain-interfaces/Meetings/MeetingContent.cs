@@ -17,7 +17,9 @@ namespace Actors.Meetings;
 /// <param name="AgentFullName">
 /// The display name for anyone who joins through the shared agent link, or null to let each person choose.
 /// </param>
-/// <param name="Metadata">Free-form data from the API client: a JSON object with sorted properties.</param>
+/// <param name="Metadata">
+/// Free-form data from the API client, as the text of a JSON object. Its properties are sorted by name.
+/// </param>
 /// <param name="NotBefore">
 /// When the meeting opens to users, or null for no limit. Users can join earlier if the conference is already running.
 /// </param>

@@ -2,8 +2,8 @@ namespace Actors.Meetings;
 
 /// <summary>A snapshot of a meeting.</summary>
 /// <param name="Updated">
-/// When the meeting was created or last joined, accurate to one day. It is also updated when the meeting moves to
-/// another BigBlueButton server.
+/// When the meeting was created, last joined or last moved to another BigBlueButton server. Joins update it at most
+/// once a day.
 /// </param>
 /// <param name="LastTimeRunning">When the conference was last seen running, or null if it never was.</param>
 /// <param name="UserKey">The secret in the shared join link for users.</param>

@@ -16,7 +16,7 @@ public enum DeliveryState
     /// <summary>The delivery failed permanently and is not retried.</summary>
     Failed = 3,
 
-    /// <summary>The push was never sent, because it expired or the user read the notification first.</summary>
+    /// <summary>The delivery was abandoned, because it expired or the user had already read the notification.</summary>
     Expired = 4,
 
     /// <summary>The subscription ended, or the device was removed or switched off.</summary>

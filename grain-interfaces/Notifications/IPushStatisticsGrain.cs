@@ -1,11 +1,11 @@
 namespace Actors.Notifications;
 
-/// <summary>Collects the push service response statistics of all silos, and keeps them for one day.</summary>
+/// <summary>Collects statistics on the responses of push services from all silos, and keeps them for a day.</summary>
 [Alias("actors.notifications.push-statistics")]
 public interface IPushStatisticsGrain : IGrainWithStringKey
 {
     /// <summary>Adds a silo's counts to the totals.</summary>
-    /// <remarks>A retry can count responses twice, which is acceptable for these statistics.</remarks>
+    /// <remarks>A retried call adds the counts twice, which is acceptable for these statistics.</remarks>
     [Alias("add"), Idempotent]
     Task AddAsync(ImmutableArray<PushResponseStats> statistics);
 

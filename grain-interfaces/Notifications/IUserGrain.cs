@@ -30,15 +30,15 @@ public interface IUserGrain : IWatchedGrain
     Task<int> RemoveDevicesAsync(string? device);
 
     /// <summary>
-    /// Removes a device, but only if it still uses the given push endpoint. Called when that endpoint has expired or
-    /// another user has subscribed with it.
+    /// Removes a device, but only if it still uses the given push endpoint URL. Call it when that URL has expired or
+    /// now belongs to another user.
     /// </summary>
     [Alias("device-gone"), Idempotent]
     Task RemoveStaleDeviceAsync(string device, string endpoint);
 
     /// <summary>
-    /// Removes a device whose subscription the push service has ended, and adds it to the user's list of expired
-    /// devices. A browser that finds itself in that list subscribes again without asking the user.
+    /// Removes a device because its push service has ended the subscription. The device's ID is added to the user's
+    /// list of expired devices. A browser that finds its ID in that list subscribes again without asking the user.
     /// </summary>
     [Alias("device-expired"), Idempotent]
     Task ExpireDeviceAsync(string device, string endpoint);
@@ -49,13 +49,13 @@ public interface IUserGrain : IWatchedGrain
 
     /// <summary>
     /// Returns whether one of the user's devices has this subscription's endpoint but a different <c>auth</c> secret.
-    /// If so, the subscription comes from someone who knows only the endpoint URL, and it must be rejected.
+    /// If so, the subscription must be rejected: it was forged by someone who knows only the endpoint URL.
     /// </summary>
     [Alias("has-other-secret"), Idempotent]
     Task<bool> HasEndpointWithDifferentSecretAsync(PushSubscription subscription);
 
-    /// <summary>Records that a delivery to a device was rejected. The device stays subscribed.</summary>
-    /// <remarks>A retry can count a rejection twice, which is harmless because the count is only displayed.</remarks>
+    /// <summary>Records that the push service rejected a delivery to a device. The device stays subscribed.</summary>
+    /// <remarks>A retried call counts the rejection twice. This is harmless, as the count is only displayed.</remarks>
     [Alias("device-struck"), Idempotent]
     Task RecordRejectionAsync(string device, int status);
 
@@ -76,7 +76,7 @@ public interface IUserGrain : IWatchedGrain
     /// if the user already has a notification with this ID.
     /// </summary>
     /// <returns>
-    /// The keys of the push queue grains that have the new deliveries. The caller must wake these grains.
+    /// The keys of the <see cref="IPushQueueGrain"/> grains that must send the deliveries. The caller must wake them.
     /// </returns>
     [Alias("notify"), Idempotent]
     Task<ImmutableArray<string>> NotifyAsync(NotifyUser command);

@@ -6,8 +6,8 @@ namespace Actors.Notifications;
 /// <param name="Url">The URL that a click opens, or null.</param>
 /// <param name="Ttl">How long a push service may store the message, in seconds (0 to 2,419,200).</param>
 /// <param name="Topic">
-/// An optional key. If this message is still undelivered when a newer one with the same topic is sent, only the newer
-/// one is delivered. At most 32 characters from A-Z, a-z, 0-9, - and _.
+/// An optional key of at most 32 characters from A-Z, a-z, 0-9, - and _. If this message is still undelivered, a newer
+/// message with the same topic replaces it.
 /// </param>
 /// <param name="ValidFrom">When to send the message, or null to send it immediately.</param>
 /// <param name="ValidTo">When the message expires, or null. After that it is neither delivered nor listed.</param>

@@ -1,7 +1,7 @@
 namespace Actors.Notifications;
 
 /// <summary>
-/// The read state of a notification. It never goes back: a read notification cannot become unread. The values are
+/// Whether a notification is unread, read or dismissed. The state only moves forward in that order. The values are
 /// persisted: do not renumber.
 /// </summary>
 [GenerateSerializer, Alias("actors.notifications.mark")]

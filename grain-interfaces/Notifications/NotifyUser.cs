@@ -1,6 +1,6 @@
 namespace Actors.Notifications;
 
-/// <summary>A request to add a notification to a user's list and push it to the user's devices.</summary>
+/// <summary>A request to add a notification to a user's list and deliver it to the user's devices.</summary>
 /// <param name="Id">The notification id.</param>
 /// <param name="Message">The id of the message that the notification belongs to.</param>
 /// <param name="Created">When the message was created or, for a scheduled message, when it became due.</param>

@@ -2,8 +2,8 @@ namespace Actors.Notifications;
 
 /// <summary>A request to send a message to one user, a list of users or a group.</summary>
 /// <param name="Fingerprint">
-/// A hash of the content and recipients. If the message ID already exists, an equal hash means that the request is a
-/// retry, and a different hash means an ID conflict.
+/// A hash of the content and recipients. If a message with the same ID and hash exists, this request is a retry. If the
+/// ID exists with another hash, the request is rejected.
 /// </param>
 /// <param name="User">The id of the single recipient, or null.</param>
 /// <param name="Users">At most 100,000 distinct user ids. Empty if a single user or a group is given.</param>

@@ -1,8 +1,8 @@
 namespace Actors.Permits;
 
 /// <summary>
-/// The reason why a dossier needs attention. The numbers come from the legacy back office and are stored: never
-/// renumber them.
+/// The reason why a dossier needs attention. The numbers come from the legacy back office, the system that Actors
+/// replaces. They are stored: never renumber them.
 /// </summary>
 [GenerateSerializer, Alias("actors.permits.alert-code")]
 public enum AlertCode

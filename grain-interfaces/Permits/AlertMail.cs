@@ -1,6 +1,8 @@
 namespace Actors.Permits;
 
-/// <summary>The status of an alert's email. The numbers are stored: never renumber them.</summary>
+/// <summary>
+/// The status of the email that informs the applicant of an alert. The numbers are stored: never renumber them.
+/// </summary>
 [GenerateSerializer, Alias("actors.permits.alert-mail")]
 public enum AlertMail
 {
@@ -14,8 +16,8 @@ public enum AlertMail
     Sent = 2,
 
     /// <summary>
-    /// <c>blocked</c>: the email will not be sent. This happens if the dossier was decided more than two days ago, if
-    /// the alert was closed first, or if there is no valid recipient.
+    /// <c>blocked</c>: the email will not be sent. Either the dossier was decided more than two days ago, the alert was
+    /// closed before the email was sent, or there is no valid recipient.
     /// </summary>
     Blocked = 3,
 }

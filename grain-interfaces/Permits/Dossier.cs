@@ -1,18 +1,21 @@
 namespace Actors.Permits;
 
 /// <summary>
-/// A work permit application, reduced to the data that alerts, validity checks and reports need. The texts of messages
-/// between the applicant and instructors are not stored.
+/// A work permit application. It holds only the data that alerts, permit validity checks and reports need. For example,
+/// it records when the applicant and instructors wrote to each other, but not what they wrote.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("actors.permits.case-record")]
 public sealed record Dossier
 {
-    /// <summary>The key in the source system, <c>{procedure}-{dossier}</c>, at most 64 characters.</summary>
+    /// <summary>
+    /// The key in the source system, such as <c>123-456789</c>: the number of the application form (procedure), then
+    /// the dossier number. At most 64 characters.
+    /// </summary>
     [Id(0)]
     public required string Key { get; init; }
 
     /// <summary>
-    /// The ID of the Kinto record, or null if the record had none. Kinto reports a deletion by this ID only.
+    /// The ID of the Kinto record, or null if it had none. It is needed because Kinto reports deletions by this ID.
     /// </summary>
     [Id(1)]
     public string? SourceId { get; init; }
@@ -53,8 +56,8 @@ public sealed record Dossier
     public DateTimeOffset? ProcessedAt { get; init; }
 
     /// <summary>
-    /// When the dossier was last modified in the source system. An incoming version with an earlier time than the
-    /// stored one is ignored.
+    /// When the dossier was last modified in the source system. An update is ignored if this time is earlier than that
+    /// of the stored dossier.
     /// </summary>
     [Id(10)]
     public DateTimeOffset? UpdatedAt { get; init; }
@@ -83,7 +86,7 @@ public sealed record Dossier
     [Id(17)]
     public DateOnly? Ends { get; init; }
 
-    /// <summary>Additional form fields that a validity check returns.</summary>
+    /// <summary>The other form fields that the public validity check shows, such as the type of contract.</summary>
     [Id(18)]
     public ImmutableArray<DossierField> Fields { get; init; } = [];
 
@@ -107,8 +110,8 @@ public sealed record Dossier
     public ImmutableArray<string> InstructorsHistory { get; init; } = [];
 
     /// <summary>
-    /// The missing or invalid data in the source record, at most 20 entries. They are stored as codes with values. In
-    /// API responses, they are descriptions in the language of the request.
+    /// The problems (missing or invalid data) found in the source record, at most 20. API responses describe them in
+    /// the language of the request. In storage, each is an error code with its arguments.
     /// </summary>
     [Id(23)]
     public ImmutableArray<string> Faults { get; init; } = [];

@@ -1,6 +1,6 @@
 namespace Actors.Permits;
 
-/// <summary>A stored dossier with its alerts and its certificate.</summary>
+/// <summary>A stored dossier with its alerts and the certificate (signed QR code) of its permit.</summary>
 /// <param name="SavedAt">When the dossier's data last changed.</param>
 /// <param name="NextLook">
 /// When the dossier's alerts must next be re-evaluated, or null if no evaluation is scheduled.

@@ -24,8 +24,8 @@ public interface IDossierGrain : IGrainWithStringKey
     Task<DossierInfo?> GetAsync();
 
     /// <summary>
-    /// Opens and closes the dossier's alerts according to the rules and the current time. Also updates the permit's
-    /// certificate if it is out of date.
+    /// Opens and closes the dossier's alerts according to the alert rules and the current time. Also updates the
+    /// permit's certificate (signed QR code) if it is out of date.
     /// </summary>
     /// <returns>True if the evaluation changed the stored dossier.</returns>
     [Alias("wake"), Idempotent]
@@ -51,8 +51,8 @@ public interface IDossierGrain : IGrainWithStringKey
 
     /// <summary>
     /// Issues the permit as a certificate (signed QR code) that the campaign's readers can verify offline. A dossier
-    /// has at most one certificate. Repeating the call returns the same one, and calling it with another campaign
-    /// replaces it.
+    /// has at most one certificate. Repeating the call returns the same certificate. A call with another campaign
+    /// revokes it and issues a new one.
     /// </summary>
     /// <param name="campaign">The slug of the campaign.</param>
     [Alias("issue"), Idempotent]

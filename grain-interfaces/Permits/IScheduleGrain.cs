@@ -16,7 +16,7 @@ public interface IScheduleGrain : IGrainWithStringKey
     [Alias("run"), AtMostOnce]
     Task<Guid> RunAsync();
 
-    /// <summary>Returns the status of the schedule.</summary>
+    /// <summary>Returns whether the job is running, when it is next due and when it last succeeded.</summary>
     [Alias("get"), Idempotent]
     Task<ScheduleInfo> GetAsync();
 }

@@ -1,6 +1,6 @@
 namespace Actors.Permits;
 
-/// <summary>Whether a certificate was issued and, if not, why.</summary>
+/// <summary>Whether a certificate (signed QR code) was issued for a permit and, if not, why.</summary>
 [GenerateSerializer, Alias("actors.permits.issue-status")]
 public enum IssueStatus
 {

@@ -1,8 +1,8 @@
 namespace Actors.Permits;
 
 /// <summary>
-/// An alert on a dossier. A dossier has at most one alert per code. If the cause returns after the alert was closed,
-/// the same alert is reopened.
+/// An alert that a dossier needs attention, for example because it is overdue. A dossier has at most one alert per
+/// <see cref="AlertCode"/>. If the cause of a closed alert occurs again, that alert is reopened.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("actors.permits.alert")]
 public sealed record PermitAlert
@@ -25,7 +25,8 @@ public sealed record PermitAlert
     public DateTimeOffset? ClosedAt { get; init; }
 
     /// <summary>
-    /// The French sentence that version 0.1.0 stored instead of <see cref="CloseReason"/>. It is no longer written.
+    /// Why the alert was closed, as a French sentence. Only version 0.1.0 wrote it. Later versions write
+    /// <see cref="CloseReason"/>.
     /// </summary>
     [Id(5)]
     public string? ClosedBecause { get; init; }
@@ -49,7 +50,7 @@ public sealed record PermitAlert
     [Id(10)]
     public AlertMail Mail { get; init; }
 
-    /// <summary>When the email was queued or marked as <see cref="AlertMail.Blocked"/>, or null.</summary>
+    /// <summary>When the alert's email was queued or marked as <see cref="AlertMail.Blocked"/>, or null.</summary>
     [Id(11)]
     public DateTimeOffset? MailAt { get; init; }
 

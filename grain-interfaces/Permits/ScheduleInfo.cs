@@ -1,6 +1,6 @@
 namespace Actors.Permits;
 
-/// <summary>The status of a schedule.</summary>
+/// <summary>The status of a scheduled job.</summary>
 /// <param name="Cron">
 /// A six-field cron expression (second, minute, hour, day, month, day of week), or <c>-</c> for never.
 /// </param>

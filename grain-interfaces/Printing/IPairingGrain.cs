@@ -24,8 +24,8 @@ public interface IPairingGrain : IGrainWithStringKey
     Task<bool> ConfirmByAsync(string name, string? confirmedBy, DateTimeOffset? tokenExpiresAt);
 
     /// <summary>
-    /// Returns the pairing's state to the kiosk. If staff have confirmed the pairing, also deletes it, so that the
-    /// confirmation is returned only once.
+    /// Returns the pairing's state to the kiosk that polls for it. A confirmed pairing is returned only once, and is
+    /// then deleted.
     /// </summary>
     /// <param name="kiosk">The hash of the kiosk's secret.</param>
     [Alias("claim"), AtMostOnce]

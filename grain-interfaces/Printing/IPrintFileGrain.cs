@@ -24,7 +24,7 @@ public interface IPrintFileGrain : IGrainWithStringKey
     [Alias("change"), Idempotent]
     Task<PrintFileOutcome> ChangeAsync(PrintOptionsChange change);
 
-    /// <summary>Returns the file to a terminal at which the PIN was entered, and counts it as printed.</summary>
+    /// <summary>Returns the file to a terminal at which the PIN was entered. The file then counts as printed.</summary>
     /// <remarks>Repeated calls from the same terminal within one minute count as one print.</remarks>
     [Alias("take"), Idempotent]
     Task<TakeOutcome> FetchForPrintingAsync(string terminal);
@@ -36,7 +36,10 @@ public interface IPrintFileGrain : IGrainWithStringKey
     [Alias("bind-job"), Idempotent]
     Task<bool> BindJobAsync(Guid file, PrintJobLocation job);
 
-    /// <summary>Adds this file to the help desk's file list, with the progress of its latest print.</summary>
+    /// <summary>
+    /// Adds this file to the searchable list of files that the help desk uses. The entry includes the progress of the
+    /// file's latest print.
+    /// </summary>
     /// <returns>False if the PIN has no uploaded file.</returns>
     [Alias("add-to-list"), Idempotent]
     Task<bool> AddToHelpDeskListAsync();

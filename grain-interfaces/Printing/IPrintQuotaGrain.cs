@@ -9,7 +9,8 @@ namespace Actors.Printing;
 public interface IPrintQuotaGrain : IGrainWithStringKey
 {
     /// <summary>
-    /// Reserves sheets in the quota for each print. If they do not all fit, reserves nothing. Idempotent by print ID.
+    /// Reserves sheets in the quota for each print. If they do not all fit, reserves nothing. A print that already has
+    /// a reservation is skipped.
     /// </summary>
     [Alias("reserve"), Idempotent]
     Task<QuotaOutcome> ReserveAsync(ImmutableArray<SheetReservation> prints);

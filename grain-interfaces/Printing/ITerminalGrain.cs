@@ -1,7 +1,8 @@
 namespace Actors.Printing;
 
 /// <summary>
-/// A print terminal, with at most one active connection, a rotating QR token and a durable queue of jobs and commands.
+/// A print terminal. The grain tracks the terminal's one active connection, rotates the QR token on its screen, and
+/// stores its queue of jobs and commands.
 /// </summary>
 /// <remarks>
 /// A legacy terminal uses the original print-api protocol: it receives jobs and commands without IDs, and sends no
@@ -81,8 +82,8 @@ public interface ITerminalGrain : IGrainWithStringKey
     /// Records that jobs or commands were sent in the legacy format, which the terminal cannot acknowledge.
     /// </summary>
     /// <remarks>
-    /// In the legacy format, a command is complete once it is sent, and a job counts as received when its files are
-    /// downloaded. This holds even if the terminal announces support for acknowledgements after the job was sent.
+    /// A command sent in the legacy format is complete at once. A job counts as received when its files are downloaded.
+    /// This stays true even if the terminal later announces that it supports acknowledgements.
     /// </remarks>
     [Alias("sent"), Idempotent]
     Task MarkSentAsync(Guid connection, ImmutableArray<Guid> items);

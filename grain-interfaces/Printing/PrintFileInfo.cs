@@ -7,6 +7,7 @@ namespace Actors.Printing;
 /// <param name="ExpiresAt">When the file expires and its PIN becomes free.</param>
 /// <param name="Job">The latest job that prints the file, or null.</param>
 /// <param name="TakenBy">The last terminal that fetched the file directly by PIN, without a job, or null.</param>
+/// <param name="TakenAt">When that terminal fetched the file, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.file-info")]
 public sealed record PrintFileInfo(
     Guid Id,

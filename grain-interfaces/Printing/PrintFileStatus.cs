@@ -10,7 +10,7 @@ public enum PrintFileStatus
     /// <summary>The PIN is not in use.</summary>
     Unknown = 1,
 
-    /// <summary>The file already has different content.</summary>
+    /// <summary>The upload was rejected, because other content was already uploaded for this PIN.</summary>
     AlreadyUploaded = 2,
 
     /// <summary>The options select a page beyond the end of the file.</summary>

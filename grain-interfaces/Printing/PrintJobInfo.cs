@@ -1,6 +1,7 @@
 namespace Actors.Printing;
 
 /// <summary>A snapshot of a print job.</summary>
+/// <param name="Files">The number of files in the job.</param>
 /// <param name="FileIds">
 /// The IDs of the job's files. Null for a finished job that was stored by an older version.
 /// </param>

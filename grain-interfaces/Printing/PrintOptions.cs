@@ -13,12 +13,12 @@ public sealed record PrintOptions(string Pages, int Copies, bool TwoSided)
     public static PrintOptions Default { get; } = new("", 1, TwoSided: false);
 
     /// <summary>
-    /// Returns these options with an empty page selection (all pages) replaced by a range, such as <c>1-12</c> for a
-    /// document of 12 pages.
+    /// Returns a copy in which "all pages" (an empty selection) is written as a range. For a document of 12 pages, the
+    /// range is <c>1-12</c>.
     /// </summary>
     /// <remarks>
-    /// A terminal's PDF library can find more pages than the upload check did. The explicit range keeps the terminal
-    /// from printing pages that were not charged.
+    /// The quota is charged for the pages that Actors counted at upload. A terminal's PDF library may find more pages
+    /// in the same file. The explicit range stops the terminal from printing those.
     /// </remarks>
     public PrintOptions WithExplicitPages(int count)
     {
@@ -31,6 +31,9 @@ public sealed record PrintOptions(string Pages, int Copies, bool TwoSided)
         return this with { Pages = count == 1 ? lastPage : $"1-{lastPage}" };
     }
 
+    /// <summary>
+    /// Returns a copy with the changed options. Options that are null in the change keep their values.
+    /// </summary>
     public PrintOptions With(PrintOptionsChange change) =>
         new(change.Pages ?? Pages, change.Copies ?? Copies, change.TwoSided ?? TwoSided);
 }

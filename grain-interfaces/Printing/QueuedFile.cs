@@ -1,9 +1,10 @@
 namespace Actors.Printing;
 
 /// <summary>A file in a print job.</summary>
+/// <param name="File">The file's ID.</param>
 /// <param name="Owner">The owner's member ID, or null.</param>
 /// <param name="Print">
-/// A unique ID for this print of the file. It ensures that the sheets are charged only once.
+/// The ID of this print. Printing the same file again uses a new ID. The sheets are charged once per ID.
 /// </param>
 [GenerateSerializer, Immutable, Alias("actors.printing.queued-file")]
 public sealed record QueuedFile(

@@ -2,7 +2,7 @@ namespace Actors.Tallying;
 
 /// <summary>A campaign's scan statistics.</summary>
 /// <param name="Cursor">The position of the last scan log row that these counts include.</param>
-/// <param name="Seen">The number of entry scans, whatever their outcome.</param>
+/// <param name="Seen">The number of all entry scans, including duplicates and rejected ones.</param>
 /// <param name="Reordered">How many times a late upload changed which scan counts as an attendee's check-in.</param>
 /// <param name="Outcomes">The number of scans per outcome.</param>
 /// <param name="Readers">The counts per reader, for at most 1,000 readers.</param>

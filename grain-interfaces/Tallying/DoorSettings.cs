@@ -1,8 +1,8 @@
 namespace Actors.Tallying;
 
 /// <summary>
-/// The settings that apply to all of a campaign's readers: gate names and permissions. A reader never has more
-/// permissions than are granted here. A property is null if it has never been set.
+/// The settings that all of a campaign's readers share: gate names and permissions. The permissions are the maximum
+/// that any reader can have. A property is null if it has never been set.
 /// </summary>
 /// <param name="Gates">The gate names to suggest when a reader is configured.</param>
 /// <param name="ReadableMetadata">The metadata keys that readers may read.</param>

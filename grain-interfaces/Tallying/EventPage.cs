@@ -2,6 +2,7 @@ namespace Actors.Tallying;
 
 /// <summary>A page of a campaign's scan events, in the order in which they were stored.</summary>
 /// <param name="Cursor">The position of the last event, or the requested cursor if the page is empty.</param>
+/// <param name="More">Whether another page is available.</param>
 /// <param name="HasGap">
 /// Whether events may be missing between the requested cursor and this page. This happens only when the database is
 /// unavailable and the page comes from a silo's cache.

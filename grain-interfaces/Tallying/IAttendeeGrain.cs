@@ -11,8 +11,8 @@ namespace Actors.Tallying;
 public interface IAttendeeGrain : IGrainWithStringKey
 {
     /// <summary>
-    /// Revokes the certificate and creates a replacement with the same content. An attendee who is inside stays checked
-    /// in, now with the replacement.
+    /// Revokes the certificate and creates a replacement with the same content. If the attendee is inside, their
+    /// check-in is moved to the replacement.
     /// </summary>
     /// <returns>
     /// The replacement's UUID, which is the same for every call, or null if the certificate does not exist in this
@@ -21,10 +21,11 @@ public interface IAttendeeGrain : IGrainWithStringKey
     [Alias("replace"), Idempotent]
     Task<Guid?> ReplaceAsync(string campaign);
 
-    /// <summary>
-    /// Undoes a check-in or check-out. If the undo leaves the attendee checked in with a certificate that has been
-    /// replaced, the check-in is moved to their current certificate.
-    /// </summary>
+    /// <summary>Undoes a check-in or check-out.</summary>
+    /// <remarks>
+    /// Undoing a check-out puts the attendee back inside. If the certificate was replaced after that check-out, the
+    /// restored check-in is moved to the replacement.
+    /// </remarks>
     /// <param name="undoId">A random ID for the undo event. It is the idempotency key.</param>
     /// <param name="scan">The stored scan to undo.</param>
     [Alias("undo"), Idempotent]

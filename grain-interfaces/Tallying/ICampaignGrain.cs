@@ -43,8 +43,8 @@ public interface ICampaignGrain : IGrainWithStringKey
     Task<string?> SignAsync(ImmutableArray<byte> payload);
 
     /// <summary>
-    /// Returns the campaign's 32-byte secret, from which short codes and the access keys in QR code URLs are derived.
-    /// The secret never changes and must never be sent to a client.
+    /// Returns the campaign's 32-byte secret, which never changes and must never be sent to a client. Short codes and
+    /// the access keys in QR code URLs are derived from it.
     /// </summary>
     [Alias("secret"), Idempotent, AlwaysInterleave]
     Task<ImmutableArray<byte>?> GetSecretAsync();

@@ -1,8 +1,8 @@
 namespace Actors.Tallying;
 
 /// <summary>
-/// Limits how many different certificates' metadata one reader may read per minute. The limit applies across all API
-/// processes. The count is kept in memory only, so a silo restart resets it.
+/// Limits the number of certificates whose metadata a reader may read per minute, across all API processes. The count
+/// is kept in memory only, so a silo restart resets it.
 /// </summary>
 [Alias("actors.tallying.metadata-quota")]
 public interface IMetadataQuotaGrain : IGrainWithStringKey

@@ -1,9 +1,11 @@
 namespace Actors.Tallying;
 
 /// <summary>
-/// Lets a campaign's phones find each other and set up direct WebRTC connections. The key is the campaign's slug. The
-/// state is kept in memory only, because every phone registers again every 10 seconds.
+/// Lets a campaign's phones find each other and set up direct WebRTC connections. The key is the campaign's slug.
 /// </summary>
+/// <remarks>
+/// Nothing is stored. Every phone registers every 10 seconds, so the list of phones is soon rebuilt after a restart.
+/// </remarks>
 [Alias("actors.tallying.peer-directory")]
 public interface IPeerDirectoryGrain : IGrainWithStringKey
 {

@@ -5,8 +5,8 @@ namespace Actors.Tallying;
 /// </summary>
 /// <remarks>
 /// Commands change individual settings instead of saving the whole reader, so concurrent commands do not overwrite each
-/// other. They are kept out of <see cref="IReaderGrain"/> so that its version stays the same. Otherwise, Orleans would
-/// stop routing scans to older silos during a rolling upgrade.
+/// other. Adding them to <see cref="IReaderGrain"/> would raise that interface's version. Orleans would then stop
+/// routing scans to older silos during a rolling upgrade.
 /// </remarks>
 [Alias("actors.tallying.reader-admin"), Orleans.CodeGeneration.Version(1)]
 public interface IReaderAdminGrain : IGrainWithStringKey
@@ -28,7 +28,7 @@ public interface IReaderAdminGrain : IGrainWithStringKey
     Task<ReaderInfo?> ReopenAsync();
 
     /// <summary>Creates a new reader with the same settings, and then makes this reader expire.</summary>
-    /// <returns>The new reader. Later calls return the same new reader for as long as it has not expired.</returns>
+    /// <returns>The new reader. A repeated call returns the same new reader, unless that one has expired too.</returns>
     [Alias("replace"), Idempotent]
     Task<ReaderInfo?> ReplaceAsync();
 }

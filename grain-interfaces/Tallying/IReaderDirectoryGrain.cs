@@ -2,13 +2,18 @@ namespace Actors.Tallying;
 
 /// <summary>
 /// Tracks which silos host a campaign's readers, so that these silos can forward scan events to each other (gossip).
-/// The key is the campaign's slug. The list is kept in memory only, because every silo registers again every few
-/// seconds.
+/// The key is the campaign's slug.
 /// </summary>
+/// <remarks>
+/// The list of silos is not stored. Every silo registers every few seconds, so the list is soon rebuilt after a
+/// restart.
+/// </remarks>
 [Alias("actors.tallying.reader-directory")]
 public interface IReaderDirectoryGrain : IGrainWithStringKey
 {
-    /// <summary>Registers the calling silo or renews its lease. Returns all silos whose lease is still valid.</summary>
+    /// <summary>
+    /// Registers the calling silo for the next 15 seconds. Returns all silos that are currently registered.
+    /// </summary>
     [Alias("report"), Idempotent, AlwaysInterleave]
     Task<ImmutableArray<ReaderNode>> ReportAsync(ReaderReport report);
 

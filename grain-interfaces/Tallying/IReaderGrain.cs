@@ -24,8 +24,8 @@ public interface IReaderGrain : IWatchedGrain
     Task<SyncOutcome> SyncAsync(SyncScans command);
 
     /// <summary>
-    /// Receives scan events that another silo forwards. This grain accepts them on behalf of its whole silo, which
-    /// pushes them to the campaign's reader pages.
+    /// Receives scan events from another silo. The events are not only for this reader: they are pushed to the pages of
+    /// all the campaign's readers on the receiving silo.
     /// </summary>
     [Alias("hear"), Idempotent, OneWay, AlwaysInterleave]
     Task OnGossipAsync(ImmutableArray<TallyEvent> events);
@@ -37,8 +37,8 @@ public interface IReaderGrain : IWatchedGrain
     Task OnConflictsAsync(ImmutableArray<ScanConflict> conflicts);
 
     /// <summary>
-    /// Tells the campaign's reader pages to reload their configuration. This covers every reader on this grain's silo,
-    /// not only this reader.
+    /// Tells reader pages to reload their configuration. It notifies all of the campaign's readers on the silo that
+    /// hosts this grain, not only this reader.
     /// </summary>
     [Alias("hear-configuration"), Idempotent, OneWay, AlwaysInterleave]
     Task OnConfigurationChangedAsync();

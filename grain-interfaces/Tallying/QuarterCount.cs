@@ -2,7 +2,7 @@ namespace Actors.Tallying;
 
 /// <summary>The scan counts of a 15-minute interval.</summary>
 /// <param name="Start">The start of the interval, in UTC.</param>
-/// <param name="Seen">The number of entry scans, whatever their outcome.</param>
+/// <param name="Seen">The number of all entry scans, including duplicates and rejected ones.</param>
 /// <param name="Entries">
 /// The number of check-ins, minus the number of check-ins that were undone during the interval.
 /// </param>

@@ -3,7 +3,7 @@ namespace Actors.Tallying;
 /// <summary>The report that a silo sends periodically to a campaign's reader directory.</summary>
 /// <param name="Node">A random ID that identifies the silo until it restarts.</param>
 /// <param name="Readers">
-/// The IDs of up to four reader grains on the silo. Other silos forward scan events to it by calling one of these
+/// The IDs of up to four reader grains on the silo. To forward scan events to this silo, other silos call one of these
 /// grains. Empty if the silo hosts none of the campaign's readers.
 /// </param>
 /// <param name="Contacts">When each of the silo's readers was last online.</param>

@@ -7,7 +7,7 @@ namespace Actors.Tallying;
 /// </param>
 /// <param name="RelatedEventId">
 /// For an undo, the ID of the scan to cancel. For a conflict resolution, the ID of the conflicting scan. For a check-in
-/// that is copied from a lost certificate to its replacement, the ID of the original check-in. Otherwise null.
+/// that is moved to a replacement certificate, the ID of the original check-in. Otherwise null.
 /// </param>
 /// <param name="ReaderTime">The time of the scan by the reader's clock.</param>
 /// <param name="Offset">The silo's clock minus the reader's clock, or zero if the reader sent no current time.</param>

@@ -4,8 +4,8 @@ namespace Actors.Tallying;
 /// <param name="Outcome">The outcome, which never changes once it is stored.</param>
 /// <param name="First">The scan that counts as the attendee's check-in, or null if there is none.</param>
 /// <param name="Displaced">
-/// The scan that counted as the check-in until this scan took its place, or null. A scan takes another's place if it
-/// was made earlier but uploaded later.
+/// The previous check-in scan, if the new scan took its place. Otherwise null. This happens when the new scan was made
+/// earlier but uploaded later.
 /// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.scan-decision")]
 public sealed record ScanDecision(ScanOutcome Outcome, FirstScan? First, FirstScan? Displaced);

@@ -1,6 +1,8 @@
 namespace Actors.Tallying;
 
-/// <summary>The outcome that a scan was given on arrival. The values are stored, so do not renumber them.</summary>
+/// <summary>
+/// The outcome of a scan, decided when the scan is uploaded. The values are stored, so do not renumber them.
+/// </summary>
 [GenerateSerializer, Alias("actors.tallying.scan-outcome")]
 public enum ScanOutcome
 {
@@ -30,10 +32,11 @@ public enum ScanOutcome
     /// <summary>The scan checked the attendee out.</summary>
     Left = 8,
 
-    /// <summary>
-    /// An exit was scanned for an attendee who was not checked in. This value has a second meaning when the event type
-    /// is <see cref="TallyEventType.Refused"/>: an entry at an exit-only reader, or an exit at an entry-only reader.
-    /// </summary>
+    /// <summary>An exit was scanned for an attendee who was not checked in.</summary>
+    /// <remarks>
+    /// On a <see cref="TallyEventType.Refused"/> event, this value instead means a scan in the wrong direction, such as
+    /// an exit at an entry-only reader.
+    /// </remarks>
     Absent = 9,
 
     /// <summary>An undo cancelled a check-in, so the next scan checks the attendee in again.</summary>

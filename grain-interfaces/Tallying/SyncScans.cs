@@ -1,7 +1,7 @@
 namespace Actors.Tallying;
 
 /// <summary>A batch of scans that a reader page uploads.</summary>
-/// <param name="Events">At most 1,000 scans. The API process splits larger requests.</param>
+/// <param name="Events">At most 1,000 scans. The API process splits a larger upload into several batches.</param>
 /// <param name="ReaderNow">The reader's clock when it sent the request, or null if not reported.</param>
 /// <param name="More">Whether the upload continues with another batch.</param>
 /// <param name="List">An optional query for the campaign's scan events, which are returned with the results.</param>

@@ -2,9 +2,8 @@ namespace Actors.Tallying;
 
 /// <summary>An event in a campaign's scan log, such as an entry, an exit or an undo.</summary>
 /// <param name="Position">
-/// The position of the event's row in the scan log. A position is a timestamp, in microseconds since the Unix epoch,
-/// that increases from row to row. A <see cref="TallyEventType.Reorder"/> event shares the row of the scan that caused
-/// it.
+/// The position of the event's row in the scan log: a timestamp in microseconds since the Unix epoch, which increases
+/// from row to row. A <see cref="TallyEventType.Reorder"/> event has the same position as the scan that caused it.
 /// </param>
 /// <param name="ReaderId">The reader that first uploaded the event.</param>
 /// <param name="Time">The time of the scan, corrected for the error of the reader's clock.</param>

@@ -7,7 +7,9 @@ public enum TallyEventType
     /// <summary>An entry scan.</summary>
     Seen = 1,
 
-    /// <summary>A different scan now counts as the check-in, because it was made earlier but uploaded later.</summary>
+    /// <summary>
+    /// A scan displaced the visit's first scan: it was made earlier but uploaded later. It now counts as the check-in.
+    /// </summary>
     Reorder = 2,
 
     /// <summary>An exit scan. After a check-out, the next entry scan starts a new visit.</summary>
@@ -17,9 +19,8 @@ public enum TallyEventType
     Undo = 4,
 
     /// <summary>
-    /// A scan that was rejected without asking the certificate grain. Either the reader page rejected the QR code
-    /// (forged, wrong campaign, expired, not yet valid or revoked), or the scan was in the wrong direction, such as an
-    /// exit at an entry-only reader.
+    /// A scan that was rejected without calling the certificate grain. Either the reader page rejected the QR code, for
+    /// example as forged or expired, or the reader does not accept scans in that direction.
     /// </summary>
     Refused = 5,
 

@@ -4,6 +4,10 @@ namespace Actors.Meetings;
 /// <param name="Number">
 /// The meeting's ID in console URLs. The GUID is not used there, because anyone who knows it can join.
 /// </param>
+/// <param name="Start">
+/// The planned start, or else the time at which joining opens. Null if the meeting has neither.
+/// </param>
+/// <param name="Closed">When the meeting was permanently closed, or null if it is open.</param>
 /// <param name="Participants">The current number of participants.</param>
 public sealed record ListedMeeting(
     long Number,

@@ -13,8 +13,8 @@ internal sealed partial class MeetingGrain
     private static readonly TimeSpan s_conferenceCacheDuration = TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// After one call gives up on reaching BigBlueButton, further calls fail immediately for this long. Otherwise each
-    /// waiting call would repeat all the retries.
+    /// After one call has given up on reaching BigBlueButton, other calls fail immediately for this long. Otherwise
+    /// each call queued behind it would spend as long retrying.
     /// </summary>
     private static readonly TimeSpan s_failFastDuration = TimeSpan.FromSeconds(1);
 
@@ -83,8 +83,9 @@ internal sealed partial class MeetingGrain
     }
 
     /// <summary>
-    /// Returns whether to choose a new BigBlueButton server for the meeting. True if its server was removed. Also true
-    /// if its conference has ended and either its server has weight 0 or the pool has other servers.
+    /// Returns whether to choose a BigBlueButton server afresh. This is always true if the meeting's server was
+    /// removed. Otherwise the conference must have ended, and the server must have weight 0 or share its pool with
+    /// other servers.
     /// </summary>
     private async Task<bool> NeedsNewServerAsync(BbbServerSet pool, StoredMeeting meeting)
     {

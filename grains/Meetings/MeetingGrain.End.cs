@@ -32,7 +32,7 @@ internal sealed partial class MeetingGrain
             return MeetingStatus.Unavailable;
         }
 
-        // HasEndedAsync is called only to trigger a poll, which updates this meeting's participant counts.
+        // Ignore the result. The call only triggers a poll, which updates this meeting's participant counts.
         await GrainFactory.GetBbbServerGrain(meeting.Server).HasEndedAsync(Id);
         return MeetingStatus.Done;
     }

@@ -248,8 +248,8 @@ internal sealed partial class MeetingGrain
     private Task<string> DeriveLinkKeyAsync(StoredLink link) => DeriveLinkKeyAsync(link.Number, link.Created);
 
     /// <summary>
-    /// Derives the secret key in a link's URL. The key depends on the link's creation time, so that old URLs do not
-    /// work again if the meeting is deleted and recreated.
+    /// Derives the secret key in a link's URL. A meeting that is deleted and recreated reuses its link numbers. The key
+    /// therefore also depends on the link's creation time, so that old URLs stay invalid.
     /// </summary>
     private async Task<string> DeriveLinkKeyAsync(int number, DateTimeOffset created)
     {

@@ -1,7 +1,7 @@
 namespace Actors.Meetings;
 
-// Tracks in memory whether the conference is running and how many people are in it. Only LastTimeRunning is persisted.
-// A timer writes it, so that callers do not wait for the write.
+// Tracks in memory whether the conference is running and how many people are in it. Only LastTimeRunning is saved to
+// storage. That write runs on a timer, so that callers do not wait for it.
 internal sealed partial class MeetingGrain
 {
     /// <summary>How old the cached participant counts can be before they are reloaded.</summary>

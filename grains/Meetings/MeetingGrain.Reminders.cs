@@ -39,9 +39,9 @@ internal sealed partial class MeetingGrain
     }
 
     /// <summary>
-    /// Returns the time from which <c>Bbb:KeepFor</c> is counted. For a closed meeting, this is when it was closed. For
-    /// an open meeting, it is the latest of these times: last update, planned start, <c>NotAfter</c>, last seen
-    /// running.
+    /// Returns when the meeting's retention period (<c>Bbb:KeepFor</c>) starts. For a closed meeting, that is when it
+    /// was closed. For an open meeting, it is the latest of four times: its last update, its planned start, its
+    /// <c>NotAfter</c>, and when it was last seen running.
     /// </summary>
     private DateTimeOffset? GetRetentionStart(StoredMeeting meeting) =>
         meeting.Closed ?? new[] { meeting.Updated, GetStart(meeting), meeting.Content.NotAfter, LastTimeRunning }.Max();

@@ -219,7 +219,9 @@ internal sealed partial class MeetingGrain(
     /// <summary>
     /// Updates this meeting's row in <see cref="MeetingList"/>. Call it after saving the grain state.
     /// </summary>
-    /// <remarks>If a crash prevents this update, a retried call or the daily Orleans reminder makes it later.</remarks>
+    /// <remarks>
+    /// If a crash prevents this update, the row is updated by the caller's retry or by the daily expiry check.
+    /// </remarks>
     private Task UpdateMeetingListAsync() =>
         list.InsertOrMarkClosedAsync([(Id, _meeting!)], organisation.Value.Zone, CancellationToken.None);
 

@@ -10,9 +10,11 @@ namespace Actors.Meetings;
 /// <param name="Sequence">The revision number of the calendar event (RFC 5545, section 3.8.7.4).</param>
 /// <param name="Address">The base URL to use in the invitation, or null.</param>
 /// <param name="Mailed">
-/// The sequence number of the next email that has not been queued yet: 0 at first, then the last queued <c>Sequence</c>
-/// plus one.
+/// Tracks which emails have been queued. It is the <c>Sequence</c> of the last queued email plus one, or 0 if no email
+/// has been queued.
 /// </param>
+/// <param name="Joined">The number of successful joins through the link.</param>
+/// <param name="IsReminded">Whether the push reminder before the meeting has been sent.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.stored-link")]
 internal sealed record StoredLink(
     int Number,

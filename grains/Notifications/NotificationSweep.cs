@@ -1,8 +1,8 @@
 namespace Actors.Notifications;
 
 /// <summary>
-/// A recurring job that wakes the message grains and push queue grains that have work to do, such as a scheduled
-/// message that is now due or work that a crash interrupted.
+/// A recurring job that wakes any message grain or push queue grain that has work to do. This sends scheduled messages
+/// when they become due, and resumes work that a crash interrupted.
 /// </summary>
 internal sealed class NotificationSweep(
     IGrainFactory grains,

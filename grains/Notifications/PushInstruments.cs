@@ -4,10 +4,12 @@ using System.Diagnostics.Metrics;
 namespace Actors.Notifications;
 
 /// <summary>
-/// Push delivery metrics, tagged by push service. Only the first <see cref="MaxOrigins"/> services get their own tag,
-/// and the rest are tagged <c>others</c>. Otherwise clients could create unlimited tags by subscribing with made-up
-/// hosts.
+/// The metrics for deliveries, tagged by push service.
 /// </summary>
+/// <remarks>
+/// Only the first <see cref="MaxOrigins"/> push services get their own tag, and the rest share the tag <c>others</c>.
+/// Otherwise clients could create any number of tags by subscribing with made-up hosts.
+/// </remarks>
 internal sealed class PushInstruments : IDisposable
 {
     public const string MeterName = "Actors.Notifications";

@@ -1,6 +1,9 @@
 namespace Actors.Notifications;
 
-/// <summary>Publishes the push statistics that this silo has buffered, and refreshes its queue gauges.</summary>
+/// <summary>
+/// Periodically sends this silo's buffered statistics to <see cref="IPushStatisticsGrain"/>. Also refreshes the metrics
+/// for the length and age of the delivery queues.
+/// </summary>
 internal sealed class PushMetricsPublisher(
     IGrainFactory grains,
     DeliveryStore deliveries,

@@ -1,9 +1,13 @@
 namespace Actors.Operations;
 
-/// <summary>Creates findings with their texts in every language, and selects the text for a reader.</summary>
+/// <summary>
+/// Creates findings with their texts in every language, and later selects the text in the user's language.
+/// </summary>
 public static class Findings
 {
-    /// <summary>The language of <see cref="TranslatedText.Fr"/>, which is part of the wire contract.</summary>
+    /// <summary>
+    /// The language code of <see cref="TranslatedText.Fr"/>. Version 0.1.0 sends only English and French.
+    /// </summary>
     private const string LegacyLanguage = "fr";
 
     /// <summary>Creates a finding. <see cref="Finding"/> describes the parameters.</summary>
@@ -15,7 +19,7 @@ public static class Findings
         string? detail = null
     ) => new(subject, level, TranslateAll(message), remedy is null ? null : TranslateAll(remedy), detail);
 
-    /// <summary>Returns the text in a language, or in English if the sender did not have that language.</summary>
+    /// <summary>Returns the text in the given language, or in English if it has no such translation.</summary>
     public static string GetText(this TranslatedText text, Language language)
     {
         if (text.Translations is not { } translations)

@@ -22,8 +22,9 @@ public sealed class StatusStore(Tables tables, SettingStore settings, TimeProvid
         );
 
     /// <summary>
-    /// Counts the QR code emails that were requested but are not queued yet. A large mailing normally takes hours, so
-    /// they count as overdue only if no mailing has made progress for 15 minutes.
+    /// Counts the ticket emails that were requested but are not in the mail queue yet. Their age does not make them
+    /// overdue, because a large mailing takes hours. They are overdue only if no mailing has made progress for 15
+    /// minutes.
     /// </summary>
     public Task<QueueInfo> ReadTicketMailAsync(CancellationToken cancellationToken) =>
         ReadQueueAsync(
@@ -37,8 +38,8 @@ public sealed class StatusStore(Tables tables, SettingStore settings, TimeProvid
         );
 
     /// <summary>
-    /// Counts pending Web Push deliveries. A message whose deliveries should have been created by now, but were not,
-    /// counts as one overdue item.
+    /// Counts pending Web Push deliveries. The overdue count also includes each message that is late in creating its
+    /// deliveries.
     /// </summary>
     public Task<QueueInfo> ReadPushAsync(CancellationToken cancellationToken) =>
         ReadQueueAsync(

@@ -1,9 +1,9 @@
 namespace Actors.Permits;
 
 /// <summary>
-/// Stores a message as a code and its values, so that it can be shown in any language. The format is a JSON array of
-/// strings, such as <c>["NotAList","champs"]</c>. It is kept in the same members and columns in which version 0.1.0
-/// stored French sentences (see <see cref="LegacyTexts"/>).
+/// Encodes an error as a code and its arguments, so that it can be stored now and translated when it is shown. The
+/// format is a JSON array of strings, such as <c>["NotAList","champs"]</c>. The columns that hold it can also hold
+/// French sentences from version 0.1.0 (see <see cref="LegacyTexts"/>).
 /// </summary>
 internal static class CodedText
 {
@@ -16,7 +16,7 @@ internal static class CodedText
         return Encoding.UTF8.GetString(DossierCodec.Encode(parts));
     }
 
-    /// <summary>Returns the code and the values. The code is null if it is unknown or the text is not coded.</summary>
+    /// <summary>Returns the code and its arguments. The code is null for plain text or an unknown code.</summary>
     public static (TCode? Code, string[] Values) Decode<TCode>(string text)
         where TCode : struct, Enum
     {

@@ -1,8 +1,8 @@
 namespace Actors.Permits;
 
 /// <summary>
-/// Converts the French sentences that version 0.1.0 stored into codes. The sentences here are a storage format. They
-/// are never shown, and must not be edited. In a pattern, <c>*</c> stands for a value.
+/// Converts French sentences, which version 0.1.0 stored, into codes. Do not edit the sentences in this class: they are
+/// never shown, and must match the stored data exactly. In a pattern, <c>*</c> matches any text.
 /// </summary>
 internal static class LegacyTexts
 {
@@ -44,11 +44,11 @@ internal static class LegacyTexts
         (RunError.KintoUnreachable, "Kinto est injoignable (*) ; la tâche réessaiera."),
     ];
 
-    /// <summary>Returns a fault as a <see cref="CodedText"/>, or unchanged if it is not a known sentence.</summary>
+    /// <summary>Converts a stored French fault to a <see cref="CodedText"/>. Other text is unchanged.</summary>
     public static string UpgradeFault(string stored) =>
         Upgrade(stored.Replace(ArrayElementSuffix, "[]", StringComparison.Ordinal), s_faults) ?? stored;
 
-    /// <summary>Returns an error as a <see cref="CodedText"/>, or unchanged if it is not a known sentence.</summary>
+    /// <summary>Converts a stored French run error to a <see cref="CodedText"/>. Other text is unchanged.</summary>
     public static string UpgradeRunError(string stored) => Upgrade(stored, s_runErrors) ?? stored;
 
     public static AlertCloseReason? FindCloseReason(string? stored) =>

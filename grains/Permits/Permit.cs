@@ -2,7 +2,7 @@ namespace Actors.Permits;
 
 /// <summary>A granted work permit, as the public validity check shows it. The holder's names are masked.</summary>
 /// <param name="IsIntroduction">
-/// Whether the permit's type is <c>introduction</c>. Such a permit has no validity dates.
+/// Whether the permit is for a worker recruited outside France. Such a permit has no validity dates.
 /// </param>
 public sealed record Permit(
     long Number,

@@ -1,6 +1,6 @@
 namespace Actors.Permits;
 
-/// <summary>Derives the public permit from a dossier and checks its validity.</summary>
+/// <summary>Creates the permit of an accepted dossier, and checks whether a permit is valid.</summary>
 public static class PermitRules
 {
     /// <summary>
@@ -37,8 +37,8 @@ public static class PermitRules
     }
 
     /// <summary>
-    /// Returns whether the permit is valid on a day. A permit of type <c>introduction</c> has no dates and is always
-    /// valid.
+    /// Returns whether the permit is valid on a day. An introduction permit (for a worker recruited outside France) has
+    /// no dates and is always valid.
     /// </summary>
     public static bool IsValidOn(this Permit permit, DateOnly day) =>
         permit.IsIntroduction || (permit.Starts <= day && day <= permit.Ends);

@@ -1,8 +1,8 @@
 namespace Actors.Permits;
 
 /// <summary>
-/// Stores the data of the public validity check: the permits and the log of checks. Permits are only read and deleted
-/// here. <see cref="DossierStore"/> writes them.
+/// Reads permits for the public validity check and logs each check. It also deletes expired permits, but only
+/// <see cref="DossierStore"/> creates and updates them.
 /// </summary>
 public sealed class PermitStore(Tables tables)
 {

@@ -35,15 +35,15 @@ public sealed class TallyingOptions : ISettings
     public TimeSpan CallTimeout { get; set; } = TimeSpan.FromSeconds(1.5);
 
     /// <summary>
-    /// The maximum duration of an upload that consists of several batches. A later batch starts a new sync. Default: 10
-    /// minutes.
+    /// The maximum duration of an upload that consists of several batches. A batch that arrives after this time starts
+    /// a new upload. Default: 10 minutes.
     /// </summary>
     [Range(typeof(TimeSpan), "00:00:00", "1.00:00:00")]
     public TimeSpan SyncSpan { get; set; } = TimeSpan.FromMinutes(10);
 
     /// <summary>
-    /// A scan whose upload takes longer than this is treated as an offline scan. If such a scan is a duplicate, both
-    /// readers are notified of a conflict. Default: 5 seconds.
+    /// A scan that is uploaded more than this long after it was made is treated as an offline scan. If it is a
+    /// duplicate, the attendee was admitted twice, and both readers are notified of the conflict. Default: 5 seconds.
     /// </summary>
     [Range(typeof(TimeSpan), "00:00:00", "01:00:00")]
     public TimeSpan LateAfter { get; set; } = TimeSpan.FromSeconds(5);
@@ -75,8 +75,8 @@ public sealed class TallyingOptions : ISettings
     public TimeSpan CountsInterval { get; set; } = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// How long an API request waits for an attendee list that is far behind, such as after a large import, before it
-    /// fails with 503. Default: 30 seconds.
+    /// How long an API request waits for the attendee list to be brought up to date, for example after a large import.
+    /// After this time, the request fails with 503. Default: 30 seconds.
     /// </summary>
     [Range(typeof(TimeSpan), "00:00:00", "00:10:00")]
     public TimeSpan AttendeeListTimeout { get; set; } = TimeSpan.FromSeconds(30);

@@ -11,9 +11,9 @@ internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
     private const int LeftOutcome = (int)ScanOutcome.Left;
 
     /// <summary>
-    /// The SQL condition that is true if the attendee already checked in with a certificate that has since been
-    /// replaced. Either the row <c>e</c> is a copy of that check-in, or the attendee checked out with the old
-    /// certificate.
+    /// The SQL condition that is true if the attendee checked in earlier with a certificate that has since been
+    /// replaced. There are two cases: the scan <c>e</c> is a copy of that check-in, or the attendee had already checked
+    /// out.
     /// </summary>
     private static readonly string s_hasEarlierVisitSql = $"""
         EXISTS (SELECT 1 FROM tally_replacement r CROSS JOIN tally_event earlier
@@ -28,7 +28,9 @@ internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
     /// next call.
     /// </summary>
     /// <param name="end">The last log position to read. It must not be beyond the current end of the log.</param>
-    /// <param name="lateAfter">A duplicate scan whose upload took longer than this counts as a conflict.</param>
+    /// <param name="lateAfter">
+    /// A duplicate scan counts as a conflict if it was uploaded more than this long after it was made.
+    /// </param>
     public async Task<(WebhookEvent[] Events, long Cursor)> ReadAsync(
         long after,
         long end,

@@ -58,8 +58,8 @@ internal sealed partial class WebhookGrain(
     public Task WakeAsync() => Task.CompletedTask;
 
     /// <summary>
-    /// Queues the events for new scans and sends one batch of events. It sends only one, so that a long backlog does
-    /// not delay the grain's deactivation.
+    /// Queues webhook events for new scans, then sends one batch of queued events. Sending a whole backlog at once
+    /// would delay the grain's deactivation.
     /// </summary>
     private async Task TickAsync()
     {

@@ -100,8 +100,8 @@ public sealed class WebhookQueue(Tables tables)
     }
 
     /// <summary>
-    /// Deletes expired deliveries among the <paramref name="limit"/> rows that were inserted first. Later rows need no
-    /// check, because rows are inserted roughly in time order.
+    /// Checks the first <paramref name="limit"/> deliveries in insertion order, and deletes those that have expired.
+    /// Deliveries are inserted roughly in time order, so the expired ones come first.
     /// </summary>
     /// <returns>The number of deleted deliveries.</returns>
     internal ValueTask<int> DeleteExpiredAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>

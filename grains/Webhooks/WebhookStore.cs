@@ -7,8 +7,8 @@ public sealed class WebhookStore(Tables tables)
 
     /// <summary>
     /// The SQL <c>SET</c> assignments that reset a webhook's backoff after a change by staff, so that delivery is
-    /// retried immediately. They also increment the version, so that the failure of an attempt that is still in flight
-    /// is ignored.
+    /// retried immediately. They also increment the version. If an attempt that started before the change then fails,
+    /// <see cref="SaveRetryStateAsync"/> ignores the failure.
     /// </summary>
     /// <remarks>
     /// If a webhook was disabled automatically, its failure count is kept so that the console can show a warning. The

@@ -7,8 +7,9 @@ namespace Actors;
 
 /// <summary>Converts incoming text to UTF-8.</summary>
 /// <remarks>
-/// Text that is valid UTF-8 is kept as it is, because many clients declare Latin-1 regardless of what they send. Other
-/// text is decoded with the declared charset. If none is declared, this class detects UTF-16 or assumes Windows-1252.
+/// Text that is valid UTF-8 is kept as it is, even if another charset is declared: many clients declare Latin-1 but
+/// send UTF-8. Other text is decoded with the declared charset. If none is declared, this class detects UTF-16 or
+/// assumes Windows-1252.
 /// </remarks>
 public sealed partial class Charset(Encoding? declared)
 {
@@ -96,9 +97,9 @@ public sealed partial class Charset(Encoding? declared)
         };
 
     /// <summary>
-    /// Matches signs that text was wrongly decoded as Windows-1252. Cyrillic and Greek turn into words made only of
-    /// accented letters. Polish, DOS and Mac text gets symbols or a capital Ž inside words. Unassigned bytes and
-    /// fragments of UTF-8 also match.
+    /// Matches signs that text in another charset was decoded as Windows-1252. For example, Cyrillic and Greek words
+    /// turn into runs of accented letters. Polish, DOS and Mac text gets symbols or a capital Ž inside words.
+    /// Unassigned bytes and fragments of UTF-8 also match.
     /// </summary>
     [GeneratedRegex(
         @"[\u0080-\u009F]|[À-ÿ]{4}|\b([À-ÿ]{3}|[À-ÆÈ-ß][À-ÿ])\b|[A-Za-z][³¹¿±‚ƒ„†‡ˆ‰]+[a-zà-ÿ]|[£ƒ¯][a-z]{2}"

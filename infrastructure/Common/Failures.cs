@@ -4,8 +4,7 @@ using System.Net.Sockets;
 namespace Actors;
 
 /// <summary>
-/// Tells two kinds of exception in background jobs apart: an outage, which is worth retrying, and an item with invalid
-/// data, which is not.
+/// Classifies the exceptions of background jobs. An outage is worth retrying. An item with invalid data is not.
 /// </summary>
 public static class Failures
 {

@@ -4,8 +4,8 @@ using System.Runtime.ExceptionServices;
 namespace Actors;
 
 /// <summary>
-/// Runs a call for each of many items with bounded concurrency. A failed call does not stop the others, unless so many
-/// fail that an outage is likely.
+/// Processes many items with bounded concurrency. A failed item does not stop the others, unless so many fail that an
+/// outage is likely.
 /// </summary>
 /// <param name="limit">The maximum number of concurrent calls.</param>
 public sealed class FanOut(int limit)

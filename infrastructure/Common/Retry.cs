@@ -26,7 +26,7 @@ public static class Retry
         {
             try
             {
-                // Limit the attempt to the remaining time instead of waiting for the Orleans response timeout.
+                // Wait only for the time that remains. Orleans' own response timeout may be longer.
                 var remaining = end - time.GetUtcNow();
                 return await command(cancellationToken)
                     .WaitAsync(remaining > TimeSpan.Zero ? remaining : TimeSpan.Zero, time, cancellationToken);

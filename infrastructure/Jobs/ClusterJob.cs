@@ -2,7 +2,7 @@ namespace Actors.Jobs;
 
 /// <summary>
 /// The base class for periodic jobs that must run in only one process of the cluster. Every process that hosts the job
-/// has a timer, and on each tick <see cref="JobScheduler"/> decides whether this process runs it.
+/// has a timer. On each tick, <see cref="JobScheduler"/> decides whether this process runs the job.
 /// </summary>
 /// <remarks>The job must be idempotent, because two runs can overlap while the leader changes.</remarks>
 public abstract class ClusterJob : PeriodicService

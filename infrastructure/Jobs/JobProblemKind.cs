@@ -9,6 +9,6 @@ public enum JobProblemKind
     /// <summary>The current run is taking too long.</summary>
     Stalled = 1,
 
-    /// <summary>The job runs, but has skipped items.</summary>
+    /// <summary>The job runs, but has skipped items whose data is invalid.</summary>
     SkippedItems = 2,
 }

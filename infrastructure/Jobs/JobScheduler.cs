@@ -7,8 +7,8 @@ public sealed class JobScheduler(IJobLeader leader, JobRunStore runs, TimeProvid
     internal static TimeSpan CheckInterval { get; } = TimeSpan.FromMinutes(1);
 
     /// <summary>
-    /// Returns whether to store the time of a job's last run. A job that runs at least once a minute simply runs on
-    /// every timer tick, which saves a database write per run.
+    /// Returns whether the time of a job's last run is stored in the database. It is not stored for a job that runs at
+    /// least once a minute. Such a job runs on every timer tick, which saves a write per run.
     /// </summary>
     internal static bool StoresLastRun(TimeSpan interval) => interval > CheckInterval;
 
@@ -30,8 +30,8 @@ public sealed class JobScheduler(IJobLeader leader, JobRunStore runs, TimeProvid
             return;
         }
 
-        // Use the absolute difference. Otherwise a last run that a wrong clock dated in the future would suspend the
-        // job until that date.
+        // Use the absolute time difference, because a wrong clock may have dated the last run in the future. The job
+        // would otherwise not run again until that date.
         var now = time.GetUtcNow();
         if (await runs.FindLastRunAsync(job, cancellationToken) is { } last && (now - last).Duration() < interval)
         {

@@ -3,8 +3,8 @@ using System.Collections.Concurrent;
 namespace Actors.Jobs;
 
 /// <summary>
-/// Elects a job's leader with a lease in the database. API processes use it, because they are not part of the Orleans
-/// cluster membership.
+/// Elects a job's leader with a lease in the database. API processes use it instead of <see cref="SiloJobLeader"/>,
+/// because they are not in the Orleans membership table.
 /// </summary>
 public sealed class LeaseJobLeader(Leases leases, TimeProvider time) : IJobLeader
 {

@@ -60,8 +60,8 @@ public abstract partial class PeriodicService(
                 var count = (_failing?.Count ?? 0) + 1;
                 _failing = new(GetType().Name, JobProblemKind.Failing, since, count, exception.GetType().Name);
 
-                // Retry after a minute instead of waiting for the full interval. The status page reports a job only
-                // after three failures, which would take hours for an hourly job.
+                // Retry the first failures after a minute instead of the full interval. The status page reports a job
+                // only after three failures, and an hourly job would otherwise take hours to get there.
                 if (count < FailuresBeforeReport && interval > s_retryDelay)
                 {
                     timer.Period = s_retryDelay;

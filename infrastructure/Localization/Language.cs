@@ -8,8 +8,8 @@ namespace Actors.Localization;
 /// catalog lacks is returned in English.
 /// </summary>
 /// <remarks>
-/// <see cref="L"/>, <see cref="N"/> and <see cref="P"/> are gettext, ngettext and pgettext. Their arguments follow the
-/// rules of <see cref="LocalizableTexts"/>.
+/// <see cref="L"/>, <see cref="N"/> and <see cref="P"/> correspond to the gettext functions gettext, ngettext and
+/// pgettext. See <see cref="LocalizableTexts"/> for how to write texts and placeholders.
 /// </remarks>
 public sealed partial class Language
 {
@@ -41,13 +41,18 @@ public sealed partial class Language
     /// <summary>The name of the language in that language, such as "Deutsch".</summary>
     public string Name => P("name of this language", "English");
 
-    /// <summary>The areas that the catalog's <c>X-Areas</c> header lists. Empty means the whole product.</summary>
+    /// <summary>
+    /// The parts of the product that are translated into this language, such as <c>console/print</c>. They come from
+    /// the catalog's <c>X-Areas</c> header. Empty means the whole product.
+    /// </summary>
     public ImmutableArray<string> Areas { get; }
 
-    /// <summary>The separators, month names and date patterns from the catalog, for use in <c>ToString</c>.</summary>
+    /// <summary>The number and date formats of this language, for use in <c>ToString</c>.</summary>
     public CultureInfo Culture { get; }
 
-    /// <summary>Returns whether people are offered this language in an area, such as <c>console/print</c>.</summary>
+    /// <summary>
+    /// Returns whether this language is available in a part of the product, such as <c>console/print</c>.
+    /// </summary>
     public bool IsOfferedIn(string area) =>
         Areas.IsEmpty || Areas.Any(listed => area == listed || area.StartsWith(listed + "/", StringComparison.Ordinal));
 
@@ -58,7 +63,7 @@ public sealed partial class Language
     public string N(string singular, string plural, long count, params object?[] values) =>
         Translate(new LocalizableText(singular, values) { EnglishPlural = plural, Count = count });
 
-    /// <summary>Translates a text in a context, which distinguishes it from the same English text elsewhere.</summary>
+    /// <summary>Translates an English text that has several meanings. The context says which one is meant.</summary>
     public string P(string context, string english, params object?[] values) =>
         Translate(new LocalizableText(english, values) { Context = context });
 

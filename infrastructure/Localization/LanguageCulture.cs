@@ -1,8 +1,8 @@
 namespace Actors.Localization;
 
 /// <summary>
-/// Builds the number and date formats of a language from its catalog. The runtime has none of its own, because the
-/// product runs with InvariantGlobalization.
+/// Builds the number and date formats of a language from its translation catalog. .NET's own culture data is not
+/// available, because Actors runs with InvariantGlobalization.
 /// </summary>
 internal static class LanguageCulture
 {
@@ -45,7 +45,10 @@ internal static class LanguageCulture
         return CultureInfo.ReadOnly(culture);
     }
 
-    /// <summary>Returns twelve names and the empty thirteenth that .NET requires, or null for another number.</summary>
+    /// <summary>
+    /// Splits a comma-separated list of months, and adds the empty thirteenth name that .NET requires. Returns null
+    /// unless the list has twelve names.
+    /// </summary>
     private static string[]? SplitMonths(string names) =>
         names.Split(',') is { Length: 12 } months ? [.. months, ""] : null;
 }

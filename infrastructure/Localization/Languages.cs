@@ -8,7 +8,9 @@ public static class Languages
     public static ImmutableArray<Language> All { get; } = [Language.English, .. LoadCatalogs()];
 
     /// <summary>Returns the language for a BCP 47 tag such as <c>fr-CA</c>, or null if there is none.</summary>
-    /// <param name="area">The area in which the language must be offered, or null for any.</param>
+    /// <param name="area">
+    /// The part of the product that must be translated, such as <c>scanner</c>, or null for any.
+    /// </param>
     public static Language? Find(string? tag, string? area = null)
     {
         if (tag is null)
@@ -21,9 +23,11 @@ public static class Languages
             ?? offered.Find(language => AreEqual(GetPrimaryTag(language.Code), GetPrimaryTag(tag)));
     }
 
-    /// <summary>Returns the first of a person's preferred languages that is offered, or else English.</summary>
+    /// <summary>Returns the first of a user's preferred languages that is available, or else English.</summary>
     /// <param name="preferred">BCP 47 tags, the most preferred first.</param>
-    /// <param name="area">The area in which the language must be offered, or null for any.</param>
+    /// <param name="area">
+    /// The part of the product that must be translated, such as <c>scanner</c>, or null for any.
+    /// </param>
     public static Language Choose(IEnumerable<string?> preferred, string? area = null) =>
         preferred.Select(tag => Find(tag, area)).FirstOrDefault(language => language is not null) ?? Language.English;
 

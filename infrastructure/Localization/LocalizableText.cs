@@ -1,8 +1,8 @@
 namespace Actors.Localization;
 
 /// <summary>
-/// An English text and the values of its placeholders, kept untranslated until the reader's language is known. Create
-/// one with <see cref="LocalizableTexts"/>, and translate it with <see cref="Language.Translate"/>.
+/// An English text and the values of its placeholders, kept untranslated until the user's language is known. Create one
+/// with <see cref="LocalizableTexts"/>, and translate it with <see cref="Language.Translate"/>.
 /// </summary>
 public sealed class LocalizableText
 {

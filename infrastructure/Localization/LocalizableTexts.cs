@@ -12,7 +12,10 @@ public static class LocalizableTexts
 {
     public static LocalizableText Translatable(string english, params object?[] values) => new(english, values);
 
-    /// <summary>Creates a text with plural forms. <c>{count}</c> is filled in and takes none of the values.</summary>
+    /// <summary>
+    /// Creates a text with plural forms. The placeholder <c>{count}</c> is filled from <paramref name="count"/>, and
+    /// all others from <paramref name="values"/>.
+    /// </summary>
     public static LocalizableText TranslatablePlural(
         string singular,
         string plural,
@@ -20,7 +23,7 @@ public static class LocalizableTexts
         params object?[] values
     ) => new(singular, values) { EnglishPlural = plural, Count = count };
 
-    /// <summary>Creates a text that needs a different translation from the same English text elsewhere.</summary>
+    /// <summary>Creates a text whose English wording has several meanings, each with its own translation.</summary>
     /// <param name="context">A word or two that tell the translator which meaning is intended.</param>
     public static LocalizableText TranslatableIn(string context, string english, params object?[] values) =>
         new(english, values) { Context = context };

@@ -99,7 +99,8 @@ internal sealed partial class PoFile
             }
             else if (line.StartsWith("#~", StringComparison.Ordinal))
             {
-                // An obsolete entry is a comment. Its flags must not apply to the next entry.
+                // A line that starts with "#~" belongs to an obsolete entry. Reset the fuzzy flag, so that it does not
+                // carry over to the next entry.
                 IsFuzzy = false;
             }
         }

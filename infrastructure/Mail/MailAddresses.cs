@@ -15,7 +15,7 @@ public static class MailAddresses
     };
 
     /// <summary>
-    /// Converts the domain to ASCII, and rejects characters that would allow SMTP command or header injection.
+    /// Converts an address's domain to ASCII, and rejects characters that would allow SMTP command or header injection.
     /// </summary>
     /// <exception cref="ArgumentException">The address is invalid.</exception>
     public static MailParty Normalize(MailParty party) =>

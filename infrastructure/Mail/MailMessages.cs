@@ -23,7 +23,8 @@ public static class MailMessages
             message.ReplyTo.Add(ToMailbox(mail.ReplyTo));
         }
 
-        // A stable Message-ID lets recipients deduplicate an email that was resent after a lost SMTP response.
+        // Derive the Message-ID from the email's id. If an email is sent twice because an SMTP response was lost, the
+        // recipient can then detect the duplicate.
         message.MessageId = $"{idHash}@{from.Address[(from.Address.LastIndexOf('@') + 1)..]}";
         message.Headers.Add("Auto-Submitted", "auto-generated");
         message.Prepare(EncodingConstraint.SevenBit);

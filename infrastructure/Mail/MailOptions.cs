@@ -1,8 +1,8 @@
 namespace Actors.Mail;
 
 /// <summary>
-/// Settings for the outgoing mail server. Without a host, mail stays in the queue. The upper-case alternative names,
-/// such as MAIL_HOST, come from the specification of the work permit service (see docs/how-to/permits.md).
+/// Settings for the outgoing mail server. Without a host, mail stays in the queue. The alternative names in upper case,
+/// such as MAIL_HOST, are required by the specification of the work permit service (see docs/how-to/permits.md).
 /// </summary>
 public sealed class MailOptions : ISettings
 {

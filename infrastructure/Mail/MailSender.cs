@@ -22,7 +22,7 @@ internal sealed partial class MailSender(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        // Create the counters now, so that they are exported as zero before the first failure.
+        // Touch one mail counter, which creates them all. They are then exported as zero before their first increment.
         MailInstruments.Failed.Add(0);
         if (!options.IsSendingEnabled)
         {

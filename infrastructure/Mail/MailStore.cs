@@ -1,6 +1,6 @@
 namespace Actors.Mail;
 
-/// <summary>Stores the rows of the mail outbox. The row id makes enqueueing idempotent.</summary>
+/// <summary>Stores the rows of the mail outbox. A row whose id already exists is not added again.</summary>
 public class MailStore(Tables tables)
 {
     private const string Columns = "id, payload, tries, next_attempt_at, state, last_error";
@@ -65,7 +65,9 @@ public class MailStore(Tables tables)
         return [.. claimed.OrderBy(mail => ids.IndexOf(mail.Id))];
     }
 
-    /// <summary>Marks an email as sent. This state is final: a late result of another attempt is ignored.</summary>
+    /// <summary>
+    /// Marks an email as sent. If an earlier attempt reports a failure afterwards, that failure is ignored.
+    /// </summary>
     public async ValueTask MarkSentAsync(string id, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             "UPDATE mail SET state = 2, last_error = NULL WHERE id = @id AND state <> 2",

@@ -1,6 +1,6 @@
 namespace Actors.Mail;
 
-/// <summary>Classifies the mail server's response.</summary>
+/// <summary>The outcome of an attempt to send an email.</summary>
 public enum SmtpVerdict
 {
     /// <summary>The mail server accepted the email.</summary>

@@ -8,8 +8,8 @@ namespace Actors.Mail;
 
 /// <summary>A parsed Liquid template. Values inserted into it are never interpreted as HTML or Liquid.</summary>
 /// <remarks>
-/// The <c>translate</c> filter looks a text up in the catalogs. Its arguments are the values of the placeholders, in
-/// order of first appearance: <c>{{ "Hello {name}" | translate: user }}</c>.
+/// The <c>translate</c> filter translates an English text. Its arguments fill the text's placeholders, in order of
+/// first appearance: <c>{{ "Hello {name}" | translate: user }}</c>.
 /// </remarks>
 public sealed partial class TemplateFile
 {

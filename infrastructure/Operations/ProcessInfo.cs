@@ -2,13 +2,12 @@ using Actors.Jobs;
 
 namespace Actors.Operations;
 
-/// <summary>The latest heartbeat of a process.</summary>
+/// <summary>The status of an API process or silo, as reported in its latest heartbeat.</summary>
 /// <param name="Name">The machine name and the process id.</param>
 /// <param name="SeenAt">When the heartbeat was created, by the clock of that process.</param>
 /// <param name="FreeBytes">The free space on the disk of the data folder, or null if there is no data folder.</param>
 /// <param name="ClockAheadSeconds">
-/// How many seconds the process's clock is ahead of the database's clock, not counting measurement error. Negative if
-/// it is behind.
+/// How many seconds the process's clock is ahead of the database's clock. Negative if it is behind.
 /// </param>
 public sealed record ProcessInfo(
     string Name,

@@ -1,8 +1,8 @@
 namespace Actors.Operations;
 
 /// <summary>
-/// Stores the heartbeat of each process in a cluster. The Orleans membership table is not enough, because it lists only
-/// silos and has no disk usage or settings.
+/// Stores the heartbeat of each process in a cluster. The Orleans membership table cannot be used for this, because it
+/// omits API processes, disk usage and settings.
 /// </summary>
 public sealed class ProcessStore(Tables tables)
 {

@@ -27,8 +27,8 @@ public sealed class EffectiveSettings(IConfigurationRoot configuration)
     public IEnumerable<SettingInfo> All => _settings.OrderBy(setting => setting.Name, StringComparer.OrdinalIgnoreCase);
 
     /// <summary>
-    /// Records the value and source of one setting. If the options class computes the final value in an
-    /// <c>Effective…</c> property, such as <c>EffectivePort</c> for <c>Port</c>, that value is recorded.
+    /// Records the value and source of one setting. If the options class has a matching <c>Effective…</c> property,
+    /// such as <c>EffectivePort</c> for <c>Port</c>, that property's value is recorded instead.
     /// </summary>
     /// <param name="given">
     /// The configuration section that supplied the value, possibly under an alternative name.

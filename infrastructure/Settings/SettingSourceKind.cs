@@ -3,6 +3,7 @@ namespace Actors.Settings;
 /// <summary>The kinds of configuration source. The numbers are stored: never renumber them.</summary>
 public enum SettingSourceKind
 {
+    /// <summary>Any other source, such as a default that the program sets in memory.</summary>
     Program = 0,
     File = 1,
     Environment = 2,

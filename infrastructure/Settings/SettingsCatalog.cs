@@ -4,8 +4,9 @@ using Microsoft.Extensions.Configuration;
 namespace Actors.Settings;
 
 /// <summary>
-/// The registry of all configuration sections. It reports every unknown, mistyped or invalid setting so that startup
-/// can fail with a complete list. The framework's binder alone would ignore unknown settings and throw on a wrong type.
+/// The registry of all configuration sections. It binds them, and lists every unknown or invalid setting, so that an
+/// operator can fix them all at once. The .NET binder alone would ignore unknown settings and stop at the first wrong
+/// type.
 /// </summary>
 public sealed class SettingsCatalog
 {

@@ -4,7 +4,7 @@ namespace Actors.Storage;
 /// A batch of rows to append to a table. Each row receives a log position, which is a sequence number that follows
 /// commit order.
 /// </summary>
-/// <param name="Head">The counter that assigns the log positions.</param>
+/// <param name="Head">The table's counter, which assigns the log positions.</param>
 /// <param name="Now">
 /// The current time in microseconds since the Unix epoch. Every row gets a log position greater than this.
 /// </param>

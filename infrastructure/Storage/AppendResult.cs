@@ -5,7 +5,7 @@ namespace Actors.Storage;
 /// <summary>The result of appending a batch of rows.</summary>
 /// <param name="Previous">The last log position that was assigned before this batch.</param>
 /// <param name="End">The log position that was reserved for the last row of this batch.</param>
-/// <param name="Stored">For each row, whether it was stored rather than skipped because of a conflict.</param>
+/// <param name="Stored">For each row, true if it was stored, or false if it was skipped as a duplicate.</param>
 public sealed record AppendResult(long Previous, long End, bool[] Stored)
 {
     /// <summary>The log position of each row, or null for a row that was not stored.</summary>

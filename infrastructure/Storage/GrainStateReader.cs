@@ -5,7 +5,8 @@ namespace Actors.Storage;
 
 /// <summary>
 /// Reads stored grain state directly from Orleans' table. Use it only in one-time migrations that copy grain state into
-/// an application table. A SQL script cannot do that, because on SQLite the two tables are in different files.
+/// an application table. A SQL script cannot do such a copy, because SQLite keeps grain state and application tables in
+/// different files.
 /// </summary>
 public sealed class GrainStateReader(OrleansDatabase database, SkippedItems skipped)
 {

@@ -1,8 +1,8 @@
 namespace Actors.Storage;
 
 /// <summary>
-/// A counter that numbers the rows of a table. These numbers are called log positions. Each counter is a row in
-/// <c>log_head</c> that holds the last position it assigned.
+/// A counter that gives each new row of a table an increasing number, called its log position. Each counter is a row in
+/// <c>log_head</c>, whose <c>place</c> column holds the last position that it assigned.
 /// </summary>
 /// <remarks>
 /// A position is a time in microseconds since the Unix epoch, and positions strictly increase. A transaction locks the
@@ -25,7 +25,9 @@ public sealed class LogHead(string name)
         "UPDATE log_head SET previous = place, place = CASE WHEN place < @now THEN @now ELSE place END + @count "
         + $"WHERE name = '{name}'";
 
-    /// <summary>SQL that selects the counter's value after and before the last <see cref="AdvanceSql"/>.</summary>
+    /// <summary>
+    /// SQL that selects the counter's current value, and its value before the last <see cref="AdvanceSql"/>.
+    /// </summary>
     public string SelectRangeSql { get; } = $"SELECT place, previous FROM log_head WHERE name = '{name}'";
 
     /// <summary>Converts a time to a log position, in microseconds since the Unix epoch.</summary>

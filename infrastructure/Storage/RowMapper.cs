@@ -6,8 +6,8 @@ namespace Actors.Storage;
 
 /// <summary>Runs a query and maps its rows with Dapper, by column name.</summary>
 /// <remarks>
-/// Dapper alone ignores a column that has no property, and leaves a property at its default value if its column is
-/// missing or NULL. This class throws in all three cases, so that a misspelt name cannot silently become wrong data.
+/// This class throws if a column has no property, a property has no column, or a non-nullable property gets NULL.
+/// Dapper alone ignores all three, so a misspelt name would silently produce wrong data.
 /// </remarks>
 internal static class RowMapper
 {
@@ -107,9 +107,9 @@ internal static class RowMapper
 
     /// <summary>Tells Dapper to set each property from the column that has its name in snake_case.</summary>
     /// <remarks>
-    /// Dapper's default map passes the columns to a record's constructor, which requires the same order and exactly the
-    /// same types. No constructor could then fit both databases. With this map, Dapper calls the constructor with
-    /// default values and then sets the properties, converting the types.
+    /// By default, Dapper passes the columns to a record's constructor, and their order and types must match exactly.
+    /// The types differ between SQLite and PostgreSQL, so no constructor fits both. With this map, Dapper calls the
+    /// constructor with default values. It then sets the properties, and converts the types as needed.
     /// </remarks>
     private sealed class TypeMap<T> : SqlMapper.ITypeMap
     {

@@ -3,7 +3,7 @@ namespace Actors.Storage;
 /// <summary>
 /// The base class for data migrations that run once per database, before the process accepts requests.
 /// </summary>
-/// <param name="completedSetting">The name of the setting which records that the migration has completed.</param>
+/// <param name="completedSetting">The key in <see cref="SettingStore"/> under which completion is recorded.</param>
 public abstract class StartupMigration(SettingStore settings, string completedSetting) : IHostedLifecycleService
 {
     /// <summary>Migrates the data. Must be idempotent, because several processes may run it at once.</summary>

@@ -4,9 +4,9 @@ using Dapper;
 namespace Actors.Storage;
 
 /// <summary>
-/// Runs SQL against the application's tables. The same statements work on SQLite and PostgreSQL. Where the two
-/// databases differ, use the abstract members of this class, or type variables such as <c>$uuid$</c> in the migration
-/// scripts (Schema/tables).
+/// Runs SQL against the application's tables, on SQLite or PostgreSQL. Write statements that work on both. Where their
+/// syntax differs, use this class's <c>…Sql</c> methods. In migration scripts (Schema/tables), use type variables such
+/// as <c>$uuid$</c>.
 /// </summary>
 /// <remarks>
 /// A write whose data the database rejects throws <see cref="RowRefusedException"/>. Other database errors throw
@@ -83,8 +83,8 @@ public abstract class Tables(StorageHealth health)
     public abstract string AdvisoryLockSql(int lockId);
 
     /// <summary>
-    /// Throws to report that rows written by this process have disappeared, because the database was restored from a
-    /// backup. On PostgreSQL, it also blocks all further reads and writes, and shuts down the process.
+    /// Throws to report that the database was restored from a backup. Call it when rows that this process wrote have
+    /// disappeared. On PostgreSQL, it also blocks all further reads and writes, and shuts down the process.
     /// </summary>
     public virtual void ThrowDatabaseReplaced(string reason) =>
         throw new DependencyUnavailableException($"The database was replaced: {reason}.");

@@ -27,14 +27,14 @@ internal sealed class ClusterCertificate : IDisposable
     public TlsOptions Tls { get; }
 
     /// <summary>
-    /// Creates the TLS options for silo-to-silo connections. If a silo has restarted at the same address, they reject
-    /// connections that were meant for its previous run.
+    /// Creates the TLS options for silo-to-silo connections. With these options, a restarted silo rejects connections
+    /// that were meant for its previous run at the same address.
     /// </summary>
     /// <remarks>
     /// Orleans identifies each run of a silo by a generation number. The connecting silo sends the generation that it
-    /// expects as the TLS server name, and the target compares it with its own. Without this check, the old and the new
-    /// run would share one connection. Orleans would close it ten seconds after declaring the old run dead, and calls
-    /// to the new run would hang for 30 seconds.
+    /// expects as the TLS server name, and the target compares it with its own. Without this check, calls to the old
+    /// and the new run would share one connection. Orleans closes that connection ten seconds after it declares the old
+    /// run dead. Calls to the new run would then hang for 30 seconds.
     /// </remarks>
     public TlsOptions CreateSiloTlsOptions(SiloAddress self, Func<ClusterMembershipSnapshot> members)
     {

@@ -11,7 +11,9 @@ namespace Actors.Silo.Hosting;
 /// <summary>Configures Orleans membership, endpoints and TLS for silos and clients.</summary>
 internal static partial class ClusterHosting
 {
-    /// <summary>Configures a single silo that has no gateway and aborts every inbound connection.</summary>
+    /// <summary>
+    /// Configures a silo that runs alone inside the API process. It has no gateway and accepts no connections.
+    /// </summary>
     public static ISiloBuilder UseSingleNode(this ISiloBuilder silo) =>
         silo.UseLocalhostClustering(
                 FindFreePort(),
@@ -35,9 +37,8 @@ internal static partial class ClusterHosting
     {
         if (options.Kubernetes)
         {
-            // Call UseKubernetesHosting first, because it sets the service id and cluster id from environment
-            // variables. The next statement must override both: with a different service id, stored state would not be
-            // found.
+            // Call UseKubernetesHosting before AddCommonClusterOptions, which must override the service id and cluster
+            // id that it sets. With a different service id, stored grain state would not be found.
             silo.UseKubernetesHosting();
         }
 
@@ -164,7 +165,7 @@ internal static partial class ClusterHosting
 
     /// <summary>
     /// Fails startup with a clear message if the clock has moved backwards since a silo last started at this endpoint.
-    /// Orleans orders the runs of a silo by start time, and would abort this one without explanation.
+    /// Orleans would treat this silo as older than its predecessor, and stop it without explanation.
     /// </summary>
     private static async Task CheckClockAsync(IServiceProvider services, CancellationToken cancellationToken)
     {
@@ -220,9 +221,9 @@ internal static partial class ClusterHosting
             // Shorten the timeout for Orleans' internal calls. If the response to a grain directory lookup is lost, all
             // callers of that grain wait for this long.
             messaging.SystemResponseTimeout = TimeSpan.FromSeconds(5);
-            // Forget a disconnected client (an API process) after one second instead of one to two minutes. Until then,
-            // this silo keeps the client's responses queued for a reconnect, even if the client is connected to other
-            // silos.
+            // Forget a disconnected client (an API process) after one second instead of one to two minutes. Until this
+            // silo forgets the client, it holds back the client's responses instead of sending them through another
+            // silo.
             messaging.ClientDropTimeout = TimeSpan.FromSeconds(1);
         });
     }

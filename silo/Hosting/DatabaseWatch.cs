@@ -3,9 +3,9 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 namespace Actors.Silo.Hosting;
 
 /// <summary>
-/// Stops this silo if it cannot reach the database but another silo can. Orleans only checks connectivity between
-/// silos, so this silo would otherwise keep its grains and fail all their writes. If no silo can reach the database,
-/// they all keep running.
+/// Stops this silo if it cannot reach the database but another silo can. Its grains then move to a silo where their
+/// writes succeed. Orleans would not do this, because it checks only the connections between silos. If no silo can
+/// reach the database, they all keep running.
 /// </summary>
 internal sealed partial class DatabaseWatch(
     PostgresDatabase database,

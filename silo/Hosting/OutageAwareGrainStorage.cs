@@ -39,7 +39,7 @@ internal sealed class OutageAwareGrainStorage(IGrainStorage storage, OrleansData
         WriteAsync(() => storage.ClearStateAsync(stateName, grainId, grainState));
 
     /// <summary>
-    /// Runs a write without retries, because a write whose response was lost may have been committed.
+    /// Runs a write once. It is not retried, because it may have been committed even though its response was lost.
     /// </summary>
     private async Task WriteAsync(Func<Task> write)
     {

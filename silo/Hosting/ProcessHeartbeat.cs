@@ -69,8 +69,8 @@ public sealed partial class ProcessHeartbeat(
 
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
-        // Measure the clock skew. The database reads its clock at some point between "before" and "after". Only the
-        // distance outside that range counts as skew, so that a slow response is not mistaken for it.
+        // Measure the clock skew. The database reads its clock at some point between "before" and "after". If its time
+        // lies in that range, assume no skew, so that a slow response does not look like a clock error.
         var before = Time.GetUtcNow();
         var database = await store.ReadClockAsync(cancellationToken);
         var after = Time.GetUtcNow();

@@ -38,7 +38,8 @@ internal sealed class SiloHealth(IServiceProvider services)
 
     private async Task<string?> FindReadinessProblemAsync(CancellationToken cancellationToken)
     {
-        // Health checks need the host's services, which block during startup and are disposed during shutdown.
+        // Return early during startup and shutdown. The health checks use the host's services, which are not available
+        // then.
         if (_lifetime.ApplicationStopping.IsCancellationRequested)
         {
             return "The silo is stopping.";

@@ -1,8 +1,8 @@
 namespace Actors.Silo.Hosting;
 
 /// <summary>
-/// Makes an API process's pending grain calls fail quickly when a silo is lost. Otherwise they would wait for the full
-/// response timeout, because Orleans fails only silo-to-silo calls early.
+/// Makes an API process's pending grain calls fail quickly when a silo is lost. Orleans does this only for calls
+/// between silos. Calls from an API process would wait for the full response timeout.
 /// </summary>
 /// <remarks>
 /// An API process cannot tell which of its calls went to the lost silo. It therefore gives all pending calls a short
@@ -22,7 +22,9 @@ public sealed class SiloLossMonitor : IOutgoingGrainCallFilter, IClusterConnecti
     private HashSet<Uri> _silos = [];
     private CancellationTokenSource _inFlight = new();
 
-    /// <summary>Whether the membership table lists at least one gateway.</summary>
+    /// <summary>
+    /// Whether at least one silo accepts calls from API processes, according to the membership table.
+    /// </summary>
     public bool HasSilos => Volatile.Read(ref _silos).Count > 0;
 
     /// <summary>
@@ -76,7 +78,10 @@ public sealed class SiloLossMonitor : IOutgoingGrainCallFilter, IClusterConnecti
     /// <summary>Does nothing, because <see cref="NotifyGatewayCountChanged"/> also reports this event.</summary>
     public void NotifyClusterConnectionLost() { }
 
-    /// <summary>Records the current gateways, and notifies the handlers if the set has changed.</summary>
+    /// <summary>
+    /// Records the addresses of the current silos. If they have changed, runs the callbacks registered with
+    /// <see cref="OnSilosChanged"/>.
+    /// </summary>
     internal void UpdateGateways(IEnumerable<Uri> silos)
     {
         var now = silos.ToHashSet();
@@ -92,7 +97,7 @@ public sealed class SiloLossMonitor : IOutgoingGrainCallFilter, IClusterConnecti
     public void Dispose() => _inFlight.Dispose();
 
     /// <summary>
-    /// Invokes the callbacks for a silo change twice, one second apart. The first call may be too early to renew
+    /// Runs the <see cref="OnSilosChanged"/> callbacks twice, one second apart. The first run may be too early to renew
     /// subscriptions, because grains are still moving between silos.
     /// </summary>
     private async Task NotifyAsync(bool isLoss)

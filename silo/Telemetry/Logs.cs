@@ -22,8 +22,8 @@ public static class Logs
         [$"Logging:LogLevel:{typeof(OutageAwareGrainStorage).FullName}"] = "Critical",
         // Suppress the startup warning that server GC is disabled. It is disabled on purpose.
         ["Logging:LogLevel:Orleans.Runtime.Silo"] = "Error",
-        // Suppress a false warning about a stalled process. The watchdog's first check measures the time since the
-        // machine booted.
+        // Suppress a false warning at startup that the process has stalled. The Orleans watchdog's first check wrongly
+        // measures the time since the machine booted.
         ["Logging:LogLevel:Orleans.Runtime.Watchdog"] = "Error",
         ["Logging:LogLevel:Actors.Api.Auth.TokenAuthenticationHandler"] = "Warning",
         // Suppress warnings about rejected requests, which the response and the request log already report.
@@ -43,7 +43,7 @@ public static class Logs
                 InitialData = s_defaults.Append(new("Logging:LogLevel:Default", $"{level}")),
             }
         );
-        // Set the formatter explicitly, because the slim host selects one before it reads the configuration.
+        // Set the formatter in code, because the host from CreateSlimBuilder would ignore the configured name.
         builder
             .Logging.AddConsole(console =>
                 console.FormatterName = builder.Configuration["Logging:Console:FormatterName"]

@@ -7,8 +7,8 @@ public static partial class Masking
 {
     /// <summary>
     /// Masks the secrets in a text. A UUID is truncated to its first 8 digits, which is enough to identify it but not
-    /// to use it. PINs and codes are too short to truncate, so they are removed. They are recognized by the text before
-    /// them, such as <c>/file/</c>.
+    /// to use it. PINs and codes are removed entirely. They are recognized by the prefix before them, such as
+    /// <c>/file/</c>.
     /// </summary>
     public static string MaskSecrets(string text)
     {

@@ -10,7 +10,7 @@ namespace Actors.Silo.Telemetry;
 /// </summary>
 internal sealed class RequestSampler(double ratio) : Sampler
 {
-    /// <summary>The maximum number of child spans per span. A single import can call 100,000 grains.</summary>
+    /// <summary>The maximum number of child spans per span. Without a limit, one import could create 100,000.</summary>
     public const int MaxChildren = 50;
 
     private readonly ParentBasedSampler _requests = new(new TraceIdRatioBasedSampler(ratio));
@@ -37,8 +37,8 @@ internal sealed class RequestSampler(double ratio) : Sampler
             return false;
         }
 
-        // The number of child spans is stored on the parent's Activity. If the parent is not available here, for
-        // example because it is in another process, record this span without counting it.
+        // Child spans are counted per parent Activity. If the parent is not the current Activity, for example because
+        // it is in another process, they cannot be counted. Record the span anyway.
         if (Activity.Current is not { } local || local.SpanId != parent.SpanId)
         {
             return true;

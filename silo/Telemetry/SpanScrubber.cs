@@ -5,8 +5,8 @@ using OpenTelemetry;
 namespace Actors.Silo.Telemetry;
 
 /// <summary>
-/// Removes all span tags that are not on an allowlist, because paths, grain ids and exception messages can contain
-/// keys, pins and personal names.
+/// Removes all span tags that are not on an allowlist. Other tags, such as paths, grain ids and exception messages, can
+/// contain secrets and personal names.
 /// </summary>
 internal sealed class SpanScrubber : BaseProcessor<Activity>
 {

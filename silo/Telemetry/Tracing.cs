@@ -19,8 +19,9 @@ internal static class Tracing
         services.Any(service => service.ServiceType == typeof(TracerProvider));
 
     /// <summary>
-    /// Removes the inherited <c>traceparent</c> from an outgoing grain call. Otherwise a call that is not sampled would
-    /// pass it on, and downstream calls would be attached to the original caller's trace.
+    /// Removes the inherited <c>traceparent</c> header from an outgoing grain call. Orleans overwrites the header only
+    /// if the call is sampled. An unsampled call would keep the old value, and its child spans would get the wrong
+    /// parent.
     /// </summary>
     private static Task ClearTraceParentAsync(IOutgoingGrainCallContext context)
     {

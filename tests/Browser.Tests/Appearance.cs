@@ -17,8 +17,9 @@ internal static class Appearance
     private static readonly (int Width, int Height)[] s_screens = [(1280, 800), (740, 360), (360, 740)];
 
     /// <summary>
-    /// Asserts that the page passes axe in light and dark mode, and does not overflow horizontally on a desktop or on a
-    /// phone in either orientation. If ACTORS_PICTURES names a folder, saves the six screenshots there.
+    /// Asserts that the page has no accessibility violations (axe) in light and dark mode. Also asserts that it does
+    /// not scroll horizontally on a desktop, portrait or landscape screen. If ACTORS_PICTURES names a folder, saves
+    /// screenshots there.
     /// </summary>
     public static async Task CheckAppearanceAsync(this IPage page, string name)
     {
@@ -33,7 +34,8 @@ internal static class Appearance
         foreach (var scheme in (ColorScheme[])[ColorScheme.Dark, ColorScheme.Light])
         {
             await page.EmulateMediaAsync(new() { ColorScheme = scheme, ReducedMotion = ReducedMotion.Reduce });
-            // Dark mode has the same layout as light mode, so skip its screen sizes unless screenshots are being saved.
+            // The layout is the same in both modes, so check the screen sizes only in light mode. Screenshots, if
+            // requested, are taken in both.
             foreach (var (width, height) in folder is null && scheme is ColorScheme.Dark ? [] : s_screens)
             {
                 await page.SetViewportSizeAsync(width, height);

@@ -1,8 +1,8 @@
 namespace Actors.Browser.Tests;
 
 /// <summary>
-/// A clock that runs at normal speed, but is set back to the start of the current rate-limit window. A short test
-/// therefore never crosses into the next window or the next day. Timers run in real time.
+/// A clock for the API that starts at the beginning of the current rate-limit window and then runs at normal speed.
+/// This keeps a short test from crossing into the next window or the next day. Timers are not affected.
 /// </summary>
 internal sealed class ServerClock : TimeProvider
 {

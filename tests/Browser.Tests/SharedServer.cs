@@ -4,11 +4,11 @@ using Actors.Browser.Tests;
 
 namespace Actors.Browser.Tests;
 
-/// <summary>
-/// One API with default settings, shared by the tests that only change their own campaign. A test that sends a wrong
-/// token, PIN or link needs its own API from <see cref="TestApi"/>, because all browsers share one IP address and
-/// therefore one rate limit.
-/// </summary>
+/// <summary>An in-process API with default settings, shared by the tests that change only their own campaign.</summary>
+/// <remarks>
+/// A test that sends a wrong token, PIN or link must start its own API with <see cref="TestApi"/>. Wrong attempts are
+/// rate limited per IP address, and all tests have the same address.
+/// </remarks>
 public sealed class SharedServer : IAsyncLifetime
 {
     private ApiServer _api = null!;

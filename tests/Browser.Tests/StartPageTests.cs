@@ -70,7 +70,7 @@ public sealed class StartPageTests
         await Expect(page.Locator("label[for=address]")).ToHaveTextAsync(label);
         await page.CheckAppearanceAsync($"start-{language}");
 
-        // A choice on one page applies to all others.
+        // A language chosen on one page applies to all other pages.
         await page.Locator("#language select").SelectOptionAsync("fr");
         await Expect(page.Locator("label[for=address]")).ToHaveTextAsync("Lien du lecteur");
         foreach (var path in (string[])["permit", "no/such/page", "console"])

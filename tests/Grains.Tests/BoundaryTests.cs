@@ -167,8 +167,8 @@ public sealed class BoundaryTests
         return null;
     }
 
-    // Returns why a type would change when it is saved as JSON and loaded again, or null if it would not. Property
-    // initializers are one cause: Orleans does not save default values, and it appends to pre-filled collections.
+    // Returns why a type is not allowed in stored grain state, or null if it is allowed. It reports collection types
+    // that cannot be deserialized, and properties that are initialized to a non-default value.
     private static string? FindSerializationProblem(Type type, string path, HashSet<Type> seen)
     {
         if (Nullable.GetUnderlyingType(type) is { } inner)

@@ -3,8 +3,8 @@ using System.Runtime.CompilerServices;
 namespace Actors.Silo.Tests;
 
 /// <summary>
-/// Raises the thread pool minimum. Some tests block threads on purpose, and the pool grows too slowly for the tests
-/// that run alongside them.
+/// Raises the minimum number of thread pool threads. Some tests block threads on purpose, which would otherwise starve
+/// the tests that run in parallel.
 /// </summary>
 internal static class Threads
 {

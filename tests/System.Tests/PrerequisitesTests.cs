@@ -16,7 +16,10 @@ public sealed class PrerequisitesTests
         Assert.Equal([Prerequisite.Root], Enum.GetValues<Prerequisite>().Except(listed));
     }
 
-    /// <summary>Runs a test that needs Redis in a child process, with an empty <c>PATH</c>.</summary>
+    /// <summary>
+    /// Runs the Redis tests in a child process whose <c>PATH</c> contains no programs, so that Redis appears to be
+    /// missing.
+    /// </summary>
     [Theory]
     [InlineData("", 0, "Failed: 0, Skipped: 1")]
     [InlineData("true", 1, "Failed: 1, Skipped: 0")]

@@ -23,10 +23,12 @@ public static class Prerequisites
 
     /// <summary>
     /// Skips the test if a prerequisite is missing, or fails it in CI. Call this from a test, or from its class's
-    /// constructor or <c>InitializeAsync</c>. Do not call it while a shared fixture starts, because xUnit reports a
-    /// skip there as a failure. Instead, check <see cref="AreMet"/> at startup and call this when a test uses the
-    /// fixture.
+    /// constructor or <c>InitializeAsync</c>.
     /// </summary>
+    /// <remarks>
+    /// Do not call this while a shared fixture starts, because xUnit reports a skip there as a failure. A fixture
+    /// should check <see cref="AreMet"/> when it starts, and call this method when a test uses it.
+    /// </remarks>
     public static void Require(params Prerequisite[] prerequisites)
     {
         if (FindMissing(prerequisites) is { } reason)

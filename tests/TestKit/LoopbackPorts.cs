@@ -7,8 +7,8 @@ namespace Actors.TestKit;
 /// start. Other servers can simply listen on port 0.
 /// </summary>
 /// <remarks>
-/// Each test process reserves a block of ports by listening on the block's first port for as long as it runs. It hands
-/// out every other port of the block only once. So no two tests get the same port, even across processes.
+/// No two tests get the same port, even in different processes. Each process reserves a block of ports by listening on
+/// the block's first port. It then hands out each of the block's remaining ports once.
 /// </remarks>
 public static class LoopbackPorts
 {

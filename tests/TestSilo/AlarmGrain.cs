@@ -2,9 +2,8 @@ namespace Actors.TestSilo;
 
 /// <inheritdoc cref="IAlarmGrain"/>
 /// <remarks>
-/// The grain stores its due time, and a periodic reminder checks whether that time has passed. Orleans does not retry a
-/// tick that failed or that fell due while no silo was running. The period is therefore short, so that the next tick
-/// comes soon.
+/// The grain stores its due time, and a periodic reminder checks whether that time has passed. The reminder's period is
+/// short, because Orleans does not repeat a failed or missed tick: the alarm must wait for the next one.
 /// </remarks>
 public sealed class AlarmGrain([PersistentState("alarm")] IPersistentState<AlarmState> state, TimeProvider time)
     : Grain,

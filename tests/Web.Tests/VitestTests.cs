@@ -8,7 +8,7 @@ public sealed class VitestTests
 {
     private static Task<VitestRun>? s_run;
 
-    // The tests of one class run in sequence, so this needs no lock.
+    // No lock is needed, because xUnit runs the tests of one class sequentially.
     private static Task<VitestRun> Run => s_run ??= VitestRun.RunAsync();
 
     public static async Task<IEnumerable<TheoryDataRow<string, string>>> GetResultsAsync()

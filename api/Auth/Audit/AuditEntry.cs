@@ -1,13 +1,13 @@
 namespace Actors.Api.Auth;
 
-/// <summary>A security-relevant event.</summary>
+/// <summary>An audit log event, as the API returns it.</summary>
 /// <param name="Time">When the event was written.</param>
 /// <param name="Who">The actor: a token's name and id, a reader or a terminal. Empty if unknown.</param>
 /// <param name="Address">The client's IP address, or empty.</param>
 /// <param name="What">The HTTP method and path, or the kind of secret that was guessed.</param>
 /// <param name="About">
-/// The resource that was created or changed, or empty if the path already identifies it. If the row summarizes repeated
-/// events, the text begins with their count and period: <c>150 more from … to …</c>.
+/// The resource that was created or changed, or empty if the path already identifies it. If the entry summarizes
+/// repeated events, the text begins with their count and period: <c>150 more from … to …</c>.
 /// </param>
 /// <param name="Outcome">An HTTP status code, or <c>wrong</c> for a wrong guess.</param>
 public sealed record AuditEntry(

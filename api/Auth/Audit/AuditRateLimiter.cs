@@ -1,15 +1,15 @@
 namespace Actors.Api.Auth;
 
 /// <summary>
-/// Rate-limits audit rows, so that a flood of similar events takes bounded memory and few rows. Events above the limit
-/// are only counted, and each count is later written as one summary row.
+/// Limits how many rows a flood of similar events adds to the audit log. Events above the limit are only counted. Each
+/// count is later written as one summary row.
 /// </summary>
 /// <remarks>
-/// The limit applies per <i>kind</i> of event, such as one caller's requests to one route, so a flood of one kind
-/// cannot hide another. Even above the limit, the first event from each <i>source</i> is written, for up to 20 sources
-/// per kind. A source is a pair of an IP address and the record that it accessed.
+/// Each <i>kind</i> of event, such as one caller's requests to one route, has its own limit. A flood of one kind
+/// therefore cannot hide another. Even above the limit, the first event from each of up to 20 <i>sources</i> is
+/// written. A source is an IP address together with the id of the record that it accessed.
 /// </remarks>
-/// <param name="allowance">How many events of one kind are written in each summary period.</param>
+/// <param name="allowance">How many events of one kind get their own rows in each counting period.</param>
 /// <param name="maxKinds">
 /// How many kinds of event get a limit of their own. Events of any further kinds share one limit per status code.
 /// </param>
@@ -62,8 +62,8 @@ internal sealed class AuditRateLimiter(int allowance, int maxKinds)
         {
             foreach (var (kind, period) in _periods.Where(entry => entry.Value.Start < startedBefore).ToList())
             {
-                // Keep each summarized source in the next period. Otherwise its next event would count as its first and
-                // be written even above the limit.
+                // Carry the summarized sources over to the next period. Otherwise each would look new there, and its
+                // next event would be written even above the limit.
                 var next = new Period(now);
                 foreach (var (source, repeats) in period.Sources.Where(entry => entry.Value is not null))
                 {
@@ -117,8 +117,8 @@ internal sealed class AuditRateLimiter(int allowance, int maxKinds)
         public int WrittenCount { get; set; }
 
         /// <summary>
-        /// The sources seen in this period. Each value counts the source's events that were not written, and is null if
-        /// there were none.
+        /// For each source seen in this period, the events that were counted instead of written, or null if there were
+        /// none.
         /// </summary>
         public Dictionary<Source, Repeats?> Sources { get; } = [];
     }

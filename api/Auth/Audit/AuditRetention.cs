@@ -2,8 +2,8 @@ namespace Actors.Api.Auth;
 
 /// <summary>Deletes expired audit events every hour.</summary>
 /// <remarks>
-/// This job runs in an API process, because only API processes have the <c>Audit:Retention</c> setting. A silo would
-/// use the default of 180 days, and delete events that the operator chose to keep longer.
+/// This job runs in an API process, because silos do not have the <c>Audit:Retention</c> setting. A silo would use the
+/// default of 180 days, even if the operator chose to keep events longer.
 /// </remarks>
 internal sealed class AuditRetention(
     AuditLog store,

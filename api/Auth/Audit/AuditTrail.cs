@@ -4,8 +4,8 @@ using Actors.Silo.Telemetry;
 namespace Actors.Api.Auth;
 
 /// <summary>
-/// Writes the audit log. Each administrative action gets its own row. Rejected requests and routine access are
-/// summarized when they repeat.
+/// Decides what goes into the audit log, and writes it. Each administrative action gets its own row. Repeated
+/// rejections and repeated reads of personal data are combined into summary rows.
 /// </summary>
 internal sealed class AuditTrail(AuditLog store, TimeProvider time, ILogger<AuditTrail> logger)
     : PeriodicService(TimeSpan.FromSeconds(2), time, logger)
@@ -33,13 +33,14 @@ internal sealed class AuditTrail(AuditLog store, TimeProvider time, ILogger<Audi
     private volatile bool _isStopped;
 
     /// <summary>
-    /// Checks the caller's scope, runs an administrative action, and writes the caller, IP address and outcome to the
-    /// audit log before it returns.
+    /// Runs an administrative action if the caller has the scope. Before returning, it writes the caller, IP address
+    /// and outcome to the audit log.
     /// </summary>
     /// <param name="about">The target of the action, such as the id of a terminal.</param>
     /// <param name="describe">Describes the resource that the action created; null if it creates none.</param>
     /// <param name="action">
-    /// The name of the calling service method. For console actions, it is logged instead of the HTTP method.
+    /// The name of the calling service method. An action in the console has no HTTP method, so the audit log shows this
+    /// name instead.
     /// </param>
     /// <exception cref="ProblemException">The caller lacks the scope, or the action was rejected.</exception>
     public async Task<T> DoAsync<T>(
@@ -71,7 +72,7 @@ internal sealed class AuditTrail(AuditLog store, TimeProvider time, ILogger<Audi
         }
         catch (Exception exception)
         {
-            // The meetings API reports some errors with status 200, but the log must show them as failures.
+            // The meetings API reports some errors with status 200. Record those as 400, so that they show as failures.
             outcome = Math.Max(ProblemServices.GetStatusCode(exception), StatusCodes.Status400BadRequest);
             throw;
         }
@@ -92,8 +93,8 @@ internal sealed class AuditTrail(AuditLog store, TimeProvider time, ILogger<Audi
     }
 
     /// <summary>
-    /// Runs a frequent operation, such as sending a message, if the caller has the scope. The call is written to the
-    /// audit log only if it comes from the console or the scope is missing.
+    /// Runs a frequent operation, such as sending a message, if the caller has the scope. Calls by authorized API
+    /// clients are not audited. Calls from the console and calls without the scope are.
     /// </summary>
     public Task<T> DoRoutineAsync<T>(
         Caller caller,
@@ -107,8 +108,8 @@ internal sealed class AuditTrail(AuditLog store, TimeProvider time, ILogger<Audi
             : operation();
 
     /// <summary>
-    /// Runs a frequent operation if the caller has the scope, and audits it without a row per call. An API client's
-    /// first successful call is written to the audit log, and its later ones are counted in a summary row.
+    /// Runs a frequent operation, such as creating a certificate, if the caller has the scope. An API client's first
+    /// successful call gets its own audit row. Its later calls are only counted, in a summary row.
     /// </summary>
     /// <param name="collection">
     /// What the operation acts on, such as a campaign's slug. Calls are counted separately for each value.
@@ -145,9 +146,9 @@ internal sealed class AuditTrail(AuditLog store, TimeProvider time, ILogger<Audi
     }
 
     /// <summary>
-    /// Records in the audit log that the caller read personal data. Call it before returning the data. The first access
-    /// gets its own row, and repeated accesses are counted in a summary row. Do not pass personal data or search terms
-    /// as arguments.
+    /// Records in the audit log that the caller read personal data. Call it before returning the data. The first read
+    /// gets its own row, and repeated reads are counted in a summary row. The arguments are logged, so they must not
+    /// contain personal data or search terms.
     /// </summary>
     /// <param name="collection">What was listed, such as the slug of an existing campaign, or empty.</param>
     /// <param name="subject">The id of a single record that was read, or empty.</param>
@@ -230,8 +231,8 @@ internal sealed class AuditTrail(AuditLog store, TimeProvider time, ILogger<Audi
         _isStopped = true;
         await base.StopAsync(cancellationToken);
 
-        // Ignore the host's cancellation token, because closing connections may already have used up the shutdown
-        // timeout. The writer has its own timeout.
+        // Write the remaining events even if the host's token is cancelled. Closing connections may have used up the
+        // host's shutdown timeout. AuditWriter has a timeout of its own.
         await Task.WhenAll(_writer.RetryAsync(), WriteSummariesAsync(startedBefore: DateTimeOffset.MaxValue));
     }
 
@@ -254,8 +255,8 @@ internal sealed class AuditTrail(AuditLog store, TimeProvider time, ILogger<Audi
     }
 
     /// <summary>
-    /// For a console action, returns a copy of the caller with the service method's name where an API request has its
-    /// HTTP method and route. Other callers are returned unchanged.
+    /// Sets the action that the audit log shows for a console caller, who has no HTTP method or route. The action is
+    /// the name of the service method. API callers are returned unchanged.
     /// </summary>
     private static Caller WithAction(Caller caller, string action)
     {

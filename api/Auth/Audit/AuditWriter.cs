@@ -6,8 +6,8 @@ namespace Actors.Api.Auth;
 internal sealed partial class AuditWriter(AuditLog store, TimeProvider time, ILogger logger)
 {
     /// <summary>
-    /// The maximum length of a column value. It is enough to describe a token that has the longest name and every
-    /// scope.
+    /// The maximum length of each text in an audit event. It fits the description of a token that has the longest
+    /// allowed name and every scope.
     /// </summary>
     private const int MaxLength = 800;
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(2);
@@ -43,8 +43,8 @@ internal sealed partial class AuditWriter(AuditLog store, TimeProvider time, ILo
             auditEvent.Outcome
         );
 
-        // A row is timestamped when it is written, which for a retry can be much later. The copy that a retry would
-        // write therefore includes the event's real time in its text.
+        // A row's timestamp is the time at which it is written, and a retry can happen much later. Prepare a copy for
+        // retries whose text says when the event really occurred.
         var forRetry = clean with { About = $"{clean.About} (occurred {time.GetUtcNow():u})".TrimStart() };
         if (!await WaitAsync(TryWriteAsync(clean, forRetry)))
         {

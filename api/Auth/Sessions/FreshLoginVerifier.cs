@@ -4,8 +4,8 @@ using Microsoft.IdentityModel.JsonWebTokens;
 namespace Actors.Api.Auth;
 
 /// <summary>
-/// Verifies that a user who signs in to the console has just authenticated at the identity provider. This stops the
-/// next person at a shared computer from reusing the previous user's session at the provider.
+/// Verifies that a user who signs in to the console has just authenticated at the identity provider. Otherwise the next
+/// person at a shared computer could sign in with the previous user's session at the provider.
 /// </summary>
 /// <remarks>
 /// Sending <c>prompt=login</c> to the provider is not enough, because a user can remove it from the URL.
@@ -14,7 +14,9 @@ internal sealed class FreshLoginVerifier(SessionStore store, TimeProvider time)
 {
     private const string ChallengedAtKey = "challenged-at";
 
-    /// <summary>The allowance for rounding, because <c>iat</c> and <c>auth_time</c> are whole seconds.</summary>
+    /// <summary>
+    /// The tolerance for rounding errors. The claims <c>iat</c> and <c>auth_time</c> are whole seconds.
+    /// </summary>
     private const int ToleranceSeconds = 2;
 
     private const int MaxDurationSeconds = 15 * 60;
@@ -52,16 +54,17 @@ internal sealed class FreshLoginVerifier(SessionStore store, TimeProvider time)
             throw new AuthenticationFailureException("The sign-in was started too long ago.");
         }
 
-        // The user must have authenticated at the provider after being redirected there. Compare two durations, each
-        // measured on a single clock, so that clock skew does not matter.
+        // The user must have authenticated after being redirected to the provider. Compare the age of the login (on the
+        // provider's clock) with the time since the redirect (on this clock). Unlike timestamps, durations are not
+        // affected by clock skew.
         var loginAge = idToken.GetPayloadValue<long>("iat") - authTime;
         if (loginAge > duration + ToleranceSeconds)
         {
             throw new AuthenticationFailureException("The provider reused an earlier login (auth_time is too old).");
         }
 
-        // Accept each authentication only once. Otherwise an attacker could open the provider's page in one tab, wait
-        // until a user has authenticated in another, and then continue in the first tab as that user.
+        // Accept each authentication only once. Otherwise an attacker could start a sign-in in one tab and wait until a
+        // user authenticates in another. The attacker could then finish the first sign-in as that user.
         if (!await store.TryUseLoginAsync(subject, authTime, cancellationToken))
         {
             throw new AuthenticationFailureException("The provider reused a login that was already used here.");

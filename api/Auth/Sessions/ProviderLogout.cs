@@ -7,7 +7,10 @@ using Microsoft.IdentityModel.Tokens;
 
 namespace Actors.Api.Auth;
 
-/// <summary>Implements OpenID Connect RP-Initiated Logout 1.0 and Back-Channel Logout 1.0.</summary>
+/// <summary>
+/// Keeps sign-outs in step between the console and the identity provider (OpenID Connect RP-Initiated Logout 1.0 and
+/// Back-Channel Logout 1.0).
+/// </summary>
 internal sealed class ProviderLogout(
     OidcOptions provider,
     IOptionsMonitor<OpenIdConnectOptions> handlerOptions,
@@ -19,7 +22,10 @@ internal sealed class ProviderLogout(
 {
     private const string LogoutEvent = "http://schemas.openid.net/event/backchannel-logout";
 
-    /// <summary>The tolerance for a logout token's <c>iat</c>, which covers clock skew and delayed delivery.</summary>
+    /// <summary>
+    /// How far a logout token's issue time (<c>iat</c>) may be from now. This allows for clock skew and delayed
+    /// delivery.
+    /// </summary>
     private const int MaxAgeSeconds = 10 * 60;
 
     private OpenIdConnectOptions Handler => handlerOptions.Get(OpenIdConnect.Scheme);
@@ -57,7 +63,10 @@ internal sealed class ProviderLogout(
         return QueryHelpers.AddQueryString(configuration.EndSessionEndpoint, query);
     }
 
-    /// <summary>Ends the sessions that a logout token names. Their open pages disconnect within a second.</summary>
+    /// <summary>
+    /// Ends the console sessions that a logout token from the provider identifies. Their open pages disconnect within a
+    /// second.
+    /// </summary>
     /// <exception cref="AuthenticationFailureException">The token is invalid.</exception>
     public async Task EndSessionsAsync(HttpContext http, string logoutToken)
     {
@@ -97,8 +106,8 @@ internal sealed class ProviderLogout(
                 // Supplies the issuer and the signing keys, and reloads the keys after a rotation.
                 ConfigurationManager = (BaseConfigurationManager)Handler.ConfigurationManager!,
                 ValidAudience = provider.ClientId,
-                // The exp claim is optional, because the specification required it only from 2023 on. It is still
-                // validated when present.
+                // Accept a token without an exp claim, because the specification did not require one before 2023. If
+                // the claim is present, it is still validated.
                 RequireExpirationTime = false,
             }
         );

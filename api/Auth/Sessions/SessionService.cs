@@ -3,8 +3,8 @@ using System.Security.Claims;
 namespace Actors.Api.Auth;
 
 /// <summary>
-/// Manages console sessions. The cookie is a random secret whose hash is stored in the database, so any API process can
-/// validate or revoke it.
+/// Manages console sessions. The session cookie holds a random secret. Its hash is stored in the database, so any API
+/// process can validate or end the session.
 /// </summary>
 internal sealed partial class SessionService(
     SessionStore store,
@@ -22,7 +22,8 @@ internal sealed partial class SessionService(
     private static readonly TimeSpan s_lifetime = TimeSpan.FromHours(12);
 
     /// <summary>
-    /// An open console page reports user activity at most once per this interval. Default: one minute.
+    /// The minimum time between two reports of user activity from one console page. With the default idle timeout, it
+    /// is one minute.
     /// </summary>
     public TimeSpan ActivityInterval => options.IdleTimeout / 30;
 
@@ -31,8 +32,8 @@ internal sealed partial class SessionService(
     /// <summary>Returns the user of the session cookie, or null.</summary>
     /// <remarks>
     /// The cookie is accepted for console pages, and for the GET requests that they send to the API, such as downloads
-    /// and images. To prevent CSRF, it is never accepted for other API requests. The only cross-site request that may
-    /// use it is a link to a console page.
+    /// and images. To prevent CSRF, it is never accepted for other API requests. A request from another site may use it
+    /// only by following a link to a console page.
     /// </remarks>
     public async ValueTask<ClaimsPrincipal?> AuthenticateAsync(HttpContext http)
     {
@@ -60,8 +61,8 @@ internal sealed partial class SessionService(
             return null;
         }
 
-        // Only page navigation restarts the idle timeout. A browser also loads images and reconnects WebSockets while
-        // the user is away.
+        // Restart the idle timeout only when a page is opened. Other requests do not show that the user is present:
+        // browsers load images and reconnect WebSockets automatically.
         if (SmallPage.IsBrowserNavigation(http))
         {
             await RecordActivityAsync(session.Id);
@@ -146,7 +147,9 @@ internal sealed partial class SessionService(
         return store.ListAsync(query, cancellationToken);
     }
 
-    /// <summary>Ends a session for an administrator. The session's open pages disconnect within a second.</summary>
+    /// <summary>
+    /// Ends any user's session at an administrator's request. Its open pages disconnect within a second.
+    /// </summary>
     public Task EndAsync(Caller caller, string id, CancellationToken cancellationToken) =>
         audit.DoAsync(caller, Scopes.Admin, id, async () =>
             await store.DeleteAsync(id, cancellationToken) ? true : throw new ProblemException(Problem.NotFound)
@@ -154,14 +157,15 @@ internal sealed partial class SessionService(
 
     /// <summary>
     /// Returns whether the browser uses HTTPS. That is the case if the request is HTTPS, or if Public:Url is an https
-    /// URL for this host. The second check covers a TLS proxy that is not listed in Proxy:Known.
+    /// URL for this host. The second check is needed behind a TLS proxy that Proxy:Known does not list, because its
+    /// requests look like plain HTTP.
     /// </summary>
     private bool IsSecure(HttpRequest request) =>
         request.IsHttps || address.GetBaseUrl(request) == $"https://{request.Host}";
 
     /// <summary>
-    /// Returns the name of the session cookie. Over HTTPS it has the <c>__Host-</c> prefix, so that sibling hosts and
-    /// plain HTTP cannot set the cookie (RFC 6265bis, 4.1.3).
+    /// Returns the name of the session cookie. Over HTTPS, the name has the <c>__Host-</c> prefix. This prevents other
+    /// subdomains and plain HTTP responses from setting the cookie (RFC 6265bis, 4.1.3).
     /// </summary>
     private string GetCookieName(HttpRequest request) => IsSecure(request) ? "__Host-actors-session" : "actors-session";
 

@@ -1,8 +1,8 @@
 namespace Actors.Api.Auth;
 
 /// <summary>
-/// Bootstraps the first admin token. It comes from the Admin:Token setting, or is generated at the first start and
-/// saved in the data folder.
+/// Creates the installation's first admin token. It comes from the Admin:Token setting. Without that setting, it is
+/// generated at the first start and saved in the data folder.
 /// </summary>
 internal sealed class AdminToken(TokenService tokens, DataOptions data, AdminOptions admin)
 {
@@ -45,7 +45,7 @@ internal sealed class AdminToken(TokenService tokens, DataOptions data, AdminOpt
         var path = Path.Combine(data.FullPath, FileName);
 
         // Write the file before the database row. Otherwise a crash in between would leave an admin token whose secret
-        // is lost. The file name includes the process id, because another process may use the same folder.
+        // is lost. The temporary file is named after this process, because another one may share the folder.
         var tempPath = $"{path}.{Environment.ProcessId}";
         OwnerOnlyFile.Write(tempPath, secret + "\n");
         if (!await tokens.CreateFirstAdminAsync(secret, cancellationToken))

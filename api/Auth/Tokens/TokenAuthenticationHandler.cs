@@ -45,8 +45,8 @@ internal sealed class TokenAuthenticationHandler(
                 : AuthenticateResult.NoResult();
         }
 
-        // Look up the token before applying the rate limit, so that a valid token works even if other clients at its IP
-        // address are blocked. This is safe because tokens are too long to guess.
+        // Look up the token before checking the rate limit. A valid token then works even if its IP address is blocked
+        // because of other clients. This is safe because tokens are too long to guess.
         if (await tokens.FindAsync(secret, Context.RequestAborted) is { } caller)
         {
             uses.Add(caller.Id, Request);
@@ -82,8 +82,8 @@ internal sealed class TokenAuthenticationHandler(
             && !Request.Headers.Authorization.ToString().StartsWith("Bearer", StringComparison.OrdinalIgnoreCase)
         )
         {
-            // Offer Basic only if the request had no Bearer header. Actors' own pages send one, and must not trigger
-            // the browser's password dialog.
+            // Offer Basic authentication only if the request had no Bearer header. Actors' own pages send that header,
+            // and a rejection must not open the browser's password dialog there.
             Response.Headers.Append("WWW-Authenticate", "Basic realm=\"actors\", charset=\"UTF-8\"");
         }
 

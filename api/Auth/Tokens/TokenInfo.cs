@@ -6,7 +6,7 @@ namespace Actors.Api.Auth;
 /// <param name="Scopes">The granted scopes.</param>
 /// <param name="CreatedAt">When the token was created.</param>
 /// <param name="UsedAt">
-/// When the token was last used, or null if never. A use on another API process appears within ten seconds.
+/// When the token was last used, or null if never. The value can be up to ten seconds out of date.
 /// </param>
 /// <param name="UsedFor">The method and path of the last request, with secret keys masked, or null.</param>
 /// <param name="ExpiresAt">The expiry, or null if the token does not expire.</param>

@@ -1,7 +1,7 @@
 namespace Actors.Api.Auth;
 
-/// <summary>Who is creating a token or session, and the latest time at which it may expire.</summary>
-/// <param name="CreatedBy">The creator's display text; null if unknown.</param>
+/// <summary>The creator of a new token or session, and the latest expiry that the creator may give it.</summary>
+/// <param name="CreatedBy">A description of the creator, such as its token's name and id. Null if unknown.</param>
 /// <param name="NotAfter">The latest allowed expiry; null for no limit.</param>
 internal sealed record TokenOrigin(string? CreatedBy, DateTimeOffset? NotAfter = null)
 {

@@ -73,7 +73,7 @@ internal sealed class TokenService(
     public static bool IsValidName(string name) =>
         !string.IsNullOrWhiteSpace(name) && name.Length <= MaxNameLength && !name.Any(char.IsControl);
 
-    /// <summary>Creates a token for an administrator and records it in the audit log.</summary>
+    /// <summary>Creates a token at an administrator's request, and records that in the audit log.</summary>
     public Task<(ApiToken Token, string Secret)> CreateAsync(
         Caller caller,
         NewToken token,
@@ -145,7 +145,7 @@ internal sealed class TokenService(
             cancellationToken
         );
 
-    /// <summary>Lists the active tokens for an administrator.</summary>
+    /// <summary>Lists the active tokens. The caller must be an administrator.</summary>
     public async Task<IReadOnlyList<TokenInfo>> ListAsync(Caller caller, CancellationToken cancellationToken)
     {
         caller.EnsureScope(Auth.Scopes.Admin);
@@ -169,7 +169,7 @@ internal sealed class TokenService(
     public async ValueTask<ImmutableArray<ApiToken>> ListAsync(CancellationToken cancellationToken) =>
         [.. (await store.ListAsync(cancellationToken)).Where(token => token.IsValidAt(time.GetUtcNow()))];
 
-    /// <summary>Revokes a token for an administrator and records it in the audit log.</summary>
+    /// <summary>Revokes a token at an administrator's request, and records that in the audit log.</summary>
     public Task<bool> RevokeAsync(Caller caller, string id, CancellationToken cancellationToken) =>
         audit.DoAsync(caller, Scopes.Admin, about: id, async () =>
             await RevokeAsync(id, cancellationToken) ? true : throw new ProblemException(Problem.NotFound)

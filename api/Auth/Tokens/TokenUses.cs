@@ -4,8 +4,8 @@ using Actors.Silo.Telemetry;
 namespace Actors.Api.Auth;
 
 /// <summary>
-/// Tracks the last use of each token. Uses are kept in memory and saved every ten seconds, so that requests do not wait
-/// for a database write.
+/// Tracks when each API token was last used. The times are kept in memory and saved every ten seconds, so that requests
+/// do not wait for a database write.
 /// </summary>
 internal sealed class TokenUses(TokenStore store, TimeProvider time, ILogger<TokenUses> logger)
     : PeriodicService(TimeSpan.FromSeconds(10), time, logger)
@@ -20,7 +20,7 @@ internal sealed class TokenUses(TokenStore store, TimeProvider time, ILogger<Tok
         _unsaved[token] = (Time.GetUtcNow(), $"{request.Method} {request.Path.Value}");
 
     /// <summary>
-    /// Returns the token with its last use updated, if this process has seen a use that is not saved yet.
+    /// Returns a copy of a stored token with the latest use that this process has seen but not saved yet.
     /// </summary>
     public ApiToken WithLatestUse(ApiToken token) =>
         _unsaved.TryGetValue(token.Id, out var use)

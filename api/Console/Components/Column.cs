@@ -19,8 +19,8 @@ public sealed class Column<TRow> : TemplateColumn<TRow>
     protected override bool IsSortableByDefault() => Sort is not null;
 
     /// <summary>
-    /// Renders a cell and attaches the column title to it. Narrow screens show each row as a card, with the title as
-    /// the cell's label.
+    /// Renders a cell with the column title in its <c>data-title</c> attribute. Narrow screens show each row as a card,
+    /// and use that attribute to label the value.
     /// </summary>
     protected override void CellContent(RenderTreeBuilder builder, TRow item)
     {

@@ -139,7 +139,7 @@ internal static class DeviceEndpoints
             return PushProblems.EndpointTaken.ToResult();
         }
 
-        // A caller with a device token may renew only that device, so ignore body.Replaces for such a caller.
+        // A device token may renew only its own device, so body.Replaces is ignored if the caller has one.
         var device = await grains
             .GetCurrentUserGrain(http)
             .SubscribeDeviceAsync(
@@ -150,8 +150,8 @@ internal static class DeviceEndpoints
                 )
             );
 
-        // If other users subscribed in this browser earlier, remove it from their devices. This is done here and not in
-        // the user grain, because two user grains that call each other could deadlock.
+        // A browser belongs to one user at a time, so remove it from any user who subscribed with it earlier. The user
+        // grain cannot do this itself, because two user grains that call each other could deadlock.
         var formerOwners = await deliveries.ListFormerOwnersAsync(subscription.Endpoint, CancellationToken.None);
         foreach (var (user, former) in formerOwners)
         {

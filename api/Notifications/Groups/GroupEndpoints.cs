@@ -56,8 +56,8 @@ internal static class GroupEndpoints
             return ToMemberCountBodyAsync(notifications.RemoveFromGroupAsync(caller, Ids.FromRoute(http), members));
         }
 
-        // Only a request without a body may remove all members. The parameter is also null if the body is the JSON
-        // value null, so reject that case.
+        // A request without a body removes all members. A body that is the JSON literal null also makes `members` null.
+        // Reject such a body, so that it does not empty the group by accident.
         var hasBody = http.Request.ContentLength is not (null or 0) || http.Request.Headers.TransferEncoding.Count > 0;
         if (hasBody)
         {

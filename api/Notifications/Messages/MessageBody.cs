@@ -11,8 +11,8 @@ namespace Actors.Api.Notifications;
 /// <param name="Done">Whether all recipients have been processed. Deliveries can still be pending.</param>
 /// <param name="Counts">The number of the message's deliveries in each state.</param>
 /// <param name="Deliveries">
-/// The deliveries to one recipient's devices. For a message to a list or group, put that recipient's notification ID in
-/// the request URL. With the message ID, this list is empty.
+/// The deliveries to one recipient's devices. For a message to a list or group, this is empty unless you request a
+/// recipient's notification ID instead of the message ID.
 /// </param>
 internal sealed record MessageBody(
     string Id,

@@ -13,7 +13,7 @@ namespace Actors.Api.Notifications;
 /// <param name="Urgency"><c>very-low</c>, <c>low</c>, <c>normal</c> or <c>high</c>.</param>
 /// <param name="ValidFrom">The time that the notification was scheduled for, or null.</param>
 /// <param name="ValidTo">When the notification expires, or null.</param>
-/// <param name="Acked">Whether the user has acknowledged or dismissed the notification.</param>
+/// <param name="Acked">Whether the user has read or dismissed the notification.</param>
 /// <param name="Forgotten">Whether the user has dismissed the notification.</param>
 internal sealed record NotificationBody(
     string Id,

@@ -26,7 +26,7 @@ internal static class PortalEndpoints
             .RequireScope(Scopes.PushUser)
             .WithName("createUserToken")
             .WithSummary(
-                "Creates a short-lived token with which a user's browser can subscribe to notifications and read them."
+                "Creates a short-lived token that lets a user's browser subscribe to notifications and read them."
             )
             .Produces<UserTokenBody>()
             .ProducesProblem(StatusCodes.Status400BadRequest);

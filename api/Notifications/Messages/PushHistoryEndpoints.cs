@@ -27,7 +27,7 @@ internal static class PushHistoryEndpoints
                     history.GetMessageAsync(caller, reference, cancellationToken)
             )
             .WithName("getPushMessage")
-            .WithSummary("Returns a message and how many of its deliveries are sent, waiting or undelivered.")
+            .WithSummary("Returns a message with the counts of its sent, waiting and unsuccessful deliveries.")
             .ProducesProblem(StatusCodes.Status404NotFound);
         routes
             .MapGet(

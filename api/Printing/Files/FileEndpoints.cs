@@ -213,9 +213,9 @@ internal static class FileEndpoints
             left -= count;
             if (left == 0 && TerminalNames.GetTerminalId(http.User) is { } terminal)
             {
-                // A terminal prints every file that it downloads completely, so record the download before sending the
-                // last chunk. Otherwise, if recording failed, the terminal would get the job again and print it twice.
-                // If the last chunk is then lost, nothing is printed, but the user can try again with the same PIN.
+                // Record the download before sending the last chunk, because a terminal prints every file that it
+                // receives completely. In the other order, a failure to record would resend the job and print it twice.
+                // In this order, a lost last chunk prints nothing, and the user can try again with the same PIN.
                 await Retry.ExecuteAsync(
                     async _ =>
                     {

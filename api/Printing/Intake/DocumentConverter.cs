@@ -247,8 +247,8 @@ internal sealed partial class DocumentConverter(
         }
         catch (Exception exception) when (exception is IOException or OperationCanceledException)
         {
-            // Conversion is optional unless Print:Converter is set, so a missing local converter is logged only at
-            // debug level. /readyz lists the missing programs.
+            // If Print:Converter is not set, conversion is optional, so log the failure only at debug level. /readyz
+            // tells the operator which programs to install.
             LogConverterUnavailable(options.Value.Converter is null ? LogLevel.Debug : LogLevel.Warning, exception);
         }
     }

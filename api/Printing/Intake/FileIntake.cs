@@ -13,8 +13,8 @@ internal sealed class FileIntake(
 )
 {
     /// <summary>
-    /// A bitmap document from a print dialog may be up to four times the maximum file size, because it shrinks when it
-    /// is converted to PDF.
+    /// A bitmap document from a print dialog may be this many times larger than <c>Print:MAX_SIZE</c>. It shrinks when
+    /// it is converted to PDF.
     /// </summary>
     public const int RasterSizeFactor = 4;
     private const int MaxPinGenerationAttempts = 64;

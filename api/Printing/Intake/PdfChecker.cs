@@ -101,8 +101,8 @@ internal sealed class PdfChecker(Process process) : IDisposable
             await Task.WhenAny(responseTask, Task.Delay(s_pollInterval, time, CancellationToken.None)) != responseTask
         )
         {
-            // Cancellation kills the worker, so act on it only after each poll interval. A quick check then finishes
-            // first, which is cheaper than starting a new worker.
+            // Cancelling kills the worker, and starting a new one is expensive. Check for cancellation only once per
+            // poll interval, so that a quick PDF check can finish first.
             cancellationToken.ThrowIfCancellationRequested();
             if (CpuTime - initialCpuTime > cpuTimeLimit)
             {

@@ -49,7 +49,8 @@ internal sealed class PdfPages(Structure document)
     }
 
     /// <summary>
-    /// Returns false if the PDF is corrupted: some page cannot be read, and all the readable pages are blank.
+    /// Returns whether the pages' content is intact enough to print. It is not if at least one page is unreadable and
+    /// all other pages are blank.
     /// </summary>
     /// <remarks>
     /// A PDF that was accidentally re-encoded as text still opens, but its pages have lost their content.

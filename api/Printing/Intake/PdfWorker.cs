@@ -51,8 +51,8 @@ internal static partial class PdfWorker
 
     /// <summary>Returns whether the file is cut off. A complete PDF has a trailer after its last object.</summary>
     /// <remarks>
-    /// Opening the PDF does not detect this, because some PDFs have a second trailer earlier in the file. The search
-    /// runs backwards without a limit, because any amount of padding may follow the last trailer.
+    /// A cut-off PDF may still open, because some PDFs have another trailer earlier in the file. The search starts at
+    /// the end of the file and may read all of it, because any amount of padding can follow the last trailer.
     /// </remarks>
     private static bool IsTruncated(FileStream file)
     {

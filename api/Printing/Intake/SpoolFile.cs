@@ -2,7 +2,7 @@ namespace Actors.Api.Printing;
 
 /// <summary>The temporary file of one upload.</summary>
 /// <remarks>
-/// Before each write, space is reserved in the storage quotas of the member and the IP address. The reservations are in
+/// Before each write, space is reserved in the storage quotas per member and per IP address. The reservations are in
 /// the database, so all API processes share them.
 /// </remarks>
 internal sealed class SpoolFile(
@@ -41,9 +41,7 @@ internal sealed class SpoolFile(
     /// <remarks>Writes throw <see cref="ProblemException"/> when a quota is exceeded.</remarks>
     public Stream Open() => new QuotaEnforcingStream(this);
 
-    /// <summary>
-    /// Counts the file's final size against the storage quotas. The size stops counting at <paramref name="expiry"/>.
-    /// </summary>
+    /// <summary>Counts the file's final size against the storage quotas until <paramref name="expiry"/>.</summary>
     public async Task RecordFinalSizeAsync(DateTimeOffset expiry)
     {
         await StopWatchingAsync();

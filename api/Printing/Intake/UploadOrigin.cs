@@ -1,7 +1,8 @@
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// Identifies the attempts at one upload, so that a retry can abort an earlier attempt and use its storage quota.
+/// One attempt at an upload. If the client retries, the new attempt can abort this one and take over the storage space
+/// that it reserved.
 /// </summary>
 /// <param name="Key">A value that is the same for an upload and all its retries.</param>
 /// <param name="Abort">Aborts this upload's request when a retry replaces it.</param>

@@ -50,8 +50,8 @@ internal static class UploadReader
 
         var reader = new MultipartReader(boundary.Value!, http.Request.Body)
         {
-            // Set this limit above the maximum file size, so that CopyAsync detects an oversized file first and the
-            // client gets the "too large" error. The limit then affects only the other form fields.
+            // Keep this limit above the maximum file size. An oversized file is then caught by CopyAsync, which gives
+            // the client a "too large" error. This limit only bounds the other form fields.
             BodyLengthLimit = options.MaxSize + (2 * BufferBytes),
         };
         long? received = null;

@@ -150,8 +150,8 @@ internal sealed partial class IppPrinter(
     }
 
     /// <summary>
-    /// Returns whether the request ID is positive and the first two attributes are the charset and the language, as RFC
-    /// 8011 requires (4.1.1 and 4.1.4).
+    /// Returns whether a request is valid under RFC 8011 (4.1.1 and 4.1.4). Its ID must be positive, and its first two
+    /// attributes must be the charset and the language.
     /// </summary>
     private static bool IsWellFormed(IppMessage request) =>
         request.Id > 0
@@ -232,7 +232,7 @@ internal sealed partial class IppPrinter(
 
         if (sides is "two-sided-short-edge")
         {
-            // Terminals can print two-sided only on the long edge. Tell the client that its choice was replaced.
+            // Terminals can print two-sided only on the long edge. Tell the client that the long edge is used instead.
             context.ResponseGroups.Add((IppTag.UnsupportedGroup, [new(IppTag.Keyword, "sides", sides)]));
         }
 
@@ -351,8 +351,8 @@ internal sealed partial class IppPrinter(
             : null;
         try
         {
-            // An IPP client retries with a new job, so the job ID cannot identify a retry. Treat all uploads to this
-            // printer as attempts at the same upload.
+            // An IPP client creates a new job when it retries, so the job ID does not show which uploads are retries.
+            // Instead, treat any upload to this printer as a possible retry of an earlier one.
             var origin = new UploadOrigin($"printer {context.Printer.Id}", context.Http.Abort);
             return await printers.ReceiveAsync(
                 context.Printer,

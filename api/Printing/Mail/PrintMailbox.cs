@@ -31,8 +31,8 @@ internal sealed partial class PrintMailbox(
     private const int TimeoutMilliseconds = 60_000;
 
     /// <summary>
-    /// The duration of the lease that lets only one API process read the mailbox. The lease is renewed before each
-    /// attachment, so it must last longer than processing one attachment takes.
+    /// Only the API process that holds a lease reads the mailbox. This is the lease's duration. The lease is renewed
+    /// before each attachment, so it must outlast the processing of one attachment.
     /// </summary>
     private static readonly TimeSpan s_leaseDuration = TimeSpan.FromMinutes(5);
 
@@ -44,14 +44,14 @@ internal sealed partial class PrintMailbox(
     private readonly Dictionary<UniqueId, FailedMail> _failedMails = [];
 
     /// <summary>
-    /// The time spent on each member's attachments during the current poll. Once it reaches <c>Mailbox:Interval</c>,
-    /// the member's remaining attachments wait for a later poll, so that other members are not held up.
+    /// The time spent on each member's attachments during the current poll. A member gets at most
+    /// <c>Mailbox:Interval</c> per poll, so that other members are not held up.
     /// </summary>
     private readonly Dictionary<long, TimeSpan> _timeByMember = [];
 
     /// <summary>
-    /// The emails whose processing was postponed because their sender had used up the time allowed per poll. They stay
-    /// unread, and a later poll processes their remaining attachments.
+    /// The emails that were postponed because their sender ran out of processing time in a poll. They stay unread, and
+    /// a later poll processes their remaining attachments.
     /// </summary>
     private readonly HashSet<UniqueId> _deferredMails = [];
 
@@ -231,7 +231,7 @@ internal sealed partial class PrintMailbox(
         var language = PrinterTexts.GetLanguage(printer.Printer);
         var limits = options.Value;
         var idempotencyKey = $"{printer.Id} {inbox.UidValidity} {id.Id} {headers[HeaderId.MessageId]}";
-        // Allow twice the maximum file size, because base64 makes an attachment a third larger.
+        // An email may be up to twice the maximum file size. This leaves room for base64, which adds a third.
         using var message = size <= 2 * limits.MaxSize ? await inbox.GetMessageAsync(id, cancellationToken) : null;
         var attachments = message is null ? [] : GetAttachments(message);
         var lines = new List<string>();

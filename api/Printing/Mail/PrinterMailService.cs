@@ -96,7 +96,7 @@ internal sealed class PrinterMailService(
     /// Creates the email with the confirmation code. To prevent spam, it contains no user-supplied text.
     /// </summary>
     /// <remarks>
-    /// The code is not in the subject, because an auto-reply would quote the subject and disclose it.
+    /// The code is not in the subject. An auto-reply quotes the subject, and could reveal the code to a third party.
     /// </remarks>
     private OutgoingMail CreateCodeMail(string recipient, string code, Language language)
     {

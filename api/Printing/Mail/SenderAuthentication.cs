@@ -77,8 +77,8 @@ internal static class SenderAuthentication
 
     /// <summary>Returns the domain that passed DMARC, or null.</summary>
     /// <remarks>
-    /// Returns null if there are several DMARC results or domains, which means that the sender injected text into the
-    /// header.
+    /// Also returns null if the header has several DMARC results or domains. That is a sign that the sender injected
+    /// text into the header.
     /// </remarks>
     private static string? GetDmarcVerifiedDomain(AuthenticationResults results)
     {

@@ -134,8 +134,8 @@ internal static class MemberEndpoints
         var found = guess.Value;
         if (v == "1")
         {
-            // With ?v=1, respond with a bare true or false, even to a rate-limited caller. The legacy Telegram bot
-            // ignores the status code, and would take a JSON error object to mean true.
+            // With ?v=1, always respond with a bare true or false, even if the caller is rate limited. The legacy
+            // Telegram bot ignores the status code, and would read a JSON error object as true.
             http.SetRetryAfter(guess.Wait);
             return SnakeJson.ToResult(
                 found is not null,

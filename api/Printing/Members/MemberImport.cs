@@ -115,8 +115,8 @@ internal sealed class MemberImport(PrintService print, MemberDirectory directory
     }
 
     /// <summary>
-    /// If the spreadsheet has no column for student numbers (or for union numbers), copies those numbers from the
-    /// existing members. Otherwise the import would erase them.
+    /// Keeps the number that the spreadsheet has no column for. For example, if it has only union numbers, each
+    /// member's student number is copied from the database. Otherwise the import would erase it.
     /// </summary>
     private async Task<ImmutableArray<NewMember>> FillMissingNumbersAsync(
         ImmutableArray<NewMember> members,

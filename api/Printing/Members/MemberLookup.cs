@@ -1,8 +1,8 @@
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// Finds a member by surname and number. Numbers are sequential and easy to guess, so failed lookups from all routes
-/// count towards one rate limit.
+/// Finds a member by surname and number, with a rate limit on failed lookups. Member numbers are sequential and easy to
+/// guess, so all routes share this one limit.
 /// </summary>
 internal sealed class MemberLookup(MemberDirectory members, GuessLimiter limiter, IOptions<PrintingOptions> options)
 {

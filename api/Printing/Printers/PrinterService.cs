@@ -30,8 +30,8 @@ internal sealed class PrinterService(
     private const string Symbols = "abcdefghijkmnpqrstuvwxyz23456789";
 
     /// <summary>
-    /// Limits each printer to two concurrent uploads. With a limit per member instead, an impersonator could create a
-    /// printer and use it to block the member's uploads.
+    /// Limits each printer to two concurrent uploads. The limit is not per member, because anyone who knows a member's
+    /// surname and number could then create a printer and block the member's uploads.
     /// </summary>
     private readonly PartitionedRateLimiter<string> _uploadLimiter = PartitionedRateLimiter.Create<string, string>(
         printer =>

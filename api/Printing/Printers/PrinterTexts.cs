@@ -3,7 +3,9 @@ namespace Actors.Api.Printing;
 /// <summary>The texts about printer jobs, for notifications, emails and IPP status messages.</summary>
 internal static class PrinterTexts
 {
-    /// <summary>The area in which a printer's language must be offered.</summary>
+    /// <summary>
+    /// The part of the user interface that these texts belong to. A language can be offered for only some parts.
+    /// </summary>
     public const string Area = "print";
 
     /// <summary>Returns the language that the printer's owner chose, or English if it is no longer offered.</summary>

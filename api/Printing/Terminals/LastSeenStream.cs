@@ -49,8 +49,8 @@ internal sealed class LastSeenStream(Stream inner, TimeProvider time) : ReadStre
     }
 
     /// <summary>
-    /// Writes data while holding the lock that pings also take. <see cref="WebSocket"/> writes each frame in one call,
-    /// so a ping cannot be inserted in the middle of a frame.
+    /// Writes data under a lock that is shared with pings. This keeps a ping from landing in the middle of a frame,
+    /// because <see cref="WebSocket"/> writes each frame in one call.
     /// </summary>
     public override async ValueTask WriteAsync(
         ReadOnlyMemory<byte> buffer,

@@ -49,7 +49,7 @@ internal static class PairingEndpoints
         IOptions<PrintingOptions> options
     )
     {
-        // Count every request as a failed attempt, to limit how many pairing grains one client can activate.
+        // Each request activates a grain. To rate limit them per client, count every request as a failed attempt.
         if (await http.CountFailedAttemptAsync(GuessKind.Pairings) is { } wait)
         {
             return http.TooManyAttempts(wait);

@@ -9,8 +9,9 @@ namespace Actors.Api.Printing;
 /// is still open.
 /// </summary>
 /// <remarks>
-/// The grains are also told when a silo joins or leaves, because a grain that moves forgets its connection. Orleans
-/// holds observers by weak reference, so this class also keeps the sessions from being garbage collected.
+/// A terminal grain forgets its connection when it moves to another silo. Connections are therefore also renewed
+/// whenever a silo joins or leaves. This class also keeps the sessions from being garbage collected, because Orleans
+/// holds observers only by weak reference.
 /// </remarks>
 internal sealed partial class TerminalConnections(
     IGrainFactory grains,

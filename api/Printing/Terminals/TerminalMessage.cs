@@ -4,8 +4,10 @@ namespace Actors.Api.Printing;
 /// A message from a terminal (protocols/print.md). It is one of three kinds: a hello that lists the terminal's
 /// capabilities, an acknowledgement, or a progress report. Legacy terminals send no messages.
 /// </summary>
+/// <param name="Ack">The id of the job or command that the terminal acknowledges.</param>
 /// <param name="Id">The id of the job that a progress report is about.</param>
 /// <param name="State">The job's state: <c>printing</c>, <c>stopped</c>, <c>done</c> or <c>failed</c>.</param>
+/// <param name="Of">The total number of sheets, as in "sheet 2 of 5".</param>
 /// <param name="Reason">Why the job stopped or failed. Ignored if longer than 100 characters.</param>
 internal sealed record TerminalMessage(
     TerminalHello? Hello = null,

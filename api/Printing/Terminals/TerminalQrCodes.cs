@@ -31,7 +31,8 @@ internal sealed class TerminalQrCodes(
     )
     {
         var token = ParseToken(text);
-        // Users often scan an expired QR code, so wrong QR tokens have their own rate limit, separate from wrong PINs.
+        // Wrong QR tokens have their own rate limit. Users often scan an expired QR code, and that must not use up
+        // their PIN attempts.
         var requester = limiter.GetRequester(http, GuessKind.QrTokens);
         // Check the rate limit and look up the terminal concurrently, to reduce the delay before printing.
         var blocked = limiter.GetRetryAfterAsync(GuessKind.QrTokens, requester, http.RequestAborted).AsTask();

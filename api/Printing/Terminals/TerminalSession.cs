@@ -10,7 +10,7 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
     /// <summary>The number of recent jobs and commands remembered for deduplication.</summary>
     private const int MaxRecentItems = 1_000;
 
-    // The states of the send loop. Woken means that a message was queued after the loop last checked for messages.
+    // The states of the send loop. WakeRequested means that a message was queued after the loop's last check.
     private const int Idle = 0;
     private const int Sending = 1;
     private const int Woken = 2;
@@ -51,10 +51,10 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
     /// <summary>Pings the terminal without waiting for a response.</summary>
     public virtual Task PingAsync() => Task.CompletedTask;
 
-    /// <summary>Records the capabilities from the terminal's hello message.</summary>
+    /// <summary>Records the capabilities that the terminal announced in its first message (the hello).</summary>
     /// <returns>
-    /// The IDs of the jobs that were sent before the hello, in the legacy format. The terminal will not acknowledge
-    /// them, so the caller must report them to the grain.
+    /// The IDs of the jobs that were already sent in the legacy format, before the hello arrived. The caller must tell
+    /// the grain that these jobs will never be acknowledged.
     /// </returns>
     public ImmutableArray<Guid> ApplyHello(TerminalAbilities abilities)
     {
@@ -88,7 +88,7 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
     }
 
     /// <summary>
-    /// Sends the terminal whichever of these are not null: a QR token, a job or command, and a cancellation.
+    /// Sends the terminal a QR token, a job or command, and a cancellation. Each is skipped if it is null.
     /// </summary>
     /// <param name="token">A new QR token to display.</param>
     /// <param name="withId">
@@ -161,7 +161,7 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
         }
         catch (Exception exception)
         {
-            // TerminalConnections.CloseAsync logs the exception. The send loop does not restart after a failure.
+            // TerminalConnections.UnregisterAsync logs the exception. The send loop does not restart after a failure.
             SendException = exception;
             End();
         }

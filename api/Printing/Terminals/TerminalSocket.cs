@@ -136,8 +136,8 @@ internal sealed class TerminalSocket : TerminalSession, IDisposable
     {
         if (token is null && item is null)
         {
-            // Only a cancellation is left to send, and this protocol has no message for it. The grain will reject the
-            // terminal's acknowledgement of the cancelled job instead.
+            // The only remaining message is a cancellation, which the WebSocket protocol cannot express. Instead, the
+            // grain rejects the job when the terminal acknowledges it.
             return;
         }
 

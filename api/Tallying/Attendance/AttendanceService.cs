@@ -252,7 +252,7 @@ internal sealed class AttendanceService(
         caller.EnsureScope(Scopes.TallyRead);
         await EnsureCampaignExistsAsync(slug);
 
-        // Console pages poll, so they show the reason at once instead of waiting.
+        // A console page does not wait. It shows that the list is being updated, and polls again.
         var timeout = caller.IsConsole ? TimeSpan.Zero : options.Value.AttendeeListTimeout;
         return await cache.ReadAsync(
             caller,
@@ -266,7 +266,10 @@ internal sealed class AttendanceService(
         );
     }
 
-    /// <summary>Catches up a small backlog, or waits for the background job to work off a large one.</summary>
+    /// <summary>
+    /// Waits until the lists of attendees and conflicts are up to date. A small backlog is indexed right away. A large
+    /// one is left to the background job.
+    /// </summary>
     /// <exception cref="ProblemException">The lists are still incomplete after the timeout.</exception>
     private async Task WaitForCurrentListsAsync(string slug, TimeSpan timeout, CancellationToken cancellationToken)
     {

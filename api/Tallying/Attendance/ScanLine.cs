@@ -7,7 +7,7 @@ namespace Actors.Api.Tallying;
 /// <c>moved</c> (an entry transferred to a replacement certificate).
 /// </param>
 /// <param name="ReaderName">The name of the reader, or an empty string for a staff action.</param>
-/// <param name="CanUndo">Whether this is the latest entry or exit that has not been undone.</param>
+/// <param name="CanUndo">Whether staff can undo this scan. Only the latest check-in or check-out can be undone.</param>
 public sealed record ScanLine(
     Guid EventId,
     Guid CertificateId,

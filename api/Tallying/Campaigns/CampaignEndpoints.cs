@@ -272,6 +272,8 @@ public sealed record ConflictsResponse(IReadOnlyList<ConflictView> Conflicts, st
 
 /// <summary>A conflict: two scans that both admitted the same attendee.</summary>
 /// <param name="EventId">The ID of the later scan. Use it to resolve the conflict.</param>
+/// <param name="ReaderName">The reader that made the later scan.</param>
+/// <param name="Time">When the later scan was made.</param>
 /// <param name="ResolvedTime">When the conflict was resolved, or null if it is open.</param>
 public sealed record ConflictView(
     Guid EventId,

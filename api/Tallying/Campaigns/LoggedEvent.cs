@@ -6,7 +6,9 @@ namespace Actors.Api.Tallying;
 /// and its public ID otherwise.
 /// </param>
 /// <param name="ReaderName">The reader's name when the event was received.</param>
-/// <param name="Time">The scan time corrected for clock skew. It determines which scan was first.</param>
+/// <param name="Time">
+/// The scan time, corrected for the error of the reader's clock. It determines which scan was first.
+/// </param>
 /// <param name="ReaderTime">The scan time according to the reader's clock.</param>
 /// <param name="Type">
 /// <c>seen</c> (an entry scan), <c>exit</c>, <c>undo</c>, <c>resolve</c> (a conflict was resolved), <c>refused</c> or

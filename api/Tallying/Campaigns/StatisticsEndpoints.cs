@@ -89,7 +89,7 @@ internal static class StatisticsEndpoints
 /// Despite its name, the number of successful check-in scans, including those undone later. A re-entry after a
 /// check-out counts again.
 /// </param>
-/// <param name="Reordered">How many times a scan that was uploaded late displaced a visit's first scan.</param>
+/// <param name="Reordered">How many times a late upload changed which scan counts as an attendee's check-in.</param>
 /// <param name="Outcomes">The number of scans by outcome name.</param>
 /// <param name="Readers">The counts by reader, for at most 1,000 readers.</param>
 /// <param name="Hours">
@@ -122,7 +122,7 @@ public sealed record StatisticsResponse(
 /// <summary>The scan counts of one reader.</summary>
 /// <param name="ReaderId">The reader's UUID if the token has the tally.write scope, otherwise its public ID.</param>
 /// <param name="ReaderName">The reader's name at the time of its last scan.</param>
-/// <param name="Seen">The number of entry scans, whatever their outcome.</param>
+/// <param name="Seen">The number of all entry scans, including duplicates and rejected ones.</param>
 /// <param name="First">The number of scans that checked an attendee in.</param>
 public sealed record ReaderStatistics(
     Guid ReaderId,

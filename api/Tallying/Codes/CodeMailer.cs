@@ -43,8 +43,8 @@ internal sealed class CodeMailer(
         var id = queueId.Split('>')[0];
         if (queueId != $"{id}>{recipient.Address.ToLowerInvariant()}")
         {
-            // The mail queue includes the address in an email's ID. If that ID differs from the stored queueId, the
-            // delivery state could never be looked up, and the email would appear pending forever.
+            // The mail queue appends the address to the email's ID. The result must equal the stored queueId.
+            // Otherwise, the email could not be found in the queue and would appear pending forever.
             throw new FormatException("An earlier version encoded this address differently. Send the email again.");
         }
 

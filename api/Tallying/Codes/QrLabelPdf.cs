@@ -13,8 +13,8 @@ internal static class QrLabelPdf
     private const double LineHeight = 1.2;
 
     /// <summary>
-    /// Allows only one PDF to be rendered at a time. All PDFs share the same font objects, and the other CPU cores must
-    /// stay free for scans.
+    /// Allows only one PDF to be rendered at a time, because the font objects are shared. This also leaves the other
+    /// CPU cores free for scans.
     /// </summary>
     private static readonly SemaphoreSlim s_renderLock = new(1);
     private static readonly Dictionary<(int Size, bool IsBold), XFont> s_fonts = [];

@@ -4,8 +4,8 @@ using Actors.Api.Importing;
 namespace Actors.Api.Tallying;
 
 /// <summary>
-/// Saves a batch of certificates, up to 64 at a time. To save memory, it keeps only the line number, UUID and QR code
-/// URL of each saved row.
+/// Saves a batch of certificates, with up to 64 saves in parallel. To limit memory use, it keeps only the line number,
+/// UUID and QR code URL of each saved row.
 /// </summary>
 /// <param name="language">The language of the errors in the report.</param>
 internal sealed class BatchImport(IGrainFactory grains, CertificateLinks links, Caller caller, Language language)

@@ -123,7 +123,7 @@ internal sealed class PeopleImport(
         var report = await import.RunAsync(changed.ToAsyncEnumerable(), CancellationToken.None);
         foreach (var (index, code, reason) in report.Refused)
         {
-            // The report has only English messages, so look up the translatable error of the same row or code.
+            // The report's messages are already in English. Look up the translatable version, by error code or by row.
             var error = changed.Find(row => row.Line == index)?.Error;
             var problem = Array.Find(s_saveProblems, known => known.Code == code)
                 ?? new ImportProblem(code, error ?? Verbatim(reason));
@@ -225,7 +225,7 @@ internal sealed class PeopleImport(
         MatchBy(rows.Where(row => row.Key.TicketNumber.Length > 0), candidates, key => key.TicketNumber);
 
         // Then match by email address and name. Skip pairs in which both the row and the certificate have a ticket
-        // number, because those numbers differ.
+        // number. The first step would have matched them if the numbers were equal.
         foreach (var group in rows.GroupBy(row => row.Key.TicketNumber.Length > 0))
         {
             var hasNumber = group.Key;
@@ -243,9 +243,9 @@ internal sealed class PeopleImport(
             MatchBy(group, eligible.Where(candidate => !hasEmail || candidate.Key.Email.Length == 0), key => key.Name);
         }
 
-        // Derive the UUID of each unmatched row from its ticket number, or from its email address and name. Concurrent
-        // imports then create the same certificate. A later import also finds that certificate again, even if staff
-        // have edited its email address.
+        // Derive the UUID of each unmatched row from its ticket number, or from its email address and name. Two
+        // concurrent imports of a file then create the same certificate. A later import also finds it again, even if
+        // staff have edited its email address.
         var byId = known.ToDictionary(holder => holder.Id);
         foreach (var row in rows.Where(IsUnmatched))
         {

@@ -1,8 +1,8 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>
-/// The normalised ticket number, email address and name by which an import recognises an attendee. A missing value is
-/// an empty string.
+/// The values by which an import recognises an attendee: the normalised ticket number, email address and name. A
+/// missing value is an empty string.
 /// </summary>
 internal sealed record PersonKey(string TicketNumber, string Email, string Name)
 {

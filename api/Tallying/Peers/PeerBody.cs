@@ -1,6 +1,6 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>The request with which a phone registers for direct connections to other phones.</summary>
+/// <summary>A phone's request to register for direct connections to other phones.</summary>
 /// <param name="Key">The phone's P-256 public key, as a base64 SubjectPublicKeyInfo.</param>
 /// <param name="Calls">The WebRTC signalling messages to deliver to other phones.</param>
 internal sealed record PeerBody(

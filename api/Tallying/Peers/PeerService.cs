@@ -38,8 +38,8 @@ internal sealed class PeerService(
             );
         ImmutableArray<PeerCall> calls = [.. (body.Calls ?? []).Select(ValidateSignallingMessage)];
 
-        // Include the reader in the hash that forms the phone's ID. With the public key alone, a phone could
-        // impersonate another reader's phone by sending that phone's public key.
+        // Hash the reader's ID together with the public key to form the phone's ID. Public keys are not secret, so with
+        // the key alone, a phone could take the ID of another reader's phone.
         var readerId = ReaderRules.GetPublicId(reader.Id);
         var phone = HashedUuid.Create(Encoding.UTF8.GetBytes($"phone:{readerId}:{body.Key}"));
         var directory = await grains

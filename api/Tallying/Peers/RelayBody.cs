@@ -1,6 +1,6 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>The request that uploads signed scans that a phone received from other phones.</summary>
+/// <summary>A phone's request to upload signed scans on behalf of other phones.</summary>
 /// <param name="Passes">
 /// The peer passes of the phones that made the scans. Each pass has the public key that verifies its phone's scans.
 /// </param>

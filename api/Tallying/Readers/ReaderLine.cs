@@ -8,6 +8,7 @@ namespace Actors.Api.Tallying;
 /// </param>
 /// <param name="Unsent">How many scans the phone had yet to upload when it was last online, or null if unknown.</param>
 /// <param name="Entries">The number of this reader's scans that checked an attendee in.</param>
+/// <param name="Scans">The number of this reader's entry scans, including duplicates and rejected ones.</param>
 public sealed record ReaderLine(
     Guid ReaderId,
     string Name,

@@ -137,7 +137,7 @@ internal sealed class ReaderService(
     /// <summary>Looks up a reader and runs an audited operation on it.</summary>
     /// <param name="readerId">The reader's public ID or its UUID.</param>
     /// <param name="act">
-    /// The operation. It receives the reader's UUID and returns the reader whose link to return.
+    /// The operation. It receives the reader's UUID and returns the updated reader, or its replacement.
     /// </param>
     private Task<ReaderLink> WithReaderAsync(
         Caller caller,
@@ -175,8 +175,8 @@ internal sealed class ReaderService(
             return listed.Id;
         }
 
-        // The ID may be a UUID. Query the grain directly, so that staff can expire a reader that is missing from the
-        // list table.
+        // No reader has this public ID, so try it as a UUID. Calling the grain lets staff expire a reader even if it is
+        // missing from the reader list.
         var stored = await grains.GetReaderGrain(id).GetAsync();
         return stored?.Campaign == slug ? id : null;
     }

@@ -1,8 +1,8 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>
-/// Rate-limits metadata reads, so that a reader cannot download the metadata of all attendees. Requiring a scan first
-/// would not help, because a reader knows all certificate UUIDs and can fabricate scans.
+/// Rate-limits metadata reads, so that a reader cannot download the metadata of all attendees. Allowing reads only for
+/// scanned certificates would not help: a reader knows every certificate's UUID and could fake the scans.
 /// </summary>
 internal static class MetadataLimiter
 {

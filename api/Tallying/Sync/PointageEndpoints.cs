@@ -111,8 +111,8 @@ internal static class PointageEndpoints
                 return Problem.Invalid.ToResult(Translatable("'cursor' must be a value returned by this endpoint."));
             }
 
-            // The cursor's prefix says whether the reader's earlier pages included the certificates' data fields. If
-            // the reader has since been allowed to download those fields, list all certificates again.
+            // The cursor's prefix says whether earlier pages included the certificates' data fields. If they did not,
+            // but the reader may now download those fields, start again from the first certificate.
             var withData = (await ApplyCampaignPermissionsAsync(grains, reader)).OfflineRoster;
             var changes = await grains
                 .GetCampaignGrain(reader.Campaign)

@@ -57,7 +57,7 @@ internal sealed class ReaderPushes(Guid reader, IGrainFactory grains, TimeProvid
     {
         if (Interlocked.Increment(ref _pendingChanges) > 1)
         {
-            // A load is already in progress and will reload to pick up this change.
+            // Another call is loading the configuration. It will see the higher count and load it again.
             return null;
         }
 

@@ -123,8 +123,8 @@ internal static class SyncResponseWriter
     }
 
     /// <summary>
-    /// Writes a certificate's first scan, if any, as the <c>first</c> property. The last two parameters are JSON
-    /// property names, which differ between hub messages (the default) and sync responses.
+    /// Writes a visit's first scan, if any, as the <c>first</c> property. The last two parameters are JSON property
+    /// names, which differ between hub messages (the default) and sync responses.
     /// </summary>
     public static void WriteFirstScan(
         Utf8JsonWriter json,

@@ -8,8 +8,8 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisp
     private const int MaxScansPerCall = 1_000;
 
     /// <summary>
-    /// The maximum number of scans of the same certificate in one batch. A certificate's scans are written to disk one
-    /// at a time, so many more could exceed the timeout.
+    /// The maximum number of scans of the same certificate in one batch. Each of them waits for its own disk write, so
+    /// a much larger number could exceed <see cref="s_syncTimeout"/>.
     /// </summary>
     private const int MaxScansPerCertificate = 100;
 

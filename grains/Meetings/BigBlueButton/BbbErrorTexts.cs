@@ -1,9 +1,9 @@
 namespace Actors.Meetings;
 
-/// <summary>Wraps the English error messages that come from a BigBlueButton server or from the HTTP client.</summary>
+/// <summary>Makes the English error messages from a BigBlueButton server or the HTTP client translatable.</summary>
 /// <remarks>
-/// In English, the message is passed on unchanged, because API clients receive it. A translation adds a sentence that
-/// explains the kind of error.
+/// In English, the message stays unchanged, because API clients receive it. Other languages keep the English message
+/// and add a translated sentence, such as "BigBlueButton is not responding".
 /// </remarks>
 public static class BbbErrorTexts
 {

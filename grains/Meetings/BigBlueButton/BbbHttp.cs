@@ -65,9 +65,9 @@ public sealed class BbbHttp(IOptions<MeetingOptions> options, TimeProvider time)
     }
 
     /// <summary>
-    /// Converts a redirect to an error, because redirects are never followed. A permanent redirect or a change between
-    /// HTTP and HTTPS means that the configured URL is wrong, so the method returns a failed response. Other redirects
-    /// may be temporary (a maintenance page), so it throws <see cref="IOException"/>.
+    /// Converts a redirect to an error, because redirects are never followed. For a permanent redirect, or one between
+    /// HTTP and HTTPS, returns a failed response: the configured URL is wrong. For any other redirect, such as one to a
+    /// maintenance page, throws <see cref="IOException"/> so that the caller retries.
     /// </summary>
     private static BbbResponse HandleRedirect(HttpStatusCode status, Uri address, Uri target)
     {

@@ -28,8 +28,8 @@ internal sealed partial class BbbServerGrain(
     private readonly List<DateTimeOffset> _conferenceCreationTimes = [];
 
     /// <summary>
-    /// The participant counts last sent successfully to each meeting grain. If a call fails, its entry stays out of
-    /// date, so the counts are sent again after the next poll.
+    /// The participant counts that each meeting grain last received. After each poll, counts that differ from these are
+    /// sent. A failed send is therefore retried after the next poll.
     /// </summary>
     private readonly Dictionary<Guid, MeetingPresence> _lastSentPresence = [];
 

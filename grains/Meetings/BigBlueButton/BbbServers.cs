@@ -13,7 +13,9 @@ public sealed class BbbServers(BbbServerStore store, IOptions<MeetingOptions> op
     /// </summary>
     public BbbServerSet Cached => _cached ?? new(options.Value, []);
 
-    /// <summary>Reads the added servers from the database and updates the cache.</summary>
+    /// <summary>
+    /// Reloads the servers that staff added at run time from the database. Returns all servers and caches them.
+    /// </summary>
     public async Task<BbbServerSet> ReadAsync(CancellationToken cancellationToken)
     {
         var servers = new BbbServerSet(options.Value, await store.ListAsync(cancellationToken));

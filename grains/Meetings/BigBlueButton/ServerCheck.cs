@@ -29,13 +29,14 @@ public sealed record ServerCheck(
     int Participants = 0
 )
 {
+    /// <summary>Whether the test passed.</summary>
     public bool Good => Problem is null;
 
-    /// <summary>Gets the problem for display in the reader's language, or null if the test passed.</summary>
+    /// <summary>Gets the problem as translatable text for the console, or null if the test passed.</summary>
     [JsonIgnore]
     public LocalizableText? ProblemText { get; private init; }
 
-    /// <summary>Gets the remedy for display in the reader's language, or null if the test passed.</summary>
+    /// <summary>Gets the suggested fix as translatable text for the console, or null if the test passed.</summary>
     [JsonIgnore]
     public LocalizableText? RemedyText { get; private init; }
 

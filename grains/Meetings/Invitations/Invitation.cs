@@ -3,6 +3,7 @@ namespace Actors.Meetings;
 /// <summary>The data for one invitation or cancellation email.</summary>
 /// <param name="LinkNumber">The link's number within the meeting.</param>
 /// <param name="Sequence">The revision number of the calendar event (RFC 5545, section 3.8.7.4).</param>
+/// <param name="Person">The personal link, which holds the recipient's name and email address.</param>
 /// <param name="LinkCreatedAt">When the link was created.</param>
 /// <param name="At">When the invitation was requested or the link was revoked.</param>
 internal sealed record Invitation(

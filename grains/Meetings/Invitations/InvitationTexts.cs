@@ -6,7 +6,10 @@ namespace Actors.Meetings;
 /// <param name="zone">The time zone in which times are shown, because the recipient's time zone is unknown.</param>
 public sealed class InvitationTexts(Language language, TimeZoneInfo zone)
 {
-    /// <summary>The area in which a language must be offered to be used for invitations and meeting pages.</summary>
+    /// <summary>
+    /// The part of the user interface that invitations and meeting pages belong to. A language can be offered for only
+    /// some parts.
+    /// </summary>
     public const string LanguageArea = "meeting";
 
     private const int MaxReminderNameLength = 150;

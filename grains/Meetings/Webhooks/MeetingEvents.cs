@@ -85,6 +85,6 @@ internal sealed class MeetingEvents(Tables tables)
 internal sealed record StartedConference(Guid Meeting, string Server, ConferenceData Data);
 
 /// <summary>
-/// The payload of a <c>meeting.ended</c> event. It omits the meeting's GUID, because anyone who knows it can join.
+/// The payload of a <c>meeting.ended</c> event. It omits the meeting's GUID, which would let any recipient join.
 /// </summary>
 internal sealed record ConferenceData(string Slug, string IdempotentId, string Name, DateTimeOffset StartedAt);

@@ -1,6 +1,6 @@
 namespace Actors.Notifications;
 
 /// <summary>
-/// A delivery with its push service, the time it is due to be sent and its expiry time, for the staff message history.
+/// A delivery as the staff message history needs it: with its push service, its due time and its expiry time.
 /// </summary>
 internal sealed record DeliveryDetails(DeliveryInfo Info, string Service, DateTimeOffset Due, DateTimeOffset Expires);

@@ -1,6 +1,6 @@
 namespace Actors.Notifications;
 
-/// <summary>The columns in <see cref="DeliveryStore.InfoColumns"/>.</summary>
+/// <summary>A row of <c>push_delivery</c>, limited to <see cref="DeliveryStore.InfoColumns"/>.</summary>
 internal record DeliveryInfoRow
 {
     public required string Notification { get; init; }

@@ -1,6 +1,6 @@
 namespace Actors.Notifications;
 
-/// <summary>Explains why a notification did or did not arrive.</summary>
+/// <summary>Determines, for the staff message history, what happened to a notification on each device.</summary>
 internal static class DeliveryOutcomes
 {
     /// <summary>

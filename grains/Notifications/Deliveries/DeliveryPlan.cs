@@ -45,8 +45,8 @@ internal static class DeliveryPlan
     }
 
     /// <summary>
-    /// Records for each device whether its delivery was skipped or deferred, and why. Staff see this in the message
-    /// history. It must be recorded now, because the user's preferences may change later.
+    /// Describes each device for the staff message history, including why its delivery was skipped or deferred. The
+    /// reason cannot be computed later, because the user's preferences may have changed by then.
     /// </summary>
     public static List<NotifiedDevice> CreateDeviceSnapshots(
         List<StoredDevice> devices,

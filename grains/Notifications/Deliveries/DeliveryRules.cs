@@ -23,8 +23,8 @@ internal static class DeliveryRules
     }
 
     /// <summary>
-    /// Returns whether a device can safely receive pushes that display nothing. Safari cancels the subscription after
-    /// three such pushes, and Firefox after about sixteen.
+    /// Returns whether a device can safely receive silent messages, which display no notification. Safari cancels the
+    /// subscription after three silent messages, and Firefox after about sixteen.
     /// </summary>
     /// <param name="label">The browser and operating system, such as <c>Firefox, Linux</c>.</param>
     public static bool AllowsSilentPush(string endpoint, string label) =>

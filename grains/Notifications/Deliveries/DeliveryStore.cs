@@ -67,7 +67,7 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
 
     /// <summary>Returns the queues that have due deliveries.</summary>
     /// <remarks>
-    /// The recursive query jumps from one queue to the next in the index, so long queues do not slow it down.
+    /// The recursive query reads one index entry per queue instead of every delivery. It stays fast with long queues.
     /// </remarks>
     internal ValueTask<ImmutableArray<PushQueueKey>> ListDueQueuesAsync(
         DateTimeOffset now,

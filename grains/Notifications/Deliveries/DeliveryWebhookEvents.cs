@@ -7,8 +7,8 @@ namespace Actors.Notifications;
 internal static class DeliveryWebhookEvents
 {
     /// <summary>
-    /// Creates an event for each delivery that failed, expired or lost its device. Ignores deliveries that only remove
-    /// a notification.
+    /// Creates an event for each delivery that failed, expired, or whose subscription has ended. Ignores deliveries of
+    /// kind <see cref="DeliveryKind.Remove"/>.
     /// </summary>
     public static WebhookEvent[] FromDeliveries(IEnumerable<(string User, DeliveryResult Result)> deliveries) =>
         [

@@ -139,8 +139,8 @@ internal sealed partial class PushQueueGrain
     }
 
     /// <summary>
-    /// Tells the user's grain that a device's subscription has ended or that a delivery to it was rejected. The call is
-    /// not awaited. Losing it is harmless, because the next delivery to the device triggers the same call.
+    /// Notifies the user's grain when a subscription has ended or a delivery was rejected. The call is not awaited. If
+    /// it is lost, the next delivery to the device fails in the same way and repeats the call.
     /// </summary>
     private void NotifyUserGrain(NewDelivery delivery, PushResponse response)
     {

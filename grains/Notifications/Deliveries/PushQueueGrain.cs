@@ -2,9 +2,9 @@ namespace Actors.Notifications;
 
 /// <inheritdoc cref="IPushQueueGrain"/>
 /// <remarks>
-/// The delivery table is the only durable state. After a crash, the next activation resends the deliveries that were in
-/// flight. A resent push has the same Topic header as the original and replaces it, so the user sees the notification
-/// only once.
+/// The grain has no stored state of its own: the queue is the <c>push_delivery</c> table. After a crash, the next
+/// activation resends the deliveries that were in flight. The user still sees each notification only once (see
+/// <see cref="Topics"/>).
 /// </remarks>
 internal sealed partial class PushQueueGrain(
     DeliveryStore deliveries,
@@ -18,8 +18,8 @@ internal sealed partial class PushQueueGrain(
     private const int ReadAheadCount = 256;
 
     /// <summary>
-    /// How many concurrent requests, on top of <c>Push:Window</c>, are reserved for messages that have a single
-    /// recipient. This keeps them from waiting behind bulk messages.
+    /// The number of concurrent requests, in addition to <c>Push:Window</c>, that only messages with a single recipient
+    /// may use. This keeps such messages from waiting behind bulk messages.
     /// </summary>
     private const int ReservedDirectSlots = 8;
 
@@ -182,8 +182,8 @@ internal sealed partial class PushQueueGrain(
     }
 
     /// <summary>
-    /// Adds due deliveries of this priority or a more urgent one to the buffer. Skips those that are already buffered
-    /// or being sent.
+    /// Adds due deliveries to the buffer if they have the given priority or a higher one. Skips deliveries that are
+    /// already buffered or being sent.
     /// </summary>
     /// <returns>The number of deliveries added.</returns>
     private async Task<int> LoadDueDeliveriesAsync(DeliveryPriority priority, bool atFront)

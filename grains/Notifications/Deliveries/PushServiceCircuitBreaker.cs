@@ -28,7 +28,7 @@ internal sealed class PushServiceCircuitBreaker
         _downUntil = default;
     }
 
-    /// <summary>Records a response. Returns true if the push service has just been marked as down.</summary>
+    /// <summary>Records a response. Returns true if this response caused the service to be marked as down.</summary>
     public bool RecordResponse(PushResponse response, DateTimeOffset now)
     {
         if (response.Kind is not PushAnswerKind.Retry)
@@ -45,7 +45,7 @@ internal sealed class PushServiceCircuitBreaker
 
         if (now < PausedUntil)
         {
-            // The request was already in flight when the pause began, so it does not count as another failure.
+            // Sending is already paused, so this request must have started earlier. Do not count it as a new failure.
             return false;
         }
 

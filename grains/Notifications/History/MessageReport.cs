@@ -1,4 +1,4 @@
 namespace Actors.Notifications;
 
-/// <summary>A message with counts of its deliveries to devices: sent, waiting and undelivered.</summary>
+/// <summary>A message and how many of its deliveries were sent, are waiting or could not be delivered.</summary>
 public sealed record MessageReport(ListedMessage Message, long Sent, long Waiting, long Undelivered);

@@ -1,10 +1,11 @@
 namespace Actors.Notifications;
 
-/// <summary>
-/// Lets staff query the messages of all senders. Results omit each message's URL, which can be a personal meeting link.
-/// They also omit the message ID, which can be used to look up the URL. A message is identified by its
-/// <em>reference</em> instead, which is a hash of the ID.
-/// </summary>
+/// <summary>Queries the messages of all senders, their recipients and the user groups, for staff.</summary>
+/// <remarks>
+/// Staff must not see a message's URL, which can be a personal meeting link. They must not see the message ID either,
+/// because it can be used to look up the URL. Results identify a message by a hash of its ID, called its
+/// <em>reference</em>.
+/// </remarks>
 public sealed class PushHistory(Tables tables)
 {
     private const string MessageColumns =
@@ -52,8 +53,8 @@ public sealed class PushHistory(Tables tables)
 
     /// <summary>Lists the recipients of a message with the outcome on each of their devices.</summary>
     /// <param name="undelivered">
-    /// If true, lists only the recipients who were not reached: no push was sent to them, and they have not read the
-    /// message.
+    /// If true, lists only the recipients who were not reached: none of their deliveries was sent, and they have not
+    /// read the message.
     /// </param>
     public Task<ListPage<PushReceipt>> ListRecipientsAsync(
         string reference,

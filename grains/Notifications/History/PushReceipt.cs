@@ -1,7 +1,7 @@
 namespace Actors.Notifications;
 
-/// <summary>The outcome of a message for one user.</summary>
-/// <param name="Read">When the user acknowledged or dismissed it, or null.</param>
+/// <summary>The outcome of a message for one recipient, with the outcome on each of the recipient's devices.</summary>
+/// <param name="Read">When the user read or dismissed the message, or null.</param>
 public sealed record PushReceipt(
     string User,
     ListedMessage Message,

@@ -1,8 +1,8 @@
 namespace Actors.Notifications;
 
 /// <summary>
-/// Buffers this process's response statistics until they are published to <see cref="IPushStatisticsGrain"/>. The last
-/// few seconds are lost when the process exits.
+/// Buffers this process's statistics on push service responses until they are sent to
+/// <see cref="IPushStatisticsGrain"/>. Statistics that are still buffered when the process exits are lost.
 /// </summary>
 internal sealed class PushStatisticsBuffer(TimeProvider time)
 {

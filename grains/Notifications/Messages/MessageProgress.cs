@@ -1,6 +1,6 @@
 namespace Actors.Notifications;
 
-/// <summary>How far a message has got in notifying its recipients.</summary>
+/// <summary>Records which recipients of a message have been notified, so that work can resume after a crash.</summary>
 /// <param name="Notified">
 /// The number of recipients processed so far. A message to a list of users resumes at this index.
 /// </param>

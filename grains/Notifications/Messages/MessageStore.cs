@@ -6,8 +6,8 @@ namespace Actors.Notifications;
 internal sealed class MessageStore(Tables tables)
 {
     /// <summary>
-    /// The number of recipients stored in each row, as a JSON array. One row per recipient would be too slow for a
-    /// request with 100,000 recipients.
+    /// The number of recipients in each row of <c>push_message_users</c>, where they are stored as a JSON array. One
+    /// row per recipient would be too slow for a message with 100,000 recipients.
     /// </summary>
     private const int ChunkSize = 1_000;
 

@@ -1,8 +1,8 @@
 namespace Actors.Notifications;
 
 /// <summary>
-/// Derives notification IDs from message IDs. The IDs are deterministic, so notifying a recipient twice creates no
-/// duplicate.
+/// Derives notification IDs from message IDs. The same message and recipient always give the same ID, which lets a
+/// user grain detect and ignore a duplicate.
 /// </summary>
 public static class NotificationIds
 {

@@ -2,13 +2,14 @@ namespace Actors.Notifications;
 
 /// <summary>A row of the <c>push_message</c> table.</summary>
 /// <param name="Fingerprint">
-/// A hash of the content and recipients. A later request with the same message ID is a retry if its hash is equal, and
-/// is rejected otherwise.
+/// A hash of the content and recipients. A later request with the same message ID and hash is a retry. One with the
+/// same ID and another hash is rejected.
 /// </param>
+/// <param name="Due">When to start notifying the recipients.</param>
 /// <param name="Total">The number of recipients, or 0 for a message to a group.</param>
 /// <param name="SearchKey">
-/// The normalized title and sender, for <see cref="PushHistory"/> searches. It is only written to the database, so it
-/// is empty in a record that was loaded.
+/// The normalized title and sender, for <see cref="PushHistory"/> searches. It is not read back, so it is empty in a
+/// message that was loaded from the database.
 /// </param>
 internal sealed record StoredMessage(
     string Id,

@@ -44,8 +44,8 @@ internal static class Devices
             ? [.. devices, subscribed]
             : devices.Select(device => device.Id == known.Id ? subscribed : device).ToImmutableArray();
 
-        // If another device already has the new endpoint (for example, a second browser tab registered it first), that
-        // device was renewed above. The device named in command.Replaces is then a leftover, so remove it.
+        // A renewal names the old device in command.Replaces. If a different device already has the new endpoint, that
+        // device was updated above, and the old one must be removed. This happens if another tab subscribed first.
         var replaced =
             same is not null && command.Replaces is not null && command.Replaces != same.Id
                 ? all.Where(device => device.Id == command.Replaces).ToImmutableArray()

@@ -1,6 +1,8 @@
 namespace Actors.Notifications;
 
-/// <summary>Stores the users' notification lists. The content is stored only once, with the message.</summary>
+/// <summary>
+/// Stores each user's list of notifications. A notification's content is not copied but read from its message.
+/// </summary>
 internal sealed class NotificationStore(Tables tables)
 {
     private const string SelectByUser = """
@@ -102,12 +104,12 @@ internal sealed class NotificationStore(Tables tables)
         );
 
     /// <summary>
-    /// Marks a notification as read or dismissed, cancels its pending deliveries, and queues the pushes that remove it
-    /// from other devices.
+    /// Marks a notification as read or dismissed and cancels its pending deliveries. Also queues
+    /// <paramref name="removals"/>, the deliveries that remove it from the user's other devices.
     /// </summary>
     /// <remarks>
-    /// The mark is updated in the last SQL statement, because the earlier statements must still see the old mark. They
-    /// do nothing if the notification already has the new mark.
+    /// The UPDATE of the mark must be the last SQL statement. The earlier statements check the old mark, so that a
+    /// repeated call changes nothing.
     /// </remarks>
     /// <returns>The previous mark, or null if the notification does not exist.</returns>
     public async ValueTask<NotificationMark?> MarkAsync(

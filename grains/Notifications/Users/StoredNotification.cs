@@ -6,8 +6,8 @@ namespace Actors.Notifications;
 /// group, it is <c>{message ID}.{hash of user ID}</c>.
 /// </param>
 /// <param name="Devices">
-/// The devices that the user had when notified. They are stored for <see cref="PushHistory"/> only, so this is null in
-/// a record that was loaded.
+/// The devices that the user had when notified. Only <see cref="PushHistory"/> reads them back, so this is null in a
+/// notification that <see cref="NotificationStore"/> loaded.
 /// </param>
 internal sealed record StoredNotification(
     string User,

@@ -1,6 +1,6 @@
 namespace Actors.Notifications;
 
-/// <summary>Classifies a push service's response (RFC 8030, section 5, and facts.md, section 3.2).</summary>
+/// <summary>The outcome of a request to a push service (RFC 8030, section 5, and facts.md, section 3.2).</summary>
 public enum PushAnswerKind
 {
     /// <summary>The service accepted the message: 201 or any other success status.</summary>
@@ -18,6 +18,6 @@ public enum PushAnswerKind
     /// <summary>The message is invalid and must not be retried: 400, 413 or any other status.</summary>
     Wrong = 4,
 
-    /// <summary>The message was not sent, because the endpoint is not allowed.</summary>
+    /// <summary>Actors did not send the request, because <see cref="PushEndpointRules"/> forbids the URL.</summary>
     Forbidden = 5,
 }

@@ -103,8 +103,8 @@ internal static class PushPayload
     private static byte[] Serialize(object payload) => JsonSerializer.SerializeToUtf8Bytes(payload, s_options);
 
     /// <summary>
-    /// Removes one character from the end of a text for every six excess bytes, because a character takes up to six
-    /// bytes in JSON. This may not be enough, so the caller repeats it until the payload fits. Never splits a surrogate
+    /// Shortens a text by one character for every six excess bytes, because one character takes at most six bytes in
+    /// JSON. Most characters take fewer, so the caller repeats this until the payload fits. Never splits a surrogate
     /// pair.
     /// </summary>
     private static string Truncate(string text, int excessBytes)

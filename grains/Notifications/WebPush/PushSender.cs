@@ -13,8 +13,8 @@ namespace Actors.Notifications;
 public sealed class PushSender : IPushSender, IDisposable
 {
     /// <summary>
-    /// The maximum plaintext size in bytes. A request body is limited to 4,096 bytes, and encryption adds 103 (RFC
-    /// 8291, section 4).
+    /// The maximum plaintext size in bytes. A request body is limited to 4,096 bytes, of which encryption takes 103
+    /// (RFC 8291, section 4).
     /// </summary>
     private const int MaxPayloadBytes = 3_993;
 
@@ -196,8 +196,8 @@ public sealed class PushSender : IPushSender, IDisposable
     }
 
     /// <summary>
-    /// Adjusts the HTTP requests that the Web Push library makes. The handler adds the port to the VAPID token's
-    /// audience, asks for HTTP/2, and discards the response body.
+    /// Adjusts the HTTP requests that the Web Push library makes. It requests HTTP/2 and discards the response body. It
+    /// also replaces the VAPID token with one whose audience (the push service's origin) includes the port.
     /// </summary>
     private sealed class RequestHandler(PushSender sender, HttpMessageHandler next) : DelegatingHandler(next)
     {

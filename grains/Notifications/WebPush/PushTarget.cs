@@ -1,6 +1,6 @@
 namespace Actors.Notifications;
 
-/// <summary>The queue, endpoint and encryption keys used to reach a device.</summary>
+/// <summary>How to reach a device: its delivery queue, its push endpoint URL and its encryption keys.</summary>
 /// <param name="P256dh">The device's public key, 65 bytes.</param>
 /// <param name="Auth">The device's authentication secret, 16 bytes.</param>
 internal sealed record PushTarget(

@@ -4,16 +4,19 @@ namespace Actors.Notifications;
 
 /// <summary>
 /// Computes the Topic header (RFC 8030, section 5.4). A push service replaces an undelivered message with a newer one
-/// that has the same topic. Every delivery has a topic, so a push that is resent after a crash replaces the original
-/// instead of duplicating it.
+/// that has the same topic. Actors always sets the header, so that a delivery resent after a crash does not arrive
+/// twice.
 /// </summary>
 internal static class Topics
 {
     /// <summary>
-    /// Returns the Topic header for a delivery: a hash of the message's topic, or of the notification ID if the message
-    /// has no topic. A push that removes a notification always uses the ID. Otherwise it could replace a newer
-    /// notification that has the same topic.
+    /// Returns the Topic header for a delivery. It is a hash of the message's topic, or of the notification ID if the
+    /// message has no topic.
     /// </summary>
+    /// <remarks>
+    /// A <see cref="DeliveryKind.Remove"/> delivery always uses the notification ID. If it used the message's topic, it
+    /// could replace a newer notification that has the same topic.
+    /// </remarks>
     public static string Create(NewDelivery delivery, NotificationContent content) =>
         (delivery.Kind, content.Topic) switch
         {

@@ -1,8 +1,8 @@
 namespace Actors.Notifications;
 
 /// <summary>
-/// Logs a warning at startup if <c>Push:Subject</c> is missing or is not a public address. Apple rejects all pushes in
-/// that case, which would otherwise be hard to diagnose.
+/// Logs a warning at startup if the operator's contact address (<c>Push:Subject</c>) is missing or not public. Apple's
+/// push service then rejects every message, which is hard to diagnose without the warning.
 /// </summary>
 internal sealed partial class VapidSubjectCheck(IOptions<PushOptions> settings, ILogger<VapidSubjectCheck> logger)
     : IHostedService

@@ -5,7 +5,7 @@ internal static class AlertLifecycle
 {
     private const int MaxInstructorsLength = 1_000;
 
-    /// <summary>Alert emails are sent only within this time after the decision on the dossier.</summary>
+    /// <summary>How long after a dossier is decided its alerts may still be emailed.</summary>
     private static readonly TimeSpan s_mailWindow = TimeSpan.FromDays(2);
 
     /// <summary>The alerts that are emailed to the applicant. All of them concern invalid permit dates.</summary>

@@ -42,8 +42,8 @@ internal sealed class AlertRules(WorkCalendar calendar, IOptions<PermitOptions> 
             (AlertCode.StartMissing, dossier.Starts is null),
             (AlertCode.EndMissing, dossier.Ends is null),
             (AlertCode.EndBeforeStart, dossier.Ends < dossier.Starts),
-            // A permit that starts on 29 February may last until 28 February of the next year, because AddMonths
-            // returns the last day of the month if the same day does not exist.
+            // AddMonths falls back to the last day of the month. A permit that starts on 29 February may therefore last
+            // until 28 February of the next year.
             (AlertCode.TooLong, dossier.Ends > dossier.Starts?.AddMonths(MaxPermitMonths)),
         }
             .Where(rule => rule.Applies && !dossier.IsIntroduction)

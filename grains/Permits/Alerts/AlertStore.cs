@@ -19,7 +19,7 @@ public sealed class AlertStore(Tables tables)
             + (filter.Group is null ? "" : " AND group_id = @Group")
             + (filter.Code is null ? "" : " AND code = @Code")
             + (filter.Mail is null ? "" : " AND mail = @Mail");
-        // The index covers open and closed alerts separately. To list both, query each kind and combine the results.
+        // The index orders open and closed alerts separately. To list both and still use it, combine two queries.
         var listed = filter.IsOpen switch
         {
             true => $"{rows} AND NOT closed",

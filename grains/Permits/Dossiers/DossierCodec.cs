@@ -3,7 +3,10 @@ using System.Text.Json.Serialization;
 
 namespace Actors.Permits;
 
-/// <summary>Serializes dossiers and reports for storage. JSON allows members to be added without a migration.</summary>
+/// <summary>
+/// Serializes dossiers and reports for storage. The format is JSON, so that properties can be added without a
+/// migration.
+/// </summary>
 internal static class DossierCodec
 {
     private static readonly JsonSerializerOptions s_options = new(JsonSerializerDefaults.Web)
@@ -24,7 +27,8 @@ internal static class DossierCodec
     public static bool AreSame(Dossier one, Dossier other) =>
         Encode(UpgradeFaults(one)).AsSpan().SequenceEqual(Encode(UpgradeFaults(other)));
 
-    // A fault that version 0.1.0 stored as a sentence equals its code. Otherwise the dossier would look changed.
+    // Version 0.1.0 stored faults as French sentences. Convert them to codes before comparing, so that the format alone
+    // does not make a dossier look changed.
     private static Dossier UpgradeFaults(Dossier dossier) =>
         dossier with
         {

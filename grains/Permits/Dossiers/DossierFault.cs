@@ -2,7 +2,7 @@ namespace Actors.Permits;
 
 /// <summary>
 /// A kind of missing or invalid data in a source record. The names are stored: never rename them.
-/// <see cref="DossierFaultTexts"/> shows which values each one takes.
+/// <see cref="DossierFaultTexts"/> has the message for each kind, and shows its arguments.
 /// </summary>
 internal enum DossierFault
 {

@@ -1,9 +1,9 @@
 namespace Actors.Permits;
 
-/// <summary>Describes the stored faults of a dossier for staff.</summary>
+/// <summary>Converts a dossier's stored faults (missing or invalid data) to messages for staff.</summary>
 public static class DossierFaultTexts
 {
-    /// <summary>Describes an element of <see cref="Dossier.Faults"/>. An unknown one is returned as it is.</summary>
+    /// <summary>Returns the message for an entry of <see cref="Dossier.Faults"/>, or the entry if unknown.</summary>
     public static LocalizableText Describe(string stored) =>
         CodedText.Decode<DossierFault>(LegacyTexts.UpgradeFault(stored)) switch
         {

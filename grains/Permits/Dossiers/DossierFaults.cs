@@ -1,7 +1,8 @@
 namespace Actors.Permits;
 
 /// <summary>
-/// Collects the faults of a dossier, each as a <see cref="CodedText"/>. Keeps at most 20, without duplicates.
+/// Collects the faults (missing or invalid data) found while a dossier is parsed. Keeps at most 20, without duplicates,
+/// each as a <see cref="CodedText"/>.
 /// </summary>
 internal sealed class DossierFaults
 {

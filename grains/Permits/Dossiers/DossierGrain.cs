@@ -125,7 +125,7 @@ internal sealed partial class DossierGrain(
     {
         if (_dossier is { } stored && FindAlert(code) is { Mail: AlertMail.ToSend, ClosedAt: null } alert)
         {
-            // If a crash causes this to run twice, the email has the same ID, so the mail queue ignores the duplicate.
+            // After a crash, this may queue the email again. The mail queue recognizes its ID and ignores it.
             var isSent =
                 AlertLifecycle.IsWithinMailWindow(alert.ProcessedAt, time.GetUtcNow())
                 && await mails.SendAlertAsync(stored.Record, alert, CancellationToken.None);
@@ -154,7 +154,7 @@ internal sealed partial class DossierGrain(
         if (certificate?.Campaign != campaign)
         {
             // Check that the new campaign exists before revoking the old certificate, because revoking cannot be
-            // undone. The check stays valid, because campaigns are never deleted.
+            // undone. Campaigns are never deleted, so the campaign cannot disappear after this check.
             if (await GrainFactory.GetCampaignGrain(campaign).GetAsync() is null)
             {
                 return new(IssueStatus.UnknownCampaign, Certificate: null);
@@ -225,8 +225,8 @@ internal sealed partial class DossierGrain(
     }
 
     /// <summary>
-    /// Updates the signed QR code (a tallying certificate) that was issued for the permit, after the dossier has
-    /// changed. Revokes it if the permit is no longer valid. If the update or revocation fails, a retry is scheduled.
+    /// Updates the permit's certificate (signed QR code) after the dossier has changed. Revokes the certificate if the
+    /// permit is no longer valid. If either fails, a retry is scheduled.
     /// </summary>
     private async Task SyncCertificateAsync()
     {
@@ -263,7 +263,7 @@ internal sealed partial class DossierGrain(
 
     private async Task<SaveCertificateStatus> SaveCertificateAsync(DossierCertificate certificate, Permit permit)
     {
-        // The labels are signed as part of the QR code, so readers cannot translate them.
+        // The labels are signed as part of the QR code and cannot be translated later. Use the default language.
         var language = organisation.Value.DefaultLanguage;
         ImmutableArray<TextPair> data =
         [

@@ -1,9 +1,9 @@
 namespace Actors.Permits;
 
 /// <summary>
-/// Parses a dossier from a Kinto record, in the format that the ds-aggregator service writes. Missing and invalid
-/// values are recorded in <see cref="Dossier.Faults"/>. A JSON object is rejected only if it has no valid
-/// <c>ds_key</c>.
+/// Parses a dossier from a Kinto record. The records are written by ds-aggregator, an external service. A record is
+/// rejected only if it is not a JSON object with a valid <c>ds_key</c>. Other missing or invalid values are listed in
+/// <see cref="Dossier.Faults"/>.
 /// </summary>
 public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<PublicOptions> organisation)
 {
@@ -146,7 +146,7 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
     }
 
     /// <summary>
-    /// Returns a fault for each value that the dossier lacks but alerts, reports or validity checks need.
+    /// Returns a fault for each required value that is missing. Alerts, reports or validity checks need these values.
     /// </summary>
     private static IEnumerable<DossierFault> FindMissingValues(Dossier dossier) =>
         new (bool IsMissing, DossierFault Fault)[]

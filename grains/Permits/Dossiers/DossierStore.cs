@@ -21,8 +21,8 @@ public sealed class DossierStore(Tables tables)
         $"UPDATE permit_case SET ({Columns}) = ({ValuesSql}) WHERE key = @key AND version = @Version - 1";
 
     /// <summary>
-    /// A SQL condition that is true if this transaction has written the dossier row. The other statements in the
-    /// transaction include this condition, so that they do nothing if that write failed with a version conflict.
+    /// A SQL condition that is true if this transaction wrote the dossier row, which it detects by a random etag. The
+    /// transaction's other statements include it, so that they do nothing after a version conflict.
     /// </summary>
     private const string WasWrittenSql = "EXISTS (SELECT 1 FROM permit_case WHERE key = @key AND etag = @etag)";
     private const string InsertPermitSql = $"""
@@ -36,7 +36,8 @@ public sealed class DossierStore(Tables tables)
 
     internal async ValueTask<StoredDossier?> ReadAsync(string key, CancellationToken cancellationToken)
     {
-        // One query reads a consistent snapshot. Part 0 is the dossier, part 1 its alerts and part 2 its permit.
+        // Use a single query to get a consistent snapshot. The part column is 0 for the dossier, 1 for an alert and 2
+        // for the permit.
         var parts = await tables.ListAsync<PartRow>(
             """
             SELECT 0 AS part, 0 AS code, record, version, saved_at, next_look FROM permit_case WHERE key = @key

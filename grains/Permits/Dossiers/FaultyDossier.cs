@@ -5,8 +5,8 @@ namespace Actors.Permits;
 /// <summary>A dossier whose source record has missing or invalid data.</summary>
 /// <param name="SavedAt">When the dossier's data last changed.</param>
 /// <param name="Faults">
-/// The missing or invalid data. It is stored as codes with values. In API responses, it is described in the language of
-/// the request.
+/// The problems found in the source record. API responses describe them in the language of the request. In storage,
+/// each is an error code with its arguments.
 /// </param>
 public sealed record FaultyDossier(
     [property: JsonPropertyName("dossier")] string Key,

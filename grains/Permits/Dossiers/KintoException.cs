@@ -1,7 +1,7 @@
 namespace Actors.Permits;
 
-/// <summary>A synchronization with Kinto failed. The message is in English, for the log.</summary>
-/// <param name="error">A <see cref="RunError"/> and its values, as a <see cref="CodedText"/>.</param>
+/// <summary>Thrown when a synchronization with Kinto fails. The message is in English, for the log.</summary>
+/// <param name="error">A <see cref="RunError"/> and its arguments, encoded with <see cref="CodedText"/>.</param>
 internal sealed class KintoException(string error, Exception? cause = null)
     : IOException(RunErrorTexts.Describe(error).ToString(), cause)
 {

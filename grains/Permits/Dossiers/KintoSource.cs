@@ -24,15 +24,15 @@ internal sealed partial class KintoSource(
     private const int MaxAttempts = 5;
 
     /// <summary>
-    /// Each run also refetches the changes made this long before the previous run. Changes can become visible in Kinto
-    /// late, and would otherwise be missed.
+    /// How far each synchronization overlaps the previous one. A change can appear in Kinto some time after its
+    /// timestamp, and would be missed without the overlap.
     /// </summary>
     private static readonly TimeSpan s_syncOverlap = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan s_baseRetryDelay = TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// The longest time that a run waits between requests. If <c>Retry-After</c> is longer, the run fails and the
-    /// schedule retries it later.
+    /// The longest wait between two requests. If Kinto's <c>Retry-After</c> header asks for more, the synchronization
+    /// fails and its job is retried later.
     /// </summary>
     private static readonly TimeSpan s_maxDelay = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_requestTimeout = TimeSpan.FromMinutes(1);
@@ -75,8 +75,8 @@ internal sealed partial class KintoSource(
             cancellationToken
         );
 
-        // Kinto can hold several records for one dossier. If one of them was deleted, fetch the others. The dossier is
-        // deleted only if no record remains.
+        // Kinto can hold several records for one dossier, and a dossier must be deleted only if none remains. For each
+        // deleted record, fetch the other records of the same dossier.
         foreach (var ids in run.Deleted.Chunk(KeysPerRequest).ToList())
         {
             var keys = await Task.WhenAll(
@@ -221,7 +221,7 @@ internal sealed partial class KintoSource(
         if (run.Outdated.TryGetValue(key, out var older) && !run.Deleted.Contains(older.SourceId ?? ""))
         {
             // Kinto still has an older record for this dossier, so save that record instead of deleting the dossier.
-            // Copy the stored dossier's UpdatedAt to it, or the grain would ignore it as outdated.
+            // Give the record the stored dossier's UpdatedAt. Otherwise the grain would ignore it as outdated.
             var current = await dossier.GetAsync();
             return await SaveAsync(older with { UpdatedAt = current?.Record.UpdatedAt }, run);
         }
@@ -384,11 +384,11 @@ internal sealed partial class KintoSource(
     [LoggerMessage(Level = LogLevel.Warning, Message = "Skipped a Kinto record that is not a valid dossier: {Reason}")]
     private partial void LogRecordSkipped(string reason);
 
-    /// <summary>The state that a synchronization collects in order to apply deletions at the end.</summary>
+    /// <summary>What a synchronization remembers while it imports pages, to apply deletions at the end.</summary>
     /// <param name="Deleted">The ids of the deleted Kinto records.</param>
     /// <param name="Outdated">
-    /// The fetched records that were ignored because the stored dossier is newer, by dossier key. If the newer record
-    /// was deleted in Kinto, the ignored one replaces it.
+    /// The fetched records that were ignored because the stored dossier is newer, by dossier key. If the stored
+    /// dossier's own record turns out to be deleted, the ignored record is saved in its place.
     /// </param>
     private sealed record SyncRun(HashSet<string> Deleted, ConcurrentDictionary<string, Dossier> Outdated);
 }

@@ -1,8 +1,8 @@
 namespace Actors.Permits;
 
 /// <summary>
-/// Reads an untrusted JSON value leniently. A missing value is read as null. A value of the wrong type is read as null
-/// and recorded as a fault.
+/// A value in a dossier's untrusted JSON record. A missing value is read as null. A value of the wrong type is also
+/// read as null, and is reported in the dossier's faults.
 /// </summary>
 /// <param name="Name">The name by which error messages refer to this value.</param>
 internal readonly record struct SourceValue(JsonElement Json, string Name, DossierFaults Faults)
@@ -50,7 +50,7 @@ internal readonly record struct SourceValue(JsonElement Json, string Name, Dossi
             {
                 JsonValueKind.String => Json.GetString()!.Replace("\0", "", StringComparison.Ordinal),
                 JsonValueKind.Number => Json.GetRawText(),
-                // Form values are French, and the validity check returns them unchanged.
+                // Convert Booleans to French, because the public validity check shows them among French form values.
                 JsonValueKind.True => "oui",
                 JsonValueKind.False => "non",
                 _ => AddFaultAndReturnDefault<string>(DossierFault.NotText),

@@ -4,8 +4,8 @@ namespace Actors.Permits;
 internal static class PermitMailValues
 {
     /// <summary>
-    /// A permit can be renewed this many days after its start. The alert email for a permit longer than 12 months shows
-    /// the resulting date.
+    /// A permit can be renewed this many days after it starts. The email about a permit that lasts more than 12 months
+    /// shows this renewal date.
     /// </summary>
     private const int RenewalDays = 330;
 

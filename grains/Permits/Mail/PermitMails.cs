@@ -93,8 +93,8 @@ internal sealed class PermitMails(
     private static string GetTemplateName(AlertCode code) => $"alert-{(int)code}";
 
     /// <summary>
-    /// Parses email addresses and removes duplicates. Invalid addresses are dropped, so that one applicant's or
-    /// instructor's typo does not block the email for the other recipients.
+    /// Parses email addresses and removes duplicates. Invalid addresses are dropped, so that a typo in one address does
+    /// not block the email for the other recipients.
     /// </summary>
     private static ImmutableArray<MailParty> ParseRecipients(IEnumerable<string?> addresses) =>
         [

@@ -1,9 +1,9 @@
 namespace Actors.Permits;
 
-/// <summary>The statistics of one department.</summary>
+/// <summary>One department's statistics for the weekly dashboard.</summary>
 /// <param name="Initiated">The number of dossiers currently waiting for an instructor.</param>
 /// <param name="Received">The number of dossiers currently under review.</param>
-/// <param name="Decided">The number of dossiers decided in the period.</param>
+/// <param name="Decided">The number of dossiers accepted, refused or dismissed during the week.</param>
 /// <param name="MedianDays">The median number of days from submission to decision, or null if none was decided.</param>
 /// <param name="NinetiethDays">The 90th percentile of the days from submission to decision, or null.</param>
 public sealed record GroupDashboard(

@@ -1,6 +1,6 @@
 namespace Actors.Permits;
 
-/// <summary>The fields of a decided dossier that reports and dashboards need.</summary>
+/// <summary>An accepted, refused or dismissed dossier, with only the fields that reports and dashboards need.</summary>
 internal sealed record ProcessedDossier(
     string Key,
     DossierGroup Group,

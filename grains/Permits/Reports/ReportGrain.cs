@@ -15,8 +15,8 @@ internal sealed class ReportGrain(
 ) : Grain, IReportGrain
 {
     /// <summary>
-    /// The minimum length in days, including the first and last day, of a permit that the report counts as "over three
-    /// months". The value comes from the legacy back office.
+    /// Permits that last at least this many days count as "over three months" in the report. The first and last day are
+    /// both counted. The value comes from the legacy back office.
     /// </summary>
     private const int MinLongPermitDays = 91;
 
@@ -63,8 +63,8 @@ internal sealed class ReportGrain(
             return null;
         }
 
-        // After a crash between queuing the email and marking the report, a retry queues the email again. The mail
-        // queue ignores the duplicate, because each revision has a fixed mail ID.
+        // After a crash, a retry may queue the email again. Each revision always has the same mail ID, so the mail
+        // queue ignores the duplicate.
         if (stored.MailedAt is null && await mails.SendReportAsync(stored, CancellationToken.None))
         {
             stored = stored with { MailedAt = time.GetUtcNow() };

@@ -21,7 +21,7 @@ public sealed class PermitJobs(
     public const string FetchDossiersJob = "validity-checks";
 
     /// <summary>
-    /// The job that deletes expired permits, and old entries in the logs of validity checks and job runs.
+    /// The job that deletes expired permits. It also deletes old entries from the validity check log and run history.
     /// </summary>
     public const string CleanupJob = "validity-cleaning";
 
@@ -137,8 +137,8 @@ public sealed class PermitJobs(
     {
         await source.SyncAsync(since, cancellationToken);
 
-        // Report every month from that of the last successful run up to the previous month, at most 12 months. The
-        // previous month is included even if it was already reported, because its dossiers may have been corrected.
+        // Report the months from the last successful run up to last month, at most 12. Always include last month, even
+        // if it was already reported, because its dossiers may have been corrected since.
         var previous = current.AddMonths(-1);
         var oldest = current.AddMonths(-MaxCatchUpMonths);
         var from = since is { } lastRun ? calendar.GetMonth(lastRun) : previous;

@@ -1,6 +1,6 @@
 namespace Actors.Permits;
 
-/// <summary>Periodically starts due schedules and re-evaluates dossiers whose deadline has passed.</summary>
+/// <summary>Periodically starts the permit jobs that are due, and raises alerts for overdue dossiers.</summary>
 internal sealed class PermitScheduler(
     IGrainFactory grains,
     DossierStore dossiers,
@@ -32,8 +32,8 @@ internal sealed class PermitScheduler(
 
     private async Task EvaluateDueDossiersAsync(CancellationToken cancellationToken)
     {
-        // Continue with another batch only if this one was full and every dossier in it changed. A dossier that did not
-        // change would be fetched again, so the loop might never end.
+        // Fetch another batch only if this one was full and every dossier in it changed. An unchanged dossier stays due
+        // and would be fetched again, which could loop forever.
         long done;
         do
         {

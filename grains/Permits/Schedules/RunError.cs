@@ -1,8 +1,8 @@
 namespace Actors.Permits;
 
 /// <summary>
-/// Why a run of a scheduled job failed. The names are stored: never rename them. <see cref="RunErrorTexts"/> shows
-/// which values each one takes.
+/// Why a run of a scheduled job failed. The names are stored: never rename them. <see cref="RunErrorTexts"/> has the
+/// message for each error, and shows its arguments.
 /// </summary>
 internal enum RunError
 {

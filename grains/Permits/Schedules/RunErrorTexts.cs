@@ -1,10 +1,10 @@
 namespace Actors.Permits;
 
-/// <summary>Describes the stored error of a run for staff.</summary>
+/// <summary>Converts the stored error of a job run to a message for staff.</summary>
 public static class RunErrorTexts
 {
     /// <summary>
-    /// Describes a <see cref="ScheduleRun.Error"/>. A message from the runtime or a library is returned as it is.
+    /// Returns the message for a <see cref="ScheduleRun.Error"/>. A plain exception message is returned unchanged.
     /// </summary>
     public static LocalizableText Describe(string stored) =>
         CodedText.Decode<RunError>(LegacyTexts.UpgradeRunError(stored)) switch

@@ -3,10 +3,12 @@ using Cronos;
 namespace Actors.Permits;
 
 /// <summary>
-/// Runs a job on its cron schedule. Each run is saved in the grain state before it starts, so that it is restarted
-/// after a crash. This also prevents two activations of the grain from both starting the job, because only one of their
-/// writes can succeed.
+/// Runs a job on its cron schedule.
 /// </summary>
+/// <remarks>
+/// Each run is saved in the grain state before it starts, so that it can be restarted after a crash. If the grain is
+/// ever activated twice, only one activation can save the state, and only that one starts the job.
+/// </remarks>
 internal sealed partial class ScheduleGrain(
     [PersistentState("schedule")] IPersistentState<ScheduleState> state,
     PermitJobs jobs,

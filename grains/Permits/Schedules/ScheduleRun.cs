@@ -6,8 +6,8 @@ namespace Actors.Permits;
 /// <param name="Ended">When the run ended, or null while it is in progress.</param>
 /// <param name="Done">The number of items that the run changed or sent.</param>
 /// <param name="Error">
-/// Why the run failed, or null if it did not. It is stored as a code with values, or as a message of at most 1,000
-/// characters. In API responses, it is described in the language of the request.
+/// Why the run failed, or null if it did not. API responses describe the error in the language of the request. In
+/// storage, it is an error code with its arguments, or an exception message of at most 1,000 characters.
 /// </param>
 public sealed record ScheduleRun(
     Guid Id,

@@ -1,6 +1,6 @@
 namespace Actors.Permits;
 
-/// <summary>The stored state of a schedule.</summary>
+/// <summary>The stored state of a scheduled job.</summary>
 [GenerateSerializer, Alias("actors.permits.schedule-state")]
 internal sealed record ScheduleState
 {

@@ -6,7 +6,7 @@ namespace Actors.Permits;
 /// <param name="Labels">The cell range of the bar labels, such as <c>$B$17:$B$26</c>.</param>
 /// <param name="Values">The cell range of the bar values.</param>
 /// <param name="Bars">
-/// The labels and values themselves, for spreadsheet viewers that do not read them from the cells.
+/// A copy of the labels and values in those cells. Some spreadsheet viewers draw the chart from this copy.
 /// </param>
 internal sealed record BarChart(
     string Title,

@@ -4,7 +4,7 @@ using SpreadCheetah.Styling;
 
 namespace Actors.Permits;
 
-/// <summary>The cell styles of a report.</summary>
+/// <summary>The cell styles of a monthly report's workbook.</summary>
 internal sealed class ReportStyles(Spreadsheet book)
 {
     public StyleId Title { get; } =

@@ -6,7 +6,8 @@ using SpreadCheetah.Worksheets;
 namespace Actors.Permits;
 
 /// <summary>
-/// The first sheet of a report. The cell layout matches the legacy report, and the charts are added below it.
+/// The first sheet of a monthly report's workbook. The cells are laid out as in the legacy back office's report, with
+/// charts added below them.
 /// </summary>
 internal sealed class ReportSummary(MonthlyReport report, Language language)
 {

@@ -1,6 +1,6 @@
 namespace Actors.Permits;
 
-/// <summary>Makes translated texts valid as worksheet names.</summary>
+/// <summary>Converts a title to a valid Excel worksheet name.</summary>
 internal static class SheetNames
 {
     private const int MaxLength = 31;
@@ -8,7 +8,8 @@ internal static class SheetNames
     // Excel forbids these characters. An apostrophe is allowed inside a name, but would need escaping in formulas.
     private const string ForbiddenCharacters = @"\/?*[]:'";
 
-    /// <param name="number">The one-based position among the sheets that have this title.</param>
+    /// <summary>Removes forbidden characters from a title and truncates it to 31 characters.</summary>
+    /// <param name="number">Numbers sheets that share a title. For example, 2 gives <c>Open alerts (2)</c>.</param>
     public static string Create(string title, int number = 1)
     {
         var suffix = number == 1 ? "" : $" ({number})";

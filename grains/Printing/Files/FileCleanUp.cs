@@ -3,7 +3,9 @@ namespace Actors.Printing;
 /// <summary>
 /// Deletes expired print files, old jobs of personal printers, and PDFs left behind by a crash during an upload.
 /// </summary>
-/// <remarks>It runs hourly. Using one Orleans reminder per file instead reduced throughput by a quarter.</remarks>
+/// <remarks>
+/// The job runs hourly. The alternative, one Orleans reminder per file, reduced throughput by a quarter.
+/// </remarks>
 internal sealed partial class FileCleanUp(
     FileExpiryStore expiries,
     FileExpiryMigration migration,
@@ -33,7 +35,7 @@ internal sealed partial class FileCleanUp(
 
     private async Task DeleteFilesAsync(CancellationToken cancellationToken)
     {
-        // Files expire after STORAGE_TIME, so a stored PDF that is twice that old belongs to no file.
+        // Every file is deleted after STORAGE_TIME. A PDF that is twice that old must have been left by a crash.
         var age = 2 * TimeSpan.FromHours(options.Value.StorageTime);
         var counts = await Task.WhenAll(ExpireAsync(), DeleteAsync());
         if (counts.Sum() > 0)

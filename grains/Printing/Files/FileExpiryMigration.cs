@@ -2,9 +2,10 @@ namespace Actors.Printing;
 
 /// <summary>Adds the print files that version 0.1.0 created to <see cref="FileExpiryStore"/>.</summary>
 /// <remarks>
-/// During a rolling upgrade, 0.1.0 silos keep creating files, so running this at startup would miss some. Instead,
-/// <see cref="FileCleanUp"/> runs it. That job runs in the oldest active silo, so by then every 0.1.0 silo has stopped
-/// or is stopping. A second pass, at least 30 minutes later, adds any files created in the meantime.
+/// The migration cannot run at startup, because 0.1.0 silos keep creating files during a rolling upgrade.
+/// <see cref="FileCleanUp"/> runs it instead. That job runs only in the oldest active silo, so it starts when all 0.1.0
+/// silos have stopped or are stopping. A second pass, at least 30 minutes later, adds the last files that those silos
+/// created.
 /// </remarks>
 internal sealed class FileExpiryMigration(
     GrainStateReader states,

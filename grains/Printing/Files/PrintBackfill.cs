@@ -1,8 +1,8 @@
 namespace Actors.Printing;
 
 /// <summary>
-/// Periodically adds missing data for staff searches: members' search keys, and files in the help desk's list. The data
-/// can be missing after an upgrade, or after a crash during an upload.
+/// An hourly job that repairs the data behind staff searches. It fills in missing search keys of members, and adds
+/// missing files to the help desk's list. Both can be missing after an upgrade, and files also after a crash.
 /// </summary>
 internal sealed class PrintBackfill(
     MemberDirectory members,

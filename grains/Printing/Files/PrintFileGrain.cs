@@ -16,8 +16,8 @@ internal sealed class PrintFileGrain(
     private static readonly TimeSpan s_deduplicationWindow = TimeSpan.FromMinutes(1);
 
     /// <summary>
-    /// The lifetime of the quota reservation made when a terminal fetches the file by PIN. The reservation is normally
-    /// removed in the same call, so this matters only after a crash.
+    /// How long sheets stay reserved in the quota when a terminal fetches the file by PIN. The same call normally
+    /// removes the reservation, so this lifetime matters only after a crash.
     /// </summary>
     private static readonly TimeSpan s_reservationLifetime = TimeSpan.FromMinutes(2);
 
@@ -81,7 +81,7 @@ internal sealed class PrintFileGrain(
                 return file with { StoredName = command.StoredName, Pages = command.Pages, Bytes = command.Bytes };
             }
 
-            // The same stored name means that this is a retry after a lost response.
+            // If the same content is already attached, this call is a retry, and it succeeds without a change.
             return file.StoredName == command.StoredName ? file : null;
         });
         instruments.Uploads.Add(wasEmpty && outcome.Status is PrintFileStatus.Done ? 1 : 0);
@@ -196,7 +196,7 @@ internal sealed class PrintFileGrain(
 
     public async Task<bool> ExpireAsync()
     {
-        // Check the expiry again. Since the cleanup job listed this PIN, it may have been reused for another file.
+        // The cleanup job saw an expired file under this PIN, but a new file may have the PIN by now. Check again.
         var now = time.GetUtcNow();
         var isExpired = _file is { } file && file.ExpiresAt <= now;
         if (isExpired)
@@ -204,8 +204,8 @@ internal sealed class PrintFileGrain(
             await ClearAsync();
         }
 
-        // Reuse "now" from the check above. With a later time, a file that expired just after the check would lose its
-        // expiry row and never be deleted.
+        // Use the same "now" as above. A later time could delete the expiry row of a file that was just kept. The
+        // cleanup job would then never find that file.
         await expiries.RemoveExpiredAsync(Pin, now, CancellationToken.None);
         return isExpired;
     }

@@ -2,6 +2,7 @@ namespace Actors.Printing;
 
 /// <summary>A row that counts a file or an unfinished upload against the storage quotas.</summary>
 /// <remarks>A file can have several rows. Their sizes are added up, but they count as one file.</remarks>
+/// <param name="File">The file's ID.</param>
 /// <param name="Member">The owner's member ID, or null.</param>
 /// <param name="Address">The uploader's IP address, or null if the per-address quota does not apply.</param>
 /// <param name="Bytes">The size in bytes, or 0 before the upload.</param>

@@ -34,7 +34,9 @@ public sealed class StorageUsageStore(Tables tables, TimeProvider time)
     /// <summary>
     /// Deletes the storage usage entries whose own ID or file ID is <paramref name="id"/>, and all expired entries.
     /// </summary>
-    /// <remarks>Deleting by file ID skips unfinished uploads, because they still occupy disk space.</remarks>
+    /// <remarks>
+    /// An unfinished upload is deleted only by its own ID or by expiry, because it still uses disk space.
+    /// </remarks>
     public async ValueTask RemoveAsync(Guid id, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             "DELETE FROM print_kept WHERE id = @id OR (file = @id AND upload_key IS NULL) OR until < @now",
@@ -43,8 +45,8 @@ public sealed class StorageUsageStore(Tables tables, TimeProvider time)
         );
 
     /// <summary>
-    /// Makes the storage reservations of earlier attempts at this upload expire. They last at most
-    /// <paramref name="grace"/> longer, and then this attempt can use the space.
+    /// Shortens the storage reservations of earlier attempts at this upload, so that they expire within
+    /// <paramref name="grace"/>. This attempt can then use their space.
     /// </summary>
     /// <returns>Whether an earlier attempt still has space reserved.</returns>
     public async ValueTask<bool> SupersedeAsync(

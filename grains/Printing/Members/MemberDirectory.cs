@@ -60,8 +60,8 @@ public sealed class MemberDirectory(Tables tables)
     /// Adds members in one transaction. Each replaces any existing member who has the same union or student number.
     /// </summary>
     /// <remarks>
-    /// A new member inherits the ID of the member it replaces, because the print log refers to that ID. If it replaces
-    /// several members, it inherits the lowest ID.
+    /// A new member keeps the ID of the member it replaces, so that the print log still refers to the same person. If
+    /// it replaces several members, it keeps the lowest ID.
     /// </remarks>
     public async ValueTask ReplaceAsync(ImmutableArray<NewMember> members, CancellationToken cancellationToken)
     {
@@ -223,8 +223,8 @@ public sealed class MemberDirectory(Tables tables)
                 Filled = GetSearchKey(new(member.Surname, member.UnionNumber, member.StudentNumber)),
             });
 
-            // The condition is length(search_key) = 0 because search_key = '' would make SQLite use the search_key
-            // index and scan every row with an empty key, instead of looking up rows by ID.
+            // Keep length(search_key) = 0. With search_key = '', SQLite would scan every row that has an empty key,
+            // instead of looking up the rows by ID.
             await tables.WriteAsync(
                 $"""
                 UPDATE print_member SET search_key = item.filled FROM {tables.JsonRowsSql(

@@ -50,7 +50,7 @@ internal sealed class PrintQuotaGrain(
 
         if (!added.IsEmpty)
         {
-            // By default, a reservation lasts as long as files are kept, in case its job never ends.
+            // A reservation must expire even if its job never ends. By default, it lasts as long as a file is kept.
             var retention = TimeSpan.FromHours(_options.StorageTime);
             var reservations = added.Select(print => new HeldSheets(
                 print.Print,

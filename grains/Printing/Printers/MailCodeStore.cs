@@ -5,6 +5,7 @@ namespace Actors.Printing;
 /// </summary>
 public sealed class MailCodeStore(Tables tables, TimeProvider time)
 {
+    /// <summary>The number of wrong guesses that invalidates a confirmation code.</summary>
     public const int MaxAttempts = 5;
     public const int MaxPerRecipient = 5;
     public const int MaxPerMember = 10;

@@ -15,7 +15,7 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
     private const int AddLockId = 20;
     private const string SelectPrintersSql = "SELECT id, member, surname, language, mail FROM print_printer";
 
-    // Join on the file's ID, because its PIN may have been reused for another member's file.
+    // Join jobs to files by file ID, not by PIN. A PIN may have been reused for another member's file.
     private const string SelectJobsSql = """
         SELECT j.id, j.file, j.name, j.user_name, j.ticket, j.state, j.problem, j.created_at, j.ended_at, f.pin
         FROM print_printer_job j LEFT JOIN print_file f ON f.id = j.file AND f.expires_at > @now
@@ -24,9 +24,9 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
 
     /// <summary>Adds a printer. Returns false if the member already has <see cref="MaxPrintersPerMember"/>.</summary>
     /// <remarks>
-    /// Only printers created under the member's current surname count towards the limit. A new printer never replaces
-    /// an old one. Otherwise, anyone who knows the member's surname and number could revoke the member's printers by
-    /// creating new ones.
+    /// At the limit, the oldest printer is deliberately not replaced. Otherwise, anyone who knows a member's surname
+    /// and number could revoke the member's printers by creating new ones. Printers that were created under a different
+    /// surname do not count towards the limit.
     /// </remarks>
     public async Task<bool> AddAsync(PersonalPrinter printer, CancellationToken cancellationToken)
     {

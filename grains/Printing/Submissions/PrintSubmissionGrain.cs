@@ -2,9 +2,9 @@ namespace Actors.Printing;
 
 /// <inheritdoc cref="IPrintSubmissionGrain"/>
 /// <remarks>
-/// An interrupted submission is completed if its job is already in the terminal's queue, and undone otherwise. This is
-/// a separate grain because it calls file grains, which call <see cref="TerminalGrain"/>. Doing the same work in the
-/// terminal grain could deadlock.
+/// An interrupted submission is completed if its job is already in the terminal's queue, and undone otherwise. This
+/// code cannot be in <see cref="TerminalGrain"/>: it calls file grains, and file grains call the terminal grain, which
+/// could deadlock.
 /// </remarks>
 internal sealed partial class PrintSubmissionGrain(
     [PersistentState("print-submission")] IPersistentState<PrintSubmissionState> state,
@@ -22,8 +22,8 @@ internal sealed partial class PrintSubmissionGrain(
     private static readonly TimeSpan s_recoveryInterval = TimeSpan.FromMinutes(1);
 
     /// <summary>
-    /// The submissions that have not yet been completed or undone. Removals from this list are saved later, with the
-    /// next submission or reminder. Losing a removal is harmless, because recovering a submission twice is safe.
+    /// The submissions that have not yet been completed or undone. A finished submission is removed in memory at once,
+    /// and from storage with the next write. After a crash it may be recovered again, which is harmless.
     /// </summary>
     private ImmutableArray<QueuePrint> _pending = [];
 
@@ -183,7 +183,8 @@ internal sealed partial class PrintSubmissionGrain(
         var location = new PrintJobLocation(job, TerminalId);
         if (!await GrainFactory.GetPrintFileGrain(file.Pin).BindJobAsync(file.File, location))
         {
-            // The file was deleted before it knew about this job, so deleting it did not cancel the job. Cancel it now.
+            // The file was deleted in the meantime. Deleting a file normally cancels its job, but the file did not know
+            // this job yet. Cancel it now.
             await Terminal.CancelAsync(job);
         }
     }

@@ -20,7 +20,7 @@ internal sealed class QrTokenGrain(
 
         await this.StoreAsync(state, new QrTokenState { Terminal = terminal, Until = until });
 
-        // Deactivate to save memory. Every terminal reserves two QR tokens at a time, and most are never scanned.
+        // Deactivate to save memory. Most QR tokens are never scanned, so this grain is rarely needed again soon.
         DeactivateOnIdle();
         return true;
     }

@@ -16,6 +16,7 @@ internal sealed record StoredItem(
     bool IsPlain = false
 )
 {
+    /// <summary>Whether the terminal has acknowledged the job.</summary>
     public bool IsTaken => TakenAt is not null;
 
     /// <summary>The job or command, without the files that the terminal has already downloaded.</summary>

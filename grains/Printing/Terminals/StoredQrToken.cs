@@ -4,6 +4,7 @@ namespace Actors.Printing;
 /// A QR token that is reserved for a terminal. It is either a displayed token or a claim (a longer-lived token issued
 /// in exchange for a scanned one).
 /// </summary>
+/// <param name="ShownUntil">When the token leaves the terminal's screen. It stays valid a little longer.</param>
 /// <param name="GoodUntil">When the token expires.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.stored-qr-token")]
 internal sealed record StoredQrToken(

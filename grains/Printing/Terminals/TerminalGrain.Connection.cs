@@ -25,8 +25,8 @@ internal sealed partial class TerminalGrain
     private static readonly TimeSpan s_redeliveryInterval = TimeSpan.FromSeconds(30);
 
     /// <summary>
-    /// How long to wait before freeing expired QR tokens. When many terminals connect at the same time, this keeps the
-    /// cleanup from delaying their first QR tokens.
+    /// How long to wait before freeing expired QR tokens. When many terminals connect at once, the delay lets all of
+    /// them get a QR token before any cleanup starts.
     /// </summary>
     private static readonly TimeSpan s_cleanupDelay = TimeSpan.FromSeconds(1);
 
@@ -82,7 +82,8 @@ internal sealed partial class TerminalGrain
         }
         else
         {
-            // The connection is held only in memory, so restore it after a reactivation or an expired lease.
+            // This activation does not know the connection: the grain was reactivated, or the lease ran out. Register
+            // the connection again.
             SetConnection(command.Connection, observer, command.Abilities);
             if (GetDisplayedQrToken() is not { } token || token.ShownUntil <= time.GetUtcNow())
             {
@@ -246,13 +247,13 @@ internal sealed partial class TerminalGrain
         _cleanupTimer?.Dispose();
         _cleanupTimer = null;
 
-        // Do not save the state now. If the change is lost, a QR token is freed twice or expires unused, and both are
-        // harmless.
+        // Update only the in-memory state. After a crash, an expired QR token is freed again, or the spare QR token
+        // expires unused. Both are harmless.
         _state = await ReleaseExpiredQrTokensAsync(_state);
         if (_state.Spare is null && IsConnected)
         {
-            // Reserve the next QR token for long enough: it waits while the current one is displayed, is then displayed
-            // itself, and finally stays valid for the grace period.
+            // The reservation must cover three periods: the wait while the current QR token is displayed, the new
+            // token's own time on the screen, and its grace period.
             var until = time.GetUtcNow() + DisplayDuration + DisplayDuration + GracePeriod;
             _state = _state with { Spare = new StoredQrToken(await ReserveQrTokenAsync(until), until, until) };
         }

@@ -51,8 +51,8 @@ internal sealed partial class TerminalGrain(
             };
         }
 
-        // It is too late to cancel if the terminal has the job. Assume that a connected legacy terminal has it, because
-        // such a terminal prints without acknowledging.
+        // It is too late to cancel once the terminal has the job. A legacy terminal never acknowledges a job, so if one
+        // is connected, assume that it already has the job.
         if (
             found.IsTaken
             || found.IsPlain
@@ -191,8 +191,8 @@ internal sealed partial class TerminalGrain(
         );
 
     /// <summary>
-    /// Queues a job or command, unless its ID is already known. If a QR token is given, it must be valid, and cannot be
-    /// used again.
+    /// Queues a job or command, unless its ID is already known. If a QR token is given, checks that it is valid and
+    /// then invalidates it.
     /// </summary>
     private async Task<QueueStatus> QueueAsync(TerminalItem item, string? token)
     {
@@ -246,6 +246,9 @@ internal sealed partial class TerminalGrain(
         instruments.Sheets.Add(file.Sheets);
     }
 
+    /// <summary>
+    /// Saves the state. Then removes the quota reservations of finished prints and updates the help desk's file list.
+    /// </summary>
     private async Task StoreAsync(TerminalState next)
     {
         await StoreStateAsync(next);
@@ -281,7 +284,7 @@ internal sealed partial class TerminalGrain(
                     .GetPrintQuotaGrain(member.Key)
                     .ReleaseAsync([.. member.Select(release => release.Print)]);
 
-                // Do not save the state now. If this change is lost, the reservations are removed twice, which is
+                // Update only the in-memory state. After a crash, the same reservations are released again, which is
                 // harmless.
                 _state = _state.RemovePendingReleases(member.Key);
             }

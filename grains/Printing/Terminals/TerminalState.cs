@@ -43,21 +43,23 @@ internal sealed record TerminalState
     public DateTimeOffset? SeenAt { get; init; }
 
     /// <summary>
-    /// The next QR token to display. It is reserved in advance, so that queuing a job does not have to wait for a
-    /// reservation.
+    /// The next QR token to display. Queuing a job changes the QR token on the screen, and reserving the next one in
+    /// advance makes that faster.
     /// </summary>
     [Id(4)]
     public StoredQrToken? Spare { get; init; }
 
+    /// <summary>The last status that the terminal reported for its printer, or null.</summary>
     [Id(5)]
     public PrinterStatus? Printer { get; init; }
 
+    /// <summary>Whether staff have removed the terminal. A removed terminal accepts no jobs or commands.</summary>
     [Id(6)]
     public bool IsRemoved { get; init; }
 
     /// <summary>
-    /// The quota reservations that have yet to be removed. They are saved together with the job's new state, so that a
-    /// crash cannot lose them.
+    /// The quota reservations of finished prints that still have to be removed. They are saved in the same write that
+    /// finishes the print, so a crash cannot lose them.
     /// </summary>
     [Id(7)]
     public ImmutableArray<PendingRelease>? Releases { get; init; }
@@ -96,8 +98,7 @@ internal sealed record TerminalState
     public StoredItem? Find(Guid id) => Items.FirstOrDefault(item => item.Item.Id == id);
 
     /// <summary>
-    /// Returns the oldest unacknowledged job that contains this file, skipping jobs for which the terminal has already
-    /// downloaded it. Returns null if there is none.
+    /// Returns the oldest unacknowledged job for which the terminal still has to download this file, or null.
     /// </summary>
     public (StoredItem Item, QueuedFile File)? FindUnfetched(string storedName)
     {

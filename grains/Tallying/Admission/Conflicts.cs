@@ -34,8 +34,8 @@ internal static class Conflicts
     /// If the row's scan caused a conflict, returns a notification for each of the two readers involved.
     /// </summary>
     /// <remarks>
-    /// A duplicate scan is a conflict only if it was made offline or before the first scan. In all other cases, the
-    /// reader reported the duplicate in time and the attendee was not admitted twice.
+    /// A duplicate scan is a conflict only if it was made offline, or made before the visit's first scan. In all other
+    /// cases, the reader showed "already checked in" and did not admit the attendee again.
     /// </remarks>
     public static IEnumerable<(Guid Reader, ScanConflict Conflict)> GetNotifications(TallyRow row, TimeSpan lateAfter)
     {
@@ -45,7 +45,7 @@ internal static class Conflicts
             return [];
         }
 
-        // Older clients do not flag offline scans, so a long upload delay also counts as offline.
+        // Older clients do not flag offline scans. Assume that a scan was offline if it arrived long after it was made.
         var wasOffline = scan.Offline || scan.ReceivedAt - scan.Time > lateAfter;
 
         // If this scan displaced another, it conflicts with that scan. Otherwise, if it was made offline, it conflicts

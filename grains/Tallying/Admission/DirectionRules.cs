@@ -7,8 +7,8 @@ public static class DirectionRules
     /// The outcome that is stored for a scan in the wrong direction, such as an exit at an entry-only reader.
     /// </summary>
     /// <remarks>
-    /// An existing value is reused because older API processes and pages could not read a new one during an upgrade.
-    /// The event type <see cref="TallyEventType.Refused"/> tells this use apart from the value's usual meaning.
+    /// It reuses the value <c>Absent</c>, because older API processes and pages could not read a new value during an
+    /// upgrade. <see cref="IsWrongDirection"/> tells the two meanings apart by the event type.
     /// </remarks>
     public const ScanOutcome WrongDirectionOutcome = ScanOutcome.Absent;
 
@@ -34,7 +34,8 @@ public static class DirectionRules
     }
 
     /// <summary>
-    /// Returns the reader's past directions. If the direction is being changed, the old one is appended.
+    /// Returns the reader's past directions. If <paramref name="direction"/> differs from the stored direction, the
+    /// stored one is added to the list.
     /// </summary>
     /// <param name="stored">The reader before the save, or null for a new one.</param>
     internal static PastDirection[] GetHistoryAfterSave(

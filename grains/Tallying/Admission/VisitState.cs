@@ -31,8 +31,8 @@ public sealed record VisitState
 
     /// <summary>Whether the certificate is revoked.</summary>
     /// <remarks>
-    /// This copy of the flag makes a revocation write a scan log row. If the grain has a second, stale activation, its
-    /// next write then conflicts with that row, so it cannot admit the revoked certificate.
+    /// The flag is also stored with the certificate. This copy exists so that a revocation writes a scan log row. If a
+    /// duplicate activation of the grain then tries to admit the certificate, its write conflicts with that row.
     /// </remarks>
     public bool Revoked { get; init; }
 
@@ -46,16 +46,13 @@ public sealed record VisitState
     public List<UndoResult> Undone { get; init; } = [];
 
     /// <summary>
-    /// How many undos entry-only readers have applied to this certificate. The number is limited, because each undo
-    /// lets the certificate be used again.
+    /// How many times entry-only readers have undone a scan of this certificate. The number is limited, because each
+    /// undo lets the certificate be used again.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int EntryReaderUndos { get; init; }
 
-    /// <summary>
-    /// The latest scan time among the entry scans that were displaced by an earlier scan, or null if none was
-    /// displaced.
-    /// </summary>
+    /// <summary>When the most recent displaced scan was made, or null if no scan was displaced.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public DateTimeOffset? LatestDisplacedAt { get; init; }
 }

@@ -6,7 +6,6 @@ namespace Actors.Tallying;
 /// </param>
 /// <param name="Came">The number of attendees who have checked in at least once.</param>
 /// <param name="FirstEntries">
-/// The number of attendees who arrived for the first time, per 15 minutes. The list covers 24 hours and ends with the
-/// most recent such arrival.
+/// The number of first-time arrivals in each 15-minute interval. The list covers the 24 hours up to the latest arrival.
 /// </param>
 public sealed record Attendance(long People, long Came, IReadOnlyList<FirstEntryCount> FirstEntries);

@@ -4,8 +4,8 @@ namespace Actors.Tallying;
 public sealed class AttendanceBacklog(Tables tables)
 {
     /// <summary>
-    /// Lists the campaigns that have certificates, followed by a null. The query emulates an index skip scan, because
-    /// there are few campaigns but many certificates.
+    /// The SQL <c>WITH</c> clause that defines <c>found</c>: one row per campaign that has certificates, plus a final
+    /// null row. It jumps from campaign to campaign in the index (a skip scan), instead of reading every certificate.
     /// </summary>
     private const string WithCampaignsSql = """
         WITH RECURSIVE found (campaign) AS (
@@ -14,7 +14,9 @@ public sealed class AttendanceBacklog(Tables tables)
           FROM found WHERE found.campaign IS NOT NULL)
         """;
 
-    /// <summary>Returns the positions of the last scan and the last certificate change of all campaigns.</summary>
+    /// <summary>
+    /// Returns the positions of the newest scan and the newest certificate change, across all campaigns.
+    /// </summary>
     internal async Task<AttendanceCursor> GetHeadAsync(CancellationToken cancellationToken) =>
         (
             await tables.ListAsync<AttendanceCursor>(
@@ -24,7 +26,7 @@ public sealed class AttendanceBacklog(Tables tables)
             )
         ).Single();
 
-    /// <summary>Returns the campaigns whose lists are not up to date.</summary>
+    /// <summary>Returns the campaigns whose lists of attendees and conflicts are not up to date.</summary>
     internal ValueTask<ImmutableArray<string>> ListOutdatedCampaignsAsync(CancellationToken cancellationToken) =>
         tables.ListAsync<string>(
             $"""
@@ -52,7 +54,8 @@ public sealed class AttendanceBacklog(Tables tables)
         );
 
     /// <summary>
-    /// Counts a campaign's certificate changes and scans after a cursor, each up to <paramref name="limit"/>.
+    /// Returns the total number of a campaign's certificate changes and scans after a cursor. It counts at most
+    /// <paramref name="limit"/> of each.
     /// </summary>
     internal ValueTask<long> CountAsync(
         string campaign,

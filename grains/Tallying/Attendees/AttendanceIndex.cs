@@ -7,8 +7,8 @@ namespace Actors.Tallying;
 /// the certificates and the scan log.
 /// </summary>
 /// <remarks>
-/// Scans do not write the lists, so that a scan writes only one row. <see cref="AttendanceIndexer"/> updates them in
-/// the background, and each query first adds the few changes since then with <see cref="TryCatchUpAsync"/>.
+/// To keep scans fast, a scan does not update these tables. <see cref="AttendanceIndexer"/> does so in the background.
+/// Before each query, <see cref="TryCatchUpAsync"/> adds the changes made since that job last ran.
 /// </remarks>
 public sealed class AttendanceIndex(
     Tables tables,
@@ -17,10 +17,15 @@ public sealed class AttendanceIndex(
     SkippedItems skipped
 )
 {
-    /// <summary>The largest number of scans and certificate changes that a query indexes itself.</summary>
+    /// <summary>
+    /// The most scans and certificate changes that <see cref="TryCatchUpAsync"/> indexes. A larger backlog is left to
+    /// the background job.
+    /// </summary>
     internal const int MaxCatchUpBacklog = 2_000;
 
-    /// <summary>Limits the work of a query while an import keeps adding to the backlog.</summary>
+    /// <summary>
+    /// The most batches that <see cref="TryCatchUpAsync"/> runs. Without a limit, a running import could keep it busy.
+    /// </summary>
     private const int MaxCatchUpBatches = 50;
     private const int ScansPerRead = 1_000;
     private const int AdvisoryLockId = 10;
@@ -31,10 +36,12 @@ public sealed class AttendanceIndex(
 
     private readonly ConcurrentDictionary<string, SemaphoreSlim> _campaignLocks = new(StringComparer.Ordinal);
 
-    /// <summary>Brings the campaign's lists of attendees and conflicts up to date, if that takes little work.</summary>
+    /// <summary>
+    /// Brings the campaign's lists of attendees and conflicts up to date, unless the backlog is large.
+    /// </summary>
     /// <param name="campaign">The slug of an existing campaign.</param>
     /// <param name="lateAfter">
-    /// A duplicate scan whose upload took longer than this is treated as an offline scan.
+    /// A duplicate scan counts as a conflict if it was uploaded more than this long after it was made.
     /// </param>
     /// <returns>
     /// True if the lists reflect everything that was stored before the call. False if they are too far behind, and must
@@ -130,7 +137,9 @@ public sealed class AttendanceIndex(
         }
     }
 
-    /// <summary>Returns the last certificate change and the last scan that have been indexed.</summary>
+    /// <summary>
+    /// Returns the positions up to which the campaign's certificate changes and scans have been indexed.
+    /// </summary>
     /// <remarks>
     /// A campaign that has never been indexed starts at its first certificate and skips the existing scan log. No scan
     /// is missed, because indexing a certificate also reads all its scans.
@@ -142,10 +151,10 @@ public sealed class AttendanceIndex(
             cancellationToken
         ) ?? new AttendanceCursor(Change: 0, update.EndPosition);
 
-    /// <summary>Reads the next changed certificates.</summary>
+    /// <summary>Reads the next batch of changed certificates.</summary>
     /// <remarks>
-    /// Unlike scans, changes have no fixed end. An edit moves a certificate to a new position, so stopping at an
-    /// earlier one could leave out a certificate that existed before the update started.
+    /// Unlike <see cref="ReadScansAsync"/>, this method does not stop at a position fixed when the update started. An
+    /// edit moves a certificate to the end of the order, so stopping early could miss that certificate altogether.
     /// </remarks>
     private async Task<Batch> ReadChangesAsync(AttendanceUpdate update, long after, CancellationToken cancellationToken)
     {
@@ -166,7 +175,10 @@ public sealed class AttendanceIndex(
         return new Batch(rows.Select(row => row.Certificate), lastPosition, rows.Length < update.ChangeBatchSize);
     }
 
-    /// <summary>Reads the next scanned certificates, except those that the update has already indexed.</summary>
+    /// <summary>
+    /// Reads the next batch of scans and returns their certificates. Skips certificates that the update has already
+    /// indexed.
+    /// </summary>
     private async Task<Batch> ReadScansAsync(AttendanceUpdate update, long after, CancellationToken cancellationToken)
     {
         var rows = await tables.ListAsync<SourceRow>(

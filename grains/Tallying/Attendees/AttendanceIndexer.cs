@@ -2,7 +2,7 @@ namespace Actors.Tallying;
 
 /// <summary>Keeps the lists of attendees and conflicts of all campaigns up to date in the background.</summary>
 /// <remarks>
-/// Scans do not notify this job, so that they stay cheap. While nothing changes, a run reads only two counters.
+/// The job polls, because notifying it would slow down scans. If nothing has changed, a run reads only two numbers.
 /// </remarks>
 internal sealed class AttendanceIndexer(
     AttendanceIndex index,
@@ -18,7 +18,7 @@ internal sealed class AttendanceIndexer(
     /// <summary>The unfinished updates by campaign. The next run continues them.</summary>
     private readonly Dictionary<string, AttendanceUpdate> _updates = new(StringComparer.Ordinal);
 
-    /// <summary>The last head of the logs at which all lists were up to date.</summary>
+    /// <summary>The positions of the newest scan and certificate change when all lists were last up to date.</summary>
     private AttendanceCursor? _indexedHead;
 
     public static TimeSpan Interval { get; } = TimeSpan.FromSeconds(2);
@@ -44,8 +44,8 @@ internal sealed class AttendanceIndexer(
             return;
         }
 
-        // The campaigns take turns, so that a large or failing campaign does not delay the others. The run ends after
-        // one interval, so that the next run finds the campaigns that have changed meanwhile.
+        // Index one batch per campaign in turn, so that a large or failing campaign does not delay the others. Stop
+        // after one interval, so that the next run can pick up other campaigns that have changed.
         var calls = new FanOut(limit: 1);
         do
         {
@@ -64,7 +64,7 @@ internal sealed class AttendanceIndexer(
     /// <summary>Indexes one batch, and returns whether the campaign's lists are now up to date.</summary>
     private async Task<bool> RunBatchAsync(string campaign, CancellationToken cancellationToken)
     {
-        // The update is put back only after a successful batch, so a failing campaign is retried once per run.
+        // Put the update back into _updates only if the batch succeeds. A failing campaign then waits for the next run.
         if (!_updates.Remove(campaign, out var update))
         {
             update = await index.StartUpdateAsync(campaign, cancellationToken);

@@ -15,8 +15,9 @@ public sealed class AttendanceStore(Tables tables)
     private const int PageSize = 1_000;
 
     /// <summary>
-    /// Returns the attendees who hold the given certificates, or who held them before they were replaced. The result is
-    /// always up to date, because it is read directly from the certificates and the scan log.
+    /// Returns the attendees who hold the given certificates. A replaced certificate finds the holder of its
+    /// replacement. The result is always up to date, because it is read directly from the certificates and the scan
+    /// log.
     /// </summary>
     public async Task<List<Attendee>> FindAsync(
         string campaign,
@@ -84,8 +85,8 @@ public sealed class AttendanceStore(Tables tables)
         CancellationToken cancellationToken
     )
     {
-        // Use coalesce instead of IS NOT NULL so that the query planner still picks the index tally_person_name, which
-        // has all the filtered columns.
+        // Use coalesce instead of IS NOT NULL, so that the query planner still picks the index tally_person_name. That
+        // index contains all the filtered columns.
         var statusFilter = status switch
         {
             null => "",

@@ -1,7 +1,8 @@
 namespace Actors.Tallying;
 
 /// <summary>
-/// The progress of one update of a campaign's lists, which <see cref="AttendanceIndex"/> runs in batches.
+/// Tracks the progress of bringing one campaign's lists of attendees and conflicts up to date.
+/// <see cref="AttendanceIndex"/> does this work in batches.
 /// </summary>
 /// <param name="endPosition">The log position of the campaign's last scan when the update started.</param>
 internal sealed class AttendanceUpdate(string campaign, long endPosition)
@@ -32,8 +33,8 @@ internal sealed class AttendanceUpdate(string campaign, long endPosition)
         _batchCount < MaxSmallBatches ? Math.Min(SmallBatchSize, ChangeBatchSize) : ChangeBatchSize;
 
     /// <summary>
-    /// Returns whether this update has already written the certificate's row. That row reflects all its scans up to
-    /// <see cref="EndPosition"/>.
+    /// Returns whether this update has already written the certificate's row in the attendee list. If so, the row
+    /// includes all of the certificate's scans up to <see cref="EndPosition"/>.
     /// </summary>
     public bool HasIndexed(Guid certificate) => _indexed.Contains(certificate);
 

@@ -91,13 +91,12 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
     public string? FirstEntryGate => FindRow(FirstEntry?.EventId)?.Scan.Gate;
 
     /// <summary>
-    /// The only scan that can be undone: the check-in if the attendee is inside, otherwise the last check-out.
+    /// The check-in if the attendee is inside, otherwise the last check-out. No other scan can be undone.
     /// </summary>
     public Scan? UndoableScan => FindRow(Visit.First?.EventId ?? Visit.Closed.LastOrDefault()?.ClosedBy)?.Scan;
 
     /// <summary>
-    /// If the attendee is still checked in with a certificate that has been replaced, the log row of that check-in.
-    /// Otherwise null.
+    /// The log row of a check-in that still has to be moved from a replaced certificate to the current one, or null.
     /// </summary>
     public TallyRow? OpenEntryOnReplacedCertificate =>
         Visits
@@ -119,8 +118,8 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
 
     /// <summary>Returns the IDs of the scans that were undone.</summary>
     /// <remarks>
-    /// Two kinds of undo are ignored: an undo that only moved a check-in to a replacement certificate, and an undo that
-    /// had no effect because its scan is still the attendee's current check-in or check-out.
+    /// The result omits two kinds of scan. A check-in that was moved to a replacement certificate was undone only as
+    /// part of the move. A scan that is still the current check-in or check-out was not affected by its undo.
     /// </remarks>
     public HashSet<Guid> GetUndoneEventIds() =>
         [

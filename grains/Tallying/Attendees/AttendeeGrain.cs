@@ -2,9 +2,9 @@ namespace Actors.Tallying;
 
 /// <inheritdoc cref="IAttendeeGrain"/>
 /// <remarks>
-/// The grain stores the pending operation (its intent) before it starts. Every step is idempotent, so after a failure a
-/// reminder simply runs all steps again. This logic is kept out of <see cref="CertificateGrain"/>, because loading the
-/// intent on activation would slow down each certificate's first scan.
+/// The grain stores the pending operation (its intent) before it starts. After a failure, a reminder runs all steps
+/// again, which is safe because they are idempotent. This is not part of <see cref="CertificateGrain"/>, because
+/// loading the intent there would slow down that grain's activation, and with it scans.
 /// </remarks>
 internal sealed class AttendeeGrain(
     [PersistentState("attendee-intent")] IPersistentState<AttendeeIntent> intent,
@@ -101,8 +101,8 @@ internal sealed class AttendeeGrain(
     }
 
     /// <summary>
-    /// If the attendee is checked in with a replaced certificate, moves the check-in to their current certificate. They
-    /// can then check out with the new QR code, and cannot use it to admit a second person.
+    /// If the attendee is checked in with a replaced certificate, moves the check-in to their current certificate. The
+    /// attendee can then check out with the new QR code, but cannot use it to admit a second person.
     /// </summary>
     private async Task MoveCheckInAsync(string campaign)
     {

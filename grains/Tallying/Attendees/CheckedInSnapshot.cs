@@ -7,9 +7,9 @@ namespace Actors.Tallying;
 /// The attendees of a campaign who had checked in at one moment, ordered by name. Reading it does not use the database.
 /// </summary>
 /// <remarks>
-/// Looking up the certificates in name order would read three random database pages per attendee, which is many times
-/// the size of the database. They are therefore read once, in the order in which they were written. Their fields can
-/// take 32 KB each, so they are kept in a temporary file instead of in memory.
+/// The certificates are read once, in order of change, because reading them by name would cost three random database
+/// pages per attendee. Their data and metadata can take over 32 KB per attendee, so they are copied to a temporary file
+/// instead of being kept in memory.
 /// </remarks>
 public sealed class CheckedInSnapshot : IDisposable
 {
@@ -86,8 +86,8 @@ public sealed class CheckedInSnapshot : IDisposable
     }
 
     /// <summary>
-    /// Copies the attendees' data and metadata to the file. A certificate that changes meanwhile moves to the last
-    /// page, so none is missed.
+    /// Copies the attendees' data and metadata to the temporary file. Certificates are paged in order of change. One
+    /// that is edited during the copy moves to the last page, so it is not missed.
     /// </summary>
     private async Task CopyFieldsAsync(Tables tables, string campaign, CancellationToken cancellationToken)
     {

@@ -1,23 +1,25 @@
 namespace Actors.Tallying;
 
 /// <summary>
-/// Detects bursts of scans, during which <see cref="AttendanceIndexer"/> pauses. Indexing a scan costs more than
-/// deciding it, so indexing during a burst would slow down the doors.
+/// Detects bursts of scans, during which <see cref="AttendanceIndexer"/> pauses. Indexing a scan takes more work than
+/// processing it, so indexing during a burst would slow down check-in.
 /// </summary>
 internal sealed class ScanBurstDetector(AttendanceBacklog backlog, TimeProvider time)
 {
-    /// <summary>The rate, over all campaigns, from which scans count as a burst.</summary>
+    /// <summary>The lowest rate that counts as a burst, summed over all campaigns.</summary>
     public const int ScansPerSecond = 500;
 
-    // The rate is measured since the previous sample. A shorter period would mistake one upload for a burst. A longer
-    // period, such as after a change of leader, would require counting too many scans.
+    // Limits on the period over which the scan rate is measured. In too short a period, one large upload would look
+    // like a burst. In too long a period, there would be too many scans to count.
     private static readonly TimeSpan s_minSamplePeriod = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan s_maxSamplePeriod = TimeSpan.FromSeconds(10);
 
     private Sample? _previous;
     private long? _burstStartedAt;
 
-    /// <summary>A longer load no longer counts as a burst, so that the lists are not delayed forever.</summary>
+    /// <summary>
+    /// How long a burst can pause indexing. After this time, indexing resumes even if the scan rate is still high.
+    /// </summary>
     public static TimeSpan MaxDuration { get; } = TimeSpan.FromMinutes(1);
 
     /// <summary>Returns whether a burst is in progress.</summary>

@@ -131,7 +131,7 @@ internal sealed partial class CampaignGrain(
             return conflict;
         }
 
-        // Do not notify the readers. Their silos poll the scan log every few seconds and will find the new row.
+        // There is no need to notify the readers. Their silos poll the scan log and will find the resolution there.
         var now = TimeCorrection.TruncateToMicroseconds(time.GetUtcNow());
         await GrainFactory
             .GetCertificateGrain(row.Certificate)

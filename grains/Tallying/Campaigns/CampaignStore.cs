@@ -106,9 +106,8 @@ public sealed class CampaignStore(Tables tables)
     }
 
     /// <summary>
-    /// Adapts readers that were saved by an older release, in which entry readers could also record exits. An entry
-    /// reader that did record exits is returned with the direction <see cref="ReaderDirection.Both"/>, so that it keeps
-    /// working.
+    /// Changes the direction of a legacy entry reader to <see cref="ReaderDirection.Both"/> if it has recorded exits.
+    /// Older releases let entry readers record exits, and such readers must keep working. The change is not stored.
     /// </summary>
     /// <param name="readers">The campaign's stored readers, with their IDs set.</param>
     internal async Task<List<ReaderInfo>> UpgradeReadersAsync(

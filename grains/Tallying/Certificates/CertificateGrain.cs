@@ -5,8 +5,8 @@ namespace Actors.Tallying;
 /// <summary>Decides the outcome of each scan of one certificate, and appends the scan to the scan log.</summary>
 /// <remarks>
 /// The grain decides from cached state and relies on optimistic concurrency. Each log row carries the certificate's
-/// next sequence number. If a duplicate activation of the grain has already used that number, the write fails, and the
-/// grain reloads its state and retries. A scan that is already in the log gets its stored decision.
+/// next sequence number. If a duplicate activation has already used that number, the write fails. The grain then
+/// reloads its state and retries. A retry of a scan that is already logged returns the stored decision.
 /// </remarks>
 internal sealed partial class CertificateGrain(
     CertificateStore store,
@@ -154,11 +154,11 @@ internal sealed partial class CertificateGrain(
         throw new InconsistentStateException($"Write conflict after {MaxAttempts} attempts.");
     }
 
-    /// <summary>
-    /// Decides the outcome of a scan. Before rejecting a certificate as unknown, from another campaign or outside its
-    /// validity period, reloads it from the database. The cached copy may be stale if a duplicate activation of this
-    /// grain created or edited the certificate.
-    /// </summary>
+    /// <summary>Decides the outcome of a scan.</summary>
+    /// <remarks>
+    /// The cached certificate is stale if a duplicate activation of this grain created or edited it. The certificate is
+    /// therefore reloaded before it is rejected as unknown, from another campaign, expired or not valid yet.
+    /// </remarks>
     private async Task<VisitDecision> DecideAsync(Scan scan)
     {
         var decision = VisitRules.Decide(_cached.State, _cached.Visit, scan);

@@ -26,8 +26,8 @@ public sealed class CertificateSecret(ImmutableArray<byte> secret)
     public string GetShortCode(Guid certificate) => ShortCode.FromHash(Hash("code", certificate));
 
     /// <summary>
-    /// Derives the UUID for the replacement of a lost certificate or reader. The result is always the same, but a
-    /// person who finds the lost UUID cannot compute it without the campaign's secret.
+    /// Derives the UUID for the replacement of a lost certificate or reader. The same lost UUID always gives the same
+    /// result. It cannot be computed without the campaign's secret.
     /// </summary>
     public Guid GetReplacementId(Guid lost) => HashedUuid.Create(Hash("replacement", lost));
 

@@ -170,7 +170,8 @@ public class CertificateStore : IDisposable
     }
 
     /// <summary>
-    /// A requested certificate with its newest scan. The columns of either are NULL if it does not exist.
+    /// A requested certificate and the state in its newest scan log row. Columns are null if the certificate does not
+    /// exist or has no log row.
     /// </summary>
     private sealed record LookupRow(
         Guid Certificate,

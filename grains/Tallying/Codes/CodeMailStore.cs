@@ -136,8 +136,8 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
     /// address changed after it was requested.
     /// </summary>
     /// <param name="maxUnattempted">
-    /// How many QR code emails may wait in the mail queue for their first attempt. The method returns only enough
-    /// emails to reach this number.
+    /// The most QR code emails that may be waiting in the mail queue for their first attempt. For example, if it is 200
+    /// and 150 are waiting, at most 50 are returned.
     /// </param>
     public async Task<ImmutableArray<RequestedMail>> ListRequestedAsync(
         int maxUnattempted,
@@ -187,8 +187,8 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
         );
 
     /// <summary>
-    /// Copies the delivery state of QR code emails from the mail queue to this outbox. Unchanged rows are skipped,
-    /// because on SQLite every write blocks scans.
+    /// Copies the delivery state of QR code emails from the mail queue to this outbox. Only changed rows are written,
+    /// because on SQLite any write makes scans wait.
     /// </summary>
     /// <param name="added">The certificates whose emails were just enqueued.</param>
     public async Task SyncWithQueueAsync(IEnumerable<Guid> added, CancellationToken cancellationToken)

@@ -8,8 +8,8 @@ namespace Actors.Tallying;
 /// other silos (gossip).
 /// </summary>
 /// <remarks>
-/// Each event is forwarded to up to four silos. Three are chosen at random. The fourth is the next silo in ID order,
-/// which guarantees that every silo is reached.
+/// Each event is forwarded to up to four silos. Three are chosen at random. The fourth is the next silo in ID order.
+/// This links the silos in a ring, so every silo is reached.
 /// </remarks>
 internal sealed partial class CampaignGossip
 {
@@ -18,13 +18,14 @@ internal sealed partial class CampaignGossip
     private const int MaxContacts = 1_000;
 
     /// <summary>
-    /// Slows down the loading of old events. If a page took 100 ms to load, a factor of 3 adds a pause of 300 ms.
+    /// Sets the pause between two pages while loading old events. If a page took 100 ms to load, a factor of 3 adds a
+    /// pause of 300 ms.
     /// </summary>
     private const int CatchUpDelayFactor = 3;
 
     /// <summary>
-    /// How many of its reader grains this silo advertises to other silos, which forward scan events by calling one of
-    /// them. One would not be enough, because a grain can move to another silo.
+    /// How many of its reader grains this silo lists in the reader directory. Other silos call one of these grains to
+    /// forward scan events here. Several are listed because a grain can move to another silo.
     /// </summary>
     private const int MaxGossipRecipients = 4;
 
@@ -76,8 +77,8 @@ internal sealed partial class CampaignGossip
     public bool IsIdle => _readers.Count == 0;
 
     /// <summary>
-    /// Registers a reader that is active on this silo. The first one makes the silo start exchanging scan events with
-    /// other silos.
+    /// Registers a reader that is active on this silo. When the first reader joins, the silo starts exchanging scan
+    /// events with other silos.
     /// </summary>
     public void Join(Guid reader)
     {
@@ -159,9 +160,9 @@ internal sealed partial class CampaignGossip
 
     /// <summary>Returns a page of cached scan events, for use while the database is unavailable.</summary>
     /// <remarks>
-    /// The cache may lack some events. The returned cursor never moves past a possibly missing event, so that the
-    /// caller can still fetch it later. If the events that directly follow <paramref name="after"/> may be incomplete,
-    /// the page holds the newest events instead.
+    /// The cache may lack some events. The returned cursor never moves past an event that may be missing, so the caller
+    /// can fetch it later from the database. If there may be a gap right after <paramref name="after"/>, the page holds
+    /// the newest events instead.
     /// </remarks>
     public EventPage Read(long after, int limit)
     {
@@ -283,7 +284,9 @@ internal sealed partial class CampaignGossip
         }
     }
 
-    /// <summary>Moves the cursor past old events that would not fit in the cache.</summary>
+    /// <summary>
+    /// Skips ahead in the scan log, so that only as many recent events are loaded as fit in the cache.
+    /// </summary>
     private async Task InitializeCursorAsync()
     {
         try
@@ -297,13 +300,13 @@ internal sealed partial class CampaignGossip
         }
         catch (DependencyUnavailableException)
         {
-            // The database is unavailable, so no events are skipped. They are loaded from another silo's cache.
+            // The database is unavailable. Leave the cursor where it is: ReadNextAsync will read from another silo.
         }
     }
 
     /// <summary>
     /// Reads the next page of the scan log. If the database is unavailable, reads from another silo's cache instead.
-    /// That silo's cursor is safe to continue from, because it never moves past an event that may be missing.
+    /// This cannot skip events, because <see cref="Read"/> never moves its cursor past one that may be missing.
     /// </summary>
     private async Task<EventPage> ReadNextAsync()
     {

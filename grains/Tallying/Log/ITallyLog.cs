@@ -1,8 +1,8 @@
 namespace Actors.Tallying;
 
 /// <summary>
-/// The append-only scan log, with one row per scan. All campaigns share one row order, so reading from a cursor never
-/// misses a row.
+/// The append-only scan log, with one row per scan. Rows become visible in the order of their positions, across all
+/// campaigns. A caller that reads from a cursor therefore never misses a row.
 /// </summary>
 /// <remarks>
 /// The table has two unique keys. The event ID rejects a scan that is written twice. The pair (certificate, sequence
@@ -33,8 +33,8 @@ internal interface ITallyLog
     /// <param name="campaign">The campaign's slug.</param>
     /// <param name="after">The position after which to start.</param>
     /// <param name="limit">
-    /// The maximum number of log rows, 1 to 1,000. The page can hold more events than this, because a scan that
-    /// displaces the first scan produces two.
+    /// The maximum number of log rows, 1 to 1,000. The page can hold more events than rows, because a row may also
+    /// produce a <see cref="TallyEventType.Reorder"/> event.
     /// </param>
     Task<EventPage> ReadAsync(string campaign, long after, int limit, CancellationToken cancellationToken);
 
@@ -65,7 +65,7 @@ internal interface ITallyLog
     /// either of its scans was undone.
     /// </summary>
     /// <param name="lateAfter">
-    /// A duplicate scan whose upload took longer than this is treated as an offline scan.
+    /// A duplicate scan counts as a conflict if it was uploaded more than this long after it was made.
     /// </param>
     /// <param name="certificate">The certificate to filter by, or null for all.</param>
     Task<ConflictPage> ReadConflictsAsync(

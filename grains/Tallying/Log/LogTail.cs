@@ -9,8 +9,8 @@ namespace Actors.Tallying;
 internal sealed class LogTail
 {
     /// <summary>
-    /// The cache's capacity. When it is exceeded, the older half of the rows is evicted. The other half must cover at
-    /// least 3 seconds on a busy silo, because the scan log is polled every 3 seconds.
+    /// The cache's capacity. When it is exceeded, the older half of the rows is evicted. The remaining half must hold
+    /// at least 3 seconds of scans, which is the interval at which <see cref="GossipService"/> polls the log.
     /// </summary>
     private const int MaxRows = 131_072;
 
@@ -48,8 +48,8 @@ internal sealed class LogTail
 
     /// <summary>Adds a batch of rows that was just written.</summary>
     /// <param name="previous">
-    /// The position at which the log ended before these rows were written. If the cache ends elsewhere, it has missed
-    /// rows from another process and is cleared.
+    /// The position at which the log ended before these rows were written. If it is not the end of the cache, another
+    /// process has written rows in between, and the cache is cleared.
     /// </param>
     /// <param name="rows">The rows, in log order.</param>
     public void Add(long previous, long end, IEnumerable<TallyRow> rows)

@@ -8,8 +8,8 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     private const int DeleteBatchSize = 1_000;
 
     /// <summary>
-    /// The event type of a revocation, as an integer for SQL. Lists of scan events omit revocations. They are logged
-    /// only so that a duplicate activation of the certificate grain cannot overlook them.
+    /// The event type of a revocation, as an integer for SQL. Lists of scan events omit revocations. See
+    /// <see cref="VisitState.Revoked"/> for why they are logged.
     /// </summary>
     private const int RevokedType = (int)TallyEventType.Revoked;
 
@@ -287,8 +287,8 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     }
 
     /// <summary>
-    /// Lists the campaigns that appear in the log. The query emulates an index skip scan, because there are few
-    /// campaigns but many rows.
+    /// Lists the campaigns that appear in the log. The query jumps from campaign to campaign in the index (a skip
+    /// scan), instead of reading every row.
     /// </summary>
     private ValueTask<ImmutableArray<string>> ListCampaignsAsync(CancellationToken cancellationToken) =>
         _tables.ListAsync<string>(

@@ -5,9 +5,9 @@ namespace Actors.Tallying;
 /// before that time.
 /// </summary>
 /// <remarks>
-/// A large upload is split into batches, and the time advances only after the last batch, or once the upload has lasted
-/// <c>maxSpan</c>. Otherwise, the first batch would make the offline scans in the second batch look backdated. For the
-/// same reason, the time does not advance if a scan is unconfirmed and will be uploaded again.
+/// A large upload is split into batches, and <see cref="LastSyncAt"/> advances only after the last one. Otherwise, the
+/// offline scans in the second batch would look backdated. For the same reason, it does not advance if a scan is
+/// unconfirmed and must be uploaded again. An upload is treated as finished once it has lasted <c>maxSpan</c>.
 /// </remarks>
 internal sealed class LastSyncTracker(TimeSpan maxSpan)
 {

@@ -78,8 +78,9 @@ internal sealed class PeerDirectoryGrain(CampaignStore store, TimeProvider time)
 
     /// <summary>Chooses the phones that the caller should connect to.</summary>
     /// <remarks>
-    /// Phones on the caller's network come first. Next, readers take turns, so that one reader's phones cannot fill the
-    /// list. Finally, the caller gets the phones that follow it in ID order, which links all phones in a ring.
+    /// Phones are ranked by three rules, in this order. Phones on the caller's network come first. Each reader gets one
+    /// phone before any reader gets a second. Phones that follow the caller in ID order come first, which links all
+    /// phones in a ring.
     /// </remarks>
     private ImmutableArray<Guid> ProposePeers(PeerReport caller)
     {

@@ -6,7 +6,7 @@ internal sealed class ReaderDirectoryGrain(CampaignStore store, TimeProvider tim
     private const int MaxContacts = 10_000;
 
     /// <summary>
-    /// How long a silo stays listed after its last report. This tolerates several late or lost reports.
+    /// How long a silo stays listed after its last report. Silos report every 3 seconds, so a few reports can be lost.
     /// </summary>
     private static readonly TimeSpan s_lease = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan s_saveInterval = TimeSpan.FromSeconds(30);

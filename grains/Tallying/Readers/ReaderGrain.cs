@@ -19,14 +19,14 @@ internal sealed partial class ReaderGrain(
     private const int MaxScans = 1_000;
 
     /// <summary>
-    /// How many conflicts one uploaded batch of scans can push to each reader. Further conflicts are not pushed, but
-    /// can be read from the scan log.
+    /// The maximum number of conflicts to push to one reader per batch of scans. Further conflicts can still be read
+    /// from the scan log.
     /// </summary>
     private const int MaxConflicts = 100;
 
     /// <summary>
-    /// The timeout for reading the scan log. It must be short enough that the grain can still respond from the event
-    /// cache before the API process times out.
+    /// The timeout for reading the scan log. After it, the grain responds from its silo's event cache instead. It must
+    /// expire before the API process's call to this grain times out.
     /// </summary>
     private static readonly TimeSpan s_logReadTimeout = TimeSpan.FromSeconds(1.5);
 

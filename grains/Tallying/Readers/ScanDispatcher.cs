@@ -113,9 +113,8 @@ internal sealed partial class ScanDispatcher(
         var wrongDirection = DirectionRules.IsWrongDirection(received.Scan.Type, received.Problem);
         if (wrongDirection && position is null)
         {
-            // This scan is already stored, so this is a retry. The first attempt may have passed the direction check,
-            // because a retry can get a later corrected time and the reader's direction can change. In that case,
-            // return the original decision.
+            // This is a retry of a stored scan. The first attempt may have passed the direction check, for example if
+            // the reader's direction was changed in between. If so, return the original decision.
             var original = await tallyLog.FindAsync(received.Scan.EventId);
             if (original is { Number: not null } && original.Certificate == received.Certificate)
             {

@@ -1,8 +1,8 @@
 namespace Actors.Tallying;
 
 /// <summary>
-/// Corrects scan times for the error of the reader's clock, which is measured when the scans are uploaded. The result
-/// is clamped between the reader's last sync and the upload, so that a wrong clock cannot backdate a scan.
+/// Corrects scan times for the error of the reader's clock, which is measured when the scans are uploaded. A corrected
+/// time is never before the reader's last sync or after the upload. A wrong clock therefore cannot backdate a scan.
 /// </summary>
 internal static class TimeCorrection
 {

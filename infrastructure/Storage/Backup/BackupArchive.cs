@@ -23,8 +23,8 @@ internal static partial class BackupArchive
     private const int BufferBytes = 1 << 16;
 
     /// <summary>
-    /// The cost of deriving the key from the passphrase. 0xff is the maximum in the one-byte encoding of RFC 4880,
-    /// 3.7.1.3. It makes an attacker hash 62 MiB for each guess.
+    /// The cost of deriving the key from the passphrase, in the one-byte encoding of RFC 4880, 3.7.1.3. The value is
+    /// the maximum. An attacker must hash 62 MiB for each guessed passphrase.
     /// </summary>
     private const int KeyDerivationCost = 0xff;
 

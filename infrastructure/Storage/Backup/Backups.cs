@@ -8,7 +8,7 @@ namespace Actors.Storage;
 
 /// <summary>
 /// Creates backups while the system is running, and restores them. A backup is always a SQLite data folder, even if it
-/// was made from PostgreSQL. It can be restored into either database, also by a newer program version.
+/// was made from PostgreSQL. It can be restored into either database. Newer program versions can restore it too.
 /// </summary>
 /// <param name="connectionString">The PostgreSQL connection string, or null for the embedded database.</param>
 /// <param name="uploadFolder">The configured upload folder, or null for the default.</param>
@@ -60,8 +60,8 @@ public sealed class Backups(
             BackupContents contents;
             using (var copy = OpenWorkDatabase())
             {
-                // Leave out heartbeats and sessions. Otherwise a restore would list long-stopped processes as missing,
-                // and would revive sessions that were signed out since.
+                // Leave out process heartbeats and console sessions. After a restore, the status page would otherwise
+                // report old processes as missing, and users who had signed out would be signed in again.
                 await copy.ExecuteAsync("DELETE FROM cluster_process; DELETE FROM console_session");
                 if (await copy.ExecuteScalarAsync<string>("PRAGMA quick_check(1)") is not "ok")
                 {
@@ -111,8 +111,8 @@ public sealed class Backups(
                 contents = CountContents(copy, manifest.MadeAt);
                 if (_uploadFolder is not null)
                 {
-                    // Move the uploads first, because that step fails if their disk is full. If a later step fails,
-                    // uploads without database rows are harmless.
+                    // Move the uploads before the database, because this step fails if their disk is full. If a later
+                    // step fails, the uploads remain without database rows, which is harmless.
                     await MoveAsync(WorkUploadFolder, _uploadFolder, ListFileNames(WorkUploadFolder));
                 }
 
@@ -125,8 +125,8 @@ public sealed class Backups(
             var replacedFolder = Path.Combine(dataPath, $"replaced-{time.GetUtcNow():yyyyMMdd-HHmmss-fff}");
             if (connectionString is null)
             {
-                // The two database files cannot be renamed atomically, so a marker file blocks startup until both are
-                // in place.
+                // The two database files cannot be replaced in one atomic step. Write a marker file, which prevents
+                // Actors from starting until both are in place.
                 OwnerOnlyFile.Write(marker, "");
                 FileFlush.FlushFolder(dataPath);
                 await MoveAsync(dataPath, replacedFolder, SqliteDatabase.FileNames);
@@ -172,8 +172,8 @@ public sealed class Backups(
     }
 
     /// <summary>
-    /// Moves the named files, skipping missing ones. Each file is flushed and verified, because a move to another disk
-    /// is a copy.
+    /// Moves the named files, and skips missing ones. Each file is flushed and its hash is verified, because a move to
+    /// another disk copies the data and could corrupt it.
     /// </summary>
     private static async Task MoveAsync(string from, string to, IEnumerable<string> names)
     {
@@ -230,8 +230,8 @@ public sealed class Backups(
     }
 
     /// <summary>
-    /// Runs an operation with the backup lock and an empty work folder, removing anything left by an interrupted run.
-    /// The work folder is inside the data folder because it contains unencrypted signing keys.
+    /// Runs a backup or restore in an empty work folder, while holding the backup lock. The work folder holds
+    /// unencrypted signing keys, so it is inside the data folder rather than the system's temporary folder.
     /// </summary>
     private async Task<BackupContents> RunInWorkFolderAsync(Func<Task<BackupContents>> work)
     {
@@ -365,8 +365,8 @@ public sealed class Backups(
 
     private void RestorePostgres(SqliteConnection copy, bool replace, CancellationToken cancellationToken)
     {
-        // Connect under a different application name, so that this connection is not mistaken below for a running silo
-        // or API process.
+        // Connect under a different application name. The check below finds running silos and API processes by their
+        // application name, and must not count this connection.
         var settings = PostgresSetup.Parse(connectionString!)!;
         var applicationName = settings.ApplicationName ?? PostgresSetup.ApplicationName;
         settings.ApplicationName = $"restore by {applicationName}";
@@ -401,7 +401,7 @@ public sealed class Backups(
 
         tables.CopyToPostgres(cancellationToken);
         // Give the database a new id. If a process is still running with data from before the restore, it sees the new
-        // id when it reconnects, and shuts down (see GenerationGuard).
+        // id when it reconnects, and shuts down (see DatabaseRestoreDetector).
         postgres.Execute("UPDATE storage_generation SET id = gen_random_uuid()");
         transaction.Commit();
     }

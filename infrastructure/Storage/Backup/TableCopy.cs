@@ -91,9 +91,9 @@ internal sealed class TableCopy(SqliteConnection sqlite, NpgsqlConnection postgr
             Verify(table, sent, postgres, cancellationToken);
             if (table.Identity is not null)
             {
-                // Advance the identity sequence past every id that was ever used. Otherwise a new member could get the
-                // id of a deleted one, and with it that member's quota and prints. Never lower the sequence: if the
-                // restore fails, the rollback does not undo setval.
+                // Advance the identity sequence past every id that was ever used. Otherwise a new member could get a
+                // deleted member's id, and inherit that member's quota and prints. Never lower the sequence, because a
+                // rollback would not undo that if the restore fails.
                 var last = sqlite.ExecuteScalar<long>(
                     "SELECT coalesce(max(seq), 0) FROM sqlite_sequence WHERE name = @Name",
                     new { table.Name }

@@ -4,8 +4,8 @@ namespace Actors.Storage;
 public interface IFileStore
 {
     /// <summary>
-    /// The folder for the temporary (spool) files of uploads in progress. If uploads are stored in a folder, both
-    /// folders are on the same disk.
+    /// The folder for the temporary (spool) files of uploads in progress. If the store is itself a folder, the spool
+    /// folder is on the same disk, so that saving a file only renames it.
     /// </summary>
     string SpoolFolder { get; }
 

@@ -4,19 +4,21 @@ namespace Actors.Storage;
 /// <param name="Columns">The select list.</param>
 /// <param name="From">The tables, with their joins.</param>
 /// <param name="Order">
-/// The default order. It must be unique per row, because it also breaks ties in other sorts.
+/// The default sort order. It must give every row a unique rank, because it also breaks ties in the other sort orders.
 /// </param>
 public sealed record ListSql(string Columns, string From, string Order)
 {
     public string Where { get; init; } = "1 = 1";
 
     /// <summary>
-    /// The SQL expression to search for personal names, ignoring case and accents. The columns in it must hold text
+    /// The SQL expression in which personal names are searched, ignoring case and accents. Its columns must hold text
     /// that was normalized with <see cref="NameKey"/>.
     /// </summary>
     public string? SearchKey { get; init; }
 
-    /// <summary>The SQL expression for case-insensitive searches in plain text, such as ids and addresses.</summary>
+    /// <summary>
+    /// The SQL expression in which other text, such as ids and addresses, is searched, ignoring case.
+    /// </summary>
     public string? SearchText { get; init; }
 
     /// <summary>Maps each allowed value of <see cref="ListQuery.Sort"/> to its SQL expression.</summary>

@@ -7,9 +7,9 @@ namespace Actors.Storage;
 /// Detects that the PostgreSQL database was replaced or restored from a backup while this process was running.
 /// </summary>
 /// <remarks>
-/// Each new connection checks three values. The database id must be the same. The generation, which counts process
-/// starts, and the write-ahead log (WAL) position must not have decreased. If a check fails, all further access is
-/// rejected, because this process's memory no longer matches the database.
+/// Each new connection checks three values. The database id must be unchanged. The generation (a count of process
+/// starts) must not have decreased, nor must the write-ahead log (WAL) position. If a check fails, all further access
+/// is rejected, because this process's memory no longer matches the database.
 /// </remarks>
 /// <param name="onReplaced">Called each time a replacement is detected.</param>
 internal sealed class GenerationGuard(Action<DatabaseRestoredException>? onReplaced = null) : IDisposable
@@ -29,8 +29,8 @@ internal sealed class GenerationGuard(Action<DatabaseRestoredException>? onRepla
     private volatile DatabaseRestoredException? _replaced;
 
     /// <summary>
-    /// Increments the generation counter in the database, so that restoring any earlier backup would lower it. Then
-    /// records the database id, generation and WAL position for later checks.
+    /// Increments the generation counter in the database. A restore of any earlier backup then lowers the counter and
+    /// is detected. Also records the database id, generation and WAL position for later checks.
     /// </summary>
     public void Initialize(NpgsqlConnection connection)
     {
@@ -57,7 +57,7 @@ internal sealed class GenerationGuard(Action<DatabaseRestoredException>? onRepla
         }
         catch (DatabaseRestoredException exception)
         {
-            // Make the failure permanent: the WAL may soon grow past the recorded position and pass the check again.
+            // Remember the failure. A later check might pass, because the WAL soon grows past the recorded position.
             MarkReplaced(exception);
             throw;
         }

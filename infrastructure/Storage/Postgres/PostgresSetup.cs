@@ -78,9 +78,9 @@ internal static partial class PostgresSetup
         settings.PersistSecurityInfo = false;
         settings.ApplicationName ??= ApplicationName;
 
-        // Apply the settings with SET, because connection poolers reject startup options. The timeouts keep a frozen
-        // process from holding row locks. Sequential scans are disabled because PostgreSQL would choose one for an
-        // empty table, and keep that cached plan after the table has grown.
+        // Apply the session settings with SET, because connection poolers such as PgBouncer reject startup options. The
+        // timeouts keep a frozen process from holding row locks. Sequential scans are disabled because PostgreSQL would
+        // plan one while a table is empty, and keep that plan after the table has grown.
         var statementTimeoutMs = options.CommandTimeoutSeconds * 1_000;
         var setup = $"""
             SET lock_timeout = 3000; SET idle_in_transaction_session_timeout = 2000;
@@ -89,8 +89,8 @@ internal static partial class PostgresSetup
             SET enable_seqscan = off; SET enable_hashjoin = off; SET enable_mergejoin = off; SET jit = off
             """;
         var builder = new NpgsqlDataSourceBuilder(settings.ConnectionString);
-        // Only asynchronous opens check whether the database was replaced. Synchronous opens happen only at startup,
-        // when the guard has nothing to compare with yet.
+        // Check for a replaced database only when a connection is opened asynchronously. Connections are opened
+        // synchronously only at startup, when there is no earlier state to compare with.
         builder.UsePhysicalConnectionInitializer(
             connection => connection.Execute(setup),
             async connection =>

@@ -36,12 +36,12 @@ internal sealed class PostgresTables : Tables, IDisposable
     public override bool IsShared => true;
 
     /// <summary>
-    /// The instance for batch writes, which has one dedicated connection. With a pool, each batch would run on a
-    /// different PostgreSQL backend with cold caches.
+    /// The instance for batch writes. It always uses the same connection, which keeps the caches of that connection's
+    /// PostgreSQL process warm.
     /// </summary>
     /// <remarks>
-    /// The connection's write buffer holds a whole batch, so the batch is sent in one piece. PostgreSQL is then not
-    /// left waiting for the second half if this process freezes.
+    /// The connection's write buffer holds a whole batch, so the batch is sent in one piece. If this process freezes,
+    /// PostgreSQL is not left holding locks while it waits for the rest.
     /// </remarks>
     public override Tables ForBatches => _forBatches ?? this;
 
@@ -107,8 +107,8 @@ internal sealed class PostgresTables : Tables, IDisposable
     }
 
     /// <summary>
-    /// Runs a query, and retries it on another connection if the pooled connection was broken. The number of attempts
-    /// exceeds the pool size, so the query succeeds even if every pooled connection was broken.
+    /// Runs a query, and retries it on another connection if the pooled connection was broken. There are more attempts
+    /// than pooled connections, so the query succeeds even if all of those are broken.
     /// </summary>
     protected override async ValueTask<T> ReadAsync<T>(
         Func<DbConnection, Task<T>> read,

@@ -10,7 +10,7 @@ using Npgsql;
 namespace Actors.Storage;
 
 /// <summary>
-/// Migrates a database to the current schema. DbUp runs each numbered script that is not yet in its journal, in a
+/// Migrates a database to the current schema. DbUp runs each numbered script that has not been applied yet, in a
 /// transaction of its own.
 /// </summary>
 internal static class Schema
@@ -19,8 +19,8 @@ internal static class Schema
     public const string TablesFolder = "tables";
 
     /// <summary>
-    /// The name of a DbUp variable that a migration script uses before it reads a large table. On PostgreSQL, the
-    /// variable expands to SQL that disables the statement timeout and allows sequential scans.
+    /// The name of a DbUp variable. A migration script includes <c>$allow_full_scan$</c> if it reads a large table.
+    /// On PostgreSQL, this expands to SQL that disables the statement timeout and allows sequential scans.
     /// </summary>
     private const string AllowFullScan = "allow_full_scan";
 
@@ -42,8 +42,8 @@ internal static class Schema
     public static void Upgrade(string file, string scripts)
     {
         using var schemaLock = AcquireLock(Path.Combine(Path.GetDirectoryName(file)!, "schema.lock"));
-        // Do not open an existing file here. Closing the handle would release the POSIX locks that SQLite holds on the
-        // file. On macOS, the flock that FileStream takes would also conflict with those locks.
+        // Open the file only if it is new. On POSIX systems, closing any handle to a file releases all of the process's
+        // locks on it, including SQLite's. On macOS, FileStream's own lock would also conflict with SQLite's.
         if (!File.Exists(file))
         {
             // Create the file with owner-only permissions. SQLite copies them to the -wal and -shm files.
@@ -129,8 +129,8 @@ internal static class Schema
     }
 
     /// <summary>
-    /// Waits for the migration lock file. A CLI command and the API process may open a new folder concurrently, and
-    /// SQLite has no lock that spans several transactions.
+    /// Waits for the lock file that lets only one process migrate at a time. A CLI command and the API process may
+    /// start together, and SQLite has no lock that spans several transactions.
     /// </summary>
     private static FileStream AcquireLock(string file)
     {

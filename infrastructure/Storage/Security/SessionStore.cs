@@ -129,9 +129,9 @@ public sealed class SessionStore(Tables tables, TimeProvider time)
 
     /// <summary>Deletes and returns the sessions of a user who logged out at the identity provider.</summary>
     /// <remarks>
-    /// If the logout and a session both have a provider session id (<paramref name="sid"/>), those ids must be equal.
-    /// Otherwise the session must belong to the same user and be no newer than <paramref name="logoutTime"/>, so that a
-    /// replayed logout cannot end a later session.
+    /// If both the logout and a session have a provider session id (<paramref name="sid"/>), the session ends if the
+    /// ids are equal. Otherwise it ends if it belongs to the same user and began no later than
+    /// <paramref name="logoutTime"/>. The time check prevents a replayed logout from ending a newer session.
     /// </remarks>
     /// <param name="subject">The user who logged out, or empty if the provider did not say.</param>
     /// <param name="sid">The provider's session id, or empty.</param>

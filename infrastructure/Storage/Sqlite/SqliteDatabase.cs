@@ -3,7 +3,7 @@ using Microsoft.Data.Sqlite;
 namespace Actors.Storage;
 
 /// <summary>
-/// The embedded SQLite database in a data folder. It also holds a lock on the folder, so that only one API process can
+/// The embedded SQLite database in a data folder. This object also locks the folder, so that only one API process can
 /// use it.
 /// </summary>
 /// <remarks>

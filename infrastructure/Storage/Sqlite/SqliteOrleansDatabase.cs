@@ -14,7 +14,7 @@ namespace Actors.Storage;
 /// </remarks>
 internal sealed class SqliteOrleansDatabase : OrleansDatabase, IDisposable
 {
-    // Run one write at a time. Otherwise the SQLite driver would find the database locked and sleep for 150 ms.
+    // Run one write at a time. If two overlapped, the SQLite driver would make the second sleep for 150 ms.
     private readonly ConcurrentExclusiveSchedulerPair _writeScheduler = new();
     private readonly string _walFile;
     private readonly Batcher<bool, bool> _flushes;

@@ -10,7 +10,7 @@ namespace Actors.Api.Tests.Architecture;
 public sealed class LayerTests
 {
     /// <summary>
-    /// The capabilities (feature areas) in dependency order. Each may depend only on those before it.
+    /// The capabilities (feature areas) in dependency order. A capability may depend only on those listed before it.
     /// </summary>
     private static readonly string[] s_capabilities =
     [

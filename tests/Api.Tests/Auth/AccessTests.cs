@@ -335,7 +335,7 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
             foreach (var caller in callers)
             {
                 var status = await GetStatusAsync(client, route, caller, (campaign.Slug, certificate, code));
-                // An unknown reader UUID gets 404, so that the response does not reveal which readers exist.
+                // Reader routes deny access with 404, so that the response does not reveal which reader UUIDs exist.
                 var isRefused =
                     s_deniedStatuses.Contains(status)
                     || (rule.EndsWith("reader", StringComparison.Ordinal) && status == HttpStatusCode.NotFound);
@@ -460,8 +460,8 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
     }
 
     /// <summary>
-    /// Returns whether the hub accepts calls from the caller. The check calls a method that does not exist, so an
-    /// "unknown method" error means that the caller was accepted.
+    /// Returns whether the hub accepts calls from the caller. The check calls a method that does not exist. An "unknown
+    /// method" error shows that the call passed authorization.
     /// </summary>
     private async Task<bool> CanCallHubAsync(string path, Caller caller)
     {

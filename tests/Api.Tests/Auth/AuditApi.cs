@@ -4,9 +4,9 @@ using Actors.Api.Tests.Tallying;
 namespace Actors.Api.Tests.Auth;
 
 /// <summary>
-/// An API fixture in which a request always waits until its audit record is written. The fixture freezes the audit
-/// trail's clock, so the usual two-second timeout never expires. With that clock frozen, retries of failed writes and
-/// summary rows are delayed until the API stops.
+/// An API fixture in which a request always waits until its audit record is written. Normally, a request waits at most
+/// two seconds, but this fixture freezes the audit log's clock. As a side effect, summary rows and retries of failed
+/// writes are delayed until the API stops.
 /// </summary>
 public sealed class AuditApi : TallyApi
 {

@@ -109,7 +109,8 @@ public sealed class AuditFloodTests(AuditFloodTests.Server server) : IClassFixtu
     }
 
     /// <summary>
-    /// The API that these tests share. Each test floods a different kind of audit event, so they do not interfere.
+    /// The API that these tests share. The tests do not interfere, because each one generates a different kind of audit
+    /// event.
     /// </summary>
     public sealed class Server : IAsyncLifetime
     {

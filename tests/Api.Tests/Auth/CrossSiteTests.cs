@@ -1,8 +1,8 @@
 namespace Actors.Api.Tests.Auth;
 
 /// <summary>
-/// Tests that the API rejects Basic credentials on cross-site requests. Browsers attach cached credentials to such
-/// requests automatically.
+/// Tests that the API rejects HTTP Basic credentials on cross-site requests. Browsers add cached credentials to such
+/// requests automatically, which would allow cross-site request forgery.
 /// </summary>
 public sealed class CrossSiteTests(SharedApiFactory api)
 {

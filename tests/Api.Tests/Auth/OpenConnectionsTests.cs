@@ -29,8 +29,8 @@ public sealed class OpenConnectionsTests
         _clock.Advance(s_lifetime);
         await Eventually.TrueAsync(() =>
         {
-            // Advance the clock on every poll. The service may create its one-second timer too late for the first
-            // advance to fire it.
+            // Advance the clock on every poll. OpenConnections creates its one-second timer in the background, and the
+            // timer may not have existed yet when the clock was first advanced.
             _clock.Advance(TimeSpan.FromSeconds(1));
             return expired.Task.IsCompleted;
         });

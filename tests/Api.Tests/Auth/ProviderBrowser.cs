@@ -35,7 +35,9 @@ internal sealed partial class ProviderBrowser(ApiFactory api) : IDisposable
     }
 
     /// <summary>Logs in at the provider and returns the URL at which the browser ends up.</summary>
-    /// <param name="returnToSite">False stops before the callback, so that the API never sees this login.</param>
+    /// <param name="returnToSite">
+    /// If false, the browser does not follow the redirect back to the API, which then never learns of this login.
+    /// </param>
     public async Task<Uri> SignInAsync(string name, bool returnToSite = true)
     {
         var loginPage = await OpenAsync(await GetAuthorizationUrlAsync());

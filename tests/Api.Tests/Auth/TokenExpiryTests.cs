@@ -3,8 +3,8 @@ namespace Actors.Api.Tests.Auth;
 public sealed class TokenExpiryTests(ClockedApi api) : IClassFixture<ClockedApi>
 {
     /// <summary>
-    /// The lifetime of the API tokens under test. It is shorter than that of console sessions and user tokens, so the
-    /// API token always expires first.
+    /// The lifetime of the API tokens in these tests. It is short, so that an API token expires before any console
+    /// session or user token that was created with it.
     /// </summary>
     private static readonly TimeSpan s_lifetime = TimeSpan.FromMinutes(10);
 

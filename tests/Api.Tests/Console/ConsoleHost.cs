@@ -23,7 +23,7 @@ public sealed class ConsoleHost : IAsyncLifetime, ICollectionFixture<ConsoleHost
     {
         Settings =
         {
-            // Mails are queued but never sent.
+            // Emails are queued but never sent.
             ["Mail:Enabled"] = "false",
             ["Mail:Host"] = "mail.example.org",
             ["Mail:From"] = "desk@example.org",
@@ -39,7 +39,7 @@ public sealed class ConsoleHost : IAsyncLifetime, ICollectionFixture<ConsoleHost
     /// <summary>Calls the HTTP API as the administrator.</summary>
     internal HttpClient Client { get; private set; } = null!;
 
-    /// <summary>The BigBlueButton server of the pool <c>visio</c>.</summary>
+    /// <summary>The fake BigBlueButton server, which is configured under the name <c>visio</c>.</summary>
     internal BbbDouble Bbb { get; private set; } = null!;
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -61,7 +61,9 @@ public sealed class ConsoleHost : IAsyncLifetime, ICollectionFixture<ConsoleHost
     }
 
     /// <summary>Opens a page through the console's router and waits until it has loaded.</summary>
-    /// <param name="user">The administrator by default; see <see cref="SignInWithScopesAsync"/>.</param>
+    /// <param name="user">
+    /// The signed-in user, or null for the administrator. <see cref="SignInWithScopesAsync"/> creates other users.
+    /// </param>
     internal Task<ConsolePage> OpenAsync(string path, string language = "en", ClaimsPrincipal? user = null) =>
         ConsolePage.OpenAsync<ConsoleRoutes>(_api.Services, user ?? _admin, path, routes =>
             routes.Add(x => x.LanguageCode, language).Add(x => x.GeneralLanguageCode, language)

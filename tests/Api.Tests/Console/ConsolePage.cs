@@ -13,12 +13,12 @@ using TestContext = Xunit.TestContext;
 namespace Actors.Api.Tests.StaffConsole;
 
 /// <summary>
-/// A console page under test, rendered by bUnit with the API's real services. Its methods find controls by label, and
-/// search only the dialog if one is open. Each action completes after its result is rendered, so a test can assert
+/// A console page under test, rendered by bUnit with the API's real services. Its methods find controls by label. While
+/// a dialog is open, they search only that dialog. Each action waits until its result is rendered, so a test can assert
 /// immediately.
 /// </summary>
 /// <remarks>
-/// There is no browser: scripts, drafts, focus and attributes such as <c>required</c> are left to Browser.Tests.
+/// No browser is involved. Browser.Tests covers scripts, form drafts, focus and attributes such as <c>required</c>.
 /// The page does not poll automatically. Use <see cref="RefreshUntilAsync"/> to see the results of background work.
 /// </remarks>
 internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
@@ -148,7 +148,7 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
     /// <summary>Reloads the page's data once, without waiting for the polling timer.</summary>
     public async Task RefreshAsync()
     {
-        // Repeat until no new components appear, because loading data can render components that load their own.
+        // Loading data can render new components, which have their own data to load. Repeat until none are new.
         LiveComponent[] loaded = [];
         while (await _root.InvokeAsync(() => _state.LiveComponents.Except(loaded).Any()))
         {
@@ -172,7 +172,7 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
             () => $"The page still shows: {GetText(ActiveContainer)}"
         );
 
-    /// <summary>Lets the console's own polling loop run until the condition is met.</summary>
+    /// <summary>Advances the fake clock, so that the page polls for new data, until the condition is met.</summary>
     public async Task PollUntilAsync(Func<bool> condition)
     {
         await _state.OnConnectionUpAsync(circuit: null!, TestContext.Current.CancellationToken);
@@ -187,7 +187,7 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
     public async Task WaitUntilAsync(Func<bool> condition)
     {
         await _root.WaitForStateAsync(condition, Poll.Timeout);
-        // Check for errors on the renderer's dispatcher, which also waits for renders that are still in progress.
+        // Check for errors on the renderer's dispatcher, so that the check runs after any render in progress.
         await _root.InvokeAsync(() => Assert.True(_renderError is null, _renderError?.ToString()));
     }
 
@@ -225,7 +225,7 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
         services.AddSingleton(_ =>
             ActivatorUtilities.CreateInstance<ConsoleState>(api, authentication, Navigation, _pollingClock)
         );
-        // Use the API's options. Otherwise bUnit's container would create them with default values.
+        // Use the API's printing options. Otherwise, bUnit's service container would supply default values.
         services.AddSingleton(api.GetRequiredService<IOptions<PrintingOptions>>());
 
         _state = services.GetRequiredService<ConsoleState>();

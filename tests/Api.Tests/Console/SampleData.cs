@@ -53,7 +53,8 @@ internal sealed class SampleData
     }
 
     /// <summary>
-    /// Fills in a route template with sample IDs. Always appends <c>?id=</c>, which the person and group pages need.
+    /// Fills in a route template with the IDs of the sample records. It also appends an <c>id</c> query parameter,
+    /// which the notification pages for a user and for a group require.
     /// </summary>
     public string FillRoute(string template)
     {

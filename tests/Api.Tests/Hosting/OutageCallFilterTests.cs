@@ -3,7 +3,8 @@ using Actors.Silo.Hosting;
 namespace Actors.Api.Tests.Hosting;
 
 /// <summary>
-/// Tests that an outage exception is converted to built-in .NET exception types before it is sent to another process.
+/// Tests that <see cref="DependencyUnavailableException"/> is converted to built-in .NET exception types before it is
+/// sent to another process.
 /// </summary>
 public sealed class OutageCallFilterTests
 {

@@ -85,7 +85,7 @@ public sealed class BodyTimeoutTests
         app.Use(
             (context, next) =>
             {
-                // UseBodyTimes has started the timeout by now, so the test can advance the clock.
+                // UseBodyTimeouts has started its timer by now, so the test can advance the clock.
                 timeoutStarted?.TrySetResult();
                 return next(context);
             }

@@ -3,8 +3,8 @@ using System.Net.Sockets;
 namespace Actors.Api.Tests.Limits;
 
 /// <summary>
-/// Tests that a client can read an error response that the API sent before the request body was complete. The client
-/// sends its whole body first and only then reads.
+/// Tests error responses that the API sends before it has received the whole request body. A client that reads only
+/// after sending its whole body must still get the response.
 /// </summary>
 [Collection(BudgetCollection.Name)]
 public sealed class EarlyErrorResponseTests(BudgetApi server)

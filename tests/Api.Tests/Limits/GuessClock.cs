@@ -10,7 +10,8 @@ internal sealed class GuessClock
     private readonly FakeTimeProvider _clock = new();
 
     /// <summary>
-    /// Makes the limiter use the frozen clock and skip its delays. <see cref="GuessLimiterTests"/> covers the delays.
+    /// Makes the limiter use the frozen clock. It also turns off the delay that the limiter adds after wrong guesses,
+    /// which <see cref="GuessLimiterTests"/> covers.
     /// </summary>
     public void Install(IServiceCollection services)
     {

@@ -40,8 +40,8 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
         await AssertRateLimitedAsync(right);
         using var file = await RegisterAsync(stranger);
         await AssertRateLimitedAsync(file);
-        // With v=1, a rate-limited request must get the body "false". Legacy bots would treat any JSON object, even an
-        // error, as "this person is a member".
+        // Legacy chat bots call this route with v=1, and treat any JSON object as "is a member", even an error. So the
+        // body of a rate-limited response must be "false".
         using var bot = await stranger.GetAsync(
             $"/print/is_union_member?surname={Surname}&number={Number}&v=1".ToUri(),
             Cancel

@@ -82,8 +82,8 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
     {
         var honest = await server.CreateReaderAsync();
 
-        // Five callers each request 64 MiB, which is within the per-caller limit. The total of 320 MiB exceeds the
-        // budget of 256 MiB, so eight of the 8 MiB requests are rejected.
+        // Five callers each start eight requests of 8 MiB, which is within the limit of 64 MiB per caller. Together
+        // they need 320 MiB, but the total budget is 256 MiB, so eight requests are rejected.
         for (var caller = 0; caller < 4; caller++)
         {
             var reader = await server.CreateReaderAsync();
@@ -201,7 +201,7 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
         }
         catch (WebSocketException)
         {
-            // The server has closed the connection. ReadErrorAsync returns its reason.
+            // The API has closed the connection. ReadErrorAsync returns the reason.
         }
     }
 

@@ -10,8 +10,8 @@ public sealed class UnknownKeyTests(UnknownKeyTests.UnlimitedApi api) : IClassFi
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     /// <summary>
-    /// Requests each path with many made-up IDs. {0} is replaced by a new UUID, {1} by a new six-character code, and
-    /// {2} by a counter.
+    /// Requests each path with many made-up IDs. In a path, {0} stands for a random UUID, {1} for a random PIN, and {2}
+    /// for a counter.
     /// </summary>
     [Theory]
     [InlineData("/pointage/configuration?uuid={0}", false)]

@@ -1,7 +1,7 @@
 namespace Actors.Api.Tests.Meetings;
 
 /// <summary>
-/// Makes calls to BigBlueButton time out only when the test triggers it, never because the machine is busy.
+/// Lets a test decide when calls to BigBlueButton time out. Otherwise, a busy machine could make them time out.
 /// </summary>
 public sealed class BbbTimeouts
 {

@@ -75,7 +75,7 @@ public sealed class DemoConferenceTests(DemoConferenceTests.Server server) : ICl
     private static Task<JsonNode> WaitForRunningAsync(HttpClient visitor, JsonNode meeting, bool running) =>
         visitor.GetUntilAsync((string)meeting["is_running_url"]!, response => (bool)response["data"]! == running);
 
-    /// <summary>One API process that the tests of this class share.</summary>
+    /// <summary>The API that the tests of this class share.</summary>
     public sealed class Server : IAsyncLifetime
     {
         public ApiServer Api { get; private set; } = null!;

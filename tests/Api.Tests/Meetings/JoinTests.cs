@@ -233,7 +233,8 @@ public sealed class JoinTests(MeetingApi api)
         [.. api.StandaloneBbb.Conferences[(string)meeting["guid"]!].People];
 
     /// <summary>
-    /// Retries until the meeting is created. The API returns 503 for a second after a BigBlueButton server fails.
+    /// Retries until the meeting is created. After a BigBlueButton call has failed, the API keeps returning 503 for
+    /// about one second.
     /// </summary>
     private Task RetryCreateAsync(object body) =>
         Eventually.TrueAsync(async () =>
@@ -252,7 +253,8 @@ public sealed class JoinTests(MeetingApi api)
     /// Retries a join link until it redirects to a running BigBlueButton server, and then enters the conference.
     /// </summary>
     /// <param name="deadPort">
-    /// The port of a stopped server. The API may still redirect to it for a second after its last response.
+    /// The port of a stopped BigBlueButton server. Redirects to it are retried, because the API may take a second to
+    /// notice that it has stopped.
     /// </param>
     private async Task<Uri> RetryJoinAsync(JsonNode link, int? deadPort = null)
     {

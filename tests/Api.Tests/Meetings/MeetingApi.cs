@@ -1,8 +1,8 @@
 namespace Actors.Api.Tests.Meetings;
 
 /// <summary>
-/// An API fixture with three fake BigBlueButton servers. Two of them form a pool. The third is registered under four
-/// names, one for each checksum algorithm.
+/// An API fixture with three fake BigBlueButton servers. Two of them form a pool. The third is configured under several
+/// names, one for each checksum algorithm or secret under test.
 /// </summary>
 public sealed class MeetingApi : IAsyncLifetime
 {
@@ -128,7 +128,7 @@ public sealed class MeetingApi : IAsyncLifetime
         yield return "--Bbb:Servers:rolling:Secret=the-next-one";
         yield return $"--Bbb:Servers:rolling:PreviousSecret={StandaloneBbb.Secret}";
         yield return $"--Bbb:MaxLinks={MaxLinks}";
-        // Keep the retry period short, so that a request fails after its first failed BigBlueButton call.
+        // Make the API stop retrying almost at once, so that a request fails when its first BigBlueButton call fails.
         yield return "--Bbb:Patience=00:00:00.1";
         yield return "--Bbb:MoveAfter=00:00:00.2";
         yield return "--Bbb:PollInterval=00:00:00.2";

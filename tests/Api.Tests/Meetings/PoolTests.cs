@@ -64,8 +64,8 @@ public sealed class PoolTests
 
         Assert.Equal((3, 9), (one.Conferences.Count, other.Conferences.Count));
 
-        // A 13th meeting goes to the first server. When its conference ends and a visitor joins again, the server is
-        // chosen anew, and the conference moves to the second server.
+        // The 13th meeting is placed on the first server. After its conference has ended, the next join selects a
+        // server again. This time, it selects the second server.
         using var visitor = new HttpClient();
         var meeting = await CreateAsync(api, "again");
         Assert.Contains((string)meeting["guid"]!, one.Conferences.Keys);

@@ -56,7 +56,9 @@ public abstract class PushFixture : IAsyncLifetime
         return client;
     }
 
-    /// <summary>Subscribes a new browser for the user.</summary>
+    /// <summary>
+    /// Subscribes a new simulated browser to push notifications, as the user that the client acts for.
+    /// </summary>
     public async Task<SubscribedDevice> SubscribeAsync(HttpClient page, PushServiceDouble? service = null)
     {
         var device = (service ?? Service).Subscribe();
@@ -123,7 +125,7 @@ public abstract class PushFixture : IAsyncLifetime
 }
 
 /// <summary>A simulated browser that has subscribed to push notifications.</summary>
-/// <param name="Id">The device's id.</param>
-/// <param name="Token">The device's token.</param>
-/// <param name="Device">The browser.</param>
+/// <param name="Id">The device ID that the API assigned.</param>
+/// <param name="Token">The device token, with which the browser's service worker calls the API.</param>
+/// <param name="Device">The browser's subscription at the fake push service.</param>
 public sealed record SubscribedDevice(string Id, string Token, PushDevice Device);

@@ -5,8 +5,9 @@ using System.Text.RegularExpressions;
 namespace Actors.Api.Tests.Notifications;
 
 /// <summary>
-/// Tests that a crafted URL cannot obtain another user's token. A reverse proxy may allow a caller only the URL of one
-/// user's token, so the API must read the same user from the path as the proxy does.
+/// Tests that a crafted URL cannot obtain another user's token. A reverse proxy may restrict a caller to one user's
+/// URL, such as <c>/api/users/ada/tokens</c>. That is safe only if the API and the proxy read the same user from the
+/// path.
 /// </summary>
 [Collection(PushCollection.Name)]
 public sealed partial class RequestTargetTests(PushApi api)

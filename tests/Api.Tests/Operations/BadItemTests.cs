@@ -3,7 +3,8 @@ using Actors.Api.Tests.Tallying;
 namespace Actors.Api.Tests.Operations;
 
 /// <summary>
-/// Tests that a queue item that cannot be processed does not block the others, and appears on the status page.
+/// Tests poison items, which are queue items that cannot be processed. Such an item must not block the others, and the
+/// status page must report it.
 /// </summary>
 public sealed class BadItemTests
 {
@@ -66,9 +67,8 @@ public sealed class BadItemTests
         var path = await CreateWebhookAsync(client, "alert.opened");
         await api.RejectRowsAsync("mail");
 
-        // Set the failure count so that one more failure disables the webhook. The next attempt does fail, because the
-        // URL is a private address. Also increment the row version, so that a delivery in progress cannot overwrite the
-        // count.
+        // Put the webhook one failure away from being disabled, and queue an event. Its delivery fails because the URL
+        // is a private address. The new row version keeps a delivery in progress from overwriting the failure count.
         await api.ExecuteSqlAsync(
             """
             UPDATE webhook SET failures = 11, url = 'https://10.0.0.1/', version = version + 1;

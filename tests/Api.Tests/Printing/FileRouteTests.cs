@@ -235,7 +235,7 @@ public sealed partial class FileRouteTests(PrintApi api)
         deleted.EnsureSuccessStatusCode();
         Assert.Equal("Удалить файл может только его владелец", (string?)(await stranger.ReadJsonAsync())["ru"]);
 
-        // This detail has no Russian translation, so the title is used.
+        // This error's detail text has no Russian translation, so "ru" contains the translated title instead.
         var error = await gone.ReadJsonAsync();
         Assert.Equal(("1 file(s) not found", "Файл не найден"), ((string?)error["message"], (string?)error["ru"]));
     }

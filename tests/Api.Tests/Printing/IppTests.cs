@@ -64,7 +64,7 @@ public sealed class IppTests(PrintApi api)
         );
         await _ipp.PrintAsync(ann, PdfBuilder.Pages(1));
 
-        // Try as another member, and as an attacker who knows Ann's surname and number.
+        // Try through another member's printer, and through one that an attacker created with Ann's surname and number.
         foreach (
             var other in (TestPrinter[])[await _ipp.NewPrinterAsync(), await _ipp.NewPrinterAsync(member: ann.Member)]
         )

@@ -114,8 +114,8 @@ public sealed class KioskTests(PrintApi api)
         using var nothing = await api.AnonymousClient.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
         Assert.Equal("job_unknown", (string)(await nothing.ReadJsonAsync())["code"]!);
         var job = (string)(await kiosk.PrintAsync(pin))["id"]!;
-        // Wait until the kiosk has received the job. If the job were cancelled earlier, the kiosk would not be
-        // notified.
+        // Wait until the kiosk has received the job. A kiosk is notified of a cancellation only for jobs that it has
+        // received.
         await kiosk.WaitForMessageAsync("Job");
 
         using var cancelled = await api.AnonymousClient.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
@@ -140,8 +140,8 @@ public sealed class KioskTests(PrintApi api)
         await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, token);
         var pin = await api.NewFileAsync();
         var job = (string)(await kiosk.PrintAsync(pin))["id"]!;
-        // Wait until the kiosk has received the job. If the job were cancelled earlier, the kiosk would not be
-        // notified.
+        // Wait until the kiosk has received the job. A kiosk is notified of a cancellation only for jobs that it has
+        // received.
         await kiosk.WaitForMessageAsync("Job");
 
         using var deleted = await api.AnonymousClient.DeleteAsync(

@@ -4,8 +4,8 @@ using System.Threading.Channels;
 namespace Actors.Api.Tests.Printing;
 
 /// <summary>
-/// A fake document converter. It reports its supported formats automatically, but the test must respond to each
-/// conversion request.
+/// A fake document converter. It automatically answers requests for its list of formats. The test itself must answer
+/// each conversion request.
 /// </summary>
 internal sealed class ManualConverter : IAsyncDisposable
 {

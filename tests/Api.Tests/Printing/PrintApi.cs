@@ -3,12 +3,12 @@ using Actors.Api.Printing;
 namespace Actors.Api.Tests.Printing;
 
 /// <summary>
-/// The in-process API for printing tests. Two timers fire only when a test triggers them: the rotation of QR tokens,
-/// and the timeout of a probe (a ping that checks whether a terminal's old connection is still alive).
+/// The in-process API for printing tests. Two timers fire only when a test triggers them. One rotates QR tokens. The
+/// other is the timeout of the ping that checks whether a terminal's old connection is still alive.
 /// </summary>
 public class PrintApi : PrintClient, IAsyncLifetime
 {
-    // Keep these durations unique. The test clock finds the timer to fire by its duration.
+    // No other timer may have these durations, because TriggerClock identifies a timer by its duration.
     private static readonly TimeSpan s_qrTokenLifetime = TimeSpan.FromSeconds(3_607);
     private static readonly TimeSpan s_probeTimeout = TimeSpan.FromSeconds(59);
 
@@ -41,7 +41,7 @@ public class PrintApi : PrintClient, IAsyncLifetime
         return api;
     }
 
-    /// <summary>Asserts that the response is an error in print-api's format.</summary>
+    /// <summary>Asserts that the response is an error in the format of the legacy print API.</summary>
     public static async Task AssertErrorAsync(
         HttpResponseMessage response,
         HttpStatusCode status,
@@ -59,7 +59,8 @@ public class PrintApi : PrintClient, IAsyncLifetime
     }
 
     /// <summary>
-    /// Asserts that the response is a validation error for the given location, in print-api's format.
+    /// Asserts that the response is a validation error in the format of the legacy print API. The error must refer to
+    /// the given field, such as <c>body.files</c>.
     /// </summary>
     public static async Task AssertValidationErrorAsync(HttpResponseMessage response, string at)
     {
@@ -101,8 +102,8 @@ public class PrintApi : PrintClient, IAsyncLifetime
         );
         await InitializeClientsAndMembersAsync(Server.BaseAddress, ApiFactory.AdminToken);
 
-        // Wait until the API has loaded the converter's list of formats. Otherwise, an IPP request could miss the list,
-        // because it waits only two seconds for it.
+        // Wait until the API has loaded the converter's list of formats. An IPP request waits only two seconds for that
+        // list, which may be too short on a busy machine.
         await Server.Services.GetRequiredService<DocumentConverter>().SupportsAsync("jpeg", CancellationToken.None);
     }
 
@@ -132,8 +133,8 @@ public class PrintApi : PrintClient, IAsyncLifetime
         WaitForCallAsync(terminal, nameof(ITerminalGrain.SetAbilitiesAsync));
 
     /// <summary>
-    /// Waits until the API has noticed that a terminal disconnected, so that its next connection is accepted
-    /// immediately.
+    /// Waits until the API has noticed that a terminal disconnected. After that, the terminal can reconnect without
+    /// waiting for a ping to its old connection.
     /// </summary>
     public Task WaitForDisconnectAsync(string terminal) =>
         WaitForCallAsync(terminal, nameof(ITerminalGrain.DisconnectAsync));

@@ -3,7 +3,7 @@ using Actors.Api.Printing;
 namespace Actors.Api.Tests.Printing;
 
 /// <summary>
-/// Tests that a rejected or failed print request neither disturbs earlier jobs nor keeps quota reserved.
+/// Tests that a rejected or failed print request leaves earlier jobs intact and releases the quota that it reserved.
 /// </summary>
 [Collection(PrintCollection.Name)]
 public sealed class PrintServiceTests(PrintApi api)

@@ -17,7 +17,11 @@ internal partial class PrinterMailApi : IAsyncDisposable
     [GeneratedRegex("[0-9]{8}", RegexOptions.NonBacktracking)]
     private static partial Regex ConfirmationCodePattern { get; }
 
-    /// <param name="settings">Without <c>Mailbox:Port</c> and <c>Mailbox:Interval</c>, the mailbox is not read.</param>
+    /// <summary>Starts the SMTP server and the API, and adds the member Ann.</summary>
+    /// <param name="settings">
+    /// Additional command-line settings. To make the API fetch incoming emails, set <c>Mailbox:Port</c> and
+    /// <c>Mailbox:Interval</c>.
+    /// </param>
     public async Task StartApiAsync(TimeProvider clock, params string[] settings)
     {
         _smtp = await MailServer.StartAsync();

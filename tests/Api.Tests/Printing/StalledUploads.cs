@@ -5,14 +5,14 @@ namespace Actors.Api.Tests.Printing;
 
 /// <summary>Starts uploads that never finish, each on its own connection.</summary>
 /// <param name="dataPath">The data folder of the API.</param>
-/// <param name="sentBytes">How much of each document is sent.</param>
+/// <param name="sentBytes">The number of bytes that each upload sends before it stalls.</param>
 internal sealed class StalledUploads(Uri server, string dataPath, int sentBytes) : IDisposable
 {
     private readonly List<TcpClient> _connections = [];
     private readonly List<Task> _requests = [];
 
     /// <summary>
-    /// How many bytes of each upload to expect on disk. It is less than was sent, because the API buffers some data.
+    /// The minimum number of bytes of each upload that reach the disk. The API may keep the rest in a memory buffer.
     /// </summary>
     public int StoredBytes => sentBytes - (128 << 10);
 
@@ -74,8 +74,8 @@ internal sealed class StalledUploads(Uri server, string dataPath, int sentBytes)
     }
 
     /// <summary>
-    /// Starts an upload without finishing it. Then waits until the API has either rejected or written to disk every
-    /// upload started so far.
+    /// Starts an upload without finishing it. Then waits until each upload so far is either rejected or in a spool
+    /// file.
     /// </summary>
     private async Task BeginAsync(
         string route,

@@ -3,7 +3,8 @@ using System.Collections.Concurrent;
 namespace Actors.Api.Tests.Printing;
 
 /// <summary>
-/// Records the completed calls to each terminal grain, so that tests can wait for changes that the API does not expose.
+/// Records the completed calls to each terminal grain. Tests use it to wait for grain state changes that are not
+/// visible over HTTP.
 /// </summary>
 internal sealed class TerminalCalls : IIncomingGrainCallFilter
 {

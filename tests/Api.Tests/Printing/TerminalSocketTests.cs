@@ -47,7 +47,7 @@ public sealed class TerminalSocketTests
                 var random = new Random(worker);
                 for (var i = worker; i < FuzzConnectionCount; i += Environment.ProcessorCount)
                 {
-                    // Choose the last two sample frames rarely, because they close the connection.
+                    // The last two sample frames close the connection, so choose them only rarely.
                     var bytes = Enumerable
                         .Range(0, FramesPerConnection)
                         .SelectMany(_ => seeds[random.Next(random.Next(10) == 0 ? seeds.Length : seeds.Length - 2)])

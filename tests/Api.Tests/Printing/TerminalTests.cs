@@ -132,7 +132,7 @@ public sealed class TerminalTests(PrintApi api)
         Assert.Equal(HttpStatusCode.OK, good.StatusCode);
         Assert.NotEqual(before, current);
 
-        // The job came with a new QR token. After one rotation, it is the previous token, which must still be accepted.
+        // The print job came with a new QR token. Rotate once more, and check that this token is still accepted.
         var next = (string)(await terminal.ReadUntilAsync("files", Cancel))["qr_token"]!;
         var after = await RotateQrTokenAsync(terminal);
         using var one = await api.PrintAsync(next, pin);
@@ -396,7 +396,8 @@ public sealed class TerminalTests(PrintApi api)
         using var typed = await terminal.SubmitPinAsync(pin.ToLowerInvariant(), Cancel);
         using var retried = await terminal.SubmitPinAsync(pin, Cancel);
 
-        // A terminal receives an explicit page range, so that it cannot print more pages than were counted.
+        // A terminal receives an explicit page range, so that it cannot print more pages than the member is charged
+        // for.
         var expected = (await bot.Content.ReadAsStringAsync(Cancel)).Replace(
             "\"pages\":\"\"",
             "\"pages\":\"1-2\"",
@@ -438,7 +439,7 @@ public sealed class TerminalTests(PrintApi api)
         return await ReadQrTokenOnlyAsync(terminal);
     }
 
-    /// <summary>Asserts that a disconnected terminal receives only QR codes when it reconnects.</summary>
+    /// <summary>Reconnects a terminal and asserts that it receives only QR tokens, and no job or command.</summary>
     private async Task AssertNothingPendingAsync(string id, string token)
     {
         await api.WaitForDisconnectAsync(id);

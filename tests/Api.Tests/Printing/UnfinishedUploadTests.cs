@@ -116,8 +116,8 @@ public sealed class UnfinishedUploadTests(UnfinishedUploadTests.MemberQuotaApi a
         var upload = api.PutDocumentAsync(pin, [0xFF, 0xD8, 0xFF, 0], Cancel);
         using var conversion = await api.Converter.AcceptConversionAsync();
 
-        // Exceed the quota by less than one of the API's read buffers, so that the API reads everything before it
-        // stops. If data were left unread, the API would reset the connection and this write could fail.
+        // Exceed the quota by less than one read buffer, so that the API reads all this data before it rejects it. With
+        // unread data left, the API would reset the connection, and this write could fail.
         byte[] unfinished = [.. "9000000\n"u8, .. new byte[((QuotaBytes / ReadBufferBytes) + 1) * ReadBufferBytes]];
         await conversion.GetStream().WriteAsync(unfinished, Cancel);
 

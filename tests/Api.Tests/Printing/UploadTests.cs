@@ -7,8 +7,8 @@ namespace Actors.Api.Tests.Printing;
 public sealed class UploadTests(PrintApi api)
 {
     /// <summary>
-    /// Factories for invalid and malicious files. The files are built on demand, because otherwise every test discovery
-    /// would compress 800 MiB for the decompression bomb.
+    /// Factories for invalid and malicious files. Each file is built only when its test runs, because building the
+    /// decompression bomb means compressing 800 MiB.
     /// </summary>
     private static readonly Dictionary<string, Func<byte[]>> s_invalidFiles = new(StringComparer.Ordinal)
     {

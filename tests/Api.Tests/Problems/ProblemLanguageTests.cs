@@ -75,7 +75,7 @@ public sealed class ProblemLanguageTests(SharedApiFactory api)
     [Fact]
     public void EveryValidationAttribute_OfARequestBody_HasAFrenchMessage()
     {
-        // Settings are reported to operators in English, and the legacy print routes have fixed English messages.
+        // Skip settings and the legacy print routes, whose validation messages are always in English.
         var messages = typeof(Problem)
             .Assembly.GetTypes()
             .Where(type => !type.IsAssignableTo(typeof(ISettings)) && type.Namespace != "Actors.Api.Printing")

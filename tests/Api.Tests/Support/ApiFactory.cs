@@ -31,10 +31,10 @@ public class ApiFactory : WebApplicationFactory<NewToken>
     public IDictionary<string, string> Settings { get; } =
         new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>Replaces services of the API.</summary>
+    /// <summary>A callback that adds or replaces services of the API.</summary>
     public Action<IServiceCollection> ConfigureServices { get; init; } = _ => { };
 
-    /// <summary>Starts the API now instead of on first use, on a dedicated thread because startup blocks.</summary>
+    /// <summary>Starts the API now instead of on first use. Startup blocks, so it runs on a dedicated thread.</summary>
     public Task StartAsync() =>
         Task.Factory.StartNew(
             StartServer,
@@ -65,8 +65,8 @@ public class ApiFactory : WebApplicationFactory<NewToken>
         // TestServer does not support body size limits, and routing would log a warning for every request.
         builder.UseSetting("Logging:LogLevel:Microsoft.AspNetCore.Routing", "Error");
         builder.ConfigureServices(services => services.AddSingleton<DisposalSignal>());
-        // Shrink Orleans' grain directory cache from its default of 18 MB. Each silo start runs a full garbage
-        // collection, and the caches of earlier silos would slow it down.
+        // Shrink Orleans' grain directory cache from its default of 18 MB. Each silo runs a full garbage collection at
+        // startup, which is slow if the large caches of other tests' silos are still in memory.
         builder.ConfigureServices(services =>
             services.Configure<GrainDirectoryOptions>(directory => directory.CacheSize = 1_000)
         );
@@ -91,8 +91,8 @@ public class ApiFactory : WebApplicationFactory<NewToken>
     public override async ValueTask DisposeAsync()
     {
         await base.DisposeAsync();
-        // Wait for the database to close before deleting the data folder. The thread that runs the API's Main method
-        // also disposes the host, and may not have finished.
+        // Wait for the database to close before deleting the data folder. The API's Main method disposes the host on
+        // its own thread, and may still be doing so.
         await _hostDisposed;
         if (_ownsData && Directory.Exists(DataPath))
         {

@@ -34,7 +34,7 @@ public sealed class ApiServer : IAsyncDisposable
     /// <param name="arguments">Settings as on the command line.</param>
     public static Task<ApiServer> StartAsync(params string[] arguments) => StartAsync(_ => { }, arguments);
 
-    /// <param name="configure">Replaces services, such as the clock, at every start.</param>
+    /// <param name="configure">Replaces services, such as the clock. It runs again at every restart.</param>
     /// <param name="arguments">Settings as on the command line.</param>
     public static async Task<ApiServer> StartAsync(Action<IServiceCollection> configure, params string[] arguments)
     {
@@ -84,7 +84,8 @@ public sealed class ApiServer : IAsyncDisposable
     /// <summary>Creates a client without a token whose requests appear to come from this IP address.</summary>
     public HttpClient CreateClientFrom(string address)
     {
-        // Pass the address in a test header, because macOS cannot bind a socket to other 127.0.0.x addresses.
+        // Send the address in a test-only header. Connecting from another loopback address, such as 127.0.0.2, does not
+        // work on macOS.
         var client = CreateClient(admin: false);
         client.DefaultRequestHeaders.Add(ClientAddressHeader, address);
         return client;

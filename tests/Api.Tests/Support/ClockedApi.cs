@@ -16,8 +16,8 @@ public class ClockedApi : ApiFactory
     public void ResetClock() => _clock.Offset = TimeSpan.Zero;
 
     /// <summary>
-    /// Advances the clock to the next multiple of <paramref name="period"/>, such as the next midnight UTC for one day.
-    /// A short test then cannot cross that boundary.
+    /// Advances the clock to the next multiple of <paramref name="period"/>. For example, a period of one day advances
+    /// it to midnight UTC. The test then has a whole period before the next boundary.
     /// </summary>
     public void AdvanceToNext(TimeSpan period) => Advance(period - TimeSpan.FromTicks(Now.Ticks % period.Ticks));
 

@@ -45,8 +45,8 @@ internal static class Eventually
         );
 
     /// <summary>
-    /// Polls the audit log until a record matches. The record can appear after the response, because a request waits at
-    /// most two seconds for it to be written.
+    /// Polls the audit log until a record matches the search. A record may be written after its request has completed,
+    /// because the request waits at most two seconds for the write.
     /// </summary>
     public static Task<JsonNode> WaitForAuditAsync(this HttpClient client, string search) =>
         client.GetUntilAsync($"/api/audit/search?search={search}", page => (int)page["total"]! > 0);

@@ -5,8 +5,8 @@ using Actors.Api.Tests.Tallying;
 namespace Actors.Api.Tests.Support;
 
 /// <summary>
-/// One API with default settings for the whole assembly. A test class takes it as a constructor parameter. Tests that
-/// count global records, inject faults or exhaust a limiter need an API of their own.
+/// An API with default settings that all tests can share. A test class receives it as a constructor parameter. A test
+/// needs its own API instead if it counts all records, injects faults or reaches a rate limit.
 /// </summary>
 public sealed class SharedApiFactory : TallyApi, IAsyncLifetime
 {

@@ -14,7 +14,7 @@ internal sealed class TriggerClock : TimeProvider
         return timer;
     }
 
-    /// <summary>Excludes the timers that exist now from being fired early, until they are set again.</summary>
+    /// <summary>Makes later calls to fire timers skip every timer that exists now, unless it is rescheduled.</summary>
     public void IgnoreExistingTimers() => _dueTimes.Clear();
 
     /// <summary>
@@ -40,8 +40,8 @@ internal sealed class TriggerClock : TimeProvider
 
         public bool Change(TimeSpan dueTime, TimeSpan period)
         {
-            // Record the due time and set the timer in one step. Otherwise, a test could fire the timer in between, and
-            // setting it would then undo that.
+            // Record the due time and reschedule the timer under one lock. Otherwise, a test could trigger the timer
+            // between the two steps, and the rescheduling would cancel that trigger.
             lock (_lock)
             {
                 clock._dueTimes[this] = dueTime;

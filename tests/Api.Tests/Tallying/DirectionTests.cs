@@ -216,8 +216,8 @@ public sealed class DirectionTests(SharedApiFactory api)
     }
 
     /// <summary>
-    /// Simulates a database of version 0.1.0. Makes every reader an entry reader, and undoes the schema scripts that
-    /// migrate readers, so that they run again.
+    /// Simulates a database of version 0.1.0, in which every reader is an entry reader. It also undoes the schema
+    /// scripts that migrate readers, so that they run again at the next start.
     /// </summary>
     private static async Task DowngradeDatabaseAsync(string dataPath)
     {

@@ -5,8 +5,8 @@ namespace Actors.Api.Tests.Tallying;
 public sealed partial class ImportTests
 {
     /// <summary>
-    /// The test data is the top left corner of each format's last label, in points. It was computed from the Avery
-    /// templates of gLabels 3.4.1.
+    /// The expected values are the top left corner of the last label on a sheet, in points. They were computed from the
+    /// Avery templates of gLabels 3.4.1.
     /// </summary>
     [Theory]
     [InlineData("l7160", 395.6, 691.9)]

@@ -362,8 +362,8 @@ public sealed class PeerTests(SharedApiFactory api)
         }
 
         /// <summary>
-        /// Creates a phone whose reader has no creation time. The API never dates a scan before its reader was created,
-        /// so use this phone to backdate scans.
+        /// Creates a phone whose reader has no creation time. Use it to backdate scans: a normal reader's scans cannot
+        /// be dated before its creation, but this reader has no such limit.
         /// </summary>
         public static async Task<Peer> OpenLegacyAsync(TallyCampaign campaign, string name, ReaderDirection direction)
         {

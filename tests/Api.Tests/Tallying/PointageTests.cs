@@ -162,7 +162,7 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
         var (reader, other) = (await campaign.NewReaderAsync(), await campaign.NewReaderAsync());
         var certificates = await Task.WhenAll(Enumerable.Range(0, 50).Select(_ => campaign.NewCertificateAsync()));
         var ids = Enumerable.Range(0, 10_000).Select(_ => Guid.NewGuid().ToString()).ToList();
-        // The first 250 scans are of one code, as if it had been left in front of the camera.
+        // The first 250 scans are of one ticket, as if its QR code had been left in front of the camera.
         var events = ids.Select(
                 (id, i) => TallyCampaign.CreateScan(certificates[i < 250 ? 0 : i % certificates.Length], id, at: 1_000)
             )

@@ -23,8 +23,8 @@ internal sealed class ReaderPage : IAsyncDisposable
             )
         );
 
-        // Make a dummy call to wait for the subscription. SignalR handles calls only after OnConnectedAsync, which
-        // subscribes the page, has finished.
+        // OnConnectedAsync subscribes the page to live updates. SignalR handles calls only after that method has
+        // finished, so a dummy call waits for the subscription.
         await page.CallAsync("NoSuchMethod", new { });
         return page;
     }

@@ -38,11 +38,11 @@ public sealed class SlowCertificateTests
             await database.OpenAsync(Cancel);
             await using var writing = await database.BeginTransactionAsync(Cancel);
 
-            // An older timer in the range below would be fired instead of the scan's timer, which is not set yet.
+            // Ignore the timers that already exist. One of them could match the range below and be fired by mistake.
             clock.IgnoreExistingTimers();
             scanning = ScanAsync();
-            // Fire the 44-second Tally:CallTimeout now. Its timer is set to the time that is left, which is slightly
-            // less, so match a range.
+            // Make the 44-second Tally:CallTimeout expire now. Match a range, because part of the timeout has already
+            // elapsed when its timer is created.
             await clock.FireAsync(due => due.TotalSeconds is > 35 and <= 44);
             await Eventually.TrueAsync(() =>
                 server.Log[logLength..].Contains("did not decide", StringComparison.Ordinal)

@@ -4,8 +4,8 @@ using System.Security.Cryptography;
 namespace Actors.Api.Tests.Tallying;
 
 /// <summary>
-/// Tests that a certificate's UUID alone does not grant access to its ticket. This matters because readers know the
-/// UUIDs of all certificates in their campaign.
+/// Tests that knowing a certificate's UUID is not enough to obtain its QR code or short code. This matters because
+/// readers know the UUIDs of all certificates in their campaign.
 /// </summary>
 public sealed class TicketTests(SharedApiFactory api)
 {

@@ -4,8 +4,8 @@ using Actors.Api.Webhooks;
 namespace Actors.Api.Tests.Webhooks;
 
 /// <summary>
-/// Tests the webhook routes. The fixture allows private IP addresses for Web Push, which must not allow them for
-/// webhooks too.
+/// Tests the webhook routes. The fixture allows Web Push to use private IP addresses. The tests check that webhooks
+/// still cannot use them.
 /// </summary>
 [Collection(PushCollection.Name)]
 public sealed class WebhookRouteTests(PushApi api)

@@ -19,7 +19,7 @@ public sealed class AccessConsoleTests
         await desk.Field("admin").CheckAsync();
         await Expect(desk.Field("Administers everything")).ToBeCheckedAsync();
         await desk.Field("Administers everything").UncheckAsync();
-        // After a reload, the form is restored from its draft. A scope that was checked and then unchecked must stay
+        // A reload restores the form's unsaved values. The admin scope, which was checked and then unchecked, must stay
         // unchecked.
         await desk.Page.ReloadAsync();
         await Expect(desk.Field("Reads the security log")).ToBeCheckedAsync();

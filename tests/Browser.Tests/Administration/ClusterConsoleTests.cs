@@ -21,8 +21,8 @@ public sealed class ClusterConsoleTests
             route => route.FulfillAsync(new() { Response = fromOther }),
             new() { Times = 1 }
         );
-        // Allow access to localhost. The test serves the page by intercepting its request, so Chromium treats it as a
-        // public site.
+        // Chromium treats a page from an intercepted request as a public site. Such a page needs this permission to
+        // connect to localhost.
         await desk.Page.Context.GrantPermissionsAsync(["local-network-access"]);
         var sockets = 0;
         desk.Page.WebSocket += (_, _) => sockets++;

@@ -66,7 +66,7 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Site site)
     [Fact]
     public async Task Status_ShowsRemedies_UntilAllProblemsAreResolved()
     {
-        // Seed the rows that a crashed process and a rejected mail leave in the database.
+        // Insert the database rows that a crashed silo and a rejected email would leave behind.
         await using var storage = new ServiceCollection()
             .AddSqliteStorage(site.Api.DataPath, exclusive: false)
             .AddCapabilityStores()
@@ -117,7 +117,7 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Site site)
         await Expect(desk.Value("Par")).ToHaveTextAsync("admin");
     }
 
-    /// <summary>An API with a mail server and a BigBlueButton double.</summary>
+    /// <summary>A fixture that runs the API, a mail server and a fake BigBlueButton server.</summary>
     public sealed class Site : IAsyncLifetime
     {
         private readonly string _authority = Path.GetTempFileName();

@@ -33,7 +33,7 @@ public sealed class DemoMeetingTests
         await Expect(user.Page.Locator("#people li")).ToHaveCountAsync(2);
         await user.SaveScreenshotAsync("demo-room-user");
 
-        // The page refreshes automatically.
+        // The agent's page refreshes automatically to show the new participant.
         await Expect(agent.Page.Locator("#people")).ToContainTextAsync("Zoé <b>");
         await agent.SaveScreenshotAsync("demo-room-agent");
         await agent.Page.GetByRole(Microsoft.Playwright.AriaRole.Button, new() { Name = "End for all" }).ClickAsync();

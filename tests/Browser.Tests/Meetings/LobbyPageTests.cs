@@ -145,7 +145,7 @@ public sealed class LobbyPageTests
         await marie.SaveScreenshotAsync("link-early");
         await Expect(marie.Page.Locator("#enter-button")).ToBeHiddenAsync();
 
-        // The button appears without a reload.
+        // When the link becomes valid, the join button must appear without a reload.
         clock.Advance(wait);
         await marie.Page.Clock.FastForwardAsync((long)wait.TotalMilliseconds);
         await Expect(marie.Page.Locator("#enter-button")).ToBeVisibleAsync();

@@ -4,7 +4,8 @@ namespace Actors.Browser.Tests.Notifications;
 
 /// <summary>
 /// Replaces Chromium's push service, which needs the internet, with a fake one. The page subscribes to the fake
-/// service. The test then delivers its messages to the real service worker through the DevTools protocol.
+/// service. The test takes each message that arrives there and passes it to the real service worker through the
+/// DevTools protocol.
 /// </summary>
 internal sealed class BrowserPush
 {
@@ -68,7 +69,7 @@ internal sealed class BrowserPush
         };
     }
 
-    /// <summary>Makes the phone's pages on this origin subscribe to the push service double.</summary>
+    /// <summary>Makes the API's pages on this phone subscribe to the fake push service instead of Chromium's.</summary>
     public static async Task<BrowserPush> AttachAsync(Phone phone, Uri server, PushDevice device)
     {
         var origin = server.GetLeftPart(UriPartial.Authority);

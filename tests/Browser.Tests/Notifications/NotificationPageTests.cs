@@ -147,7 +147,7 @@ public sealed class NotificationPageTests
         var message = await portal.Service.NextAsync(Cancel);
         await Expect(phone.Page.Locator("#items h3")).ToHaveTextAsync(["Ready"]);
 
-        // The API is down when the push arrives.
+        // Stop the API before the push message arrives, so that the service worker must queue its "shown" report.
         await portal.Api.StopAsync();
         await DeliverAsync(phone, push, message, shown => shown.Length == 1);
         await UntilAsync(async () =>
@@ -201,7 +201,9 @@ public sealed class NotificationPageTests
         await phone.SaveScreenshotAsync("notifications-over");
     }
 
-    /// <summary>Delivers the message once, and waits for the expected notifications.</summary>
+    /// <summary>
+    /// Delivers a push message to the service worker, and waits until the displayed notifications meet the condition.
+    /// </summary>
     private static async Task DeliverAsync(
         Phone phone,
         BrowserPush push,

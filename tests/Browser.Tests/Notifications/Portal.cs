@@ -58,7 +58,7 @@ internal sealed class Portal : IAsyncDisposable
         return (await response.Content.ReadFromJsonAsync<JsonElement>(Cancel)).GetProperty("id").GetString()!;
     }
 
-    /// <summary>Subscribes a new device of the push service double for a user.</summary>
+    /// <summary>Creates a device on the fake push service and registers it for a user.</summary>
     public async Task<PushDevice> SubscribeAsync(string user)
     {
         var device = Service.Subscribe();
@@ -67,7 +67,8 @@ internal sealed class Portal : IAsyncDisposable
     }
 
     /// <summary>
-    /// Registers a browser's push subscription without a user agent, so that the API cannot tell which browser it is.
+    /// Registers a push subscription for a user. The request has no User-Agent header, so the API cannot tell which
+    /// browser the subscription belongs to.
     /// </summary>
     public async Task SubscribeAsync(string user, object subscription)
     {
@@ -119,11 +120,11 @@ internal sealed class Portal : IAsyncDisposable
         return (await response.Content.ReadFromJsonAsync<JsonNode>(Cancel))!;
     }
 
-    /// <summary>Polls as a user until the response meets the condition.</summary>
+    /// <summary>Repeats a GET request with a user's token until the response meets the condition.</summary>
     public Task UntilAsync(string user, string path, Predicate<JsonNode> condition) =>
         UntilAsync(() => GetAsync(user, path), condition);
 
-    /// <summary>Polls as the portal's back end until the response meets the condition.</summary>
+    /// <summary>Repeats a GET request with the admin token until the response meets the condition.</summary>
     public Task UntilAsync(string path, Predicate<JsonNode> condition) =>
         UntilAsync(
             async () => (await _http.GetFromJsonAsync<JsonNode>(new Uri(path, UriKind.Relative), Cancel))!,

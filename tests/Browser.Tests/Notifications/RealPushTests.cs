@@ -64,8 +64,8 @@ public sealed class RealPushTests
             (bool)body["items"]!.AsArray().Single(item => (string?)item!["id"] == open)!["acked"]!
         );
 
-        // When a notification is read on another device, the page that is open in this browser removes it. The API
-        // sends no push for that.
+        // When a notification is read on another device, the open notification page closes it in this browser. The API
+        // sends no push message to Firefox for that.
         var elsewhere = await portal.SendAsync(
             new
             {
@@ -90,8 +90,9 @@ public sealed class RealPushTests
         await portal.UntilAsync($"/api/notifications/{last}", body => (int?)body["counts"]!["sent"] == 2);
         Assert.Equal(4, service.AcceptedCount);
 
-        // Subscribe without a user agent, so that the API cannot recognise Firefox. The API then sends a push to remove
-        // the notification. Firefox must display something for every push, so a placeholder appears.
+        // Normally, the API sends Firefox no push message to remove a notification, because Firefox must display
+        // something for every message. Subscribe again without a user agent, so that the API does not recognise Firefox
+        // and sends one. The service worker must then display a placeholder.
         var subscription = await firefox.EvaluateAsync(
             "navigator.serviceWorker.ready.then((worker) => worker.pushManager.getSubscription()).then(JSON.stringify)"
         );
@@ -133,7 +134,7 @@ public sealed class RealPushTests
         await portal.Api.RestartAsync("--Push:AllowPrivateEndpoints=true");
         Assert.Equal(1, (int)(await portal.GetAsync("ada", "/push/notifications"))["unread"]!);
 
-        // The next push wakes the service worker, which then sends the queued dismissal to the API.
+        // The next push message wakes the service worker, which then sends the queued dismissal to the API.
         await portal.SendAsync(
             new
             {

@@ -25,7 +25,7 @@ public sealed class PermitPageTests
             office.Today.AddDays(-1)
         );
         await using var phone = await Phone.CreateAsync();
-        // Use a dedicated browser, so that no other test writes to its clipboard.
+        // Use a dedicated browser, so that no other test overwrites the clipboard.
         phone.UsesFullBrowser = true;
         await phone.OpenAsync("fr-FR", cameras: 0);
         var page = phone.Page;
@@ -56,7 +56,7 @@ public sealed class PermitPageTests
         var link = await page.EvaluateAsync<string>("() => navigator.clipboard.readText()");
         Assert.Equal(office.GetUrl($"/permit#{DossierNumber}/1990-12-10"), link);
 
-        // An expired permit is not valid, and neither is a permit with the wrong date of birth.
+        // The page must say "Not valid" both for an expired permit and for a wrong date of birth.
         await CheckAsync(page, $"{DossierNumber + 1}", "10/12/1990");
         await Expect(page.Locator("#verdict")).ToHaveTextAsync("Not valid");
         await phone.SaveScreenshotAsync("permit-invalid");

@@ -41,8 +41,8 @@ public sealed partial class KioskPageTests
         await Expect(kiosk.Page.Locator("#qr")).ToHaveAttributeAsync("data-token", LinkPattern());
         await Expect(kiosk.Page.Locator("#keys")).ToHaveTextAsync("23456789ABCDEFGHJKLMNPQRSTUVWXYZ");
 
-        // Press keys on Russian, Greek, AZERTY and QWERTZ keyboards. The last key is "0", which only legacy PINs
-        // contain.
+        // Type on Russian, Greek, AZERTY and QWERTZ keyboard layouts. Also type "0": new PINs never contain it, but
+        // legacy PINs can.
         (string, string)[] keys =
         [
             ("ф", "KeyA"),
@@ -171,8 +171,8 @@ public sealed partial class KioskPageTests
     }
 
     /// <summary>
-    /// Connects as a legacy terminal, sends it a print job, and disconnects without fetching the job, so that the job
-    /// stays queued.
+    /// Leaves a print job in a terminal's queue. To do so, it connects as the terminal, submits the job with the
+    /// terminal's QR token, and disconnects without fetching the job.
     /// </summary>
     private static async Task QueueJobAsync(ApiServer api, HttpClient client, string token, string pin)
     {

@@ -3,7 +3,9 @@ using System.Diagnostics;
 
 namespace Actors.Browser.Tests.Printing;
 
-/// <summary>Runs the deploy/kiosk launcher on a virtual display. Its printer writes PDF files to a folder.</summary>
+/// <summary>
+/// Runs the kiosk launcher (deploy/kiosk/actors-kiosk) on a virtual display. The kiosk prints to PDF files in a folder.
+/// </summary>
 internal sealed class KioskProcess : IAsyncDisposable
 {
     private const string Launcher = "deploy/kiosk/actors-kiosk";
@@ -13,7 +15,8 @@ internal sealed class KioskProcess : IAsyncDisposable
         {"printing":{"print_preview_sticky_settings":{"appState":"{\"recentDestinations\":[{\"id\":\"Save as PDF\",\"origin\":\"local\",\"account\":\"\"}],\"selectedDestinationId\":\"Save as PDF\",\"version\":2}"}},"savefile":{"default_directory":"FOLDER"}}
         """;
 
-    // A fake CUPS lpstat that reports the configured alerts and jobs. Each printed file counts as a completed job.
+    // A fake of the CUPS command lpstat. It reports the alerts and jobs set by SetPrinterStatus, and one completed job
+    // for each printed PDF file.
     private const string FakeLpstatScript = """
         #!/bin/sh
         cd "$(dirname "$0")"
@@ -95,7 +98,7 @@ internal sealed class KioskProcess : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        // The tree includes the display, the launcher and the browser.
+        // Kill the whole process tree, which includes the virtual display and the browser.
         _process.Kill(entireProcessTree: true);
         await _process.WaitForExitAsync();
         _process.Dispose();
@@ -105,7 +108,8 @@ internal sealed class KioskProcess : IAsyncDisposable
         }
         catch (IOException)
         {
-            // An exiting browser may still be writing. The folder is temporary, so it can be left behind.
+            // The browser may still be writing to the temporary folder as it exits. Leaving the folder behind is
+            // harmless.
         }
     }
 }

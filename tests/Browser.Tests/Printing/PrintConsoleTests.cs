@@ -195,7 +195,9 @@ public sealed class PrintConsoleTests : IAsyncLifetime
         await Expect(code).ToBeVisibleAsync();
     }
 
-    /// <summary>Prints a PIN at a kiosk and reports the job's state.</summary>
+    /// <summary>
+    /// Acts as a kiosk: requests the print job for a PIN, acknowledges it and reports the given state.
+    /// </summary>
     private static async Task PrintAsync(HubClient kiosk, string pin, string state = "done", string? reason = null)
     {
         var id = (await kiosk.InvokeAsync("Print", Cancel, pin)).GetProperty("id").GetString();

@@ -3,7 +3,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Actors.Browser.Tests.Printing;
 
-/// <summary>Tests the messages that the page shows when a quota or rate limit prevents printing.</summary>
+/// <summary>Tests the messages that the print page shows when a quota or rate limit prevents printing.</summary>
 public sealed partial class PrintLimitTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

@@ -106,6 +106,6 @@ internal sealed class PrintPage(Phone phone)
     public Task ExpectNewestFileAsync(string selector, string text) =>
         ExpectTextAsync($".file:first-child {selector}", text);
 
-    /// <summary>Saves a screenshot with the test results.</summary>
+    /// <summary>Saves a screenshot in the folder named by ACTORS_PICTURES, if that variable is set.</summary>
     public Task SaveScreenshotAsync(string name) => phone.SaveScreenshotAsync(name);
 }

@@ -193,7 +193,8 @@ public sealed class PrintPageTests
         await Expect(phone.Page.Locator("#linked")).ToBeHiddenAsync();
         await page.ExpectTextAsync(".job", "Hall");
 
-        // Use one Playwright route for both status codes. Replacing the route could let a request through to the API.
+        // Set up the interception once and change only its status code. If it were replaced between the two cases, a
+        // request could reach the real API in the gap.
         var refusal = 0;
         await phone.Page.RouteAsync("**/api/print/claims", route => route.FulfillAsync(new() { Status = refusal }));
         foreach (var status in (int[])[429, 503])

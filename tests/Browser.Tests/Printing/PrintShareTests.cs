@@ -49,7 +49,7 @@ public sealed class PrintShareTests
         await using var api = await PrintTestSetup.StartAsync();
         await PrintTestSetup.CreateMemberAndTerminalAsync(api);
         await using var phone = await Phone.CreateAsync();
-        // Use a dedicated browser, so that no other test writes to its clipboard.
+        // Use a dedicated browser, so that no other test overwrites the clipboard.
         phone.UsesFullBrowser = true;
         await phone.OpenAsync("en-GB", cameras: 0);
         await phone.Browser.GrantPermissionsAsync(["clipboard-read", "clipboard-write"]);

@@ -3,8 +3,8 @@ using static Microsoft.Playwright.Assertions;
 namespace Actors.Browser.Tests.Printing;
 
 /// <summary>
-/// Tests that the web pages can render every PDF that the API accepts, although they use a different PDF library from
-/// the API.
+/// Tests that the web pages can render the unusual PDFs that the API accepts. This is not guaranteed, because the pages
+/// and the API use different PDF libraries.
 /// </summary>
 public sealed class UnusualPdfTests
 {

@@ -13,8 +13,8 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        // Use a dedicated API. A test opens a reader link that is no longer valid, which would use up the shared API's
-        // rate limit for failed attempts.
+        // Do not use the shared API. One of these tests opens a reader link that is no longer valid, and the failed
+        // requests could trigger the rate limit for other tests.
         _api = await TestApi.StartAsync();
         _door = await _api.CreateCampaignAsync(_slug);
     }

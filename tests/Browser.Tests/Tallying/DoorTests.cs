@@ -91,7 +91,8 @@ public sealed class DoorTests : IAsyncLifetime
         await Page.AddInitScriptAsync(
             "if (!sessionStorage.corrected) { const now = Date.now; Date.now = () => now() - 3 * 3_600_000; }"
         );
-        // Use a relay, because the browser's offline mode does not block the service worker or a connecting WebSocket.
+        // Cut the network with a TCP proxy. The browser's offline mode would not block the service worker's requests or
+        // a WebSocket that is still connecting.
         using var network = TcpRelay.Start(new IPEndPoint(IPAddress.Loopback, _address.Port));
         var address = new UriBuilder(_address) { Port = network.Endpoint.Port }.Uri;
         await _reader.OpenAsync(address);

@@ -39,7 +39,7 @@ public sealed class ExitTests
         await entrance.ScanAsync(ada, "first");
         await entrance.ExpectTextAsync("#answer-word", "Retour validé");
         await exit.ExpectTextAsync("#counter", "2 sur 2");
-        // The notice is shown for only a few seconds, so start waiting before the click.
+        // The "scan undone" notice is shown for only a few seconds, so start waiting for it before clicking Undo.
         var noticeShown = north.Page.WaitForFunctionAsync(
             "() => document.getElementById('notices').textContent.includes('Scan annulé')"
         );
@@ -79,7 +79,7 @@ public sealed class ExitTests
         await Expect(phone.Page.Locator("#video")).ToBeVisibleAsync();
         await Expect(phone.Page.Locator("#counter")).ToBeDisabledAsync();
 
-        // A reload does not unlock the kiosk, and every result is dismissed automatically.
+        // A reload does not end kiosk mode. In kiosk mode, every scan result closes automatically.
         await phone.Page.ReloadAsync();
         await Expect(phone.Page.Locator("#app")).ToBeVisibleAsync();
         await Expect(phone.Page.Locator("#tab-code")).Not.ToBeVisibleAsync();

@@ -13,7 +13,7 @@ public sealed class LinkedPhonesTests
         await using var api = await ApiProcess.StartAsync(Cancel);
         await using var venue = await Venue.OpenAsync(api.BaseAddress, api.CreateClient());
         var guests = await venue.CreateTicketsAsync(4);
-        // The access point isolates A and C from each other.
+        // Phones A and C cannot reach each other on the Wi-Fi network, so their scans must pass through B.
         var a = await venue.AddPhoneAsync("Door A", isIsolated: true);
         var b = await venue.AddPhoneAsync("Door B", isFirefox: true);
         var c = await venue.AddPhoneAsync("Door C", isIsolated: true, direction: "both");
@@ -23,7 +23,8 @@ public sealed class LinkedPhonesTests
         );
         await a.SaveScreenshotAsync("links-1-online");
 
-        // At first the API only stops responding, as it would behind a router that has lost its uplink.
+        // Freeze the API for the first scan, to simulate a router that has lost its internet connection. Kill the API
+        // after that scan.
         await a.ExpectTextAsync("doors", "Door C");
         await api.FreezeAsync();
         DoorPhone[] doors = [a, b, c];
@@ -98,7 +99,7 @@ public sealed class LinkedPhonesTests
         var a = await venue.AddPhoneAsync("Door A");
         await a.ExpectTextAsync("doors", "Connected to Lost");
 
-        // A second tab takes over the connections to the other phones.
+        // When the reader is opened in a second tab, that tab takes over the connections to the other phones.
         var second = await a.Chromium!.Browser.NewPageAsync();
         await second.GotoAsync(a.Chromium.Page.Url);
         await Assertions.Expect(second.Locator("#doors")).ToContainTextAsync("Connected to Lost");

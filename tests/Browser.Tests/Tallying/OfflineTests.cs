@@ -26,7 +26,7 @@ public sealed class OfflineTests
         var southPage = await ScanOfflineAsync(south, southAddress, code);
         await southPage.StopCameraAsync();
 
-        // A phone that was closed reopens while the API is down, with its scan still pending.
+        // Reopen the north phone's browser while the API is still down. Its scan must still be waiting to be sent.
         CameraVideo.Write(north.VideoPath, new CameraScene(null, 1));
         await north.OpenAsync();
         northPage = new ReaderPage(north);
@@ -117,7 +117,9 @@ public sealed class OfflineTests
         Assert.Equal(events.Count, events.Select(row => row.GetProperty("eventId").GetString()).Distinct().Count());
     }
 
-    /// <summary>Loads the reader once while online, with no code in front of the camera.</summary>
+    /// <summary>
+    /// Loads the reader page once while online, to install its service worker. The camera shows no QR code.
+    /// </summary>
     private static async Task InstallForOfflineUseAsync(Phone phone, Uri address)
     {
         CameraVideo.Write(phone.VideoPath, new CameraScene(null, 1));

@@ -1,8 +1,9 @@
 namespace Actors.Browser.Tests.Tallying;
 
-/// <summary>Tests phones that pair by scanning each other's codes while the API is down.</summary>
+/// <summary>Tests phones that pair by scanning QR codes on each other's screens while the API is down.</summary>
 /// <remarks>
-/// The test mostly waits for WebRTC timeouts. Each browser has its own class so that they run in parallel.
+/// The test spends most of its time waiting for WebRTC timeouts. There is one subclass per browser, so that xUnit runs
+/// Chromium and Firefox in parallel.
 /// </remarks>
 public abstract class PairedPhonesTests(bool isFirefox)
 {
@@ -37,7 +38,7 @@ public abstract class PairedPhonesTests(bool isFirefox)
         );
         await a.Chromium!.Page.CheckAppearanceAsync("hand-4-isolated");
 
-        // Retry the pairing. This time B scans first, and A scans only after B has shown a reminder.
+        // Retry the pairing. This time B scans first. A waits until B's screen asks whether both QR codes were scanned.
         await a.Host.IsolateAsync(isIsolated: false);
         await a.TapAsync("pairing-retry");
         await b.TapAsync("pairing-retry");

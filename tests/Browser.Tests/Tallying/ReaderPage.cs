@@ -32,12 +32,12 @@ public sealed class ReaderPage(Phone phone)
         await Page.WaitForFunctionAsync("() => navigator.serviceWorker.controller !== null");
     }
 
-    /// <summary>Types a code at the speed of a handheld barcode scanner.</summary>
+    /// <summary>Types a QR code's text as a handheld barcode scanner does.</summary>
     public Task ScanWithHandScannerAsync(string code) => Page.EvaluateAsync(Phone.TypeAsScannerScript, code);
 
     /// <summary>
-    /// Scans a code, waits for the expected kind of result (see <see cref="ExpectResultAsync"/>), and dismisses it if
-    /// it is still open.
+    /// Scans a QR code with the simulated handheld scanner, waits for a result of the given kind and dismisses it.
+    /// <see cref="ExpectResultAsync"/> lists the kinds.
     /// </summary>
     public async Task ScanAsync(string code, string tone)
     {
@@ -78,7 +78,10 @@ public sealed class ReaderPage(Phone phone)
     public Task OpenReviewAsync() => Page.EvaluateAsync("() => document.getElementById('review').click()");
 
     /// <summary>Waits until the page shows a scan result of the given kind.</summary>
-    /// <param name="tone">The kind of result: first, seen, refused, unconfirmed or valid.</param>
+    /// <param name="tone">
+    /// The kind of result: first (checked in), seen (already checked in), left (checked out), refused, unconfirmed or
+    /// valid.
+    /// </param>
     public async Task ExpectResultAsync(string tone)
     {
         try
@@ -98,6 +101,6 @@ public sealed class ReaderPage(Phone phone)
     public Task ExpectTextAsync(string selector, string text) =>
         Expect(Page.Locator(selector)).ToContainTextAsync(text);
 
-    /// <summary>Saves a screenshot with the test results.</summary>
+    /// <summary>Saves a screenshot in the folder named by ACTORS_PICTURES, if that variable is set.</summary>
     public Task SaveScreenshotAsync(string name) => phone.SaveScreenshotAsync(name);
 }

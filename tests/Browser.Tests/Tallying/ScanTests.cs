@@ -47,7 +47,7 @@ public sealed class ScanTests
         using var door = await api.CreateCampaignAsync(campaign);
         var (_, code) = await door.AddCertificateAsync("Ada Lovelace", Cancel);
 
-        // Corrupt the signature by changing a character near the end of the code.
+        // Corrupt the signature by changing a character near the end of the QR code's text.
         var forged = code[..^6] + (code[^6] == '0' ? '1' : '0') + code[^5..];
         await AssertRejectedAsync(api, campaign, forged, "forged");
     }

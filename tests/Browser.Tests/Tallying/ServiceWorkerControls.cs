@@ -11,7 +11,8 @@ internal sealed class ServiceWorkerControls
     private ServiceWorkerControls(ICDPSession session) => _session = session;
 
     /// <summary>
-    /// Attaches the controls through a page. The page must not be one that the service worker serves.
+    /// Opens a DevTools session on <paramref name="page"/>. Pass a page that the service worker does not control, such
+    /// as a blank one.
     /// </summary>
     public static async Task<ServiceWorkerControls> AttachAsync(IBrowserContext browser, IPage page)
     {

@@ -79,7 +79,8 @@ public sealed class WebhookConsoleTests
         var secret = await desk.Main.Locator("code").InnerTextAsync();
         await desk.Page.CheckAppearanceAsync("console-webhooks");
 
-        // Put the webhook into a long retry backoff, to check that a test delivery is sent anyway.
+        // Postpone the webhook's next retry by hours, as after many failures. A test delivery must still be sent at
+        // once.
         await using var storage = new ServiceCollection()
             .AddSqliteStorage(api.DataPath, exclusive: false)
             .AddCapabilityStores()

@@ -3,7 +3,8 @@ using System.Security.Cryptography.X509Certificates;
 namespace Actors.Deploy.Tests.Containers;
 
 /// <summary>
-/// Builds and runs the Dockerfile and the Compose stack as their guide describes, and uses the stack through its proxy.
+/// Follows docs/operate/containers.md to build and start the Docker Compose stack, then tests it through its reverse
+/// proxy.
 /// </summary>
 public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : IClassFixture<Engine>, IDisposable
 {
@@ -142,8 +143,7 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
             Cancel
         );
         Assert.Contains("Zoé", await engine.RunAsync("pdftotext badges.pdf -"), StringComparison.Ordinal);
-        // A process does not start if its time zone is missing from the image. So finding the zone in the running
-        // settings proves that it is installed.
+        // Check that the image has time zone data. Without it, the API would not have started with this setting.
         Assert.Contains(
             Zone,
             await Client.GetStringAsync("/api/settings?search=Public", Cancel),
@@ -222,8 +222,8 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
     }
 
     /// <summary>
-    /// Checks that every certificate scanned earlier is now a duplicate, and that ten new certificates are admitted.
-    /// Ten are enough to involve every silo.
+    /// Rescans the certificates from earlier steps, which must be duplicates. Then scans ten new ones, which must be
+    /// admitted. With ten, each silo is likely to handle at least one.
     /// </summary>
     private async Task CheckScansAsync()
     {

@@ -1,8 +1,8 @@
 namespace Actors.Deploy.Tests.Containers;
 
 /// <summary>
-/// Provides the container engine that <c>engine.sh</c> starts, and a copy of the repository that the guides' commands
-/// can write to.
+/// Runs Podman (through <c>engine.sh</c>) as the Docker engine for a test. Commands run in a temporary copy of the
+/// repository, which they may change.
 /// </summary>
 public sealed class Engine : IAsyncLifetime
 {

@@ -38,7 +38,7 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
         await guide.RunSectionAsync("Install", Cancel);
 
         await CheckValidationAsync();
-        // These counts show that the autoscalers found their deployments and that the pods were admitted.
+        // The pods appear only if the autoscalers find their deployments and Kubernetes accepts the pod specifications.
         await Engine.UntilAsync("3 silo pods and 2 API pods", async () =>
             (await GetPodsAsync(Silos)).Count == 3 && (await GetPodsAsync(Apis)).Count == 2
         );
@@ -90,8 +90,8 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
     }
 
     /// <summary>
-    /// Checks that every reference between the Kubernetes objects resolves. The Kubernetes API server does not check
-    /// this.
+    /// Checks that the names, ports and label selectors in each manifest match the objects that they refer to.
+    /// Kubernetes itself does not check this.
     /// </summary>
     private async Task CheckReferencesAsync(V1Pod silo, V1Pod api)
     {
@@ -135,8 +135,8 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
     }
 
     /// <summary>
-    /// Checks that a silo has the Kubernetes permissions that it needs, and no more. The test deletes the first silo's
-    /// pod but leaves its process running, so the second silo can learn of the deletion only from Kubernetes.
+    /// Checks that a silo may watch pods, but may not delete them or read secrets. The test deletes the first silo's
+    /// pod while its process keeps running. The second silo can notice this only by querying Kubernetes.
     /// </summary>
     private async Task CheckSiloPermissionsAsync(V1Pod first, V1Pod second)
     {

@@ -1,8 +1,8 @@
 namespace Actors.Deploy.Tests.Documents;
 
 /// <summary>
-/// Runs docs/operate/cluster.md: upgrades a cluster from the last release, injects faults, scales it and restores it
-/// under scan load.
+/// Runs the commands in docs/operate/cluster.md. They upgrade a cluster from the last release, inject faults under scan
+/// load, scale the cluster and restore it.
 /// </summary>
 public sealed class ClusterGuideTests
 {
@@ -43,8 +43,8 @@ public sealed class ClusterGuideTests
     [Fact]
     public async Task Cluster_AfterUpgradeFaultsScalingAndRestore_HasLostNoScan()
     {
-        // Check the prerequisites first, or local-cluster.sh would install them. Prerequisite.Converter is included
-        // because it provides socat.
+        // Check the prerequisites first, because local-cluster.sh would install any that are missing.
+        // Prerequisite.Converter is listed only because it includes socat.
         Prerequisites.Require(
             Prerequisite.PostgreSql,
             Prerequisite.HaProxy,
@@ -88,8 +88,8 @@ public sealed class ClusterGuideTests
             Assert.Equal(3, before.Split('\n').Length);
             Assert.Equal(before, await guide.RunCommandsAsync(Campaigns, Cancel));
 
-            // Clear the program paths, so that the script builds the programs itself, as it does for someone following
-            // the guide.
+            // Upgrade once more with empty program paths, as a reader of the guide would. The script then builds the
+            // API and the silo itself.
             await guide.RunCommandsAsync("CLUSTER_API= CLUSTER_SILO= deploy/local-cluster.sh upgrade", Cancel);
             Assert.Equal(before, await guide.RunCommandsAsync(Campaigns, Cancel));
             await guide.RunSectionAsync("Stop", Cancel);

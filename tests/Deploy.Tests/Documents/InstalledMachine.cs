@@ -3,7 +3,7 @@ using System.Diagnostics;
 namespace Actors.Deploy.Tests.Documents;
 
 /// <summary>
-/// A disposable systemd container (machine.sh) with the release installed as deploy/README.md describes.
+/// A temporary systemd container, started by machine.sh, in which Actors is installed by following deploy/README.md.
 /// </summary>
 public class InstalledMachine : IAsyncLifetime
 {
@@ -105,7 +105,7 @@ public class InstalledMachine : IAsyncLifetime
     protected async Task CreateTokenAsync(Document guide) =>
         _token = await guide.RunCommandsAsync("api token create --name tests --scope admin", Cancel);
 
-    // Drops the capability to set the clock, because the container shares the host's clock.
+    // The shell runs without CAP_SYS_TIME. Otherwise a command in the container could change the host's clock.
     private string GetEnterCommand(string namespaces)
     {
         Prerequisites.Require(s_prerequisites);

@@ -65,7 +65,8 @@ public sealed class ClusterMonitoringTests
                 .AsArray()
                 .Select(rule => (Query: (string)rule!["query"]!, Legend: (string)rule["annotations"]!["summary"]!))
                 .ToList();
-            // Every series that the alerts use exists from startup, except ASP.NET Core's count of failed requests.
+            // The metrics that the alert rules query must exist from startup. ASP.NET Core's HTTP metrics are excluded,
+            // because the series for failed requests appears only after a request fails.
             await AssertLabelsExistAsync(
                 prometheus,
                 alerts.Where(alert => !alert.Query.Contains("http_server", StringComparison.Ordinal))

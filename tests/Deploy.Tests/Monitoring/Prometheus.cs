@@ -45,8 +45,8 @@ internal sealed partial class Prometheus : IAsyncDisposable
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     /// <summary>
-    /// Matches a PromQL series selector, such as <c>up{job="actors"}</c>. Selectors without braces are not matched, but
-    /// deploy/monitoring has none.
+    /// Matches a PromQL series selector with braces, such as <c>up{job="actors"}</c>. All selectors in
+    /// deploy/monitoring have this form.
     /// </summary>
     [GeneratedRegex(
         """\w+\{((?<label>\w+)[=!~]+"[^"]*"(, ?)?)+\}""",
@@ -83,8 +83,8 @@ internal sealed partial class Prometheus : IAsyncDisposable
     }
 
     /// <summary>
-    /// Returns the labels that a query or its legend refers to but that Prometheus does not have for those series. If a
-    /// selector matches no series, all its labels are returned.
+    /// Returns the labels that a query or its legend uses but that the queried metric does not have. If the metric has
+    /// no series at all, every label counts as missing.
     /// </summary>
     public async Task<List<string>> FindMissingLabelsAsync(string query, string legend)
     {

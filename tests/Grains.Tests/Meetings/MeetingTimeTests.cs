@@ -41,8 +41,8 @@ public sealed class MeetingTimeTests
         await using var world = await MeetingWorld.StartAsync();
         await world.AddLinkAsync(MeetingWorld.CreateLinkContent(email: "marie@example.org"), invites: true);
         await world.TakeMailsAsync();
-        // The test finds the reminder's timer by its due time. Advance by a second, so that an unrelated one-minute
-        // timer is not due at the same time.
+        // The wait below looks for a timer that is due in one minute. Advance by a second first, so that it cannot
+        // match an unrelated one-minute timer that is already running.
         world.AdvanceSeconds(1);
         world.MailFaults.FailsEnqueue = true;
         await Assert.ThrowsAnyAsync<Exception>(() => world.Meeting.EndAsync(close: true));

@@ -170,7 +170,7 @@ internal sealed class MeetingWorld : IAsyncDisposable
                 is not null
         );
 
-    /// <summary>Deletes sent mails from the queue. The queue would then accept a mail with the same ID again.</summary>
+    /// <summary>Deletes sent mails from the queue, which then no longer rejects their IDs as duplicates.</summary>
     public async Task DeleteSentMailsAsync() =>
         await Cluster
             .Services.GetRequiredService<MailStore>()

@@ -94,8 +94,8 @@ public sealed class ReminderTests
         );
 
     /// <summary>
-    /// Waits until the grain has scheduled its next Orleans reminder. Call this before advancing the clock. Otherwise,
-    /// the grain could start the reminder's delay from the advanced time.
+    /// Waits until the grain has scheduled its next Orleans reminder. If the test advanced the clock before that, the
+    /// reminder would be scheduled too late.
     /// </summary>
     private static Task WaitForReminderScheduledAsync(MeetingWorld world, DateTimeOffset due)
     {

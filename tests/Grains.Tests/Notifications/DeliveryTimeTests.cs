@@ -4,8 +4,8 @@ namespace Actors.Grains.Tests.Notifications;
 public sealed class DeliveryTimeTests
 {
     /// <summary>
-    /// How far the fake clock advances each time a test checks its condition. It is small because a slow machine needs
-    /// many checks, and their steps must not add up to a message's lifetime.
+    /// How far the fake clock advances each time a test checks its condition. A slow machine checks many times, so a
+    /// larger step could make the message expire before it is sent.
     /// </summary>
     private static readonly TimeSpan s_smallStep = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan s_second = TimeSpan.FromSeconds(1);
@@ -87,8 +87,8 @@ public sealed class DeliveryTimeTests
                 : ScriptedSender.Success;
         await world.SubscribeAsync("ada");
         var first = await world.SendAsync("ada", "First");
-        // Wait until the queue has handled the 429 response and paused the push service. Checking Sender.Sent is not
-        // enough, because an attempt appears there before its response is handled.
+        // Wait until the queue has handled the 429 response and paused the push service. Checking Sender.Attempts is
+        // not enough, because an attempt appears there before its response is handled.
         await world.AdvanceUntilAsync(() => IsRetryingAsync(world, first), s_smallStep);
         isBusy = false;
         var firstAttemptAt = world.Sender.Attempts.First().At;
@@ -132,8 +132,8 @@ public sealed class DeliveryTimeTests
         world.Sender.Respond = _ => ScriptedSender.Success;
         await world.AdvanceUntilAsync(() => Task.FromResult(!world.Sender.AcceptedTitles.IsEmpty), s_second / 2);
 
-        // Stop the clock, so that no backoff can end. Messages are then sent only if the first success has resumed all
-        // queue partitions.
+        // Stop the clock, so that no retry becomes due. The remaining messages can then be sent only if the first
+        // successful delivery has resumed every queue partition.
         await world.AdvanceUntilAsync(
             () => Task.FromResult(world.Sender.AcceptedTitles.Count >= users.Count / 2),
             TimeSpan.Zero
@@ -178,7 +178,7 @@ public sealed class DeliveryTimeTests
         await world.SendAsync("ada", "Now");
         await world.AdvanceUntilAcceptedAsync(s_smallStep, "Now");
         await world.AdvanceUntilAsync(() => Task.FromResult(world.Now >= from - s_minute), s_minute);
-        // Switch to small steps. With one-minute steps, the message would expire after only two seconds of real time.
+        // Advance more slowly now. With one-minute steps, the message could expire before a slow machine sends it.
         await world.AdvanceUntilAcceptedAsync(s_second, "Now", "Tomorrow");
 
         Assert.True(world.Sender.Attempts.Last().At >= from, "Sent before its start time.");

@@ -46,7 +46,7 @@ internal sealed class PermitWorld : IAsyncDisposable
                 }
             };
         });
-        // With Kinto, do not advance the fake clock while polling. Otherwise the real HTTP requests would time out.
+        // With Kinto, keep the fake clock still while a test waits. Advancing it would time out the HTTP requests.
         return new PermitWorld(cluster, mails, source, usesKinto ? TimeSpan.Zero : TimeSpan.FromSeconds(5));
     }
 

@@ -46,8 +46,8 @@ public sealed class TerminalCodeTests
 
         cluster.Clock.Advance(displayTime);
         var second = (await screen.WaitForQrTokenAsync()).Text;
-        // The grain restarts its rotation timer only after it has pushed the QR token. Wait for that with a grain call,
-        // which cannot run until the grain has finished its current work.
+        // The grain pushes the new QR token first, and then restarts its rotation timer. This call waits for that
+        // restart, because a grain handles one call at a time.
         await GetTerminalGrain(cluster).GetAsync();
         cluster.Clock.Advance(gracePeriod + aSecond);
         Assert.Equal(QueueStatus.UnknownToken, await PrintAsync(cluster, first));

@@ -99,7 +99,7 @@ internal static class Contracts
                 );
             }
 
-            // Record grain class names too. They are part of grain IDs, which are also stored with reminders.
+            // A grain class must keep its name, because the name is part of the grain IDs that reminders store.
             foreach (
                 var grain in s_types.Where(type => type.IsAssignableTo(contract) && type.IsSubclassOf(typeof(Grain)))
             )
@@ -247,7 +247,7 @@ internal static class Contracts
             return JsonSerializer.SerializeToNode(collection).Deserialize(type)!;
         }
 
-        // For byte[], the constructor parameter is the length.
+        // This also works for byte[], whose constructor takes the length as its only parameter.
         var constructor = type.GetConstructors()[0];
         var value = constructor.Invoke([
             .. constructor.GetParameters().Select(parameter => CreateSample(parameter.ParameterType, enums)),

@@ -20,7 +20,9 @@ internal sealed class ConnectedPage(TallyWorld world) : IPushObserver
 
     public Task OnPushAsync(Push push) => _pushes.Writer.WriteAsync(push).AsTask();
 
-    /// <summary>Removes the pushes received so far, and returns whether any of them has the given type.</summary>
+    /// <summary>
+    /// Returns whether a push of the given type has arrived. Discards all pushes up to and including that one.
+    /// </summary>
     public bool HasReceived<T>()
     {
         while (_pushes.Reader.TryRead(out var push))

@@ -105,8 +105,8 @@ public sealed class CounterTests
             var push = page.WaitForPushAsync<CountersPush>();
             while (!push.IsCompleted)
             {
-                // Advance the clock to trigger the timer that polls the counters. Do it slowly, or grain calls would
-                // time out.
+                // The counters are polled on a timer, so the clock must advance. Pause after each step, because
+                // advancing too fast would time out the grain calls.
                 world.AdvanceSeconds(1);
                 await Task.WhenAny(
                     push,

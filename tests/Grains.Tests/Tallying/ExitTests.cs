@@ -1,6 +1,6 @@
 namespace Actors.Grains.Tests.Tallying;
 
-/// <summary>Tests exits, undos and rejected codes through the reader grain.</summary>
+/// <summary>Tests how the reader grain handles exits, undone scans and rejected QR codes.</summary>
 public sealed class ExitTests
 {
     [Fact]

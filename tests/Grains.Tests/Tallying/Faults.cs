@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 
 namespace Actors.Grains.Tests.Tallying;
 
-/// <summary>Injects failures into the tally log, the certificate store and grain state storage.</summary>
+/// <summary>Injects failures into the scan log, the certificate store and grain state storage.</summary>
 internal sealed class Faults : StorageInterceptor
 {
     /// <summary>Whether appending to the log fails.</summary>
@@ -26,7 +26,7 @@ internal sealed class Faults : StorageInterceptor
     /// <summary>The name of a grain state whose writes are committed but then reported as failed.</summary>
     public string? LostWriteResponses { get; set; }
 
-    /// <summary>The cutoff time of every call, on any silo, that deleted old rows from the scan log.</summary>
+    /// <summary>The cutoff time passed to each <c>DeleteBeforeAsync</c> call on the scan log, from all silos.</summary>
     public ConcurrentQueue<DateTimeOffset> Deletions { get; } = new();
 
     /// <summary>Wraps the registered stores with the fault-injecting ones.</summary>

@@ -93,7 +93,7 @@ public sealed class PushTests
         await using var world = await TallyWorld.StartAsync();
         var (certificate, reader) = (await world.NewCertificateAsync(), await world.NewReaderAsync());
         var (page, _) = await ConnectedPage.OpenAsync(world, reader);
-        // Advance the clock, so that the periodic report of connected readers includes this reader.
+        // Each silo reports its connected readers on a timer. Advance the clock until this reader is reported.
         world.AdvanceSeconds(5);
 
         await world
@@ -175,7 +175,7 @@ public sealed class PushTests
 
         async Task<bool> ListsAllAsync()
         {
-            // Make the scan log readable and advance the clock, so that the periodic poll of the log succeeds.
+            // Let the silos fill their event caches from the scan log, before the log becomes unavailable again.
             faults.FailingReads = 0;
             world.AdvanceSeconds(5);
             await world.ReadLogAsync();

@@ -9,8 +9,8 @@ public interface IStorageHarness : IDisposable
         where T : notnull;
 
     /// <summary>
-    /// Returns the service as a second process would see it. This is a separate instance only on PostgreSQL, because
-    /// SQLite is used by a single process.
+    /// Returns a second instance of a service, to simulate another process on the same database. On SQLite, which only
+    /// one process uses, it returns the first instance.
     /// </summary>
     T ServiceInAnotherProcess<T>()
         where T : notnull;

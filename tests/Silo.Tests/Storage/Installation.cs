@@ -3,7 +3,7 @@ using Microsoft.Data.Sqlite;
 
 namespace Actors.Silo.Tests.Storage;
 
-/// <summary>A data folder and its database, to back up or restore into.</summary>
+/// <summary>A data folder and its database, used as the source of a backup or the target of a restore.</summary>
 /// <param name="Database">The PostgreSQL connection string, or null for SQLite.</param>
 public sealed record Installation(string Folder, string? Database)
 {

@@ -11,7 +11,7 @@ public abstract class RowMappingConformance<THarness> : StorageConformance<THarn
         var id = Guid.NewGuid();
         var now = Storage.Clock.GetUtcNow();
 
-        // The first row has the NULLs, because SQLite derives the type of a computed column from its first value.
+        // Put the NULLs first. This is the hard case, because SQLite infers a column's type from its first value.
         var rows = await Tables.ListAsync<TypesRow>(
             """
             SELECT 1 AS number, NULL AS day, NULL AS is_open, NULL AS seen_at, NULL AS id, NULL AS total

@@ -25,7 +25,7 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
 
         foreach (var code in (AlertCode[])[AlertCode.TooLong, AlertCode.EndMissing])
         {
-            // The second write of version 1 is rejected, so it must not queue an event.
+            // Both iterations write the same dossier version and the same print. The second must queue no event.
             var dossier = Sample.CreateMinimalDossier("1-1", alerts: [Sample.CreateAlert("1-1", code)]);
             await Storage
                 .Service<DossierStore>()

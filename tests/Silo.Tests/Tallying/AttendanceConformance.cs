@@ -254,7 +254,7 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
         );
     }
 
-    /// <summary>Runs an update to its end, as the background job does.</summary>
+    /// <summary>Updates the attendance index batch by batch until it is current, as the background job does.</summary>
     private static async Task UpdateAsync(AttendanceIndex index)
     {
         var update = await index.StartUpdateAsync("expo", Cancel);

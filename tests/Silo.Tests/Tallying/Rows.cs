@@ -1,6 +1,6 @@
 namespace Actors.Silo.Tests.Tallying;
 
-/// <summary>Creates sample rows of the tally log.</summary>
+/// <summary>Creates sample rows of the scan log.</summary>
 internal static class Rows
 {
     private static readonly DateTimeOffset s_start = new(2026, 11, 22, 9, 0, 0, TimeSpan.Zero);

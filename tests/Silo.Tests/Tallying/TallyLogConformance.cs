@@ -244,8 +244,7 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
         }
 
         await done;
-        // An instance may briefly miss rows that were appended after its own last write, so read those through the
-        // instance that wrote them.
+        // The first log instance may not yet see the last rows that the second one wrote. Read those from the second.
         seen.AddRange((await other.ReadAsync("expo", seen[^1].Position, 1_000, Cancel)).Events);
         Assert.Equal(expected.Order(), seen.Select(e => e.EventId).Order());
         Assert.Equal(seen.Select(e => e.Position), seen.Select(e => e.Position).Distinct().Order());

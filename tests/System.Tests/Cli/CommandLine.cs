@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace Actors.SystemTests.Cli;
 
-/// <summary>Runs the built program in a temporary working directory.</summary>
+/// <summary>Runs the built API program with command-line arguments, in a temporary working directory.</summary>
 internal sealed class CommandLine : IDisposable
 {
     public CommandLine()
@@ -37,7 +37,8 @@ internal sealed class CommandLine : IDisposable
         var errors = process.StandardError.ReadToEndAsync(Cancel);
         try
         {
-            // Use a timeout, because a command that is wrongly accepted would start the API and never exit.
+            // Do not wait forever. If the program failed to reject invalid arguments, it would start the API and never
+            // exit.
             await process.WaitForExitAsync(Cancel).WaitAsync(TimeSpan.FromMinutes(2), TimeProvider.System, Cancel);
         }
         finally

@@ -28,7 +28,8 @@ public sealed class DemoCommandTests : IDisposable
         Assert.Contains(links, link => link.Contains("/meeting/", StringComparison.Ordinal));
         foreach (var link in links)
         {
-            // The console redirects a browser to the sign-in page, but returns 401 to other clients.
+            // Send a browser's headers. The console redirects browsers to its sign-in page, but returns 401 to other
+            // clients.
             using var request = new HttpRequestMessage(HttpMethod.Get, link)
             {
                 Headers = { { "Accept", "text/html" }, { "Sec-Fetch-Mode", "navigate" } },

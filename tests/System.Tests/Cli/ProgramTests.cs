@@ -4,7 +4,9 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Actors.SystemTests.Cli;
 
-/// <summary>Tests the built program's startup validation and help from the command line.</summary>
+/// <summary>
+/// Tests the API program's command line: how it rejects invalid settings at startup, and its help text.
+/// </summary>
 public sealed class ProgramTests : IDisposable
 {
     private readonly CommandLine _program = new();

@@ -1,8 +1,8 @@
 namespace Actors.SystemTests.Cluster;
 
 /// <summary>
-/// Tests killing processes under scan load. Restarts are slow, so each test checks several features with one kill.
-/// Slower fault scenarios are in bench/Cluster.
+/// Kills a silo, an API process or the database while the cluster is in use. Each test checks several features with one
+/// kill, because restarts are slow. The slowest fault scenarios are in bench/Cluster.
 /// </summary>
 [Collection(ClusterFixture.Name)]
 public sealed class ClusterFaultTests(ClusterFixture fixture)
@@ -23,7 +23,7 @@ public sealed class ClusterFaultTests(ClusterFixture fixture)
         await printing.SubmitJobsAsync(api, run.Cancel);
         await using var pushes = await PushScenario.StartSendingAsync(Cluster.Apis[0].Process, run.Cancel);
 
-        // Freeze the silo first, so that these requests are still in flight when it is killed.
+        // Freeze the silo first, so that the requests to create meetings are still in flight when it is killed.
         await silo.Process.FreezeAsync();
         var creating = meetings.AssertNewMeetingsAreCreatedAsync(run.Cancel);
         await silo.Process.KillAsync();

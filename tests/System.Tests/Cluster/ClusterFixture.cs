@@ -2,9 +2,11 @@ namespace Actors.SystemTests.Cluster;
 
 /// <summary>
 /// The cluster that most tests share: three silos, two API processes and PostgreSQL. Each test must leave it healthy.
-/// These tests run while no other test does. Otherwise silos could run short of CPU time and evict each other, and the
-/// test clients do not retry failed requests.
 /// </summary>
+/// <remarks>
+/// No other tests run in parallel with these. Silos that are short of CPU time declare each other dead, which would
+/// make requests fail.
+/// </remarks>
 [CollectionDefinition(Name, DisableParallelization = true)]
 public sealed class ClusterFixture : IAsyncLifetime, ICollectionFixture<ClusterFixture>
 {
@@ -18,7 +20,7 @@ public sealed class ClusterFixture : IAsyncLifetime, ICollectionFixture<ClusterF
 
     public ProcessCluster Cluster => Require(_cluster);
 
-    /// <summary>The BigBlueButton server that is configured under the slug "visio".</summary>
+    /// <summary>The fake BigBlueButton server. Its slug in the API's settings is "visio".</summary>
     public BbbDouble Bbb => Require(_bbb);
 
     public async ValueTask InitializeAsync()

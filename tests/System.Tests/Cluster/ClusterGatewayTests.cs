@@ -18,8 +18,8 @@ public sealed class ClusterGatewayTests(ClusterFixture fixture)
         Cluster.Silos[0].GatewayRelay.Refuse(api.Id);
         try
         {
-            // Wait for recovery. At first, the silo keeps routing responses through its own gateway. The API process
-            // can no longer reach that gateway, so those responses are lost.
+            // Wait for the silo to switch to another gateway. Until then, it sends responses through its own gateway.
+            // Those are lost, because the API process is cut off from that gateway.
             await Eventually.TrueAsync(() => DoAllCampaignsRespondAsync(client));
             await CallEverySiloAsync();
         }
@@ -44,8 +44,8 @@ public sealed class ClusterGatewayTests(ClusterFixture fixture)
     }
 
     /// <summary>
-    /// Sends one request per campaign, and returns whether all get a response within two seconds. The short timeout
-    /// saves time, because the API takes ten seconds to report a lost response as 503.
+    /// Sends one request per campaign, and returns whether all get a response within two seconds. Without this timeout,
+    /// each lost response would cost ten seconds before the API returned 503.
     /// </summary>
     private static async Task<bool> DoAllCampaignsRespondAsync(HttpClient client)
     {

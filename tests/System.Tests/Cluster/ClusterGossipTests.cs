@@ -3,8 +3,8 @@ using Npgsql;
 namespace Actors.SystemTests.Cluster;
 
 /// <summary>
-/// Tests gossip, by which readers share scans in memory, with fifty readers on three silos. Killing a silo must lose no
-/// scan, and readers must learn of all scans without reading the scan log.
+/// Tests gossip, the mechanism by which readers share scans in the silos' memory. Fifty readers scan on three silos,
+/// and one silo is killed. No scan may be lost, and every reader must receive all scans without reading the scan log.
 /// </summary>
 [Collection(ClusterFixture.Name)]
 public sealed class ClusterGossipTests(ClusterFixture fixture)
@@ -53,8 +53,9 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
     }
 
     /// <summary>
-    /// Waits until all readers know every scan, then makes the scan log unreadable. This can take several attempts: if
-    /// the killed silo stored a scan without sharing it, the readers must first read that scan from the log.
+    /// Makes the scan log unreadable, and waits until all readers can list every scan. That fails if the killed silo
+    /// stored a scan without sharing it. In that case, the log is made readable for a few seconds, and the wait starts
+    /// again.
     /// </summary>
     private async Task<IAsyncDisposable> HideLogOnceReadersHaveAllScansAsync(
         TestCampaign venue,
@@ -170,7 +171,9 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
         }
     }
 
-    /// <summary>Renames the log's table so that it cannot be read or written until the result is disposed.</summary>
+    /// <summary>
+    /// Renames the scan log's table, so that it cannot be read or written. Disposing the result undoes this.
+    /// </summary>
     private async Task<IAsyncDisposable> HideLogAsync(CancellationToken cancellationToken)
     {
         await ExecuteAsync("ALTER TABLE tally_event RENAME TO tally_event_hidden", cancellationToken);

@@ -3,7 +3,9 @@ namespace Actors.SystemTests.Cluster;
 [Collection(ClusterFixture.Name)]
 public sealed class ClusterGuessTests(ClusterFixture fixture)
 {
-    /// <summary>The client IP address. No other test uses it, so locking it out affects only this test.</summary>
+    /// <summary>
+    /// The IP address from which this test connects. No other test uses it, so no other test gets rate limited.
+    /// </summary>
     private const string Address = "127.0.0.77";
 
     [Fact]
@@ -14,7 +16,8 @@ public sealed class ClusterGuessTests(ClusterFixture fixture)
 
         Assert.InRange(await CountGuessesUntilRefusedAsync(first), 2, int.MaxValue);
 
-        // The second API process may accept one guess, if an earlier guess has just left the rate-limit window.
+        // The second API process must reject guesses too. It may allow one, if the oldest guess has just dropped out of
+        // the rate-limit window.
         Assert.InRange(await CountGuessesUntilRefusedAsync(other), 0, 1);
     }
 

@@ -4,8 +4,7 @@ using Actors.Api.Operations;
 namespace Actors.SystemTests.Cluster;
 
 /// <summary>
-/// Tests the endpoints that list settings, test connections and report status, in a cluster whose processes have
-/// different settings.
+/// Tests the endpoints for settings, connection tests and status, in a cluster whose silos have different settings.
 /// </summary>
 [Collection(ExclusiveCollection.Name)]
 public sealed class ClusterOperationsTests

@@ -30,7 +30,8 @@ public sealed class ClusterReminderTests
         var dueDuringOutage = await SetAlarmsAsync(grains, "outage", 2 * s_dueTime);
         var allAreDue = Task.Delay(2 * s_dueTime, TimeProvider.System, deadline.Token);
 
-        // Kill the silo while the first set of alarms is firing. The second set becomes due while the database is down.
+        // Kill the silo while the first set of reminders is firing. The second set becomes due while the database is
+        // down.
         await Eventually.TrueAsync(async () => await CountFiredAlarmsAsync(dueDuringKill) > 0);
         await killed.KillAsync();
         await postgres.StopAsync();

@@ -28,7 +28,7 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
         await using var run = await FaultRun.StartAsync(Cluster, TestContext.Current.CancellationToken);
         var members = await Cluster.GetMembersAsync(run.Cancel);
 
-        // This check is slow, because it waits for idle connections to time out. Run the next two checks meanwhile.
+        // The first check is slow, because it waits for idle connections to time out. Run the other two meanwhile.
         var connections = AssertConnectionsReceiveNothingAsync(run.Cancel);
         await AssertSiloWithDuplicateAddressExitsAsync(run, members);
         await AssertSiloWithWrongCertificateCannotJoinAsync(run, members);
@@ -43,9 +43,9 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
     }
 
     /// <summary>
-    /// A restarted silo must reject connections that were meant for its previous process. It recognises them by the
-    /// Orleans generation in the TLS server name. Without this check, Orleans would accept such a connection and close
-    /// it later, with calls in flight.
+    /// A restarted silo must reject connections that were meant for its previous process. The TLS server name tells
+    /// which process is meant: it contains the Orleans generation, which changes at each restart. Without this check,
+    /// Orleans would accept the connection and close it later, losing the calls in flight.
     /// </summary>
     [Fact]
     public async Task Connection_ForAnEarlierSiloGeneration_IsRejected()
@@ -206,7 +206,8 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
         }
     }
 
-    // Sends the start of a frame one byte at a time, too slowly ever to complete it.
+    // Sends one byte at a time, too slowly to complete a message, until the silo responds or disconnects. Returns the
+    // number of bytes received.
     private static async Task<int> TrickleBytesAsync(IPEndPoint port, CancellationToken cancellationToken)
     {
         using var stranger = await ConnectAsync(port, cancellationToken);

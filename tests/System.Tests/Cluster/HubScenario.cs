@@ -43,10 +43,13 @@ internal sealed class HubScenario : IAsyncDisposable
     }
 
     /// <summary>
-    /// Asserts that every page still receives live updates, by renaming its reader through the given API process.
-    /// Repeats the rename until the update arrives, because updates are lost until the page is resubscribed on a
-    /// running silo.
+    /// Renames each reader through the given API process, and asserts that its page receives the change as a live
+    /// update.
     /// </summary>
+    /// <remarks>
+    /// The rename is repeated until an update arrives. After a silo is killed, updates are lost until the page has been
+    /// resubscribed on another silo.
+    /// </remarks>
     public async Task AssertUpdatesArriveAsync(ApiProcess through, CancellationToken cancellationToken)
     {
         var name = $"{Guid.NewGuid():N}";

@@ -1,7 +1,8 @@
 namespace Actors.SystemTests.Cluster;
 
 /// <summary>
-/// A test scenario that creates meetings at one API process, and joins them at the other after a silo is killed.
+/// A test scenario that creates meetings through one API process. After a silo is killed, it joins them through the
+/// other API process.
 /// </summary>
 internal sealed class MeetingScenario : IDisposable
 {
@@ -91,9 +92,7 @@ internal sealed class MeetingScenario : IDisposable
         return (await created.ReadJsonAsync())["data"]!;
     }
 
-    /// <summary>
-    /// Follows a join link. Retries on 503, as the error page would do by reloading itself in a browser.
-    /// </summary>
+    /// <summary>Follows a join link. Retries on 503, because in a browser the error page reloads itself.</summary>
     private static async Task JoinAsync(HttpClient browser, Uri link, CancellationToken cancellationToken)
     {
         while (true)

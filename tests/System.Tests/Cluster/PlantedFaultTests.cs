@@ -42,7 +42,7 @@ public sealed class PlantedFaultTests(ClusterFixture fixture)
         );
         await ScanAsync();
 
-        // The violation is reported twice: once from the responses and once from the stored rows.
+        // The checker finds the violation twice: once in the API's responses, and once in the scan log.
         Assert.Equal([ViolationKind.DoubleFirst, ViolationKind.DoubleFirst], await CheckAsync());
     }
 

@@ -1,11 +1,12 @@
 namespace Actors.SystemTests.Cluster;
 
 /// <summary>
-/// A test scenario that keeps a notification's requests to the push service in flight while a silo is killed.
+/// A test scenario that sends a notification and delays the push service's responses. A test can then kill a silo while
+/// its deliveries are in flight.
 /// </summary>
 internal sealed class PushScenario : IAsyncDisposable
 {
-    // Enough users that every silo has pushes to send.
+    // Enough users that every silo has deliveries to send.
     private const int Users = 48;
     private static readonly TimeSpan s_interval = TimeSpan.FromMilliseconds(100);
 
@@ -20,8 +21,8 @@ internal sealed class PushScenario : IAsyncDisposable
     }
 
     /// <summary>
-    /// Sends a notification and waits until the push service has a request for every user. The service holds back its
-    /// responses.
+    /// Sends a notification and waits until the push service has received a request for every user. The service does
+    /// not respond until <see cref="AssertAllAreDeliveredAsync"/> is called.
     /// </summary>
     public static async Task<PushScenario> StartSendingAsync(ApiProcess api, CancellationToken cancellationToken)
     {

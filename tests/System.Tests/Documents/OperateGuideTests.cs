@@ -1,6 +1,6 @@
 namespace Actors.SystemTests.Documents;
 
-/// <summary>Runs docs/operate/README.md. Its first command starts the API on the default port, 5080.</summary>
+/// <summary>Runs the commands in docs/operate/README.md. They need the API's default port, 5080, to be free.</summary>
 public sealed class OperateGuideTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

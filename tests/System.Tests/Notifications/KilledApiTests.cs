@@ -7,7 +7,10 @@ namespace Actors.SystemTests.Notifications;
 /// </summary>
 public sealed class KilledApiTests
 {
-    /// <summary>Enough recipients that several batches are processed both before and after the second kill.</summary>
+    /// <summary>
+    /// The number of recipients. They fill many batches, so that the test can kill the API when only some are
+    /// processed.
+    /// </summary>
     private const int Recipients = 3_000;
     private const int RecipientsPerDevice = 150;
 
@@ -57,7 +60,7 @@ public sealed class KilledApiTests
             pushes.Add(await api.WaitForPushedMessageAsync());
         }
 
-        // A resent push must keep its Topic header, so that the browser shows it only once.
+        // A resent push message must keep its Topic header, so that the browser shows it only once.
         var byDevice = pushes
             .GroupBy(push => push.Endpoint, push => push.Headers["topic"], StringComparer.Ordinal)
             .ToList();

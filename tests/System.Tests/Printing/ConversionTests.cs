@@ -99,7 +99,7 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
     }
 
     /// <summary>
-    /// Runs commands inside the sandbox, as a malicious document that has taken over the converter could.
+    /// Simulates a malicious document that has taken over the converter, by running shell commands inside the sandbox.
     /// </summary>
     [Fact]
     public async Task Sandbox_FromInside_HasNoSecretsOrNetwork_AndEnforcesLimits()
@@ -121,8 +121,8 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
     public async Task File_UnsupportedCorruptOrTooLarge_IsRejected_AndItsPinStaysUsable()
     {
         Prerequisites.Require(Prerequisite.LibreOffice);
-        // Change the PNG header to 60,000 by 60,000 interlaced pixels, so that decoding needs the whole image in
-        // memory.
+        // Make the PNG header claim 60,000 by 60,000 pixels with interlacing. An interlaced image cannot be streamed,
+        // so a decoder would have to hold all of it in memory.
         var huge = Samples.Read("photo.png");
         ((byte[])[0, 0, 0xEA, 0x60, 0, 0, 0xEA, 0x60, 8, 2, 0, 0, 1]).CopyTo(huge, 16);
         Crc32.Hash(huge.AsSpan(12, 17)).Reverse().ToArray().CopyTo(huge, 29);
@@ -168,7 +168,8 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
                     RedirectStandardOutput = true,
                 }
             )!;
-            // This is more than a pipe can buffer, so the write returns only after the sandbox has started reading.
+            // Keep this thread alive until the sandbox has started. The data exceeds the pipe's buffer, so the write
+            // blocks until the sandbox reads it.
             box.StandardInput.Write($"pdf 200001 fit color\n{new string('a', 200_000)}");
         });
         thread.Start();
@@ -236,7 +237,7 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
 
     private static string Script => Repository.PathOf("api/Printing/convert.sh");
 
-    /// <summary>Returns the sample letter with a different body.</summary>
+    /// <summary>Returns the sample document letter.odt, with its text replaced by the given XML.</summary>
     private static byte[] CreateLetter(string body)
     {
         using var file = new MemoryStream();

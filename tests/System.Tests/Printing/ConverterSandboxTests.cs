@@ -1,8 +1,8 @@
 namespace Actors.SystemTests.Printing;
 
 /// <summary>
-/// Tests that the sandbox contains a malicious document that has taken over the converter. Covers both modes of
-/// convert.sh.
+/// Tests that the sandbox confines a malicious document that has taken over the converter. Covers both modes of
+/// convert.sh: <c>--box</c> and <c>--listen</c>.
 /// </summary>
 public sealed class ConverterSandboxTests : IDisposable
 {
@@ -46,8 +46,8 @@ public sealed class ConverterSandboxTests : IDisposable
     [Fact]
     public async Task Converter_WhenTheApiDisconnects_StopsTheConversionAndAcceptsTheNextRequest()
     {
-        // The first conversion hangs until it is killed, and the second prints "next". The script's own time limit is
-        // too long to end the first one during this test.
+        // The first conversion hangs, and the second prints "next". The time limit of convert.sh is longer than this
+        // test waits, so only the disconnection can end the first conversion.
         await WriteScriptAsync($"cd {_folder.Folder}; mkdir started && sleep 600; echo next >$work/out.pdf");
 
         var response = await ListenAsync(

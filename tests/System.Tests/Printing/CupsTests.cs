@@ -3,7 +3,10 @@ using Actors.Api.Tests.Printing;
 
 namespace Actors.SystemTests.Printing;
 
-/// <summary>Tests personal IPP printers with CUPS, its conformance suites and the formats that phones send.</summary>
+/// <summary>
+/// Tests personal printers over IPP: with a real CUPS server, with the ipptool conformance suites, and with the raster
+/// formats that phones send.
+/// </summary>
 public sealed class CupsTests(ConvertingApi api) : IClassFixture<ConvertingApi>, IDisposable
 {
     private const string ToRasterCommand =

@@ -15,24 +15,24 @@ public sealed class KilledApi : PrintClient, IAsyncLifetime
 
     public ApiProcess Process { get; private set; } = null!;
 
-    /// <summary>The PIN of a file whose upload was the last request before the kill.</summary>
+    /// <summary>The PIN of a file that was uploaded just before the API was killed.</summary>
     public string UploadedPin { get; private set; } = null!;
 
-    /// <summary>The token of a terminal that did not fetch its job.</summary>
+    /// <summary>The token of a terminal that had a queued job when the API was killed.</summary>
     public string UnfetchedJobTerminalToken { get; private set; } = null!;
 
     /// <summary>
-    /// A kiosk's token, the ID of a job that it acknowledged (<c>Taken</c>), and the ID of one that it did not
-    /// (<c>Left</c>).
+    /// A kiosk's token and the IDs of its two jobs. Before the API was killed, the kiosk acknowledged <c>Taken</c> but
+    /// not <c>Left</c>.
     /// </summary>
     public (string Token, string Taken, string Left) Kiosk { get; private set; }
 
     /// <summary>
-    /// The terminal token, member number and PIN for a four-sheet file that was printed once before the kill.
+    /// The terminal token, member number and PIN of a four-sheet file that was printed once before the API was killed.
     /// </summary>
     public (string Token, string Number, string Pin) PrintedFile { get; private set; }
 
-    /// <summary>The member number and PIN for a file whose upload was in progress during the kill.</summary>
+    /// <summary>The member number and PIN of a file that was still being uploaded when the API was killed.</summary>
     public (string Number, string Pin) UnfinishedUpload { get; private set; }
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

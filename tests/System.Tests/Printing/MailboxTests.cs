@@ -77,8 +77,8 @@ public sealed class MailboxTests : IAsyncDisposable
         {
             await _server.DeliverAsync(DmarcPassHeaders + "From: bob@example.org\r\n", "quick", PdfAttachment);
 
-            // Make Ann's first photo take longer than her time slice (Mailbox:Interval), so that Bob's message is
-            // handled next. Otherwise Bob would get no reply, because this test never converts Ann's second photo.
+            // Make Ann's first photo use up her turn (Mailbox:Interval), so that the API moves on to Bob's message. If
+            // the API stayed with Ann, Bob would get no reply, because this test never converts her second photo.
             _server.AddElapsedTime(1.5 * PrintMailboxServer.Interval);
             await first.GetStream().WriteAsync("0\n"u8.ToArray(), cancellationToken);
             Assert.Equal("""["bob@example.org"]""", (await _server.NextMailAsync())["to"]!.ToJsonString());
@@ -106,8 +106,8 @@ public sealed class MailboxTests : IAsyncDisposable
         var own = await _server.CreatePrinterAsync();
         await _server.BindEmailAddressAsync(own, "ann@example.org");
         var strangers = await _server.CreatePrinterAsync();
-        // An earlier version bound the sender's address to a printer if the subject contained that printer's code.
-        // Compute this code for the stranger's printer.
+        // In an earlier version, each printer had a code derived from its secret. An email with that code in its
+        // subject bound the sender's address to the printer. Compute the code of the stranger's printer.
         var hash = SHA256.HashData(Encoding.UTF8.GetBytes($"mail {strangers.Split('/')[^1]}"));
         var code = string.Concat(hash.Take(20).Select(value => "abcdefghijkmnpqrstuvwxyz23456789"[value % 32]));
 

@@ -4,8 +4,8 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace Actors.SystemTests.Printing;
 
 /// <summary>
-/// Tests the child processes that validate uploaded PDFs. To make one hang, a test passes it a named pipe that has no
-/// writer.
+/// Tests the child processes that validate uploaded PDFs. To make a process hang, a test asks it to read a named pipe
+/// that nothing writes to.
 /// </summary>
 public sealed class PdfCheckerProcessTests : IDisposable
 {
@@ -76,7 +76,8 @@ public sealed class PdfCheckerProcessTests : IDisposable
             await checker.CountPagesAsync(PathOf("good.pdf"), s_timeLimit, new FakeTimeProvider(), Cancel)
         );
 
-        // This also lists the checker processes of other tests, which may exit at any moment.
+        // Read the environment of every PDF checker process. Ignore read errors, because the checkers of other tests
+        // may exit at any moment.
         var environments = await _scratch.RunAsync(
             """
             for process in /proc/[0-9]*; do

@@ -37,7 +37,10 @@ internal sealed class PrintMailboxServer : PrinterMailApi
     /// <summary>Simulates slow processing, by adding to the elapsed time that the API measures.</summary>
     public void AddElapsedTime(TimeSpan time) => _clock.Advance(time);
 
-    /// <summary>Puts a message with an inline logo into the mailbox.</summary>
+    /// <summary>
+    /// Puts an email with the given attachments into the mailbox. Its HTML body also has an inline logo, which must not
+    /// be printed.
+    /// </summary>
     public async Task DeliverAsync(string headers, string subject, params (string Name, byte[] Content)[] files)
     {
         using var head = new MemoryStream(Encoding.UTF8.GetBytes($"{headers}Subject: {subject}\r\n\r\n"));

@@ -2,7 +2,10 @@ using Actors.Api.Tests.Printing;
 
 namespace Actors.SystemTests.Printing;
 
-/// <summary>Tests the printing state that survives kill -9, and what the API process writes to its console.</summary>
+/// <summary>
+/// Tests that uploads, jobs and quotas survive when the API process is killed. Also tests that a malformed PDF does not
+/// flood the API's log.
+/// </summary>
 public sealed class PrintProcessTests(KilledApi api) : IClassFixture<KilledApi>
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

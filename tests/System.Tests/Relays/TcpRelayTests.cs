@@ -2,7 +2,7 @@ using System.Net.Sockets;
 
 namespace Actors.SystemTests.Relays;
 
-/// <summary>Tests that the relay forwards all data, except while it is cut.</summary>
+/// <summary>Tests that <see cref="TcpRelay"/> forwards all data, except while it simulates a fault.</summary>
 public sealed class TcpRelayTests : IDisposable
 {
     private readonly TcpListener _server = new(IPAddress.Loopback, 0);

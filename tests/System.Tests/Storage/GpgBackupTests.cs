@@ -42,8 +42,8 @@ public sealed class GpgBackupTests : IDisposable
     [InlineData(
         $"$gpg --rfc2440 --s2k-mode 1 --cipher-algo AES -z 0 --passphrase '{BackupSample.Passphrase}' -c plain"
     )]
-    // This case only looks encrypted: its session key packet names cipher 0 ("plaintext"), and its protected data
-    // packet holds an unencrypted message.
+    // The next backup only looks encrypted. Its OpenPGP session key packet names cipher 0 (no encryption), and the data
+    // packet that follows holds plain text.
     [InlineData(@"printf '\x8c\x04\x04\x00\x00\x08\xd2\xff\x00\x20\x00\x00\x01'; $gpg --store -z 0 plain")]
     public async Task Restore_WithAPassphraseAndAnUnauthenticatedBackup_FailsAndWritesNothing(string command)
     {

@@ -5,8 +5,8 @@ using Actors.TestSilo;
 namespace Actors.SystemTests.Storage;
 
 /// <summary>
-/// Tests that SQLite keeps every acknowledged write. A child process prints each acknowledged write, and is killed
-/// while it is writing.
+/// Tests that SQLite keeps every acknowledged write after a crash. A child process writes rows and prints the ID of
+/// each committed one. The test kills it, then looks up every printed ID.
 /// </summary>
 public sealed class SqliteKillTests
 {

@@ -6,7 +6,8 @@ namespace Actors.SystemTests.Telemetry;
 public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactory>
 {
     /// <summary>
-    /// Sample values for the route parameters that must not be logged, because they grant access or can be guessed.
+    /// A sample value for each route parameter that must not be logged. These parameters grant access, alone or in
+    /// combination, such as a dossier number with a date of birth.
     /// </summary>
     private static readonly Dictionary<string, string> s_secretParameters = new(StringComparer.Ordinal)
     {

@@ -73,8 +73,8 @@ public sealed class TraceExportTests
                 string.Join(' ', path.Select(span => span.Name))
             )
         );
-        // Allow one more child span than the sampler's limit, because the sampler does not count the span for writing
-        // the audit record.
+        // The sampler limits the number of child spans per span. Allow one extra, because the span that writes the
+        // audit record does not count towards that limit.
         var maxChildren = collector.Spans.CountBy(span => span.Parent).Max(children => children.Value);
         Assert.InRange(maxChildren, RequestSampler.MaxChildren, RequestSampler.MaxChildren + 1);
         Assert.All(collector.Spans.Where(span => span.Parent is ""), root =>

@@ -56,13 +56,14 @@ public sealed class ConsoleBrowser : IAsyncDisposable
         return desk;
     }
 
+    /// <summary>Locates the form field that has exactly this label.</summary>
     public ILocator Field(string label) =>
         ActiveArea.GetByLabel(label, new() { Exact = true }).And(Page.Locator("input, select, textarea"));
 
     /// <summary>Locates the table rows that contain a text.</summary>
     public ILocator Row(string text = "") => Main.Locator("tbody tr").Filter(new() { HasText = text });
 
-    /// <summary>Locates the value of a term in a description list.</summary>
+    /// <summary>Locates the value (<c>dd</c>) that a description list shows for the given label (<c>dt</c>).</summary>
     public ILocator Value(string name) => Main.Locator($"dt:text-is(\"{name}\") + dd");
 
     /// <summary>Clicks the button or link with exactly this text.</summary>

@@ -14,7 +14,9 @@ public sealed partial class Firefox : IAsyncDisposable
         user_pref("intl.accept_languages", "en-GB");
         """;
 
-    /// <summary>Disables spare processes, built-in pages and background services to save CPU time.</summary>
+    /// <summary>
+    /// Preferences that save CPU time by disabling spare processes, built-in pages and background services.
+    /// </summary>
     private const string LeanSettings = """
         user_pref("dom.ipc.processPrelaunch.enabled", false);
         user_pref("fission.autostart", false);
@@ -77,7 +79,7 @@ public sealed partial class Firefox : IAsyncDisposable
     /// <summary>The path of the Firefox executable.</summary>
     public static string ProgramPath => Environment.GetEnvironmentVariable("FIREFOX") ?? "/usr/bin/firefox-esr";
 
-    /// <summary>Starts Firefox with a local push service.</summary>
+    /// <summary>Starts Firefox, configured to use a fake Web Push service that runs on this machine.</summary>
     /// <param name="pushPort">The push service's port on 127.0.0.1.</param>
     /// <param name="cancellationToken">Cancels the wait.</param>
     public static Task<Firefox> StartAsync(int pushPort, CancellationToken cancellationToken)
@@ -228,7 +230,8 @@ public sealed partial class Firefox : IAsyncDisposable
     /// <param name="action">The action button to press, or null to click the notification itself.</param>
     public async Task ClickNotificationAsync(string title, string? action = null)
     {
-        // Firefox shows no action buttons on this platform, so dispatch the event that a button click would raise.
+        // Firefox shows no action buttons in notifications on Linux. Instead of clicking one, raise the event that the
+        // click would raise.
         var press = action is null
             ? "shown.onAlertClick()"
             : "shown.arguments[10].observe({ QueryInterface: ChromeUtils.generateQI(['nsIAlertAction']), "

@@ -3,8 +3,8 @@ using Microsoft.Playwright;
 namespace Actors.SystemKit;
 
 /// <summary>
-/// One headless Chromium without cameras, shared by all tests. Its browser contexts are isolated from each other,
-/// except for the clipboard.
+/// A headless Chromium process, shared by the tests that need no camera. Each test gets its own browser context, with
+/// separate cookies and storage. The clipboard is shared.
 /// </summary>
 internal static class SharedBrowser
 {

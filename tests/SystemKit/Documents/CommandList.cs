@@ -26,8 +26,7 @@ public static class CommandList
             .All(line => UntestedCommands.Keys.Any(prefix => line.StartsWith(prefix, StringComparison.Ordinal)));
 
     /// <summary>
-    /// Records that a command block ran. Each block is recorded in its own file, because several test processes write
-    /// these records concurrently.
+    /// Records that a command block ran. Each block gets its own file, because several test processes run concurrently.
     /// </summary>
     internal static void Record(CommandBlock block, IEnumerable<string> replaced)
     {
@@ -36,6 +35,7 @@ public static class CommandList
         WriteAtomically(GetRecordPath(block), $"ran{comparison}{replacements}");
     }
 
+    /// <summary>Writes executed-commands.md from the records of all test processes.</summary>
     internal static void Write()
     {
         var blocks = MarkdownFile

@@ -8,9 +8,9 @@ namespace Actors.SystemKit;
 /// </summary>
 /// <remarks>
 /// The test fails if a command fails, curl gets an HTTP error or a variable is unset. A command marked <c># fails</c>
-/// is expected to fail. <c>api</c> or <c>silo</c> without a subcommand starts a server in the background. If a
-/// <c>text</c> or <c>json</c> block directly follows the commands, their output must <see
-/// cref="CommandBlock.FindMissingOutput">match</see> it. The methods that run commands return both standard output and
+/// is expected to fail. Without a subcommand, <c>api</c> and <c>silo</c> start a server in the background. A
+/// <c>text</c> or <c>json</c> block directly after the commands is their expected output (see
+/// <see cref="CommandBlock.FindMissingOutput"/>). The methods that run commands return both standard output and
 /// standard error.
 /// </remarks>
 /// <param name="name">The document's path, relative to the repository root.</param>
@@ -56,7 +56,10 @@ public sealed class Document(string name, string? folder = null) : IAsyncDisposa
     public Task<string> RunNextAsync(string section, CancellationToken cancellationToken) =>
         RunAsync(GetRemainingBlocks(section)[..1], cancellationToken);
 
-    /// <summary>Stops the session's servers with SIGTERM, newest first, and waits for them to exit.</summary>
+    /// <summary>
+    /// Stops the background <c>api</c> and <c>silo</c> processes with SIGTERM, newest first, and waits for them to
+    /// exit.
+    /// </summary>
     public Task StopServersAsync(CancellationToken cancellationToken) => RunCommandsAsync("_stop", cancellationToken);
 
     /// <summary>Runs extra commands in the document's bash session. If one of them fails, the test fails.</summary>

@@ -35,7 +35,9 @@ public sealed class BrowserPushService : IAsyncDisposable
     /// <summary>Whether the browser is prevented from connecting. Messages are queued meanwhile.</summary>
     public bool AreConnectionsBlocked { get; private set; }
 
-    /// <summary>Protocol errors by the sender, and messages that the browser could not read.</summary>
+    /// <summary>
+    /// Describes each invalid VAPID token that was received, and each message that the browser failed to handle.
+    /// </summary>
     public ConcurrentQueue<string> Errors { get; } = new();
 
     /// <summary>The number of messages that the browser has decrypted and dispatched to a service worker.</summary>
@@ -70,7 +72,9 @@ public sealed class BrowserPushService : IAsyncDisposable
     /// <summary>Allows the browser to connect again.</summary>
     public void AllowConnections() => AreConnectionsBlocked = false;
 
-    /// <summary>Discards the browser's ID and subscriptions, as push services do after a long absence.</summary>
+    /// <summary>
+    /// Discards the browser's ID and subscriptions, as a push service does when a browser has long been offline.
+    /// </summary>
     public void DropSubscriptions()
     {
         _browserId = NewId();

@@ -37,8 +37,9 @@ public sealed class Printout(byte[] pdf)
     }
 
     /// <summary>
-    /// Renders part of a page as a 640 by 480 JPEG that a <see cref="Phone"/> can use as its camera image. The image is
-    /// centred on <paramref name="x"/> and <paramref name="y"/>, in millimetres.
+    /// Renders part of a page as a 640 by 480 JPEG that a <see cref="Phone"/> can use as its camera image.
+    /// <paramref name="x"/> and <paramref name="y"/> give the image's centre, in millimetres from the page's top left
+    /// corner.
     /// </summary>
     public Task<byte[]> PhotographAsync(int page, int x, int y) =>
         RunAsync(

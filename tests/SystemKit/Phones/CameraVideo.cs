@@ -20,7 +20,8 @@ public static class CameraVideo
     private const byte NoColour = 128;
     private const int QuietModules = 4;
 
-    // The maximum QR code size in pixels. A phone held upright shows and decodes only the middle of the picture.
+    // The maximum width of the QR code. It must fit in the middle of the frame, because a phone in portrait orientation
+    // decodes only that part.
     private const int MaxCodePixels = 310;
 
     /// <summary>Writes the scenes in order.</summary>

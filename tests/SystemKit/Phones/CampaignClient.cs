@@ -91,7 +91,7 @@ public sealed class CampaignClient(HttpClient admin, string campaign) : IDisposa
         return (id, read.GetProperty("data").GetProperty("qrcode_text").GetString()!);
     }
 
-    /// <summary>Returns the code that is printed under a certificate's QR code for manual entry.</summary>
+    /// <summary>Returns a certificate's short code, which staff can type instead of scanning the QR code.</summary>
     public async Task<string> ReadShortCodeAsync(string certificate, CancellationToken cancellationToken) =>
         (
             await _client.GetFromJsonAsync<JsonElement>(
@@ -136,7 +136,7 @@ public sealed class CampaignClient(HttpClient admin, string campaign) : IDisposa
         return response.GetProperty("outcomes").GetProperty(id).GetProperty("outcome").GetString()!;
     }
 
-    /// <summary>Returns the first 1,000 events of the campaign's log.</summary>
+    /// <summary>Returns the first 1,000 events of the campaign's scan log.</summary>
     public async Task<IReadOnlyList<JsonElement>> ReadEventsAsync(CancellationToken cancellationToken)
     {
         var page = await _client.GetFromJsonAsync<JsonElement>(

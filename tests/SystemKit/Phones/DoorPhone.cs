@@ -1,8 +1,7 @@
 namespace Actors.SystemKit;
 
 /// <summary>
-/// A phone on a <see cref="Wifi"/> network that shows a reader's page in Chromium or Firefox, at 360 by 740 pixels, in
-/// English.
+/// A simulated phone on a <see cref="Wifi"/> network. It shows the reader page in English, in Chromium or Firefox.
 /// </summary>
 public sealed class DoorPhone : IAsyncDisposable
 {
@@ -17,8 +16,8 @@ public sealed class DoorPhone : IAsyncDisposable
     public Phone? Chromium { get; private set; }
 
     /// <summary>
-    /// Opens the reader page. Waits until the page can load offline and has its peer pass (the credential that phones
-    /// show each other). The page has camera permission, but the camera is off.
+    /// Opens the reader page and turns its camera off. Waits until the page can load offline and has fetched its peer
+    /// pass, with which it authenticates to other phones.
     /// </summary>
     public static async Task<DoorPhone> OpenAsync(WifiHost host, Uri address, bool isFirefox = false)
     {
@@ -101,7 +100,8 @@ public sealed class DoorPhone : IAsyncDisposable
     }
 
     /// <summary>
-    /// Types a code as a handheld scanner does. Returns the kind of result and its text, such as "first: …".
+    /// Types a QR code's text as a handheld scanner does. Returns the kind and the text of the scan result, such as
+    /// "first: …".
     /// </summary>
     /// <param name="picture">The name under which to save a screenshot of the result, or null for none.</param>
     public async Task<string> ScanAsync(string code, string? picture = null)
@@ -160,8 +160,8 @@ public sealed class DoorPhone : IAsyncDisposable
     }
 
     /// <summary>
-    /// Pairs two phones by having each scan the other's code. Only this phone opens the pairing dialog. The other reads
-    /// the code during normal scanning.
+    /// Pairs two phones by having each scan the QR code on the other's screen. Only this phone opens the pairing
+    /// dialog. The other phone reads the QR code on its normal ticket scanning screen.
     /// </summary>
     public async Task PairWithAsync(DoorPhone other)
     {
@@ -174,8 +174,8 @@ public sealed class DoorPhone : IAsyncDisposable
     }
 
     /// <summary>
-    /// Starts recording the "spares" messages on each WebRTC data channel. Phones exchange these messages to prepare
-    /// standby connections, which they use if the current one breaks.
+    /// Starts recording the "spares" messages that phones exchange over WebRTC. These messages set up spare
+    /// connections, which the phones switch to if their current connection breaks.
     /// </summary>
     public Task WatchSpareConnectionsAsync() =>
         EvaluateAsync(

@@ -28,8 +28,8 @@ public sealed class Phone : IAsyncDisposable
 
     /// <summary>
     /// Disables Chromium's spare renderer process and address bar popups, which cost a second of CPU time per start.
-    /// This argument replaces Playwright's own <c>--disable-features</c>, so it must repeat Playwright's entries
-    /// (AvoidUnnecessaryBeforeUnloadCheckSync and those after it).
+    /// Playwright passes its own <c>--disable-features</c>, which this argument overrides. The list therefore repeats
+    /// Playwright's entries, from AvoidUnnecessaryBeforeUnloadCheckSync onwards.
     /// </summary>
     private const string DisableFeaturesArgument =
         "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup,SpareRendererForSitePerProcess,"
@@ -70,8 +70,8 @@ public sealed class Phone : IAsyncDisposable
         Environment.GetEnvironmentVariable("CHROMIUM") ?? "/usr/bin/chromium-headless-shell";
 
     /// <summary>
-    /// Whether to start a dedicated full Chromium. Tests need one for site settings, notifications or a private
-    /// clipboard.
+    /// Whether the phone runs its own process of the full Chromium browser, instead of the headless shell. Tests need
+    /// this for site settings, notifications or a private clipboard.
     /// </summary>
     public bool UsesFullBrowser { get; set; }
 
@@ -82,7 +82,9 @@ public sealed class Phone : IAsyncDisposable
     /// <summary>The page that is open.</summary>
     public IPage Page { get; private set; } = null!;
 
-    /// <summary>Console messages, page errors and failed requests, for the message of a failed test.</summary>
+    /// <summary>
+    /// The browser's console messages, page errors and failed requests. A failing test includes them in its message.
+    /// </summary>
     public ConcurrentQueue<string> BrowserLog { get; } = new();
 
     /// <summary>
@@ -92,7 +94,7 @@ public sealed class Phone : IAsyncDisposable
 
     /// <summary>Creates a phone without opening its browser.</summary>
     /// <param name="host">
-    /// The phone's Wi-Fi host. Without one it cannot reach other phones, as on a mobile network.
+    /// The phone's connection to a simulated Wi-Fi network. If null, the phone cannot connect to other phones.
     /// </param>
     public static async Task<Phone> CreateAsync(string film = "film.y4m", WifiHost? host = null)
     {
@@ -138,7 +140,9 @@ public sealed class Phone : IAsyncDisposable
         );
     }
 
-    /// <summary>Opens the browser. A phone with its own profile keeps the data that it stored earlier.</summary>
+    /// <summary>
+    /// Opens the browser. A phone that has its own browser process keeps the data that it stored before it was closed.
+    /// </summary>
     /// <param name="locale">The browser's locale.</param>
     /// <param name="cameras">
     /// The number of cameras. With one camera, it plays the video file. With more, each shows Chromium's test pattern.
@@ -193,7 +197,7 @@ public sealed class Phone : IAsyncDisposable
     {
         if (_browser is not null)
         {
-            // The browser is null if it failed to start. OpenAsync has already reported that.
+            // A browser that failed to start is null and needs no closing.
             await _browser.CloseAsync();
         }
 

@@ -3,8 +3,8 @@ using System.Diagnostics;
 namespace Actors.SystemKit;
 
 /// <summary>
-/// An isolated local network: a bridge with one network namespace per phone. Each phone reaches the API process through
-/// a relay on its own loopback address. Requires root and iproute2.
+/// A simulated Wi-Fi network: a Linux bridge with one network namespace per phone. Inside each namespace, a loopback
+/// port is forwarded to the API process. Requires root and iproute2.
 /// </summary>
 public sealed class Wifi : IAsyncDisposable
 {
@@ -77,8 +77,8 @@ public sealed class Wifi : IAsyncDisposable
         );
 
     /// <summary>
-    /// Forwards a loopback port from one network namespace to the same port in another. A null namespace means the test
-    /// process's own.
+    /// Forwards a loopback port from one network namespace to the same port in another. Pass null for the namespace of
+    /// the test process.
     /// </summary>
     internal async Task ForwardPortAsync(string? from, string? to, int port)
     {

@@ -9,8 +9,8 @@ public sealed class WifiHost(Wifi wifi, string name, string bridge, string port,
     /// <summary>Writes a script that runs a program on this device, and returns its path.</summary>
     public async Task<string> CreateLauncherAsync(string program)
     {
-        // Write the script from a shell. If this process had the file open while forking a child, executing the script
-        // could fail with ETXTBSY.
+        // Let a shell write the script. If this process wrote it, a child process forked at that moment could inherit
+        // the open file. Running the script would then fail with ETXTBSY ("text file busy").
         await Wifi.RunAsync(
             $"""printf '#!/bin/sh\nexec ip netns exec {name} {program} "$@"\n' >{script}; chmod +x {script}"""
         );

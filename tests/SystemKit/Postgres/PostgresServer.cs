@@ -115,8 +115,9 @@ public sealed class PostgresServer : IAsyncDisposable
             await RunAsCurrentUserAsync("chown", User, _folder);
         }
 
-        // The watchdog cleans up when its standard input closes, which happens even if the test process is killed. It
-        // runs in its own session, so that a signal to the test's process group does not kill it too.
+        // The watchdog stops PostgreSQL and deletes its folder when the watchdog's standard input closes. That happens
+        // even if the test process is killed. setsid protects the watchdog from signals sent to the test's process
+        // group.
         var start = CreateStartInfo(
             "sh",
             [
@@ -166,7 +167,8 @@ public sealed class PostgresServer : IAsyncDisposable
 
     private async Task RunAsync(ProcessStartInfo start)
     {
-        // Redirect the output to a file, because the server that pg_ctl starts would keep a pipe open.
+        // Send the output to a file, not a pipe. The PostgreSQL server would inherit the pipe from pg_ctl and keep it
+        // open, so reading it would never end.
         var output = Path.Combine(_folder, "output");
         var shell = new ProcessStartInfo(
             "sh",

@@ -2,7 +2,7 @@ using Npgsql;
 
 namespace Actors.SystemKit;
 
-/// <summary>Reads PostgreSQL directly, bypassing the product.</summary>
+/// <summary>Runs SQL queries directly on a PostgreSQL database, without going through the product's code.</summary>
 public static class StoredRows
 {
     /// <summary>Runs a query that returns one count.</summary>

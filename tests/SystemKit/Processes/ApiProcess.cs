@@ -7,7 +7,7 @@ namespace Actors.SystemKit;
 /// <summary>Runs the built API as a child process, on a free loopback port and with its own data folder.</summary>
 public sealed class ApiProcess : IAsyncDisposable
 {
-    /// <summary>The admin token that every started process is given.</summary>
+    /// <summary>The admin token that the API is configured with, unless it is started without a token.</summary>
     public const string AdminToken = "act_test-admin-token-for-loopback-only";
 
     private static readonly TimeSpan s_startTimeout = TimeSpan.FromMinutes(4);
@@ -162,7 +162,7 @@ public sealed class ApiProcess : IAsyncDisposable
     public Task ThawAsync() => SignalAsync("CONT");
 
     /// <summary>Creates a client of this process. It never retries a request.</summary>
-    /// <param name="admin">Whether it sends the admin token.</param>
+    /// <param name="admin">Whether the client sends the admin token.</param>
     public HttpClient CreateClient(bool admin = true)
     {
         var client = new HttpClient { BaseAddress = BaseAddress };

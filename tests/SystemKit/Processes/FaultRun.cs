@@ -3,9 +3,10 @@ using Actors.Api.Chaos;
 namespace Actors.SystemKit;
 
 /// <summary>
-/// Runs a scan load while a fault is injected, and checks the invariants that must hold after any fault.
+/// Sends scans to a cluster continuously while a test injects a fault. Afterwards, checks that the cluster recovered
+/// and that no scan was lost or counted twice.
 /// </summary>
-/// <remarks>bench/ uses this class too, so it reports failures by exceptions and does not use xUnit.</remarks>
+/// <remarks>The benchmarks also use this class, so it throws exceptions instead of using xUnit assertions.</remarks>
 public sealed class FaultRun : IAsyncDisposable
 {
     private const int ReaderCount = 6;
@@ -55,9 +56,8 @@ public sealed class FaultRun : IAsyncDisposable
         _load.WaitForAcknowledgementsAsync(ScansPerWait, Cancel, by?.BaseAddress);
 
     /// <summary>
-    /// Waits until the cluster has recovered and serves all readers, then stops the load and checks the results. No
-    /// acknowledged scan may be lost, no certificate may have two first scans, and every request must have succeeded or
-    /// returned 503.
+    /// Waits until the cluster has recovered, then stops sending scans and checks the results. Throws if an
+    /// acknowledged scan was lost, a certificate has two first scans, or a request failed with a status other than 503.
     /// </summary>
     /// <returns>The totals of the run.</returns>
     public async Task<string> AssertRecoveredAsync()

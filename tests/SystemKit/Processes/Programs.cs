@@ -1,8 +1,8 @@
 namespace Actors.SystemKit;
 
 /// <summary>
-/// Locates the API and silo programs to test. They come from the folder named by the <c>ACTORS_PROGRAMS</c> environment
-/// variable if it is set, and otherwise from the build output.
+/// Locates the built API and silo programs. It uses the build output, unless the <c>ACTORS_PROGRAMS</c> environment
+/// variable names another folder.
 /// </summary>
 public static class Programs
 {

@@ -1,8 +1,8 @@
 namespace Actors.SystemKit;
 
 /// <summary>
-/// An API process shared by all tests that neither stop nor configure it. Tests must use unique names for the data they
-/// create.
+/// An API process with default settings that tests share. A test must not stop it, and must use unique names for the
+/// data that it creates.
 /// </summary>
 public static class SharedApi
 {

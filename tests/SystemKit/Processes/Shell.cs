@@ -20,8 +20,8 @@ public sealed class Shell(string? folder = null)
     }
 
     /// <summary>
-    /// Runs commands until one fails, and returns the exit code and output. Background processes must redirect their
-    /// output, or this method waits for them.
+    /// Runs commands until one fails, and returns the exit code and output. If a command starts a background process,
+    /// redirect that process's output. Otherwise this method waits for the process to exit.
     /// </summary>
     public async Task<(int Code, string Output)> TryRunAsync(string commands, CancellationToken cancellationToken)
     {

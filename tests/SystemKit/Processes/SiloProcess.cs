@@ -13,8 +13,8 @@ public sealed class SiloProcess : IAsyncDisposable
     private volatile bool _isStopRequested;
 
     /// <summary>
-    /// The number of output streams (stdout and stderr) that are still open. Their last lines can arrive after the
-    /// process has exited.
+    /// How many of stdout and stderr are still open. The output is complete only when both have closed, which can be
+    /// after the process has exited.
     /// </summary>
     private int _openStreams = 2;
 

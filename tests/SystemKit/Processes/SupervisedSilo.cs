@@ -26,7 +26,7 @@ public sealed class SupervisedSilo(Func<CancellationToken, Task<SiloProcess>> st
     public Task StartAsync(CancellationToken cancellationToken) => ReplaceAsync(_process, start, cancellationToken);
 
     /// <summary>
-    /// Starts the silo, retrying until it joins the cluster. A start can fail while another fault is active.
+    /// Starts the silo, retrying until it joins the cluster. Use this when an injected fault could make the start fail.
     /// </summary>
     public Task StartWithRetriesAsync(CancellationToken cancellationToken) =>
         ReplaceAsync(_process, RetryStartAsync, cancellationToken);

@@ -3,7 +3,7 @@ using System.Net.Sockets;
 namespace Actors.SystemKit;
 
 /// <summary>
-/// One connection through a <see cref="TcpRelay"/>. It can hold back data, as if a cable had been pulled.
+/// One connection through a <see cref="TcpRelay"/>. Forwarding can be paused to simulate a network outage.
 /// </summary>
 internal sealed class RelayLink(Socket client) : IDisposable
 {
@@ -51,7 +51,7 @@ internal sealed class RelayLink(Socket client) : IDisposable
         }
         catch (Exception exception) when (exception is SocketException or ObjectDisposedException)
         {
-            // When one end fails, the finally block resets the other.
+            // One end of the connection failed. The finally block resets the other end.
         }
         finally
         {

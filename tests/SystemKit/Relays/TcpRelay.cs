@@ -2,7 +2,9 @@ using System.Net.Sockets;
 
 namespace Actors.SystemKit;
 
-/// <summary>A TCP proxy that a test can cut, to simulate network faults in front of a process.</summary>
+/// <summary>
+/// A TCP proxy that simulates network faults by pausing or resetting the connections that pass through it.
+/// </summary>
 public sealed class TcpRelay : IDisposable
 {
     private const int Backlog = 128;
@@ -38,7 +40,9 @@ public sealed class TcpRelay : IDisposable
         }
     }
 
-    /// <summary>Returns the bytes forwarded, in both directions, over a process's open connections.</summary>
+    /// <summary>
+    /// Returns the number of bytes forwarded, in both directions, over the open connections of a client process.
+    /// </summary>
     public long GetBytesForwarded(int process)
     {
         lock (_lock)
@@ -58,11 +62,11 @@ public sealed class TcpRelay : IDisposable
     /// <summary>Starts a relay on a given local endpoint.</summary>
     public static TcpRelay Start(IPEndPoint target, IPEndPoint endpoint) => new(target, endpoint);
 
-    /// <summary>Silently stops traffic in both directions, as if a cable had been pulled.</summary>
+    /// <summary>Pauses all traffic without closing the connections, as if a cable had been pulled.</summary>
     /// <param name="processes">The IDs of the processes whose connections are affected. Empty means all.</param>
     public void Cut(params int[] processes) => SetFault(Fault.Silent, processes);
 
-    /// <summary>Resets open and new connections, as a rejecting firewall does.</summary>
+    /// <summary>Resets all open connections and every new one, as a firewall does when it rejects traffic.</summary>
     /// <param name="processes">The IDs of the processes whose connections are affected. Empty means all.</param>
     public void Refuse(params int[] processes) => SetFault(Fault.Refused, processes);
 

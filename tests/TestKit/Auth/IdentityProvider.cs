@@ -32,8 +32,7 @@ public sealed class IdentityProvider : IAsyncDisposable
     public bool AlwaysSendsAuthTime { get; init; }
 
     /// <summary>
-    /// Starts the provider, and registers the API at <paramref name="site"/> as the OpenID Connect client
-    /// <c>actors</c>.
+    /// Starts the provider with one OpenID Connect client, named <c>actors</c>, whose URL is <paramref name="site"/>.
     /// </summary>
     public async Task StartAsync(Uri site)
     {

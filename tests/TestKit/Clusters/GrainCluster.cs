@@ -11,7 +11,9 @@ using Orleans.TestingHost;
 
 namespace Actors.TestKit;
 
-/// <summary>An in-process test cluster on SQLite. It has two silos, so that grain calls cross silos.</summary>
+/// <summary>
+/// An in-process Orleans test cluster on SQLite. It has two silos, so that tests cover calls between silos.
+/// </summary>
 public sealed class GrainCluster : IAsyncDisposable
 {
     private const short Silos = 2;
@@ -180,9 +182,9 @@ public sealed class GrainCluster : IAsyncDisposable
     }
 
     /// <summary>
-    /// Unsubscribes Orleans' <c>SiloConnectionMaintainer</c> from silo status changes. Otherwise, when a silo stops, it
-    /// starts a ten-second timer that keeps both silos in memory. This only saves memory, so the tests still pass if
-    /// Orleans renames that class.
+    /// Saves memory by unsubscribing Orleans' <c>SiloConnectionMaintainer</c> from silo status changes. When a silo
+    /// stops, that class starts a ten-second timer, which keeps both silos in memory. If Orleans renames the class,
+    /// this method does nothing and the tests still pass.
     /// </summary>
     private void DisableConnectionMaintainer()
     {

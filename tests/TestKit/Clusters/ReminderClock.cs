@@ -1,9 +1,9 @@
 namespace Actors.TestKit;
 
 /// <summary>
-/// The clock for Orleans reminders. It wraps the test clock, but runs timer callbacks on the thread pool. Orleans calls
-/// Task.Delay in a loop until a reminder is due, and a delay under 1 ms returns immediately. On the thread that
-/// advances the clock, that loop would spin forever.
+/// The clock for Orleans reminders. It wraps the test clock, but runs timer callbacks on the thread pool to avoid a
+/// hang. Orleans loops on Task.Delay until a reminder is due, and a delay under 1 ms returns immediately. If that loop
+/// ran on the test's thread, the test could never advance the clock to end it.
 /// </summary>
 internal sealed class ReminderClock(TimeProvider inner) : TimeProvider
 {

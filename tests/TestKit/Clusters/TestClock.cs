@@ -3,8 +3,8 @@ using Microsoft.Extensions.Time.Testing;
 namespace Actors.TestKit;
 
 /// <summary>
-/// A fake clock that exposes its pending timers. A test can tell that a recurring task has finished when the task sets
-/// its next timer. If the clock jumps over several periods of a periodic timer, the timer fires only once.
+/// A fake clock that exposes its pending timers. A test can wait for a recurring task to finish by waiting for its next
+/// timer to appear. If the clock jumps over several periods of a periodic timer, the timer fires only once.
 /// </summary>
 public sealed class TestClock() : FakeTimeProvider(new DateTimeOffset(2026, 1, 5, 8, 0, 0, TimeSpan.Zero))
 {
@@ -56,8 +56,8 @@ public sealed class TestClock() : FakeTimeProvider(new DateTimeOffset(2026, 1, 5
             var due = dueTime == Timeout.InfiniteTimeSpan ? DateTimeOffset.MaxValue : _clock.GetUtcNow() + dueTime;
             var isChanged = _inner.Change(dueTime, Timeout.InfiniteTimeSpan);
 
-            // Record the due time only after setting the timer, because a test advances the clock as soon as the due
-            // time appears. If the timer has already fired and been changed again, keep the newer due time.
+            // Publish the due time only after the timer is set, because a test advances the clock as soon as it sees
+            // it. Skip this if a later Change call has already published a newer due time.
             if (change == Volatile.Read(ref _changes))
             {
                 _clock._dueTimes[this] = due;

@@ -4,7 +4,8 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Actors.TestKit;
 
 /// <summary>
-/// Creates SQLite databases for tests by copying one migrated database, because migrating takes longer than most tests.
+/// Creates SQLite databases for tests by copying a template. Running the schema migrations for each test would take
+/// longer than the test itself.
 /// </summary>
 public static class TestStorage
 {

@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.SignalR.Client;
 
 namespace Actors.TestKit;
 
-/// <summary>A SignalR client for tests and load runs. It connects over a WebSocket, without negotiation.</summary>
+/// <summary>A SignalR client for tests and benchmarks. It connects over a WebSocket, without negotiation.</summary>
 public sealed class HubClient : IAsyncDisposable
 {
     private const string CloseMessagePrefix = "The server closed the connection with the following error: ";

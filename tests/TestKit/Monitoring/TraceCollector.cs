@@ -31,8 +31,9 @@ public sealed class TraceCollector : IAsyncDisposable
     }
 
     /// <summary>
-    /// Waits for at least <paramref name="count"/> span paths, and returns them. A path leads from a root span whose
-    /// name contains <paramref name="root"/> down to a descendant whose text contains <paramref name="leaf"/>.
+    /// Waits for at least <paramref name="count"/> span paths, and returns them. A path is a chain of parent and child
+    /// spans. The first span's name must contain <paramref name="root"/>, and the last span's raw text must contain
+    /// <paramref name="leaf"/>.
     /// </summary>
     public async Task<ExportedSpan[][]> WaitForPathsAsync(
         string root,

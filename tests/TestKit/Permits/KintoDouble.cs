@@ -127,7 +127,7 @@ public sealed class KintoDouble : IAsyncDisposable
         http.Response.Headers["Total-Records"] = found.Count.ToString(CultureInfo.InvariantCulture);
         if (from + limit < found.Count)
         {
-            // Behind a proxy, Kinto links to an internal host name that clients cannot resolve.
+            // Imitate Kinto behind a proxy: its next-page link has an internal host name that clients cannot resolve.
             http.Response.Headers["Next-Page"] =
                 $"http://kinto.internal{http.Request.Path}?_since={since}&_limit={limit}&_token={from + limit}";
         }

@@ -1,6 +1,6 @@
 namespace Actors.TestKit;
 
-/// <summary>A valid, accepted dossier in the source system's record format, for tests to modify.</summary>
+/// <summary>A valid, accepted dossier in Kinto's JSON format, for tests to modify.</summary>
 public sealed class SampleDossier
 {
     private const string Text = """
@@ -19,7 +19,7 @@ public sealed class SampleDossier
     /// <summary>The dossier's <c>ds_key</c>.</summary>
     public string Key => Json["ds_key"]!.GetValue<string>();
 
-    /// <summary>Changes the dossier's number, keeping its procedure.</summary>
+    /// <summary>Changes the dossier's number, and its ID and key to match.</summary>
     /// <param name="number">The new number.</param>
     public SampleDossier WithNumber(long number)
     {
@@ -30,7 +30,7 @@ public sealed class SampleDossier
     }
 
     /// <summary>Changes the dossier's state.</summary>
-    /// <param name="state">The source system's name for the state.</param>
+    /// <param name="state">The state as Kinto spells it, such as <c>received</c> or <c>closed</c>.</param>
     /// <param name="since">The time at which the dossier entered the state.</param>
     public SampleDossier WithState(string state, DateTimeOffset since)
     {

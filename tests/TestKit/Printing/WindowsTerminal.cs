@@ -9,7 +9,7 @@ namespace Actors.TestKit;
 /// </summary>
 public sealed class WindowsTerminal : IAsyncDisposable
 {
-    /// <summary>A timeout that is longer than any wait in a test.</summary>
+    /// <summary>How long to wait for a message. Only a failing test waits this long.</summary>
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(4);
 
     private readonly byte[] _buffer = new byte[128 * 1024];

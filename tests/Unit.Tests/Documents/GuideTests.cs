@@ -7,8 +7,8 @@ namespace Actors.Unit.Tests.Documents;
 public sealed class GuideTests
 {
     /// <summary>
-    /// Checks that every code block in the guides names its language. Commands in a block without one would not be
-    /// tested.
+    /// Checks that every code block in the guides declares its language. The tests run only blocks marked <c>sh</c>, so
+    /// commands in an unmarked block would go untested.
     /// </summary>
     [Fact]
     public void Blocks_OfEveryGuide_NameTheirLanguage() =>

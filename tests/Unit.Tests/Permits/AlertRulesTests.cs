@@ -15,7 +15,7 @@ public sealed class AlertRulesTests
     // Exactly twelve months, and one day more.
     [InlineData("2026-01-15", "2027-01-15", "")]
     [InlineData("2026-01-15", "2027-01-16", "103")]
-    // Almost thirteen months raises an alert. The legacy application missed this, because it counted whole months.
+    // A permit of almost 13 months is too long. The legacy application missed this, as it counted whole months.
     [InlineData("2026-01-15", "2027-02-14", "103")]
     // Leap years: twelve months from either 28 or 29 February ends on 28 February.
     [InlineData("2024-02-29", "2025-02-28", "")]
@@ -133,11 +133,11 @@ public sealed class AlertRulesTests
     [Theory]
     // Starts on a Thursday and spans two weekends.
     [InlineData("2026-12-03T12:00", "2026-12-14T12:00")]
-    // Counting does not start on a Saturday.
+    // Received on a Saturday, so counting starts on Monday.
     [InlineData("2026-12-05T12:00", "2026-12-16T00:00")]
-    // 25 December and 1 January are Fridays.
+    // Two holidays, 25 December and 1 January, fall on Fridays and do not count.
     [InlineData("2026-12-22T09:00", "2027-01-04T09:00")]
-    // Ascension is on 14 May, Whit Monday on 25 May, and Easter Monday on 6 April.
+    // Movable holidays do not count: Ascension (14 May), Whit Monday (25 May) and Easter Monday (6 April).
     [InlineData("2026-05-13T09:00", "2026-05-26T09:00")]
     [InlineData("2026-04-03T09:00", "2026-04-15T09:00")]
     public void ReviewDeadline_InWorkingDays_SkipsWeekendsAndHolidays(string since, string limit) =>

@@ -203,8 +203,7 @@ public sealed class DossierReaderTests
         return s_reader.Read(document.RootElement).Record!;
     }
 
-    // JsonNode cannot hold lone surrogates or overflowing numbers, so placeholders stand in for them until the node is
-    // serialized.
+    // Maps placeholders to raw JSON that JsonNode cannot hold, such as lone surrogates. Serialize substitutes them.
     private static readonly Dictionary<string, string> s_placeholders = new(StringComparer.Ordinal);
 
     private static void Replace(JsonNode dossier, string path, string value)

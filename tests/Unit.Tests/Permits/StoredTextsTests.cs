@@ -1,6 +1,9 @@
 namespace Actors.Unit.Tests.Permits;
 
-/// <summary>Tests that stored codes, and the French sentences of version 0.1.0, are shown in any language.</summary>
+/// <summary>
+/// Tests the translation of stored error and alert texts. They are stored as codes, or as French sentences if version
+/// 0.1.0 wrote them.
+/// </summary>
 public sealed class StoredTextsTests
 {
     [Theory]

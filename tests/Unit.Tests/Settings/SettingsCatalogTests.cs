@@ -117,7 +117,7 @@ public sealed class SettingsCatalogTests
         using var json = new MemoryStream(Encoding.UTF8.GetBytes("""{"Sample":{"Numbr":1},"Other":2}"""));
         var configuration = new ConfigurationBuilder().AddJsonStream(json).Build();
 
-        // "Other" is not reported. Without a file name, only the keys in registered sections are validated.
+        // "Other" is not reported. This JSON comes from a stream, not a file, so only known sections are validated.
         Assert.Contains(
             "Sample:Numbr",
             Assert.Single(Catalog.Read(configuration, new ServiceCollection())),
