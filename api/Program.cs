@@ -13,12 +13,12 @@ using Actors.Api.Webhooks;
 using Actors.Silo.Hosting;
 using Actors.Silo.Telemetry;
 
-if (args is [PdfWorker.Command])
+if (args is [PdfWorker.CommandName])
 {
     return PdfWorker.Run();
 }
 
-if (Arguments.Read(Commands.Root, args, out var code) is not { } arguments)
+if (ParsedCommandLine.Parse(Commands.Root, args, out var code) is not { } arguments)
 {
     return code;
 }
@@ -33,8 +33,8 @@ if (arguments.Command == ChaosCommand.Command)
     return await ChaosCommand.RunAsync(arguments);
 }
 
-string[] https = arguments.Parsed.GetResult(Commands.Https) is { Implicit: false }
-    ? [$"--Https:Enabled={arguments.Parsed.GetValue(Commands.Https)}"]
+string[] https = arguments.Parsed.GetResult(Commands.HttpsOption) is { Implicit: false }
+    ? [$"--Https:Enabled={arguments.Parsed.GetValue(Commands.HttpsOption)}"]
     : [];
 
 // Turn off configuration reload. Its file watcher would fire on every write if the SQLite database is in the watched
@@ -43,12 +43,12 @@ var builder = WebApplication.CreateSlimBuilder(
     new WebApplicationOptions
     {
         Args = ["--HostBuilder:ReloadConfigOnChange=false", .. https, .. arguments.Settings],
-        WebRootPath = StaticPages.Root,
+        WebRootPath = StaticPages.WebRootPath,
     }
 );
 if (builder.AddSettings() is { Count: > 0 } problems)
 {
-    return Exit.With(Exit.Refused, problems);
+    return Exit.WithMessage(Exit.InvalidUsage, problems);
 }
 
 builder.AddLogs(arguments.Command == Commands.Demo ? LogLevel.Warning : LogLevel.Information);

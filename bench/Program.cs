@@ -73,7 +73,7 @@ Scenario[] scenarios =
     new(
         "gossip-wire",
         "bytes between two silos per event, counted by relays; CPU time for 1,000 idle connected pages",
-        _ => GossipWire.RunAsync()
+        _ => GossipTraffic.RunAsync()
     ),
     new(
         "double-entry",
@@ -118,7 +118,7 @@ Scenario[] scenarios =
         "meeting-moves",
         "time from a BigBlueButton server failure until both participants have rejoined on another with their "
             + "existing links",
-        _ => MeetingMoves.RunAsync()
+        _ => MeetingFailover.RunAsync()
     ),
     new(
         "push-crypto",

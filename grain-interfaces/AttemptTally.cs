@@ -13,13 +13,13 @@ public sealed record AttemptTally(int Before, int Now, double Elapsed)
     /// <summary>
     /// The estimated count for the last ten minutes. It assumes that the previous window's attempts were spread evenly.
     /// </summary>
-    public double Value => (Before * (1 - Elapsed)) + Now;
+    public double EstimatedCount => (Before * (1 - Elapsed)) + Now;
 
     /// <summary>
-    /// Returns how long it takes until <see cref="Value"/> drops below the limit. The unit is ten-minute windows, so
+    /// Returns how long it takes until <see cref="EstimatedCount"/> drops below the limit. The unit is ten-minute windows, so
     /// 0.5 means five minutes.
     /// </summary>
-    public double WindowsUntilBelow(int limit) =>
+    public double GetWindowsUntilBelow(int limit) =>
         Now < limit
             ? Math.Max(0, 1 - ((limit - Now) / (double)Math.Max(1, Before)) - Elapsed)
             : 1 - Elapsed + Math.Max(0, 1 - (limit / (double)Now));

@@ -25,7 +25,7 @@ public static class GrainKeys
     /// The number of grains that count the wrong guesses for each kind of secret. Each caller is assigned to one of
     /// them. One additional grain counts the total for all callers.
     /// </summary>
-    private const int Shards = 16;
+    private const int AttemptCounterShardCount = 16;
 
     public static ICampaignGrain GetCampaignGrain(this IGrainFactory grains, string slug) =>
         grains.GetGrain<ICampaignGrain>("campaign:" + slug);
@@ -97,11 +97,11 @@ public static class GrainKeys
 
     /// <summary>Gets a notification recipient by the id that the API client assigned (1 to 128 characters).</summary>
     public static IUserGrain GetUserGrain(this IGrainFactory grains, string id) =>
-        grains.GetGrain<IUserGrain>("user:" + Encode(id));
+        grains.GetGrain<IUserGrain>("user:" + EncodePortalId(id));
 
     /// <summary>Gets a group of recipients by the id that the API client assigned (1 to 128 characters).</summary>
     public static IGroupGrain GetGroupGrain(this IGrainFactory grains, string id) =>
-        grains.GetGrain<IGroupGrain>("group:" + Encode(id));
+        grains.GetGrain<IGroupGrain>("group:" + EncodePortalId(id));
 
     public static IMessageGrain GetMessageGrain(this IGrainFactory grains, string id) =>
         grains.GetGrain<IMessageGrain>("message:" + id);
@@ -128,7 +128,9 @@ public static class GrainKeys
     /// <param name="caller">Identifies the caller, or null for the global count across all callers.</param>
     public static IAttemptCounterGrain GetAttemptCounterGrain(this IGrainFactory grains, string kind, string? caller)
     {
-        var shard = caller is null ? Shards : caller.Sum(static character => character) % Shards;
+        var shard = caller is null
+            ? AttemptCounterShardCount
+            : caller.Sum(static character => character) % AttemptCounterShardCount;
         return grains.GetGrain<IAttemptCounterGrain>(
             string.Create(CultureInfo.InvariantCulture, $"attempts:{kind}:{shard}")
         );
@@ -150,5 +152,5 @@ public static class GrainKeys
     public static string GetPortalId(this IAddressable grain) =>
         Encoding.UTF8.GetString(Base64Url.DecodeFromChars(grain.GetId()));
 
-    private static string Encode(string id) => Base64Url.EncodeToString(Encoding.UTF8.GetBytes(id));
+    private static string EncodePortalId(string id) => Base64Url.EncodeToString(Encoding.UTF8.GetBytes(id));
 }

@@ -8,7 +8,7 @@ public interface IWatchedGrain : IGrainWithStringKey
     /// every few seconds.
     /// </summary>
     /// <param name="observer">The observer. An API process has one for each grain that its pages watch.</param>
-    /// <param name="known">
+    /// <param name="knownActivationId">
     /// The activation id that the previous call returned, or an empty GUID on the first call. If it is not the grain's
     /// current activation id, the grain pushes its state immediately.
     /// </param>
@@ -17,7 +17,7 @@ public interface IWatchedGrain : IGrainWithStringKey
     /// data.
     /// </returns>
     [Alias("watch"), Idempotent, AlwaysInterleave]
-    Task<Guid> WatchAsync(IPushObserver observer, Guid known);
+    Task<Guid> WatchAsync(IPushObserver observer, Guid knownActivationId);
 
     /// <summary>Unsubscribes an observer. Does nothing if it is not subscribed.</summary>
     [Alias("unwatch"), Idempotent, AlwaysInterleave]

@@ -6,7 +6,7 @@ namespace Actors;
 /// <param name="capacity">The maximum number of callers to track.</param>
 public sealed class AttemptTable(TimeProvider time, int capacity)
 {
-    public static readonly TimeSpan Window = TimeSpan.FromMinutes(10);
+    public static readonly TimeSpan WindowLength = TimeSpan.FromMinutes(10);
 
     private readonly Dictionary<string, Entry> _entries = new(StringComparer.Ordinal);
 
@@ -48,18 +48,18 @@ public sealed class AttemptTable(TimeProvider time, int capacity)
 
     private (long Window, double Elapsed) GetCurrentWindow()
     {
-        var (window, rest) = Math.DivRem(time.GetUtcNow().Ticks, Window.Ticks);
-        return (window, rest / (double)Window.Ticks);
+        var (window, rest) = Math.DivRem(time.GetUtcNow().Ticks, WindowLength.Ticks);
+        return (window, rest / (double)WindowLength.Ticks);
     }
 
     [StructLayout(LayoutKind.Auto)]
-    private readonly record struct Entry(long Window, int Before, int Now, bool IsPinned)
+    private readonly record struct Entry(long Window, int PreviousCount, int CurrentCount, bool IsPinned)
     {
         public AttemptTally GetCountAt(long window, double elapsed) =>
             (window - Window) switch
             {
-                0 => new AttemptTally(Before, Now, elapsed),
-                1 => new AttemptTally(Now, 0, elapsed),
+                0 => new AttemptTally(PreviousCount, CurrentCount, elapsed),
+                1 => new AttemptTally(CurrentCount, 0, elapsed),
                 _ => new AttemptTally(0, 0, elapsed),
             };
     }

@@ -2,7 +2,7 @@ namespace Actors;
 
 /// <summary>
 /// Limits how many grain activations without data a silo keeps (see <see cref="IMayBeEmpty"/>). If there are more than
-/// <see cref="Capacity"/>, the oldest is deactivated. Otherwise Orleans would keep each one for 15 minutes.
+/// <see cref="MaxEmptyActivations"/>, the oldest is deactivated. Otherwise Orleans would keep each one for 15 minutes.
 /// </summary>
 /// <remarks>
 /// Empty grains are not deactivated immediately, for two reasons. The next call often stores the grain's first state.
@@ -11,7 +11,7 @@ namespace Actors;
 /// </remarks>
 public sealed class EmptyActivationLimiter : IIncomingGrainCallFilter
 {
-    private const int Capacity = 100;
+    private const int MaxEmptyActivations = 100;
 
     private static readonly DeactivationReason s_reason = new(
         DeactivationReasonCode.ApplicationRequested,
@@ -19,7 +19,7 @@ public sealed class EmptyActivationLimiter : IIncomingGrainCallFilter
     );
 
     private readonly Lock _lock = new();
-    private readonly Queue<IMayBeEmpty> _oldestFirst = new();
+    private readonly Queue<IMayBeEmpty> _emptyGrains = new();
 
     public Task Invoke(IIncomingGrainCallContext context) =>
         context.Grain is IMayBeEmpty { IsEmpty: true } grain ? InvokeEmptyAsync(context, grain) : context.Invoke();
@@ -46,12 +46,12 @@ public sealed class EmptyActivationLimiter : IIncomingGrainCallFilter
     {
         lock (_lock)
         {
-            if (!_oldestFirst.Contains(grain))
+            if (!_emptyGrains.Contains(grain))
             {
-                _oldestFirst.Enqueue(grain);
+                _emptyGrains.Enqueue(grain);
             }
 
-            return _oldestFirst.Count > Capacity ? _oldestFirst.Dequeue() : null;
+            return _emptyGrains.Count > MaxEmptyActivations ? _emptyGrains.Dequeue() : null;
         }
     }
 }

@@ -6,9 +6,9 @@ namespace Actors;
 internal sealed class Watchers(TimeProvider time, ILogger logger)
 {
     /// <summary>How long a subscription lasts without renewal.</summary>
-    public static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(1);
+    public static readonly TimeSpan SubscriptionLifetime = TimeSpan.FromMinutes(1);
 
-    private readonly ObserverManager<IPushObserver> _observers = new(Lifetime, logger)
+    private readonly ObserverManager<IPushObserver> _observers = new(SubscriptionLifetime, logger)
     {
         GetDateTime = () => time.GetUtcNow().UtcDateTime,
     };

@@ -23,24 +23,24 @@ var root = new RootCommand(
 
 // Give the root command an empty action, so that the parser accepts a command line without a subcommand. In that case,
 // the code below runs the silo.
-root.SetAction(static _ => Exit.Done);
-if (Arguments.Read(root, args, out var code) is not { } arguments)
+root.SetAction(static _ => Exit.Success);
+if (ParsedCommandLine.Parse(root, args, out var code) is not { } arguments)
 {
     return code;
 }
 
 var builder = Host.CreateApplicationBuilder(new HostApplicationBuilderSettings { Args = arguments.Settings });
 builder.Services.AddSingleton(TimeProvider.System);
-if (catalog.Read(builder.Configuration, builder.Services) is { Count: > 0 } problems)
+if (catalog.BindAndValidate(builder.Configuration, builder.Services) is { Count: > 0 } problems)
 {
-    return Exit.With(Exit.Refused, problems);
+    return Exit.WithMessage(Exit.InvalidUsage, problems);
 }
 
-var connections = builder.Services.Find<ConnectionStringsOptions>();
+var connections = builder.Services.GetSettings<ConnectionStringsOptions>();
 if (connections.Actors is not { } database)
 {
-    return Exit.With(
-        Exit.Refused,
+    return Exit.WithMessage(
+        Exit.InvalidUsage,
         "A silo requires ConnectionStrings:Actors, the cluster's database. "
             + "For a single-node installation, run only the api program, which hosts its own silo."
     );
@@ -48,11 +48,11 @@ if (connections.Actors is not { } database)
 
 builder.AddLogs();
 builder.AddTelemetry(ProcessRole.Silo);
-builder.Services.AddActorsStorage(builder.Services.Find<DataOptions>().FullPath, database, exclusive: true);
-builder.AddClusterSilo(builder.Services.Find<ClusterOptions>(), connections.Redis);
-builder.Services.AddConferences().AddPushSending().AddMail();
+builder.Services.AddActorsStorage(builder.Services.GetSettings<DataOptions>().FullPath, database, exclusive: true);
+builder.AddClusterSilo(builder.Services.GetSettings<ClusterOptions>(), connections.Redis);
+builder.Services.AddSharedMeetingServices().AddPushSending().AddMail();
 builder.Services.AddHostedService<MembershipLog>();
-ProcessHeartbeat.Add(builder.Services, ProcessRole.Silo);
+ProcessHeartbeat.Register(builder.Services, ProcessRole.Silo);
 
 try
 {
@@ -60,10 +60,10 @@ try
     if (arguments.Command == status)
     {
         await PrintStatusAsync(host.Services.GetRequiredService<IMembershipTable>());
-        return Exit.Done;
+        return Exit.Success;
     }
 
-    using var health = builder.Services.Find<ClusterOptions>().HealthPort is { } port
+    using var health = builder.Services.GetSettings<ClusterOptions>().HealthPort is { } port
         ? await new SiloHealth(host.Services).ListenAsync(port)
         : null;
     await host.RunAsync();
@@ -72,7 +72,7 @@ try
 }
 catch (Exception exception) when (exception is not HostAbortedException)
 {
-    return Exit.With(Exit.Failed, exception.Message.ReplaceLineEndings(" ").Trim());
+    return Exit.WithMessage(Exit.Failure, exception.Message.ReplaceLineEndings(" ").Trim());
 }
 
 // Prints the Orleans membership table.

@@ -7,16 +7,16 @@ internal static class AuthExtensions
 {
     public static void AddAuthenticationAndScopes(this IServiceCollection services)
     {
-        services.AddSingleton<MachineKey>();
+        services.AddSingleton<LocalAdminToken>();
         services.AddSingleton<TokenService>();
-        services.AddSingleton<AdminToken>();
+        services.AddSingleton<InitialAdminToken>();
         services.AddSingleton<SessionService>();
         services.AddSingleton<FreshLoginVerifier>();
         services.AddSingleton<ProviderLogout>();
         services.AddSingleton<TokenUses>();
         services.AddHostedService(provider => provider.GetRequiredService<TokenUses>());
-        services.AddSingleton<OpenConnections>();
-        services.AddHostedService(provider => provider.GetRequiredService<OpenConnections>());
+        services.AddSingleton<ConnectionRevalidator>();
+        services.AddHostedService(provider => provider.GetRequiredService<ConnectionRevalidator>());
         services
             .AddAuthentication(TokenAuthenticationHandler.SchemeName)
             .AddScheme<AuthenticationSchemeOptions, TokenAuthenticationHandler>(
@@ -46,5 +46,5 @@ internal static class AuthExtensions
 
     /// <summary>Adds a Basic authentication challenge, so that a browser prompts for a token as the password.</summary>
     public static TBuilder WithBasicChallenge<TBuilder>(this TBuilder builder)
-        where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new BasicPassword());
+        where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new BasicAuthentication());
 }

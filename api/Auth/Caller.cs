@@ -63,7 +63,7 @@ internal sealed record Caller(
             Address = http.Connection.RemoteIpAddress?.ToString() ?? "",
             MethodAndPath = $"{http.Request.Method} {Masking.MaskSecrets(http.Request.Path.Value ?? "")}",
             Route = GetRoute(http),
-            BaseUrl = http.RequestServices.GetRequiredService<PublicAddress>().GetBaseUrl(http.Request),
+            BaseUrl = http.RequestServices.GetRequiredService<PublicUrlProvider>().GetBaseUrl(http.Request),
         };
 
     /// <summary>Throws unless the caller has this scope or the admin scope.</summary>

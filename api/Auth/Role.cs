@@ -2,7 +2,7 @@ namespace Actors.Api.Auth;
 
 /// <summary>A staff role and the scopes that it grants.</summary>
 /// <param name="Name">The name that is used in the Oidc:Roles setting.</param>
-internal sealed record Role(string Name, LocalizableText Description, params string[] Grants)
+internal sealed record Role(string Name, LocalizableText Description, params string[] GrantedScopes)
 {
     public static IReadOnlyList<Role> All { get; } =
     [

@@ -2,5 +2,5 @@ namespace Actors.Api.Auth;
 
 /// <summary>The notification recipient who made a request, authenticated by a user token or a device token.</summary>
 /// <param name="Device">The device id for a device token, or null for a user token.</param>
-/// <param name="Expires">When the token expires. Null for a device token, which lasts as long as the device.</param>
-internal sealed record UserCaller(string User, string? Device, DateTimeOffset? Expires);
+/// <param name="ExpiresAt">When the token expires. Null for a device token, which lasts as long as the device.</param>
+internal sealed record UserCaller(string User, string? Device, DateTimeOffset? ExpiresAt);

@@ -34,13 +34,13 @@ internal static class ChaosCommand
         1,
         1_000
     );
-    private static readonly Option<int> s_doors = CreateNumberOption(
+    private static readonly Option<int> s_readerCount = CreateNumberOption(
         "--doors",
         "Number of concurrent readers. Each scans up to 60 times per second.",
         8,
         500
     );
-    private static readonly Option<int> s_timeout = CreateNumberOption(
+    private static readonly Option<int> s_timeoutSeconds = CreateNumberOption(
         "--timeout",
         "Seconds allowed for each fault and the recovery from it.",
         600,
@@ -60,12 +60,12 @@ internal static class ChaosCommand
             s_urls,
             s_faults,
             s_rounds,
-            s_doors,
-            s_timeout,
+            s_readerCount,
+            s_timeoutSeconds,
             s_strict,
         };
 
-    public static async Task<int> RunAsync(Silo.Hosting.Arguments arguments)
+    public static async Task<int> RunAsync(Silo.Hosting.ParsedCommandLine arguments)
     {
         var parsed = arguments.Parsed;
         var token = Environment.GetEnvironmentVariable(TokenVariable)?.Trim();
@@ -73,7 +73,7 @@ internal static class ChaosCommand
         var problem = Validate(arguments, urls, token);
         if (problem is not null)
         {
-            return Exit.With(Exit.Refused, problem);
+            return Exit.WithMessage(Exit.InvalidUsage, problem);
         }
 
         try
@@ -82,8 +82,8 @@ internal static class ChaosCommand
         }
         catch (IOException exception)
         {
-            return Exit.With(
-                Exit.Failed,
+            return Exit.WithMessage(
+                Exit.Failure,
                 $"The test could not be completed: {exception.Message}",
                 $"Check --url and {TokenVariable}, and that /readyz returns 200."
             );
@@ -91,7 +91,7 @@ internal static class ChaosCommand
     }
 
     /// <summary>Returns the error in the arguments, or null if they are valid.</summary>
-    private static string? Validate(Silo.Hosting.Arguments arguments, string[] urls, string? token)
+    private static string? Validate(Silo.Hosting.ParsedCommandLine arguments, string[] urls, string? token)
     {
         if (arguments.Settings is [var setting, ..])
         {
@@ -122,7 +122,7 @@ internal static class ChaosCommand
             servers[0],
             token,
             campaign,
-            parsed.GetValue(s_doors),
+            parsed.GetValue(s_readerCount),
             CancellationToken.None
         );
         Console.WriteLine($"Scanning with {venue.Readers.Length} readers in the campaign {campaign}.");
@@ -134,8 +134,8 @@ internal static class ChaosCommand
             var faults = Enumerable
                 .Repeat(parsed.GetRequiredValue(s_faults), parsed.GetValue(s_rounds))
                 .SelectMany(round => round);
-            problem = await RunFaultsAsync(load, faults, TimeSpan.FromSeconds(parsed.GetValue(s_timeout)), gaps);
-            gaps.Add(history.Gaps.TakeLongest().Length);
+            problem = await RunFaultsAsync(load, faults, TimeSpan.FromSeconds(parsed.GetValue(s_timeoutSeconds)), gaps);
+            gaps.Add(history.Gaps.GetAndResetLongestGap().Length);
         }
 
         if (problem is not null)
@@ -143,11 +143,11 @@ internal static class ChaosCommand
             await Console.Error.WriteLineAsync(problem);
         }
 
-        var violations = history.Check(await venue.ReadLogAsync(servers, CancellationToken.None));
+        var violations = history.FindViolations(await venue.ReadLogAsync(servers, CancellationToken.None));
         var failedStrictCheck = parsed.GetValue(s_strict) && history.Failures.Count > 0;
         var passed = problem is null && violations.IsEmpty && !failedStrictCheck;
         Console.WriteLine($"\n{history.FormatReport(violations, gaps.Max())}\n{(passed ? "PASSED" : "FAILED")}");
-        return passed ? Exit.Done : Exit.Failed;
+        return passed ? Exit.Success : Exit.Failure;
     }
 
     /// <summary>
@@ -178,7 +178,7 @@ internal static class ChaosCommand
             {
                 stop.CancelAfter(timeout);
                 var started = TimeProvider.System.GetTimestamp();
-                var requestsBefore = load.History.Requests;
+                var requestsBefore = load.History.RequestCount;
                 var failuresBefore = load.History.Failures.Count;
                 var exitCode = await RunShellCommandAsync(fault, stop.Token);
                 if (exitCode != 0)
@@ -187,11 +187,11 @@ internal static class ChaosCommand
                 }
 
                 await load.WaitForAcknowledgementsAsync(ScansForRecovery, stop.Token);
-                var gap = load.History.Gaps.TakeLongest().Length;
+                var gap = load.History.Gaps.GetAndResetLongestGap().Length;
                 gaps.Add(gap);
                 var seconds = TimeProvider.System.GetElapsedTime(started).TotalSeconds;
                 var failed = load.History.Failures.Count - failuresBefore;
-                var requests = load.History.Requests - requestsBefore;
+                var requests = load.History.RequestCount - requestsBefore;
                 Console.WriteLine($"{seconds, 9:0}{requests, 10}{failed, 10}{gap.TotalSeconds, 11:0.00} s  {fault}");
             }
 

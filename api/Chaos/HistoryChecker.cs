@@ -12,7 +12,7 @@ internal static class HistoryChecker
     /// The responses that clients received, except those with the outcome "unconfirmed".
     /// </param>
     /// <param name="log">Every scan in the log, read after the last response.</param>
-    public static ImmutableArray<Violation> Check(
+    public static ImmutableArray<Violation> FindViolations(
         IReadOnlyCollection<ObservedScan> responses,
         IReadOnlyCollection<StoredScan> log
     )
@@ -44,7 +44,7 @@ internal static class HistoryChecker
         IEnumerable<(Guid Certificate, Guid Event, string Outcome)> scans
     ) =>
         from scan in scans
-        where scan.Outcome == ObservedScan.First
+        where scan.Outcome == ObservedScan.FirstOutcome
         group scan.Event by scan.Certificate into certificate
         let events = certificate.Distinct().ToList()
         where events.Count > 1

@@ -8,8 +8,8 @@ namespace Actors.Api.Chaos;
 internal sealed record ObservedScan(Guid Certificate, Guid Event, string Outcome, bool IsOnline)
 {
     /// <summary>The outcome that admits the attendee.</summary>
-    public const string First = "first";
+    public const string FirstOutcome = "first";
 
     /// <summary>The outcome that means the scan may not have been stored and must be retried.</summary>
-    public const string Unconfirmed = "unconfirmed";
+    public const string UnconfirmedOutcome = "unconfirmed";
 }

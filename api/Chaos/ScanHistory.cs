@@ -8,13 +8,13 @@ internal sealed class ScanHistory
     private readonly ConcurrentQueue<ObservedScan> _responses = new();
     private readonly ConcurrentQueue<Violation> _violations = new();
     private readonly ConcurrentQueue<string> _failures = new();
-    private long _requests;
+    private long _requestCount;
 
     /// <summary>The scan responses received so far, except those with the outcome "unconfirmed".</summary>
     public IReadOnlyCollection<ObservedScan> Responses => _responses;
 
     /// <summary>The number of requests sent, including retries.</summary>
-    public long Requests => Volatile.Read(ref _requests);
+    public long RequestCount => Volatile.Read(ref _requestCount);
 
     /// <summary>The time and reason of each failed request.</summary>
     public IReadOnlyCollection<string> Failures => _failures;
@@ -22,7 +22,7 @@ internal sealed class ScanHistory
     /// <summary>Tracks the longest time that any reader went without an acknowledged scan.</summary>
     public GapTracker Gaps { get; } = new();
 
-    public void CountRequest() => Interlocked.Increment(ref _requests);
+    public void CountRequest() => Interlocked.Increment(ref _requestCount);
 
     /// <summary>Records a failed request.</summary>
     /// <param name="violation">
@@ -42,7 +42,7 @@ internal sealed class ScanHistory
     /// </summary>
     public bool RecordResponse(ObservedScan response)
     {
-        if (response.Outcome == ObservedScan.Unconfirmed)
+        if (response.Outcome == ObservedScan.UnconfirmedOutcome)
         {
             return false;
         }
@@ -55,9 +55,9 @@ internal sealed class ScanHistory
     /// Compares the responses with the scan log and returns all violations. The caller must have read <paramref
     /// name="log"/> after the last response arrived.
     /// </summary>
-    public ImmutableArray<Violation> Check(IEnumerable<(Guid Certificate, Guid Event, string Outcome)> log) =>
+    public ImmutableArray<Violation> FindViolations(IEnumerable<(Guid Certificate, Guid Event, string Outcome)> log) =>
         [
-            .. HistoryChecker.Check(
+            .. HistoryChecker.FindViolations(
                 _responses,
                 [.. log.Select(row => new StoredScan(row.Certificate, row.Event, row.Outcome))]
             ),
@@ -69,7 +69,7 @@ internal sealed class ScanHistory
     {
         const int Shown = 10;
         var totals = $"""
-            requests         {Requests, 9}
+            requests         {RequestCount, 9}
             failed requests  {Failures.Count, 9}
             acknowledged     {Responses.DistinctBy(response => response.Event).Count(), 9}
             lost             {Count(ViolationKind.LostWrite), 9}

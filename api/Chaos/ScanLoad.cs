@@ -8,21 +8,23 @@ internal sealed class ScanLoad : IAsyncDisposable
     private readonly CancellationTokenSource _stop = new();
     private readonly CancellationTokenSource _abort = new();
     private readonly SimulatedReader[] _readers;
-    private readonly Task _running;
+    private readonly Task _loadTask;
 
-    private ScanLoad(TestCampaign venue, IReadOnlyList<Uri> servers, ScanHistory history)
+    private ScanLoad(TestCampaign campaign, IReadOnlyList<Uri> servers, ScanHistory history)
     {
         History = history;
         _readers =
         [
-            .. venue.Readers.Select(
-                (reader, i) => new SimulatedReader(venue, reader, new LoadClient(servers, i, history), history)
+            .. campaign.Readers.Select(
+                (reader, i) => new SimulatedReader(campaign, reader, new LoadClient(servers, i, history), history)
             ),
         ];
-        _running = Task.WhenAll(
+        _loadTask = Task.WhenAll(
             _readers
                 .Select(door => Task.Run(() => door.ScanAsync(_stop.Token, _abort.Token)))
-                .Append(Task.Run(() => venue.ReplenishCertificatesAsync(servers, history, _stop.Token, _abort.Token)))
+                .Append(
+                    Task.Run(() => campaign.ReplenishCertificatesAsync(servers, history, _stop.Token, _abort.Token))
+                )
         );
     }
 
@@ -30,8 +32,8 @@ internal sealed class ScanLoad : IAsyncDisposable
     public ScanHistory History { get; }
 
     /// <summary>Starts scanning with every reader of the test campaign.</summary>
-    public static ScanLoad Start(TestCampaign venue, IReadOnlyList<Uri> servers, ScanHistory history) =>
-        new(venue, servers, history);
+    public static ScanLoad Start(TestCampaign campaign, IReadOnlyList<Uri> servers, ScanHistory history) =>
+        new(campaign, servers, history);
 
     /// <summary>Waits until each reader has received <paramref name="scans"/> more acknowledgements.</summary>
     /// <param name="scans">The number of scans per reader.</param>
@@ -45,11 +47,11 @@ internal sealed class ScanLoad : IAsyncDisposable
             .ToList();
         while (goals.Exists(goal => goal.Door.AcknowledgedCount < goal.Goal))
         {
-            await Task.WhenAny(_running, Task.Delay(s_pollInterval, TimeProvider.System, cancellationToken));
+            await Task.WhenAny(_loadTask, Task.Delay(s_pollInterval, TimeProvider.System, cancellationToken));
             cancellationToken.ThrowIfCancellationRequested();
-            if (_running.IsCompleted)
+            if (_loadTask.IsCompleted)
             {
-                await _running.WaitAsync(cancellationToken);
+                await _loadTask.WaitAsync(cancellationToken);
                 throw new InvalidOperationException("The scan load has stopped.");
             }
         }
@@ -59,7 +61,7 @@ internal sealed class ScanLoad : IAsyncDisposable
     public async Task StopAsync(CancellationToken cancellationToken)
     {
         await _stop.CancelAsync();
-        await _running.WaitAsync(cancellationToken);
+        await _loadTask.WaitAsync(cancellationToken);
     }
 
     public async ValueTask DisposeAsync()
@@ -68,7 +70,7 @@ internal sealed class ScanLoad : IAsyncDisposable
         await _abort.CancelAsync();
         try
         {
-            await _running.WaitAsync(CancellationToken.None);
+            await _loadTask.WaitAsync(CancellationToken.None);
         }
         catch (OperationCanceledException)
         {

@@ -1,7 +1,7 @@
 namespace Actors.Api.Chaos;
 
 /// <summary>Simulates a reader page, which retries each scan with the same event ID until it is acknowledged.</summary>
-internal sealed class SimulatedReader(TestCampaign venue, Guid reader, LoadClient client, ScanHistory history)
+internal sealed class SimulatedReader(TestCampaign campaign, Guid reader, LoadClient client, ScanHistory history)
 {
     private const int OfflineBatchSize = 3;
     private const int MaxRecentScans = 50;
@@ -10,14 +10,14 @@ internal sealed class SimulatedReader(TestCampaign venue, Guid reader, LoadClien
     private static readonly TimeSpan s_scanInterval = TimeSpan.FromMilliseconds(15);
 
     private readonly List<SimulatedScan> _recentScans = [];
-    private int _acknowledged;
+    private int _acknowledgedCount;
 
     /// <summary>The number of acknowledged scans.</summary>
-    public int AcknowledgedCount => Volatile.Read(ref _acknowledged);
+    public int AcknowledgedCount => Volatile.Read(ref _acknowledgedCount);
 
     public LoadClient Client => client;
 
-    private static double UnixSeconds => TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000.0;
+    private static double NowInUnixSeconds => TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000.0;
 
     /// <summary>Scans in a loop.</summary>
     /// <param name="stopToken">Stops the loop after the current scan is acknowledged.</param>
@@ -42,13 +42,13 @@ internal sealed class SimulatedReader(TestCampaign venue, Guid reader, LoadClien
                 .. Enumerable
                     .Range(0, OfflineBatchSize)
                     .Select(_ => new SimulatedScan(
-                        venue.NextCertificate(),
+                        campaign.NextCertificate(),
                         Guid.NewGuid(),
-                        UnixSeconds - Random.Shared.Next(60),
+                        NowInUnixSeconds - Random.Shared.Next(60),
                         IsOnline: false
                     )),
             ],
-            _ => [new SimulatedScan(venue.NextCertificate(), Guid.NewGuid(), UnixSeconds, IsOnline: true)],
+            _ => [new SimulatedScan(campaign.NextCertificate(), Guid.NewGuid(), NowInUnixSeconds, IsOnline: true)],
         };
 
     private async Task SubmitAsync(SimulatedScan[] scans, CancellationToken cancellationToken)
@@ -64,7 +64,7 @@ internal sealed class SimulatedReader(TestCampaign venue, Guid reader, LoadClien
             var body = new
             {
                 events,
-                now = UnixSeconds,
+                now = NowInUnixSeconds,
                 limit = 1,
             };
             var response = await client.TrySendAsync(
@@ -102,7 +102,7 @@ internal sealed class SimulatedReader(TestCampaign venue, Guid reader, LoadClien
             return false;
         }
 
-        if (outcome is not (ObservedScan.First or "duplicate"))
+        if (outcome is not (ObservedScan.FirstOutcome or "duplicate"))
         {
             history.RecordFailure(
                 $"Certificate {scan.Certificate} was saved, but scanning it returned {outcome}.",
@@ -111,7 +111,7 @@ internal sealed class SimulatedReader(TestCampaign venue, Guid reader, LoadClien
         }
 
         history.Gaps.RecordSuccess(reader);
-        Interlocked.Increment(ref _acknowledged);
+        Interlocked.Increment(ref _acknowledgedCount);
         if (_recentScans.Count == MaxRecentScans)
         {
             _recentScans.RemoveAt(Random.Shared.Next(MaxRecentScans));

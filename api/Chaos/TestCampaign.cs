@@ -15,12 +15,12 @@ internal sealed class TestCampaign
 
     private TestCampaign(string campaign, string token, ImmutableArray<Guid> readers)
     {
-        Campaign = campaign;
+        Slug = campaign;
         _token = token;
         Readers = readers;
     }
 
-    public string Campaign { get; }
+    public string Slug { get; }
 
     public ImmutableArray<Guid> Readers { get; }
 
@@ -72,7 +72,7 @@ internal sealed class TestCampaign
 
         while (venue.NeedsCertificates)
         {
-            await venue.CreateBatchAsync(
+            await venue.CreateCertificateBatchAsync(
                 async (path, batch) => await client.SendWithRetryAsync(HttpMethod.Post, path, batch, cancellationToken)
             );
         }
@@ -112,7 +112,9 @@ internal sealed class TestCampaign
         {
             if (NeedsCertificates)
             {
-                await CreateBatchAsync((path, batch) => client.TrySendAsync(HttpMethod.Post, path, batch, abortToken));
+                await CreateCertificateBatchAsync(
+                    (path, batch) => client.TrySendAsync(HttpMethod.Post, path, batch, abortToken)
+                );
             }
             else
             {
@@ -134,7 +136,7 @@ internal sealed class TestCampaign
         {
             var response = await client.SendWithRetryAsync(
                 HttpMethod.Get,
-                $"api/campaigns/{Campaign}/events?limit=1000&cursor={page.Cursor}",
+                $"api/campaigns/{Slug}/events?limit=1000&cursor={page.Cursor}",
                 body: null,
                 cancellationToken
             );
@@ -148,11 +150,11 @@ internal sealed class TestCampaign
         return scans;
     }
 
-    private async Task CreateBatchAsync(Func<string, object, Task<JsonElement?>> post)
+    private async Task CreateCertificateBatchAsync(Func<string, object, Task<JsonElement?>> post)
     {
         var batch = Enumerable.Range(0, BatchSize).Select(_ => Guid.NewGuid()).ToList();
         var response = await post(
-            $"api/campaigns/{Campaign}/certificates",
+            $"api/campaigns/{Slug}/certificates",
             batch.ConvertAll(uuid => new { uuid, data = new { name = "Ada" } })
         );
         if (response?.GetProperty("saved").GetInt32() == BatchSize)

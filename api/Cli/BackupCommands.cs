@@ -9,12 +9,15 @@ internal static class BackupCommands
 {
     private const string StandardStreamArgument = "-";
 
-    private static readonly Argument<string> s_file = new("file")
+    private static readonly Argument<string> s_fileArgument = new("file")
     {
         Description = "The backup file, or - for standard output or input.",
     };
-    private static readonly Option<bool> s_replace = new("--replace") { Description = "Overwrite the existing data." };
-    private static readonly Option<bool> s_allowUnencrypted = new("--allow-unencrypted")
+    private static readonly Option<bool> s_replaceOption = new("--replace")
+    {
+        Description = "Overwrite the existing data.",
+    };
+    private static readonly Option<bool> s_allowUnencryptedOption = new("--allow-unencrypted")
     {
         Description = "Accept an unencrypted backup even though Backup:Passphrase is set.",
     };
@@ -25,15 +28,15 @@ internal static class BackupCommands
             "Write data, uploads and keys to one file. The server can keep running. Set Backup:Passphrase to encrypt."
         )
         {
-            s_file,
+            s_fileArgument,
         };
 
     public static Command Restore { get; } =
         new("restore", "Restore a SQLite or PostgreSQL backup to the configured database. Stop all processes first.")
         {
-            s_file,
-            s_replace,
-            s_allowUnencrypted,
+            s_fileArgument,
+            s_replaceOption,
+            s_allowUnencryptedOption,
         };
 
     /// <summary>
@@ -50,14 +53,17 @@ internal static class BackupCommands
         // passphrase file would silently make unencrypted backups.
         if (configuration["Backup:Passphrase"] is { } configured && string.IsNullOrWhiteSpace(configured))
         {
-            return Exit.With(Exit.Refused, "Backup:Passphrase is set but empty. Give it a value, or remove it.");
+            return Exit.WithMessage(
+                Exit.InvalidUsage,
+                "Backup:Passphrase is set but empty. Give it a value, or remove it."
+            );
         }
 
-        var data = settings.Find<DataOptions>();
-        var database = settings.Find<ConnectionStringsOptions>().Actors;
-        var printing = settings.Find<PrintingOptions>();
-        var passphrase = settings.Find<BackupOptions>().Passphrase;
-        var backups = new Backups(
+        var data = settings.GetSettings<DataOptions>();
+        var database = settings.GetSettings<ConnectionStringsOptions>().Actors;
+        var printing = settings.GetSettings<PrintingOptions>();
+        var passphrase = settings.GetSettings<BackupOptions>().Passphrase;
+        var backups = new BackupService(
             data.FullPath,
             database,
             printing.StaticFolder ?? printing.StaticPath,
@@ -65,42 +71,42 @@ internal static class BackupCommands
             TimeProvider.System
         )
         {
-            AllowUnencrypted = parsed.GetValue(s_allowUnencrypted),
+            AllowUnencrypted = parsed.GetValue(s_allowUnencryptedOption),
         };
-        var file = parsed.GetRequiredValue(s_file);
+        var file = parsed.GetRequiredValue(s_fileArgument);
         var isBackup = parsed.CommandResult.Command == Backup;
         if (ValidateFile(file, isBackup) is { } problem)
         {
-            return Exit.With(Exit.Refused, problem);
+            return Exit.WithMessage(Exit.InvalidUsage, problem);
         }
 
         using var stop = new CancellationTokenSource();
         using var interruption = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
         using var termination = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
-        BackupContents contents;
+        BackupSummary contents;
         try
         {
             contents = isBackup
                 ? await WriteAsync(backups, file, stop.Token)
-                : await RestoreAsync(backups, file, parsed.GetValue(s_replace), stop.Token);
+                : await RestoreAsync(backups, file, parsed.GetValue(s_replaceOption), stop.Token);
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
-            return Exit.With(
-                Exit.Failed,
+            return Exit.WithMessage(
+                Exit.Failure,
                 isBackup ? "Interrupted: no backup was made." : "Interrupted: nothing was restored."
             );
         }
 
-        var counts = $"{contents.Rows:N0} rows and {contents.Uploads:N0} uploads";
+        var counts = $"{contents.RowCount:N0} rows and {contents.UploadCount:N0} uploads";
         var summary = $"{counts} as of {contents.MadeAt:yyyy-MM-dd HH:mm:ss} UTC";
         var output = isBackup && file == StandardStreamArgument ? Console.Error : Console.Out;
         await output.WriteLineAsync(FormatResult(summary, isBackup, isEncrypted: passphrase is not null));
 
-        if (contents.MissingUploads > 0)
+        if (contents.MissingUploadCount > 0)
         {
             await Console.Error.WriteLineAsync(
-                $"The backup is missing {contents.MissingUploads:N0} uploads that are waiting to be printed. "
+                $"The backup is missing {contents.MissingUploadCount:N0} uploads that are waiting to be printed. "
                     + "If the server sets STATIC_FOLDER, set it for the backup command too."
             );
         }
@@ -111,13 +117,13 @@ internal static class BackupCommands
         await ToolCommands.RecordBackupAsync(stores, contents.MadeAt);
         if (!isBackup)
         {
-            await AdminToken.DeleteStaleFileAsync(data, stores.GetRequiredService<TokenStore>());
+            await InitialAdminToken.DeleteStaleFileAsync(data, stores.GetRequiredService<TokenStore>());
         }
 
         await stores
-            .GetRequiredService<AuditLog>()
+            .GetRequiredService<AuditStore>()
             .AddAsync(ToolCommands.CreateAuditEvent(parsed.CommandResult.Command.Name, summary));
-        return Exit.Done;
+        return Exit.Success;
 
         // The first Ctrl+C or SIGTERM cancels gracefully, and a second one kills the process. If the backup goes
         // through a pipe, the first one already kills it, because a blocked pipe cannot be cancelled.
@@ -179,8 +185,8 @@ internal static class BackupCommands
         return null;
     }
 
-    private static async Task<BackupContents> RestoreAsync(
-        Backups backups,
+    private static async Task<BackupSummary> RestoreAsync(
+        BackupService backups,
         string file,
         bool replace,
         CancellationToken cancellationToken
@@ -191,8 +197,8 @@ internal static class BackupCommands
     }
 
     /// <summary>Writes the backup to a temporary file, and renames it once it is complete and flushed.</summary>
-    private static async Task<BackupContents> WriteAsync(
-        Backups backups,
+    private static async Task<BackupSummary> WriteAsync(
+        BackupService backups,
         string file,
         CancellationToken cancellationToken
     )
@@ -210,7 +216,7 @@ internal static class BackupCommands
         var tempPath = $"{file}.{Environment.ProcessId}.part";
         try
         {
-            BackupContents contents;
+            BackupSummary contents;
             await using (var output = OwnerOnlyFile.Open(tempPath, FileShare.None))
             {
                 contents = await backups.WriteAsync(output, cancellationToken);

@@ -11,12 +11,12 @@ internal static class CommandRunner
     private static readonly TimeSpan s_stopTimeout = TimeSpan.FromSeconds(5);
 
     public static async Task<int> RunAsync(
-        Arguments arguments,
+        ParsedCommandLine arguments,
         WebApplicationBuilder builder,
         Action<WebApplication> pipeline
     )
     {
-        var data = builder.Services.Find<DataOptions>();
+        var data = builder.Services.GetSettings<DataOptions>();
         try
         {
             EnsureDataFolder(data);
@@ -32,13 +32,13 @@ internal static class CommandRunner
 
             if (
                 arguments.Command == Commands.Demo
-                && await RunningServer.FindAsync(data, CancellationToken.None) is { } running
+                && await RunningServerFile.TryConnectAsync(data, CancellationToken.None) is { } running
             )
             {
                 using (running)
                 {
                     await DemoCommand.RunAsync(running, data, TimeProvider.System, CancellationToken.None);
-                    return Exit.Done;
+                    return Exit.Success;
                 }
             }
 
@@ -47,7 +47,7 @@ internal static class CommandRunner
             await StartAsync(app);
             if (arguments.Command == Commands.Demo)
             {
-                using var started = await RunningServer.FindAsync(data, CancellationToken.None)
+                using var started = await RunningServerFile.TryConnectAsync(data, CancellationToken.None)
                     ?? throw new InvalidOperationException("The server started but does not respond.");
                 await DemoCommand.RunAsync(started, data, TimeProvider.System, CancellationToken.None);
             }
@@ -59,7 +59,7 @@ internal static class CommandRunner
         }
         catch (Exception exception) when (exception is not HostAbortedException)
         {
-            return Exit.With(Exit.Failed, DescribeFailure(exception));
+            return Exit.WithMessage(Exit.Failure, DescribeFailure(exception));
         }
     }
 

@@ -6,26 +6,29 @@ namespace Actors.Api.Cli;
 /// <summary>Defines the command line. Without a command, the program starts the API.</summary>
 internal static class Commands
 {
-    public static readonly Option<string> Name = new("--name")
+    public static readonly Option<string> NameOption = new("--name")
     {
         Description = "The display name of the token.",
         Required = true,
     };
-    public static readonly Option<string[]> Scope = new("--scope")
+    public static readonly Option<string[]> ScopeOption = new("--scope")
     {
         Description = $"The scopes to grant (admin includes all others): {string.Join(", ", Auth.Scopes.All)}",
         Required = true,
         AllowMultipleArgumentsPerToken = true,
     };
 
-    public static readonly Option<string> Expires = new("--expires")
+    public static readonly Option<string> ExpiresOption = new("--expires")
     {
         Description = "The expiry, such as 2027-07-01 or 2027-07-01T18:00. Default: never.",
     };
 
-    public static readonly Argument<string> Id = new("id") { Description = "The token id, as shown by 'token list'." };
+    public static readonly Argument<string> TokenIdArgument = new("id")
+    {
+        Description = "The token id, as shown by 'token list'.",
+    };
 
-    public static readonly Option<bool> Https = new("--https")
+    public static readonly Option<bool> HttpsOption = new("--https")
     {
         Description = $"Also serve HTTPS on port {HttpsOptions.DefaultPort}, using a local CA that phones can trust.",
         Recursive = true,
@@ -35,9 +38,14 @@ internal static class Commands
         "demo",
         "Create a demo campaign and print its links. Starts the server if it is not running."
     );
-    public static readonly Command TokenCreate = new("create", "Create and print a token.") { Name, Scope, Expires };
+    public static readonly Command TokenCreate = new("create", "Create and print a token.")
+    {
+        NameOption,
+        ScopeOption,
+        ExpiresOption,
+    };
     public static readonly Command TokenList = new("list", "List the active tokens, without their secrets.");
-    public static readonly Command TokenRevoke = new("revoke", "Revoke a token.") { Id };
+    public static readonly Command TokenRevoke = new("revoke", "Revoke a token.") { TokenIdArgument };
     public static readonly Command CheckStatus = new(
         "check-status",
         "Check the URL, secret and clock of each configured BigBlueButton server."
@@ -50,7 +58,8 @@ internal static class Commands
 
     public static RootCommand Root { get; } = Create();
 
-    public static bool StartsServer(this Arguments arguments) => arguments.Command == Root || arguments.Command == Demo;
+    public static bool StartsServer(this ParsedCommandLine arguments) =>
+        arguments.Command == Root || arguments.Command == Demo;
 
     private static RootCommand Create()
     {
@@ -80,9 +89,9 @@ internal static class Commands
             CheckStatus,
             RecordBackup,
             Vapid,
-            Https,
+            HttpsOption,
         };
-        root.SetAction(static _ => Exit.Done);
+        root.SetAction(static _ => Exit.Success);
         return root;
     }
 }

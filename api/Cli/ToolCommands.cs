@@ -8,46 +8,54 @@ internal static class ToolCommands
     public static async Task<int> RunAsync(ParseResult parsed, Func<WebApplication> build)
     {
         var command = parsed.CommandResult.Command;
-        var scopes = (parsed.GetValue(Commands.Scope) ?? [])
+        var scopes = (parsed.GetValue(Commands.ScopeOption) ?? [])
             .SelectMany(text => text.Split([',', ' '], StringSplitOptions.RemoveEmptyEntries))
             .ToArray();
-        if (command == Commands.TokenCreate && Validate(parsed.GetRequiredValue(Commands.Name), scopes) is { } problem)
+        if (
+            command == Commands.TokenCreate
+            && ValidateNewToken(parsed.GetRequiredValue(Commands.NameOption), scopes) is { } problem
+        )
         {
-            return Exit.With(Exit.Refused, problem);
+            return Exit.WithMessage(Exit.InvalidUsage, problem);
         }
 
         await using var app = build();
         if (command == Commands.CheckStatus)
         {
-            return Print(await app.Services.GetRequiredService<BbbCheck>().RunAsync(CancellationToken.None));
+            return PrintBbbChecks(
+                await app.Services.GetRequiredService<BbbServerChecker>().RunAsync(CancellationToken.None)
+            );
         }
 
         var tokens = app.Services.GetRequiredService<TokenService>();
-        var audit = app.Services.GetRequiredService<AuditLog>();
+        var audit = app.Services.GetRequiredService<AuditStore>();
         if (command == Commands.TokenCreate)
         {
-            if (!TryReadExpiry(parsed.GetValue(Commands.Expires), app.Services, out var expiresAt))
+            if (!TryReadExpiry(parsed.GetValue(Commands.ExpiresOption), app.Services, out var expiresAt))
             {
-                return Exit.With(Exit.Refused, $"--expires must be a time in the future. {TimeConverter.FormatHint}");
+                return Exit.WithMessage(
+                    Exit.InvalidUsage,
+                    $"--expires must be a time in the future. {TimeConverter.FormatHint}"
+                );
             }
 
             var origin = new TokenOrigin($"{Environment.UserName} on the command line", expiresAt);
             var (token, secret) = await tokens.CreateAsync(
-                parsed.GetRequiredValue(Commands.Name),
+                parsed.GetRequiredValue(Commands.NameOption),
                 scopes,
                 origin,
                 CancellationToken.None
             );
             await audit.AddAsync(CreateAuditEvent("token create", TokenService.Describe(token)));
             Console.WriteLine(secret);
-            return Exit.Done;
+            return Exit.Success;
         }
 
         if (command == Commands.RecordBackup)
         {
             await RecordBackupAsync(app.Services);
             await audit.AddAsync(CreateAuditEvent(command.Name, ""));
-            return Exit.Done;
+            return Exit.Success;
         }
 
         if (command == Commands.TokenList)
@@ -60,15 +68,17 @@ internal static class ToolCommands
                 Console.WriteLine($"{token.Id}  {token.CreatedAt:yyyy-MM-dd}  {token.Name}  {details}");
             }
 
-            return Exit.Done;
+            return Exit.Success;
         }
 
-        var id = parsed.GetRequiredValue(Commands.Id);
+        var id = parsed.GetRequiredValue(Commands.TokenIdArgument);
         var revoked = await tokens.RevokeAsync(id, CancellationToken.None);
         await audit.AddAsync(
             CreateAuditEvent("token revoke", id, revoked ? StatusCodes.Status200OK : StatusCodes.Status404NotFound)
         );
-        return revoked ? Exit.Done : Exit.With(Exit.Failed, $"No active token has the id '{id}' (see 'token list').");
+        return revoked
+            ? Exit.Success
+            : Exit.WithMessage(Exit.Failure, $"No active token has the id '{id}' (see 'token list').");
     }
 
     /// <summary>Generates a VAPID key pair for Web Push and prints it as settings. Nothing is stored.</summary>
@@ -86,7 +96,7 @@ internal static class ToolCommands
             "Without these settings, a key pair is generated and stored in the database. "
                 + "Keep the private key secret: it allows sending notifications in your name."
         );
-        return Exit.Done;
+        return Exit.Success;
     }
 
     public static Task RecordBackupAsync(IServiceProvider stores, DateTimeOffset? madeAt = null) =>
@@ -99,7 +109,7 @@ internal static class ToolCommands
         new($"{Environment.UserName} at the server's machine", "", what, about, $"{status}");
 
     /// <summary>Returns an error message, or null if the name and scopes of a new token are valid.</summary>
-    private static string? Validate(string name, string[] scopes)
+    private static string? ValidateNewToken(string name, string[] scopes)
     {
         if (!TokenService.IsValidName(name))
         {
@@ -123,12 +133,12 @@ internal static class ToolCommands
         return Times.TryParse(text, zone, out expiresAt) && (text is null || expiresAt > now);
     }
 
-    private static int Print(ImmutableArray<ServerCheck> results)
+    private static int PrintBbbChecks(ImmutableArray<BbbServerCheckResult> results)
     {
         if (results.IsEmpty)
         {
-            return Exit.With(
-                Exit.Failed,
+            return Exit.WithMessage(
+                Exit.Failure,
                 "No BigBlueButton server is configured. Set Bbb:Servers:{name}:Url and Bbb:Servers:{name}:Secret."
             );
         }
@@ -151,6 +161,6 @@ internal static class ToolCommands
             );
         }
 
-        return results.All(result => result.Problem is null) ? Exit.Done : Exit.Failed;
+        return results.All(result => result.Problem is null) ? Exit.Success : Exit.Failure;
     }
 }

@@ -23,7 +23,7 @@ internal static class ConsoleExtensions
         services.AddCascadingAuthenticationState();
         services.AddScoped<ConsoleState>();
         services.AddScoped<CircuitHandler>(provider => provider.GetRequiredService<ConsoleState>());
-        if (services.Find<OidcOptions>() is { Authority: not null } oidc)
+        if (services.GetSettings<OidcOptions>() is { Authority: not null } oidc)
         {
             services.AddOidcProvider(oidc);
         }

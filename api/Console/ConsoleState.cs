@@ -39,7 +39,7 @@ internal sealed partial class ConsoleState(
     /// </summary>
     private const int WaitToRefreshRatio = 5;
 
-    private static int s_pollingConsoles;
+    private static int s_pollingConsoleCount;
     private ClaimsPrincipal _user = new();
     private bool _isConnected;
     private DateTimeOffset _activityRecordedAt;
@@ -47,13 +47,13 @@ internal sealed partial class ConsoleState(
     /// <summary>
     /// Called when <see cref="Notice"/> or a component's load error changes, so that the layout can render again.
     /// </summary>
-    public Action? Changed { get; set; }
+    public Action? OnChanged { get; set; }
 
     /// <summary>The user's language for <see cref="PrintArea"/>, which includes the menu.</summary>
-    public Language Language { get; set; } = Language.English;
+    public Language PrintLanguage { get; set; } = Language.English;
 
     /// <summary>
-    /// The user's language for <see cref="GeneralArea"/>. It differs from <see cref="Language"/> if the user's
+    /// The user's language for <see cref="GeneralArea"/>. It differs from <see cref="PrintLanguage"/> if the user's
     /// preferred language is offered only for the printing pages.
     /// </summary>
     public Language GeneralLanguage { get; set; } = Language.English;
@@ -85,7 +85,7 @@ internal sealed partial class ConsoleState(
     public List<LiveComponent> LiveComponents { get; } = [];
 
     /// <summary>The number of open dialogs. Polling pauses while a dialog is open.</summary>
-    public int OpenDialogs { get; set; }
+    public int OpenDialogCount { get; set; }
 
     /// <summary>The message that reports the result of the last action.</summary>
     public (string Text, bool IsProblem)? Notice { get; private set; }
@@ -103,7 +103,10 @@ internal sealed partial class ConsoleState(
     public void RecordActivity()
     {
         var now = time.GetUtcNow();
-        if (now - _activityRecordedAt >= sessions.ActivityInterval && SessionService.GetSessionId(_user) is { } session)
+        if (
+            now - _activityRecordedAt >= sessions.ActivityReportInterval
+            && SessionService.GetSessionId(_user) is { } session
+        )
         {
             _activityRecordedAt = now;
             _ = sessions.RecordActivityAsync(session);
@@ -122,7 +125,7 @@ internal sealed partial class ConsoleState(
         return Task.CompletedTask;
     }
 
-    public Language GetLanguage(string area) => area == PrintArea ? Language : GeneralLanguage;
+    public Language GetLanguage(string area) => area == PrintArea ? PrintLanguage : GeneralLanguage;
 
     /// <summary>Translates a text into the language of the current page.</summary>
     public string L(string english, params object?[] values) => PageLanguage.L(english, values);
@@ -130,7 +133,7 @@ internal sealed partial class ConsoleState(
     public void ShowNotice(string? text, bool isProblem = false)
     {
         Notice = text is null ? null : (text, isProblem);
-        Changed?.Invoke();
+        OnChanged?.Invoke();
     }
 
     /// <summary>Refreshes the page after a successful action, then shows the success message, if any.</summary>
@@ -152,7 +155,7 @@ internal sealed partial class ConsoleState(
     /// </summary>
     public async Task PollAsync(CancellationToken cancellationToken)
     {
-        Interlocked.Increment(ref s_pollingConsoles);
+        Interlocked.Increment(ref s_pollingConsoleCount);
         try
         {
             var lastSeconds = 0d;
@@ -161,12 +164,12 @@ internal sealed partial class ConsoleState(
             {
                 // Use the faster of the last two refreshes, so that one outlier, such as a GC pause, does not slow
                 // polling.
-                var waitSeconds = Math.Min(lastSeconds, previousSeconds) * WaitToRefreshRatio * s_pollingConsoles;
+                var waitSeconds = Math.Min(lastSeconds, previousSeconds) * WaitToRefreshRatio * s_pollingConsoleCount;
                 var delay = TimeSpan.FromSeconds(Math.Clamp(waitSeconds, MinPollSeconds, MaxPollSeconds));
                 await Task.Delay(delay, time, cancellationToken);
 
                 var started = time.GetTimestamp();
-                if (_isConnected && OpenDialogs == 0)
+                if (_isConnected && OpenDialogCount == 0)
                 {
                     await RefreshAsync();
                 }
@@ -177,12 +180,12 @@ internal sealed partial class ConsoleState(
         }
         finally
         {
-            Interlocked.Decrement(ref s_pollingConsoles);
+            Interlocked.Decrement(ref s_pollingConsoleCount);
         }
     }
 
     /// <summary>Runs an action. Returns null on success, or an error message in the user's language.</summary>
-    public async Task<string?> TryAsync(Func<Task> action)
+    public async Task<string?> RunAndGetErrorAsync(Func<Task> action)
     {
         try
         {

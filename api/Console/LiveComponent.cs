@@ -39,14 +39,14 @@ public abstract class LiveComponent : ConsoleComponent
         if (problem != LoadProblem)
         {
             LoadProblem = problem;
-            State.Changed?.Invoke();
+            State.OnChanged?.Invoke();
         }
     }
 
     private async Task LoadAfterAsync(Task previous)
     {
         await previous;
-        SetLoadProblem(await State.TryAsync(LoadAsync));
+        SetLoadProblem(await State.RunAndGetErrorAsync(LoadAsync));
         StateHasChanged();
     }
 }

@@ -86,7 +86,7 @@ internal static class SignInEndpoints
             return Problem.Malformed.ToResult(Translatable("Send a form with the field 'token'."));
         }
 
-        if (await tokens.FindAsync(secret.Trim(), http.RequestAborted) is not { } caller)
+        if (await tokens.FindCallerAsync(secret.Trim(), http.RequestAborted) is not { } caller)
         {
             var problem = await http.CountFailedAttemptAsync(GuessKind.Tokens) is null ? "token" : "attempts";
             return Results.Redirect(
@@ -94,7 +94,7 @@ internal static class SignInEndpoints
             );
         }
 
-        uses.Add(caller.Id, http.Request);
+        uses.RecordUse(caller.Id, http.Request);
         await sessions.SignInAsync(http, caller);
         return Results.Redirect(GetSafeReturnUrl(next));
     }

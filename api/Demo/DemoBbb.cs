@@ -93,7 +93,7 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
             new(new BbbProblem(key, "The simulated BigBlueButton server rejected the request."), []);
     }
 
-    public Task<ImmutableArray<BbbMeeting>> GetMeetingsAsync(string server, CancellationToken cancellationToken)
+    public Task<ImmutableArray<BbbConferenceInfo>> GetMeetingsAsync(string server, CancellationToken cancellationToken)
     {
         if (server != ServerName)
         {
@@ -105,7 +105,7 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
             RemoveExpired();
             return Task.FromResult(
                 _rooms
-                    .Values.Select(room => new BbbMeeting(
+                    .Values.Select(room => new BbbConferenceInfo(
                         room.Id,
                         room.People.Count > 0,
                         room.People.Count,
@@ -222,7 +222,7 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
     /// Ends the conference that a moderator is in, and returns the callback URL for reporting that it ended. Returns
     /// null, and does nothing, if <paramref name="person"/> is not a moderator.
     /// </summary>
-    public string? End(string person)
+    public string? EndConference(string person)
     {
         lock (_lock)
         {

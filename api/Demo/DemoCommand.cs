@@ -7,7 +7,7 @@ namespace Actors.Api.Demo;
 internal static class DemoCommand
 {
     private const string Campaign = "demo";
-    private static readonly string[] s_readers = ["Entrée A / Door A", "Entrée B / Door B"];
+    private static readonly string[] s_readerNames = ["Entrée A / Door A", "Entrée B / Door B"];
 
     public static async Task RunAsync(
         ServerConnection connection,
@@ -29,7 +29,7 @@ internal static class DemoCommand
             new("Sophie Germain", "not valid yet", Start: Times.Format(now.AddYears(1))),
             new("Évariste Galois", "revoked"),
         ];
-        var links = DemoLinks.LoadOrCreate(data, s_readers.Length, certificates.Length);
+        var links = DemoLinks.LoadOrCreate(data, s_readerNames.Length, certificates.Length);
         await server.SendAsync(HttpMethod.Put, $"/api/campaigns/{Campaign}", new { name = "Démonstration" });
         var codes = new List<string>();
         foreach (var (certificate, uuid) in certificates.Zip(links.Certificates))
@@ -37,7 +37,7 @@ internal static class DemoCommand
             codes.Add(await SaveCertificateAsync(server, certificate, uuid));
         }
 
-        foreach (var (name, reader) in s_readers.Zip(links.Readers))
+        foreach (var (name, reader) in s_readerNames.Zip(links.Readers))
         {
             var body = new
             {
@@ -56,7 +56,11 @@ internal static class DemoCommand
         Console.WriteLine();
         PrintLinks(
             "The demo campaign is ready. Open each reader on a phone or in a browser tab:",
-            [.. s_readers.Zip(links.Readers, (name, reader) => ($"{url}/qrcode/{Campaign}/open-reader/{reader}", name))]
+            [
+                .. s_readerNames.Zip(links.Readers, (name, reader) =>
+                    ($"{url}/qrcode/{Campaign}/open-reader/{reader}", name)
+                ),
+            ]
         );
         PrintLinks(
             "Certificates to scan with a reader:",
@@ -115,9 +119,13 @@ internal static class DemoCommand
         return new Uri((string)view!["qrcodeUrl"]!).PathAndQuery;
     }
 
-    private static void PrintLinks(string title, IReadOnlyList<(string Url, string Text)>? links, string otherwise = "")
+    private static void PrintLinks(
+        string title,
+        IReadOnlyList<(string Url, string Text)>? links,
+        string messageIfSkipped = ""
+    )
     {
-        Console.WriteLine(links is null ? otherwise : title);
+        Console.WriteLine(links is null ? messageIfSkipped : title);
         foreach (var (link, text) in links ?? [])
         {
             Console.WriteLine($"  {link}  {text}".TrimEnd());

@@ -9,7 +9,7 @@ internal static class DemoContents
     public const string Surname = "Lovelace";
     public const string UnionNumber = "1815";
 
-    private const string User = "demo";
+    private const string PortalUserId = "demo";
     private const string MeetingParticipantName = "Marie Dupont";
     private const int PermitProcedureId = 100;
     private const int ValidPermitNumber = 900_001;
@@ -120,14 +120,18 @@ internal static class DemoContents
     {
         var device = links.Device ?? Guid.NewGuid().ToString("n");
         if (
-            await server.SendAsync(HttpMethod.Get, DemoDevices.Prefix + device, expectedError: HttpStatusCode.NotFound)
+            await server.SendAsync(
+                HttpMethod.Get,
+                DemoDevices.PathPrefix + device,
+                expectedError: HttpStatusCode.NotFound
+            )
             is null
         )
         {
             return null;
         }
 
-        var tokenResponse = await server.SendAsync(HttpMethod.Post, $"/api/users/{User}/tokens");
+        var tokenResponse = await server.SendAsync(HttpMethod.Post, $"/api/users/{PortalUserId}/tokens");
         var token = (string)tokenResponse!["token"]!;
         if (links.Device is null)
         {
@@ -152,7 +156,7 @@ internal static class DemoContents
             "/api/notifications",
             new
             {
-                user = User,
+                user = PortalUserId,
                 origin = "demo",
                 summary = "Votre permis est prêt / Your permit is ready",
                 body = "Apportez une pièce d'identité.\nBring an identity card.",
@@ -163,7 +167,7 @@ internal static class DemoContents
         return
         [
             ($"{url}/notifications#token={token}", "the user's notification page (valid for one hour)"),
-            ($"{url}{DemoDevices.Prefix}{device}", "the simulated device"),
+            ($"{url}{DemoDevices.PathPrefix}{device}", "the simulated device"),
         ];
     }
 

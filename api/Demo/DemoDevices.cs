@@ -7,12 +7,12 @@ namespace Actors.Api.Demo;
 /// <summary>In-memory simulated devices that receive push notifications and display them on a web page.</summary>
 internal sealed class DemoDevices(TimeProvider time)
 {
-    public const string Prefix = "/demo/device/";
+    public const string PathPrefix = "/demo/device/";
 
     private const int MaxDevices = 20;
     private const int MaxNotificationsPerDevice = 30;
 
-    private readonly ConcurrentDictionary<string, List<DemoNotice>> _devices = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, List<DemoNotification>> _devices = new(StringComparer.Ordinal);
 
     /// <summary>Handles a push message as the device's service worker would.</summary>
     public void Receive(string device, ReadOnlyMemory<byte> payload)
@@ -32,7 +32,7 @@ internal sealed class DemoDevices(TimeProvider time)
             if ((bool?)json["remove"] is not true)
             {
                 shown.Add(
-                    new DemoNotice(
+                    new DemoNotification(
                         tag,
                         (string)json["summary"]!,
                         (string?)json["body"] ?? "",
@@ -75,7 +75,7 @@ internal sealed class DemoDevices(TimeProvider time)
     }
 
     /// <summary>Returns a device's notifications, newest first.</summary>
-    private DemoNotice[] GetNotifications(string device)
+    private DemoNotification[] GetNotifications(string device)
     {
         if (!_devices.TryGetValue(device, out var shown))
         {
@@ -88,5 +88,5 @@ internal sealed class DemoDevices(TimeProvider time)
         }
     }
 
-    private sealed record DemoNotice(string Tag, string Summary, string Body, string? Url, DateTimeOffset At);
+    private sealed record DemoNotification(string Tag, string Summary, string Body, string? Url, DateTimeOffset At);
 }

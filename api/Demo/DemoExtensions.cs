@@ -13,12 +13,12 @@ internal static class DemoExtensions
     public static void AddDemo(this IServiceCollection services, bool servesHttp)
     {
         services.AddSingleton<DemoSwitch>();
-        if (!servesHttp || services.Find<ConnectionStringsOptions>().Actors is not null)
+        if (!servesHttp || services.GetSettings<ConnectionStringsOptions>().Actors is not null)
         {
             return;
         }
 
-        var meetings = services.Find<MeetingOptions>();
+        var meetings = services.GetSettings<MeetingOptions>();
         if (meetings.Demo is not false && meetings.Servers.Count == 0)
         {
             // The simulated BigBlueButton server needs no URL, because calls to it never leave this process.
@@ -31,7 +31,7 @@ internal static class DemoExtensions
             services.AddSingleton<IBbbApi>(provider => provider.GetRequiredService<DemoBbb>());
         }
 
-        if (services.Find<PushOptions>().Demo is not false)
+        if (services.GetSettings<PushOptions>().Demo is not false)
         {
             services.AddSingleton<DemoDevices>();
             services.AddSingleton<PushSender>();
@@ -52,7 +52,7 @@ internal static class DemoExtensions
         app.Use(
             (http, next) =>
             {
-                var isDisabled = IsUnder(http, DemoDevices.Prefix.TrimEnd('/'))
+                var isDisabled = IsUnder(http, DemoDevices.PathPrefix.TrimEnd('/'))
                     ? !demo.SimulatesDevices
                     : Array.Exists(conferences, path => IsUnder(http, path)) && !demo.SimulatesConferences;
                 return isDisabled ? http.WriteProblemAsync(Problem.NotFound) : next(http);
@@ -72,7 +72,9 @@ internal static class DemoExtensions
 
         if (app.Services.GetService<DemoDevices>() is { } devices)
         {
-            app.MapGet(DemoDevices.Prefix + "{id}", (HttpContext http, string id) => devices.RenderDevicePage(http, id))
+            app.MapGet(DemoDevices.PathPrefix + "{id}", (HttpContext http, string id) =>
+                    devices.RenderDevicePage(http, id)
+                )
                 .ExcludeFromDescription();
         }
     }

@@ -15,7 +15,7 @@ internal sealed record DemoLinks(
 
     public static DemoLinks LoadOrCreate(DataOptions data, int readers, int certificates)
     {
-        if (AreSaved(data))
+        if (FileExists(data))
         {
             var saved = JsonSerializer.Deserialize<DemoLinks>(File.ReadAllBytes(Path.Combine(data.FullPath, FileName)));
             if (saved is not null && saved.Readers.Count == readers && saved.Certificates.Count == certificates)
@@ -30,7 +30,7 @@ internal sealed record DemoLinks(
     }
 
     /// <summary>Returns whether the demo command has been run on this data directory.</summary>
-    public static bool AreSaved(DataOptions data) => File.Exists(Path.Combine(data.FullPath, FileName));
+    public static bool FileExists(DataOptions data) => File.Exists(Path.Combine(data.FullPath, FileName));
 
     /// <summary>Saves the links to a file that only the current OS user can read.</summary>
     public void Save(DataOptions data) =>

@@ -6,16 +6,16 @@ namespace Actors.Api.Demo;
 /// <summary>Serves the conference rooms of the simulated BigBlueButton server as HTML pages.</summary>
 internal static class DemoRoomEndpoints
 {
-    private const string Prefix = "/demo/bbb/room/";
+    private const string PathPrefix = "/demo/bbb/room/";
     private const string MeetingQueryParameter = "meeting";
     private const int MaxPersonIdLength = 64;
 
     public static void MapDemoRooms(this IEndpointRouteBuilder app)
     {
         app.MapGet(DemoBbb.JoinPath, Join).ExcludeFromDescription();
-        app.MapGet(Prefix + "{person}", ShowRoom).ExcludeFromDescription();
-        app.MapPost(Prefix + "{person}/leave", Leave).ExcludeFromDescription();
-        app.MapPost(Prefix + "{person}/end", EndAsync).ExcludeFromDescription();
+        app.MapGet(PathPrefix + "{person}", ShowRoom).ExcludeFromDescription();
+        app.MapPost(PathPrefix + "{person}/leave", Leave).ExcludeFromDescription();
+        app.MapPost(PathPrefix + "{person}/end", EndAsync).ExcludeFromDescription();
     }
 
     private static IResult Join(HttpContext http, DemoBbb bbb)
@@ -31,7 +31,7 @@ internal static class DemoRoomEndpoints
         var person = bbb.Join(meetingId, query["createTime"].ToString(), query["fullName"].ToString(), isModerator);
         return person is null
             ? ShowNotInRoomPage(http)
-            : Results.Redirect($"{Prefix}{person}{GetMeetingQuery(meetingId)}");
+            : Results.Redirect($"{PathPrefix}{person}{GetMeetingQuery(meetingId)}");
     }
 
     private static IResult ShowRoom(HttpContext http, DemoBbb bbb, string person)
@@ -62,7 +62,7 @@ internal static class DemoRoomEndpoints
         var leaveLabel = WebUtility.HtmlEncode(language.L("Leave the meeting"));
         var endLabel = WebUtility.HtmlEncode(language.L("End for all"));
         var end = view.Self.IsModerator
-            ? $"<form method=\"post\" action=\"{Prefix}{person}/end{back}\"><button>{endLabel}</button></form>"
+            ? $"<form method=\"post\" action=\"{PathPrefix}{person}/end{back}\"><button>{endLabel}</button></form>"
             : "";
         return SmallPage.Create(
             http,
@@ -71,7 +71,7 @@ internal static class DemoRoomEndpoints
             $"""
             <p>{introduction}</p>
             <ul id="people">{people}</ul>
-            <form method="post" action="{Prefix}{person}/leave{back}"><button>{leaveLabel}</button></form>{end}
+            <form method="post" action="{PathPrefix}{person}/leave{back}"><button>{leaveLabel}</button></form>{end}
             """,
             refreshSeconds: 4
         );
@@ -88,7 +88,7 @@ internal static class DemoRoomEndpoints
     {
         // The callback URL has the form …/meeting/{guid}/ended/{token}/.
         if (
-            bbb.End(person)?.TrimEnd('/').Split('/') is [.., var guid, "ended", var token]
+            bbb.EndConference(person)?.TrimEnd('/').Split('/') is [.., var guid, "ended", var token]
             && MeetingEndpoints.ParseGuid(guid) is { } meeting
         )
         {

@@ -16,7 +16,7 @@ internal sealed class DemoSwitch(DataOptions data, MeetingOptions meetings, Push
     {
         if (!_demoHasRun)
         {
-            _demoHasRun = DemoLinks.AreSaved(data);
+            _demoHasRun = DemoLinks.FileExists(data);
         }
 
         return _demoHasRun;

@@ -7,7 +7,7 @@ namespace Actors.Api.Formats;
 /// </summary>
 internal static class Cursors
 {
-    private const string Digits = "0123456789abcdefghijklmnopqrstuvwxyz";
+    private const string Base36Digits = "0123456789abcdefghijklmnopqrstuvwxyz";
     private const decimal MicrosecondsPerSecond = 1_000_000m;
     private const int MaxDigits = 12;
     private const int MaxLength = 64;
@@ -18,7 +18,7 @@ internal static class Cursors
         var at = text.Length;
         do
         {
-            text[--at] = Digits[(int)(position % 36)];
+            text[--at] = Base36Digits[(int)(position % 36)];
             position /= 36;
         } while (position > 0);
         text[--at] = kind;
@@ -43,7 +43,7 @@ internal static class Cursors
 
         foreach (var c in text[1..])
         {
-            var digit = Digits.IndexOf(char.ToLowerInvariant(c), StringComparison.Ordinal);
+            var digit = Base36Digits.IndexOf(char.ToLowerInvariant(c), StringComparison.Ordinal);
             if (digit < 0 || text.Length > 1 + MaxDigits)
             {
                 return false;

@@ -10,13 +10,13 @@ internal static class QrImage
     private const int LabelMargin = 4;
 
     /// <summary>Pixels per QR module. At 300 dpi, a code with its label prints about 4 cm wide.</summary>
-    private const int Scale = 8;
+    private const int PixelsPerModule = 8;
 
     public static byte[] ToPng(string text, string? label)
     {
         using var code = Encode(text, label);
         using var picture = new PngByteQRCode(code);
-        return picture.GetGraphic(Scale);
+        return picture.GetGraphic(PixelsPerModule);
     }
 
     /// <summary>Returns a PNG data URL for the <c>src</c> attribute of an image.</summary>
@@ -28,7 +28,7 @@ internal static class QrImage
         using var code = Encode(text, label);
         using var picture = new SvgQRCode(code);
         return picture.GetGraphic(
-            Scale,
+            PixelsPerModule,
             Color.Black,
             Color.White,
             drawQuietZones: true,

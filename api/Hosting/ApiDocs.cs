@@ -30,7 +30,7 @@ internal static class ApiDocs
                     schemes[UserScheme] = CreateBearerScheme(
                         "A token for one user, created with POST /api/users/{id}/tokens, or a device token of the user."
                     );
-                    ErrorResponses.AddSchemas(document);
+                    OpenApiErrorResponses.AddSchemas(document);
                     return Task.CompletedTask;
                 }
             );
@@ -57,12 +57,12 @@ internal static class ApiDocs
                         parameter.Name = JsonNamingPolicy.CamelCase.ConvertName(parameter.Name ?? "");
                     }
 
-                    if (metadata.OfType<RequiredUser>().Any())
+                    if (metadata.OfType<RequiresUser>().Any())
                     {
                         operation.Security = Secured(UserScheme, []);
                     }
 
-                    if (metadata.OfType<ContractExample>().LastOrDefault() is { } example)
+                    if (metadata.OfType<JsonExampleMetadata>().LastOrDefault() is { } example)
                     {
                         if (example.Body is { } body)
                         {
@@ -84,7 +84,7 @@ internal static class ApiDocs
                         }
                     }
 
-                    ErrorResponses.AddTo(operation, context);
+                    OpenApiErrorResponses.AddTo(operation, context);
                     return Task.CompletedTask;
 
                     List<OpenApiSecurityRequirement> Secured(string scheme, List<string> scopes) =>
@@ -110,7 +110,7 @@ internal static class ApiDocs
     /// <param name="body">An example request body, or null if the request is not JSON.</param>
     /// <param name="response">An example response body, or null if the response is not JSON.</param>
     public static TBuilder WithExample<TBuilder>(this TBuilder builder, string? body = null, string? response = null)
-        where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new ContractExample(body, response));
+        where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new JsonExampleMetadata(body, response));
 
     private static OpenApiSecurityScheme CreateBearerScheme(string description) =>
         new()
@@ -130,5 +130,5 @@ internal static class ApiDocs
             },
         };
 
-    private sealed record ContractExample(string? Body, string? Response);
+    private sealed record JsonExampleMetadata(string? Body, string? Response);
 }

@@ -21,11 +21,11 @@ internal static class HealthEndpoints
 
     public static void MapHealth(this IEndpointRouteBuilder app)
     {
-        app.MapGet("/healthz", () => Results.Ok(new Liveness("ok")))
+        app.MapGet("/healthz", () => Results.Ok(new LivenessResponse("ok")))
             .WithTags("Health")
             .WithName("health")
             .WithSummary("Liveness probe. Always succeeds while the process is running.")
-            .Produces<Liveness>();
+            .Produces<LivenessResponse>();
         app.MapGet(
                 "/readyz",
                 async (
@@ -36,16 +36,16 @@ internal static class HealthEndpoints
                 ) =>
                 {
                     var report = await checks.CheckHealthAsync(cancellationToken);
-                    ReadinessResult[] results = [GetResult(report, StorageCheck), GetResult(report, GrainsCheck)];
+                    ReadinessCheckResult[] results = [GetResult(report, StorageCheck), GetResult(report, GrainsCheck)];
                     var printable = await converter.GetPrintableFormatsAsync();
                     if (report.Status is HealthStatus.Healthy)
                     {
-                        return Results.Ok(new Readiness("ready", results, printable));
+                        return Results.Ok(new ReadinessResponse("ready", results, printable));
                     }
 
                     http.Response.Headers.RetryAfter = ProblemServices.RetryAfterSeconds;
                     return Results.Json(
-                        new Readiness("unready", results, printable),
+                        new ReadinessResponse("unready", results, printable),
                         statusCode: StatusCodes.Status503ServiceUnavailable
                     );
                 }
@@ -53,11 +53,11 @@ internal static class HealthEndpoints
             .WithTags("Health")
             .WithName("ready")
             .WithSummary("Readiness probe. Checks that the database accepts writes and that grains respond.")
-            .Produces<Readiness>()
-            .Produces<Readiness>(StatusCodes.Status503ServiceUnavailable);
+            .Produces<ReadinessResponse>()
+            .Produces<ReadinessResponse>(StatusCodes.Status503ServiceUnavailable);
     }
 
-    private static ReadinessResult GetResult(HealthReport report, string name)
+    private static ReadinessCheckResult GetResult(HealthReport report, string name)
     {
         var entry = report.Entries[name];
         if (entry.Exception is { } unexpected)
@@ -67,26 +67,26 @@ internal static class HealthEndpoints
             ExceptionDispatchInfo.Throw(unexpected);
         }
 
-        return new ReadinessResult(name, entry.Status is HealthStatus.Healthy, entry.Description);
+        return new ReadinessCheckResult(name, entry.Status is HealthStatus.Healthy, entry.Description);
     }
 }
 
 /// <summary>The response of the liveness probe.</summary>
 /// <param name="Status">Always <c>ok</c>.</param>
-internal sealed record Liveness(string Status);
+internal sealed record LivenessResponse(string Status);
 
 /// <summary>The response of the readiness probe.</summary>
 /// <param name="Status"><c>ready</c> or <c>unready</c>.</param>
 /// <param name="Printing">
 /// Which file formats can be printed. A missing document converter does not make the process unready.
 /// </param>
-internal sealed record Readiness(
+internal sealed record ReadinessResponse(
     string Status,
-    IReadOnlyList<ReadinessResult> Checks,
+    IReadOnlyList<ReadinessCheckResult> Checks,
     Printing.PrintableFormats Printing
 );
 
 /// <summary>The result of one readiness check.</summary>
 /// <param name="Name"><c>storage</c> or <c>grains</c>.</param>
 /// <param name="Reason">Why the check failed, or null if it passed.</param>
-internal sealed record ReadinessResult(string Name, bool Ok, string? Reason);
+internal sealed record ReadinessCheckResult(string Name, bool Ok, string? Reason);

@@ -75,12 +75,12 @@ internal static partial class HttpPipeline
         services.AddHsts(hsts => hsts.MaxAge = TimeSpan.FromDays(365));
         services.AddCors();
         services.AddSingleton<BodyBudget>();
-        services.AddSingleton<PublicAddress>();
+        services.AddSingleton<PublicUrlProvider>();
         services.AddSingleton(provider =>
         {
-            var data = services.Find<DataOptions>();
-            var https = services.Find<HttpsOptions>();
-            var publicOptions = services.Find<PublicOptions>();
+            var data = services.GetSettings<DataOptions>();
+            var https = services.GetSettings<HttpsOptions>();
+            var publicOptions = services.GetSettings<PublicOptions>();
             var time = provider.GetRequiredService<TimeProvider>();
             return new LocalCertificate(
                 LocalAuthority.FromDataFolder(data, time),
@@ -88,7 +88,7 @@ internal static partial class HttpPipeline
                 time
             );
         });
-        services.AddSingleton<RunningServer>();
+        services.AddSingleton<RunningServerFile>();
         services.AddHostedService<StartupAnnouncer>();
     }
 

@@ -40,7 +40,7 @@ internal static class KestrelSetup
         var urls = (configured ?? $"http://{defaultHost}:{DefaultPort}")
             .Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
             .ToList();
-        var problems = urls.Where(url => !IsAddress(url))
+        var problems = urls.Where(url => !IsValidListenAddress(url))
             .Select(url => $"urls has '{url}', which is not a valid address. Example: http://localhost:{DefaultPort}.")
             .ToList();
         if (problems.Count > 0)
@@ -98,7 +98,7 @@ internal static class KestrelSetup
             );
     }
 
-    private static bool IsAddress(string url)
+    private static bool IsValidListenAddress(string url)
     {
         try
         {

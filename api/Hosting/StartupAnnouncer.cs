@@ -12,8 +12,8 @@ namespace Actors.Api.Hosting;
 /// </summary>
 internal sealed class StartupAnnouncer(
     IServer server,
-    AdminToken adminToken,
-    RunningServer running,
+    InitialAdminToken adminToken,
+    RunningServerFile running,
     HttpsOptions https,
     PublicOptions publicOptions,
     LocalCertificate certificate
@@ -27,7 +27,7 @@ internal sealed class StartupAnnouncer(
     {
         var addresses = server.Features.Get<IServerAddressesFeature>()?.Addresses.ToArray() ?? [];
         var bindings = Array.ConvertAll(addresses, BindingAddress.Parse);
-        var adminMessage = await adminToken.EnsureAsync(cancellationToken);
+        var adminMessage = await adminToken.EnsureExistsAsync(cancellationToken);
         running.Write(addresses, GetPublicUrl(bindings));
         var lines = bindings.Zip(addresses, DescribeAddress).ToList();
         if (bindings.Length > 0)

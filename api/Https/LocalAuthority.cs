@@ -7,7 +7,7 @@ internal sealed class LocalAuthority(string folder, TimeProvider time)
 {
     private const string ServerAuthentication = "1.3.6.1.5.5.7.3.1";
     private static readonly TimeSpan s_authorityLifetime = TimeSpan.FromDays(10 * 365);
-    private static readonly TimeSpan s_clockSkew = TimeSpan.FromDays(1);
+    private static readonly TimeSpan s_clockSkewAllowance = TimeSpan.FromDays(1);
 
     /// <summary>The validity period of an issued certificate. Browsers reject more than 398 days.</summary>
     public static readonly TimeSpan CertificateLifetime = TimeSpan.FromDays(200);
@@ -42,10 +42,10 @@ internal sealed class LocalAuthority(string folder, TimeProvider time)
         return Create(names);
     }
 
-    public X509Certificate2 Issue(X509Certificate2 authority, MachineNames names)
+    public X509Certificate2 IssueCertificate(X509Certificate2 authority, MachineNames names)
     {
         var alternatives = new SubjectAlternativeNameBuilder();
-        foreach (var name in names.Dns)
+        foreach (var name in names.DnsNames)
         {
             alternatives.AddDnsName(name);
         }
@@ -77,7 +77,7 @@ internal sealed class LocalAuthority(string folder, TimeProvider time)
         var serial = RandomNumberGenerator.GetBytes(16);
         // The serial number must be positive.
         serial[0] = (byte)((serial[0] & 0x7F) | 0x40);
-        using var issued = request.Create(authority, now - s_clockSkew, now + CertificateLifetime, serial);
+        using var issued = request.Create(authority, now - s_clockSkewAllowance, now + CertificateLifetime, serial);
         using var withKey = issued.CopyWithPrivateKey(key);
         // TLS on Windows cannot use an ephemeral key, so reload the certificate and its key from PKCS #12.
         return X509CertificateLoader.LoadPkcs12(withKey.Export(X509ContentType.Pkcs12), password: null);
@@ -95,7 +95,7 @@ internal sealed class LocalAuthority(string folder, TimeProvider time)
         request.CertificateExtensions.Add(new X509SubjectKeyIdentifierExtension(request.PublicKey, critical: false));
         request.CertificateExtensions.Add(NameConstraints.Create(names));
         var now = time.GetUtcNow();
-        var authority = request.CreateSelfSigned(now - s_clockSkew, now + s_authorityLifetime);
+        var authority = request.CreateSelfSigned(now - s_clockSkewAllowance, now + s_authorityLifetime);
         OwnerOnlyFile.Write(KeyPath, key.ExportPkcs8PrivateKeyPem());
         OwnerOnlyFile.Write(CertificatePath, authority.ExportCertificatePem());
         return authority;

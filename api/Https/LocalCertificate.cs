@@ -7,12 +7,12 @@ internal sealed class LocalCertificate(LocalAuthority authority, Func<MachineNam
     : IDisposable
 {
     private static readonly TimeSpan s_checkInterval = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan s_renewBefore = TimeSpan.FromDays(30);
+    private static readonly TimeSpan s_renewalMargin = TimeSpan.FromDays(30);
 
     private readonly Lock _lock = new();
     private X509Certificate2? _certificate;
     private string _certifiedNames = "";
-    private DateTimeOffset _checkAt;
+    private DateTimeOffset _nextCheckAt;
 
     public string AuthorityPath => authority.CertificatePath;
 
@@ -35,9 +35,9 @@ internal sealed class LocalCertificate(LocalAuthority authority, Func<MachineNam
             lock (_lock)
             {
                 var now = time.GetUtcNow();
-                if (_certificate is null || now >= _checkAt)
+                if (_certificate is null || now >= _nextCheckAt)
                 {
-                    _checkAt = now + s_checkInterval;
+                    _nextCheckAt = now + s_checkInterval;
                     RenewIfNeeded(now);
                 }
 
@@ -51,17 +51,17 @@ internal sealed class LocalCertificate(LocalAuthority authority, Func<MachineNam
     private void RenewIfNeeded(DateTimeOffset now)
     {
         var wanted = names();
-        var text = string.Join(' ', [.. wanted.Dns, .. wanted.Addresses.Select(address => address.ToString())]);
+        var text = string.Join(' ', [.. wanted.DnsNames, .. wanted.Addresses.Select(address => address.ToString())]);
         if (
             _certificate is null
             || text != _certifiedNames
-            || _certificate.NotAfter.ToUniversalTime() <= (now + s_renewBefore).UtcDateTime
+            || _certificate.NotAfter.ToUniversalTime() <= (now + s_renewalMargin).UtcDateTime
         )
         {
             using var signer = authority.OpenOrCreate(wanted);
 
             // The old certificate is left to the garbage collector, because a TLS handshake may still be using it.
-            _certificate = authority.Issue(signer, wanted);
+            _certificate = authority.IssueCertificate(signer, wanted);
             _certifiedNames = text;
         }
     }

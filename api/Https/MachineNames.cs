@@ -5,7 +5,7 @@ using System.Net.Sockets;
 namespace Actors.Api.Https;
 
 /// <summary>The DNS names and IP addresses under which other devices can reach this machine.</summary>
-internal sealed record MachineNames(IReadOnlyList<string> Dns, IReadOnlyList<IPAddress> Addresses)
+internal sealed record MachineNames(IReadOnlyList<string> DnsNames, IReadOnlyList<IPAddress> Addresses)
 {
     public static MachineNames Discover(HttpsOptions options, PublicOptions publicOptions)
     {

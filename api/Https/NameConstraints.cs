@@ -12,9 +12,9 @@ namespace Actors.Api.Https;
 internal static class NameConstraints
 {
     private const string Oid = "2.5.29.30";
-    private static readonly Asn1Tag s_permitted = new(TagClass.ContextSpecific, 0, isConstructed: true);
-    private static readonly Asn1Tag s_dnsName = new(TagClass.ContextSpecific, 2);
-    private static readonly Asn1Tag s_ipAddress = new(TagClass.ContextSpecific, 7);
+    private static readonly Asn1Tag s_permittedSubtreesTag = new(TagClass.ContextSpecific, 0, isConstructed: true);
+    private static readonly Asn1Tag s_dnsNameTag = new(TagClass.ContextSpecific, 2);
+    private static readonly Asn1Tag s_ipAddressTag = new(TagClass.ContextSpecific, 7);
 
     private static readonly IPNetwork[] s_privateNetworks =
     [
@@ -34,13 +34,13 @@ internal static class NameConstraints
     {
         var writer = new AsnWriter(AsnEncodingRules.DER);
         using (writer.PushSequence())
-        using (writer.PushSequence(s_permitted))
+        using (writer.PushSequence(s_permittedSubtreesTag))
         {
-            foreach (var name in names.Dns)
+            foreach (var name in names.DnsNames)
             {
                 using (writer.PushSequence())
                 {
-                    writer.WriteCharacterString(UniversalTagNumber.IA5String, name, s_dnsName);
+                    writer.WriteCharacterString(UniversalTagNumber.IA5String, name, s_dnsNameTag);
                 }
             }
 
@@ -52,7 +52,7 @@ internal static class NameConstraints
                 {
                     writer.WriteOctetString(
                         [.. network.BaseAddress.GetAddressBytes(), .. GetSubnetMask(network)],
-                        s_ipAddress
+                        s_ipAddressTag
                     );
                 }
             }
@@ -71,21 +71,23 @@ internal static class NameConstraints
 
         var dns = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
         var networks = new List<byte[]>();
-        var trees = new AsnReader(extension.RawData, AsnEncodingRules.DER).ReadSequence().ReadSequence(s_permitted);
+        var trees = new AsnReader(extension.RawData, AsnEncodingRules.DER)
+            .ReadSequence()
+            .ReadSequence(s_permittedSubtreesTag);
         while (trees.HasData)
         {
             var tree = trees.ReadSequence();
-            if (tree.PeekTag().HasSameClassAndValue(s_dnsName))
+            if (tree.PeekTag().HasSameClassAndValue(s_dnsNameTag))
             {
-                dns.Add(tree.ReadCharacterString(UniversalTagNumber.IA5String, s_dnsName));
+                dns.Add(tree.ReadCharacterString(UniversalTagNumber.IA5String, s_dnsNameTag));
             }
             else
             {
-                networks.Add(tree.ReadOctetString(s_ipAddress));
+                networks.Add(tree.ReadOctetString(s_ipAddressTag));
             }
         }
 
-        return names.Dns.All(name =>
+        return names.DnsNames.All(name =>
                 dns.Any(permitted =>
                     name == permitted || name.EndsWith("." + permitted, StringComparison.OrdinalIgnoreCase)
                 )

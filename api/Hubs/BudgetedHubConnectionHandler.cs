@@ -41,7 +41,7 @@ internal sealed class BudgetedHubConnectionHandler<THub>(
 
     private sealed class BudgetedReader(PipeReader input, BodyLease lease) : PipeReader
     {
-        private ReadResult _last;
+        private ReadResult _lastResult;
 
         public override async ValueTask<ReadResult> ReadAsync(CancellationToken cancellationToken = default) =>
             ChargeToBudget(await input.ReadAsync(cancellationToken));
@@ -61,7 +61,7 @@ internal sealed class BudgetedHubConnectionHandler<THub>(
 
         public override void AdvanceTo(SequencePosition consumed, SequencePosition examined)
         {
-            lease.SetHeldBytes(_last.Buffer.Slice(consumed).Length);
+            lease.SetHeldBytes(_lastResult.Buffer.Slice(consumed).Length);
             input.AdvanceTo(consumed, examined);
         }
 
@@ -82,7 +82,7 @@ internal sealed class BudgetedHubConnectionHandler<THub>(
                 throw HubProblems.CreateException(exception.Problem, exception.Detail);
             }
 
-            _last = result;
+            _lastResult = result;
             return result;
         }
     }

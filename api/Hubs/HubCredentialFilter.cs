@@ -3,17 +3,17 @@ using Microsoft.AspNetCore.Http.Connections;
 namespace Actors.Api.Hubs;
 
 /// <summary>
-/// Registers each hub connection with <see cref="OpenConnections"/>, which closes the connection when its credential
+/// Registers each hub connection with <see cref="ConnectionRevalidator"/>, which closes the connection when its credential
 /// expires or is revoked.
 /// </summary>
-internal sealed class HubCredentialFilter(OpenConnections connections) : IHubFilter
+internal sealed class HubCredentialFilter(ConnectionRevalidator connections) : IHubFilter
 {
     public async Task OnConnectedAsync(HubLifetimeContext context, Func<HubLifetimeContext, Task> next)
     {
         await next(context);
         if (GetCredential(context.Context.GetHttpContext()!) is { } credential)
         {
-            connections.Add(context.Context.ConnectionId, credential, context.Context.Abort);
+            connections.Track(context.Context.ConnectionId, credential, context.Context.Abort);
         }
     }
 
@@ -23,7 +23,7 @@ internal sealed class HubCredentialFilter(OpenConnections connections) : IHubFil
         Func<HubLifetimeContext, Exception?, Task> next
     )
     {
-        connections.Remove(context.Context.ConnectionId);
+        connections.Untrack(context.Context.ConnectionId);
         return next(context, exception);
     }
 
@@ -35,7 +35,7 @@ internal sealed class HubCredentialFilter(OpenConnections connections) : IHubFil
     {
         if (
             http.Items.TryGetValue(typeof(UserCaller), out var caller)
-            && caller is UserCaller { Expires: { } expires } user
+            && caller is UserCaller { ExpiresAt: { } expires } user
         )
         {
             return new UserCredential(user.User, expires);

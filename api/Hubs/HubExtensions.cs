@@ -14,7 +14,7 @@ internal static class HubExtensions
         services.AddHostedService(provider => provider.GetRequiredService<PushGroups>());
         services.AddSingleton<HubExceptionFilter>();
         services.AddSingleton<HubCredentialFilter>();
-        services.AddSingleton<HubCallBudget>();
+        services.AddSingleton<HubCallBudgetFilter>();
         services.AddSingleton(_ => new NegotiationLimiter(replenishmentPeriod: TimeSpan.FromSeconds(1)));
         services.AddLogging(logging =>
             logging.AddFilter("Microsoft.AspNetCore.SignalR.Internal.DefaultHubDispatcher", LogLevel.Critical)
@@ -27,7 +27,7 @@ internal static class HubExtensions
             hubs.MaximumParallelInvocationsPerClient = 4;
             hubs.AddFilter<HubExceptionFilter>();
             hubs.AddFilter<HubCredentialFilter>();
-            hubs.AddFilter<HubCallBudget>();
+            hubs.AddFilter<HubCallBudgetFilter>();
         });
         services.AddSingleton(typeof(HubConnectionHandler<>), typeof(BudgetedHubConnectionHandler<>));
         services.AddSingleton(typeof(HubLifetimeManager<>), typeof(ConnectionExposingLifetimeManager<>));

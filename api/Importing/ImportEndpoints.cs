@@ -46,7 +46,7 @@ internal static class ImportEndpoints
         [AsParameters] ImportQuery query
     )
     {
-        var table = await ReadAsync(http, query, PersonRow.Fields);
+        var table = await ReadTableAsync(http, query, PersonRow.Fields);
         var result = query.Preview is true
             ? await people.PreviewAsync(caller, slug, table, http.RequestAborted)
             : await people.ImportPeopleAsync(caller, slug, table, progress: null, http.RequestAborted);
@@ -60,12 +60,12 @@ internal static class ImportEndpoints
         [AsParameters] ImportQuery query
     )
     {
-        var table = await ReadAsync(http, query, MemberImport.Fields);
+        var table = await ReadTableAsync(http, query, MemberImport.Fields);
         var result = query.Preview is true ? MemberImport.Preview(table) : await members.ImportAsync(caller, table);
         return await CreateResponseAsync(http, query, result);
     }
 
-    private static async Task<ImportTable> ReadAsync(
+    private static async Task<ImportTable> ReadTableAsync(
         HttpContext http,
         ImportQuery query,
         IReadOnlyList<ImportField> fields
@@ -137,11 +137,11 @@ internal static class ImportEndpoints
             .OrderBy(column => column.Value)
             .ToDictionary(column => column.Key.Name, column => column.Value);
         var refused = result
-            .Refused.Take(MaxReportedRows)
+            .RejectedRows.Take(MaxReportedRows)
             .Select(row => new RefusedLine(row.Source.Line, row.Problem!.Code, language.Translate(row.Problem.Text)))
             .ToList();
         var warnings = result
-            .Warnings.Take(MaxReportedRows)
+            .RowsWithWarnings.Take(MaxReportedRows)
             .Select(row => new RefusedLine(row.Source.Line, row.Warning!.Code, language.Translate(row.Warning.Text)))
             .ToList();
         return Results.Ok(

@@ -48,7 +48,7 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
         Translatable("The file’s character set was not recognised. Choose it, or save the file as XLSX or CSV UTF-8.")
     );
 
-    private static readonly Problem s_unreadable = new(
+    private static readonly Problem s_fileUnreadable = new(
         "file_unreadable",
         400,
         Translatable(
@@ -82,7 +82,7 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
             var nonEmpty = sheets.Where(sheet => sheet.Rows.Count > 0).ToArray();
             if (nonEmpty.Length == 0)
             {
-                throw new ProblemException(s_unreadable);
+                throw new ProblemException(s_fileUnreadable);
             }
 
             return nonEmpty;
@@ -93,7 +93,7 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
 
             // Catch everything, because CsvHelper and ExcelDataReader throw many exception types for a damaged file.
             var isTooLarge = exception is OperationCanceledException or RecordTooLongException;
-            throw new ProblemException(isTooLarge ? TooLarge : s_unreadable);
+            throw new ProblemException(isTooLarge ? TooLarge : s_fileUnreadable);
         }
         finally
         {
@@ -180,7 +180,7 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
         var isBinary = utf8.Span.Contains((byte)0) || utf8.Span.StartsWith("%PDF"u8);
         if (!isKnown || isBinary)
         {
-            throw new ProblemException(isBinary ? s_unreadable : CharsetUnknown);
+            throw new ProblemException(isBinary ? s_fileUnreadable : CharsetUnknown);
         }
 
         var text = Encoding.UTF8.GetString(utf8.Span);
@@ -195,7 +195,7 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
         );
         foreach (var line in text.AsSpan().EnumerateLines())
         {
-            CheckSize(line.Count(delimiter) < MaxColumns);
+            EnsureWithinLimit(line.Count(delimiter) < MaxColumns);
         }
 
         using var limited = new RecordLimitStream(new MemoryStream(utf8.ToArray()), MaxRowBytes);
@@ -240,7 +240,7 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
 
     private static ProblemException CreateUnclosedQuoteException(int line) =>
         new(
-            s_unreadable,
+            s_fileUnreadable,
             Translatable("A quotation mark in line {line} is not closed. Remove it and choose the file again.", line)
         );
 
@@ -256,7 +256,7 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
 
         // Count empty rows too. The limit on this count is high, because a formatted sheet can have a million of them.
         _totals.Lines++;
-        CheckSize(
+        EnsureWithinLimit(
             _totals.Lines <= 2 * Workbook.MaxRows
                 && _totals.Cells <= MaxCells
                 && texts.Length <= MaxColumns
@@ -267,13 +267,13 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
     private string NormalizeCellText(string cell)
     {
         _totals.Characters += cell.Length;
-        CheckSize(cell.Length <= MaxCellLength && _totals.Characters <= MaxCharacters);
+        EnsureWithinLimit(cell.Length <= MaxCellLength && _totals.Characters <= MaxCharacters);
         return cell.Length == 0 ? cell : WhiteSpaceRegex().Replace(cell, " ").Trim();
     }
 
     /// <summary>Throws <see cref="TooLarge"/> unless the condition holds.</summary>
     /// <exception cref="ProblemException">A limit is exceeded.</exception>
-    public static void CheckSize(bool isWithinLimit)
+    public static void EnsureWithinLimit(bool isWithinLimit)
     {
         if (!isWithinLimit)
         {

@@ -9,9 +9,9 @@ public sealed record ImportResult(ImportTable Table, IReadOnlyList<ImportRow> Ro
     public IReadOnlyDictionary<ImportOutcome, int> Counts { get; } =
         Rows.CountBy(row => row.Outcome).OrderBy(count => count.Key).ToDictionary();
 
-    public IReadOnlyList<ImportRow> Refused { get; } = [.. Rows.Where(row => row.Problem is not null)];
+    public IReadOnlyList<ImportRow> RejectedRows { get; } = [.. Rows.Where(row => row.Problem is not null)];
 
-    public IReadOnlyList<ImportRow> Warnings { get; } = [.. Rows.Where(row => row.Warning is not null)];
+    public IReadOnlyList<ImportRow> RowsWithWarnings { get; } = [.. Rows.Where(row => row.Warning is not null)];
 
     /// <summary>
     /// Writes the rejected rows and their errors to an XLSX file that the user can correct and import again. Unlike
@@ -31,8 +31,8 @@ public sealed record ImportResult(ImportTable Table, IReadOnlyList<ImportRow> Ro
                     options,
                     cancellationToken
                 );
-                var style = book.AddStyle(Workbook.Text);
-                var rows = Refused.Select(row =>
+                var style = book.AddStyle(Workbook.TextStyle);
+                var rows = RejectedRows.Select(row =>
                     (string[])[$"{row.Source.Line}", language.Translate(row.Problem!.Text), .. row.Source.Cells]
                 );
                 string[] header = [language.L("Line"), language.L("Problem"), .. Table.Headers];

@@ -50,7 +50,7 @@ public sealed partial record ImportTable(
             .Where(candidate =>
                 (sheet is null || candidate.Name == sheet) && headerLine is null or (>= 0 and <= MaxHeaderLine)
             )
-            .Select(candidate => Create(candidate, fields, headerLine ?? FindHeader(candidate, fields)))
+            .Select(candidate => Create(candidate, fields, headerLine ?? FindHeaderLine(candidate, fields)))
             .MaxBy(table => table.Columns.Values.Count(column => column > 0))
         ?? throw new ProblemException(
             Problem.Invalid,
@@ -68,10 +68,10 @@ public sealed partial record ImportTable(
     /// <summary>
     /// Checks a row for extra cells and rounded numbers. Returns the error, or null if the row is valid.
     /// </summary>
-    /// <param name="numbers">
+    /// <param name="idFields">
     /// The fields that hold IDs. A value such as 1.2E+15 is rejected, because a spreadsheet has rounded it.
     /// </param>
-    internal ImportProblem? Validate(SheetRow row, params ImportField[] numbers)
+    internal ImportProblem? Validate(SheetRow row, params ImportField[] idFields)
     {
         if (row.Cells.Skip(Headers.Length).Any(cell => cell.Length > 0))
         {
@@ -83,7 +83,7 @@ public sealed partial record ImportTable(
             );
         }
 
-        if (numbers.Any(field => ScientificNotationRegex().IsMatch(GetCell(row, field))))
+        if (idFields.Any(field => ScientificNotationRegex().IsMatch(GetCell(row, field))))
         {
             return new(
                 "number_rounded",
@@ -152,7 +152,7 @@ public sealed partial record ImportTable(
     /// The candidate is the row with the most known column names or, in a tie, the most values. If it has no known
     /// column name but contains an email address or a number, it is treated as data.
     /// </remarks>
-    private static int FindHeader(Sheet sheet, IReadOnlyList<ImportField> fields) =>
+    private static int FindHeaderLine(Sheet sheet, IReadOnlyList<ImportField> fields) =>
         sheet
             .Rows.TakeWhile(row => row.Line <= MaxHeaderLine)
             .Select(row => (Row: row, Known: MapFieldsToColumns(row.Cells, fields).Values.Count(column => column > 0)))

@@ -41,12 +41,12 @@ internal sealed class WorkbookInspector
     private readonly Dictionary<string, SheetExtent> _extentsByZipEntry = new(StringComparer.OrdinalIgnoreCase);
     private string _currentZipEntry = "";
     private SheetExtent _extent;
-    private int _formats;
+    private int _formatCount;
     private bool _isInTextElement;
     private long _textLength;
     private long _copiedCharacters;
-    private long _row;
-    private int _column;
+    private long _rowNumber;
+    private int _columnNumber;
     private int _cellsInRow;
 
     private WorkbookInspector() { }
@@ -61,8 +61,8 @@ internal sealed class WorkbookInspector
         var allowedBytes = Math.Clamp(file.Length * MaxCompressionRatio, AlwaysAllowedUnpackedBytes, MaxUnpackedBytes);
 
         // The declared lengths can be trusted, because ZipArchive never unpacks more than an entry declares.
-        ImportFile.CheckSize(zip.Entries.All(entry => entry.Length is >= 0 and <= MaxUnpackedBytes));
-        ImportFile.CheckSize(zip.Entries.Sum(entry => entry.Length) <= allowedBytes);
+        ImportFile.EnsureWithinLimit(zip.Entries.All(entry => entry.Length is >= 0 and <= MaxUnpackedBytes));
+        ImportFile.EnsureWithinLimit(zip.Entries.Sum(entry => entry.Length) <= allowedBytes);
 
         // Scan every zip entry, because a worksheet can be stored under any name.
         var scan = new WorkbookInspector();
@@ -74,7 +74,7 @@ internal sealed class WorkbookInspector
         // Reject sheets that share a zip entry. ExcelDataReader would parse that entry once per sheet, but the size
         // checks above count it only once.
         var parts = scan._sheetIds.Select(scan._zipEntriesById.GetValueOrDefault).OfType<string>().ToList();
-        ImportFile.CheckSize(parts.Distinct(StringComparer.OrdinalIgnoreCase).Count() == parts.Count);
+        ImportFile.EnsureWithinLimit(parts.Distinct(StringComparer.OrdinalIgnoreCase).Count() == parts.Count);
         return scan;
     }
 
@@ -93,7 +93,7 @@ internal sealed class WorkbookInspector
     {
         _currentZipEntry = entry.FullName.Replace('\\', '/');
         _extent = default;
-        _row = 0;
+        _rowNumber = 0;
         try
         {
             using var content = entry.Open();
@@ -121,7 +121,7 @@ internal sealed class WorkbookInspector
                 {
                     _textLength += xml.Value.Length;
                     _copiedCharacters += _textLength;
-                    ImportFile.CheckSize(_copiedCharacters <= MaxCopiedCharacters);
+                    ImportFile.EnsureWithinLimit(_copiedCharacters <= MaxCopiedCharacters);
                 }
             }
 
@@ -136,19 +136,19 @@ internal sealed class WorkbookInspector
 
     private void InspectElement(XmlReader xml)
     {
-        ImportFile.CheckSize(xml.Depth <= MaxDepth);
+        ImportFile.EnsureWithinLimit(xml.Depth <= MaxDepth);
         switch (xml.LocalName)
         {
             case "sheet" when IsCurrentZipEntry("xl/workbook.xml"):
                 _sheetIds.Add(xml.GetAttribute("id", RelationshipsNamespace) ?? "");
-                ImportFile.CheckSize(_sheetIds.Count <= MaxSheets);
+                ImportFile.EnsureWithinLimit(_sheetIds.Count <= MaxSheets);
                 break;
             case "Relationship" when IsCurrentZipEntry("xl/_rels/workbook.xml.rels"):
                 _zipEntriesById[xml.GetAttribute("Id") ?? ""] = ToZipEntryName(xml.GetAttribute("Target") ?? "");
                 break;
             case "xf" or "numFmt" or "col" or "mergeCell":
-                _formats++;
-                ImportFile.CheckSize(_formats <= MaxFormats);
+                _formatCount++;
+                ImportFile.EnsureWithinLimit(_formatCount <= MaxFormats);
                 break;
             case "si" when IsSpreadsheetElement(xml, depth: 1):
                 _textLength = 0;
@@ -164,7 +164,7 @@ internal sealed class WorkbookInspector
                 break;
             case "v" or "is" when IsSpreadsheetElement(xml, depth: 4):
                 _textLength = 0;
-                _extent = new SheetExtent(_row, Math.Max(_extent.LastColumn, _column));
+                _extent = new SheetExtent(_rowNumber, Math.Max(_extent.LastColumn, _columnNumber));
                 break;
         }
     }
@@ -187,16 +187,16 @@ internal sealed class WorkbookInspector
     private void StartRow(string? reference)
     {
         var number = int.TryParse(reference, CultureInfo.InvariantCulture, out var parsed) ? parsed : 0;
-        _row = Math.Max(number, _row + 1);
-        _column = 0;
+        _rowNumber = Math.Max(number, _rowNumber + 1);
+        _columnNumber = 0;
         _cellsInRow = 0;
     }
 
     private void StartCell(string? reference)
     {
-        _column = ParseColumn(reference) ?? _column + 1;
+        _columnNumber = ParseColumn(reference) ?? _columnNumber + 1;
         _cellsInRow++;
-        ImportFile.CheckSize(_column <= MaxColumn && _cellsInRow <= MaxColumn);
+        ImportFile.EnsureWithinLimit(_columnNumber <= MaxColumn && _cellsInRow <= MaxColumn);
     }
 
     /// <summary>

@@ -36,7 +36,7 @@ internal sealed class AttemptCounter(TimeProvider time, IGrainFactory? cluster =
             grain => grain.CountAsync(requesterKey ?? ""),
             cancellationToken
         );
-        return shared?.Value >= local.Value ? shared : local;
+        return shared?.EstimatedCount >= local.EstimatedCount ? shared : local;
     }
 
     /// <summary>Adds a failed attempt to the local and the cluster-wide count.</summary>

@@ -3,13 +3,13 @@ namespace Actors.Api.Limits;
 /// <summary>The part of the <see cref="BodyBudget"/> held by one request or hub connection. Not thread-safe.</summary>
 internal sealed class BodyLease(BodyBudget budget, HttpContext http) : IDisposable
 {
-    private const string Anonymous = "anonymous";
+    private const string AnonymousCallerKey = "anonymous";
     private const int MaxAnonymousBytes = RequestBodies.MaxEntityBytes;
 
     private static readonly object s_readerKey = new();
 
-    private string? _caller;
-    private long _held;
+    private string? _callerKey;
+    private long _heldBytes;
 
     /// <summary>
     /// Counts the request's body against this reader's share of the body budget, instead of the share for anonymous
@@ -24,18 +24,18 @@ internal sealed class BodyLease(BodyBudget budget, HttpContext http) : IDisposab
     public void SetHeldBytes(long bytes)
     {
         var charged = bytes > BodyBudget.MaxUncountedBytes ? bytes : 0;
-        if (charged == _held)
+        if (charged == _heldBytes)
         {
             return;
         }
 
-        _caller ??= GetCallerKey(http);
-        if (_caller == Anonymous && charged > MaxAnonymousBytes)
+        _callerKey ??= GetCallerKey(http);
+        if (_callerKey == AnonymousCallerKey && charged > MaxAnonymousBytes)
         {
             throw new ProblemException(Problem.TooLarge);
         }
 
-        if (!budget.TryAdd(_caller, charged - _held))
+        if (!budget.TryAdd(_callerKey, charged - _heldBytes))
         {
             throw new ProblemException(
                 Problem.Unavailable,
@@ -43,7 +43,7 @@ internal sealed class BodyLease(BodyBudget budget, HttpContext http) : IDisposab
             );
         }
 
-        _held = charged;
+        _heldBytes = charged;
     }
 
     public void Dispose() => SetHeldBytes(0);
@@ -59,6 +59,6 @@ internal sealed class BodyLease(BodyBudget budget, HttpContext http) : IDisposab
             return $"reader {reader}";
         }
 
-        return Caller.GetId(http.User) is { } token ? $"token {token}" : Anonymous;
+        return Caller.GetId(http.User) is { } token ? $"token {token}" : AnonymousCallerKey;
     }
 }

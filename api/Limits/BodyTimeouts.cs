@@ -11,7 +11,7 @@ internal static class BodyTimeouts
     /// <summary>The timeout for a small body or a body of unknown length.</summary>
     public static readonly TimeSpan MinTimeout = TimeSpan.FromSeconds(30);
     public static readonly TimeSpan MaxTimeout = TimeSpan.FromMinutes(15);
-    private const int BytesPerSecond = 16 << 10;
+    private const int MinBytesPerSecond = 16 << 10;
 
     /// <summary>Returns the timeout for a request body.</summary>
     /// <param name="length">The body's length in bytes, or null if it is unknown.</param>
@@ -22,7 +22,7 @@ internal static class BodyTimeouts
             return MinTimeout;
         }
 
-        var seconds = MinTimeout.TotalSeconds + (bytes / (double)BytesPerSecond);
+        var seconds = MinTimeout.TotalSeconds + (bytes / (double)MinBytesPerSecond);
         return TimeSpan.FromSeconds(Math.Min(seconds, MaxTimeout.TotalSeconds));
     }
 
@@ -59,14 +59,14 @@ internal static class BodyTimeouts
                     timeout,
                     context.RequestServices.GetRequiredService<TimeProvider>()
                 );
-                await using var body = new TimedBody(
+                await using var body = new TimedBodyStream(
                     context.Request.BodyReader,
                     context,
                     isBuffered: !isStreamed,
                     deadline.Token
                 );
                 await using var registration = deadline.Token.UnsafeRegister(
-                    static timed => ((TimedBody)timed!).CancelRead(),
+                    static timed => ((TimedBodyStream)timed!).CancelRead(),
                     body
                 );
                 context.Request.Body = body;

@@ -3,8 +3,8 @@ namespace Actors.Api.Limits;
 /// <summary>
 /// A category of secrets that callers could guess, such as PINs. A caller's failed guesses are counted per category.
 /// </summary>
-/// <param name="Scopes">Tokens with one of these scopes are exempt from the limit.</param>
-internal sealed record GuessKind(string Name, params string[] Scopes)
+/// <param name="ExemptScopes">Tokens with one of these scopes are exempt from the limit.</param>
+internal sealed record GuessKind(string Name, params string[] ExemptScopes)
 {
     public static readonly GuessKind Tokens = new("tokens");
     public static readonly GuessKind UserTokens = new("user-tokens", Auth.Scopes.PushUser);
@@ -12,7 +12,7 @@ internal sealed record GuessKind(string Name, params string[] Scopes)
     public static readonly GuessKind Campaigns = new("campaigns", Auth.Scopes.TallyRead, Auth.Scopes.TallyWrite);
 
     /// <summary>Short codes of certificates, typed at a reader.</summary>
-    public static readonly GuessKind Codes = new("codes", Auth.Scopes.TallyRead, Auth.Scopes.TallyWrite);
+    public static readonly GuessKind ShortCodes = new("codes", Auth.Scopes.TallyRead, Auth.Scopes.TallyWrite);
     public static readonly GuessKind Pins = new("pins", Auth.Scopes.PrintFileSend);
 
     /// <summary>PINs of files, typed at a terminal.</summary>
@@ -24,7 +24,7 @@ internal sealed record GuessKind(string Name, params string[] Scopes)
     /// The pairing codes of new kiosks. To limit how many codes one caller can obtain, every request for a code counts
     /// as a failed attempt.
     /// </summary>
-    public static readonly GuessKind Pairings = new("pairings", Auth.Scopes.PrintTerminalService);
+    public static readonly GuessKind PairingCodes = new("pairings", Auth.Scopes.PrintTerminalService);
     public static readonly GuessKind Members = new(
         "members",
         Auth.Scopes.PrintFileSend,

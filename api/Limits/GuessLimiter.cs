@@ -46,7 +46,7 @@ internal sealed class GuessLimiter(
     /// <summary>Identifies the client for rate limiting: by its token, or else by its IP address.</summary>
     public Requester GetRequester(HttpContext http, GuessKind kind)
     {
-        if (kind.Scopes.Any(scope => Caller.HasScope(http.User, scope)))
+        if (kind.ExemptScopes.Any(scope => Caller.HasScope(http.User, scope)))
         {
             return Requester.Trusted;
         }
@@ -80,14 +80,14 @@ internal sealed class GuessLimiter(
     {
         if (requester.IsTrusted)
         {
-            return new(Wait: null, await evaluate());
+            return new(RetryAfter: null, await evaluate());
         }
 
         var targetKind = kind.Name + "-about";
         if (target is not null)
         {
             var targetFailures = await counter.GetCountAsync(targetKind, target, cancellationToken);
-            var excessFailures = targetFailures.Value - FailuresBeforeDelay;
+            var excessFailures = targetFailures.EstimatedCount - FailuresBeforeDelay;
             if (excessFailures > 0)
             {
                 var delay = excessFailures * s_delayPerFailure;
@@ -116,7 +116,7 @@ internal sealed class GuessLimiter(
             }
         }
 
-        return new(Wait: null, result);
+        return new(RetryAfter: null, result);
     }
 
     /// <summary>Returns how long the requester must wait, or null if it is not rate-limited.</summary>
@@ -132,7 +132,9 @@ internal sealed class GuessLimiter(
         }
 
         var count = await counter.GetCountAsync(kind.Name, requester.Key, cancellationToken);
-        return count.Value >= requester.Limit ? GetRetryAfter(count, requester.Limit) : null;
+        return count.EstimatedCount >= requester.MaxFailedAttempts
+            ? GetRetryAfter(count, requester.MaxFailedAttempts)
+            : null;
     }
 
     /// <summary>Counts a failed attempt and writes it to the audit log, unless the requester is trusted.</summary>
@@ -160,7 +162,9 @@ internal sealed class GuessLimiter(
     /// seconds.
     /// </summary>
     public static TimeSpan GetRetryAfter(AttemptTally count, int limit) =>
-        TimeSpan.FromSeconds(1 + Math.Floor(count.WindowsUntilBelow(limit) * AttemptTable.Window.TotalSeconds));
+        TimeSpan.FromSeconds(
+            1 + Math.Floor(count.GetWindowsUntilBelow(limit) * AttemptTable.WindowLength.TotalSeconds)
+        );
 
     private static string GetIpAddress(HttpContext http) => http.Connection.RemoteIpAddress?.ToString() ?? "";
 

@@ -7,7 +7,7 @@ internal static class LimitExtensions
 {
     public static void AddAttemptLimits(this IServiceCollection services)
     {
-        var isSingleNode = services.Find<ConnectionStringsOptions>().Actors is null;
+        var isSingleNode = services.GetSettings<ConnectionStringsOptions>().Actors is null;
         services.AddSingleton(provider => new AttemptCounter(
             provider.GetRequiredService<TimeProvider>(),
             isSingleNode ? null : provider.GetRequiredService<IGrainFactory>()
@@ -17,13 +17,13 @@ internal static class LimitExtensions
 
     /// <summary>
     /// Rate-limits guessing on an endpoint. A request counts as a wrong guess if the endpoint responds with the error
-    /// given in <paramref name="miss"/>. After too many wrong guesses, the caller gets 429 instead of that error.
+    /// given in <paramref name="wrongGuessProblem"/>. After too many wrong guesses, the caller gets 429 instead of that error.
     /// </summary>
     /// <remarks>
     /// A correct guess succeeds even from a rate-limited IP address, because all the readers at a venue may share that
     /// address.
     /// </remarks>
-    public static TBuilder LimitAttempts<TBuilder>(this TBuilder builder, GuessKind kind, Problem miss)
+    public static TBuilder LimitAttempts<TBuilder>(this TBuilder builder, GuessKind kind, Problem wrongGuessProblem)
         where TBuilder : IEndpointConventionBuilder =>
         builder
             .ProducesProblem(StatusCodes.Status429TooManyRequests)
@@ -35,18 +35,18 @@ internal static class LimitExtensions
                     {
                         result = await next(context);
                     }
-                    catch (ProblemException exception) when (exception.Problem == miss)
+                    catch (ProblemException exception) when (exception.Problem == wrongGuessProblem)
                     {
-                        result = miss.ToResult(exception.Detail);
+                        result = wrongGuessProblem.ToResult(exception.Detail);
                     }
 
                     var isMiss =
                         result is ProblemHttpResult problem
                         && problem.ProblemDetails.Extensions.TryGetValue("code", out var code)
-                        && miss.Code.Equals(code);
+                        && wrongGuessProblem.Code.Equals(code);
                     if (isMiss && await context.HttpContext.CountFailedAttemptAsync(kind) is { } wait)
                     {
-                        return context.HttpContext.TooManyAttempts(wait);
+                        return context.HttpContext.CreateTooManyAttemptsResult(wait);
                     }
 
                     return result;
@@ -68,7 +68,7 @@ internal static class LimitExtensions
         return null;
     }
 
-    public static IResult TooManyAttempts(this HttpContext context, TimeSpan wait, Problem? problem = null)
+    public static IResult CreateTooManyAttemptsResult(this HttpContext context, TimeSpan wait, Problem? problem = null)
     {
         context.SetRetryAfter(wait);
         return (problem ?? Problem.TooManyAttempts).ToResult();

@@ -9,7 +9,7 @@ internal static class LineReader
     private const int ChunkBytes = 64 << 10;
 
     /// <summary>Streams the lines that are not blank.</summary>
-    /// <param name="hold">
+    /// <param name="onBufferGrowth">
     /// Called with the line buffer's size in bytes before it grows, so that the caller can count it against the
     /// <see cref="BodyBudget"/>.
     /// </param>
@@ -17,7 +17,7 @@ internal static class LineReader
     public static async IAsyncEnumerable<BodyLine> ReadAsync(
         Stream body,
         int maxBytes,
-        Action<long>? hold,
+        Action<long>? onBufferGrowth,
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
@@ -36,7 +36,7 @@ internal static class LineReader
                 if (!isTooLong)
                 {
                     longest = Math.Max(longest, text.WrittenCount + part.Length);
-                    hold?.Invoke(longest);
+                    onBufferGrowth?.Invoke(longest);
                     text.Write(part.Span);
                 }
 

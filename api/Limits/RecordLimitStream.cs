@@ -7,7 +7,7 @@ namespace Actors.Api.Limits;
 /// <remarks>
 /// Bytes that the parser reads ahead count towards the current record, so the limit must be generous.
 /// </remarks>
-internal sealed class RecordLimitStream(Stream source, int maxRecordBytes) : ReadStream
+internal sealed class RecordLimitStream(Stream source, int maxRecordBytes) : AsyncReadStream
 {
     private long _recordBytes;
 

@@ -148,7 +148,7 @@ internal static class RequestBodies
         var context = new ValidationContext(value, services, items: null);
         return Validator.TryValidateObject(value, context, errors, validateAllProperties: true)
             ? null
-            : ValidationMessages.Recognize(errors[0].ErrorMessage ?? "");
+            : ValidationMessages.ToLocalizableText(errors[0].ErrorMessage ?? "");
     }
 
     private static async ValueTask<ReadResult> BufferBodyAsync(HttpContext http, PipeReader reader, int maxBytes)

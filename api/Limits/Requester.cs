@@ -4,16 +4,16 @@ namespace Actors.Api.Limits;
 
 /// <summary>The client whose failed guesses are counted for rate limiting.</summary>
 /// <param name="Key">Identifies a token, a reader, a terminal or an IP address.</param>
-/// <param name="Limit">The number of failed attempts in ten minutes after which requests are rejected.</param>
+/// <param name="MaxFailedAttempts">The number of failed attempts in ten minutes after which requests are rejected.</param>
 /// <param name="Address">The IP address for the audit log, or empty.</param>
 [StructLayout(LayoutKind.Auto)]
-internal readonly record struct Requester(string Key, int Limit, string Address = "")
+internal readonly record struct Requester(string Key, int MaxFailedAttempts, string Address = "")
 {
     /// <summary>
     /// Stands for every client that is exempt from the rate limit, because its token has one of the
-    /// <see cref="GuessKind.Scopes"/>.
+    /// <see cref="GuessKind.ExemptScopes"/>.
     /// </summary>
     public static readonly Requester Trusted = new("trusted", int.MaxValue);
 
-    public bool IsTrusted => Limit == int.MaxValue;
+    public bool IsTrusted => MaxFailedAttempts == int.MaxValue;
 }

@@ -4,8 +4,8 @@ namespace Actors.Api.Limits;
 internal class SharedBudget(long totalBytes, long shareBytes)
 {
     private readonly Lock _lock = new();
-    private readonly Dictionary<string, long> _heldByCaller = new(StringComparer.Ordinal);
-    private long _held;
+    private readonly Dictionary<string, long> _heldBytesByCaller = new(StringComparer.Ordinal);
+    private long _heldBytes;
 
     /// <summary>Reserves bytes from the budget. A negative number releases them.</summary>
     /// <param name="caller">The caller's key, or null for a trusted caller that has no limit of its own.</param>
@@ -14,19 +14,19 @@ internal class SharedBudget(long totalBytes, long shareBytes)
     {
         lock (_lock)
         {
-            if (_held + bytes > totalBytes || (caller is not null && !TryAddToShare(caller, bytes)))
+            if (_heldBytes + bytes > totalBytes || (caller is not null && !TryAddToShare(caller, bytes)))
             {
                 return false;
             }
 
-            _held += bytes;
+            _heldBytes += bytes;
             return true;
         }
     }
 
     private bool TryAddToShare(string caller, long bytes)
     {
-        var held = _heldByCaller.GetValueOrDefault(caller) + bytes;
+        var held = _heldBytesByCaller.GetValueOrDefault(caller) + bytes;
         if (held > shareBytes)
         {
             return false;
@@ -34,11 +34,11 @@ internal class SharedBudget(long totalBytes, long shareBytes)
 
         if (held == 0)
         {
-            _heldByCaller.Remove(caller);
+            _heldBytesByCaller.Remove(caller);
         }
         else
         {
-            _heldByCaller[caller] = held;
+            _heldBytesByCaller[caller] = held;
         }
 
         return true;

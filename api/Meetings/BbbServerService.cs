@@ -6,15 +6,15 @@ namespace Actors.Api.Meetings;
 /// <remarks>Servers from the settings are read-only. Secrets are never returned.</remarks>
 internal sealed class BbbServerService(
     IGrainFactory grains,
-    BbbServers servers,
+    BbbServerProvider servers,
     BbbServerStore store,
-    BbbCheck check,
+    BbbServerChecker check,
     MeetingOptions settings,
     DemoSwitch demo,
     AuditTrail audit
 )
 {
-    private const int MaxAddedServers = 100;
+    private const int MaxRuntimeServers = 100;
 
     private static readonly Problem s_nameTaken = new(
         "name_taken",
@@ -58,7 +58,7 @@ internal sealed class BbbServerService(
                     known.GetSlugs(server.Key),
                     server.Value.Algorithm,
                     server.Value.Weight,
-                    !known.Added.ContainsKey(server.Key),
+                    !known.RuntimeServers.ContainsKey(server.Key),
                     await grains.GetBbbServerGrain(server.Key).GetStatusAsync()
                 ))
         );
@@ -67,11 +67,11 @@ internal sealed class BbbServerService(
             .Page(query, server => $"{server.Name} {server.Url}");
     }
 
-    public Task AddAsync(Caller caller, string name, BbbServerBody body, CancellationToken cancellationToken) =>
+    public Task AddAsync(Caller caller, string name, BbbServerRequest body, CancellationToken cancellationToken) =>
         audit.DoAsync(caller, Scopes.Admin, FormatAuditText(name, body), async () =>
         {
-            var server = ValidateAndMerge(body, new AddedBbbServer(name, Pool: null, new()));
-            if ((await store.ListAsync(cancellationToken)).Count(other => other.Name != name) >= MaxAddedServers)
+            var server = ValidateAndMerge(body, new RuntimeBbbServer(name, Pool: null, new()));
+            if ((await store.ListAsync(cancellationToken)).Count(other => other.Name != name) >= MaxRuntimeServers)
             {
                 throw new ProblemException(s_tooManyServers);
             }
@@ -85,10 +85,10 @@ internal sealed class BbbServerService(
             return name;
         });
 
-    public Task ChangeAsync(Caller caller, string name, BbbServerBody body, CancellationToken cancellationToken) =>
+    public Task ChangeAsync(Caller caller, string name, BbbServerRequest body, CancellationToken cancellationToken) =>
         audit.DoAsync(caller, Scopes.Admin, FormatAuditText(name, body), async () =>
         {
-            var server = ValidateAndMerge(body, await FindAddedAsync(name, cancellationToken));
+            var server = ValidateAndMerge(body, await GetRuntimeServerAsync(name, cancellationToken));
             if (!await store.UpdateAsync(server, cancellationToken))
             {
                 throw new ProblemException(Problem.NotFound);
@@ -100,9 +100,9 @@ internal sealed class BbbServerService(
     public Task RemoveAsync(Caller caller, string name, CancellationToken cancellationToken) =>
         audit.DoAsync(caller, Scopes.Admin, name, async () =>
         {
-            var server = await FindAddedAsync(name, cancellationToken);
+            var server = await GetRuntimeServerAsync(name, cancellationToken);
             var grain = grains.GetBbbServerGrain(server.Name);
-            var status = await grain.ProbeAsync();
+            var status = await grain.PollUnlessRecentAsync();
             if (status.Answers && !(await grain.GetRunningConferencesAsync()).IsEmpty)
             {
                 throw new ProblemException(s_serverInUse);
@@ -111,7 +111,7 @@ internal sealed class BbbServerService(
             return await store.RemoveAsync(name, cancellationToken);
         });
 
-    public Task<ServerCheck> TestAsync(Caller caller, string name, CancellationToken cancellationToken) =>
+    public Task<BbbServerCheckResult> TestAsync(Caller caller, string name, CancellationToken cancellationToken) =>
         audit.DoAsync(caller, Scopes.MeetingsManage, name, async () =>
         {
             var serverSet = await servers.ReadAsync(cancellationToken);
@@ -125,18 +125,18 @@ internal sealed class BbbServerService(
             // Also refresh the status that the server's grain has cached. The grain may reuse a recent poll that was
             // made with the old URL or secret. If its result differs from the test's, force a new poll.
             var grain = grains.GetBbbServerGrain(name);
-            var status = await grain.ProbeAsync();
+            var status = await grain.PollUnlessRecentAsync();
             var result = await test;
             if (status.Answers != result.Good)
             {
-                await grain.RefreshAsync();
+                await grain.ForcePollAsync();
             }
 
             return result;
         });
 
-    private static string FormatAuditText(string name, BbbServerBody body) =>
-        $"{name} {body.Address?.Authority}".TrimEnd()
+    private static string FormatAuditText(string name, BbbServerRequest body) =>
+        $"{name} {body.ParsedUrl?.Authority}".TrimEnd()
         + (body.Weight is null ? "" : $", weight {body.Weight}")
         + (body.Secret is null ? "" : ", secret set");
 
@@ -144,12 +144,12 @@ internal sealed class BbbServerService(
     /// Returns a BigBlueButton server that was added at run time. Throws if the server is unknown or is defined in the
     /// settings.
     /// </summary>
-    private async Task<AddedBbbServer> FindAddedAsync(string name, CancellationToken cancellationToken) =>
-        (await servers.ReadAsync(cancellationToken)).Added.GetValueOrDefault(name)
+    private async Task<RuntimeBbbServer> GetRuntimeServerAsync(string name, CancellationToken cancellationToken) =>
+        (await servers.ReadAsync(cancellationToken)).RuntimeServers.GetValueOrDefault(name)
         ?? throw new ProblemException(settings.Servers.ContainsKey(name) ? s_definedInSettings : Problem.NotFound);
 
     /// <summary>Validates a request body and merges it into a server's current values.</summary>
-    private AddedBbbServer ValidateAndMerge(BbbServerBody body, AddedBbbServer server)
+    private RuntimeBbbServer ValidateAndMerge(BbbServerRequest body, RuntimeBbbServer server)
     {
         ProblemException.ThrowIfInvalid(body);
         var pool = body.Pool is "" ? null : body.Pool ?? server.Pool;
@@ -164,7 +164,7 @@ internal sealed class BbbServerService(
             throw new ProblemException(s_nameTaken);
         }
 
-        var url = body.Url is null ? server.Settings.Url : body.Address;
+        var url = body.Url is null ? server.Settings.Url : body.ParsedUrl;
         if (url is null)
         {
             throw Invalid(Translatable("Enter an address such as https://bbb.example.org/bigbluebutton/."));

@@ -109,7 +109,7 @@ internal static class JoinEndpoints
     )
     {
         http.Response.Headers.Vary = "Accept, Accept-Language, Cookie";
-        var page = MeetingPage.CreateIfHtmlAccepted(http);
+        var page = JoinPageRenderer.CreateIfHtmlAccepted(http);
         var result = new LinkJoinOutcome(new(MeetingStatus.Unknown), Link: null);
         try
         {
@@ -167,7 +167,7 @@ internal static class JoinEndpoints
                 // Keys are too long to guess, but failed attempts are rate limited anyway.
                 if (await http.CountFailedAttemptAsync(GuessKind.Meetings) is { } wait)
                 {
-                    return http.TooManyAttempts(wait);
+                    return http.CreateTooManyAttemptsResult(wait);
                 }
 
                 return page?.RenderUnknownLink() ?? MeetingProblems.UnknownMeeting.ToResult();
@@ -192,6 +192,6 @@ internal static class JoinEndpoints
         MeetingEndpoints.ParseGuid(guid) is { } id
         && token.Length <= MaxKeyLength
         && await grains.GetMeetingGrain(id).HandleEndedCallbackAsync(token)
-            ? Envelope.Success(data: null)
+            ? BbbEnvelope.Success(data: null)
             : MeetingProblems.UnknownMeeting.ToResult();
 }

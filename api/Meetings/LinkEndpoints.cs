@@ -9,7 +9,7 @@ internal static class LinkEndpoints
         links
             .MapPost("", AddAsync)
             .RequireScope(Scopes.MeetingsWrite)
-            .WithExample(MeetingExamples.AddLink, MeetingExamples.Link)
+            .WithExample(MeetingExamples.AddLinkRequest, MeetingExamples.Link)
             .WithName("addMeetingLink")
             .WithSummary(
                 "Creates a personal link, and emails it if `invite` is true. "
@@ -45,7 +45,7 @@ internal static class LinkEndpoints
     {
         try
         {
-            var body = await RequestBodies.BindAsync<LinkBody>(http, LinkBody.MaxBytes);
+            var body = await RequestBodies.BindAsync<CreateLinkRequest>(http, CreateLinkRequest.MaxBytes);
             return ToResult(await meetings.AddLinkAsync(caller, slug, guid, body), caller);
         }
         catch (ProblemException exception) when (exception.Problem.Status == StatusCodes.Status400BadRequest)
@@ -57,7 +57,7 @@ internal static class LinkEndpoints
     private static async Task<IResult> ListAsync(Caller caller, MeetingService meetings, string slug, string guid)
     {
         var (meeting, links) = await meetings.ListLinksAsync(caller, slug, guid);
-        return Envelope.Success(links.Select(link => ToResponseBody(link, meeting, caller.BaseUrl)));
+        return BbbEnvelope.Success(links.Select(link => ToResponseBody(link, meeting, caller.BaseUrl)));
     }
 
     private static async Task<IResult> RevokeAsync(
@@ -77,7 +77,7 @@ internal static class LinkEndpoints
     ) => ToResult(await meetings.InviteAsync(caller, slug, guid, id), caller);
 
     private static IResult ToResult((MeetingInfo Meeting, LinkInfo Link) result, Caller caller) =>
-        Envelope.Success(ToResponseBody(result.Link, result.Meeting, caller.BaseUrl));
+        BbbEnvelope.Success(ToResponseBody(result.Link, result.Meeting, caller.BaseUrl));
 
     private static object ToResponseBody(LinkInfo link, MeetingInfo meeting, string address) =>
         new

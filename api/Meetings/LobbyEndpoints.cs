@@ -34,7 +34,7 @@ internal static class LobbyEndpoints
         app.MapGet("/api/meetings/{guid}", GetAsync)
             .WithName("getLobby")
             .WithSummary("Returns the data shown on a meeting's lobby page.")
-            .Produces<LobbyBody>()
+            .Produces<LobbyResponse>()
             .ProducesProblem(StatusCodes.Status404NotFound)
             .ProducesProblem(StatusCodes.Status410Gone);
         app.MapPage("/meeting/{guid}", "meeting.html");
@@ -43,7 +43,7 @@ internal static class LobbyEndpoints
     private static async Task<IResult> GetAsync(
         HttpContext http,
         IGrainFactory grains,
-        PublicAddress address,
+        PublicUrlProvider address,
         TimeProvider time,
         string guid
     )
@@ -61,7 +61,7 @@ internal static class LobbyEndpoints
         if (http.Request.Headers[LinkHeader].ToString() is not { Length: > 0 } key)
         {
             return Results.Ok(
-                LobbyBody.Create(
+                LobbyResponse.Create(
                     meeting,
                     presence,
                     address.GetBaseUrl(http.Request),
@@ -74,7 +74,7 @@ internal static class LobbyEndpoints
         if (key.Length > MaxKeyLength || await grains.GetMeetingGrain(id).FindLinkAsync(key) is not { } link)
         {
             return await http.CountFailedAttemptAsync(GuessKind.Meetings) is { } wait
-                ? http.TooManyAttempts(wait)
+                ? http.CreateTooManyAttemptsResult(wait)
                 : s_unknownLink.ToResult();
         }
 
@@ -89,7 +89,7 @@ internal static class LobbyEndpoints
         }
 
         return Results.Ok(
-            LobbyBody.Create(
+            LobbyResponse.Create(
                 meeting,
                 presence,
                 address.GetBaseUrl(http.Request),

@@ -8,14 +8,14 @@ internal sealed class LobbyPushWriter(IMeetingGrain meeting, TimeProvider time, 
 {
     public SerializedHubMessage? ReloadMessage => null;
 
-    public async ValueTask<SerializedHubMessage?> WriteAsync(Push push)
+    public async ValueTask<SerializedHubMessage?> SerializeAsync(Push push)
     {
         if (push is not PresencePush { Presence: var presence } || await meeting.GetAsync() is not { } info)
         {
             return null;
         }
 
-        var body = LobbyBody.Create(info, presence, address: "", time.GetUtcNow(), zone);
+        var body = LobbyResponse.Create(info, presence, baseUrl: "", time.GetUtcNow(), zone);
         return HubMessages.CreateInvocation(
             "State",
             new

@@ -6,5 +6,5 @@ internal sealed record MeetingAttendance(
     string Server,
     bool ServerAnswers,
     IReadOnlyList<MeetingAttendee> Attendees,
-    IReadOnlyList<InvitationMail> Invitations
+    IReadOnlyList<InvitationMailStatus> Invitations
 );

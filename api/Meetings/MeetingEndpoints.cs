@@ -13,7 +13,7 @@ internal static class MeetingEndpoints
             .MapPost("", CreateAsync)
             .RequireScope(Scopes.MeetingsWrite)
             .WithName("createMeeting")
-            .WithExample(MeetingExamples.Create, MeetingExamples.Meeting)
+            .WithExample(MeetingExamples.CreateRequest, MeetingExamples.Meeting)
             .ProducesProblem(StatusCodes.Status404NotFound)
             .WithSummary("Creates a meeting. Repeating the request with the same idempotent_id returns that meeting.");
         meetings
@@ -28,7 +28,7 @@ internal static class MeetingEndpoints
         meetings
             .MapGet("{guid}/is-running", IsRunningAsync)
             .WithName("isMeetingRunning")
-            .WithExample(response: MeetingExamples.Running)
+            .WithExample(response: MeetingExamples.IsRunningResponse)
             .ProducesProblem(StatusCodes.Status404NotFound)
             .WithSummary("Returns whether the meeting's conference is running. The value can be a few seconds old.");
         meetings
@@ -42,7 +42,7 @@ internal static class MeetingEndpoints
             .MapPost("{guid}/end", EndAsync)
             .RequireScope(Scopes.MeetingsWrite)
             .WithName("endMeeting")
-            .WithExample(response: MeetingExamples.Ended)
+            .WithExample(response: MeetingExamples.EndResponse)
             .ProducesProblem(StatusCodes.Status404NotFound)
             .WithSummary(
                 "Ends the conference for all participants. With `close=true`, also disables all links "
@@ -60,7 +60,7 @@ internal static class MeetingEndpoints
         string slug
     )
     {
-        var content = await RequestBodies.ReadAsync(http, MeetingBody.MaxBytes, body =>
+        var content = await RequestBodies.ReadAsync(http, CreateMeetingRequest.MaxBytes, body =>
         {
             try
             {
@@ -73,7 +73,7 @@ internal static class MeetingEndpoints
                     );
                 }
 
-                return MeetingBody.Read(slug, root, http.GetTimeZone());
+                return CreateMeetingRequest.Read(slug, root, http.GetTimeZone());
             }
             catch (Exception exception)
                 when (exception is JsonException or InvalidOperationException or ArgumentException)
@@ -86,13 +86,13 @@ internal static class MeetingEndpoints
             }
         });
         var meeting = await meetings.CreateAsync(caller, content, http.RequestAborted);
-        return Envelope.Success(MeetingResponse.From(meeting, caller.BaseUrl, includeSecrets: true));
+        return BbbEnvelope.Success(MeetingResponse.From(meeting, caller.BaseUrl, includeSecrets: true));
     }
 
     private static async Task<IResult> GetAsync(Caller caller, MeetingService meetings, string slug, string guid)
     {
         var meeting = await meetings.GetAsync(slug, guid);
-        return Envelope.Success(MeetingResponse.From(meeting, caller.BaseUrl, caller.HasScope(Scopes.MeetingsRead)));
+        return BbbEnvelope.Success(MeetingResponse.From(meeting, caller.BaseUrl, caller.HasScope(Scopes.MeetingsRead)));
     }
 
     private static async Task<IResult> GetAttendanceAsync(
@@ -110,7 +110,7 @@ internal static class MeetingEndpoints
             State = $"{mail.State}".ToLowerInvariant(),
             mail.Error,
         });
-        return Envelope.Success(
+        return BbbEnvelope.Success(
             new
             {
                 attendance.Server,
@@ -130,7 +130,7 @@ internal static class MeetingEndpoints
     )
     {
         await meetings.EndAsync(caller, slug, guid, close ?? false);
-        return Envelope.Success(data: null);
+        return BbbEnvelope.Success(data: null);
     }
 
     private static async Task<IResult> IsRunningAsync(HttpContext http, IGrainFactory grains, string slug, string guid)
@@ -142,6 +142,6 @@ internal static class MeetingEndpoints
 
         // Many browsers poll this endpoint while they wait for a meeting, so let proxies cache it for two seconds.
         http.Response.Headers.CacheControl = "public, max-age=2";
-        return Envelope.Success(presence.Running);
+        return BbbEnvelope.Success(presence.Running);
     }
 }

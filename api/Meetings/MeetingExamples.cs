@@ -3,7 +3,7 @@ namespace Actors.Api.Meetings;
 /// <summary>Example requests and responses of the meeting endpoints, for the OpenAPI document.</summary>
 internal static class MeetingExamples
 {
-    public const string Create = """
+    public const string CreateRequest = """
         {"name":"Rendez-vous","idempotent_id":"form-1234",
         "create_parameters":{"logoutURL":"https://portal.example.org/form/1234/"},"user_full_name":"Ada Lovelace",
         "metadata":{"start":"2026-11-23T10:00:00Z","duration":"30","place":"Mairie","prepare":["RIB"]},
@@ -32,20 +32,20 @@ internal static class MeetingExamples
         "invitations":[{"email":"marie@example.org","state":"sent","error":null}]}}
         """;
 
-    public const string Ended = """{"err":0,"data":null}""";
+    public const string EndResponse = """{"err":0,"data":null}""";
 
-    public const string Running = """{"err":0,"data":true}""";
+    public const string IsRunningResponse = """{"err":0,"data":true}""";
 
-    public const string AddLink = """
+    public const string AddLinkRequest = """
         {"id":"marie","name":"Marie Dupont","role":"user","use":"single","email":"marie@example.org","invite":true,
         "locale":"fr","user":"portal-42","not_before":"2026-11-23T09:50:00Z","not_after":"2026-11-23T12:00:00Z"}
         """;
 
-    public const string Link = """{"err":0,"data":""" + OneLink + "}";
+    public const string Link = """{"err":0,"data":""" + LinkJson + "}";
 
-    public const string Links = """{"err":0,"data":[""" + OneLink + "]}";
+    public const string Links = """{"err":0,"data":[""" + LinkJson + "]}";
 
-    private const string OneLink = """
+    private const string LinkJson = """
         {"id":"marie","role":"user","name":"Marie Dupont","email":"marie@example.org","user":"portal-42",
         "use":"single","locale":"fr","not_before":"2026-11-23T09:50:00Z","not_after":"2026-11-23T12:00:00Z",
         "created":"2026-11-20T08:00:00Z","first_used":null,"joined":0,"revoked":null,"invited":"2026-11-20T08:00:00Z",

@@ -27,11 +27,11 @@ internal sealed record MeetingResponse(
     private static readonly string[] s_booleanFields = ["hasUserJoined", "hasBeenForciblyEnded"];
 
     /// <summary>Creates the response body for a meeting.</summary>
-    /// <param name="address">The public base URL of Actors, without a trailing slash.</param>
+    /// <param name="baseUrl">The public base URL of Actors, without a trailing slash.</param>
     /// <param name="includeSecrets">Whether to include the agent link, the passwords and the logout URL.</param>
-    public static MeetingResponse From(MeetingInfo meeting, string address, bool includeSecrets)
+    public static MeetingResponse From(MeetingInfo meeting, string baseUrl, bool includeSecrets)
     {
-        var url = meeting.GetUrl(address);
+        var url = meeting.GetUrl(baseUrl);
         var info = new Dictionary<string, object?>(StringComparer.Ordinal);
         var visibleValues = meeting.CreateAnswer.Where(parameter =>
             includeSecrets || !parameter.Name.EndsWith("PW", StringComparison.Ordinal)

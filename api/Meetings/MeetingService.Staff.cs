@@ -66,7 +66,7 @@ internal sealed partial class MeetingService
             meeting.Server,
             (await server.GetStatusAsync()).Answers,
             await server.GetAttendeesAsync(meeting.Id),
-            await list.ListMailsAsync(meeting.Id, cancellationToken)
+            await list.ListInvitationStatusesAsync(meeting.Id, cancellationToken)
         );
     }
 
@@ -79,7 +79,7 @@ internal sealed partial class MeetingService
         audit.DoAsync(caller, Scopes.MeetingsWrite, close ? "close" : "", async () =>
         {
             var meeting = await GetAsync(slug, guid);
-            var status = await grains.GetMeetingGrain(meeting.Id).EndAsync(close);
+            var status = await grains.GetMeetingGrain(meeting.Id).EndConferenceAsync(close);
             return status switch
             {
                 MeetingStatus.Done => true,

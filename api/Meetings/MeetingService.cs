@@ -6,8 +6,8 @@ namespace Actors.Api.Meetings;
 internal sealed partial class MeetingService(
     IGrainFactory grains,
     MeetingSecrets secrets,
-    BbbCheck check,
-    BbbServers servers,
+    BbbServerChecker check,
+    BbbServerProvider servers,
     MeetingList list,
     PublicOptions organisation,
     TimeProvider time,
@@ -15,8 +15,11 @@ internal sealed partial class MeetingService(
 )
 {
     /// <summary>Creates a meeting, or returns the existing one with the same idempotency key and content.</summary>
-    public Task<MeetingInfo> CreateAsync(Caller caller, MeetingContent content, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, Scopes.MeetingsWrite, caller.IsConsole ? content.Name : content.IdempotentId, async () =>
+    public Task<MeetingInfo> CreateAsync(
+        Caller caller,
+        MeetingDefinition content,
+        CancellationToken cancellationToken
+    ) => audit.DoAsync(caller, Scopes.MeetingsWrite, caller.IsConsole ? content.Name : content.IdempotentId, async () =>
         {
             var serverSet = await servers.ReadAsync(cancellationToken);
             if (serverSet.GetServerNames(content.Slug).Count == 0)
@@ -59,11 +62,11 @@ internal sealed partial class MeetingService(
         Caller caller,
         string slug,
         string guid,
-        LinkBody link
+        CreateLinkRequest link
     ) => ChangeAsync(caller, slug, guid, link.Id, meeting =>
         {
             ProblemException.ThrowIfInvalid(link);
-            var content = link.ToContent(Languages.Choose([organisation.Language], InvitationTexts.LanguageArea));
+            var content = link.ToDefinition(Languages.Choose([organisation.Language], InvitationTexts.LanguageArea));
             return meeting.AddLinkAsync(new AddLink(content, link.Invite is true, caller.BaseUrl));
         });
 
@@ -77,7 +80,7 @@ internal sealed partial class MeetingService(
 
     /// <summary>Emails a link's invitation again, at most once per minute.</summary>
     public Task<(MeetingInfo Meeting, LinkInfo Link)> InviteAsync(Caller caller, string slug, string guid, string id) =>
-        ChangeAsync(caller, slug, guid, id, meeting => meeting.InviteAsync(id, caller.BaseUrl));
+        ChangeAsync(caller, slug, guid, id, meeting => meeting.SendInvitationAsync(id, caller.BaseUrl));
 
     public async Task<(MeetingInfo Meeting, ImmutableArray<LinkInfo> Links)> ListLinksAsync(
         Caller caller,
@@ -94,7 +97,10 @@ internal sealed partial class MeetingService(
     }
 
     /// <summary>Tests the connectivity, secret and clock of every BigBlueButton server.</summary>
-    public Task<ImmutableArray<ServerCheck>> CheckServersAsync(Caller caller, CancellationToken cancellationToken)
+    public Task<ImmutableArray<BbbServerCheckResult>> CheckServersAsync(
+        Caller caller,
+        CancellationToken cancellationToken
+    )
     {
         caller.EnsureScope(Scopes.MeetingsRead);
         return check.RunAsync(cancellationToken);

@@ -49,7 +49,7 @@ internal static class MeetingStaffEndpoints
                     Caller caller,
                     BbbServerService servers,
                     string name,
-                    BbbServerBody body,
+                    BbbServerRequest body,
                     CancellationToken cancellationToken
                 ) => NoContentAsync(servers.AddAsync(caller, name, body, cancellationToken))
             )
@@ -62,7 +62,7 @@ internal static class MeetingStaffEndpoints
                     Caller caller,
                     BbbServerService servers,
                     string name,
-                    BbbServerBody body,
+                    BbbServerRequest body,
                     CancellationToken cancellationToken
                 ) => NoContentAsync(servers.ChangeAsync(caller, name, body, cancellationToken))
             )

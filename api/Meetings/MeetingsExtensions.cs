@@ -7,10 +7,10 @@ internal static class MeetingsExtensions
 
     public static void AddMeetingsServices(this IServiceCollection services) =>
         services
-            .AddConferences()
+            .AddSharedMeetingServices()
             .AddSingleton<MeetingService>()
             .AddSingleton<BbbServerService>()
-            .AddSingleton(new ErrorFormatPath(Prefix, new Envelope()));
+            .AddSingleton(new ErrorFormatPath(Prefix, new BbbEnvelope()));
 
     /// <summary>
     /// Allows any website to call the <c>is-running</c> endpoint (CORS). That endpoint needs no credentials besides the
@@ -30,7 +30,7 @@ internal static class MeetingsExtensions
     public static void MapMeetingsEndpoints(this WebApplication app)
     {
         var routes = app.MapGroup("").WithTags("Meetings");
-        var meetings = routes.MapGroup(Prefix + "/{slug}/meeting").WithMetadata(new Envelope());
+        var meetings = routes.MapGroup(Prefix + "/{slug}/meeting").WithMetadata(new BbbEnvelope());
         meetings.MapMeetings();
         meetings.MapJoins();
         meetings.MapLinks();
@@ -39,7 +39,7 @@ internal static class MeetingsExtensions
             .RequireScope(Scopes.MeetingsRead)
             .WithName("checkMeetingServers")
             .WithSummary("Tests the URL, secret and clock of every BigBlueButton server, and suggests fixes.")
-            .Produces<IReadOnlyList<ServerCheck>>();
+            .Produces<IReadOnlyList<BbbServerCheckResult>>();
         routes.MapMeetingStaff();
         routes.MapLobby();
         app.MapLimitedHub<MeetingsHub>("/hubs/meetings");

@@ -31,7 +31,7 @@ internal static class Ids
     /// tell them apart, this method decodes the ID from the raw URL. That is unnecessary if the request line has an
     /// absolute URL (RFC 9112, section 3.2.2), because Kestrel does decode %2F in that case.
     /// </remarks>
-    public static string? FromRoute(HttpContext http)
+    public static string? GetValidRouteId(HttpContext http)
     {
         var id = (string)http.Request.RouteValues["id"]!;
         var target = http.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget;

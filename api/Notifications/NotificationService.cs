@@ -19,25 +19,28 @@ internal sealed class NotificationService(
     private const int MaxListedServices = 1_000;
 
     /// <summary>Creates a short-lived token that lets a user's browser manage their notifications.</summary>
-    public async Task<UserTokenBody> CreateUserTokenAsync(
+    public async Task<UserTokenResponse> CreateUserTokenAsync(
         Caller caller,
         string user,
         CancellationToken cancellationToken
     )
     {
         caller.EnsureScope(Scopes.PushUser);
-        if (PrivateUsers.IsPrivate(user))
+        if (ReservedUserIds.IsReserved(user))
         {
             throw new ProblemException(
                 Problem.Invalid,
-                Translatable("Ids that begin with '{prefix}' are reserved for personal printers.", PrivateUsers.Prefix)
+                Translatable(
+                    "Ids that begin with '{prefix}' are reserved for personal printers.",
+                    ReservedUserIds.Prefix
+                )
             );
         }
 
         await audit.AddAccessAsync(caller.WithoutPath());
         var origin = await apiTokens.GetOriginAsync(caller, cancellationToken);
         var expires = origin.LimitExpiry(time.GetUtcNow() + options.Value.UserTokenLifetime);
-        return new UserTokenBody(await tokens.CreateUserTokenAsync(user, expires, cancellationToken), expires);
+        return new UserTokenResponse(await tokens.CreateUserTokenAsync(user, expires, cancellationToken), expires);
     }
 
     /// <summary>
@@ -73,7 +76,10 @@ internal sealed class NotificationService(
     /// Returns a message's progress and one recipient's deliveries. <paramref name="id"/> is a message ID or a
     /// notification ID.
     /// </summary>
-    public async Task<(MessageInfo Message, ImmutableArray<DeliveryInfo> Deliveries)> GetAsync(Caller caller, string id)
+    public async Task<(MessageInfo Message, ImmutableArray<DeliveryInfo> Deliveries)> GetMessageProgressAsync(
+        Caller caller,
+        string id
+    )
     {
         caller.EnsureScope(Scopes.PushSend);
         if (!Ids.IsValidNotificationId(id))
@@ -86,21 +92,21 @@ internal sealed class NotificationService(
         return (message, await grain.GetDeliveriesAsync(id));
     }
 
-    public Task<int> ReplaceGroupAsync(Caller caller, string? group, GroupMembers users) =>
-        ChangeGroupAsync(caller, group, users, grain => grain.ReplaceAsync(users.Members));
+    public Task<int> ReplaceGroupAsync(Caller caller, string? group, GroupMembersRequest users) =>
+        ChangeGroupAsync(caller, group, users, grain => grain.ReplaceMembersAsync(users.DistinctUsers));
 
-    public Task<int> AddToGroupAsync(Caller caller, string? group, GroupMembers users) =>
-        ChangeGroupAsync(caller, group, users, grain => grain.AddAsync(users.Members));
+    public Task<int> AddToGroupAsync(Caller caller, string? group, GroupMembersRequest users) =>
+        ChangeGroupAsync(caller, group, users, grain => grain.AddMembersAsync(users.DistinctUsers));
 
-    public Task<int> RemoveFromGroupAsync(Caller caller, string? group, GroupMembers users) =>
-        ChangeGroupAsync(caller, group, users, grain => grain.RemoveAsync(users.Members));
+    public Task<int> RemoveFromGroupAsync(Caller caller, string? group, GroupMembersRequest users) =>
+        ChangeGroupAsync(caller, group, users, grain => grain.RemoveMembersAsync(users.DistinctUsers));
 
     /// <summary>Returns a page of a group's members, ordered by user id.</summary>
-    public async Task<GroupPage> ListGroupAsync(Caller caller, string group, string? after, int limit)
+    public async Task<GroupMemberPage> ListGroupAsync(Caller caller, string group, string? after, int limit)
     {
         caller.EnsureScope(Scopes.PushSend);
         await audit.AddAccessAsync(caller, subject: group);
-        return await grains.GetGroupGrain(group).ListAsync(after, limit);
+        return await grains.GetGroupGrain(group).ListMembersAsync(after, limit);
     }
 
     /// <summary>
@@ -109,7 +115,7 @@ internal sealed class NotificationService(
     public async Task<(
         ImmutableArray<QueueLength> Waiting,
         ImmutableArray<PushResponseStats> Answers
-    )> ReadServicesAsync(Caller caller, int hours, CancellationToken cancellationToken)
+    )> GetPushServiceStatisticsAsync(Caller caller, int hours, CancellationToken cancellationToken)
     {
         caller.EnsureScope(Scopes.ConsoleRead);
         var waiting = await deliveries.ListQueueLengthsAsync(time.GetUtcNow(), MaxListedServices, cancellationToken);
@@ -135,7 +141,7 @@ internal sealed class NotificationService(
     private Task<int> ChangeGroupAsync(
         Caller caller,
         string? group,
-        GroupMembers users,
+        GroupMembersRequest users,
         Func<IGroupGrain, Task> change,
         [CallerMemberName] string action = ""
     ) =>
@@ -148,7 +154,7 @@ internal sealed class NotificationService(
                 ProblemException.ThrowIfInvalid(users);
                 var grain = grains.GetGroupGrain(Ids.EnsureValid(group));
                 await change(grain);
-                return (await grain.ListAsync(after: null, 1)).Count;
+                return (await grain.ListMembersAsync(after: null, 1)).Count;
             },
             action
         );

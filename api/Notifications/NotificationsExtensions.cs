@@ -22,6 +22,6 @@ internal static class NotificationsExtensions
         routes.MapPushHistory();
         app.MapPage("/notifications", "notifications.html");
         // The hub rejects device tokens, because devices receive their notifications through Web Push.
-        app.MapLimitedHub<NotificationsHub>("/hubs/notifications").WithMetadata(new RequiredUser());
+        app.MapLimitedHub<NotificationsHub>("/hubs/notifications").WithMetadata(new RequiresUser());
     }
 }

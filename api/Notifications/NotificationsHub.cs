@@ -23,7 +23,7 @@ internal sealed class NotificationsHub(PushGroups groups, IGrainFactory grains) 
     {
         if (
             !Ids.IsValidNotificationId(id ?? "")
-            || await User.MarkAsync(id!, mark, device: null) is NotificationStatus.Unknown
+            || await User.MarkNotificationAsync(id!, mark, device: null) is NotificationStatus.Unknown
         )
         {
             throw HubProblems.CreateException(PushProblems.NotificationUnknown);

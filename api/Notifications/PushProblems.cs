@@ -43,7 +43,7 @@ internal static class PushProblems
         409,
         Translatable("This id belongs to another notification.")
     );
-    public static readonly Problem TooManyTests = new(
+    public static readonly Problem TooManyTestNotifications = new(
         "too_often",
         429,
         Translatable("At most five tests per minute are allowed.")
@@ -54,7 +54,7 @@ internal static class PushProblems
         {
             NotificationStatus.Done => Results.NoContent(),
             NotificationStatus.Off => DeviceOff.ToResult(),
-            NotificationStatus.TooOften => TooManyTests.ToResult(),
+            NotificationStatus.TooOften => TooManyTestNotifications.ToResult(),
             _ => unknown.ToResult(),
         };
 }

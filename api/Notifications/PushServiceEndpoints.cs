@@ -16,10 +16,10 @@ internal static class PushServiceEndpoints
                 "Lists the browser push services with their backlog, response statuses and response times. Set "
                     + "the `hours` query parameter (1 to 24) to choose how far back the statistics go."
             )
-            .Produces<IReadOnlyList<ServiceBody>>();
+            .Produces<IReadOnlyList<PushServiceStatisticsResponse>>();
     }
 
-    private static async Task<IEnumerable<ServiceBody>> ListAsync(
+    private static async Task<IEnumerable<PushServiceStatisticsResponse>> ListAsync(
         Caller caller,
         NotificationService notifications,
         HttpContext http,
@@ -31,7 +31,11 @@ internal static class PushServiceEndpoints
             throw new ProblemException(Problem.Invalid, Translatable("hours must be 1 to 24."));
         }
 
-        var (waiting, statistics) = await notifications.ReadServicesAsync(caller, hours, http.RequestAborted);
-        return ServiceBody.CreateList(waiting, statistics);
+        var (waiting, statistics) = await notifications.GetPushServiceStatisticsAsync(
+            caller,
+            hours,
+            http.RequestAborted
+        );
+        return PushServiceStatisticsResponse.CreateList(waiting, statistics);
     }
 }

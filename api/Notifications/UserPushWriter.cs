@@ -3,20 +3,23 @@ namespace Actors.Api.Notifications;
 /// <summary>Converts a user grain's live updates into SignalR messages.</summary>
 internal sealed class UserPushWriter : IPushWriter
 {
-    private static readonly SerializedHubMessage s_missed = HubMessages.CreateInvocation("Missed", true);
+    private static readonly SerializedHubMessage s_reloadMessage = HubMessages.CreateInvocation("Missed", true);
 
-    public SerializedHubMessage? ReloadMessage => s_missed;
+    public SerializedHubMessage? ReloadMessage => s_reloadMessage;
 
-    public ValueTask<SerializedHubMessage?> WriteAsync(Push push) =>
+    public ValueTask<SerializedHubMessage?> SerializeAsync(Push push) =>
         ValueTask.FromResult(
             push switch
             {
                 NotificationPush { Notification: var notification } => HubMessages.CreateInvocation(
                     "Notification",
-                    NotificationBody.Create(notification)
+                    NotificationResponse.Create(notification)
                 ),
-                UnreadPush { Count: var count } => HubMessages.CreateInvocation("Unread", count),
-                RemovedPush { Notification: var notification } => HubMessages.CreateInvocation("Removed", notification),
+                UnreadCountPush { Count: var count } => HubMessages.CreateInvocation("Unread", count),
+                NotificationRemovedPush { Notification: var notification } => HubMessages.CreateInvocation(
+                    "Removed",
+                    notification
+                ),
                 _ => null,
             }
         );

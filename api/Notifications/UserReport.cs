@@ -5,9 +5,9 @@ namespace Actors.Api.Notifications;
 /// <param name="Scheduled">Messages that are not due yet.</param>
 internal sealed record UserReport(
     string Id,
-    IReadOnlyList<DeviceBody> Devices,
+    IReadOnlyList<DeviceResponse> Devices,
     int ExpiredDevices,
-    PreferencesBody Preferences,
+    NotificationPreferencesResponse Preferences,
     IReadOnlyList<GroupMembership> Groups,
     IReadOnlyList<ListedMessage> Scheduled
 );

@@ -17,7 +17,7 @@ internal sealed class UserTokens(SettingStore settings, TimeProvider time)
     private const char Separator = '\n';
     private const int MaxTokenLength = 1_024;
 
-    private byte[]? _key;
+    private byte[]? _signingKey;
 
     public ValueTask<string> CreateUserTokenAsync(
         string user,
@@ -36,7 +36,7 @@ internal sealed class UserTokens(SettingStore settings, TimeProvider time)
     /// Validates a token. <c>Caller</c> is the token's user, or null if the token is invalid. An expired token still
     /// returns its user, with <c>IsExpired</c> set.
     /// </summary>
-    public async ValueTask<(UserCaller? Caller, bool IsExpired)> ReadAsync(
+    public async ValueTask<(UserCaller? Caller, bool IsExpired)> ValidateAsync(
         string token,
         CancellationToken cancellationToken
     )
@@ -60,7 +60,7 @@ internal sealed class UserTokens(SettingStore settings, TimeProvider time)
         }
 
         var claims = Base64Url.DecodeFromChars(encodedClaims);
-        var expectedSignature = await HashAsync(claims, cancellationToken);
+        var expectedSignature = await ComputeSignatureAsync(claims, cancellationToken);
         if (!CryptographicOperations.FixedTimeEquals(expectedSignature, Base64Url.DecodeFromChars(encodedSignature)))
         {
             return default;
@@ -76,17 +76,17 @@ internal sealed class UserTokens(SettingStore settings, TimeProvider time)
     private async ValueTask<string> SignAsync(string claims, CancellationToken cancellationToken)
     {
         var bytes = Encoding.UTF8.GetBytes(claims);
-        var hash = await HashAsync(bytes, cancellationToken);
+        var hash = await ComputeSignatureAsync(bytes, cancellationToken);
         return $"{Prefix}{Base64Url.EncodeToString(bytes)}.{Base64Url.EncodeToString(hash)}";
     }
 
-    private async ValueTask<byte[]> HashAsync(byte[] claims, CancellationToken cancellationToken)
+    private async ValueTask<byte[]> ComputeSignatureAsync(byte[] claims, CancellationToken cancellationToken)
     {
-        _key ??= await settings.GetOrCreateAsync(
+        _signingKey ??= await settings.GetOrCreateAsync(
             "push-token-key",
             static () => RandomNumberGenerator.GetBytes(32),
             cancellationToken
         );
-        return HMACSHA256.HashData(_key, claims);
+        return HMACSHA256.HashData(_signingKey, claims);
     }
 }

@@ -6,7 +6,7 @@ namespace Actors.Api.Operations;
 /// <summary>Adds the telemetry that is specific to API processes: request traces and status metrics.</summary>
 internal static class ApiTelemetry
 {
-    private static readonly PathString[] s_untraced =
+    private static readonly PathString[] s_untracedPaths =
     [
         "/healthz",
         "/readyz",
@@ -19,7 +19,7 @@ internal static class ApiTelemetry
 
     public static void AddApiTelemetry(this IHostApplicationBuilder builder)
     {
-        var isStandalone = builder.Services.Find<ConnectionStringsOptions>().Actors is null;
+        var isStandalone = builder.Services.GetSettings<ConnectionStringsOptions>().Actors is null;
         var isEnabled = builder.AddTelemetry(isStandalone ? ProcessRole.Standalone : ProcessRole.Api);
         if (isEnabled)
         {
@@ -36,7 +36,7 @@ internal static class ApiTelemetry
     /// </summary>
     private static bool IsTraced(HttpContext http) =>
         http.Request.Headers.SecWebSocketVersion.Count == 0
-        && !Array.Exists(s_untraced, path =>
+        && !Array.Exists(s_untracedPaths, path =>
             http.Request.Path.StartsWithSegments(path, StringComparison.OrdinalIgnoreCase)
         );
 }

@@ -8,9 +8,9 @@ internal static class OperationsEndpoints
     public static void AddOperationsServices(this IServiceCollection services)
     {
         services.AddSingleton<StatusService>().AddSingleton<SettingsService>();
-        ProcessHeartbeat.Add(
+        ProcessHeartbeat.Register(
             services,
-            services.Find<ConnectionStringsOptions>().Actors is null ? ProcessRole.Standalone : ProcessRole.Api
+            services.GetSettings<ConnectionStringsOptions>().Actors is null ? ProcessRole.Standalone : ProcessRole.Api
         );
     }
 
@@ -52,14 +52,14 @@ internal static class OperationsEndpoints
                     + "By default, the process that handles the request is used."
             );
         settings
-            .MapPost("tests/mail", (Caller caller, SettingsService service, MailTest test) =>
+            .MapPost("tests/mail", (Caller caller, SettingsService service, TestMailRequest test) =>
                 service.TestMailAsync(caller, test)
             )
             .WithExample("""{"to":"ada@example.org"}""")
             .WithName("testMail")
             .WithSummary("Sends a test email from each silo and returns the results.");
         settings
-            .MapPost("tests/push", (Caller caller, SettingsService service, PushTest test) =>
+            .MapPost("tests/push", (Caller caller, SettingsService service, TestPushRequest test) =>
                 service.TestPushAsync(caller, test)
             )
             .WithExample("""{"user":"ada"}""")

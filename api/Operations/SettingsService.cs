@@ -22,7 +22,7 @@ internal sealed class SettingsService(
     /// <summary>
     /// The user id under which administrators subscribe their browser to receive a test notification.
     /// </summary>
-    public const string TestUser = "console-test";
+    public const string TestUserId = "console-test";
     private const int MaxConcurrentSilos = 16;
     private const int MaxAddressLength = 254;
     private const int PushTtlSeconds = 60;
@@ -30,11 +30,11 @@ internal sealed class SettingsService(
     private static readonly TimeSpan s_pushPollInterval = TimeSpan.FromMilliseconds(200);
 
     /// <summary>Returns a page of the effective settings of a process.</summary>
-    /// <param name="given">True to omit the settings that were not configured explicitly.</param>
+    /// <param name="configuredOnly">True to omit the settings that were not configured explicitly.</param>
     public async Task<ListPage<SettingInfo>> ListSettingsAsync(
         Caller caller,
         string process,
-        bool given,
+        bool configuredOnly,
         ListQuery query,
         CancellationToken cancellationToken
     )
@@ -49,11 +49,11 @@ internal sealed class SettingsService(
                         Translatable("This process is not running. Choose another.")
                     );
         return settings
-            .Where(setting => !given || setting.Sources.Count > 0)
+            .Where(setting => !configuredOnly || setting.Sources.Count > 0)
             .Page(query, setting => $"{setting.Name} {setting.Value}");
     }
 
-    public Task<Finding[]> TestMailAsync(Caller caller, MailTest test) =>
+    public Task<Finding[]> TestMailAsync(Caller caller, TestMailRequest test) =>
         audit.DoAsync(caller, Scopes.Admin, ColumnText.Truncate(test.To ?? ""), () =>
             test.To is { Length: <= MaxAddressLength } to && MailAddresses.IsValid(to)
                 ? TestEachSiloAsync(async probe => [await probe.TestMailAsync(to)])
@@ -66,7 +66,7 @@ internal sealed class SettingsService(
     public Task<Finding[]> TestBbbAsync(Caller caller) =>
         audit.DoAsync(caller, Scopes.Admin, "", () => TestEachSiloAsync(probe => probe.TestBbbAsync()));
 
-    public Task<Finding[]> TestPushAsync(Caller caller, PushTest test) =>
+    public Task<Finding[]> TestPushAsync(Caller caller, TestPushRequest test) =>
         audit.DoAsync(caller, Scopes.Admin, ColumnText.Truncate(test.User ?? ""), async () =>
         {
             if (!Ids.IsValidUserOrGroupId(test.User))
@@ -91,11 +91,11 @@ internal sealed class SettingsService(
                 .ToArray();
         });
 
-    /// <summary>Creates a link to the page on which a browser subscribes as <see cref="TestUser"/>.</summary>
+    /// <summary>Creates a link to the page on which a browser subscribes as <see cref="TestUserId"/>.</summary>
     public Task<string> CreateTestLinkAsync(Caller caller, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, Scopes.Admin, TestUser, async () =>
+        audit.DoAsync(caller, Scopes.Admin, TestUserId, async () =>
         {
-            var created = await notifications.CreateUserTokenAsync(caller, TestUser, cancellationToken);
+            var created = await notifications.CreateUserTokenAsync(caller, TestUserId, cancellationToken);
             return $"/notifications#token={created.Token}";
         });
 
@@ -164,7 +164,7 @@ internal sealed class SettingsService(
         var name = device.Name ?? device.Label;
         var language = organisation.DefaultLanguage;
         var startedAt = time.GetUtcNow();
-        var outcome = await user.TestDeviceAsync(
+        var outcome = await user.SendTestNotificationAsync(
             device.Id,
             new NotificationContent(
                 "test",

@@ -52,7 +52,7 @@ internal sealed class StatusMetrics(
     {
         var bySilence = status
             .Processes.Where(process => process.Role is not ProcessRole.Api)
-            .ToLookup(process => process.IsSilentAt(status.At));
+            .ToLookup(process => process.HasMissedHeartbeatsAt(status.At));
         return
         [
             CreateMeasurement(bySilence[false].Count(), "state", "running"),

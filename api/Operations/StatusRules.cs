@@ -26,7 +26,7 @@ internal static class StatusRules
     private static bool IsStandalone(StatusReport status) => status.Processes[0].Role is ProcessRole.Standalone;
 
     private static IEnumerable<ProcessInfo> GetRunningProcesses(StatusReport status) =>
-        status.Processes.Where(process => !process.IsSilentAt(status.At));
+        status.Processes.Where(process => !process.HasMissedHeartbeatsAt(status.At));
 
     private static IEnumerable<Finding> CheckProcesses(StatusReport status)
     {

@@ -11,7 +11,7 @@ internal sealed partial class StatusService(
     ProcessHeartbeat heartbeat,
     ProcessStore processes,
     StatusStore store,
-    RunStore runs,
+    ScheduleRunStore runs,
     DatabaseHealthCheck database,
     DataOptions data,
     AuditTrail audit,
@@ -93,15 +93,15 @@ internal sealed partial class StatusService(
         }
 
         return new StoredStatus(
-            await store.ReadSizeAsync(data.FullPath, cancellationToken),
-            await store.ReadMailAsync(cancellationToken),
-            await store.ReadPushAsync(cancellationToken),
-            await store.ReadWebhooksAsync(cancellationToken),
+            await store.ReadDatabaseSizeAsync(data.FullPath, cancellationToken),
+            await store.ReadMailQueueAsync(cancellationToken),
+            await store.ReadPushQueueAsync(cancellationToken),
+            await store.ReadWebhookQueueAsync(cancellationToken),
             failed,
-            await store.ReadBackupAsync(cancellationToken)
+            await store.ReadLastBackupAsync(cancellationToken)
         )
         {
-            TicketMails = await store.ReadTicketMailAsync(cancellationToken),
+            TicketMails = await store.ReadTicketMailQueueAsync(cancellationToken),
         };
     }
 

@@ -7,7 +7,7 @@ namespace Actors.Api.Pages;
 internal static class SmallPage
 {
     /// <summary>The inline style sheet. Its colours match web/src/ui/base.css.</summary>
-    private const string Style = """
+    private const string StyleSheet = """
         :root{color-scheme:light dark;--ink:#12262b;--paper:#fff;--ground:#eef2f2;--brand:#0b4f57}
         @media(prefers-color-scheme:dark){:root{--ink:#e6eeee;--paper:#19282c;--ground:#0e191c;--brand:#7fd0d4}}
         body{margin:0;border-top:.75rem solid #0b3f46;font:1.1rem/1.5 system-ui,sans-serif;background:var(--ground);color:var(--ink)}
@@ -73,7 +73,7 @@ internal static class SmallPage
     {
         var heading = WebUtility.HtmlEncode(title);
         http.Response.Headers.Append(HeaderNames.Vary, RequestLanguage.VaryHeaders);
-        http.Response.Headers.ContentSecurityPolicy = SecurityHeaders.GetPolicyWithInlineStyle(Style);
+        http.Response.Headers.ContentSecurityPolicy = SecurityHeaders.GetPolicyWithInlineStyle(StyleSheet);
         var refresh = refreshSeconds is null
             ? ""
             : string.Create(
@@ -85,7 +85,7 @@ internal static class SmallPage
             <!doctype html>
             <html lang="{language.Code}">
             <head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">{refresh}
-            <title>{heading}</title><style>{Style}</style></head>
+            <title>{heading}</title><style>{StyleSheet}</style></head>
             <body><main><h1>{heading}</h1>{content}</main></body>
             </html>
             """,

@@ -9,7 +9,7 @@ internal static partial class StaticPages
     private const string BinaryContentType = "application/octet-stream";
 
     /// <summary>The web root. It is next to the executable, regardless of the working directory.</summary>
-    public static string Root => Path.Combine(AppContext.BaseDirectory, "wwwroot");
+    public static string WebRootPath => Path.Combine(AppContext.BaseDirectory, "wwwroot");
 
     public static void UsePages(this WebApplication app)
     {

@@ -3,7 +3,7 @@ namespace Actors.Api.Permits;
 /// <summary>The endpoints that list, search and update alerts.</summary>
 internal static class AlertEndpoints
 {
-    private const int PageSize = 100;
+    private const int DefaultPageSize = 100;
     private const int MaxPageSize = 1_000;
 
     public static void MapAlerts(this IEndpointRouteBuilder app)
@@ -29,7 +29,7 @@ internal static class AlertEndpoints
                 "Marks an alert as handled, comments on it or snoozes it. Omitted properties are left unchanged."
             )
             .WithExample("""{"handled":true,"comment":"Relancé par téléphone","snoozedUntil":"2026-01-31T08:00:00Z"}""")
-            .Produces<AlertBody>()
+            .Produces<AlertResponse>()
             .ProducesProblem(StatusCodes.Status400BadRequest)
             .ProducesProblem(StatusCodes.Status404NotFound);
     }
@@ -43,7 +43,7 @@ internal static class AlertEndpoints
         bool? open,
         string? after,
         CancellationToken cancellationToken,
-        int limit = PageSize
+        int limit = DefaultPageSize
     )
     {
         var last = ParseCursor(after);
@@ -65,7 +65,7 @@ internal static class AlertEndpoints
         );
         var cursor = page.Length < limit ? null : $"{page[^1].OpenedAt.UtcTicks}.{(int)page[^1].Code}.{page[^1].Key}";
         var language = http.GetStaffLanguage();
-        return new AlertPage([.. page.Select(alert => AlertBody.From(alert, language))], cursor);
+        return new AlertPage([.. page.Select(alert => AlertResponse.From(alert, language))], cursor);
     }
 
     /// <summary>
@@ -97,16 +97,16 @@ internal static class AlertEndpoints
         };
     }
 
-    private static async Task<AlertBody> ChangeAsync(
+    private static async Task<AlertResponse> ChangeAsync(
         HttpContext http,
         Caller caller,
         PermitService permits,
         string key,
         int code,
-        ChangeAlertBody body
-    ) => AlertBody.From(await permits.ChangeAlertAsync(caller, key, code, body), http.GetStaffLanguage());
+        ChangeAlertRequest body
+    ) => AlertResponse.From(await permits.ChangeAlertAsync(caller, key, code, body), http.GetStaffLanguage());
 
-    private static Task<ListPage<AlertBody>> SearchAsync(
+    private static Task<ListPage<AlertResponse>> SearchAsync(
         HttpContext http,
         Caller caller,
         PermitService permits,
@@ -129,4 +129,4 @@ internal static class AlertEndpoints
 
 /// <summary>A page of alerts, oldest first.</summary>
 /// <param name="Cursor">The value to pass as <c>after</c> for the next page, or null on the last page.</param>
-internal sealed record AlertPage(IReadOnlyList<AlertBody> Items, string? Cursor);
+internal sealed record AlertPage(IReadOnlyList<AlertResponse> Items, string? Cursor);

@@ -8,11 +8,11 @@ namespace Actors.Api.Permits;
 /// </summary>
 internal static class DossierEndpoints
 {
-    private const int MaxBytes = 64 << 20;
+    private const int MaxDossierBytes = 64 << 20;
     private const long MaxImportBytes = 8L << 30;
     private const int MaxReportedLines = 1_000;
-    private const int MaxTrackedKeys = 1_000_000;
-    private const int PageSize = 100;
+    private const int MaxKeysCheckedForRepeats = 1_000_000;
+    private const int DefaultPageSize = 100;
     private const int MaxPageSize = 1_000;
 
     private const string Example = """
@@ -36,14 +36,14 @@ internal static class DossierEndpoints
         dossiers
             .MapPut("{key}", PutAsync)
             .RequireScope(Scopes.PermitsWrite)
-            .WithMetadata(new RequestSizeLimitAttribute(MaxBytes))
+            .WithMetadata(new RequestSizeLimitAttribute(MaxDossierBytes))
             .WithExample(Example)
             .WithName("putDossier")
             .WithSummary(
                 "Creates or updates a dossier from a record in the Kinto format. "
                     + "Missing or invalid data is reported in 'faults'. The request is idempotent."
             )
-            .Produces<SavedDossierBody>()
+            .Produces<SavedDossierResponse>()
             .ProducesProblem(StatusCodes.Status400BadRequest)
             .ProducesProblem(StatusCodes.Status409Conflict);
         dossiers
@@ -51,7 +51,7 @@ internal static class DossierEndpoints
             .RequireScope(Scopes.PermitsRead)
             .WithName("getDossier")
             .WithSummary("Returns a dossier and its alerts.")
-            .Produces<DossierBody>()
+            .Produces<DossierResponse>()
             .ProducesProblem(StatusCodes.Status404NotFound);
         dossiers
             .MapDelete("{key}", DeleteAsync)
@@ -76,7 +76,7 @@ internal static class DossierEndpoints
                     + "`dossier`, `group` or `savedAt`."
             );
         dossiers
-            .MapPost("{key}/certificate", IssueAsync)
+            .MapPost("{key}/certificate", IssuePermitAsync)
             .RequireScope(Scopes.PermitsWrite)
             .RequireScope(Scopes.TallyWrite)
             .WithName("issuePermit")
@@ -85,7 +85,7 @@ internal static class DossierEndpoints
                 "Issues the permit as a signed QR code that a campaign's readers can verify offline. "
                     + "The QR code is revoked if the permit is withdrawn."
             )
-            .Produces<IssuedPermitBody>()
+            .Produces<IssuedPermitResponse>()
             .ProducesProblem(StatusCodes.Status400BadRequest)
             .ProducesProblem(StatusCodes.Status404NotFound)
             .ProducesProblem(StatusCodes.Status409Conflict);
@@ -104,7 +104,7 @@ internal static class DossierEndpoints
             .ProducesProblem(StatusCodes.Status408RequestTimeout);
     }
 
-    private static async Task<SavedDossierBody> PutAsync(
+    private static async Task<SavedDossierResponse> PutAsync(
         HttpContext http,
         Caller caller,
         PermitService permits,
@@ -112,7 +112,7 @@ internal static class DossierEndpoints
         string key
     )
     {
-        var dossier = await RequestBodies.ReadAsync(http, MaxBytes, body =>
+        var dossier = await RequestBodies.ReadAsync(http, MaxDossierBytes, body =>
         {
             try
             {
@@ -150,15 +150,15 @@ internal static class DossierEndpoints
         }
 
         var faults = DossierFaultTexts.Translate(dossier.Faults, http.GetStaffLanguage());
-        return new SavedDossierBody(status is SaveDossierStatus.Saved, faults);
+        return new SavedDossierResponse(status is SaveDossierStatus.Saved, faults);
     }
 
-    private static async Task<DossierBody> GetAsync(
+    private static async Task<DossierResponse> GetAsync(
         HttpContext http,
         Caller caller,
         PermitService permits,
         string key
-    ) => DossierBody.From(await permits.GetDossierAsync(caller, key), http.GetStaffLanguage());
+    ) => DossierResponse.From(await permits.GetDossierAsync(caller, key), http.GetStaffLanguage());
 
     private static async Task<IResult> DeleteAsync(Caller caller, PermitService permits, string key)
     {
@@ -172,7 +172,7 @@ internal static class DossierEndpoints
         PermitService permits,
         string? after,
         CancellationToken cancellationToken,
-        int limit = PageSize,
+        int limit = DefaultPageSize,
         bool faulty = true
     )
     {
@@ -212,15 +212,15 @@ internal static class DossierEndpoints
             Faults = DossierFaultTexts.Translate(dossier.Faults, language),
         };
 
-    private static async Task<IssuedPermitBody> IssueAsync(
+    private static async Task<IssuedPermitResponse> IssuePermitAsync(
         Caller caller,
         PermitService permits,
         string key,
-        IssuePermitBody body
+        IssuePermitRequest body
     )
     {
         var (id, link) = await permits.IssueAsync(caller, key, body.Campaign);
-        return new IssuedPermitBody(id, link.QrCodeUrl);
+        return new IssuedPermitResponse(id, link.QrCodeUrl);
     }
 
     private static Task<ImportReport> ImportAsync(
@@ -243,12 +243,12 @@ internal static class DossierEndpoints
     )
     {
         // The reasons for rejecting lines are error messages. Like other API errors, they default to English.
-        var language = http.FindRequestedLanguage(PermitLanguage.Area) ?? Language.English;
+        var language = http.FindRequestedLanguage(PermitLanguage.TranslationArea) ?? Language.English;
         var counts = new ConcurrentDictionary<SaveDossierStatus, long>();
-        var refused = new List<RefusedDossier>();
+        var refused = new List<RejectedImportLine>();
         var refusedCount = 0L;
         var firstLineByKey = new Dictionary<string, int>();
-        var repeated = new List<RepeatedDossier>();
+        var repeated = new List<RepeatedImportLine>();
         await FanOut.ForEachByKeyAsync(
             ReadAsync(),
             dossier => dossier.Key,
@@ -274,26 +274,29 @@ internal static class DossierEndpoints
         {
             var charset = RequestBodies.GetCharset(http);
             await using var body = await charset.OpenAsync(http.Request.Body, http.RequestAborted);
-            await foreach (var line in LineReader.ReadAsync(body, MaxBytes, http.HoldBodyBytes, http.RequestAborted))
+            await foreach (
+                var line in LineReader.ReadAsync(body, MaxDossierBytes, http.HoldBodyBytes, http.RequestAborted)
+            )
             {
                 var (record, problem) = line.IsTooLong
-                    ? (null, Translatable("The line is longer than {size} MiB.", MaxBytes >> 20))
-                    : Read(line.Text, charset, reader);
+                    ? (null, Translatable("The line is longer than {size} MiB.", MaxDossierBytes >> 20))
+                    : ParseImportLine(line.Text, charset, reader);
                 if (record is null)
                 {
                     refusedCount++;
                     if (refusedCount <= MaxReportedLines)
                     {
-                        refused.Add(new RefusedDossier(line.Number, language.Translate(problem!)));
+                        refused.Add(new RejectedImportLine(line.Number, language.Translate(problem!)));
                     }
 
                     continue;
                 }
 
-                var tracksDuplicates = firstLineByKey.Count < MaxTrackedKeys && repeated.Count < MaxReportedLines;
+                var tracksDuplicates =
+                    firstLineByKey.Count < MaxKeysCheckedForRepeats && repeated.Count < MaxReportedLines;
                 if (tracksDuplicates && !firstLineByKey.TryAdd(record.Key, line.Number))
                 {
-                    repeated.Add(new RepeatedDossier(line.Number, record.Key, firstLineByKey[record.Key]));
+                    repeated.Add(new RepeatedImportLine(line.Number, record.Key, firstLineByKey[record.Key]));
                 }
 
                 yield return record;
@@ -301,13 +304,13 @@ internal static class DossierEndpoints
         }
     }
 
-    private static (Dossier? Record, LocalizableText? Problem) Read(
+    private static (Dossier? Record, LocalizableText? Problem) ParseImportLine(
         ReadOnlyMemory<byte> line,
         Charset charset,
         DossierReader reader
     )
     {
-        if (!charset.TryToUtf8(line, out var utf8))
+        if (!charset.TryConvertToUtf8(line, out var utf8))
         {
             return (null, Charset.UnreadableMessage);
         }
@@ -327,7 +330,7 @@ internal static class DossierEndpoints
 /// <summary>The result of saving a dossier.</summary>
 /// <param name="Changed">False if an identical version was already stored.</param>
 /// <param name="Faults">Descriptions of missing or invalid data, in the language of the request.</param>
-internal sealed record SavedDossierBody(bool Changed, ImmutableArray<string> Faults);
+internal sealed record SavedDossierResponse(bool Changed, ImmutableArray<string> Faults);
 
 /// <summary>A stored dossier and its alerts.</summary>
 /// <param name="Dossier">The dossier's key.</param>
@@ -339,17 +342,17 @@ internal sealed record SavedDossierBody(bool Changed, ImmutableArray<string> Fau
 /// When the dossier's alerts will next be re-evaluated, or null if no evaluation is scheduled.
 /// </param>
 /// <param name="Certificate">The UUID of the certificate (QR code) issued for the permit, or null.</param>
-internal sealed record DossierBody(
+internal sealed record DossierResponse(
     string Dossier,
     string Url,
     Dossier Record,
-    IReadOnlyList<AlertBody> Alerts,
+    IReadOnlyList<AlertResponse> Alerts,
     DateTimeOffset SavedAt,
     DateTimeOffset? NextLook,
     Guid? Certificate
 )
 {
-    public static DossierBody From(DossierInfo info, Language language) =>
+    public static DossierResponse From(DossierInfo info, Language language) =>
         new(
             info.Record.Key,
             DossierLinks.GetUrl(info.Record.Key),
@@ -357,7 +360,7 @@ internal sealed record DossierBody(
             {
                 Faults = DossierFaultTexts.Translate(info.Record.Faults, language),
             },
-            [.. info.Alerts.Select(alert => AlertBody.From(alert, language))],
+            [.. info.Alerts.Select(alert => AlertResponse.From(alert, language))],
             info.SavedAt,
             info.NextLook,
             info.Certificate?.Id
@@ -370,9 +373,9 @@ internal sealed record FaultyDossierPage(ImmutableArray<FaultyDossier> Items, st
 
 /// <summary>A request to issue a permit as a QR code.</summary>
 /// <param name="Campaign">The slug of the campaign whose readers verify the code.</param>
-internal sealed record IssuePermitBody(string Campaign);
+internal sealed record IssuePermitRequest(string Campaign);
 
 /// <summary>A permit that was issued as a QR code.</summary>
 /// <param name="Uuid">The certificate's UUID.</param>
 /// <param name="QrcodeUrl">The URL of the QR code image.</param>
-internal sealed record IssuedPermitBody(Guid Uuid, string QrcodeUrl);
+internal sealed record IssuedPermitResponse(Guid Uuid, string QrcodeUrl);

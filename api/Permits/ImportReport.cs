@@ -15,6 +15,6 @@ internal sealed record ImportReport(
     long Unchanged,
     long Outdated,
     long RefusedCount,
-    IReadOnlyList<RefusedDossier> Refused,
-    IReadOnlyList<RepeatedDossier> Repeated
+    IReadOnlyList<RejectedImportLine> Refused,
+    IReadOnlyList<RepeatedImportLine> Repeated
 );

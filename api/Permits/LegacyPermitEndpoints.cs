@@ -25,16 +25,16 @@ internal static class LegacyPermitEndpoints
             .RequireScope(Scopes.PermitsAdmin)
             .WithName("syncAlerts")
             .WithSummary("Re-evaluates alerts for all dossiers.")
-            .Produces<MessageBody>();
+            .Produces<LegacyConfirmationResponse>();
         legacy
-            .MapDelete("alerts", DeleteAsync)
+            .MapDelete("alerts", DeleteAlertsAsync)
             .RequireScope(Scopes.PermitsAdmin)
             .WithName("deleteAlerts")
             .WithSummary(
                 "Deletes all alerts and their comments. "
                     + "An alert whose cause still exists is raised again when its dossier is next evaluated."
             )
-            .Produces<MessageBody>();
+            .Produces<LegacyConfirmationResponse>();
         legacy
             .MapPost("monthly-reports/sync-all", (Caller caller, PermitService permits) =>
                 StartJobAsync(
@@ -47,7 +47,7 @@ internal static class LegacyPermitEndpoints
             .RequireScope(Scopes.PermitsAdmin)
             .WithName("syncReports")
             .WithSummary("Recomputes all monthly reports.")
-            .Produces<MessageBody>();
+            .Produces<LegacyConfirmationResponse>();
         legacy
             .MapGet("monthly-reports/{year}/{month}/{group}/download", DownloadReportAsync)
             .RequireScope(Scopes.PermitsRead)
@@ -67,13 +67,13 @@ internal static class LegacyPermitEndpoints
     {
         var open = permits.OpenAlertsAsync(caller, cancellationToken).SelectMany(page => page);
         return Results.Stream(
-            output => AlertSheet.WriteAsync(open, http.GetStaffLanguage(), output, cancellationToken),
+            output => AlertWorkbook.WriteAsync(open, http.GetStaffLanguage(), output, cancellationToken),
             Workbook.ContentType,
-            AlertSheet.FileName
+            AlertWorkbook.FileName
         );
     }
 
-    private static async Task<MessageBody> StartJobAsync(
+    private static async Task<LegacyConfirmationResponse> StartJobAsync(
         Caller caller,
         PermitService permits,
         string schedule,
@@ -81,10 +81,10 @@ internal static class LegacyPermitEndpoints
     )
     {
         await permits.RunScheduleAsync(caller, schedule);
-        return new MessageBody(message);
+        return new LegacyConfirmationResponse(message);
     }
 
-    private static async Task<MessageBody> DeleteAsync(
+    private static async Task<LegacyConfirmationResponse> DeleteAlertsAsync(
         Caller caller,
         PermitService permits,
         CancellationToken cancellationToken
@@ -110,9 +110,9 @@ internal static class LegacyPermitEndpoints
 
         var report = await permits.GetReportAsync(caller, group, reportMonth, cancellationToken);
         return Results.Stream(
-            output => ReportSheet.WriteAsync(report, http.GetStaffLanguage(), output, cancellationToken),
+            output => ReportWorkbook.WriteAsync(report, http.GetStaffLanguage(), output, cancellationToken),
             Workbook.ContentType,
-            ReportSheet.GetFileName(report.Report)
+            ReportWorkbook.GetFileName(report.Report)
         );
     }
 }

@@ -32,7 +32,7 @@ internal static class MailPreviewEndpoint
             );
         }
 
-        if (MailTemplates.Find(template) is not { } kind)
+        if (MailTemplates.FindKind(template) is not { } kind)
         {
             return Problem.NotFound.ToResult(
                 Translatable("There is no mail template '{template}'. Use one of: {names}.", template, TemplateNames)

@@ -7,7 +7,7 @@ namespace Actors.Api.Permits;
 /// <param name="Data">The permit if it is valid, otherwise an empty list.</param>
 internal sealed record PermitCheckResponse(
     [property: JsonPropertyName("status")] string Status,
-    [property: JsonPropertyName("data")] IReadOnlyList<CheckedPermit> Data
+    [property: JsonPropertyName("data")] IReadOnlyList<ValidPermitJson> Data
 )
 {
     public static readonly PermitCheckResponse Invalid = new("invalid", []);
@@ -16,7 +16,7 @@ internal sealed record PermitCheckResponse(
         new(
             "valid",
             [
-                new CheckedPermit(
+                new ValidPermitJson(
                     permit.IsIntroduction ? "introduction" : "autorisation",
                     permit.Number,
                     permit.Siret ?? "",
@@ -26,7 +26,12 @@ internal sealed record PermitCheckResponse(
                     HasExpired: false,
                     $"{permit.Starts:yyyy-MM-dd}",
                     $"{permit.Ends:yyyy-MM-dd}",
-                    [.. permit.Fields.Select(field => new CheckedField(field.Value, new CheckedLabel(field.Label)))]
+                    [
+                        .. permit.Fields.Select(field => new FormFieldJson(
+                            field.Value,
+                            new FormFieldLabelJson(field.Label)
+                        )),
+                    ]
                 ),
             ]
         );
@@ -40,7 +45,7 @@ internal sealed record PermitCheckResponse(
 /// <param name="HasExpired">Always false, because expired permits are reported as invalid.</param>
 /// <param name="Starts">The first valid day as <c>yyyy-MM-dd</c>. Empty for an introduction permit.</param>
 /// <param name="Ends">The last valid day as <c>yyyy-MM-dd</c>. Empty for an introduction permit.</param>
-internal sealed record CheckedPermit(
+internal sealed record ValidPermitJson(
     [property: JsonPropertyName("type")] string Type,
     [property: JsonPropertyName("ds_id")] long Number,
     [property: JsonPropertyName("siret")] string Siret,
@@ -50,14 +55,14 @@ internal sealed record CheckedPermit(
     [property: JsonPropertyName("has_expired")] bool HasExpired,
     [property: JsonPropertyName("date_de_debut_apt")] string Starts,
     [property: JsonPropertyName("date_de_fin_apt")] string Ends,
-    [property: JsonPropertyName("champs")] IReadOnlyList<CheckedField> Fields
+    [property: JsonPropertyName("champs")] IReadOnlyList<FormFieldJson> Fields
 );
 
 /// <summary>A field of the application form.</summary>
-internal sealed record CheckedField(
+internal sealed record FormFieldJson(
     [property: JsonPropertyName("value")] string Value,
-    [property: JsonPropertyName("type_de_champ")] CheckedLabel Type
+    [property: JsonPropertyName("type_de_champ")] FormFieldLabelJson Type
 );
 
 /// <summary>The label of a form field.</summary>
-internal sealed record CheckedLabel([property: JsonPropertyName("libelle")] string Label);
+internal sealed record FormFieldLabelJson([property: JsonPropertyName("libelle")] string Label);

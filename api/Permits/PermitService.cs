@@ -9,7 +9,7 @@ internal sealed class PermitService(
     DossierStore dossiers,
     AlertStore alerts,
     ReportStore reports,
-    RunStore runs,
+    ScheduleRunStore runs,
     PermitStore permits,
     DashboardBuilder dashboards,
     CertificateLinks links,
@@ -51,7 +51,7 @@ internal sealed class PermitService(
     public async Task<DossierInfo> GetDossierAsync(Caller caller, string key)
     {
         caller.EnsureScope(Scopes.PermitsRead);
-        var dossier = await GetGrainOrThrow(key).GetAsync()
+        var dossier = await GetDossierGrainOrThrow(key).GetAsync()
             ?? throw new ProblemException(PermitProblems.DossierUnknown);
         await audit.AddAccessAsync(caller, subject: key);
         return dossier;
@@ -60,7 +60,9 @@ internal sealed class PermitService(
     /// <summary>Deletes a dossier, its alerts and its permit.</summary>
     public Task<bool> DeleteDossierAsync(Caller caller, string key) =>
         audit.DoAsync(caller, Scopes.PermitsWrite, key, async () =>
-            await GetGrainOrThrow(key).DeleteAsync() ? true : throw new ProblemException(PermitProblems.DossierUnknown)
+            await GetDossierGrainOrThrow(key).DeleteAsync()
+                ? true
+                : throw new ProblemException(PermitProblems.DossierUnknown)
         );
 
     /// <summary>Returns a page of the dossiers that have missing or invalid data.</summary>
@@ -92,12 +94,12 @@ internal sealed class PermitService(
         audit.DoAsync(caller, Scopes.PermitsWrite, key, async () =>
         {
             caller.EnsureScope(Scopes.TallyWrite);
-            if (!Texts.IsSlug(campaign))
+            if (!TextRules.IsSlug(campaign))
             {
                 throw new ProblemException(PermitProblems.CampaignUnknown);
             }
 
-            var outcome = await GetGrainOrThrow(key).IssueAsync(campaign);
+            var outcome = await GetDossierGrainOrThrow(key).IssueCertificateAsync(campaign);
             return outcome.Status switch
             {
                 IssueStatus.UnknownDossier => throw new ProblemException(PermitProblems.DossierUnknown),
@@ -123,7 +125,7 @@ internal sealed class PermitService(
         return await alerts.ListAsync(filter, after, limit, cancellationToken);
     }
 
-    public async Task<ListPage<AlertBody>> SearchAlertsAsync(
+    public async Task<ListPage<AlertResponse>> SearchAlertsAsync(
         Caller caller,
         AlertSearch search,
         ListQuery query,
@@ -135,7 +137,7 @@ internal sealed class PermitService(
         ValidateCode(search.Code);
         await audit.AddAccessAsync(caller);
         var page = await alerts.SearchAsync(search, query, time.GetUtcNow(), cancellationToken);
-        return page.Select(alert => AlertBody.From(alert, language));
+        return page.Select(alert => AlertResponse.From(alert, language));
     }
 
     /// <summary>Reads all alerts that are currently open, page by page.</summary>
@@ -153,7 +155,7 @@ internal sealed class PermitService(
     }
 
     /// <summary>Updates the handled flag, the comment or the snooze time of an alert.</summary>
-    public Task<PermitAlert> ChangeAlertAsync(Caller caller, string key, int code, ChangeAlertBody body) =>
+    public Task<PermitAlert> ChangeAlertAsync(Caller caller, string key, int code, ChangeAlertRequest body) =>
         audit.DoAsync(caller, Scopes.PermitsWrite, $"{key}/{code}{FormatAuditText(body)}", async () =>
         {
             if (
@@ -201,13 +203,13 @@ internal sealed class PermitService(
     public async Task<Actors.Permits.Dashboard> GetOverviewAsync(Caller caller, CancellationToken cancellationToken)
     {
         caller.EnsureScope(Scopes.PermitsRead);
-        return await dashboards.BuildForWeekBeforeAsync(calendar.GetDate(time.GetUtcNow()), cancellationToken);
+        return await dashboards.BuildForWeekBeforeAsync(calendar.GetLocalDate(time.GetUtcNow()), cancellationToken);
     }
 
     /// <summary>
     /// Returns the reports for the months <paramref name="from"/> to <paramref name="until"/>, inclusive.
     /// </summary>
-    public async Task<IReadOnlyList<ReportBody>> ListReportsAsync(
+    public async Task<IReadOnlyList<MonthlyReportResponse>> ListReportsAsync(
         Caller caller,
         DateOnly from,
         DateOnly until,
@@ -216,7 +218,7 @@ internal sealed class PermitService(
     {
         caller.EnsureScope(Scopes.PermitsRead);
         var stored = await reports.ListAsync(from, until, cancellationToken);
-        return [.. stored.Select(report => ReportBody.From(report, DownloadsPath))];
+        return [.. stored.Select(report => MonthlyReportResponse.From(report, DownloadsPath))];
     }
 
     /// <summary>Returns the report of a past month, computing it first if it does not exist yet.</summary>
@@ -228,7 +230,7 @@ internal sealed class PermitService(
     )
     {
         caller.EnsureScope(Scopes.PermitsRead);
-        if (month >= calendar.GetMonth(time.GetUtcNow()))
+        if (month >= calendar.GetFirstDayOfMonth(time.GetUtcNow()))
         {
             throw new ProblemException(
                 PermitProblems.ReportUnknown,
@@ -242,7 +244,7 @@ internal sealed class PermitService(
             return existing;
         }
 
-        var counts = await dossiers.CountAsync(cancellationToken);
+        var counts = await dossiers.CountByGroupAndStateAsync(cancellationToken);
         var department = counts.FirstOrDefault(count => count.Group.Id == group)
             ?? throw new ProblemException(
                 PermitProblems.ReportUnknown,
@@ -267,7 +269,7 @@ internal sealed class PermitService(
     }
 
     /// <summary>Returns the scheduled jobs with their next run time and recent runs.</summary>
-    public async Task<IReadOnlyList<ScheduleBody>> ListSchedulesAsync(
+    public async Task<IReadOnlyList<ScheduleResponse>> ListSchedulesAsync(
         Caller caller,
         CancellationToken cancellationToken
     )
@@ -277,7 +279,7 @@ internal sealed class PermitService(
             PermitJobs.AllJobNames.Select(async name =>
             {
                 var info = await grains.GetScheduleGrain(name).GetAsync();
-                return new ScheduleBody(
+                return new ScheduleResponse(
                     name,
                     info.Cron,
                     info.IsRunning,
@@ -293,7 +295,7 @@ internal sealed class PermitService(
     public Task<Guid> RunScheduleAsync(Caller caller, string name) =>
         audit.DoAsync(caller, Scopes.PermitsAdmin, name, () =>
             PermitJobs.AllJobNames.Contains(name)
-                ? grains.GetScheduleGrain(name).RunAsync()
+                ? grains.GetScheduleGrain(name).RunNowAsync()
                 : throw new ProblemException(
                     PermitProblems.ScheduleUnknown,
                     Translatable("Use one of: {names}.", string.Join(", ", PermitJobs.AllJobNames))
@@ -310,7 +312,7 @@ internal sealed class PermitService(
     }
 
     /// <summary>Describes an alert change for the audit log, without the text of the comment.</summary>
-    private string FormatAuditText(ChangeAlertBody body)
+    private string FormatAuditText(ChangeAlertRequest body)
     {
         var handled = body.Handled switch
         {
@@ -322,13 +324,13 @@ internal sealed class PermitService(
         var snooze = body.SnoozedUntil switch
         {
             null => "",
-            { } until when until > time.GetUtcNow() => $" snoozed until {calendar.GetDate(until):yyyy-MM-dd}",
+            { } until when until > time.GetUtcNow() => $" snoozed until {calendar.GetLocalDate(until):yyyy-MM-dd}",
             _ => " woken",
         };
         return handled + comment + snooze;
     }
 
-    private IDossierGrain GetGrainOrThrow(string key) =>
+    private IDossierGrain GetDossierGrainOrThrow(string key) =>
         DossierReader.IsValidKey(key)
             ? grains.GetDossierGrain(key)
             : throw new ProblemException(PermitProblems.DossierUnknown);

@@ -5,7 +5,7 @@ internal static class PermitsExtensions
 {
     public static void AddPermitsServices(this IServiceCollection services)
     {
-        services.AddPermitRules();
+        services.AddCommonPermitServices();
         services.AddSingleton<PermitService>();
     }
 
@@ -16,7 +16,7 @@ internal static class PermitsExtensions
     public static void UsePermitCheckCors(this WebApplication app) =>
         app.UseWhen(
             static context =>
-                context.Request.Path.StartsWithSegments(CheckEndpoint.Path, StringComparison.OrdinalIgnoreCase),
+                context.Request.Path.StartsWithSegments(ValidityCheckEndpoint.Path, StringComparison.OrdinalIgnoreCase),
             static branch =>
                 branch.UseCors(static policy =>
                     policy.AllowAnyOrigin().WithMethods("GET").AllowAnyHeader().WithExposedHeaders("Retry-After")
@@ -28,7 +28,7 @@ internal static class PermitsExtensions
         app.MapPage("/permit", "permit.html");
         app.MapGet("/permits", () => Results.Redirect("/console/permits")).ExcludeFromDescription();
         var routes = app.MapGroup("").WithTags("Permits");
-        routes.MapCheck();
+        routes.MapValidityCheck();
         routes.MapDossiers();
         routes.MapAlerts();
         routes.MapReports();

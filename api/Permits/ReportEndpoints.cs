@@ -26,10 +26,8 @@ internal static class ReportEndpoints
         app.MapGet("/api/permits/checks", ListChecksAsync)
             .RequireScope(Scopes.PermitsAdmin)
             .WithName("listPermitChecks")
-            .WithSummary(
-                "Lists the public permit validity checks and who requested them, newest first."
-            )
-            .Produces<LookupPage>();
+            .WithSummary("Lists the public permit validity checks and who requested them, newest first.")
+            .Produces<PermitLookupPage>();
     }
 
     private static async Task<PermitsOverview> GetOverviewAsync(
@@ -52,7 +50,7 @@ internal static class ReportEndpoints
         CancellationToken cancellationToken
     )
     {
-        var current = calendar.GetMonth(time.GetUtcNow());
+        var current = calendar.GetFirstDayOfMonth(time.GetUtcNow());
         if (
             ParseMonth(from, current.AddMonths(-12)) is not { } first
             || ParseMonth(until, current) is not { } last
@@ -72,7 +70,7 @@ internal static class ReportEndpoints
         return new ReportPage(await permits.ListReportsAsync(caller, first, last, cancellationToken));
     }
 
-    private static async Task<LookupPage> ListChecksAsync(
+    private static async Task<PermitLookupPage> ListChecksAsync(
         Caller caller,
         PermitService permits,
         long? number,
@@ -83,7 +81,10 @@ internal static class ReportEndpoints
     {
         limit = Math.Clamp(limit, 1, 1_000);
         var page = await permits.ListChecksAsync(caller, number, before, limit, cancellationToken);
-        return new LookupPage([.. page.Select(row => row.Lookup)], page.Length < limit ? null : page[^1].Position);
+        return new PermitLookupPage(
+            [.. page.Select(row => row.Lookup)],
+            page.Length < limit ? null : page[^1].Position
+        );
     }
 
     private static DateOnly? ParseMonth(string? text, DateOnly defaultMonth)
@@ -102,15 +103,15 @@ internal static class ReportEndpoints
 /// <param name="To">The last day of the period.</param>
 /// <param name="Downloads">The base path of the workbook downloads.</param>
 internal sealed record PermitsOverview(
-    ImmutableArray<GroupDashboard> Groups,
+    ImmutableArray<DepartmentStatistics> Groups,
     DateOnly From,
     DateOnly To,
     string Downloads
 );
 
 /// <summary>Monthly reports, ordered by month and department.</summary>
-internal sealed record ReportPage(IReadOnlyList<ReportBody> Items);
+internal sealed record ReportPage(IReadOnlyList<MonthlyReportResponse> Items);
 
 /// <summary>A page of validity checks, newest first.</summary>
 /// <param name="Before">The value to pass as <c>before</c> for the next page, or null on the last page.</param>
-internal sealed record LookupPage(IReadOnlyList<PermitLookup> Items, long? Before);
+internal sealed record PermitLookupPage(IReadOnlyList<PermitLookup> Items, long? Before);

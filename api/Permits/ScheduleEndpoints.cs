@@ -9,16 +9,16 @@ internal static class ScheduleEndpoints
             .RequireScope(Scopes.PermitsRead)
             .WithName("listSchedules")
             .WithSummary("Lists the scheduled jobs with their next run time and recent runs.")
-            .Produces<IReadOnlyList<ScheduleBody>>();
+            .Produces<IReadOnlyList<ScheduleResponse>>();
         app.MapPost("/api/schedules/{name}/run", RunAsync)
             .RequireScope(Scopes.PermitsAdmin)
             .WithName("runSchedule")
             .WithSummary("Starts a scheduled job now, unless it is already running.")
-            .Produces<StartedRunBody>(StatusCodes.Status202Accepted)
+            .Produces<StartedRunResponse>(StatusCodes.Status202Accepted)
             .ProducesProblem(StatusCodes.Status404NotFound);
     }
 
-    private static async Task<IReadOnlyList<ScheduleBody>> ListAsync(
+    private static async Task<IReadOnlyList<ScheduleResponse>> ListAsync(
         HttpContext http,
         Caller caller,
         PermitService permits,
@@ -34,8 +34,8 @@ internal static class ScheduleEndpoints
     }
 
     private static async Task<IResult> RunAsync(Caller caller, PermitService permits, string name) =>
-        Results.Accepted("/api/schedules", new StartedRunBody(await permits.RunScheduleAsync(caller, name)));
+        Results.Accepted("/api/schedules", new StartedRunResponse(await permits.RunScheduleAsync(caller, name)));
 }
 
 /// <summary>The id of the run that was started or is already in progress.</summary>
-internal sealed record StartedRunBody(Guid Run);
+internal sealed record StartedRunResponse(Guid Run);

@@ -10,7 +10,7 @@ internal static class JobEndpoints
             .WithSummary("Returns the route prefix, limits and supported formats of the print service.")
             .Produces<PrintConfiguration>();
         api.MapPost("/claims", (NewTerminalClaim body, HttpContext http, TerminalQrCodes codes) =>
-                codes.ClaimAsync(http, body.QrToken)
+                codes.ExchangeForClaimAsync(http, body.QrToken)
             )
             .WithName("claimTerminal")
             .WithSummary(
@@ -28,9 +28,9 @@ internal static class JobEndpoints
             .MapGet("", GetAsync)
             .WithName("getPrintFile")
             .WithSummary("Returns a file and the state of its latest job.")
-            .Produces<PrintFileBody>();
+            .Produces<PrintFileResponse>();
         files
-            .MapPut("document", UploadEndpoint.ConvertAsync)
+            .MapPut("document", UploadEndpoint.UploadAndConvertAsync)
             .WithName("convertFile")
             .WithSummary(
                 "Uploads the file's content in any supported format and converts it to an A4 PDF. "
@@ -93,7 +93,7 @@ internal static class JobEndpoints
 
         var name = job is null ? null : await names.FindAsync(terminal!, http.RequestAborted);
         return Results.Ok(
-            new PrintFileBody(
+            new PrintFileResponse(
                 file.Pin,
                 file.Name,
                 file.StoredName,
@@ -103,7 +103,7 @@ internal static class JobEndpoints
                 file.ExpiresAt,
                 job is null
                     ? null
-                    : new PrintJobBody(
+                    : new PrintJobProgressResponse(
                         job.Id,
                         name,
                         job.Progress.State,
@@ -123,7 +123,7 @@ internal static class JobEndpoints
             return PrintProblems.NoJob.ToResult();
         }
 
-        return await grains.GetTerminalGrain(job.Terminal).CancelAsync(job.Job) switch
+        return await grains.GetTerminalGrain(job.Terminal).CancelJobAsync(job.Job) switch
         {
             CancelStatus.Cancelled => Results.NoContent(),
             CancelStatus.Taken => PrintProblems.JobAlreadyReceived.ToResult(),
@@ -158,7 +158,7 @@ public sealed record PrintConfiguration(
 /// <param name="Sheets">The number of sheets needed with the current options, or 0 before the upload.</param>
 /// <param name="ExpiresAt">The time at which the file is deleted.</param>
 /// <param name="Job">The latest job, or null if the file has not been printed recently.</param>
-public sealed record PrintFileBody(
+public sealed record PrintFileResponse(
     string Pin,
     string Name,
     string? StoredName,
@@ -166,7 +166,7 @@ public sealed record PrintFileBody(
     int Pages,
     int Sheets,
     DateTimeOffset ExpiresAt,
-    PrintJobBody? Job
+    PrintJobProgressResponse? Job
 );
 
 /// <summary>The progress of a print job.</summary>
@@ -174,7 +174,7 @@ public sealed record PrintFileBody(
 /// <param name="Sheet">The number of the sheet being printed, or null if the terminal has not reported it.</param>
 /// <param name="Of">The total number of sheets, if the terminal reported it.</param>
 /// <param name="Reason">Why the job stopped or failed, if the terminal reported a reason.</param>
-public sealed record PrintJobBody(
+public sealed record PrintJobProgressResponse(
     Guid Id,
     string? Terminal,
     PrintState State,

@@ -52,8 +52,8 @@ internal static class PrintProblems
         415,
         Translatable("File has been already uploaded")
     );
-    public static readonly Problem Corrupted = Create("file_corrupted", 415, Translatable("File is corrupted"));
-    public static readonly Problem Truncated = Create(
+    public static readonly Problem FileCorrupted = Create("file_corrupted", 415, Translatable("File is corrupted"));
+    public static readonly Problem FileTruncated = Create(
         "file_truncated",
         415,
         Translatable("File is corrupted: its end is missing, download it again")
@@ -63,7 +63,7 @@ internal static class PrintProblems
         415,
         Translatable("This kind of file cannot be printed")
     );
-    public static readonly Problem NotConverted = Create(
+    public static readonly Problem ConversionFailed = Create(
         "file_not_converted",
         415,
         Translatable(
@@ -95,12 +95,12 @@ internal static class PrintProblems
         429,
         Translatable("Too many codes were requested. Try again tomorrow.")
     );
-    public static readonly Problem NotUploaded = Create(
+    public static readonly Problem FileNotUploaded = Create(
         "file_absent",
         415,
         Translatable("File has not been uploaded yet")
     );
-    public static readonly Problem TooLarge = Create(
+    public static readonly Problem FileTooLarge = Create(
         "file_too_large",
         413,
         TranslatableIn("file size", "Content too large")
@@ -125,13 +125,13 @@ internal static class PrintProblems
         404,
         TranslatableIn("print file", "File not found")
     );
-    public static readonly Problem UnknownQr = Create("qr_unknown", 400, Translatable("Terminal not found by QR"));
+    public static readonly Problem UnknownQrToken = Create("qr_unknown", 400, Translatable("Terminal not found by QR"));
     public static readonly Problem UnknownTerminal = Create(
         "terminal_unknown",
         400,
         Translatable("Terminal not found by token")
     );
-    public static readonly Problem TerminalFull = Create(
+    public static readonly Problem TerminalQueueFull = Create(
         "terminal_full",
         503,
         Translatable("The terminal's queue is full. Try again later.")
@@ -167,7 +167,7 @@ internal static class PrintProblems
         403,
         Translatable("Only the file's owner may delete it")
     );
-    public static readonly Problem UpgradeRequired = Create(
+    public static readonly Problem WebSocketRequired = Create(
         "upgrade_required",
         426,
         Translatable("This route requires a WebSocket connection")
@@ -197,7 +197,7 @@ internal static class PrintProblems
 
     /// <summary>Creates the error for a print that would exceed the owner's monthly sheet limit.</summary>
     /// <param name="left">The number of sheets that the owner has left, or null if unknown.</param>
-    public static PrintResult QuotaExceeded(int? limit, long? left) =>
+    public static PrintResult CreateQuotaExceededResult(int? limit, long? left) =>
         new(
             NoSheetsLeft,
             left is null
@@ -205,11 +205,11 @@ internal static class PrintProblems
                 : Translatable("{limit} sheets a month are allowed, {left} are left", limit, left)
         );
 
-    public static PrintResult SizeExceeded(PrintingOptions options) =>
-        new(TooLarge, Translatable("Content too large, {max} bytes allowed", options.MaxSize));
+    public static PrintResult CreateFileTooLargeResult(PrintingOptions options) =>
+        new(FileTooLarge, Translatable("Content too large, {max} bytes allowed", options.MaxSize));
 
     /// <summary>Creates the error for a legacy upload with a content type that is not allowed.</summary>
-    public static IResult TypeRefused(PrintingOptions options, string? type)
+    public static IResult CreateUnsupportedTypeResult(PrintingOptions options, string? type)
     {
         var allowed = string.Join(", ", options.ContentTypes);
         var detail = type is null
@@ -218,7 +218,7 @@ internal static class PrintProblems
         var details = UnsupportedType.ToDetails(detail);
 
         // In the legacy API, the Russian message differs from the English one: it omits the received content type.
-        LegacyErrorShape.SetRussianSource(details, Translatable("Unsupported file type. Allowed: {allowed}", allowed));
+        LegacyErrorFormat.SetRussianSource(details, Translatable("Unsupported file type. Allowed: {allowed}", allowed));
         return Results.Problem(details);
     }
 

@@ -5,7 +5,7 @@ namespace Actors.Api.Printing;
 // Operations on individual members and their quotas.
 internal sealed partial class PrintService
 {
-    public const int MaxSheets = 1_000_000;
+    public const int MaxQuotaSheets = 1_000_000;
 
     public async Task<ListPage<MemberQuota>> SearchMembersAsync(
         Caller caller,
@@ -16,10 +16,14 @@ internal sealed partial class PrintService
         caller.EnsureScope(Scopes.PrintUserUpdate);
         await audit.AddAccessAsync(caller);
         var page = await members.SearchAsync(query, cancellationToken);
-        return new(await WithQuotasAsync(page.Items, cancellationToken), page.Total);
+        return new(await LoadMemberQuotasAsync(page.Items, cancellationToken), page.Total);
     }
 
-    public Task<MemberQuota> AddMemberAsync(Caller caller, AddMember body, CancellationToken cancellationToken) =>
+    public Task<MemberQuota> AddMemberAsync(
+        Caller caller,
+        AddMemberRequest body,
+        CancellationToken cancellationToken
+    ) =>
         audit.DoAsync(
             caller,
             Scopes.PrintUserCreate,
@@ -28,8 +32,8 @@ internal sealed partial class PrintService
             {
                 var member = new NewMember(
                     MemberEndpoints.Normalize(body.Surname),
-                    NumberOrNull(body.UnionNumber),
-                    NumberOrNull(body.StudentNumber)
+                    NormalizeNumberOrNull(body.UnionNumber),
+                    NormalizeNumberOrNull(body.StudentNumber)
                 );
                 if (member.Surname.Length == 0 || (member.UnionNumber ?? member.StudentNumber) is null)
                 {
@@ -47,7 +51,7 @@ internal sealed partial class PrintService
                             "Another member already has this number. Check the number, or search the list for it."
                         )
                     );
-                var withQuota = await WithQuotasAsync(
+                var withQuota = await LoadMemberQuotasAsync(
                     [new(id, member.Surname, member.UnionNumber, member.StudentNumber)],
                     cancellationToken
                 );
@@ -73,7 +77,7 @@ internal sealed partial class PrintService
             Scopes.PrintUserUpdate,
             id,
             change: "",
-            () => printers.DeleteAllAsync(id, cancellationToken),
+            () => printers.DeleteMemberPrintersAsync(id, cancellationToken),
             cancellationToken
         );
 
@@ -101,7 +105,7 @@ internal sealed partial class PrintService
             async () =>
             {
                 ProblemException.ThrowIfInvalid(body);
-                var months = await quotas.ListAsync([id], organisation.Zone, cancellationToken);
+                var months = await quotas.ListMonthlyUsageAsync([id], organisation.Zone, cancellationToken);
                 if (months[0].GetLimit(options.Value) is null)
                 {
                     throw new ProblemException(
@@ -110,7 +114,7 @@ internal sealed partial class PrintService
                     );
                 }
 
-                if (!await grains.GetPrintQuotaGrain(id).GrantAsync(body.Id ?? Guid.NewGuid(), body.Sheets))
+                if (!await grains.GetPrintQuotaGrain(id).GrantSheetsAsync(body.Id ?? Guid.NewGuid(), body.Sheets))
                 {
                     throw new ProblemException(
                         Problem.Conflict,
@@ -121,15 +125,19 @@ internal sealed partial class PrintService
             cancellationToken
         );
 
-    private static string? NumberOrNull(string? text) =>
+    private static string? NormalizeNumberOrNull(string? text) =>
         MemberEndpoints.NormalizeNumber(text) is { Length: > 0 } number ? number : null;
 
-    private async Task<ImmutableArray<MemberQuota>> WithQuotasAsync(
+    private async Task<ImmutableArray<MemberQuota>> LoadMemberQuotasAsync(
         IReadOnlyList<PrintOwner> owners,
         CancellationToken cancellationToken
     )
     {
-        var usage = await quotas.ListAsync(owners.Select(owner => owner.Id), organisation.Zone, cancellationToken);
+        var usage = await quotas.ListMonthlyUsageAsync(
+            owners.Select(owner => owner.Id),
+            organisation.Zone,
+            cancellationToken
+        );
         var months = usage.ToDictionary(month => month.Member);
         return await SelectInBatchesAsync(owners, async owner =>
         {
@@ -146,7 +154,7 @@ internal sealed partial class PrintService
                 month.Granted,
                 month.Printed,
                 held,
-                month.GetRemaining(options.Value, held)
+                month.GetRemainingSheets(options.Value, held)
             );
         });
     }

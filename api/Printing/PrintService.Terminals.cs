@@ -36,7 +36,7 @@ internal sealed partial class PrintService
             var createdBy = $"{origin.CreatedBy}, kiosk pairing";
             if (
                 !PairingEndpoints.IsWellFormedCode(code)
-                || !await grains.GetPairingGrain(code).ConfirmByAsync(name, createdBy, origin.NotAfter)
+                || !await grains.GetPairingGrain(code).ConfirmWithTokenDetailsAsync(name, createdBy, origin.NotAfter)
             )
             {
                 throw new ProblemException(
@@ -50,7 +50,7 @@ internal sealed partial class PrintService
             return name;
         });
 
-    public async Task<ImmutableArray<TerminalBody>> ListTerminalsAsync(
+    public async Task<ImmutableArray<TerminalResponse>> ListTerminalsAsync(
         Caller caller,
         CancellationToken cancellationToken
     )
@@ -62,7 +62,7 @@ internal sealed partial class PrintService
         return await SelectInBatchesAsync(known, DescribeTerminalAsync);
     }
 
-    public async Task<TerminalBody> GetTerminalAsync(
+    public async Task<TerminalResponse> GetTerminalAsync(
         Caller caller,
         string terminal,
         CancellationToken cancellationToken
@@ -81,7 +81,7 @@ internal sealed partial class PrintService
     ) => audit.DoAsync(caller, Scopes.PrintTerminalService, $"{terminal} job {job}", async () =>
         {
             await GetTerminalTokenAsync(terminal, cancellationToken);
-            return await grains.GetTerminalGrain(terminal).ForceCancelAsync(job)
+            return await grains.GetTerminalGrain(terminal).ForceCancelJobAsync(job)
                 ? true
                 : throw new ProblemException(PrintProblems.NoJob);
         });
@@ -102,7 +102,7 @@ internal sealed partial class PrintService
                 time,
                 cancellationToken
             );
-            return status is QueueStatus.Full ? throw new ProblemException(PrintProblems.TerminalFull) : status;
+            return status is QueueStatus.Full ? throw new ProblemException(PrintProblems.TerminalQueueFull) : status;
         });
 
     public Task<bool> RenameTerminalAsync(
@@ -154,7 +154,7 @@ internal sealed partial class PrintService
         }
 
         var zone = organisation.Zone;
-        var sums = await facts.SumAsync(
+        var sums = await printLog.GetTotalsAsync(
             by,
             zone.ToInstant(from.ToDateTime(default)),
             zone.ToInstant(to.ToDateTime(default)),
@@ -167,7 +167,7 @@ internal sealed partial class PrintService
         {
             PrintSumBy.Member => (await members.ListAsync(keys.Select(long.Parse), cancellationToken)).ToDictionary(
                 member => $"{member.Id}",
-                MemberDirectory.GetLabel
+                MemberDirectory.GetDisplayName
             ),
             PrintSumBy.Terminal => await names.LoadAllAsync(cancellationToken),
             _ => keys.ToDictionary(day => day),
@@ -199,10 +199,10 @@ internal sealed partial class PrintService
             Translatable("This print terminal does not exist. Check the list of terminals.")
         );
 
-    private async Task<TerminalBody> DescribeTerminalAsync(ApiToken token)
+    private async Task<TerminalResponse> DescribeTerminalAsync(ApiToken token)
     {
         var state = await grains.GetTerminalGrain(token.Id).GetAsync();
-        var jobs = state.Jobs.Select((job, index) => JobBody.From(job, isOpen: index < state.OpenJobs));
+        var jobs = state.Jobs.Select((job, index) => TerminalJobResponse.From(job, isOpen: index < state.OpenJobs));
         return new(token.Id, token.Name, state.IsConnected, state.SeenAt, state.Waiting, [.. jobs], state.Printer);
     }
 

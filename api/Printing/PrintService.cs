@@ -6,7 +6,7 @@ internal sealed partial class PrintService(
     TokenService tokens,
     TerminalNames names,
     MemberDirectory members,
-    PrintLog facts,
+    PrintLog printLog,
     AuditTrail audit,
     TimeProvider time,
     QuotaStore quotas,
@@ -47,7 +47,7 @@ internal sealed partial class PrintService(
 
         if (files.Any(file => !file!.IsUploaded))
         {
-            return new(PrintProblems.NotUploaded);
+            return new(PrintProblems.FileNotUploaded);
         }
 
         ImmutableArray<QueuedFile> queued =
@@ -63,7 +63,7 @@ internal sealed partial class PrintService(
                 file.Name
             )),
         ];
-        var command = new QueuePrint(Guid.NewGuid(), token, queued);
+        var command = new QueuePrintJob(Guid.NewGuid(), token, queued);
         var (status, exceededQuota) = await Retry.ExecuteAsync(
             _ => grains.GetPrintSubmissionGrain(terminal).SubmitAsync(command),
             RetryTimeout,
@@ -72,7 +72,7 @@ internal sealed partial class PrintService(
         );
         if (exceededQuota is not null)
         {
-            return PrintProblems.QuotaExceeded(exceededQuota.Limit, exceededQuota.Left);
+            return PrintProblems.CreateQuotaExceededResult(exceededQuota.Limit, exceededQuota.Left);
         }
 
         if (status is QueueStatus.Queued)
@@ -80,7 +80,7 @@ internal sealed partial class PrintService(
             return new(Problem: null, Job: new QueuedJob(command.Id, queued.Length, queued.Sum(file => file.Sheets)));
         }
 
-        return new(status is QueueStatus.UnknownToken ? PrintProblems.UnknownQr : PrintProblems.TerminalFull);
+        return new(status is QueueStatus.UnknownToken ? PrintProblems.UnknownQrToken : PrintProblems.TerminalQueueFull);
     }
 
     /// <summary>Adds members atomically. Each replaces any member with the same union or student number.</summary>
@@ -100,7 +100,7 @@ internal sealed partial class PrintService(
                 throw new ProblemException(PrintProblems.DuplicateMembers);
             }
 
-            await members.ReplaceAsync(list, cancellationToken);
+            await members.AddOrReplaceAsync(list, cancellationToken);
             return list.Length;
         });
 
@@ -122,7 +122,7 @@ internal sealed partial class PrintService(
     public async Task<bool> DeleteMemberAsync(Caller caller, string number, CancellationToken cancellationToken)
     {
         // Write member IDs to the audit log instead of the number, because the number is a credential.
-        var ids = await members.FindIdsAsync(number, cancellationToken);
+        var ids = await members.FindIdsByNumberAsync(number, cancellationToken);
         var about = string.Join(", ", ids.Select(id => $"member {id}"));
         return await audit.DoAsync(caller, Scopes.PrintUserDelete, about, async () =>
             await members.DeleteAsync(number, cancellationToken)

@@ -8,9 +8,9 @@ internal static class PrintingExtensions
 {
     public static void AddPrintingServices(this IServiceCollection services)
     {
-        foreach (var path in (string[])[services.Find<PrintingOptions>().Prefix, "/qr", "/admin", "/auth"])
+        foreach (var path in (string[])[services.GetSettings<PrintingOptions>().Prefix, "/qr", "/admin", "/auth"])
         {
-            services.AddSingleton(new ErrorFormatPath(path, LegacyErrorShape.Shape));
+            services.AddSingleton(new ErrorFormatPath(path, LegacyErrorFormat.Instance));
         }
 
         services.AddSingleton<PdfCheckerPool>();
@@ -22,7 +22,7 @@ internal static class PrintingExtensions
         services.AddSingleton<TerminalQrCodes>();
         services.AddSingleton<PrintService>();
         services.AddSingleton<HelpDeskService>();
-        services.AddSingleton<UploadQuota>();
+        services.AddSingleton<FileCountQuota>();
         services.AddSingleton<UploadSpool>();
         services.AddHostedService<SpoolCleanUp>();
         services.AddSingleton<DocumentConverter>();
@@ -30,7 +30,7 @@ internal static class PrintingExtensions
         services.AddSingleton<PrinterService>();
         services.AddSingleton<PrinterMailService>();
         services.AddSingleton<IppPrinter>();
-        if (services.Find<MailboxOptions>().Host is not null)
+        if (services.GetSettings<MailboxOptions>().Host is not null)
         {
             services.AddHostedService<PrintMailbox>();
         }
@@ -62,19 +62,19 @@ internal static class PrintingExtensions
 
     public static void MapPrintingEndpoints(this WebApplication app)
     {
-        var print = app.MapPrinting(GetPrefix(app)).WithMetadata(LegacyErrorShape.Shape);
-        print.MapMembers();
+        var print = app.MapPrinting(GetPrefix(app)).WithMetadata(LegacyErrorFormat.Instance);
+        print.MapLegacyMemberRoutes();
         print.MapFiles();
         print.MapPrintByQrToken();
         print.MapLegacyTerminalCommands();
         // Legacy clients also call these routes without the /print prefix.
-        var unprefixed = app.MapPrinting("").WithMetadata(LegacyErrorShape.Shape).ExcludeFromDescription();
+        var unprefixed = app.MapPrinting("").WithMetadata(LegacyErrorFormat.Instance).ExcludeFromDescription();
         unprefixed.MapPrintByQrToken();
         unprefixed.MapLegacyTerminalCommands();
         // The routes under /api/print are not part of the legacy API.
         var api = app.MapPrinting("/api/print");
         api.MapMemberImport();
-        api.MapMemberList();
+        api.MapMemberManagement();
         api.MapTerminals();
         api.MapPairings();
         api.MapJobs();
@@ -102,7 +102,7 @@ internal static class PrintingExtensions
                 SnakeJson.ToResult(new { Id = Caller.GetId(http.User), http.User.Identity?.Name })
             )
             .RequireAuthorization(new AuthorizationPolicyBuilder().RequireAuthenticatedUser().Build())
-            .WithMetadata(LegacyErrorShape.Shape)
+            .WithMetadata(LegacyErrorFormat.Instance)
             .WithTags("Printing")
             .WithExample(response: PrintExamples.MeResponse)
             .WithName("me")

@@ -41,7 +41,7 @@ internal sealed record Problem(string Code, int Status, LocalizableText Title)
         409,
         Translatable("The request conflicts with the current state.")
     );
-    public static readonly Problem Stale = new("stale", 412, Translatable("The version is out of date."));
+    public static readonly Problem StaleVersion = new("stale", 412, Translatable("The version is out of date."));
     public static readonly Problem TooLarge = new("too_large", 413, Translatable("The request is too large."));
     public static readonly Problem UnsupportedType = new(
         "unsupported_type",
@@ -80,7 +80,7 @@ internal sealed record Problem(string Code, int Status, LocalizableText Title)
         NotAcceptable,
         RequestTimeout,
         Conflict,
-        Stale,
+        StaleVersion,
         TooLarge,
         UnsupportedType,
         TooManyAttempts,

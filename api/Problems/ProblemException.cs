@@ -24,7 +24,7 @@ internal sealed class ProblemException(
     /// <summary>The most specific message: the detail, or else the title.</summary>
     public LocalizableText Text => Detail ?? Problem.Title;
 
-    public IReadOnlyList<(string Name, object? Value)> Members { get; } = members;
+    public IReadOnlyList<(string Name, object? Value)> ExtensionMembers { get; } = members;
 
     /// <summary>
     /// Validates the top-level properties of a request body, and throws if one is invalid. Use it for objects that
@@ -39,7 +39,7 @@ internal sealed class ProblemException(
                 results
                     .GroupBy(
                         result => JsonNamingPolicy.CamelCase.ConvertName(result.MemberNames.FirstOrDefault("")),
-                        result => ValidationMessages.Recognize(result.ErrorMessage ?? "")
+                        result => ValidationMessages.ToLocalizableText(result.ErrorMessage ?? "")
                     )
                     .ToDictionary(errors => errors.Key, errors => errors.ToArray())
             );

@@ -14,7 +14,7 @@ namespace Actors.Api.Problems;
 /// <remarks>It replaces ASP.NET Core's writer, which leaves the body empty for <c>Accept: text/html</c>.</remarks>
 internal sealed class ProblemWriter(
     IOptions<Microsoft.AspNetCore.Http.Json.JsonOptions> json,
-    IEnumerable<ErrorFormatPath> shapes
+    IEnumerable<ErrorFormatPath> formatPaths
 ) : IProblemDetailsWriter
 {
     public bool CanWrite(ProblemDetailsContext context) => true;
@@ -24,7 +24,7 @@ internal sealed class ProblemWriter(
         var http = context.HttpContext;
         var problem = context.ProblemDetails;
         var texts = ResolveProblem(http, problem);
-        AddDiagnostics(http, problem);
+        AddTraceIdAndHeaders(http, problem);
         if (HttpMethods.IsHead(http.Request.Method))
         {
             return;
@@ -61,11 +61,11 @@ internal sealed class ProblemWriter(
         // The exception handler middleware clears the endpoint before it calls the writer.
         var endpoint = http.GetEndpoint() ?? http.Features.Get<IExceptionHandlerFeature>()?.Endpoint;
         return endpoint?.Metadata.GetMetadata<IErrorFormat>()
-            ?? shapes
+            ?? formatPaths
                 .FirstOrDefault(shape =>
                     http.Request.Path.StartsWithSegments(shape.Path, StringComparison.OrdinalIgnoreCase)
                 )
-                ?.Shape;
+                ?.Format;
     }
 
     /// <summary>Sets the status, type, code and extension members of the response, and returns its texts.</summary>
@@ -79,7 +79,7 @@ internal sealed class ProblemWriter(
         {
             rejection.Problem.ApplyTo(problem);
             texts = new ProblemTexts(rejection.Problem.Title, rejection.Detail);
-            foreach (var (name, value) in rejection.Members)
+            foreach (var (name, value) in rejection.ExtensionMembers)
             {
                 problem.Extensions[name] = value;
             }
@@ -114,7 +114,7 @@ internal sealed class ProblemWriter(
 
     private static LocalizableText? FindFirstValidationError(ProblemDetails problem) =>
         (problem as HttpValidationProblemDetails)?.Errors.Values.FirstOrDefault() is [var first, ..]
-            ? ValidationMessages.Recognize(first)
+            ? ValidationMessages.ToLocalizableText(first)
             : null;
 
     private static void Translate(ProblemDetails problem, ProblemTexts texts, Language language)
@@ -125,7 +125,7 @@ internal sealed class ProblemWriter(
         {
             validation.Errors = validation.Errors.ToDictionary(
                 error => ToJsonPath(error.Key),
-                error => error.Value.Select(ValidationMessages.Recognize).Select(language.Translate).ToArray(),
+                error => error.Value.Select(ValidationMessages.ToLocalizableText).Select(language.Translate).ToArray(),
                 StringComparer.Ordinal
             );
         }
@@ -146,7 +146,7 @@ internal sealed class ProblemWriter(
     }
 
     /// <summary>Adds the trace id, and the Connection or Retry-After header if the status code needs one.</summary>
-    private static void AddDiagnostics(HttpContext http, ProblemDetails problem)
+    private static void AddTraceIdAndHeaders(HttpContext http, ProblemDetails problem)
     {
         var status = problem.Status;
         problem.Extensions["traceId"] = Activity.Current?.Id ?? http.TraceIdentifier;

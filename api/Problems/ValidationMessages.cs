@@ -8,7 +8,7 @@ namespace Actors.Api.Problems;
 /// </summary>
 internal static partial class ValidationMessages
 {
-    private const int MaxValues = 3;
+    private const int MaxPlaceholders = 3;
 
     /// <summary>
     /// Longer messages are not translated. A message can quote user input, and matching a huge one would be slow.
@@ -91,7 +91,7 @@ internal static partial class ValidationMessages
         new(text.ToString(), memberNames);
 
     /// <summary>Returns the translatable form of an English message. An unknown message stays in English.</summary>
-    public static LocalizableText Recognize(string message)
+    public static LocalizableText ToLocalizableText(string message)
     {
         if (message.Length > MaxMessageLength)
         {
@@ -112,7 +112,7 @@ internal static partial class ValidationMessages
 
     private static Regex CreatePattern(Func<string[], LocalizableText> template)
     {
-        var literals = PlaceholderRegex().Split(template(new string[MaxValues]).English);
+        var literals = PlaceholderRegex().Split(template(new string[MaxPlaceholders]).English);
         var pattern = string.Join("(.+?)", literals.Select(Regex.Escape));
         return new Regex($"^{pattern}$", RegexOptions.None, TimeSpan.FromSeconds(1));
     }

@@ -10,5 +10,5 @@ internal interface IPushWriter
     SerializedHubMessage? ReloadMessage { get; }
 
     /// <summary>Serializes a push once for all subscribed pages. Returns null if there is nothing to send.</summary>
-    ValueTask<SerializedHubMessage?> WriteAsync(Push push);
+    ValueTask<SerializedHubMessage?> SerializeAsync(Push push);
 }

@@ -9,16 +9,16 @@ namespace Actors.Api.Pushes;
 internal sealed class PushConnection(
     string id,
     Func<SerializedHubMessage, CancellationToken, ValueTask> send,
-    SerializedHubMessage? missed
+    SerializedHubMessage? reloadMessage
 )
 {
     private const int MaxQueuedMessages = 100;
 
-    private readonly Channel<SerializedHubMessage> _waiting = Channel.CreateBounded<SerializedHubMessage>(
+    private readonly Channel<SerializedHubMessage> _queue = Channel.CreateBounded<SerializedHubMessage>(
         new BoundedChannelOptions(MaxQueuedMessages)
         {
             SingleReader = true,
-            FullMode = missed is null ? BoundedChannelFullMode.DropOldest : BoundedChannelFullMode.Wait,
+            FullMode = reloadMessage is null ? BoundedChannelFullMode.DropOldest : BoundedChannelFullMode.Wait,
         }
     );
 
@@ -29,22 +29,22 @@ internal sealed class PushConnection(
     /// <summary>Queues a message without blocking.</summary>
     public void Enqueue(SerializedHubMessage message)
     {
-        if (!_waiting.Writer.TryWrite(message))
+        if (!_queue.Writer.TryWrite(message))
         {
             Interlocked.Exchange(ref _hasDroppedMessages, 1);
         }
     }
 
-    public void Close() => _waiting.Writer.TryComplete();
+    public void Close() => _queue.Writer.TryComplete();
 
     public async Task SendQueuedMessagesAsync(CancellationToken cancellationToken)
     {
-        await foreach (var message in _waiting.Reader.ReadAllAsync(cancellationToken))
+        await foreach (var message in _queue.Reader.ReadAllAsync(cancellationToken))
         {
             await send(message, cancellationToken);
-            if (_waiting.Reader.Count == 0 && Interlocked.Exchange(ref _hasDroppedMessages, 0) == 1)
+            if (_queue.Reader.Count == 0 && Interlocked.Exchange(ref _hasDroppedMessages, 0) == 1)
             {
-                await send(missed!, cancellationToken);
+                await send(reloadMessage!, cancellationToken);
             }
         }
     }

@@ -38,7 +38,7 @@ internal sealed class PushGroup(IWatchedGrain grain, IPushWriter writer) : IPush
     {
         try
         {
-            Notify(await writer.WriteAsync(push));
+            Notify(await writer.SerializeAsync(push));
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {

@@ -34,7 +34,7 @@ internal sealed partial class PushGroups(IGrainFactory grains, SubscriptionRenew
         }
 
         _byConnection[connection.Id] = group;
-        _ = PumpAsync(connection, page.ConnectionAborted);
+        _ = SendMessagesAsync(connection, page.ConnectionAborted);
         await RenewAsync(group, knownActivation: Guid.Empty);
     }
 
@@ -95,7 +95,7 @@ internal sealed partial class PushGroups(IGrainFactory grains, SubscriptionRenew
         }
     }
 
-    private async Task PumpAsync(PushConnection page, CancellationToken cancellationToken)
+    private async Task SendMessagesAsync(PushConnection page, CancellationToken cancellationToken)
     {
         try
         {

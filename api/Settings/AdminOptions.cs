@@ -10,7 +10,7 @@ internal sealed class AdminOptions : ISettings
     /// next, and counts the distinct results. For example, "abcd" has only one (+1), and "abab" has two (+1 and -1).
     /// </summary>
     /// <remarks>About one in 400 truly random tokens of 16 hexadecimal digits also fails this check.</remarks>
-    private const int MinDistinctDifferences = 9;
+    private const int MinDistinctCharacterSteps = 9;
 
     public static string Section => "Admin";
 
@@ -34,7 +34,7 @@ internal sealed class AdminOptions : ISettings
             yield return $"Admin:Token must have at least {MinTokenLength} characters "
                 + "and contain only letters, digits and -._~+/=.";
         }
-        else if (Token.Zip(Token.Skip(1), (one, next) => next - one).Distinct().Count() < MinDistinctDifferences)
+        else if (Token.Zip(Token.Skip(1), (one, next) => next - one).Distinct().Count() < MinDistinctCharacterSteps)
         {
             yield return "Admin:Token can be guessed. Use a random token, such as the output of openssl rand -hex 24.";
         }

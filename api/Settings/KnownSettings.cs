@@ -21,7 +21,7 @@ internal static class KnownSettings
             .Add<CorsOptions>()
             .Add<HttpsOptions>()
             .Add<LimitsOptions>()
-            .AddFramework(
+            .AddFrameworkSettings(
                 "HostBuilder",
                 "Kestrel",
                 "AllowedHosts",
@@ -67,7 +67,7 @@ internal static class KnownSettings
         }
 
         builder.Services.AddSingleton(TimeProvider.System);
-        var problems = Catalog.Read(builder.Configuration, builder.Services);
-        return problems.Count > 0 ? problems : builder.AddAddresses(builder.Services.Find<HttpsOptions>());
+        var problems = Catalog.BindAndValidate(builder.Configuration, builder.Services);
+        return problems.Count > 0 ? problems : builder.AddAddresses(builder.Services.GetSettings<HttpsOptions>());
     }
 }

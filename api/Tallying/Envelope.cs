@@ -10,7 +10,7 @@ namespace Actors.Api.Tallying;
 /// </summary>
 internal sealed class Envelope : IErrorFormat
 {
-    public static readonly Envelope Shape = new();
+    public static readonly Envelope Instance = new();
 
     private Envelope() { }
 
@@ -68,7 +68,7 @@ internal sealed class Envelope : IErrorFormat
         context.Response.ContentType = contentType;
         using var buffer = JsonBuffer.Rent();
         write(buffer.Json);
-        var body = buffer.Complete();
+        var body = buffer.FlushAndGetBytes();
         // Set Content-Length to avoid chunked encoding, which is slow compared with building these responses.
         context.Response.ContentLength = body.Length;
         await context.Response.BodyWriter.WriteAsync(body, context.RequestAborted);

@@ -3,7 +3,7 @@ namespace Actors.Api.Tallying;
 /// <summary>Example request and response bodies for the OpenAPI document.</summary>
 internal static class Examples
 {
-    public const string Sync = """
+    public const string SyncRequest = """
         {"events":[{"certificate":"1b4e28ba-2fa1-4d2e-883f-b9a761bde3fb","event":"11111111-1111-4111-8111-111111111111",
         "timestamp":1795350018.25}],"since":"","now":1795350020.5,"limit":500}
         """;
@@ -18,7 +18,7 @@ internal static class Examples
         "reader_name":"Door A","timestamp":1795350018.25}}}}}
         """;
 
-    public const string Configuration = """
+    public const string ConfigurationResponse = """
         {"reader":{"uuid":"3d5c9e0a-7b21-4f6d-8e90-1a2b3c4d5e6f","name":"Door A","tally":true,
         "readableMetadata":["seat"],"validityStart":null,"validityEnd":null},
         "campaign":{"slug":"fair","name":"The fair"},"keys":[{"kty":"EC","crv":"P-256","kid":"ugpsPf-Oa44","x":"…",
@@ -36,7 +36,7 @@ internal static class Examples
         "validityStart":null,"validityEnd":null,"revoked":false,"version":1795350000}}
         """;
 
-    public const string Readers = """
+    public const string ReaderContactsResponse = """
         {"err":0,"data":{"readers":[{"reader":"3f2504e0-4f89-41d3-9a0c-0305e82c3301","reader_name":"South door",
         "contact":1795350000.125}]}}
         """;
@@ -59,7 +59,7 @@ internal static class Examples
     public const string RelayResponse =
         """{"err":0,"data":{"outcomes":{"11111111-1111-4111-8111-111111111111":"first"}}}""";
 
-    public const string Metadata = """{"err":0,"data":{"seat":"A2"}}""";
+    public const string MetadataResponse = """{"err":0,"data":{"seat":"A2"}}""";
 
     public const string SaveCertificate = """
         {"data":{"name":"Ada"},"metadata":{"seat":"A2"},"validity_start":null,"validity_end":"2036-01-01T00:00:00Z"}
@@ -70,7 +70,7 @@ internal static class Examples
         "https://actors.example.org/qrcode/fair/get-qrcode/1b4e28ba-2fa1-4d2e-883f-b9a761bde3fb?key=pX2v0cVdTnq1m4i3sZ8yQw"}}
         """;
 
-    public const string Certificate = """
+    public const string CertificateResponse = """
         {"err":0,"data":{"uuid":"1b4e28ba-2fa1-4d2e-883f-b9a761bde3fb","qrcode_url":
         "https://actors.example.org/qrcode/fair/get-qrcode/1b4e28ba-2fa1-4d2e-883f-b9a761bde3fb?key=pX2v0cVdTnq1m4i3sZ8yQw",
         "qrcode_text":"AC1:…","data":{"name":"Ada"},
@@ -87,7 +87,7 @@ internal static class Examples
         "https://actors.example.org/qrcode/fair/open-reader/3d5c9e0a-7b21-4f6d-8e90-1a2b3c4d5e6f"}}
         """;
 
-    public const string Reader = """
+    public const string ReaderResponse = """
         {"err":0,"data":{"uuid":"3d5c9e0a-7b21-4f6d-8e90-1a2b3c4d5e6f","url":
         "https://actors.example.org/qrcode/fair/open-reader/3d5c9e0a-7b21-4f6d-8e90-1a2b3c4d5e6f","name":"Door A",
         "readable_metadatas":"seat",

@@ -17,7 +17,7 @@ internal sealed class JsonBuffer : IDisposable
     public Utf8JsonWriter Json { get; }
 
     /// <summary>Flushes the writer and returns the bytes, which are valid until the buffer is disposed.</summary>
-    public ReadOnlyMemory<byte> Complete()
+    public ReadOnlyMemory<byte> FlushAndGetBytes()
     {
         Json.Flush();
         return _bytes.WrittenMemory;

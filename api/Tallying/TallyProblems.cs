@@ -39,7 +39,11 @@ internal static class TallyProblems
         404,
         Translatable("This scanner does not exist.")
     );
-    public static readonly Problem AttendeeListUpdating = new("attendee_list_updating", 503, Translatable("The attendee list is being updated. It will be available shortly."));
+    public static readonly Problem AttendeeListUpdating = new(
+        "attendee_list_updating",
+        503,
+        Translatable("The attendee list is being updated. It will be available shortly.")
+    );
     public static readonly Problem ReaderNotTallying = new(
         "reader_not_tallying",
         403,
@@ -50,12 +54,12 @@ internal static class TallyProblems
         403,
         Translatable("This scanner has expired.")
     );
-    public static readonly Problem ReaderEarly = new(
+    public static readonly Problem ReaderNotYetValid = new(
         "reader_early",
         403,
         Translatable("This scanner is not valid yet.")
     );
-    public static readonly Problem TooManyReads = new(
+    public static readonly Problem TooManyMetadataReads = new(
         "too_many_reads",
         429,
         Translatable("This scanner has looked up too many tickets. Try again in a minute.")
@@ -80,7 +84,7 @@ internal static class TallyProblems
         400,
         Translatable("The ticket has too much data for its QR code, too much metadata, or the same field twice.")
     );
-    public static readonly Problem TooManyKeys = new(
+    public static readonly Problem TooManySigningKeys = new(
         "too_many_keys",
         409,
         Translatable("An event can have at most 16 signing keys. Old keys are kept to verify existing tickets.")
@@ -92,7 +96,7 @@ internal static class TallyProblems
             ReaderStatus.Unknown => ReaderUnknown,
             ReaderStatus.NotTallying => ReaderNotTallying,
             ReaderStatus.Expired => ReaderExpired,
-            ReaderStatus.Early => ReaderEarly,
+            ReaderStatus.Early => ReaderNotYetValid,
             _ => null,
         };
 

@@ -37,7 +37,7 @@ internal sealed class TallyService(
             about: "",
             async () =>
             {
-                var slug = Texts.ToSlug(campaign.Name);
+                var slug = TextRules.ToSlug(campaign.Name);
                 ThrowIfInvalidSlug(slug);
                 return await grains.GetCampaignAdminGrain(slug).CreateAsync(Guid.NewGuid(), ToChange(campaign))
                     ?? throw new ProblemException(TallyProblems.CampaignExists);
@@ -72,11 +72,12 @@ internal sealed class TallyService(
     public async Task<CampaignInfo> GetCampaignAsync(Caller caller, string slug)
     {
         caller.EnsureScope(Scopes.TallyRead);
-        return await FindCampaignAsync(slug);
+        return await GetCampaignOrThrowAsync(slug);
     }
 
     /// <summary>Returns a campaign's public keys. No authorisation is required.</summary>
-    public async Task<ImmutableArray<SigningKeyInfo>> GetKeysAsync(string slug) => (await FindCampaignAsync(slug)).Keys;
+    public async Task<ImmutableArray<SigningKeyInfo>> GetKeysAsync(string slug) =>
+        (await GetCampaignOrThrowAsync(slug)).Keys;
 
     /// <summary>Creates a new signing key. Certificates signed with older keys remain valid.</summary>
     public Task<CampaignInfo> RotateKeyAsync(Caller caller, string slug) =>
@@ -88,7 +89,9 @@ internal sealed class TallyService(
                 await GetCampaignGrain(slug).RotateKeyAsync() switch
                 {
                     { Status: RotateKeyStatus.Rotated, Campaign: { } campaign } => campaign,
-                    { Status: RotateKeyStatus.TooManyKeys } => throw new ProblemException(TallyProblems.TooManyKeys),
+                    { Status: RotateKeyStatus.TooManyKeys } => throw new ProblemException(
+                        TallyProblems.TooManySigningKeys
+                    ),
                     _ => throw new ProblemException(TallyProblems.CampaignUnknown),
                 },
             static campaign => campaign.Keys[^1].KeyId
@@ -211,7 +214,7 @@ internal sealed class TallyService(
             slug,
             async () =>
             {
-                await FindCampaignAsync(slug);
+                await GetCampaignOrThrowAsync(slug);
                 return await new BatchImport(grains, links, caller, language).RunAsync(rows, cancellationToken);
             },
             static report => $"{report.Saved} saved, {report.RefusedCount} refused"
@@ -261,7 +264,7 @@ internal sealed class TallyService(
 
     private async Task<CampaignInfo> StoreAsync(string slug, SaveCampaign campaign)
     {
-        if (!Texts.IsSlug(slug))
+        if (!TextRules.IsSlug(slug))
         {
             var error = Translatable("Use 1 to 64 characters from a-z, 0-9, - and _.");
             throw new ProblemException(new Dictionary<string, LocalizableText[]> { ["slug"] = [error] });
@@ -301,7 +304,7 @@ internal sealed class TallyService(
 
         return [.. names.Distinct()];
 
-        static bool IsValid(string name) => Texts.IsName(name) && name.Length <= 100;
+        static bool IsValid(string name) => TextRules.IsValidName(name) && name.Length <= 100;
     }
 
     private static string[]? ValidateFieldNames(string[]? names) =>
@@ -318,7 +321,7 @@ internal sealed class TallyService(
 
     private static void ThrowIfInvalidSlug(string slug)
     {
-        if (!Texts.IsSlug(slug))
+        if (!TextRules.IsSlug(slug))
         {
             throw new ProblemException(TallyProblems.CampaignUnknown);
         }
@@ -331,6 +334,6 @@ internal sealed class TallyService(
         return grains.GetCampaignGrain(slug);
     }
 
-    private async Task<CampaignInfo> FindCampaignAsync(string slug) =>
+    private async Task<CampaignInfo> GetCampaignOrThrowAsync(string slug) =>
         await GetCampaignGrain(slug).GetAsync() ?? throw new ProblemException(TallyProblems.CampaignUnknown);
 }

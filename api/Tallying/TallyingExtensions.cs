@@ -8,14 +8,14 @@ internal static class TallyingExtensions
 {
     public static void AddTallyingServices(this IServiceCollection services)
     {
-        services.AddSingleton(new ErrorFormatPath("/pointage", Envelope.Shape));
-        services.AddSingleton(new ErrorFormatPath("/qrcode", Envelope.Shape));
+        services.AddSingleton(new ErrorFormatPath("/pointage", Envelope.Instance));
+        services.AddSingleton(new ErrorFormatPath("/qrcode", Envelope.Instance));
         services.TryAddSingleton<CertificateSecrets>();
         services.AddSingleton<CertificateLinks>();
         services.AddSingleton<BulkLimiter>();
         services.AddSingleton<PeopleImport>();
         services.AddSingleton<CodeService>();
-        if (services.Find<MailOptions>().IsSendingEnabled)
+        if (services.GetSettings<MailOptions>().IsSendingEnabled)
         {
             services.AddHostedService<CodeMailer>();
         }

@@ -11,15 +11,23 @@ namespace Actors.Api.Webhooks;
 /// </param>
 /// <param name="Email">The address to notify when the webhook is disabled after a day of failures.</param>
 public sealed record WebhookBody(
-    [property: Required, StringLength(100), RegularExpression(Patterns.SingleLine, ErrorMessage = Patterns.LineMessage)]
+    [property:
+        Required,
+        StringLength(100),
+        RegularExpression(ValidationPatterns.SingleLine, ErrorMessage = ValidationPatterns.ControlCharactersMessage)
+    ]
         string Name,
     [property:
         Required,
         StringLength(2_000),
-        RegularExpression(Patterns.SingleLine, ErrorMessage = Patterns.LineMessage)
+        RegularExpression(ValidationPatterns.SingleLine, ErrorMessage = ValidationPatterns.ControlCharactersMessage)
     ]
         string Url,
     [property: Required, MaxLength(32)] IReadOnlyList<string> Events,
-    [property: Required, StringLength(254), RegularExpression(Patterns.SingleLine, ErrorMessage = Patterns.LineMessage)]
+    [property:
+        Required,
+        StringLength(254),
+        RegularExpression(ValidationPatterns.SingleLine, ErrorMessage = ValidationPatterns.ControlCharactersMessage)
+    ]
         string Email
 );

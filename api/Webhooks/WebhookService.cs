@@ -17,24 +17,24 @@ internal sealed class WebhookService(
     TimeProvider time
 )
 {
-    private static readonly Problem s_unknown = new(
+    private static readonly Problem s_webhookUnknown = new(
         "webhook_unknown",
         404,
         Translatable("This webhook or delivery does not exist. Go back to the list.")
     );
 
-    private static readonly Problem s_exists = new(
+    private static readonly Problem s_nameTaken = new(
         "webhook_exists",
         409,
         Translatable("Another webhook has this name. Choose a different one.")
     );
 
-    private static readonly Problem s_tooMany = new(
+    private static readonly Problem s_tooManyWebhooks = new(
         "too_many_webhooks",
         409,
         Translatable(
             "The maximum number of webhooks ({limit}) has been reached. Delete one first.",
-            WebhookStore.MaxHooks
+            WebhookStore.MaxWebhooks
         )
     );
 
@@ -66,7 +66,7 @@ internal sealed class WebhookService(
     }
 
     public async Task<WebhookInfo> GetAsync(Caller caller, string id, CancellationToken cancellationToken) =>
-        await LoadWebhookInfoAsync(await FindAsync(caller, id, cancellationToken), cancellationToken);
+        await LoadWebhookInfoAsync(await AuthorizeAndGetWebhookAsync(caller, id, cancellationToken), cancellationToken);
 
     public async Task<ListPage<WebhookDelivery>> ListDeliveriesAsync(
         Caller caller,
@@ -75,7 +75,7 @@ internal sealed class WebhookService(
         CancellationToken cancellationToken
     )
     {
-        var hook = await FindAsync(caller, id, cancellationToken);
+        var hook = await AuthorizeAndGetWebhookAsync(caller, id, cancellationToken);
         await audit.AddAccessAsync(caller, hook.Id);
         return await queue.ListAsync(hook.Id, query, cancellationToken);
     }
@@ -99,7 +99,9 @@ internal sealed class WebhookService(
                 var hook = ValidateAndApply(body, blank);
                 if (!await hooks.AddAsync(hook, cancellationToken))
                 {
-                    throw new ProblemException(await IsNameTakenAsync(hook, cancellationToken) ? s_exists : s_tooMany);
+                    throw new ProblemException(
+                        await IsNameTakenAsync(hook, cancellationToken) ? s_nameTaken : s_tooManyWebhooks
+                    );
                 }
 
                 // Start the webhook's grain without waiting. If this call fails, WebhookActivator starts the grain
@@ -124,7 +126,7 @@ internal sealed class WebhookService(
                 var hook = ValidateAndApply(body, old);
                 if (await IsNameTakenAsync(hook, cancellationToken))
                 {
-                    throw new ProblemException(s_exists);
+                    throw new ProblemException(s_nameTaken);
                 }
 
                 return await hooks.UpdateAsync(hook, cancellationToken);
@@ -189,7 +191,7 @@ internal sealed class WebhookService(
         ChangeAsync(
             caller,
             id,
-            hook => queue.RequeueOrSkipAsync(hook.Id, eventId, isWaiting: true, cancellationToken),
+            hook => queue.RequeueOrSkipAsync(hook.Id, eventId, requeue: true, cancellationToken),
             cancellationToken,
             eventId
         );
@@ -198,14 +200,17 @@ internal sealed class WebhookService(
         ChangeAsync(
             caller,
             id,
-            hook => queue.RequeueOrSkipAsync(hook.Id, eventId, isWaiting: false, cancellationToken),
+            hook => queue.RequeueOrSkipAsync(hook.Id, eventId, requeue: false, cancellationToken),
             cancellationToken,
             eventId
         );
 
     public Task DeleteAsync(Caller caller, string id, CancellationToken cancellationToken) =>
         audit.DoAsync(caller, Scopes.Admin, id, async () =>
-            await hooks.DeleteAsync((await FindAsync(caller, id, cancellationToken)).Id, cancellationToken)
+            await hooks.DeleteAsync(
+                (await AuthorizeAndGetWebhookAsync(caller, id, cancellationToken)).Id,
+                cancellationToken
+            )
         );
 
     private static string GetHost(WebhookBody body) =>
@@ -263,10 +268,10 @@ internal sealed class WebhookService(
             auditSubject ?? id,
             async () =>
             {
-                var hook = await FindAsync(caller, id, cancellationToken);
+                var hook = await AuthorizeAndGetWebhookAsync(caller, id, cancellationToken);
                 if (!await change(hook))
                 {
-                    throw new ProblemException(s_unknown);
+                    throw new ProblemException(s_webhookUnknown);
                 }
 
                 return await GetAsync(caller, id, cancellationToken);
@@ -278,10 +283,14 @@ internal sealed class WebhookService(
     private async Task<bool> IsNameTakenAsync(Webhook hook, CancellationToken cancellationToken) =>
         (await hooks.ListAsync(cancellationToken)).Any(other => other.Name == hook.Name && other.Id != hook.Id);
 
-    private async Task<Webhook> FindAsync(Caller caller, string id, CancellationToken cancellationToken)
+    private async Task<Webhook> AuthorizeAndGetWebhookAsync(
+        Caller caller,
+        string id,
+        CancellationToken cancellationToken
+    )
     {
         caller.EnsureScope(Scopes.Admin);
-        return await hooks.FindAsync(id, cancellationToken) ?? throw new ProblemException(s_unknown);
+        return await hooks.FindAsync(id, cancellationToken) ?? throw new ProblemException(s_webhookUnknown);
     }
 
     private async Task<WebhookInfo> LoadWebhookInfoAsync(Webhook hook, CancellationToken cancellationToken) =>

@@ -37,8 +37,8 @@ internal static class Revocation
         Console.WriteLine(
             $"{PageCount:N0} readers' pages connected: {await MeasureIdleCpuAsync(door):0.0} % of a processor"
         );
-        var calls = new Samples();
-        var ends = new Samples();
+        var calls = new LatencySamples();
+        var ends = new LatencySamples();
         foreach (var (reader, page) in readers.Take(RevocationCount))
         {
             var begun = Stopwatch.GetTimestamp();
@@ -79,9 +79,9 @@ internal static class Revocation
     private static async Task<double> MeasureIdleCpuAsync(ApiProcess process)
     {
         await Task.Delay(TimeSpan.FromSeconds(2), TimeProvider.System);
-        var before = ProcessUsage.Read(process.Id);
+        var before = ProcessUsage.Read(process.ProcessId);
         await Task.Delay(s_idleDuration, TimeProvider.System);
-        return 100 * (ProcessUsage.Read(process.Id).Since(before).Processor / s_idleDuration);
+        return 100 * (ProcessUsage.Read(process.ProcessId).Since(before).CpuTime / s_idleDuration);
     }
 
     private static async Task SaveReaderAsync(HttpClient staff, Guid reader, string? end) =>

@@ -6,27 +6,27 @@ namespace Actors.Bench.Cluster;
 /// </summary>
 internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pages, ChaosFaults faults)
 {
-    private const int Silos = 3;
-    private const int Apis = 2;
-    private const int Readers = 12;
-    private const int DefaultKills = 30;
+    private const int SiloCount = 3;
+    private const int ApiCount = 2;
+    private const int ReaderCount = 12;
+    private const int DefaultKillCount = 30;
     private const int ScansBetweenFaults = 5;
-    private const string Campaign = "chaos";
+    private const string CampaignSlug = "chaos";
 
     /// <param name="arguments">
     /// <c>--kills N</c>, <c>--seed S</c> and <c>--log F</c>, where F is a folder for the process logs and the timeline.
     /// </param>
     public static async Task RunAsync(string[] arguments)
     {
-        var kills = GetIntOption(arguments, "--kills") ?? DefaultKills;
+        var kills = GetIntOption(arguments, "--kills") ?? DefaultKillCount;
         var seed = GetIntOption(arguments, "--seed") ?? Random.Shared.Next();
         Console.WriteLine($"{kills} rounds of faults, --seed {seed}");
-        await using var cluster = await ProcessCluster.StartAsync(Silos, Apis, CancellationToken.None);
+        await using var cluster = await ProcessCluster.StartAsync(SiloCount, ApiCount, CancellationToken.None);
         var venue = await TestCampaign.CreateAsync(
             cluster.Apis[0].Process.BaseAddress,
             ApiProcess.AdminToken,
-            Campaign,
-            Readers,
+            CampaignSlug,
+            ReaderCount,
             CancellationToken.None
         );
         var started = TimeProvider.System.GetTimestamp();
@@ -44,8 +44,8 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
             ChaosLog.Write(folder, cluster, chaos.Timeline);
         }
 
-        var violations = load.History.Check(
-            await StoredLog.ReadAsync(cluster.DatabaseConnectionString, Campaign, CancellationToken.None)
+        var violations = load.History.FindViolations(
+            await StoredScanLog.ReadAsync(cluster.DatabaseConnectionString, CampaignSlug, CancellationToken.None)
         );
         Console.WriteLine(
             $"in {TimeProvider.System.GetElapsedTime(started).TotalSeconds:N0} s: "
@@ -54,13 +54,13 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
         Console.WriteLine(
             load.History.FormatReport(
                 violations,
-                chaos.Waits.Values.SelectMany(times => times).Max(wait => wait.Client)
+                chaos.LongestWaitsByFault.Values.SelectMany(times => times).Max(wait => wait.Client)
             )
         );
         Console.WriteLine(
             "longest wait per fault         count      clients: median, longest        page pushes: median, longest"
         );
-        foreach (var (fault, times) in chaos.Waits)
+        foreach (var (fault, times) in chaos.LongestWaitsByFault)
         {
             Console.WriteLine(
                 $"{fault, -30}{times.Count, 6}{FormatMedianAndMax(times.Select(wait => wait.Client)), 29}"
@@ -81,7 +81,7 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
     /// The interruptions that each kind of fault caused, with one entry per injection. <c>Client</c> is the longest
     /// wait for the response to a scan. <c>Page</c> is the longest wait for a live update on a reader page.
     /// </summary>
-    public SortedDictionary<string, List<(TimeSpan Client, TimeSpan Page)>> Waits { get; } =
+    public SortedDictionary<string, List<(TimeSpan Client, TimeSpan Page)>> LongestWaitsByFault { get; } =
         new(StringComparer.Ordinal);
 
     private static string FormatMedianAndMax(IEnumerable<TimeSpan> times) =>
@@ -101,7 +101,7 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
             // Each round kills a silo, sometimes while a second silo has another fault. After recovery, the round may
             // inject one more fault.
             var kill = faults.CreateSiloKill();
-            if (faults.ShouldOverlap)
+            if (faults.ShouldAddConcurrentFault)
             {
                 await InjectAndRecoverAsync("concurrent faults", () =>
                     Task.WhenAll(InjectAsync(kill), InjectAsync(faults.CreateFaultOnAnotherSilo()))
@@ -121,18 +121,18 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
 
     private async Task InjectAndRecoverAsync(string name, Func<Task> inject)
     {
-        load.History.Gaps.TakeLongest();
-        pages.Gaps.TakeLongest();
+        load.History.Gaps.GetAndResetLongestGap();
+        pages.UpdateGaps.GetAndResetLongestGap();
         await inject();
-        await cluster.UntilHealthyAsync(CancellationToken.None);
+        await cluster.WaitUntilHealthyAsync(CancellationToken.None);
         await load.WaitForAcknowledgementsAsync(ScansBetweenFaults, CancellationToken.None);
         await pages.WaitForPushesAsync();
-        if (!Waits.TryGetValue(name, out var waits))
+        if (!LongestWaitsByFault.TryGetValue(name, out var waits))
         {
-            Waits[name] = waits = [];
+            LongestWaitsByFault[name] = waits = [];
         }
 
-        var (client, page) = (load.History.Gaps.TakeLongest(), pages.Gaps.TakeLongest());
+        var (client, page) = (load.History.Gaps.GetAndResetLongestGap(), pages.UpdateGaps.GetAndResetLongestGap());
         waits.Add((client.Length, page.Length));
         Timeline.Add($"    client {client}\n    page   {page}");
     }

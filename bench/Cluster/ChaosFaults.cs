@@ -18,7 +18,7 @@ internal sealed class ChaosFaults(ProcessCluster cluster, Random random)
     private ClusterSilo _lastKilledSilo = cluster.Silos[0];
 
     /// <summary>Randomly decides whether a second fault occurs while a silo is down.</summary>
-    public bool ShouldOverlap => random.Next(3) == 0;
+    public bool ShouldAddConcurrentFault => random.Next(3) == 0;
 
     /// <summary>Returns a fault that kills a silo (kill -9) and restarts it.</summary>
     public ChaosFault CreateSiloKill()
@@ -57,7 +57,7 @@ internal sealed class ChaosFaults(ProcessCluster cluster, Random random)
         return random.Next(4) switch
         {
             0 or 1 => new ChaosFault("silos frozen", target, () =>
-                InjectTemporarilyAsync(time, () => silo.Process.FreezeAsync(), () => silo.Process.ThawAsync())
+                InjectTemporarilyAsync(time, () => silo.Process.FreezeAsync(), () => silo.Process.ResumeAsync())
             ),
             2 => new ChaosFault("silos cut off from the others", target, () =>
                 InjectTemporarilyAsync(time, () => PartitionSiloAsync(silo), HealAsync)
@@ -66,12 +66,12 @@ internal sealed class ChaosFaults(ProcessCluster cluster, Random random)
                     time,
                     () =>
                     {
-                        silo.DatabaseRelay.Cut();
+                        silo.DatabaseRelay.PauseTraffic();
                         return Task.CompletedTask;
                     },
                     () =>
                     {
-                        silo.DatabaseRelay.Heal();
+                        silo.DatabaseRelay.RestoreTraffic();
                         return Task.CompletedTask;
                     }
                 )),
@@ -93,7 +93,7 @@ internal sealed class ChaosFaults(ProcessCluster cluster, Random random)
         var mode = s_databaseStopModes[random.Next(s_databaseStopModes.Length)];
         var time = s_maxFaultDuration * random.NextDouble();
         return new ChaosFault("database restarts", $"{mode}, {time.TotalSeconds:N1} s", () =>
-            InjectTemporarilyAsync(time, () => cluster.Server.StopAsync(mode), cluster.Server.StartAgainAsync)
+            InjectTemporarilyAsync(time, () => cluster.Postgres.StopAsync(mode), cluster.Postgres.StartAgainAsync)
         );
     }
 
@@ -106,7 +106,7 @@ internal sealed class ChaosFaults(ProcessCluster cluster, Random random)
 
     private Task PartitionSiloAsync(ClusterSilo silo)
     {
-        cluster.Partition(silo);
+        cluster.CutOffFromOtherSilos(silo);
         return Task.CompletedTask;
     }
 

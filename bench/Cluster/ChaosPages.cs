@@ -8,17 +8,17 @@ namespace Actors.Bench.Cluster;
 /// </summary>
 internal sealed class ChaosPages : IAsyncDisposable
 {
-    private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan s_retryInterval = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan s_pushTimeout = TimeSpan.FromMinutes(1);
 
     private readonly CancellationTokenSource _stop = new();
-    private readonly Task _running;
+    private readonly Task _listenLoops;
 
     private ChaosPages(TestCampaign venue, IReadOnlyList<ApiProcess> apis) =>
-        _running = Task.WhenAll(venue.Readers.Select((reader, i) => Task.Run(() => ListenAsync(apis, reader, i))));
+        _listenLoops = Task.WhenAll(venue.Readers.Select((reader, i) => Task.Run(() => ListenAsync(apis, reader, i))));
 
     /// <summary>Tracks how long each page goes without receiving a live update.</summary>
-    public GapTracker Gaps { get; } = new();
+    public GapTracker UpdateGaps { get; } = new();
 
     /// <summary>Opens one page per reader, distributed round-robin over the API processes.</summary>
     public static ChaosPages Open(TestCampaign venue, IReadOnlyList<ApiProcess> apis) => new(venue, apis);
@@ -27,23 +27,23 @@ internal sealed class ChaosPages : IAsyncDisposable
     public async Task WaitForPushesAsync()
     {
         var now = TimeProvider.System.GetUtcNow();
-        while (!Gaps.AllServedSince(now))
+        while (!UpdateGaps.HaveAllClientsSucceededSince(now))
         {
             if (TimeProvider.System.GetUtcNow() - now > s_pushTimeout)
             {
                 throw new TimeoutException(
-                    $"A page received no push for {s_pushTimeout.TotalSeconds} s: {Gaps.TakeLongest()}."
+                    $"A page received no push for {s_pushTimeout.TotalSeconds} s: {UpdateGaps.GetAndResetLongestGap()}."
                 );
             }
 
-            await Task.Delay(s_pause, TimeProvider.System);
+            await Task.Delay(s_retryInterval, TimeProvider.System);
         }
     }
 
     public async ValueTask DisposeAsync()
     {
         await _stop.CancelAsync();
-        await _running;
+        await _listenLoops;
         _stop.Dispose();
     }
 
@@ -62,7 +62,7 @@ internal sealed class ChaosPages : IAsyncDisposable
                 {
                     if (message.Method == "Events")
                     {
-                        Gaps.RecordSuccess(reader);
+                        UpdateGaps.RecordSuccess(reader);
                     }
                 }
             }
@@ -76,7 +76,7 @@ internal sealed class ChaosPages : IAsyncDisposable
                             or InvalidOperationException
                 )
             {
-                await Task.Delay(s_pause, TimeProvider.System);
+                await Task.Delay(s_retryInterval, TimeProvider.System);
             }
         }
     }

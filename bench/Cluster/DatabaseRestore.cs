@@ -13,10 +13,10 @@ internal static class DatabaseRestore
     {
         using var deadline = new CancellationTokenSource(s_timeout);
         await using var cluster = await ProcessCluster.StartAsync(silos: 1, apis: 1, deadline.Token);
-        await cluster.Server.StopAsync();
-        await cluster.Server.BackUpAsync();
-        await cluster.Server.StartAgainAsync();
-        await cluster.UntilHealthyAsync(deadline.Token);
+        await cluster.Postgres.StopAsync();
+        await cluster.Postgres.BackUpAsync();
+        await cluster.Postgres.StartAgainAsync();
+        await cluster.WaitUntilHealthyAsync(deadline.Token);
         await TestCampaign.CreateAsync(
             cluster.Apis[0].Process.BaseAddress,
             ApiProcess.AdminToken,
@@ -26,14 +26,14 @@ internal static class DatabaseRestore
         );
         var silo = cluster.Silos[0].Process;
 
-        await cluster.Server.StopAsync();
-        await cluster.Server.RestoreAsync();
-        await cluster.Server.StartAgainAsync();
+        await cluster.Postgres.StopAsync();
+        await cluster.Postgres.RestoreAsync();
+        await cluster.Postgres.StartAgainAsync();
 
         await silo.WaitForOutputAsync(ExpectedErrorMessage).WaitAsync(deadline.Token);
         await cluster.Apis[0].Process.KillAsync();
         await cluster.Apis[0].StartAsync(deadline.Token);
-        await cluster.UntilHealthyAsync(deadline.Token);
+        await cluster.WaitUntilHealthyAsync(deadline.Token);
         await TestCampaign.CreateAsync(
             cluster.Apis[0].Process.BaseAddress,
             ApiProcess.AdminToken,

@@ -8,10 +8,10 @@ namespace Actors.Bench.Cluster;
 /// </summary>
 internal sealed class Faults(ProcessCluster cluster, FaultRun run)
 {
-    private const int Silos = 3;
-    private const int Apis = 2;
-    private static readonly TimeSpan s_databaseOutage = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan s_longerThanAnEviction = TimeSpan.FromSeconds(6);
+    private const int SiloCount = 3;
+    private const int ApiCount = 2;
+    private static readonly TimeSpan s_databaseOutageDuration = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_apiOutageDuration = TimeSpan.FromSeconds(6);
 
     private static readonly (string Name, Func<Task<string>> RunAsync)[] s_scenarios =
     [
@@ -22,10 +22,10 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
         CreateScenarioUnderLoad("silo-killed-one-leaves", faults => faults.KillOneSiloAndStopAnotherAsync()),
         CreateScenarioUnderLoad("database-outage", faults => faults.StopDatabaseAsync()),
         CreateScenarioUnderLoad("api-refused-by-silos", faults =>
-            faults.CutApiFromSilosAsync((gateway, api) => gateway.Refuse(api))
+            faults.CutApiFromSilosAsync((gateway, api) => gateway.RefuseConnections(api))
         ),
         CreateScenarioUnderLoad("api-cut-from-silos", faults =>
-            faults.CutApiFromSilosAsync((gateway, api) => gateway.Cut(api))
+            faults.CutApiFromSilosAsync((gateway, api) => gateway.PauseTraffic(api))
         ),
         CreateScenarioUnderLoad(
             "rolling-restart",
@@ -36,7 +36,7 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
         ("simultaneous-start", SimultaneousStart.RunAsync),
     ];
 
-    private ClusterSilo Silo => cluster.Silos[0];
+    private ClusterSilo TargetSilo => cluster.Silos[0];
 
     /// <param name="names">The names of the scenarios to run. If empty, all scenarios run.</param>
     public static async Task RunAsync(string[] names)
@@ -80,7 +80,7 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
 
     private static async Task<string> RunUnderLoadAsync(Func<Faults, Task> inject, bool allowsFailedRequests)
     {
-        await using var cluster = await ProcessCluster.StartAsync(Silos, Apis, CancellationToken.None);
+        await using var cluster = await ProcessCluster.StartAsync(SiloCount, ApiCount, CancellationToken.None);
         await using var run = await FaultRun.StartAsync(cluster, CancellationToken.None);
         await inject(new Faults(cluster, run));
         var report = await run.AssertRecoveredAsync();
@@ -97,10 +97,10 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
     /// </summary>
     private async Task FreezeSiloAsync()
     {
-        await Silo.Process.FreezeAsync();
-        await cluster.UntilEvictedAsync(Silo, run.Cancel);
+        await TargetSilo.Process.FreezeAsync();
+        await cluster.WaitUntilDeclaredDeadAsync(TargetSilo, run.Cancellation);
         await run.WaitForAcknowledgedScansAsync();
-        await Silo.Process.ThawAsync();
+        await TargetSilo.Process.ResumeAsync();
     }
 
     /// <summary>
@@ -108,13 +108,13 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
     /// </summary>
     private async Task PartitionSiloAsync(bool fromApisToo)
     {
-        cluster.Partition(Silo);
+        cluster.CutOffFromOtherSilos(TargetSilo);
         if (fromApisToo)
         {
-            Silo.GatewayRelay.Cut([.. cluster.Apis.Select(api => api.Process.Id)]);
+            TargetSilo.GatewayRelay.PauseTraffic([.. cluster.Apis.Select(api => api.Process.ProcessId)]);
         }
 
-        await cluster.UntilEvictedAsync(Silo, run.Cancel);
+        await cluster.WaitUntilDeclaredDeadAsync(TargetSilo, run.Cancellation);
         await run.WaitForAcknowledgedScansAsync();
         cluster.HealNetwork();
     }
@@ -124,11 +124,11 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
     /// </summary>
     private async Task CutSiloFromDatabaseAsync()
     {
-        var process = Silo.Process;
-        Silo.DatabaseRelay.Cut();
-        await process.WaitForExitAsync(run.Cancel);
+        var process = TargetSilo.Process;
+        TargetSilo.DatabaseRelay.PauseTraffic();
+        await process.WaitForExitAsync(run.Cancellation);
         await run.WaitForAcknowledgedScansAsync();
-        Silo.DatabaseRelay.Heal();
+        TargetSilo.DatabaseRelay.RestoreTraffic();
     }
 
     /// <summary>Kills one silo and shuts down another. The remaining silo must serve all readers.</summary>
@@ -138,7 +138,7 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
         await run.WaitForAcknowledgedScansAsync();
         await cluster.Silos[1].Process.StopGracefullyAsync();
         await run.WaitForAcknowledgedScansAsync();
-        await Task.WhenAll(cluster.Silos.Take(2).Select(silo => silo.StartAsync(run.Cancel)));
+        await Task.WhenAll(cluster.Silos.Take(2).Select(silo => silo.StartAsync(run.Cancellation)));
     }
 
     /// <summary>
@@ -146,13 +146,13 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
     /// </summary>
     private async Task StopDatabaseAsync()
     {
-        var before = await ReadGenerationsAsync();
-        await cluster.Server.StopAsync();
-        await Task.Delay(s_databaseOutage, TimeProvider.System, run.Cancel);
-        await cluster.Server.StartAgainAsync();
-        await cluster.UntilHealthyAsync(run.Cancel);
+        var before = await ReadSiloGenerationsAsync();
+        await cluster.Postgres.StopAsync();
+        await Task.Delay(s_databaseOutageDuration, TimeProvider.System, run.Cancellation);
+        await cluster.Postgres.StartAgainAsync();
+        await cluster.WaitUntilHealthyAsync(run.Cancellation);
         await run.WaitForAcknowledgedScansAsync();
-        var after = await ReadGenerationsAsync();
+        var after = await ReadSiloGenerationsAsync();
         Check.That(before.SequenceEqual(after));
     }
 
@@ -162,21 +162,24 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
     /// </summary>
     private async Task CutApiFromSilosAsync(Action<TcpRelay, int> cut)
     {
-        var before = await ReadGenerationsAsync();
+        var before = await ReadSiloGenerationsAsync();
         var isolated = cluster.Apis[1].Process;
         foreach (var silo in cluster.Silos)
         {
-            cut(silo.GatewayRelay, isolated.Id);
+            cut(silo.GatewayRelay, isolated.ProcessId);
         }
 
-        var outage = Task.Delay(s_longerThanAnEviction, TimeProvider.System, run.Cancel);
+        var outage = Task.Delay(s_apiOutageDuration, TimeProvider.System, run.Cancellation);
         using var client = isolated.CreateClient();
-        using var response = await client.GetAsync(new Uri("/api/campaigns/unknown", UriKind.Relative), run.Cancel);
+        using var response = await client.GetAsync(
+            new Uri("/api/campaigns/unknown", UriKind.Relative),
+            run.Cancellation
+        );
         Check.That(response.StatusCode is HttpStatusCode.ServiceUnavailable);
         Check.That(response.Headers.RetryAfter is not null);
         await outage;
         await run.WaitForAcknowledgedScansAsync(cluster.Apis[0].Process);
-        var after = await ReadGenerationsAsync();
+        var after = await ReadSiloGenerationsAsync();
         Check.That(before.SequenceEqual(after));
         cluster.HealNetwork();
     }
@@ -186,11 +189,11 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
         foreach (var silo in cluster.Silos)
         {
             await silo.Process.StopGracefullyAsync();
-            await silo.StartAsync(run.Cancel);
+            await silo.StartAsync(run.Cancellation);
             await run.WaitForAcknowledgedScansAsync();
         }
     }
 
-    private async Task<int[]> ReadGenerationsAsync() =>
-        [.. (await cluster.GetMembersAsync(run.Cancel)).Select(member => member.Generation)];
+    private async Task<int[]> ReadSiloGenerationsAsync() =>
+        [.. (await cluster.GetMembersAsync(run.Cancellation)).Select(member => member.Generation)];
 }

@@ -8,8 +8,8 @@ namespace Actors.Bench.Cluster;
 /// </summary>
 internal static class SimultaneousStart
 {
-    private const int Silos = 4;
-    private const int Apis = 6;
+    private const int SiloCount = 4;
+    private const int ApiCount = 6;
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(6);
 
     public static async Task<string> RunAsync()
@@ -18,11 +18,11 @@ internal static class SimultaneousStart
         await using var postgres = await PostgresServer.StartAsync();
         var database = await postgres.CreateDatabaseAsync();
         var silos = Enumerable
-            .Range(0, Silos)
+            .Range(0, SiloCount)
             .Select(_ => new SupervisedSilo(cancel => SiloProcess.StartAsync(database, cancel)))
             .ToList();
         var apis = Enumerable
-            .Range(0, Apis)
+            .Range(0, ApiCount)
             .Select(_ => ApiProcess.StartWithoutTokenAsync(deadline.Token, "--ConnectionStrings:Actors", database))
             .ToList();
         try
@@ -32,7 +32,7 @@ internal static class SimultaneousStart
             await Task.WhenAll(silos.Select(silo => silo.StartWithRetriesAsync(deadline.Token)).Concat(apis));
             await CheckAdminTokenAsync(await Task.WhenAll(apis), deadline.Token);
             await CheckDatabaseAsync(database, deadline.Token);
-            return $"{Silos} silos and {Apis} API processes share one schema, one certificate and one admin token.";
+            return $"{SiloCount} silos and {ApiCount} API processes share one schema, one certificate and one admin token.";
         }
         finally
         {
@@ -67,7 +67,7 @@ internal static class SimultaneousStart
 
     private static async Task CheckDatabaseAsync(string database, CancellationToken cancellationToken)
     {
-        while (await CountAsync("SELECT count(*) FROM silo WHERE Status = 3") != Silos)
+        while (await CountAsync("SELECT count(*) FROM silo WHERE Status = 3") != SiloCount)
         {
             await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System, cancellationToken);
         }

@@ -5,40 +5,43 @@ namespace Actors.Bench.Gossip;
 /// <summary>Records when the API acknowledged each scan, and when the scan arrived on each reader page.</summary>
 internal sealed class ArrivalTimes(int scans, int pages)
 {
-    private readonly long[] _acknowledged = new long[scans];
-    private readonly long[] _arrived = new long[scans * pages];
-    private readonly long _started = Stopwatch.GetTimestamp();
-    private int _arrivals;
+    private readonly long[] _acknowledgedAt = new long[scans];
+    private readonly long[] _arrivedAt = new long[scans * pages];
+    private readonly long _startedAt = Stopwatch.GetTimestamp();
+    private int _arrivalCount;
 
     /// <summary>
     /// The number of arrivals that are still missing. One arrival is expected for each scan on each page.
     /// </summary>
-    public int MissingArrivals => scans * pages - _arrivals;
+    public int MissingArrivalCount => scans * pages - _arrivalCount;
 
     /// <summary>Scans acknowledged per second.</summary>
     public double ScansPerSecond =>
-        _acknowledged.Count(time => time > 0)
+        _acknowledgedAt.Count(time => time > 0)
         / Stopwatch
-            .GetElapsedTime(_acknowledged.Where(time => time > 0).DefaultIfEmpty(_started).Min(), _acknowledged.Max())
+            .GetElapsedTime(
+                _acknowledgedAt.Where(time => time > 0).DefaultIfEmpty(_startedAt).Min(),
+                _acknowledgedAt.Max()
+            )
             .TotalSeconds;
 
-    public void RecordAcknowledgement(int scan, long now) => _acknowledged[scan] = now;
+    public void RecordAcknowledgement(int scan, long now) => _acknowledgedAt[scan] = now;
 
     public void RecordArrival(int scan, int page, long now)
     {
-        if (Interlocked.CompareExchange(ref _arrived[scan * pages + page], now, 0) == 0)
+        if (Interlocked.CompareExchange(ref _arrivedAt[scan * pages + page], now, 0) == 0)
         {
-            Interlocked.Increment(ref _arrivals);
+            Interlocked.Increment(ref _arrivalCount);
         }
     }
 
     /// <summary>Records that a scan arrived on a page. Ignores scans that do not belong to this run.</summary>
-    public void RecordEvent(string uuid, ScanRun run, int page)
+    public void RecordArrivalByEventId(string uuid, ScanSchedule run, int page)
     {
-        if (uuid.StartsWith(run.Prefix, StringComparison.Ordinal))
+        if (uuid.StartsWith(run.EventIdPrefix, StringComparison.Ordinal))
         {
             RecordArrival(
-                int.Parse(uuid.AsSpan(run.Prefix.Length), CultureInfo.InvariantCulture),
+                int.Parse(uuid.AsSpan(run.EventIdPrefix.Length), CultureInfo.InvariantCulture),
                 page,
                 Stopwatch.GetTimestamp()
             );
@@ -49,7 +52,7 @@ internal sealed class ArrivalTimes(int scans, int pages)
     public async Task WaitForArrivalsAsync(TimeSpan timeout)
     {
         var started = Stopwatch.GetTimestamp();
-        while (MissingArrivals > 0 && Stopwatch.GetElapsedTime(started) < timeout)
+        while (MissingArrivalCount > 0 && Stopwatch.GetElapsedTime(started) < timeout)
         {
             await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System);
         }
@@ -59,18 +62,18 @@ internal sealed class ArrivalTimes(int scans, int pages)
     /// Formats the p50 and p99 of three latencies: until a scan is acknowledged, until it arrives on one other page,
     /// and until it has arrived on all pages.
     /// </summary>
-    public string FormatLatencies(ScanRun run)
+    public string FormatLatencies(ScanSchedule run)
     {
         var (acknowledgements, given, all) = (new List<double>(), new List<double>(), new List<double>());
         for (var scan = 0; scan < scans; scan++)
         {
-            if (_acknowledged[scan] == 0)
+            if (_acknowledgedAt[scan] == 0)
             {
                 continue;
             }
 
-            acknowledgements.Add(run.GetMillisecondsSinceScheduled(scan, _acknowledged[scan]));
-            var arrivals = _arrived.AsSpan(scan * pages, pages);
+            acknowledgements.Add(run.GetMillisecondsSinceScheduled(scan, _acknowledgedAt[scan]));
+            var arrivals = _arrivedAt.AsSpan(scan * pages, pages);
             var other = arrivals[(scan + pages / 2) % pages];
             if (other > 0)
             {
@@ -92,7 +95,7 @@ internal sealed class ArrivalTimes(int scans, int pages)
         return string.Join(
             " | ",
             new[] { acknowledgements, given, all }
-                .Select(list => Samples.From(list))
+                .Select(list => LatencySamples.From(list))
                 .Select(samples =>
                     string.Create(
                         CultureInfo.InvariantCulture,
@@ -103,5 +106,5 @@ internal sealed class ArrivalTimes(int scans, int pages)
     }
 
     private double GetMillisecondsSinceAcknowledgement(int scan, long arrival) =>
-        Math.Max(0, Stopwatch.GetElapsedTime(_acknowledged[scan], arrival).TotalMilliseconds);
+        Math.Max(0, Stopwatch.GetElapsedTime(_acknowledgedAt[scan], arrival).TotalMilliseconds);
 }

@@ -13,12 +13,12 @@ internal static class DoubleEntry
     public static async Task RunAsync()
     {
         await using var api = await ApiProcess.StartAsync(CancellationToken.None);
-        using var door = await CampaignClient.OpenAsync(api, "bench", CancellationToken.None);
-        await using var north = await DoorPage.OpenAsync(
+        using var door = await CampaignClient.CreateAsync(api, "bench", CancellationToken.None);
+        await using var north = await DisconnectableReaderPage.OpenAsync(
             api,
             await door.AddReaderAsync("North", CancellationToken.None)
         );
-        await using var south = await DoorPage.OpenAsync(
+        await using var south = await DisconnectableReaderPage.OpenAsync(
             api,
             await door.AddReaderAsync("South", CancellationToken.None)
         );
@@ -26,7 +26,7 @@ internal static class DoubleEntry
         for (var round = 1; round <= Rounds; round++)
         {
             var (_, code) = await door.AddCertificateAsync($"Guest {round}", CancellationToken.None);
-            DoorPage[] pages = round % 2 == 0 ? [north, south] : [south, north];
+            DisconnectableReaderPage[] pages = round % 2 == 0 ? [north, south] : [south, north];
             foreach (var page in pages)
             {
                 await page.GoOfflineAsync();
@@ -36,7 +36,7 @@ internal static class DoubleEntry
             await pages[0].GoOnlineAsync();
             await pages[0].WaitUntilScansAreSentAsync();
             var back = await pages[1].GoOnlineAsync();
-            var shown = await Task.WhenAll(pages.Select(page => page.WaitForDoubleEntriesAsync(round)));
+            var shown = await Task.WhenAll(pages.Select(page => page.WaitForConflictsAsync(round)));
             onFirst.Add(shown[0] - back);
             onSecond.Add(shown[1] - back);
             onBoth.Add(shown.Max() - back);
@@ -52,12 +52,12 @@ internal static class DoubleEntry
         PrintLatencies("shown on the page that reconnected first", onFirst);
         PrintLatencies("shown on the page that reconnected second", onSecond);
         PrintLatencies("shown on both", onBoth);
-        await DoubleEntryPolls.RunAsync(api);
+        await DoubleEntryPollingBaseline.RunAsync(api);
     }
 
     internal static void PrintLatencies(string what, IReadOnlyCollection<double> times)
     {
-        var samples = Samples.From(times);
+        var samples = LatencySamples.From(times);
         Console.WriteLine(
             string.Create(
                 CultureInfo.InvariantCulture,
@@ -67,9 +67,9 @@ internal static class DoubleEntry
     }
 
     /// <summary>A reader page whose network can be disconnected.</summary>
-    private sealed class DoorPage(Phone phone, TcpRelay network) : IAsyncDisposable
+    private sealed class DisconnectableReaderPage(Phone phone, TcpRelay network) : IAsyncDisposable
     {
-        public static async Task<DoorPage> OpenAsync(ApiProcess api, Uri address)
+        public static async Task<DisconnectableReaderPage> OpenAsync(ApiProcess api, Uri address)
         {
             var network = TcpRelay.Start(new IPEndPoint(IPAddress.Loopback, api.BaseAddress.Port));
             var phone = await Phone.CreateAsync();
@@ -84,7 +84,7 @@ internal static class DoubleEntry
 
         public async Task GoOfflineAsync()
         {
-            network.Refuse();
+            network.RefuseConnections();
             await phone.Browser.SetOfflineAsync(true);
         }
 
@@ -93,7 +93,7 @@ internal static class DoubleEntry
         /// </summary>
         public async Task<double> GoOnlineAsync()
         {
-            network.Heal();
+            network.RestoreTraffic();
             await phone.Page.EvaluateAsync(
                 "() => { window.backAt = 0; addEventListener('online', () => { window.backAt = Date.now(); }, "
                     + "{ once: true, capture: true }); }"
@@ -127,7 +127,7 @@ internal static class DoubleEntry
         /// Waits until the page shows at least <paramref name="count"/> conflicts. Returns the time at which it did, in
         /// Unix milliseconds.
         /// </summary>
-        public Task<double> WaitForDoubleEntriesAsync(int count) =>
+        public Task<double> WaitForConflictsAsync(int count) =>
             phone.Page.EvaluateAsync<double>(
                 """
                 count => new Promise(resolve => {

@@ -35,7 +35,7 @@ internal static class GossipBench
                     database,
                     CancellationToken.None,
                     "--Cluster:Endpoint",
-                    $"127.0.0.1:{LoopbackPorts.Next()}"
+                    $"127.0.0.1:{LoopbackPorts.Allocate()}"
                 )
             );
         }
@@ -46,7 +46,7 @@ internal static class GossipBench
             database
         );
         using var client = api.CreateClient();
-        var (readers, certificates) = await PrepareAsync(client, ReaderCount);
+        var (readers, certificates) = await CreateReadersAndCertificatesAsync(client, ReaderCount);
         Console.WriteLine(
             $"{ReaderCount} pages, {CertificateCount:N0} certificates, 2 silos, 1 API process, PostgreSQL, all "
                 + "on this machine. Times from the acknowledgement."
@@ -75,17 +75,20 @@ internal static class GossipBench
         }
     }
 
-    internal static async Task<(string[] Readers, Guid[] Certificates)> PrepareAsync(HttpClient client, int readerCount)
+    internal static async Task<(string[] Readers, Guid[] Certificates)> CreateReadersAndCertificatesAsync(
+        HttpClient client,
+        int readerCount
+    )
     {
         (
-            await client.PutAsJsonAsync($"/api/campaigns/{DoorFixture.Campaign}", new { name = "Bench" })
+            await client.PutAsJsonAsync($"/api/campaigns/{TallyBenchFixture.CampaignSlug}", new { name = "Bench" })
         ).EnsureSuccessStatusCode();
         var readers = Enumerable.Range(0, readerCount).Select(_ => Guid.NewGuid().ToString()).ToArray();
         foreach (var reader in readers)
         {
             (
                 await client.PostAsJsonAsync(
-                    $"/qrcode/{DoorFixture.Campaign}/save-reader/{reader}",
+                    $"/qrcode/{TallyBenchFixture.CampaignSlug}/save-reader/{reader}",
                     new { name = "Door", tally = true }
                 )
             ).EnsureSuccessStatusCode();
@@ -93,7 +96,7 @@ internal static class GossipBench
 
         var certificates = Enumerable.Range(0, CertificateCount).Select(_ => Guid.NewGuid()).ToArray();
         using var saved = await client.PostAsJsonAsync(
-            $"/api/campaigns/{DoorFixture.Campaign}/certificates",
+            $"/api/campaigns/{TallyBenchFixture.CampaignSlug}/certificates",
             certificates.Select(uuid => new { uuid, data = new { name = "Ada" } })
         );
         saved.EnsureSuccessStatusCode();
@@ -108,12 +111,12 @@ internal static class GossipBench
         Func<Guid> certificate
     )
     {
-        var run = new ScanRun(load.PerSecond * load.Seconds, load.PerSecond);
-        var times = new ArrivalTimes(run.Count, readers.Length);
+        var run = new ScanSchedule(load.PerSecond * load.Seconds, load.PerSecond);
+        var times = new ArrivalTimes(run.ScanCount, readers.Length);
         var pages = await Task.WhenAll(
             readers.Select(
                 (reader, i) =>
-                    ScanPage.ConnectAsync(
+                    SimulatedReaderPage.ConnectAsync(
                         api.BaseAddress,
                         reader,
                         run,
@@ -124,20 +127,20 @@ internal static class GossipBench
         );
         await Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System);
         var before = GetSiloCpuTime(silos);
-        var (apiBefore, clientBefore) = (ProcessUsage.Read(api.Id).Processor, Environment.CpuUsage.TotalTime);
+        var (apiBefore, clientBefore) = (ProcessUsage.Read(api.ProcessId).CpuTime, Environment.CpuUsage.TotalTime);
         var started = Stopwatch.GetTimestamp();
         await run.SendAsync(number => pages[number % pages.Length].ScanAsync(number, certificate()));
         await times.WaitForArrivalsAsync(s_arrivalTimeout);
         var elapsed = Stopwatch.GetElapsedTime(started);
         var (used, apiUsed, clientUsed) = (
             (GetSiloCpuTime(silos) - before) / elapsed,
-            (ProcessUsage.Read(api.Id).Processor - apiBefore) / elapsed,
+            (ProcessUsage.Read(api.ProcessId).CpuTime - apiBefore) / elapsed,
             (Environment.CpuUsage.TotalTime - clientBefore) / elapsed
         );
         Console.WriteLine(
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"| {load.PerSecond} | {times.ScansPerSecond:0} | {times.FormatLatencies(run)} | {times.MissingArrivals} | "
+                $"| {load.PerSecond} | {times.ScansPerSecond:0} | {times.FormatLatencies(run)} | {times.MissingArrivalCount} | "
                     + $"{used:0.00} | {apiUsed:0.00} | {clientUsed:0.00} |"
             )
         );
@@ -158,13 +161,15 @@ internal static class GossipBench
         Func<Guid> certificate
     )
     {
-        var run = new ScanRun(perSecond * seconds, perSecond);
-        var times = new ArrivalTimes(run.Count, readers.Length);
+        var run = new ScanSchedule(perSecond * seconds, perSecond);
+        var times = new ArrivalTimes(run.ScanCount, readers.Length);
         var scanners = await Task.WhenAll(
             readers
                 .Take(20)
                 .Select(reader =>
-                    ScanPage.ConnectAsync(server, reader, run, (scan, now) => times.RecordAcknowledgement(scan, now))
+                    SimulatedReaderPage.ConnectAsync(server, reader, run, (scan, now) =>
+                        times.RecordAcknowledgement(scan, now)
+                    )
                 )
         );
         using var stop = new CancellationTokenSource();
@@ -182,13 +187,13 @@ internal static class GossipBench
             string.Create(
                 CultureInfo.InvariantCulture,
                 $"| {perSecond}, every reader polls every 10 s | {times.ScansPerSecond:0} | {times.FormatLatencies(run)} | "
-                    + $"{times.MissingArrivals} | {used:0.00} | | |"
+                    + $"{times.MissingArrivalCount} | {used:0.00} | | |"
             )
         );
         Console.WriteLine(
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"Polling: {(double)bytes / run.Count / readers.Length:0} bytes per event and reader."
+                $"Polling: {(double)bytes / run.ScanCount / readers.Length:0} bytes per event and reader."
             )
         );
         foreach (var page in scanners)
@@ -201,7 +206,7 @@ internal static class GossipBench
         HttpClient client,
         string reader,
         int index,
-        ScanRun run,
+        ScanSchedule run,
         ArrivalTimes times,
         CancellationToken cancellationToken
     )
@@ -231,7 +236,7 @@ internal static class GossipBench
                     var data = JsonDocument.Parse(body).RootElement.GetProperty("data");
                     foreach (var row in data.GetProperty("events").EnumerateArray())
                     {
-                        times.RecordEvent(row.GetProperty("event").GetString()!, run, index);
+                        times.RecordArrivalByEventId(row.GetProperty("event").GetString()!, run, index);
                     }
 
                     since = data.GetProperty("timestamp").Clone();
@@ -248,5 +253,5 @@ internal static class GossipBench
     }
 
     private static TimeSpan GetSiloCpuTime(List<SiloProcess> silos) =>
-        silos.Aggregate(TimeSpan.Zero, (sum, silo) => sum + ProcessUsage.Read(silo.Id).Processor);
+        silos.Aggregate(TimeSpan.Zero, (sum, silo) => sum + ProcessUsage.Read(silo.ProcessId).CpuTime);
 }

@@ -8,8 +8,8 @@ namespace Actors.Bench.Meetings;
 /// </summary>
 internal static class MeetingCalls
 {
-    private const int Meetings = 1_000;
-    private const int Joins = 300;
+    private const int MeetingCount = 1_000;
+    private const int JoinCount = 300;
 
     public static async Task RunAsync()
     {
@@ -22,7 +22,7 @@ internal static class MeetingCalls
         using var admin = server.CreateClient();
         var links = new List<(string Running, string Join)>();
         var creates = new List<TimeSpan>();
-        for (var i = 0; i < Meetings; i++)
+        for (var i = 0; i < MeetingCount; i++)
         {
             var began = TimeProvider.System.GetTimestamp();
             using var made = await admin.PostAsJsonAsync(
@@ -45,14 +45,14 @@ internal static class MeetingCalls
     )
     {
         Console.WriteLine(
-            $"is-running, {Meetings} meetings, {GetRate.Callers} connections, medians of {GetRate.Rounds} "
-                + $"rounds of {GetRate.RoundDuration.TotalSeconds:0} s"
+            $"is-running, {MeetingCount} meetings, {HttpGetThroughput.ConnectionCount} connections, medians of {HttpGetThroughput.Rounds} "
+                + $"rounds of {HttpGetThroughput.RoundDuration.TotalSeconds:0} s"
         );
-        var health = GetRate.BuildRequest(server.BaseAddress, "/healthz");
-        var asked = links.Select(link => GetRate.BuildRequest(server.BaseAddress, link.Running)).ToList();
+        var health = HttpGetThroughput.BuildRequest(server.BaseAddress, "/healthz");
+        var asked = links.Select(link => HttpGetThroughput.BuildRequest(server.BaseAddress, link.Running)).ToList();
         var direct = links
             .Select(link =>
-                GetRate.BuildRequest(
+                HttpGetThroughput.BuildRequest(
                     bbb.Address,
                     $"/bigbluebutton/api/isMeetingRunning?meetingID={link.Running.Split('/')[4]}&checksum=0"
                 )
@@ -60,15 +60,15 @@ internal static class MeetingCalls
             .ToList();
         // Give every meeting grain time to activate and to poll BigBlueButton once.
         await Task.Delay(TimeSpan.FromSeconds(4), TimeProvider.System);
-        GetRate.MeasureAndPrint("baseline: GET /healthz", server.BaseAddress, _ => health);
-        GetRate.MeasureAndPrint("baseline: calling the double directly", bbb.Address, number =>
-            direct[number % Meetings]
+        HttpGetThroughput.MeasureAndPrint("baseline: GET /healthz", server.BaseAddress, _ => health);
+        HttpGetThroughput.MeasureAndPrint("baseline: calling the double directly", bbb.Address, number =>
+            direct[number % MeetingCount]
         );
         var before = bbb.GetCallCount("getMeetings");
-        GetRate.MeasureAndPrint("is-running", server.BaseAddress, number => asked[number % Meetings]);
+        HttpGetThroughput.MeasureAndPrint("is-running", server.BaseAddress, number => asked[number % MeetingCount]);
         var calls = bbb.GetCallCount("getMeetings") - before;
         Console.WriteLine(
-            $"  calls to BigBlueButton meanwhile: {calls} in {GetRate.Rounds * GetRate.RoundDuration.TotalSeconds:0} "
+            $"  calls to BigBlueButton meanwhile: {calls} in {HttpGetThroughput.Rounds * HttpGetThroughput.RoundDuration.TotalSeconds:0} "
                 + $"s, all of them getMeetings ({bbb.GetCallCount("isMeetingRunning")} isMeetingRunning calls, from the "
                 + "baseline)"
         );
@@ -85,7 +85,7 @@ internal static class MeetingCalls
     {
         using var http = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false });
         var (joins, own) = (new List<TimeSpan>(), new List<TimeSpan>());
-        for (var i = 0; i < Joins; i++)
+        for (var i = 0; i < JoinCount; i++)
         {
             var began = TimeProvider.System.GetTimestamp();
             using var redirect = await http.GetAsync(new Uri(links[i].Join));
@@ -97,11 +97,11 @@ internal static class MeetingCalls
         }
 
         Console.WriteLine("one caller, milliseconds");
-        Line("baseline: create, directly on the double", own);
-        Line($"POST meeting: create and a durable row ({creates.Count})", creates);
-        Line($"GET join: create again and a redirect ({joins.Count})", joins);
+        PrintLatencies("baseline: create, directly on the double", own);
+        PrintLatencies($"POST meeting: create and a durable row ({creates.Count})", creates);
+        PrintLatencies($"GET join: create again and a redirect ({joins.Count})", joins);
 
-        static void Line(string what, List<TimeSpan> times)
+        static void PrintLatencies(string what, List<TimeSpan> times)
         {
             var sorted = times.Select(time => time.TotalMilliseconds).Order().ToList();
             Console.WriteLine(

@@ -11,19 +11,22 @@ namespace Actors.Bench.Notifications;
 /// </summary>
 internal sealed class PushAudience(ApiProcess server, PushSink sink) : IDisposable
 {
-    private const int AuthBytes = 16;
-    private const int Callers = 64;
+    private const int AuthSecretBytes = 16;
+    private const int ConcurrentRequests = 64;
 
     private readonly HttpClient _http = server.CreateClient();
-    private readonly object _keys = NewKeys();
+    private readonly object _keys = CreateSubscriptionKeys();
 
     /// <summary>Returns the ID of the user with this number.</summary>
     public static string GetUserId(int number) => string.Create(CultureInfo.InvariantCulture, $"user-{number}");
 
     /// <summary>Subscribes one browser per user, for <paramref name="users"/> users.</summary>
     public Task SubscribeAsync(int users) =>
-        Parallel.ForAsync(0, users, new ParallelOptions { MaxDegreeOfParallelism = Callers }, async (number, _) =>
-            await SubscribeAsync(GetUserId(number), sink.GetEndpoint(number))
+        Parallel.ForAsync(
+            0,
+            users,
+            new ParallelOptions { MaxDegreeOfParallelism = ConcurrentRequests },
+            async (number, _) => await SubscribeAsync(GetUserId(number), sink.GetEndpoint(number))
         );
 
     /// <summary>Subscribes a browser of a user.</summary>
@@ -42,7 +45,7 @@ internal sealed class PushAudience(ApiProcess server, PushSink sink) : IDisposab
     }
 
     /// <summary>Sends a notification and returns once it is stored durably.</summary>
-    public async Task SendAsync(object message)
+    public async Task SendNotificationAsync(object message)
     {
         using var response = await _http.PostAsJsonAsync(new Uri("/api/notifications", UriKind.Relative), message);
         response.EnsureSuccessStatusCode();
@@ -54,14 +57,14 @@ internal sealed class PushAudience(ApiProcess server, PushSink sink) : IDisposab
     /// Creates one set of subscription keys for all browsers. Sharing them does not affect the results, because
     /// encryption costs the same for any key.
     /// </summary>
-    private static object NewKeys()
+    private static object CreateSubscriptionKeys()
     {
         using var device = ECDiffieHellman.Create(ECCurve.NamedCurves.nistP256);
         var point = EcPoints.Encode(device.ExportParameters(includePrivateParameters: false).Q);
         return new
         {
             p256dh = Base64Url.EncodeToString(point),
-            auth = Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(AuthBytes)),
+            auth = Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(AuthSecretBytes)),
         };
     }
 }

@@ -15,18 +15,18 @@ namespace Actors.Bench.Notifications;
 internal static class PushCrypto
 {
     private const int Rounds = 5;
-    private const string Origin = "https://push.example.org";
-    private const string Subject = "mailto:bench@example.org";
+    private const string PushServiceOrigin = "https://push.example.org";
+    private const string VapidSubject = "mailto:bench@example.org";
     private static readonly TimeSpan s_roundDuration = TimeSpan.FromSeconds(2);
-    private static readonly string s_text = new('x', 200);
+    private static readonly string s_messageText = new('x', 200);
 
     public static async Task RunAsync()
     {
         var pair = VapidKeyPair.Create();
-        using var authentication = new VapidAuthentication(pair.PublicKey, pair.PrivateKey) { Subject = Subject };
+        using var authentication = new VapidAuthentication(pair.PublicKey, pair.PrivateKey) { Subject = VapidSubject };
         using var cached = new VapidAuthentication(pair.PublicKey, pair.PrivateKey)
         {
-            Subject = Subject,
+            Subject = VapidSubject,
             TokenCache = new VapidTokenCache(TimeProvider.System),
         };
         using var device = ECDiffieHellman.Create(ECCurve.NamedCurves.nistP256);
@@ -34,14 +34,14 @@ internal static class PushCrypto
             EcPoints.Encode(device.ExportParameters(includePrivateParameters: false).Q)
         );
         var auth = Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(16));
-        await using var peer = await WebPushPeer.StartAsync(
+        await using var peer = await NodeWebPushBaseline.StartAsync(
             new
             {
-                subscription = new { endpoint = $"{Origin}/push/1", keys = new { p256dh = point, auth } },
-                text = s_text,
+                subscription = new { endpoint = $"{PushServiceOrigin}/push/1", keys = new { p256dh = point, auth } },
+                text = s_messageText,
                 vapidDetails = new
                 {
-                    subject = Subject,
+                    subject = VapidSubject,
                     publicKey = pair.PublicKey,
                     privateKey = pair.PrivateKey,
                 },
@@ -49,7 +49,7 @@ internal static class PushCrypto
         );
         using var http = new HttpClient(new DiscardingHandler());
         var client = new PushServiceClient(http);
-        var subscription = new PushSubscription { Endpoint = $"{Origin}/push/1" };
+        var subscription = new PushSubscription { Endpoint = $"{PushServiceOrigin}/push/1" };
         subscription.SetKey(PushEncryptionKeyName.P256DH, point);
         subscription.SetKey(PushEncryptionKeyName.Auth, auth);
 
@@ -63,7 +63,7 @@ internal static class PushCrypto
         }
 
         Console.WriteLine(
-            $"messages of {s_text.Length} bytes a second on one thread, medians of {Rounds} rounds of "
+            $"messages of {s_messageText.Length} bytes a second on one thread, medians of {Rounds} rounds of "
                 + $"{s_roundDuration.TotalSeconds:0} s"
         );
         var baseline = PrintRate(
@@ -77,7 +77,7 @@ internal static class PushCrypto
         async ValueTask SendAsync(VapidAuthentication by) =>
             await client.RequestPushMessageDeliveryAsync(
                 subscription,
-                new PushMessage(s_text),
+                new PushMessage(s_messageText),
                 by,
                 VapidAuthenticationScheme.Vapid,
                 CancellationToken.None

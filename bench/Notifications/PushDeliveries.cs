@@ -12,21 +12,21 @@ namespace Actors.Bench.Notifications;
 /// </remarks>
 internal static class PushDeliveries
 {
-    private const int Users = 100_000;
+    private const int DefaultUserCount = 100_000;
     private const int AcceptanceRounds = 5;
     private const int BaselineRequests = 30_000;
-    private const int BaselineCallers = 256;
-    private const int BaselineBytes = 512;
+    private const int BaselineConcurrentRequests = 256;
+    private const int BaselineRequestBytes = 512;
     private static readonly TimeSpan s_outageDuration = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_deliveryTimeout = TimeSpan.FromMinutes(10);
-    private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(5);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(5);
     private static readonly TimeSpan s_singleSendInterval = TimeSpan.FromSeconds(1);
 
     private static readonly string[] s_settings = ["--Push:AllowPrivateEndpoints=true", "--Push:Http2Cleartext=true"];
 
     public static async Task RunAsync(string[] arguments)
     {
-        var users = arguments is [var number, ..] ? int.Parse(number, CultureInfo.InvariantCulture) : Users;
+        var users = arguments is [var number, ..] ? int.Parse(number, CultureInfo.InvariantCulture) : DefaultUserCount;
         await using var sink = new PushSink();
         await sink.StartAsync();
         await using var server = await ApiProcess.StartAsync(CancellationToken.None, s_settings);
@@ -49,12 +49,12 @@ internal static class PushDeliveries
         }
 
         Console.WriteLine(
-            $"baseline: {BaselineRequests} requests of {BaselineBytes} bytes by a bare client, "
+            $"baseline: {BaselineRequests} requests of {BaselineRequestBytes} bytes by a bare client, "
                 + $"{await MeasureBaselineAsync(sink):0} a second"
         );
 
         var everybody = Enumerable.Range(0, users).Select(PushAudience.GetUserId).ToList();
-        var accepted = Samples.From(await MeasureAcceptanceAsync(audience, everybody));
+        var accepted = LatencySamples.From(await MeasureAcceptanceAsync(audience, everybody));
         Console.WriteLine(
             $"from POST /api/notifications for {users} users to its 202: {accepted.Percentile(0.5):0} ms at "
                 + $"the median of {AcceptanceRounds}, {accepted.Percentile(1):0} at most"
@@ -83,7 +83,7 @@ internal static class PushDeliveries
     )
     {
         sink.ResetCounters(users.Count);
-        await audience.SendAsync(
+        await audience.SendNotificationAsync(
             new
             {
                 users,
@@ -100,7 +100,7 @@ internal static class PushDeliveries
         await UntilAsync(users.Count);
         Console.WriteLine(
             $"killed after {before} deliveries: {sink.ReachedDeviceCount} of {users.Count} delivered "
-                + $"{Stopwatch.GetElapsedTime(began, sink.LastArrivalAt).TotalSeconds:0.0} s later, {sink.Duplicates} of them "
+                + $"{Stopwatch.GetElapsedTime(began, sink.LastArrivalAt).TotalSeconds:0.0} s later, {sink.DuplicateCount} of them "
                 + "twice"
         );
 
@@ -123,7 +123,7 @@ internal static class PushDeliveries
         for (var i = 0; i <= AcceptanceRounds; i++)
         {
             var began = Stopwatch.GetTimestamp();
-            await audience.SendAsync(
+            await audience.SendNotificationAsync(
                 new
                 {
                     users,
@@ -148,7 +148,7 @@ internal static class PushDeliveries
         TimeSpan? down
     )
     {
-        var before = ProcessUsage.Read(server.Id);
+        var before = ProcessUsage.Read(server.ProcessId);
         sink.ResetCounters(users.Count);
         if (down is not null)
         {
@@ -156,7 +156,7 @@ internal static class PushDeliveries
         }
 
         var began = Stopwatch.GetTimestamp();
-        await audience.SendAsync(
+        await audience.SendNotificationAsync(
             new
             {
                 users,
@@ -183,17 +183,17 @@ internal static class PushDeliveries
         }
 
         var took = Stopwatch.GetElapsedTime(began, sink.LastArrivalAt);
-        var used = ProcessUsage.Read(server.Id).Since(before);
-        var single = Samples.From(await singles);
+        var used = ProcessUsage.Read(server.ProcessId).Since(before);
+        var single = LatencySamples.From(await singles);
         Console.WriteLine(what);
         Console.WriteLine(
             $"  202 after {accepted.TotalMilliseconds:0} ms; {sink.ReachedDeviceCount} of {users.Count} delivered in "
-                + $"{took.TotalSeconds:0.0} s, {sink.ReachedDeviceCount / took.TotalSeconds:0} a second, {sink.Duplicates} of them "
+                + $"{took.TotalSeconds:0.0} s, {sink.ReachedDeviceCount / took.TotalSeconds:0} a second, {sink.DuplicateCount} of them "
                 + "twice"
         );
         Console.WriteLine(
-            $"  API process: {peakBytes >> 20} MB at most, {used.Processor.TotalSeconds:0} s of processor, "
-                + $"{used.Written >> 20} MB written"
+            $"  API process: {peakBytes >> 20} MB at most, {used.CpuTime.TotalSeconds:0} s of processor, "
+                + $"{used.BytesWritten >> 20} MB written"
         );
         Console.WriteLine(
             $"  {single.Count} messages to one user meanwhile: {single}, {single.Percentile(1):0} ms at most"
@@ -215,7 +215,7 @@ internal static class PushDeliveries
             var user = string.Create(CultureInfo.InvariantCulture, $"single-{what.Length}-{i}");
             await audience.SubscribeAsync(user, sink.GetEndpoint(user));
             var began = Stopwatch.GetTimestamp();
-            await audience.SendAsync(
+            await audience.SendNotificationAsync(
                 new
                 {
                     user,
@@ -225,7 +225,7 @@ internal static class PushDeliveries
             );
             while (sink.GetArrivalTime(user) is null && !deadline.IsCancellationRequested)
             {
-                await Task.Delay(s_pause, TimeProvider.System, deadline);
+                await Task.Delay(s_pollInterval, TimeProvider.System, deadline);
             }
 
             times.Add(
@@ -243,12 +243,12 @@ internal static class PushDeliveries
     private static async Task<double> MeasureBaselineAsync(PushSink sink)
     {
         using var http = new HttpClient(new SocketsHttpHandler { EnableMultipleHttp2Connections = true });
-        var body = new byte[BaselineBytes];
+        var body = new byte[BaselineRequestBytes];
         var began = Stopwatch.GetTimestamp();
         await Parallel.ForAsync(
             0,
             BaselineRequests,
-            new ParallelOptions { MaxDegreeOfParallelism = BaselineCallers },
+            new ParallelOptions { MaxDegreeOfParallelism = BaselineConcurrentRequests },
             async (_, cancellationToken) =>
             {
                 using var request = new HttpRequestMessage(HttpMethod.Post, sink.GetEndpoint("bare"))

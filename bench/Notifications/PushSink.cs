@@ -13,36 +13,36 @@ namespace Actors.Bench.Notifications;
 /// </summary>
 internal sealed class PushSink : IAsyncDisposable
 {
-    private const string Prefix = "/push/";
-    private readonly int _port = LoopbackPorts.Next();
+    private const string PathPrefix = "/push/";
+    private readonly int _port = LoopbackPorts.Allocate();
     private readonly ConcurrentDictionary<string, long> _arrivalTimes = new(StringComparer.Ordinal);
     private WebApplication? _app;
-    private int[] _deliveries = [];
-    private int _count;
+    private int[] _deliveryCounts = [];
+    private int _reachedDeviceCount;
 
     /// <summary>The number of devices that have received a message since the counters were last reset.</summary>
-    public int ReachedDeviceCount => _count;
+    public int ReachedDeviceCount => _reachedDeviceCount;
 
     /// <summary>The timestamp at which <see cref="ReachedDeviceCount"/> last increased.</summary>
     public long LastArrivalAt { get; private set; }
 
     /// <summary>The number of duplicate deliveries.</summary>
-    public int Duplicates => _deliveries.Sum(times => Math.Max(0, times - 1));
+    public int DuplicateCount => _deliveryCounts.Sum(times => Math.Max(0, times - 1));
 
     /// <summary>
     /// Returns the push URL of a numbered device. Its messages are included in <see cref="ReachedDeviceCount"/>.
     /// </summary>
     public Uri GetEndpoint(int device) =>
-        new(string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{_port}{Prefix}{device}"));
+        new(string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{_port}{PathPrefix}{device}"));
 
     /// <summary>Returns the push URL of a named device. The arrival time of its first message is recorded.</summary>
-    public Uri GetEndpoint(string device) => new($"http://127.0.0.1:{_port}{Prefix}{device}");
+    public Uri GetEndpoint(string device) => new($"http://127.0.0.1:{_port}{PathPrefix}{device}");
 
     /// <summary>Resets the counters, and allocates one for each of <paramref name="devices"/> devices.</summary>
     public void ResetCounters(int devices)
     {
-        _deliveries = new int[devices];
-        _count = 0;
+        _deliveryCounts = new int[devices];
+        _reachedDeviceCount = 0;
     }
 
     /// <summary>Returns the timestamp of a named device's first message, or null if none has arrived.</summary>
@@ -79,14 +79,14 @@ internal sealed class PushSink : IAsyncDisposable
     private async Task ReceiveAsync(HttpContext http)
     {
         await http.Request.Body.CopyToAsync(Stream.Null);
-        var device = http.Request.Path.Value![Prefix.Length..];
+        var device = http.Request.Path.Value![PathPrefix.Length..];
         if (!int.TryParse(device, NumberStyles.None, CultureInfo.InvariantCulture, out var number))
         {
             _arrivalTimes.TryAdd(device, Stopwatch.GetTimestamp());
         }
-        else if (number < _deliveries.Length && Interlocked.Increment(ref _deliveries[number]) == 1)
+        else if (number < _deliveryCounts.Length && Interlocked.Increment(ref _deliveryCounts[number]) == 1)
         {
-            Interlocked.Increment(ref _count);
+            Interlocked.Increment(ref _reachedDeviceCount);
             LastArrivalAt = Stopwatch.GetTimestamp();
         }
 

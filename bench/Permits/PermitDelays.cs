@@ -9,8 +9,8 @@ namespace Actors.Bench.Permits;
 /// </summary>
 internal static class PermitDelays
 {
-    private const int MeasuredDossiers = 20;
-    private const int FirstMeasuredNumber = 9_000_000;
+    private const int MeasuredDossierCount = 20;
+    private const int FirstMeasuredDossierNumber = 9_000_000;
     private static readonly TimeSpan s_reviewTimeLimit = TimeSpan.FromDays(7);
     private static readonly TimeSpan s_timeUntilFirstAlert = TimeSpan.FromSeconds(45);
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(200);
@@ -33,27 +33,30 @@ internal static class PermitDelays
         );
         var limit = TimeProvider.System.GetUtcNow() + s_timeUntilFirstAlert;
         var limits = Enumerable
-            .Range(0, MeasuredDossiers)
-            .ToDictionary(i => new SampleDossier().WithNumber(FirstMeasuredNumber + i).Key, i => limit.AddSeconds(i));
+            .Range(0, MeasuredDossierCount)
+            .ToDictionary(
+                i => new SampleDossier().WithNumber(FirstMeasuredDossierNumber + i).Key,
+                i => limit.AddSeconds(i)
+            );
         await ImportAsync(
             staff,
             Enumerable
-                .Range(0, MeasuredDossiers)
+                .Range(0, MeasuredDossierCount)
                 .Select(i =>
                     new SampleDossier()
-                        .WithNumber(FirstMeasuredNumber + i)
+                        .WithNumber(FirstMeasuredDossierNumber + i)
                         .WithState("received", limit.AddSeconds(i) - s_reviewTimeLimit)
                 )
         );
         Console.WriteLine(
-            $"{count:N0} open dossiers; {MeasuredDossiers} more fall due a second apart, starting in "
+            $"{count:N0} open dossiers; {MeasuredDossierCount} more fall due a second apart, starting in "
                 + $"{s_timeUntilFirstAlert.TotalSeconds:0} s; kill -9 and restart"
         );
         await server.KillAsync();
         await server.RestartAsync(CancellationToken.None);
         using var again = server.CreateClient();
         var late = new Dictionary<string, TimeSpan>(StringComparer.Ordinal);
-        while (late.Count < MeasuredDossiers)
+        while (late.Count < MeasuredDossierCount)
         {
             await Task.Delay(s_pollInterval, TimeProvider.System);
             var alerts = JsonNode.Parse(
@@ -73,7 +76,7 @@ internal static class PermitDelays
         var sorted = late.Values.Order().ToList();
         Console.WriteLine(
             $"alert delay after the deadline: minimum {sorted[0].TotalSeconds:0.0} s, median "
-                + $"{sorted[MeasuredDossiers / 2].TotalSeconds:0.0} s, maximum {sorted[^1].TotalSeconds:0.0} s (target: 60)"
+                + $"{sorted[MeasuredDossierCount / 2].TotalSeconds:0.0} s, maximum {sorted[^1].TotalSeconds:0.0} s (target: 60)"
         );
     }
 

@@ -48,10 +48,10 @@ internal static class PermitOffice
             File.Delete(file);
         }
 
-        var health = GetRate.BuildRequest(server.BaseAddress, "/healthz");
-        GetRate.MeasureAndPrint("baseline: GET /healthz", server.BaseAddress, _ => health);
-        GetRate.MeasureAndPrint("permit checks, each recorded", server.BaseAddress, number =>
-            GetRate.BuildRequest(
+        var health = HttpGetThroughput.BuildRequest(server.BaseAddress, "/healthz");
+        HttpGetThroughput.MeasureAndPrint("baseline: GET /healthz", server.BaseAddress, _ => health);
+        HttpGetThroughput.MeasureAndPrint("permit checks, each recorded", server.BaseAddress, number =>
+            HttpGetThroughput.BuildRequest(
                 server.BaseAddress,
                 $"/api/v1/apt_validity_check/{FirstDossierNumber + (number % (count / 2) * 2)}/1990-12-10"
             )

@@ -11,7 +11,7 @@ internal static class PermitSheets
 {
     private const string WriteArgument = "write";
     private const int Rounds = 3;
-    private const int Dossiers = 100_000;
+    private const int DossierCount = 100_000;
     private static readonly DossierGroup s_group = new("75", "75 - Paris");
     private static readonly DateOnly s_month = new(2026, 2, 1);
 
@@ -29,12 +29,12 @@ internal static class PermitSheets
         {
             foreach (var what in new[] { "both", "alerts", "report" })
             {
-                Console.WriteLine($"{what} of {Dossiers:N0} dossiers, medians of {Rounds} processes each");
+                Console.WriteLine($"{what} of {DossierCount:N0} dossiers, medians of {Rounds} processes each");
                 var whole = await MeasureAsync("baseline: exceljs", file, baseline: null, () =>
-                    exceljs.Start("write.mjs", what, "whole", $"{Dossiers}", file)
+                    exceljs.StartNode("write.mjs", what, "whole", $"{DossierCount}", file)
                 );
                 await MeasureAsync("exceljs, its streaming writer", file, whole, () =>
-                    exceljs.Start("write.mjs", what, "streaming", $"{Dossiers}", file)
+                    exceljs.StartNode("write.mjs", what, "streaming", $"{DossierCount}", file)
                 );
                 await MeasureAsync("this project", file, whole, () => StartWriterProcess(what, file));
             }
@@ -45,20 +45,27 @@ internal static class PermitSheets
         }
     }
 
-    private static async Task<Cost> MeasureAsync(string name, string file, Cost? baseline, Func<Process> start)
+    private static async Task<ExportCost> MeasureAsync(
+        string name,
+        string file,
+        ExportCost? baseline,
+        Func<Process> start
+    )
     {
-        var costs = new List<Cost>();
+        var costs = new List<ExportCost>();
         for (var round = 0; round < Rounds; round++)
         {
             using var process = start();
             var lines = (await process.StandardOutput.ReadToEndAsync()).Trim().Split('\n');
             await process.WaitForExitAsync();
             costs.Add(
-                process.ExitCode == 0 ? Cost.Parse(lines[^1]) : throw new InvalidOperationException($"{name} failed.")
+                process.ExitCode == 0
+                    ? ExportCost.Parse(lines[^1])
+                    : throw new InvalidOperationException($"{name} failed.")
             );
         }
 
-        var median = new Cost(
+        var median = new ExportCost(
             Median(costs, cost => cost.FirstWriteMs),
             Median(costs, cost => cost.SecondWriteMs),
             Median(costs, cost => cost.PeakWorkingSetMb),
@@ -81,7 +88,7 @@ internal static class PermitSheets
         return median;
     }
 
-    private static int Median(List<Cost> costs, Func<Cost, int> part) =>
+    private static int Median(List<ExportCost> costs, Func<ExportCost, int> part) =>
         costs.Select(part).Order().ElementAt(Rounds / 2);
 
     private static Process StartWriterProcess(string what, string file)
@@ -112,13 +119,13 @@ internal static class PermitSheets
         if (what != "report")
         {
             await using var output = File.Create(file);
-            await AlertSheet.WriteAsync(CreateAlertsAsync(), Language.English, output, CancellationToken.None);
+            await AlertWorkbook.WriteAsync(CreateAlertsAsync(), Language.English, output, CancellationToken.None);
         }
 
         if (what != "alerts")
         {
             await using var output = File.Create(file);
-            await ReportSheet.WriteAsync(CreateReport(), Language.English, output, CancellationToken.None);
+            await ReportWorkbook.WriteAsync(CreateReport(), Language.English, output, CancellationToken.None);
         }
 
         return (int)Stopwatch.GetElapsedTime(began).TotalMilliseconds;
@@ -133,7 +140,7 @@ internal static class PermitSheets
     private static async IAsyncEnumerable<PermitAlert> CreateAlertsAsync()
     {
         await Task.CompletedTask;
-        for (var number = 1_000_000; number < 1_000_000 + Dossiers; number++)
+        for (var number = 1_000_000; number < 1_000_000 + DossierCount; number++)
         {
             yield return new PermitAlert
             {
@@ -148,8 +155,8 @@ internal static class PermitSheets
 
     private static StoredReport CreateReport()
     {
-        var quarter = new ReportCount(
-            [.. Enumerable.Range(1_000_000, Dossiers / 4).Select(number => $"1234-{number}")],
+        var quarter = new ReportCategory(
+            [.. Enumerable.Range(1_000_000, DossierCount / 4).Select(number => $"1234-{number}")],
             [.. Enumerable.Range(0, 10).Select(place => new NationalityCount($"Nationalité {place}", 100 - place))]
         );
         return new StoredReport(
@@ -163,9 +170,9 @@ internal static class PermitSheets
     /// <summary>
     /// The measurements of one process, which writes the workbook twice. The memory figures cover only the first write.
     /// </summary>
-    private sealed record Cost(int FirstWriteMs, int SecondWriteMs, int PeakWorkingSetMb, int WorkingSetGrowthMb)
+    private sealed record ExportCost(int FirstWriteMs, int SecondWriteMs, int PeakWorkingSetMb, int WorkingSetGrowthMb)
     {
-        public static Cost Parse(string line)
+        public static ExportCost Parse(string line)
         {
             var parts = line.Split(' ').Select(part => int.Parse(part, CultureInfo.InvariantCulture)).ToList();
             return new(parts[0], parts[1], parts[2], parts[3]);

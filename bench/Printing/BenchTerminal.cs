@@ -13,24 +13,24 @@ internal sealed class BenchTerminal(Uri server, string token) : IAsyncDisposable
     private readonly byte[] _buffer = new byte[4 << 10];
     private readonly CancellationTokenSource _stop = new();
     private ClientWebSocket _socket = new();
-    private TaskCompletionSource<string> _token = NewTokenSignal();
-    private TaskCompletionSource<long> _job = NewJobSignal();
-    private Task _reading = Task.CompletedTask;
+    private TaskCompletionSource<string> _firstQrToken = NewTokenSignal();
+    private TaskCompletionSource<long> _jobArrival = NewJobSignal();
+    private Task _receiveLoop = Task.CompletedTask;
 
     /// <summary>The QR token that the terminal currently displays.</summary>
     public string QrToken { get; private set; } = "";
 
     /// <summary>The API process to connect to. Set it to simulate a load balancer's failover.</summary>
-    public Uri Server { get; set; } = server;
+    public Uri ApiAddress { get; set; } = server;
 
     /// <summary>Connects and waits for the first QR token.</summary>
     public async Task ConnectAsync()
     {
         _socket.Options.KeepAliveInterval = TimeSpan.Zero;
         _socket.Options.SetRequestHeader("Authorization", token);
-        await _socket.ConnectAsync(new UriBuilder(Server) { Scheme = "ws", Path = "/qr" }.Uri, _stop.Token);
-        _reading = ReadAsync(_socket);
-        await _token.Task;
+        await _socket.ConnectAsync(new UriBuilder(ApiAddress) { Scheme = "ws", Path = "/qr" }.Uri, _stop.Token);
+        _receiveLoop = ReadAsync(_socket);
+        await _firstQrToken.Task;
     }
 
     /// <summary>
@@ -39,12 +39,12 @@ internal sealed class BenchTerminal(Uri server, string token) : IAsyncDisposable
     /// </summary>
     public async Task ReconnectAsync(TimeSpan retryDelay)
     {
-        await _reading.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await _receiveLoop.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         while (true)
         {
             _socket.Dispose();
             _socket = new ClientWebSocket();
-            _token = NewTokenSignal();
+            _firstQrToken = NewTokenSignal();
             try
             {
                 await ConnectAsync().WaitAsync(TimeSpan.FromSeconds(10));
@@ -61,15 +61,15 @@ internal sealed class BenchTerminal(Uri server, string token) : IAsyncDisposable
     /// <summary>Waits for the next job and returns the timestamp of its arrival.</summary>
     public Task<long> WaitForJobAsync()
     {
-        _job = NewJobSignal();
-        return _job.Task;
+        _jobArrival = NewJobSignal();
+        return _jobArrival.Task;
     }
 
     public async ValueTask DisposeAsync()
     {
         await _stop.CancelAsync();
         _socket.Abort();
-        await _reading.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await _receiveLoop.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _socket.Dispose();
         _stop.Dispose();
     }
@@ -86,7 +86,7 @@ internal sealed class BenchTerminal(Uri server, string token) : IAsyncDisposable
         {
             using var request = new HttpRequestMessage(
                 HttpMethod.Get,
-                new Uri(Server, $"/print/static/{file.GetProperty("filename").GetString()}")
+                new Uri(ApiAddress, $"/print/static/{file.GetProperty("filename").GetString()}")
             );
             request.Headers.TryAddWithoutValidation("Authorization", token);
             using var content = await s_http.SendAsync(request, _stop.Token);
@@ -109,18 +109,18 @@ internal sealed class BenchTerminal(Uri server, string token) : IAsyncDisposable
                 var at = Stopwatch.GetTimestamp();
                 var message = JsonSerializer.Deserialize<JsonElement>(_buffer.AsSpan(0, part.Count));
                 QrToken = message.GetProperty("qr_token").GetString()!;
-                _token.TrySetResult(QrToken);
+                _firstQrToken.TrySetResult(QrToken);
                 if (message.TryGetProperty("files", out var files))
                 {
                     await DownloadAsync(files);
-                    _job.TrySetResult(at);
+                    _jobArrival.TrySetResult(at);
                 }
             }
         }
         catch (Exception exception)
         {
-            _token.TrySetException(exception);
-            _job.TrySetException(exception);
+            _firstQrToken.TrySetException(exception);
+            _jobArrival.TrySetException(exception);
             throw;
         }
     }

@@ -55,7 +55,7 @@ internal sealed class PdfCorpus : IDisposable
         var good = files
             .Where(file => file.Outcome is not ("rejected by both" or "accepted here only"))
             .Select(file => file.Path);
-        foreach (var kind in good.GroupBy(GetKind, StringComparer.Ordinal))
+        foreach (var kind in good.GroupBy(GetPdfStructureKind, StringComparer.Ordinal))
         {
             var spread = kind.Chunk(Math.Max(1, kind.Count() / TruncatedFilesPerKind)).Select(chunk => chunk[0]);
             await corpus.CheckTruncatedCopiesAsync(kind.Key, spread.Take(TruncatedFilesPerKind));
@@ -68,7 +68,7 @@ internal sealed class PdfCorpus : IDisposable
         _checker.Dispose();
     }
 
-    private static string GetKind(string path)
+    private static string GetPdfStructureKind(string path)
     {
         var content = File.ReadAllBytes(path).AsSpan();
         if (content.IndexOf("/Linearized"u8) is >= 0 and < 1024)
@@ -79,9 +79,10 @@ internal sealed class PdfCorpus : IDisposable
         return content.Count("startxref"u8) > 1 ? "updated" : "plain";
     }
 
-    private static Process StartChecker() => Start("dotnet", Programs.PathOf(Programs.Api), "check-pdf");
+    private static Process StartChecker() =>
+        StartProcess("dotnet", Programs.GetAssemblyPath(Programs.Api), "check-pdf");
 
-    private static Process Start(string program, params string[] arguments)
+    private static Process StartProcess(string program, params string[] arguments)
     {
         var process = Process.Start(
             new ProcessStartInfo(program, arguments)
@@ -104,7 +105,7 @@ internal sealed class PdfCorpus : IDisposable
     private static async Task<int> CountPagesWithPdfInfoAsync(string path)
     {
         const string Label = "Pages:";
-        using var process = Start("pdfinfo", path);
+        using var process = StartProcess("pdfinfo", path);
         using var limit = new CancellationTokenSource(s_checkTimeout);
         await using var kill = limit.Token.Register(process.Kill);
         var lines = (await process.StandardOutput.ReadToEndAsync(CancellationToken.None)).Split('\n');

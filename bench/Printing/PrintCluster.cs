@@ -7,7 +7,7 @@ namespace Actors.Bench.Printing;
 internal static class PrintCluster
 {
     private const int KillCount = 5;
-    private const int ReconnectingTerminals = 500;
+    private const int ReconnectingTerminalCount = 500;
     private static readonly TimeSpan s_retryDelay = TimeSpan.FromMilliseconds(100);
 
     public static async Task RunAsync()
@@ -27,7 +27,7 @@ internal static class PrintCluster
             connection
         );
         ApiProcess[] servers = [left, right];
-        using var shop = new PrintShop(left);
+        using var shop = new PrintBenchSetup(left);
         await shop.CreateMemberAsync();
         var terminals = new List<BenchTerminal>();
         await MeasureJobsAsync(shop, servers, terminals);
@@ -43,14 +43,19 @@ internal static class PrintCluster
             database,
             CancellationToken.None,
             "--Cluster:Endpoint",
-            $"127.0.0.1:{LoopbackPorts.Next()}"
+            $"127.0.0.1:{LoopbackPorts.Allocate()}"
         );
 
-    private static async Task MeasureJobsAsync(PrintShop shop, ApiProcess[] servers, List<BenchTerminal> terminals)
+    private static async Task MeasureJobsAsync(
+        PrintBenchSetup shop,
+        ApiProcess[] servers,
+        List<BenchTerminal> terminals
+    )
     {
         using var left = servers[0].CreateClient(admin: false);
         using var right = servers[1].CreateClient(admin: false);
-        HttpClient GetOtherClient(BenchTerminal terminal) => terminal.Server == servers[0].BaseAddress ? right : left;
+        HttpClient GetOtherClient(BenchTerminal terminal) =>
+            terminal.ApiAddress == servers[0].BaseAddress ? right : left;
         Console.WriteLine(
             "2 silos, 2 API processes, PostgreSQL; from POST /qr at one process to the job's frame at a "
                 + "terminal of the other"
@@ -62,7 +67,7 @@ internal static class PrintCluster
                 .ToList();
             await Parallel.ForEachAsync(
                 added,
-                new ParallelOptions { MaxDegreeOfParallelism = ReconnectingTerminals },
+                new ParallelOptions { MaxDegreeOfParallelism = ReconnectingTerminalCount },
                 async (terminal, _) => await terminal.ConnectAsync()
             );
             terminals.AddRange(added);
@@ -87,8 +92,8 @@ internal static class PrintCluster
     private static async Task MeasureFailoverAsync(string database, ApiProcess[] servers, List<BenchTerminal> terminals)
     {
         var some = terminals
-            .Where(terminal => terminal.Server == servers[0].BaseAddress)
-            .Take(ReconnectingTerminals)
+            .Where(terminal => terminal.ApiAddress == servers[0].BaseAddress)
+            .Take(ReconnectingTerminalCount)
             .ToList();
         foreach (var terminal in terminals.Except(some).ToList())
         {
@@ -102,7 +107,7 @@ internal static class PrintCluster
             var (dying, living) = (servers[death % 2], servers[(death + 1) % 2]);
             var start = Stopwatch.GetTimestamp();
             await dying.KillAsync();
-            some.ForEach(terminal => terminal.Server = living.BaseAddress);
+            some.ForEach(terminal => terminal.ApiAddress = living.BaseAddress);
             await Task.WhenAll(some.Select(terminal => terminal.ReconnectAsync(s_retryDelay)));
             times.Add(Stopwatch.GetElapsedTime(start).TotalMilliseconds);
             await dying.RestartAsync(CancellationToken.None, "--ConnectionStrings:Actors", database);

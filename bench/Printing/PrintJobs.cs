@@ -19,8 +19,8 @@ internal static class PrintJobs
     /// <param name="terminals">The terminals, which are used in turn.</param>
     /// <param name="getClient">Returns the client that submits jobs for a terminal.</param>
     /// <param name="jobs">The number of jobs.</param>
-    public static async Task<Samples> RunAsync(
-        PrintShop shop,
+    public static async Task<LatencySamples> RunAsync(
+        PrintBenchSetup shop,
         IReadOnlyList<BenchTerminal> terminals,
         Func<BenchTerminal, HttpClient> getClient,
         int jobs
@@ -54,11 +54,11 @@ internal static class PrintJobs
         if (jobs >= MeasuredJobs)
         {
             Console.WriteLine(
-                $"         baseline GET /healthz by the same client: {Samples.From(baseline)}; {samples.Count} "
+                $"         baseline GET /healthz by the same client: {LatencySamples.From(baseline)}; {samples.Count} "
                     + $"of {jobs} jobs were accepted"
             );
         }
 
-        return Samples.From(samples);
+        return LatencySamples.From(samples);
     }
 }

@@ -6,15 +6,15 @@ namespace Actors.Bench.Printing;
 /// </summary>
 internal static class PrintTerminals
 {
-    private const int ReconnectingTerminals = 500;
-    private const int IdleTerminals = 4_000;
+    private const int ReconnectingTerminalCount = 500;
+    private const int IdleTerminalCount = 4_000;
     private static readonly TimeSpan s_settleTime = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan s_retryDelay = TimeSpan.FromMilliseconds(100);
 
     public static async Task RunAsync()
     {
         await using var server = await ApiProcess.StartAsync(CancellationToken.None, "--MAX_PAGE_COUNT", "50");
-        using var shop = new PrintShop(server);
+        using var shop = new PrintBenchSetup(server);
         await shop.CreateMemberAsync();
         using var client = server.CreateClient(admin: false);
         var terminals = new List<BenchTerminal>();
@@ -44,11 +44,15 @@ internal static class PrintTerminals
     /// Connects more terminals and measures how much memory each one adds. The thousand terminals that are already
     /// connected are not counted, because their memory includes the initial growth of shared pools and caches.
     /// </summary>
-    private static async Task MeasureIdleMemoryAsync(ApiProcess server, PrintShop shop, List<BenchTerminal> terminals)
+    private static async Task MeasureIdleMemoryAsync(
+        ApiProcess server,
+        PrintBenchSetup shop,
+        List<BenchTerminal> terminals
+    )
     {
         await Task.Delay(s_settleTime, TimeProvider.System);
         var before = server.ResidentBytes;
-        var added = await AddTerminalsAsync(server, shop, terminals, IdleTerminals);
+        var added = await AddTerminalsAsync(server, shop, terminals, IdleTerminalCount);
         await Task.Delay(s_settleTime, TimeProvider.System);
         var after = server.ResidentBytes;
         Console.WriteLine(
@@ -59,7 +63,7 @@ internal static class PrintTerminals
 
     private static async Task<int> AddTerminalsAsync(
         ApiProcess server,
-        PrintShop shop,
+        PrintBenchSetup shop,
         List<BenchTerminal> terminals,
         int count
     )
@@ -69,7 +73,7 @@ internal static class PrintTerminals
             .ToList();
         await Parallel.ForEachAsync(
             added,
-            new ParallelOptions { MaxDegreeOfParallelism = ReconnectingTerminals },
+            new ParallelOptions { MaxDegreeOfParallelism = ReconnectingTerminalCount },
             async (terminal, _) => await terminal.ConnectAsync()
         );
         terminals.AddRange(added);
@@ -78,13 +82,13 @@ internal static class PrintTerminals
 
     private static async Task MeasureReconnectAsync(ApiProcess server, List<BenchTerminal> terminals)
     {
-        var some = terminals.Take(ReconnectingTerminals).ToList();
-        foreach (var terminal in terminals.Skip(ReconnectingTerminals))
+        var some = terminals.Take(ReconnectingTerminalCount).ToList();
+        foreach (var terminal in terminals.Skip(ReconnectingTerminalCount))
         {
             await terminal.DisposeAsync();
         }
 
-        terminals.RemoveRange(ReconnectingTerminals, terminals.Count - ReconnectingTerminals);
+        terminals.RemoveRange(ReconnectingTerminalCount, terminals.Count - ReconnectingTerminalCount);
         await server.KillAsync();
         var coming = some.Select(terminal => terminal.ReconnectAsync(s_retryDelay)).ToList();
         var start = Stopwatch.GetTimestamp();

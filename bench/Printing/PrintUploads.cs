@@ -18,7 +18,7 @@ internal static class PrintUploads
     public static async Task RunAsync()
     {
         await using var server = await ApiProcess.StartAsync(CancellationToken.None);
-        using var shop = new PrintShop(server);
+        using var shop = new PrintBenchSetup(server);
         await shop.CreateMemberAsync();
         var health = BuildRequest(server.BaseAddress, "GET /healthz", "", [], "");
         var register = BuildRequest(
@@ -28,36 +28,42 @@ internal static class PrintUploads
             """{"filename":"a.pdf"}"""u8.ToArray(),
             s_authorizationHeader
         );
-        var upload = BuildMultipartBody(PdfBuilder.OfLength(FileBytes));
+        var upload = BuildMultipartBody(PdfBuilder.LargerThan(FileBytes));
         Console.WriteLine(
             $"medians of {Rounds} rounds of {s_roundDuration.TotalSeconds:0} s; print-api registered 142 a second and "
                 + "took 42 files of 189 KB a second"
         );
         foreach (var callers in (int[])[16, 64])
         {
-            Print($"baseline: GET /healthz, {callers} connections", callers, (_, connection) =>
-                connection.Exchange(health)
+            MeasureAndPrint($"baseline: GET /healthz, {callers} connections", callers, (_, connection) =>
+                connection.SendAndReceive(health)
             );
-            Print($"register, {callers} connections", callers, (_, connection) => connection.Exchange(register));
-            Print($"register + upload of {FileBytes / 1000} KB, {callers} connections", callers, (_, connection) =>
-            {
-                var response = Encoding.UTF8.GetString(connection.Exchange(register));
-                var pin = response[(response.IndexOf("\"pin\":\"", StringComparison.Ordinal) + 7)..][..6];
-                connection.Send(
-                    Encoding.ASCII.GetBytes(
-                        $"POST /print/file/{pin} HTTP/1.1\r\nHost: "
-                            + $"{server.BaseAddress.Authority}\r\n{s_authorizationHeader}Content-Type: multipart/form-data; "
-                            + $"boundary=cut\r\nContent-Length: {upload.Length}\r\n\r\n"
-                    )
-                );
-                connection.Exchange(upload);
-            });
+            MeasureAndPrint($"register, {callers} connections", callers, (_, connection) =>
+                connection.SendAndReceive(register)
+            );
+            MeasureAndPrint(
+                $"register + upload of {FileBytes / 1000} KB, {callers} connections",
+                callers,
+                (_, connection) =>
+                {
+                    var response = Encoding.UTF8.GetString(connection.SendAndReceive(register));
+                    var pin = response[(response.IndexOf("\"pin\":\"", StringComparison.Ordinal) + 7)..][..6];
+                    connection.Send(
+                        Encoding.ASCII.GetBytes(
+                            $"POST /print/file/{pin} HTTP/1.1\r\nHost: "
+                                + $"{server.BaseAddress.Authority}\r\n{s_authorizationHeader}Content-Type: multipart/form-data; "
+                                + $"boundary=cut\r\nContent-Length: {upload.Length}\r\n\r\n"
+                        )
+                    );
+                    connection.SendAndReceive(upload);
+                }
+            );
         }
 
-        void Print(string what, int callers, Action<int, RawConnection> exchange)
+        void MeasureAndPrint(string what, int callers, Action<int, RawConnection> exchange)
         {
             var rates = new List<double>();
-            Samples? latencies = null;
+            LatencySamples? latencies = null;
             for (var round = 0; round < Rounds; round++)
             {
                 var connections = Enumerable

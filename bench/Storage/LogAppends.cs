@@ -46,7 +46,9 @@ internal static class LogAppends
         {
             var used = Environment.CpuUsage.TotalTime;
             var started = Stopwatch.GetTimestamp();
-            var rate = await Load.RunAsync(callers, s_roundDuration, _ => log.AppendAsync(CreateRow()));
+            var rate = await ConcurrentLoad.MeasureRateAsync(callers, s_roundDuration, _ =>
+                log.AppendAsync(CreateRow())
+            );
             var cores = (Environment.CpuUsage.TotalTime - used) / Stopwatch.GetElapsedTime(started);
             Console.WriteLine(
                 string.Create(
@@ -64,7 +66,7 @@ internal static class LogAppends
         var first = new FirstScan(scan.EventId, scan.ReaderId, scan.ReaderName, now);
         return new TallyRow(
             Guid.NewGuid(),
-            Number: 1,
+            SequenceNumber: 1,
             scan,
             new ScanDecision(ScanOutcome.First, first, Displaced: null),
             new VisitState { OpenedBy = scan.EventId, First = first }

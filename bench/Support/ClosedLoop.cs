@@ -29,7 +29,7 @@ internal static class ClosedLoop
         Array.ForEach(threads, thread => thread.Join());
         return failures.Count > 0
             ? throw new InvalidOperationException($"{failures.Count} connections failed.", failures[0])
-            : new LoopResult(Stopwatch.GetElapsedTime(started), Samples.From(latencies.SelectMany(own => own)));
+            : new LoopResult(Stopwatch.GetElapsedTime(started), LatencySamples.From(latencies.SelectMany(own => own)));
 
         List<double> Loop(int number)
         {
@@ -63,4 +63,4 @@ internal static class ClosedLoop
 /// <summary>The result of a closed-loop run.</summary>
 /// <param name="Elapsed">The time from the first request to the last response.</param>
 /// <param name="Latencies">The latency of each request.</param>
-internal sealed record LoopResult(TimeSpan Elapsed, Samples Latencies);
+internal sealed record LoopResult(TimeSpan Elapsed, LatencySamples Latencies);

@@ -7,8 +7,8 @@ internal static class ColdStart
 
     public static async Task RunAsync()
     {
-        var baseline = new Samples();
-        var starts = new Samples();
+        var baseline = new LatencySamples();
+        var starts = new LatencySamples();
         await using var api = await ApiProcess.StartAsync(CancellationToken.None);
         for (var round = 0; round < Rounds; round++)
         {

@@ -14,7 +14,7 @@ internal sealed class NodeFolder
         var folder = new NodeFolder(Path.Combine([Repository.Root, "bench", .. parts]));
         if (!Directory.Exists(Path.Combine(folder._path, "node_modules")))
         {
-            using var npm = folder.Run("npm", pipes: false, "ci", "--no-progress", "--loglevel=error");
+            using var npm = folder.StartProcess("npm", pipes: false, "ci", "--no-progress", "--loglevel=error");
             await npm.WaitForExitAsync();
             if (npm.ExitCode != 0)
             {
@@ -26,9 +26,9 @@ internal sealed class NodeFolder
     }
 
     /// <summary>Starts Node.js in the folder.</summary>
-    public Process Start(params string[] arguments) => Run("node", pipes: true, arguments);
+    public Process StartNode(params string[] arguments) => StartProcess("node", pipes: true, arguments);
 
-    private Process Run(string program, bool pipes, params string[] arguments) =>
+    private Process StartProcess(string program, bool pipes, params string[] arguments) =>
         Process.Start(
             new ProcessStartInfo(program, arguments)
             {

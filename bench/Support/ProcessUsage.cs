@@ -1,12 +1,12 @@
 namespace Actors.Bench.Support;
 
 /// <summary>The resources that a process has used so far.</summary>
-/// <param name="Processor">The total CPU time.</param>
-/// <param name="Written">The bytes written to disk on Linux, or 0 on other systems.</param>
+/// <param name="CpuTime">The total CPU time.</param>
+/// <param name="BytesWritten">The bytes written to disk on Linux, or 0 on other systems.</param>
 /// <param name="BytesRead">
 /// The bytes read from files and sockets on Linux, including those from the page cache, or 0 on other systems.
 /// </param>
-internal sealed record ProcessUsage(TimeSpan Processor, long Written, long BytesRead)
+internal sealed record ProcessUsage(TimeSpan CpuTime, long BytesWritten, long BytesRead)
 {
     public static ProcessUsage Read(int id)
     {
@@ -16,7 +16,7 @@ internal sealed record ProcessUsage(TimeSpan Processor, long Written, long Bytes
 
     /// <summary>Returns the usage since an earlier reading.</summary>
     public ProcessUsage Since(ProcessUsage earlier) =>
-        new(Processor - earlier.Processor, Written - earlier.Written, BytesRead - earlier.BytesRead);
+        new(CpuTime - earlier.CpuTime, BytesWritten - earlier.BytesWritten, BytesRead - earlier.BytesRead);
 
     private static long ReadIoCounter(int id, string label)
     {

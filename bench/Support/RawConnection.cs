@@ -25,7 +25,7 @@ internal sealed class RawConnection : IDisposable
 
     /// <summary>Sends a request and returns the response body. The next call overwrites the returned bytes.</summary>
     /// <exception cref="InvalidDataException">The status is not 200.</exception>
-    public ReadOnlySpan<byte> Exchange(ReadOnlySpan<byte> request)
+    public ReadOnlySpan<byte> SendAndReceive(ReadOnlySpan<byte> request)
     {
         Send(request);
         var received = 0;

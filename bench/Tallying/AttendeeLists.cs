@@ -8,7 +8,7 @@ namespace Actors.Bench.Tallying;
 /// </summary>
 internal static class AttendeeLists
 {
-    private const string CampaignPath = $"/api/campaigns/{DoorFixture.Campaign}";
+    private const string CampaignPath = $"/api/campaigns/{TallyBenchFixture.CampaignSlug}";
     private const int ImportBatchSize = 10_000;
     private const int ScanBatchSize = 100;
 
@@ -31,13 +31,13 @@ internal static class AttendeeLists
         foreach (var size in sizes)
         {
             await using var door = usesPostgres
-                ? await DoorFixture.StartOnPostgresAsync(readerCount: 10)
-                : await DoorFixture.StartAsync(readerCount: 10);
+                ? await TallyBenchFixture.StartOnPostgresAsync(readerCount: 10)
+                : await TallyBenchFixture.StartAsync(readerCount: 10);
             await MeasureCampaignAsync(door, size);
         }
     }
 
-    private static async Task MeasureCampaignAsync(DoorFixture door, int size)
+    private static async Task MeasureCampaignAsync(TallyBenchFixture door, int size)
     {
         var certificates = Enumerable.Range(0, size).Select(_ => Guid.NewGuid()).ToArray();
         await MeasureAsync(door, $"import of {size:N0} tickets", () => ImportAsync(door, certificates));
@@ -58,20 +58,20 @@ internal static class AttendeeLists
         Console.WriteLine($"the CSV file has {csv.AsSpan().Count((byte)'\n') - 1:N0} attendees");
     }
 
-    private static async Task MeasureAsync(DoorFixture door, string label, Func<Task> action)
+    private static async Task MeasureAsync(TallyBenchFixture door, string label, Func<Task> action)
     {
-        var before = ProcessUsage.Read(door.Api.Id);
+        var before = ProcessUsage.Read(door.Api.ProcessId);
         var startedAt = Stopwatch.GetTimestamp();
         await action();
         var elapsed = Stopwatch.GetElapsedTime(startedAt);
-        var used = ProcessUsage.Read(door.Api.Id).Since(before);
+        var used = ProcessUsage.Read(door.Api.ProcessId).Since(before);
         Console.WriteLine(
-            $"{label, -50} {elapsed.TotalMilliseconds, 8:0} {used.Processor.TotalMilliseconds, 12:0} "
+            $"{label, -50} {elapsed.TotalMilliseconds, 8:0} {used.CpuTime.TotalMilliseconds, 12:0} "
                 + $"{used.BytesRead / 1e6, 13:0}"
         );
     }
 
-    private static async Task ImportAsync(DoorFixture door, Guid[] certificates)
+    private static async Task ImportAsync(TallyBenchFixture door, Guid[] certificates)
     {
         foreach (var batch in certificates.Chunk(ImportBatchSize))
         {
@@ -86,7 +86,7 @@ internal static class AttendeeLists
         }
     }
 
-    private static void ScanAll(DoorFixture door, Guid[] certificates)
+    private static void ScanAll(TallyBenchFixture door, Guid[] certificates)
     {
         using var load = new TallyLoad(door);
         var next = -1;
@@ -96,7 +96,7 @@ internal static class AttendeeLists
     }
 
     /// <summary>Requests a route of the campaign, and retries while the attendee list is being updated.</summary>
-    private static async Task<byte[]> GetAsync(DoorFixture door, string route)
+    private static async Task<byte[]> GetAsync(TallyBenchFixture door, string route)
     {
         while (true)
         {

@@ -7,13 +7,13 @@ namespace Actors.Bench.Tallying;
 internal static class CatchUp
 {
     private const int BatchSize = 1_000;
-    private const int MissedEvents = 10_000;
+    private const int MissedEventCount = 10_000;
     private const int Rounds = 5;
     private static readonly int[] s_logSizes = [1_000, 10_000, 30_000, 100_000];
 
     public static async Task RunAsync()
     {
-        await using var door = await DoorFixture.StartAsync(10);
+        await using var door = await TallyBenchFixture.StartAsync(10);
         await using var bare = await StubServer.StartAsync();
         using var bareClient = new HttpClient { BaseAddress = bare.Address };
         var certificates = await door.CreateCertificatesAsync(1_000);
@@ -24,7 +24,7 @@ internal static class CatchUp
         );
         foreach (var size in s_logSizes)
         {
-            var appends = new Samples();
+            var appends = new LatencySamples();
             while ((cursors.Count - 1) * BatchSize < size)
             {
                 var started = Stopwatch.GetTimestamp();
@@ -39,12 +39,15 @@ internal static class CatchUp
                 appends.AddElapsedSince(started);
             }
 
-            var (last, all, bareResponses) = (new Samples(), new Samples(), new Samples());
-            Fetched fetched = new(0, 0, 0);
+            var (last, all, bareResponses) = (new LatencySamples(), new LatencySamples(), new LatencySamples());
+            DownloadTotals fetched = new(0, 0, 0);
             for (var round = 0; round < Rounds; round++)
             {
                 var started = Stopwatch.GetTimestamp();
-                fetched = await FetchAsync(door, cursors[Math.Max(0, cursors.Count - 1 - MissedEvents / BatchSize)]);
+                fetched = await DownloadScanLogAsync(
+                    door,
+                    cursors[Math.Max(0, cursors.Count - 1 - MissedEventCount / BatchSize)]
+                );
                 last.AddElapsedSince(started);
                 started = Stopwatch.GetTimestamp();
                 for (var request = 0; request < fetched.Requests; request++)
@@ -61,9 +64,9 @@ internal static class CatchUp
             }
 
             var begun = Stopwatch.GetTimestamp();
-            var whole = await FetchAsync(door, "");
+            var whole = await DownloadScanLogAsync(door, "");
             all.AddElapsedSince(begun);
-            if (whole.Events != size || fetched.Events != Math.Min(size, MissedEvents))
+            if (whole.Events != size || fetched.Events != Math.Min(size, MissedEventCount))
             {
                 throw new InvalidOperationException(
                     $"Fetched {whole.Events} of {size} events in full, and {fetched.Events} in the catch-up."
@@ -81,7 +84,12 @@ internal static class CatchUp
     }
 
     /// <summary>Posts a batch of scans and returns the sync cursor from the response.</summary>
-    private static async Task<string> PostScansAsync(DoorFixture door, string reader, Guid[] certificates, string since)
+    private static async Task<string> PostScansAsync(
+        TallyBenchFixture door,
+        string reader,
+        Guid[] certificates,
+        string since
+    )
     {
         var now = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000.0;
         var rows = string.Join(
@@ -106,7 +114,7 @@ internal static class CatchUp
         }
     }
 
-    private static async Task<Fetched> FetchAsync(DoorFixture door, string since)
+    private static async Task<DownloadTotals> DownloadScanLogAsync(TallyBenchFixture door, string since)
     {
         var (events, bytes, requests) = (0, 0L, 0);
         for (var more = true; more; requests++)
@@ -130,7 +138,7 @@ internal static class CatchUp
     }
 
     private static async Task<(JsonDocument Response, int Bytes)> SyncAsync(
-        DoorFixture door,
+        TallyBenchFixture door,
         string reader,
         string json
     )
@@ -144,5 +152,5 @@ internal static class CatchUp
 
     private static JsonElement GetData(JsonDocument response) => response.RootElement.GetProperty("data");
 
-    private sealed record Fetched(int Events, long Bytes, int Requests);
+    private sealed record DownloadTotals(int Events, long Bytes, int Requests);
 }

@@ -7,13 +7,13 @@ namespace Actors.Bench.Tallying;
 internal static class LinkedPhones
 {
     private const int Rounds = 30;
-    private const int MissedScans = 10_000;
+    private const int MissedScanCount = 10_000;
     private static readonly TimeSpan s_idleDuration = TimeSpan.FromMinutes(1);
 
     public static async Task RunAsync()
     {
         await using var api = await ApiProcess.StartAsync(CancellationToken.None);
-        using var door = await CampaignClient.OpenAsync(api, "bench", CancellationToken.None);
+        using var door = await CampaignClient.CreateAsync(api, "bench", CancellationToken.None);
         await using var wifi = await Wifi.OpenAsync(api.BaseAddress);
         var guests = new Queue<(string Id, string QrText)>();
         while (guests.Count < 3 * Rounds)
@@ -52,12 +52,12 @@ internal static class LinkedPhones
         await api.RestartAsync(CancellationToken.None);
         await c.TapAsync("sync");
         Console.WriteLine(
-            $"  C uploads them to the API and reads them back:  {await TimeUntilPeerScanCountAsync(c, "=== 0"):0.0} s"
+            $"  C uploads them to the API and reads them back:  {await MeasureSecondsUntilPeerScanCountAsync(c, "=== 0"):0.0} s"
         );
 
         var began = Stopwatch.GetTimestamp();
         await using var late = await OpenAsync("D");
-        await late.UntilAsync($"await {BuildCountScript("store.count()")} >= {MissedScans}");
+        await late.WaitUntilAsync($"await {BuildCountScript("store.count()")} >= {MissedScanCount}");
         Console.WriteLine(
             "  baseline, a new phone opens and gets them from the API:  "
                 + $"{Stopwatch.GetElapsedTime(began).TotalSeconds:0.0} s"
@@ -119,7 +119,7 @@ internal static class LinkedPhones
             await Task.Delay(TimeSpan.FromMilliseconds(500), TimeProvider.System);
         }
 
-        var samples = Samples.From(times);
+        var samples = LatencySamples.From(times);
         return $"p50 {samples.Percentile(0.5):0} ms, p95 {samples.Percentile(0.95):0} ms";
     }
 
@@ -132,16 +132,16 @@ internal static class LinkedPhones
             (RTCDataChannel.prototype.send = function (text) { messages++; realSend.call(this, text); })
             """
         );
-        var processes = (await phone.Host.ListProcessesAsync())
+        var processes = (await phone.Host.ListProcessIdsAsync())
             .Where(id => File.ReadAllText($"/proc/{id}/comm").StartsWith("chrom", StringComparison.Ordinal))
             .ToList();
-        var (used, sent) = (Used(), await phone.Host.ReadSentTrafficAsync());
+        var (used, sent) = (GetCpuMilliseconds(), await phone.Host.ReadSentTrafficAsync());
         await Task.Delay(s_idleDuration, TimeProvider.System);
         var (packets, bytes) = await phone.Host.ReadSentTrafficAsync();
         return $"{await phone.EvaluateAsync("messages")} messages, {packets - sent.Packets} packets, "
-            + $"{(bytes - sent.Bytes) / 1000d:0.0} kB, {Used() - used:0} ms";
+            + $"{(bytes - sent.Bytes) / 1000d:0.0} kB, {GetCpuMilliseconds() - used:0} ms";
 
-        double Used() => processes.Sum(id => ProcessUsage.Read(id).Processor.TotalMilliseconds);
+        double GetCpuMilliseconds() => processes.Sum(id => ProcessUsage.Read(id).CpuTime.TotalMilliseconds);
     }
 
     /// <summary>
@@ -150,27 +150,29 @@ internal static class LinkedPhones
     /// </summary>
     private static async Task MeasureCatchUpAsync(DoorPhone a, DoorPhone b, DoorPhone c)
     {
-        await a.Host.SetOutOfReachAsync(isOut: true);
+        await a.Host.SetOutOfRangeAsync(isOutOfRange: true);
         await b.ExpectTextAsync("doors", "A: out of range");
         await a.EvaluateAsync(
             $$"""
             new Promise(resolve => indexedDB.open('actors').onsuccess = ({ target }) => {
               const tx = target.result.transaction('pointage', 'readwrite'), store = tx.objectStore('pointage');
               store.index('outbox').get([location.pathname.split('/').pop(), 0]).onsuccess = ({ target: { result: like } }) => {
-                for (let i = 0; i < {{MissedScans}}; i++) store.add({ ...like, event_uuid: crypto.randomUUID(), certificate_uuid: crypto.randomUUID(), unshared: like.reader });
+                for (let i = 0; i < {{MissedScanCount}}; i++) store.add({ ...like, event_uuid: crypto.randomUUID(), certificate_uuid: crypto.randomUUID(), unshared: like.reader });
               };
               tx.oncomplete = () => resolve(new BroadcastChannel('actors').postMessage('events'));
             })
             """
         );
-        await a.UntilAsync($"await {BuildCountScript("store.index('unshared').count()")} === 0");
-        await a.Host.SetOutOfReachAsync(isOut: false);
+        await a.WaitUntilAsync($"await {BuildCountScript("store.index('unshared').count()")} === 0");
+        await a.Host.SetOutOfRangeAsync(isOutOfRange: false);
         await b.ExpectTextAsync("doors", "Connected to A");
         var seconds = await Task.WhenAll(
-            TimeUntilPeerScanCountAsync(b, $">= {MissedScans}"),
-            TimeUntilPeerScanCountAsync(c, $">= {MissedScans}")
+            MeasureSecondsUntilPeerScanCountAsync(b, $">= {MissedScanCount}"),
+            MeasureSecondsUntilPeerScanCountAsync(c, $">= {MissedScanCount}")
         );
-        Console.WriteLine($"{MissedScans} scans from A caught up after a broken link, each one verified and stored.");
+        Console.WriteLine(
+            $"{MissedScanCount} scans from A caught up after a broken link, each one verified and stored."
+        );
         Console.WriteLine(
             $"  from the link's return until B has them: {seconds[0]:0.0} s; until C has them, too: {seconds[1]:0.0} s"
         );
@@ -180,7 +182,7 @@ internal static class LinkedPhones
     /// Polls the number of scans that the phone has received from peers but not yet from the API. Returns the seconds
     /// until that number meets the condition, such as <c>&gt;= 10</c>.
     /// </summary>
-    private static async Task<double> TimeUntilPeerScanCountAsync(DoorPhone phone, string condition)
+    private static async Task<double> MeasureSecondsUntilPeerScanCountAsync(DoorPhone phone, string condition)
     {
         var began = Stopwatch.GetTimestamp();
         while (

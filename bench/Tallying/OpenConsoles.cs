@@ -13,27 +13,27 @@ namespace Actors.Bench.Tallying;
 internal static class OpenConsoles
 {
     private const int ConsoleCount = 50;
-    private const int PeopleCount = 100_000;
+    private const int AttendeeCount = 100_000;
     private const int ScansPerSecond = 100;
     private const int RoundSeconds = 15;
-    private const string LivePagePath = $"/console/campaigns/{DoorFixture.Campaign}";
+    private const string LivePagePath = $"/console/campaigns/{TallyBenchFixture.CampaignSlug}";
 
     public static async Task RunAsync(string[] arguments)
     {
         var rounds = arguments is [var count] ? int.Parse(count) : 6;
-        await using var door = await DoorFixture.StartAsync(readerCount: 10);
-        var waiting = new Queue<Guid>(await door.CreateCertificatesAsync(PeopleCount));
-        await door.Client.GetStringAsync($"/api/campaigns/{DoorFixture.Campaign}/attendance");
+        await using var door = await TallyBenchFixture.StartAsync(readerCount: 10);
+        var unscannedCertificates = new Queue<Guid>(await door.CreateCertificatesAsync(AttendeeCount));
+        await door.Client.GetStringAsync($"/api/campaigns/{TallyBenchFixture.CampaignSlug}/attendance");
         Console.WriteLine(
             $"{"", -14} {"reply, ms: p50", 15} {"p95", 7} {"p99", 7} {"API, cores", 14} {"heap, MB", 9} {"resident", 9}"
         );
         await using (await ConsoleBrowser.OpenAsync(door.Api.BaseAddress, LivePagePath))
         await using (await ConsoleBrowser.OpenAsync(door.Api.BaseAddress, $"{LivePagePath}/people"))
         {
-            await MeasureAsync("warm-up", door, waiting, rounds: 1, perSecond: 1_000);
+            await MeasureAsync("warm-up", door, unscannedCertificates, rounds: 1, perSecond: 1_000);
         }
 
-        var before = await MeasureAsync("no console", door, waiting, rounds: 3);
+        var before = await MeasureAsync("no console", door, unscannedCertificates, rounds: 3);
         var desks = new List<ConsoleBrowser>();
         while (desks.Count < ConsoleCount)
         {
@@ -46,15 +46,15 @@ internal static class OpenConsoles
             await desks[^1].Page.EvaluateAsync("document.body.hidden = true");
         }
 
-        var opened = await ManagedHeap.MeasureLiveBytesAsync(door.Api.Id);
-        var during = await MeasureAsync($"{ConsoleCount} consoles", door, waiting, rounds);
+        var opened = await ManagedHeap.MeasureLiveBytesAsync(door.Api.ProcessId);
+        var during = await MeasureAsync($"{ConsoleCount} consoles", door, unscannedCertificates, rounds);
         foreach (var desk in desks.Where(desk => desk.Page.Url.EndsWith(LivePagePath, StringComparison.Ordinal)))
         {
-            await Expect(desk.Main).ToContainTextAsync($"{PeopleCount - waiting.Count:N0}");
+            await Expect(desk.MainContent).ToContainTextAsync($"{AttendeeCount - unscannedCertificates.Count:N0}");
         }
 
         await Task.WhenAll(desks.Select(desk => desk.DisposeAsync().AsTask()));
-        var after = await MeasureAsync("no console", door, waiting, rounds: 2);
+        var after = await MeasureAsync("no console", door, unscannedCertificates, rounds: 2);
         Console.WriteLine(
             $"median response: {Median([.. before, .. after]):0.00} ms without, {Median(during):0.00} ms with "
                 + "consoles, which all showed the last count"
@@ -66,7 +66,7 @@ internal static class OpenConsoles
         await MeasureAttendeeListAsync(door);
 
         static double Median(List<(double Answer, long Heap)> all) =>
-            Samples.From(all.Select(round => round.Answer)).Percentile(0.5);
+            LatencySamples.From(all.Select(round => round.Answer)).Percentile(0.5);
 
         static double Growth(List<(double Answer, long Heap)> all) =>
             (all[^1].Heap - all[0].Heap) / 1e6 / (all.Count - 1);
@@ -74,8 +74,8 @@ internal static class OpenConsoles
 
     private static async Task<List<(double Answer, long Heap)>> MeasureAsync(
         string what,
-        DoorFixture door,
-        Queue<Guid> waiting,
+        TallyBenchFixture door,
+        Queue<Guid> unscannedCertificates,
         int rounds,
         int perSecond = ScansPerSecond
     )
@@ -83,23 +83,25 @@ internal static class OpenConsoles
         var measured = new List<(double, long)>();
         while (measured.Count < rounds)
         {
-            var run = new ScanRun(perSecond * RoundSeconds, perSecond);
+            var run = new ScanSchedule(perSecond * RoundSeconds, perSecond);
             var pages = await Task.WhenAll(
-                door.Readers.Select(reader => ScanPage.ConnectAsync(door.Api.BaseAddress, reader, run))
+                door.Readers.Select(reader => SimulatedReaderPage.ConnectAsync(door.Api.BaseAddress, reader, run))
             );
-            var used = ProcessUsage.Read(door.Api.Id);
-            await run.SendAsync(number => pages[number % pages.Length].ScanAsync(number, waiting.Dequeue()));
+            var used = ProcessUsage.Read(door.Api.ProcessId);
+            await run.SendAsync(number =>
+                pages[number % pages.Length].ScanAsync(number, unscannedCertificates.Dequeue())
+            );
             using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(1));
-            while (pages.Sum(page => page.ResponseTimes.Count) < run.Count)
+            while (pages.Sum(page => page.ResponseTimesMs.Count) < run.ScanCount)
             {
                 await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, timeout.Token);
             }
 
-            var cores = ProcessUsage.Read(door.Api.Id).Since(used).Processor.TotalSeconds / RoundSeconds;
+            var cores = ProcessUsage.Read(door.Api.ProcessId).Since(used).CpuTime.TotalSeconds / RoundSeconds;
             await Task.WhenAll(pages.Select(page => page.DisposeAsync().AsTask()));
             var (answers, heap) = (
-                Samples.From(pages.SelectMany(page => page.ResponseTimes)),
-                await ManagedHeap.MeasureLiveBytesAsync(door.Api.Id)
+                LatencySamples.From(pages.SelectMany(page => page.ResponseTimesMs)),
+                await ManagedHeap.MeasureLiveBytesAsync(door.Api.ProcessId)
             );
             Console.WriteLine(
                 $"{what, -14} {answers.Percentile(0.5), 15:0.00} {answers.Percentile(0.95), 7:0.0} "
@@ -112,24 +114,24 @@ internal static class OpenConsoles
         return measured;
     }
 
-    private static async Task MeasureAttendeeListAsync(DoorFixture door)
+    private static async Task MeasureAttendeeListAsync(TallyBenchFixture door)
     {
         foreach (
             var query in (string[])
                 ["offset=0", "offset=99980", "search=lovelace", "search=nobody", "sort=name&descending=true"]
         )
         {
-            var times = new Samples();
+            var times = new LatencySamples();
             while (times.Count < 5)
             {
                 var began = Stopwatch.GetTimestamp();
                 await door.Client.GetStringAsync(
-                    $"/api/campaigns/{DoorFixture.Campaign}/certificates?limit=20&{query}"
+                    $"/api/campaigns/{TallyBenchFixture.CampaignSlug}/certificates?limit=20&{query}"
                 );
                 times.AddElapsedSince(began);
             }
 
-            Console.WriteLine($"20 of {PeopleCount:N0} people, {query, -34} {times.Percentile(0.5), 6:0} ms");
+            Console.WriteLine($"20 of {AttendeeCount:N0} people, {query, -34} {times.Percentile(0.5), 6:0} ms");
         }
     }
 }

@@ -26,7 +26,7 @@ internal static class PushLatency
 
     public static async Task RunAsync(string[] arguments)
     {
-        if (arguments is [StubServer.Argument, var address])
+        if (arguments is [StubServer.StubModeArgument, var address])
         {
             await StubServer.ServeAsync(address);
             return;
@@ -37,9 +37,9 @@ internal static class PushLatency
                 + $"{"events pushed", 14} {"messages", 9} {"bytes/event", 11} {"API, cores", 14} {"client", 7}"
         );
         await MeasureBaselineAsync();
-        await using var door = await DoorFixture.StartAsync(PageCount);
+        await using var door = await TallyBenchFixture.StartAsync(PageCount);
         var certificates = await door.CreateCertificatesAsync(CertificateCount);
-        using var server = Process.GetProcessById(door.Api.Id);
+        using var server = Process.GetProcessById(door.Api.ProcessId);
         await MeasureAsync("warm-up: ", door.Api.BaseAddress, server, door.Readers, s_warmUp, () =>
             certificates[Random.Shared.Next(CertificateCount)]
         );
@@ -70,23 +70,25 @@ internal static class PushLatency
         Func<object> certificate
     )
     {
-        var run = new ScanRun(load.PerSecond * load.Seconds, load.PerSecond);
-        var pages = await Task.WhenAll(readers.Select(reader => ScanPage.ConnectAsync(address, reader, run)));
+        var run = new ScanSchedule(load.PerSecond * load.Seconds, load.PerSecond);
+        var pages = await Task.WhenAll(
+            readers.Select(reader => SimulatedReaderPage.ConnectAsync(address, reader, run))
+        );
         await WaitForPushesAsync(pages, 1, TimeSpan.FromMilliseconds(500));
         var (serverBefore, clientBefore) = (GetCpuTime(server), Environment.CpuUsage.TotalTime);
         await run.SendAsync(number => pages[number % load.Scanning].ScanAsync(number, certificate()));
-        await WaitForPushesAsync(pages, run.Count * pages.Length, s_pushTimeout);
+        await WaitForPushesAsync(pages, run.ScanCount * pages.Length, s_pushTimeout);
         var (serverAfter, clientAfter) = (GetCpuTime(server), Environment.CpuUsage.TotalTime);
 
         var (answers, pushes) = (
-            Samples.From(pages.SelectMany(page => page.ResponseTimes)),
-            Samples.From(pages.SelectMany(page => page.PushLatencies))
+            LatencySamples.From(pages.SelectMany(page => page.ResponseTimesMs)),
+            LatencySamples.From(pages.SelectMany(page => page.PushLatenciesMs))
         );
         Console.WriteLine(
             $"{$"{what}{load.PerSecond} by {load.Scanning}", -26} {answers.Percentile(0.5), 15:0.0} "
                 + $"{answers.Percentile(0.99), 8:0.0} "
                 + $"{pushes.Percentile(0.5), 14:0.0} {pushes.Percentile(0.99), 8:0.0} "
-                + $"{(double)pushes.Count / run.Count / pages.Length, 14:P1} "
+                + $"{(double)pushes.Count / run.ScanCount / pages.Length, 14:P1} "
                 + $"{pages.Sum(page => page.MessageCount), 9} "
                 + $"{(double)pages.Sum(page => page.BytesReceived) / Math.Max(1, pushes.Count), 11:0} "
                 + $"{(serverAfter - serverBefore) / TimeSpan.FromSeconds(load.Seconds), 14:0.00} "
@@ -99,10 +101,10 @@ internal static class PushLatency
     }
 
     /// <summary>Waits until this many pushes have arrived or the timeout elapses.</summary>
-    private static async Task WaitForPushesAsync(ScanPage[] pages, int pushes, TimeSpan timeout)
+    private static async Task WaitForPushesAsync(SimulatedReaderPage[] pages, int pushes, TimeSpan timeout)
     {
         var started = Stopwatch.GetTimestamp();
-        while (pages.Sum(page => page.PushLatencies.Count) < pushes && Stopwatch.GetElapsedTime(started) < timeout)
+        while (pages.Sum(page => page.PushLatenciesMs.Count) < pushes && Stopwatch.GetElapsedTime(started) < timeout)
         {
             await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System);
         }

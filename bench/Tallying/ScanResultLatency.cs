@@ -6,7 +6,7 @@ namespace Actors.Bench.Tallying;
 /// </summary>
 internal static class ScanResultLatency
 {
-    private const int Codes = 45;
+    private const int QrCodeCount = 45;
     private const int DecoderRounds = 240;
     private static readonly TimeSpan s_runTimeout = TimeSpan.FromSeconds(100);
 
@@ -21,9 +21,9 @@ internal static class ScanResultLatency
     private static async Task MeasureAsync(bool isOffline)
     {
         await using var api = await ApiProcess.StartAsync(CancellationToken.None);
-        using var door = await CampaignClient.OpenAsync(api, "bench", CancellationToken.None);
+        using var door = await CampaignClient.CreateAsync(api, "bench", CancellationToken.None);
         var certificates = new List<(string Id, string QrText)>();
-        for (var i = 0; i < Codes; i++)
+        for (var i = 0; i < QrCodeCount; i++)
         {
             certificates.Add(await door.AddCertificateAsync($"Guest {i}", CancellationToken.None));
         }
@@ -43,31 +43,31 @@ internal static class ScanResultLatency
             await phone.OpenAsync();
         }
 
-        await phone.Page.AddInitScriptAsync(ScanResultScripts.WatchScript);
+        await phone.Page.AddInitScriptAsync(ScanResultScripts.RecordTimingsScript);
         await phone.Page.GotoAsync(address.ToString());
         await phone.Page.WaitForFunctionAsync(
             "count => Object.keys(answerOnScreen.shown).length === count && "
                 + "Object.keys(answerOnScreen.answers).length >= count - 1",
-            Codes,
+            QrCodeCount,
             new() { Timeout = (float)s_runTimeout.TotalMilliseconds, PollingInterval = 1_000 }
         );
         await phone.Page.WaitForTimeoutAsync(1_000);
         var seen = await phone.Page.EvaluateAsync<JsonElement>("() => answerOnScreen");
-        Report(isOffline ? "offline" : "online", [.. certificates.Select(certificate => certificate.Id)], seen);
+        PrintReport(isOffline ? "offline" : "online", [.. certificates.Select(certificate => certificate.Id)], seen);
         foreach (var thorough in new[] { false, true })
         {
             var alone = await phone.Page.EvaluateAsync<double[][]>(
-                ScanResultScripts.DecodeScript,
+                ScanResultScripts.MeasureDecoderScript,
                 new { rounds = DecoderRounds, thorough }
             );
             Console.WriteLine(
-                $"  baseline, the decoder alone, {(thorough ? "thorough" : "quick")}: {Describe(alone[0])} "
-                    + $"with a code, {Describe(alone[1])} without"
+                $"  baseline, the decoder alone, {(thorough ? "thorough" : "quick")}: {FormatPercentiles(alone[0])} "
+                    + $"with a code, {FormatPercentiles(alone[1])} without"
             );
         }
     }
 
-    private static void Report(string mode, string[] certificates, JsonElement seen)
+    private static void PrintReport(string mode, string[] certificates, JsonElement seen)
     {
         var shown = seen.GetProperty("shown");
         var answers = seen.GetProperty("answers");
@@ -119,23 +119,29 @@ internal static class ScanResultLatency
             $"{mode}: {string.Join(", ", tones.Select(tone => $"{tone.Value} {tone.Key}"))}, {missed} missed; "
                 + $"camera {seen.GetProperty("frames").GetDouble() / seconds:0.0} frames/s"
         );
-        Console.WriteLine($"  first frame captured to result drawn:  {Describe(fromCapture)}");
-        Console.WriteLine($"  first frame presented to result drawn: {Describe(fromPresentation)}");
-        Console.WriteLine($"    of which until a frame with the code goes to the decoder: {Describe(waiting)}");
-        Console.WriteLine($"    of which until the decoder has its text:                  {Describe(decoding)}");
-        Console.WriteLine($"    of which until the result is drawn:                       {Describe(deciding)}");
+        Console.WriteLine($"  first frame captured to result drawn:  {FormatPercentiles(fromCapture)}");
+        Console.WriteLine($"  first frame presented to result drawn: {FormatPercentiles(fromPresentation)}");
         Console.WriteLine(
-            $"      each write to the phone's database: {Describe(GetDurations(seen.GetProperty("writes")))}"
+            $"    of which until a frame with the code goes to the decoder: {FormatPercentiles(waiting)}"
         );
         Console.WriteLine(
-            $"      each call to the hub:               {Describe(GetDurations(seen.GetProperty("asks")))}"
+            $"    of which until the decoder has its text:                  {FormatPercentiles(decoding)}"
+        );
+        Console.WriteLine(
+            $"    of which until the result is drawn:                       {FormatPercentiles(deciding)}"
+        );
+        Console.WriteLine(
+            $"      each write to the phone's database: {FormatPercentiles(GetDurations(seen.GetProperty("writes")))}"
+        );
+        Console.WriteLine(
+            $"      each call to the hub:               {FormatPercentiles(GetDurations(seen.GetProperty("asks")))}"
         );
     }
 
     private static double[] GetDurations(JsonElement spans) =>
         [.. spans.EnumerateArray().Select(span => span[1].GetDouble() - span[0].GetDouble())];
 
-    private static string Describe(IReadOnlyCollection<double> milliseconds)
+    private static string FormatPercentiles(IReadOnlyCollection<double> milliseconds)
     {
         if (milliseconds.Count == 0)
         {

@@ -6,7 +6,7 @@ internal static class ScanResultScripts
     /// <summary>
     /// A script that records when each QR code first appears in a camera frame, and when its scan result is drawn.
     /// </summary>
-    public const string WatchScript = """
+    public const string RecordTimingsScript = """
         (() => {
           const probe = { frames: 0, shown: {}, answers: {}, decoded: {}, writes: [], asks: [], firstFrameAt: 0, lastFrameAt: 0 };
           globalThis.answerOnScreen = probe;
@@ -85,7 +85,7 @@ internal static class ScanResultScripts
         """;
 
     /// <summary>A script that measures the page's QR decoder in isolation, in milliseconds per video frame.</summary>
-    public const string DecodeScript = """
+    public const string MeasureDecoderScript = """
         async ({ rounds, thorough }) => {
           const video = document.getElementById('video');
           const { clientWidth, clientHeight, videoWidth, videoHeight } = video;

@@ -10,9 +10,9 @@ namespace Actors.Bench.Tallying;
 internal static class ScanResultVideo
 {
     /// <summary>The number of frames per code. Chromium always plays MJPEG at 30 frames per second.</summary>
-    private const int FramesWithCode = 30;
-    private const int FramesBetween = 18;
-    private const int FramesBefore = 120;
+    private const int FramesPerQrCode = 30;
+    private const int BlankFramesBetweenCodes = 18;
+    private const int BlankFramesAtStart = 120;
 
     // This script draws one frame, with nine marker squares along its top edge. The first square is white while a QR
     // code is visible. The other eight hold that code's index in binary.
@@ -58,11 +58,11 @@ internal static class ScanResultVideo
         );
         var pictures = answer.EnumerateArray().Select(picture => picture.GetBytesFromBase64()).ToArray();
         await using var file = File.Create(path);
-        await RepeatAsync(file, pictures[^1], FramesBefore);
+        await WriteRepeatedFrameAsync(file, pictures[^1], BlankFramesAtStart);
         foreach (var picture in pictures[..^1])
         {
-            await RepeatAsync(file, picture, FramesWithCode);
-            await RepeatAsync(file, pictures[^1], FramesBetween);
+            await WriteRepeatedFrameAsync(file, picture, FramesPerQrCode);
+            await WriteRepeatedFrameAsync(file, pictures[^1], BlankFramesBetweenCodes);
         }
     }
 
@@ -79,7 +79,7 @@ internal static class ScanResultVideo
         ];
     }
 
-    private static async Task RepeatAsync(FileStream file, byte[] picture, int frames)
+    private static async Task WriteRepeatedFrameAsync(FileStream file, byte[] picture, int frames)
     {
         for (var frame = 0; frame < frames; frame++)
         {

@@ -14,9 +14,9 @@ namespace Actors.Bench.Tallying;
 internal sealed class StubServer : IAsyncDisposable
 {
     /// <summary>The command-line argument that makes the benchmark program run as this stub.</summary>
-    public const string Argument = "bare";
+    public const string StubModeArgument = "bare";
 
-    private static readonly TimeSpan s_interval = TimeSpan.FromMilliseconds(10);
+    private static readonly TimeSpan s_broadcastInterval = TimeSpan.FromMilliseconds(10);
 
     private StubServer(Process process, Uri address) => (Process, Address) = (process, address);
 
@@ -27,10 +27,11 @@ internal sealed class StubServer : IAsyncDisposable
     /// <summary>Starts the process.</summary>
     public static async Task<StubServer> StartAsync()
     {
-        var address = new UriBuilder("http", "127.0.0.1", LoopbackPorts.Next()).Uri;
+        var address = new UriBuilder("http", "127.0.0.1", LoopbackPorts.Allocate()).Uri;
         var start = new ProcessStartInfo("dotnet") { RedirectStandardOutput = true, UseShellExecute = false };
         foreach (
-            var argument in (string[])[typeof(StubServer).Assembly.Location, "tally-push", Argument, address.ToString()]
+            var argument in (string[])
+                [typeof(StubServer).Assembly.Location, "tally-push", StubModeArgument, address.ToString()]
         )
         {
             start.ArgumentList.Add(argument);
@@ -108,7 +109,7 @@ internal sealed class StubServer : IAsyncDisposable
                 }
             );
             batch.Clear();
-            await Task.Delay(s_interval, TimeProvider.System);
+            await Task.Delay(s_broadcastInterval, TimeProvider.System);
         }
     }
 }

@@ -11,11 +11,11 @@ internal static class TallyGrowth
     private const int WarmCertificateCount = 2_000;
     private static readonly int[] s_logSizes = [1_000, 10_000, 100_000];
     private static readonly TimeSpan s_maxDuration = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan s_warmUp = TimeSpan.FromSeconds(4);
+    private static readonly TimeSpan s_warmUpDuration = TimeSpan.FromSeconds(4);
 
     public static async Task RunAsync()
     {
-        Console.WriteLine(TallyLoad.Header);
+        Console.WriteLine(TallyLoad.TableHeader);
         await MeasureAtEachLogSizeAsync("batches of 1, warm", 1, WarmCertificateCount);
         await MeasureAtEachLogSizeAsync("batches of 100, warm", 100, WarmCertificateCount);
         await MeasureAtEachLogSizeAsync(
@@ -27,13 +27,13 @@ internal static class TallyGrowth
 
     private static async Task MeasureAtEachLogSizeAsync(string what, int batch, int certificateCount)
     {
-        await using var door = await DoorFixture.StartAsync(ReaderCount);
+        await using var door = await TallyBenchFixture.StartAsync(ReaderCount);
         var certificates = await door.CreateCertificatesAsync(certificateCount);
         await door.Api.KillAsync();
         await door.Api.RestartAsync(CancellationToken.None);
         using var load = new TallyLoad(door);
         // Warm up by resending the same scans. The API deduplicates them, so the scan log does not grow.
-        _ = load.MeasureResends("warm-up", s_warmUp, certificates[0]);
+        _ = load.MeasureResends("warm-up", s_warmUpDuration, certificates[0]);
         var next = -1;
         var done = 0;
         foreach (var size in s_logSizes)

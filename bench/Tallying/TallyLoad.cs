@@ -6,16 +6,16 @@ namespace Actors.Bench.Tallying;
 /// </summary>
 internal sealed class TallyLoad : IDisposable
 {
-    public static readonly string Header =
+    public static readonly string TableHeader =
         $"{"", -50} {"events/s", 9} {"p50, ms", 8} {"p95, ms", 8} {"p99, ms", 8} {"API, us/event", 17} "
         + $"{"generator", 10} {"written, bytes/event", 21}";
 
-    private readonly DoorFixture _door;
+    private readonly TallyBenchFixture _fixture;
     private readonly RawConnection[] _connections;
 
-    public TallyLoad(DoorFixture door)
+    public TallyLoad(TallyBenchFixture door)
     {
-        _door = door;
+        _fixture = door;
         _connections = [.. door.Readers.Select(_ => new RawConnection(door.Api.BaseAddress))];
     }
 
@@ -23,24 +23,26 @@ internal sealed class TallyLoad : IDisposable
     public List<(string What, double Rate)> Rates { get; } = [];
 
     /// <summary>Measures plain GET requests, as a baseline for the cost of a request.</summary>
-    public string MeasureRequests(string label, string path, TimeSpan window)
+    public string MeasureRequests(string label, string path, TimeSpan maxDuration)
     {
         var request = Encoding.ASCII.GetBytes(
-            $"GET {path} HTTP/1.1\r\nHost: {_door.Api.BaseAddress.Authority}\r\n\r\n"
+            $"GET {path} HTTP/1.1\r\nHost: {_fixture.Api.BaseAddress.Authority}\r\n\r\n"
         );
-        return Measure(label, 1, window, int.MaxValue, (_, connection) => connection.Exchange(request));
+        return Measure(label, 1, maxDuration, int.MaxValue, (_, connection) => connection.SendAndReceive(request));
     }
 
     /// <summary>Posts scans until the duration or the scan limit is reached, and returns the result line.</summary>
     /// <param name="label">The label of the result line.</param>
     /// <param name="batch">The number of scans per sync request.</param>
-    /// <param name="window">The maximum duration.</param>
+    /// <param name="maxDuration">The maximum duration.</param>
     /// <param name="maxScans">The maximum number of scans.</param>
     /// <param name="certificate">Returns the certificate to scan next, given the index of the reader.</param>
-    public string MeasureSyncs(string label, int batch, TimeSpan window, int maxScans, Func<int, Guid> certificate)
+    public string MeasureSyncs(string label, int batch, TimeSpan maxDuration, int maxScans, Func<int, Guid> certificate)
     {
-        var posts = _door.Readers.Select(reader => new SyncPost(_door.Api.BaseAddress, reader, batch)).ToArray();
-        return Measure(label, Math.Max(1, batch), window, maxScans, (caller, connection) =>
+        var posts = _fixture
+            .Readers.Select(reader => new PrebuiltSyncRequest(_fixture.Api.BaseAddress, reader, batch))
+            .ToArray();
+        return Measure(label, Math.Max(1, batch), maxDuration, maxScans, (caller, connection) =>
             posts[caller].Send(connection, () => certificate(caller))
         );
     }
@@ -48,27 +50,35 @@ internal sealed class TallyLoad : IDisposable
     /// <summary>
     /// Measures the throughput of retries, by having each reader keep resending one scan with the same event ID.
     /// </summary>
-    public string MeasureResends(string label, TimeSpan window, Guid certificate)
+    public string MeasureResends(string label, TimeSpan maxDuration, Guid certificate)
     {
-        var posts = _door
-            .Readers.Select(reader => (Post: new SyncPost(_door.Api.BaseAddress, reader, 1), Event: Guid.NewGuid()))
+        var posts = _fixture
+            .Readers.Select(reader =>
+                (Post: new PrebuiltSyncRequest(_fixture.Api.BaseAddress, reader, 1), Event: Guid.NewGuid())
+            )
             .ToArray();
-        return Measure(label, 1, window, int.MaxValue, (caller, connection) =>
+        return Measure(label, 1, maxDuration, int.MaxValue, (caller, connection) =>
             posts[caller].Post.Send(connection, () => certificate, posts[caller].Event)
         );
     }
 
     public void Dispose() => Array.ForEach(_connections, connection => connection.Dispose());
 
-    private string Measure(string label, int events, TimeSpan window, int maxScans, Action<int, RawConnection> exchange)
+    private string Measure(
+        string label,
+        int events,
+        TimeSpan maxDuration,
+        int maxScans,
+        Action<int, RawConnection> exchange
+    )
     {
         var left = maxScans;
-        var server = ProcessUsage.Read(_door.Api.Id);
+        var server = ProcessUsage.Read(_fixture.Api.ProcessId);
         var generator = ProcessUsage.Read(Environment.ProcessId);
         var started = Stopwatch.GetTimestamp();
         var result = ClosedLoop.Run(_connections, (caller, connection) =>
         {
-            if (Stopwatch.GetElapsedTime(started) >= window || Interlocked.Add(ref left, -events) < 0)
+            if (Stopwatch.GetElapsedTime(started) >= maxDuration || Interlocked.Add(ref left, -events) < 0)
             {
                 return false;
             }
@@ -76,14 +86,14 @@ internal sealed class TallyLoad : IDisposable
             exchange(caller, connection);
             return true;
         });
-        server = ProcessUsage.Read(_door.Api.Id).Since(server);
+        server = ProcessUsage.Read(_fixture.Api.ProcessId).Since(server);
         generator = ProcessUsage.Read(Environment.ProcessId).Since(generator);
         var count = (double)result.Latencies.Count * events;
         Rates.Add((label, count / result.Elapsed.TotalSeconds));
         return $"{label, -50} {count / result.Elapsed.TotalSeconds, 9:0}"
             + $" {result.Latencies.Percentile(0.5), 8:0.00}"
             + $" {result.Latencies.Percentile(0.95), 8:0.00} {result.Latencies.Percentile(0.99), 8:0.00}"
-            + $" {server.Processor.TotalMicroseconds / count, 17:0.0} "
-            + $"{generator.Processor.TotalMicroseconds / count, 10:0.0} {server.Written / count, 21:0}";
+            + $" {server.CpuTime.TotalMicroseconds / count, 17:0.0} "
+            + $"{generator.CpuTime.TotalMicroseconds / count, 10:0.0} {server.BytesWritten / count, 21:0}";
     }
 }

@@ -16,22 +16,22 @@ internal static class TallyOverHttp
     private static readonly TimeSpan s_measurementDuration = TimeSpan.FromSeconds(5);
 
     // A new process spends about 20 s under load on JIT compilation. That phase is measured separately.
-    private static readonly TimeSpan s_warmUp = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_warmUpDuration = TimeSpan.FromSeconds(10);
 
     public static async Task RunAsync(string[] arguments)
     {
         var rounds = arguments is [var count, ..] ? int.Parse(count, CultureInfo.InvariantCulture) : 3;
         var usesPostgres = arguments is [_, "postgres"];
         await using var door = usesPostgres
-            ? await DoorFixture.StartOnPostgresAsync(ReaderCount)
-            : await DoorFixture.StartAsync(ReaderCount);
+            ? await TallyBenchFixture.StartOnPostgresAsync(ReaderCount)
+            : await TallyBenchFixture.StartAsync(ReaderCount);
         var warm = await door.CreateCertificatesAsync(2_000);
         await using var spread = await door.SpreadOverCampaignsAsync(CampaignCount);
         var spreadWarm = await spread.CreateCertificatesAsync(2_000);
         using (var load = new TallyLoad(door))
         using (var spreadLoad = new TallyLoad(spread))
         {
-            Console.WriteLine(TallyLoad.Header);
+            Console.WriteLine(TallyLoad.TableHeader);
             DiskSync.MeasureAndPrint(door.Api.DataPath);
             Console.WriteLine(
                 load.MeasureSyncs("a new process: batches of 1", 1, s_measurementDuration, int.MaxValue, _ =>
@@ -43,8 +43,14 @@ internal static class TallyOverHttp
                     PickRandom(warm)
                 )
             );
-            WarmUpWith(load, warm);
-            _ = spreadLoad.MeasureSyncs("warm-up", 100, s_measurementDuration, int.MaxValue, AnyOfItsCampaign);
+            WarmUp(load, warm);
+            _ = spreadLoad.MeasureSyncs(
+                "warm-up",
+                100,
+                s_measurementDuration,
+                int.MaxValue,
+                PickCertificateOfReadersCampaign
+            );
             _ = load.MeasureRequests("warm-up", "/healthz", s_measurementDuration);
             for (var round = 1; round <= rounds; round++)
             {
@@ -75,7 +81,7 @@ internal static class TallyOverHttp
                         1,
                         s_measurementDuration,
                         int.MaxValue,
-                        AnyOfItsCampaign
+                        PickCertificateOfReadersCampaign
                     )
                 );
                 Console.WriteLine(
@@ -93,7 +99,7 @@ internal static class TallyOverHttp
                         100,
                         s_measurementDuration,
                         int.MaxValue,
-                        AnyOfItsCampaign
+                        PickCertificateOfReadersCampaign
                     )
                 );
             }
@@ -114,7 +120,7 @@ internal static class TallyOverHttp
 
         await MeasureColdCertificatesAsync(door, warm);
 
-        Guid AnyOfItsCampaign(int reader) =>
+        Guid PickCertificateOfReadersCampaign(int reader) =>
             spreadWarm[
                 (Random.Shared.Next(spreadWarm.Length / CampaignCount) * CampaignCount) + (reader % CampaignCount)
             ];
@@ -124,14 +130,14 @@ internal static class TallyOverHttp
     /// Measures scans of certificates whose grains are not active yet. Restarts the API process to deactivate all
     /// grains, then warms it up with other certificates.
     /// </summary>
-    private static async Task MeasureColdCertificatesAsync(DoorFixture door, Guid[] warm)
+    private static async Task MeasureColdCertificatesAsync(TallyBenchFixture door, Guid[] warm)
     {
         var untouched = await door.CreateCertificatesAsync(ColdCertificateCount);
         await door.RestartAsync();
         using var load = new TallyLoad(door);
-        WarmUpWith(load, warm);
+        WarmUp(load, warm);
         var next = -1;
-        _ = load.MeasureSyncs("warm-up", 100, s_warmUp, ColdWarmUpScans, _ => Next());
+        _ = load.MeasureSyncs("warm-up", 100, s_warmUpDuration, ColdWarmUpScans, _ => Next());
         Console.WriteLine(
             load.MeasureSyncs(
                 "batches of 100, untouched certificates",
@@ -145,10 +151,10 @@ internal static class TallyOverHttp
         Guid Next() => untouched[Interlocked.Increment(ref next)];
     }
 
-    private static void WarmUpWith(TallyLoad load, Guid[] warm)
+    private static void WarmUp(TallyLoad load, Guid[] warm)
     {
-        _ = load.MeasureSyncs("warm-up", 1, s_warmUp, int.MaxValue, _ => PickRandom(warm));
-        _ = load.MeasureSyncs("warm-up", 100, s_warmUp, int.MaxValue, _ => PickRandom(warm));
+        _ = load.MeasureSyncs("warm-up", 1, s_warmUpDuration, int.MaxValue, _ => PickRandom(warm));
+        _ = load.MeasureSyncs("warm-up", 100, s_warmUpDuration, int.MaxValue, _ => PickRandom(warm));
     }
 
     private static Guid PickRandom(Guid[] certificates) => certificates[Random.Shared.Next(certificates.Length)];

@@ -4,4 +4,4 @@ namespace Actors.Meetings;
 /// <param name="Invites">Whether to email an invitation. Repeating the request does not send it again.</param>
 /// <param name="Address">The public base URL of Actors, without a trailing slash.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.add-link")]
-public sealed record AddLink(LinkContent Content, bool Invites, string Address);
+public sealed record AddLink(LinkDefinition Content, bool Invites, string Address);

@@ -5,4 +5,4 @@ namespace Actors.Meetings;
 /// The public base URL of Actors, without a trailing slash. BigBlueButton calls back to it when the conference ends.
 /// </param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.create")]
-public sealed record CreateMeeting(MeetingContent Content, string Address);
+public sealed record CreateMeeting(MeetingDefinition Content, string Address);

@@ -28,7 +28,7 @@ public interface IBbbServerGrain : IGrainWithStringKey
     /// <summary>Polls the server now and returns whether a meeting's conference has ended.</summary>
     /// <returns>False if the conference still exists or the BigBlueButton server is unreachable.</returns>
     [Alias("has-ended"), Idempotent, AlwaysInterleave]
-    Task<bool> HasEndedAsync(Guid meeting);
+    Task<bool> PollWhetherConferenceEndedAsync(Guid meeting);
 
     /// <summary>
     /// Records that a conference was just created on this server. The conference then counts towards the server's load,
@@ -42,9 +42,9 @@ public interface IBbbServerGrain : IGrainWithStringKey
     /// Polls the server now and returns its status. If a poll finished in the last 300 ms, reuses that result.
     /// </summary>
     [Alias("doubt"), Idempotent, AlwaysInterleave]
-    Task<BbbServerStatus> ProbeAsync();
+    Task<BbbServerStatus> PollUnlessRecentAsync();
 
     /// <summary>Polls now, even if a poll has just finished. Use it after the server's URL or secret changes.</summary>
     [Alias("refresh"), Idempotent, AlwaysInterleave]
-    Task RefreshAsync();
+    Task ForcePollAsync();
 }

@@ -45,7 +45,7 @@ public interface IMeetingGrain : IWatchedGrain
     /// <param name="id">The link's ID.</param>
     /// <param name="address">The public base URL of Actors, without a trailing slash.</param>
     [Alias("invite"), Idempotent]
-    Task<LinkOutcome> InviteAsync(string id, string address);
+    Task<LinkOutcome> SendInvitationAsync(string id, string address);
 
     /// <summary>Validates a personal link, creates the conference if necessary and returns its join URL.</summary>
     /// <remarks>
@@ -64,7 +64,7 @@ public interface IMeetingGrain : IWatchedGrain
     /// BigBlueButton server is unreachable.
     /// </param>
     [Alias("end"), Idempotent]
-    Task<MeetingStatus> EndAsync(bool close);
+    Task<MeetingStatus> EndConferenceAsync(bool close);
 
     /// <summary>
     /// Updates the meeting's participant counts after a poll of a BigBlueButton server. Does nothing if the meeting is

@@ -7,7 +7,7 @@ namespace Actors.Meetings;
 /// <param name="Joined">The number of successful joins through the link.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.link")]
 public sealed record LinkInfo(
-    LinkContent Content,
+    LinkDefinition Content,
     string Key,
     DateTimeOffset Created,
     DateTimeOffset? FirstUsed,

@@ -14,7 +14,7 @@ namespace Actors.Meetings;
 [GenerateSerializer, Immutable, Alias("actors.meetings.info")]
 public sealed record MeetingInfo(
     Guid Id,
-    MeetingContent Content,
+    MeetingDefinition Content,
     DateTimeOffset Created,
     DateTimeOffset Updated,
     bool Running,
@@ -28,5 +28,5 @@ public sealed record MeetingInfo(
 )
 {
     /// <summary>Returns the meeting's URL under a base URL, with a trailing slash.</summary>
-    public string GetUrl(string address) => Content.GetUrl(address, Id);
+    public string GetUrl(string baseUrl) => Content.GetUrl(baseUrl, Id);
 }

@@ -7,19 +7,19 @@ public interface IGroupGrain : IGrainWithStringKey
     /// <summary>Replaces all members atomically.</summary>
     /// <param name="users">At most 100,000 distinct user ids.</param>
     [Alias("replace"), Idempotent]
-    Task ReplaceAsync(ImmutableArray<string> users);
+    Task ReplaceMembersAsync(ImmutableArray<string> users);
 
     /// <summary>Adds the users who are not members yet.</summary>
     [Alias("add"), Idempotent]
-    Task AddAsync(ImmutableArray<string> users);
+    Task AddMembersAsync(ImmutableArray<string> users);
 
     /// <summary>Removes members and returns how many were removed.</summary>
     [Alias("remove"), AtMostOnce]
-    Task<int> RemoveAsync(ImmutableArray<string> users);
+    Task<int> RemoveMembersAsync(ImmutableArray<string> users);
 
     /// <summary>Returns a page of members, ordered by user id.</summary>
     /// <param name="after">The last user id of the previous page, or null for the first page.</param>
     /// <param name="limit">The page size, 1 to 1,000.</param>
     [Alias("list"), Idempotent, AlwaysInterleave]
-    Task<GroupPage> ListAsync(string? after, int limit);
+    Task<GroupMemberPage> ListMembersAsync(string? after, int limit);
 }

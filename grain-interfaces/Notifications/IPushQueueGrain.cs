@@ -23,5 +23,5 @@ public interface IPushQueueGrain : IGrainWithStringKey
     /// the other partitions.
     /// </summary>
     [Alias("recover"), Idempotent, AlwaysInterleave]
-    Task RecoverAsync();
+    Task ResumeAfterOutageAsync();
 }

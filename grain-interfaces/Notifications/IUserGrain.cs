@@ -21,7 +21,7 @@ public interface IUserGrain : IWatchedGrain
 
     /// <summary>Updates a device. Switching it off cancels its pending deliveries.</summary>
     [Alias("change-device"), Idempotent]
-    Task<DeviceOutcome> ChangeDeviceAsync(ChangeDevice command);
+    Task<ChangeDeviceOutcome> ChangeDeviceAsync(ChangeDevice command);
 
     /// <summary>Removes one or all devices and cancels their pending deliveries.</summary>
     /// <param name="device">The device id, or null for all devices.</param>
@@ -61,7 +61,7 @@ public interface IUserGrain : IWatchedGrain
 
     /// <summary>Sends a test notification to one device. Each user can send five per minute.</summary>
     [Alias("test-device"), AtMostOnce]
-    Task<TestOutcome> TestDeviceAsync(string device, NotificationContent content);
+    Task<TestNotificationOutcome> SendTestNotificationAsync(string device, NotificationContent content);
 
     /// <summary>Returns the preferences that apply to all of the user's devices.</summary>
     [Alias("preferences"), Idempotent]
@@ -83,14 +83,14 @@ public interface IUserGrain : IWatchedGrain
 
     /// <summary>Returns a page of notifications, newest first, excluding dismissed and expired ones.</summary>
     [Alias("list"), Idempotent]
-    Task<NotificationPage> ListAsync(ListNotifications command);
+    Task<NotificationPage> ListNotificationsAsync(ListNotifications command);
 
     /// <summary>
     /// Marks a notification as read or dismissed, and removes it from the user's other devices and open pages.
     /// </summary>
     /// <param name="device">The device on which the user acted, or null if the request came from a page.</param>
     [Alias("mark"), Idempotent]
-    Task<NotificationStatus> MarkAsync(string notification, NotificationMark mark, string? device);
+    Task<NotificationStatus> MarkNotificationAsync(string notification, NotificationMark mark, string? device);
 
     /// <summary>Records that a device has displayed a notification. Repeated calls keep the first timestamp.</summary>
     [Alias("shown"), Idempotent]

@@ -95,7 +95,7 @@ public sealed record Dossier
     /// are merged into one entry. Only the latest 64 entries are kept.
     /// </summary>
     [Id(19)]
-    public ImmutableArray<DossierMessages> Messages { get; init; } = [];
+    public ImmutableArray<DossierMessageSequence> Messages { get; init; } = [];
 
     /// <summary>The applicant's email address, or null. It is not validated.</summary>
     [Id(20)]

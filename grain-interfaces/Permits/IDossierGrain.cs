@@ -29,7 +29,7 @@ public interface IDossierGrain : IGrainWithStringKey
     /// </summary>
     /// <returns>True if the evaluation changed the stored dossier.</returns>
     [Alias("wake"), Idempotent]
-    Task<bool> EvaluateAsync();
+    Task<bool> EvaluateAlertsAsync();
 
     /// <summary>Updates the handled flag, the comment or the snooze time of an alert.</summary>
     /// <returns>The updated alert, or null if the dossier has no alert with this code.</returns>
@@ -56,5 +56,5 @@ public interface IDossierGrain : IGrainWithStringKey
     /// </summary>
     /// <param name="campaign">The slug of the campaign.</param>
     [Alias("issue"), Idempotent]
-    Task<IssueOutcome> IssueAsync(string campaign);
+    Task<IssuePermitOutcome> IssueCertificateAsync(string campaign);
 }

@@ -14,7 +14,7 @@ public interface IScheduleGrain : IGrainWithStringKey
     /// <summary>Starts the job now, unless it is already running.</summary>
     /// <returns>The id of the new run, or of the run in progress.</returns>
     [Alias("run"), AtMostOnce]
-    Task<Guid> RunAsync();
+    Task<Guid> RunNowAsync();
 
     /// <summary>Returns whether the job is running, when it is next due and when it last succeeded.</summary>
     [Alias("get"), Idempotent]

@@ -8,9 +8,9 @@ namespace Actors.Printing;
 public interface IPairingGrain : IGrainWithStringKey
 {
     /// <summary>Reserves the pairing code for a kiosk. Returns false if another kiosk holds it.</summary>
-    /// <param name="kiosk">The hash of the kiosk's secret.</param>
+    /// <param name="kioskSecretHash">The hash of the kiosk's secret.</param>
     [Alias("open"), Idempotent]
-    Task<bool> OpenAsync(string kiosk, DateTimeOffset until);
+    Task<bool> ReserveCodeAsync(string kioskSecretHash, DateTimeOffset until);
 
     /// <summary>Confirms the pairing and names the new terminal. Returns false if no kiosk holds the code.</summary>
     [Alias("confirm"), AtMostOnce]
@@ -21,13 +21,13 @@ public interface IPairingGrain : IGrainWithStringKey
     /// expire. Returns false if no kiosk holds the code.
     /// </summary>
     [Alias("confirm-by"), AtMostOnce]
-    Task<bool> ConfirmByAsync(string name, string? confirmedBy, DateTimeOffset? tokenExpiresAt);
+    Task<bool> ConfirmWithTokenDetailsAsync(string name, string? confirmedBy, DateTimeOffset? tokenExpiresAt);
 
     /// <summary>
     /// Returns the pairing's state to the kiosk that polls for it. A confirmed pairing is returned only once, and is
     /// then deleted.
     /// </summary>
-    /// <param name="kiosk">The hash of the kiosk's secret.</param>
+    /// <param name="kioskSecretHash">The hash of the kiosk's secret.</param>
     [Alias("claim"), AtMostOnce]
-    Task<PairingState> ClaimAsync(string kiosk);
+    Task<PairingState> PollAndConsumeAsync(string kioskSecretHash);
 }

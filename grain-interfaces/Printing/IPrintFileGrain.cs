@@ -18,7 +18,7 @@ public interface IPrintFileGrain : IGrainWithStringKey
     /// content.
     /// </summary>
     [Alias("accept"), Idempotent]
-    Task<PrintFileOutcome> AttachContentAsync(AcceptPrintContent command);
+    Task<PrintFileOutcome> AttachContentAsync(AttachPrintContent command);
 
     /// <summary>Changes the print options. If the new options are invalid, nothing changes.</summary>
     [Alias("change"), Idempotent]
@@ -27,14 +27,14 @@ public interface IPrintFileGrain : IGrainWithStringKey
     /// <summary>Returns the file to a terminal at which the PIN was entered. The file then counts as printed.</summary>
     /// <remarks>Repeated calls from the same terminal within one minute count as one print.</remarks>
     [Alias("take"), Idempotent]
-    Task<TakeOutcome> FetchForPrintingAsync(string terminal);
+    Task<FetchByPinOutcome> FetchForPrintingAsync(string terminal);
 
     /// <summary>Records which job, at which terminal, prints this file. Call it after the job is queued.</summary>
     /// <returns>
     /// False if this PIN no longer belongs to <paramref name="file"/>, or the file has no content yet.
     /// </returns>
     [Alias("bind-job"), Idempotent]
-    Task<bool> BindJobAsync(Guid file, PrintJobLocation job);
+    Task<bool> RecordJobAsync(Guid file, PrintJobLocation job);
 
     /// <summary>
     /// Adds this file to the searchable list of files that the help desk uses. The entry includes the progress of the
@@ -53,5 +53,5 @@ public interface IPrintFileGrain : IGrainWithStringKey
 
     /// <summary>Deletes the file if it has expired. Returns whether a file was deleted.</summary>
     [Alias("expire"), Idempotent]
-    Task<bool> ExpireAsync();
+    Task<bool> DeleteIfExpiredAsync();
 }

@@ -32,5 +32,5 @@ public interface IPrintQuotaGrain : IGrainWithStringKey
     /// </summary>
     /// <returns>False if a deduction exceeds the remaining sheets.</returns>
     [Alias("grant"), Idempotent]
-    Task<bool> GrantAsync(Guid id, int sheets);
+    Task<bool> GrantSheetsAsync(Guid id, int sheets);
 }

@@ -16,5 +16,5 @@ public interface IPrintSubmissionGrain : IGrainWithStringKey
     /// grain records it on the files. Otherwise, it removes the quota reservations.
     /// </remarks>
     [Alias("submit"), Idempotent]
-    Task<PrintSubmissionOutcome> SubmitAsync(QueuePrint command);
+    Task<PrintSubmissionOutcome> SubmitAsync(QueuePrintJob command);
 }

@@ -7,11 +7,11 @@ public interface IQrTokenGrain : IGrainWithStringKey
 {
     /// <summary>Reserves the QR token for a terminal. Returns false if another terminal holds it.</summary>
     [Alias("bind"), Idempotent]
-    Task<bool> BindAsync(string terminal, DateTimeOffset until);
+    Task<bool> ReserveAsync(string terminal, DateTimeOffset until);
 
     /// <summary>Returns the terminal's ID, or null if the QR token is not reserved or has expired.</summary>
     [Alias("find"), Idempotent, ReadOnly]
-    Task<string?> FindAsync();
+    Task<string?> FindTerminalAsync();
 
     /// <summary>Frees the QR token for reuse, if the given terminal holds it.</summary>
     [Alias("release"), Idempotent]

@@ -24,13 +24,13 @@ public interface ITerminalGrain : IGrainWithStringKey
     /// connection.
     /// </summary>
     [Alias("renew"), Idempotent]
-    Task<bool> RenewAsync(RenewTerminal command, IPushObserver observer);
+    Task<bool> RenewConnectionAsync(RenewTerminalConnection command, IPushObserver observer);
 
     /// <summary>
     /// Records that the terminal answered a ping on this connection, so that a newer connection does not replace it.
     /// </summary>
     [Alias("heard"), Idempotent]
-    Task MarkProbeAnsweredAsync(Guid connection);
+    Task MarkPingAnsweredAsync(Guid connection);
 
     /// <summary>Records that a connection has closed. Does nothing unless it is the active connection.</summary>
     [Alias("disconnect"), Idempotent]
@@ -45,7 +45,7 @@ public interface ITerminalGrain : IGrainWithStringKey
 
     /// <summary>Queues a print job and invalidates the QR token that the user scanned. Idempotent by job ID.</summary>
     [Alias("print"), Idempotent]
-    Task<QueueStatus> PrintAsync(QueuePrint command);
+    Task<QueueStatus> QueueJobAsync(QueuePrintJob command);
 
     /// <summary>Exchanges a scanned QR token for a claim: a longer-lived QR token that is never displayed.</summary>
     /// <param name="claim">
@@ -53,7 +53,7 @@ public interface ITerminalGrain : IGrainWithStringKey
     /// </param>
     /// <returns>False if the QR token is invalid.</returns>
     [Alias("claim"), Idempotent]
-    Task<bool> ClaimAsync(string token, string claim, TimeSpan lifetime);
+    Task<bool> ExchangeQrTokenForClaimAsync(string token, string claim, TimeSpan lifetime);
 
     /// <summary>Returns a job, or null if it is unknown. Only the last 20 finished jobs are kept.</summary>
     [Alias("get-job"), Idempotent, ReadOnly]
@@ -61,14 +61,14 @@ public interface ITerminalGrain : IGrainWithStringKey
 
     /// <summary>Cancels a job with all its files, unless the terminal has already received it.</summary>
     [Alias("cancel"), AtMostOnce]
-    Task<CancelStatus> CancelAsync(Guid job);
+    Task<CancelStatus> CancelJobAsync(Guid job);
 
     /// <summary>
     /// Cancels a job, even if the terminal has received it. If the terminal prints it anyway, the owner is not charged.
     /// </summary>
     /// <returns>False if the job is unknown or has already finished. True if it was already cancelled.</returns>
     [Alias("abandon"), AtMostOnce]
-    Task<bool> ForceCancelAsync(Guid job);
+    Task<bool> ForceCancelJobAsync(Guid job);
 
     /// <summary>Marks the terminal as removed. Cancels all its jobs and rejects any new ones.</summary>
     [Alias("remove"), Idempotent]
@@ -86,14 +86,14 @@ public interface ITerminalGrain : IGrainWithStringKey
     /// This stays true even if the terminal later announces that it supports acknowledgements.
     /// </remarks>
     [Alias("sent"), Idempotent]
-    Task MarkSentAsync(Guid connection, ImmutableArray<Guid> items);
+    Task MarkSentInLegacyFormatAsync(Guid connection, ImmutableArray<Guid> items);
 
     /// <summary>
     /// Records that the terminal downloaded a file. If the job was sent in the legacy format, the file then counts as
     /// printed.
     /// </summary>
     [Alias("fetched"), Idempotent]
-    Task MarkFetchedAsync(string storedName);
+    Task MarkFileDownloadedAsync(string storedName);
 
     /// <summary>Records that the terminal received a job or command.</summary>
     /// <returns>False if the terminal must discard the job or command, for example because it was cancelled.</returns>

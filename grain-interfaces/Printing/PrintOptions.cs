@@ -20,15 +20,15 @@ public sealed record PrintOptions(string Pages, int Copies, bool TwoSided)
     /// The quota is charged for the pages that Actors counted at upload. A terminal's PDF library may find more pages
     /// in the same file. The explicit range stops the terminal from printing those.
     /// </remarks>
-    public PrintOptions WithExplicitPages(int count)
+    public PrintOptions WithExplicitPages(int pageCount)
     {
         if (Pages.Length > 0)
         {
             return this;
         }
 
-        var lastPage = count.ToString(CultureInfo.InvariantCulture);
-        return this with { Pages = count == 1 ? lastPage : $"1-{lastPage}" };
+        var lastPage = pageCount.ToString(CultureInfo.InvariantCulture);
+        return this with { Pages = pageCount == 1 ? lastPage : $"1-{lastPage}" };
     }
 
     /// <summary>

@@ -21,8 +21,8 @@ internal sealed partial class MeetingGrain
     private static readonly TimeSpan s_retryDelay = TimeSpan.FromMilliseconds(400);
 
     private Conference? _conference;
-    private string? _createTime;
-    private long? _unavailableAt;
+    private string? _lastConferenceCreateTime;
+    private long? _gaveUpTimestamp;
 
     /// <summary>
     /// Finds or creates the conference. If the BigBlueButton server is unreachable, keeps retrying for up to
@@ -39,13 +39,13 @@ internal sealed partial class MeetingGrain
             return new(MeetingStatus.Done, known);
         }
 
-        if (_unavailableAt is { } unavailableAt && time.GetElapsedTime(unavailableAt) < s_failFastDuration)
+        if (_gaveUpTimestamp is { } unavailableAt && time.GetElapsedTime(unavailableAt) < s_failFastDuration)
         {
             return new(MeetingStatus.Unavailable);
         }
 
         var started = time.GetTimestamp();
-        var pool = await servers.ReadOrCachedAsync();
+        var pool = await servers.ReadOrUseCacheAsync();
         var server = await NeedsNewServerAsync(pool, meeting) ? "" : meeting.Server;
         _conference = null;
         while (await ChooseServerAsync(pool, meeting.Content.Slug, server) is { } next)
@@ -58,13 +58,13 @@ internal sealed partial class MeetingGrain
             server = next;
             if (await TryCreateConferenceAsync(meeting, server) is { } outcome)
             {
-                _unavailableAt = null;
+                _gaveUpTimestamp = null;
                 return outcome;
             }
 
             if (time.GetElapsedTime(started) + s_retryDelay >= _options.Patience)
             {
-                _unavailableAt = time.GetTimestamp();
+                _gaveUpTimestamp = time.GetTimestamp();
                 return new(MeetingStatus.Unavailable);
             }
 
@@ -97,7 +97,7 @@ internal sealed partial class MeetingGrain
         var isRunning = _conference is not null && _presence is { Running: true };
         var hasChoice = pool.GetServerNames(meeting.Content.Slug).Any(name => name != meeting.Server);
         return (server.Weight == 0 || (hasChoice && !isRunning))
-            && await GrainFactory.GetBbbServerGrain(meeting.Server).HasEndedAsync(Id);
+            && await GrainFactory.GetBbbServerGrain(meeting.Server).PollWhetherConferenceEndedAsync(Id);
     }
 
     /// <summary>Calls BigBlueButton's idempotent <c>create</c>. Returns null if the server is unreachable.</summary>
@@ -120,9 +120,9 @@ internal sealed partial class MeetingGrain
             }
 
             var conference = new Conference(server, response.Values, time.GetUtcNow());
-            if (conference.CreateTime != _createTime)
+            if (conference.CreateTime != _lastConferenceCreateTime)
             {
-                _createTime = conference.CreateTime;
+                _lastConferenceCreateTime = conference.CreateTime;
                 await GrainFactory.GetBbbServerGrain(server).RecordNewConferenceAsync();
             }
 
@@ -132,7 +132,7 @@ internal sealed partial class MeetingGrain
         catch (IOException exception)
         {
             LogUnreachable(server, Id, exception.Message);
-            await GrainFactory.GetBbbServerGrain(server).ProbeAsync();
+            await GrainFactory.GetBbbServerGrain(server).PollUnlessRecentAsync();
             return null;
         }
     }
@@ -185,11 +185,15 @@ internal sealed partial class MeetingGrain
 }
 
 /// <summary>A conference that BigBlueButton recently confirmed to exist.</summary>
-/// <param name="Values">The values returned by <c>create</c>.</param>
-internal sealed record Conference(string Server, ImmutableArray<MeetingParameter> Values, DateTimeOffset ConfirmedAt)
+/// <param name="CreateResponseValues">The values returned by <c>create</c>.</param>
+internal sealed record Conference(
+    string Server,
+    ImmutableArray<MeetingParameter> CreateResponseValues,
+    DateTimeOffset ConfirmedAt
+)
 {
     /// <summary>Gets BigBlueButton's creation timestamp, which distinguishes conferences with the same ID.</summary>
-    public string? CreateTime => Values.FirstOrDefault(value => value.Name == "createTime")?.Value;
+    public string? CreateTime => CreateResponseValues.FirstOrDefault(value => value.Name == "createTime")?.Value;
 }
 
 /// <summary>The result of finding or creating a conference.</summary>

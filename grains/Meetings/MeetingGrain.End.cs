@@ -3,7 +3,7 @@ namespace Actors.Meetings;
 // Ends the conference and permanently closes the meeting.
 internal sealed partial class MeetingGrain
 {
-    public async Task<MeetingStatus> EndAsync(bool close)
+    public async Task<MeetingStatus> EndConferenceAsync(bool close)
     {
         if (_meeting is not { } meeting)
         {
@@ -16,7 +16,7 @@ internal sealed partial class MeetingGrain
         }
 
         _conference = null;
-        if (!(await servers.ReadOrCachedAsync()).All.ContainsKey(meeting.Server))
+        if (!(await servers.ReadOrUseCacheAsync()).All.ContainsKey(meeting.Server))
         {
             return MeetingStatus.Done;
         }
@@ -33,7 +33,7 @@ internal sealed partial class MeetingGrain
         }
 
         // Ignore the result. The call only triggers a poll, which updates this meeting's participant counts.
-        await GrainFactory.GetBbbServerGrain(meeting.Server).HasEndedAsync(Id);
+        await GrainFactory.GetBbbServerGrain(meeting.Server).PollWhetherConferenceEndedAsync(Id);
         return MeetingStatus.Done;
     }
 
@@ -49,7 +49,7 @@ internal sealed partial class MeetingGrain
             // cancellation.
             var now = time.GetUtcNow();
             var links = _links.Select(link =>
-                link.Revoked is null && GetStart(meeting, link) > now ? link.Revoke(now) : link
+                link.Revoked is null && GetStartTime(meeting, link) > now ? link.Revoke(now) : link
             );
             await StoreAsync(state.State with { Meeting = meeting with { Closed = now }, Links = [.. links] });
         }
@@ -57,6 +57,6 @@ internal sealed partial class MeetingGrain
         await UpdateMeetingListAsync();
         await _watchers.NotifyAsync(new PresencePush(_presence ?? MeetingPresence.Empty(time.GetUtcNow())));
         await SendPendingInvitationsAsync(meeting);
-        await CancelReminderAsync(NotifyReminderName);
+        await UnregisterOrleansReminderAsync(NotifyReminderName);
     }
 }

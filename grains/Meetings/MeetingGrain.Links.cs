@@ -63,7 +63,7 @@ internal sealed partial class MeetingGrain
             Joined: 0,
             IsReminded: false
         );
-        await ScheduleReminderAsync(meeting, [.. _links, link]);
+        await ScheduleNextPushReminderAsync(meeting, [.. _links, link]);
 
         // Revoked links are kept so that their holders see "revoked" instead of "unknown link". When the list is full,
         // drop the oldest revoked link.
@@ -100,7 +100,7 @@ internal sealed partial class MeetingGrain
         return await SendPendingInvitationAsync(meeting, revoked);
     }
 
-    public async Task<LinkOutcome> InviteAsync(string id, string address)
+    public async Task<LinkOutcome> SendInvitationAsync(string id, string address)
     {
         if (_meeting is not { } meeting)
         {
@@ -132,7 +132,7 @@ internal sealed partial class MeetingGrain
 
     public async Task<LinkJoinOutcome> JoinByLinkAsync(JoinByLink command)
     {
-        if (_meeting is not { } meeting || await FindByKeyAsync(command.Key) is not { } link)
+        if (_meeting is not { } meeting || await FindLinkByKeyAsync(command.Key) is not { } link)
         {
             return new(new(MeetingStatus.Unknown), Link: null);
         }
@@ -142,7 +142,7 @@ internal sealed partial class MeetingGrain
     }
 
     public async Task<LinkInfo?> FindLinkAsync(string key) =>
-        await FindByKeyAsync(key) is { } link ? await ToInfoAsync(link) : null;
+        await FindLinkByKeyAsync(key) is { } link ? await ToInfoAsync(link) : null;
 
     private async Task<JoinOutcome> JoinAsync(StoredMeeting meeting, StoredLink link, JoinByLink command)
     {
@@ -162,7 +162,7 @@ internal sealed partial class MeetingGrain
             return new(MeetingStatus.Used);
         }
 
-        if (CheckJoinWindow(meeting, link.Content.Role, link.Content) is { } rejection)
+        if (RejectIfOutsideJoinWindow(meeting, link.Content.Role, link.Content) is { } rejection)
         {
             return rejection;
         }
@@ -175,7 +175,7 @@ internal sealed partial class MeetingGrain
         var join = new JoinMeeting(link.Content.Role, command.Key, link.Content.Name);
         var userId = await secrets.DeriveAsync($"link-user-{link.Number}", Id, CancellationToken.None);
 
-        // AdmitAsync saves this updated link only after the conference exists. A BigBlueButton failure therefore does
+        // CreateJoinUrlAsync saves this updated link only after the conference exists. A BigBlueButton failure therefore does
         // not use up a single-use link.
         var used = link with
         {
@@ -183,7 +183,7 @@ internal sealed partial class MeetingGrain
             UsedBy = link.Content.IsSingle ? command.Visitor : null,
             Joined = link.Joined + 1,
         };
-        return await AdmitAsync(meeting, join, userId, used);
+        return await CreateJoinUrlAsync(meeting, join, userId, used);
     }
 
     private async Task<LinkOutcome> InviteAsync(StoredMeeting meeting, StoredLink link, string address)
@@ -204,7 +204,7 @@ internal sealed partial class MeetingGrain
         if (link.HasToNotify)
         {
             var url = $"{meeting.Content.GetUrl(link.Address!, Id)}join/link/{await DeriveLinkKeyAsync(link)}/";
-            await invitations.SendAsync(
+            await invitations.EnqueueAsync(
                 new Invitation(
                     Id,
                     link.Number,
@@ -233,7 +233,7 @@ internal sealed partial class MeetingGrain
     private StoredLink? FindActiveLink(string id) =>
         _links.LastOrDefault(link => link.Content.Id == id && link.Revoked is null);
 
-    private async Task<StoredLink?> FindByKeyAsync(string key)
+    private async Task<StoredLink?> FindLinkByKeyAsync(string key)
     {
         var isNumber = int.TryParse(key.Split('-')[0], NumberStyles.None, CultureInfo.InvariantCulture, out var number);
         var link = isNumber ? _links.FirstOrDefault(link => link.Number == number) : null;

@@ -7,13 +7,13 @@ internal sealed partial class MeetingGrain
     /// <summary>How old the cached participant counts can be before they are reloaded.</summary>
     private static readonly TimeSpan s_presenceMaxAge = TimeSpan.FromMinutes(1);
 
-    private static readonly TimeSpan s_refreshTimeout = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_presenceRefreshTimeout = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_lastSeenWriteInterval = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_lastUsedUpdateInterval = TimeSpan.FromDays(1);
 
     private MeetingPresence? _presence;
     private DateTimeOffset? _lastSeenRunning;
-    private IGrainTimer? _writeTimer;
+    private IGrainTimer? _lastSeenRunningWriteTimer;
 
     private DateTimeOffset? LastTimeRunning => _lastSeenRunning ?? _meeting?.LastTimeRunning;
 
@@ -38,12 +38,12 @@ internal sealed partial class MeetingGrain
         }
     }
 
-    public async Task<Guid> WatchAsync(IPushObserver observer, Guid known)
+    public async Task<Guid> WatchAsync(IPushObserver observer, Guid knownActivationId)
     {
         if (await GetPresenceAsync() is { } presence)
         {
             _watchers.Add(observer);
-            if (known != _watchers.ActivationId)
+            if (knownActivationId != _watchers.ActivationId)
             {
                 await observer.OnPushAsync(new PresencePush(presence));
             }
@@ -74,7 +74,7 @@ internal sealed partial class MeetingGrain
             var seen = await GrainFactory
                 .GetBbbServerGrain(meeting.Server)
                 .GetPresenceAsync(Id)
-                .WaitAsync(s_refreshTimeout, time);
+                .WaitAsync(s_presenceRefreshTimeout, time);
             if (seen is not null && (_presence is null || seen.At > _presence.At))
             {
                 ApplyPresence(seen);
@@ -100,7 +100,7 @@ internal sealed partial class MeetingGrain
             _conference = null;
         }
 
-        if (_lastSeenRunning is not { } seen || _writeTimer is not null)
+        if (_lastSeenRunning is not { } seen || _lastSeenRunningWriteTimer is not null)
         {
             return;
         }
@@ -111,14 +111,18 @@ internal sealed partial class MeetingGrain
             || seen - written > s_lastSeenWriteInterval;
         if (isWriteDue)
         {
-            _writeTimer = this.RegisterGrainTimer(WriteLastSeenAsync, TimeSpan.Zero, Timeout.InfiniteTimeSpan);
+            _lastSeenRunningWriteTimer = this.RegisterGrainTimer(
+                SaveLastSeenRunningAsync,
+                TimeSpan.Zero,
+                Timeout.InfiniteTimeSpan
+            );
         }
     }
 
-    private async Task WriteLastSeenAsync(CancellationToken cancellationToken)
+    private async Task SaveLastSeenRunningAsync(CancellationToken cancellationToken)
     {
-        _writeTimer?.Dispose();
-        _writeTimer = null;
+        _lastSeenRunningWriteTimer?.Dispose();
+        _lastSeenRunningWriteTimer = null;
         if (_meeting is { } meeting && _lastSeenRunning is { } seen && seen != meeting.LastTimeRunning)
         {
             await StoreAsync(state.State with { Meeting = meeting with { LastTimeRunning = seen } });

@@ -18,7 +18,7 @@ internal sealed partial class MeetingGrain
     {
         if (reminderName == NotifyReminderName)
         {
-            await SendDueRemindersAsync();
+            await SendDuePushRemindersAsync();
             return;
         }
 
@@ -33,8 +33,8 @@ internal sealed partial class MeetingGrain
         await this.WriteOrDeactivateAsync(state.ClearStateAsync);
         _meeting = null;
         _links = [];
-        await CancelReminderAsync(ExpiryReminderName);
-        await CancelReminderAsync(NotifyReminderName);
+        await UnregisterOrleansReminderAsync(ExpiryReminderName);
+        await UnregisterOrleansReminderAsync(NotifyReminderName);
         LogExpired(Id);
     }
 
@@ -44,9 +44,10 @@ internal sealed partial class MeetingGrain
     /// <c>NotAfter</c>, and when it was last seen running.
     /// </summary>
     private DateTimeOffset? GetRetentionStart(StoredMeeting meeting) =>
-        meeting.Closed ?? new[] { meeting.Updated, GetStart(meeting), meeting.Content.NotAfter, LastTimeRunning }.Max();
+        meeting.Closed
+        ?? new[] { meeting.Updated, GetStartTime(meeting), meeting.Content.NotAfter, LastTimeRunning }.Max();
 
-    private async Task CancelReminderAsync(string name)
+    private async Task UnregisterOrleansReminderAsync(string name)
     {
         if (await this.GetReminder(name) is { } reminder)
         {
@@ -58,7 +59,7 @@ internal sealed partial class MeetingGrain
     /// <remarks>
     /// Call this before storing a new link. Otherwise a crash could leave the link without a reminder.
     /// </remarks>
-    private async Task ScheduleReminderAsync(StoredMeeting meeting, ImmutableArray<StoredLink> links)
+    private async Task ScheduleNextPushReminderAsync(StoredMeeting meeting, ImmutableArray<StoredLink> links)
     {
         if (links.All(link => link.Content.User is null))
         {
@@ -66,7 +67,7 @@ internal sealed partial class MeetingGrain
         }
 
         var now = time.GetUtcNow();
-        if (links.Select(link => GetReminderTime(meeting, link, now)).Min() is { } due)
+        if (links.Select(link => GetPushReminderTime(meeting, link, now)).Min() is { } due)
         {
             await this.RegisterOrUpdateReminder(
                 NotifyReminderName,
@@ -76,11 +77,11 @@ internal sealed partial class MeetingGrain
         }
         else
         {
-            await CancelReminderAsync(NotifyReminderName);
+            await UnregisterOrleansReminderAsync(NotifyReminderName);
         }
     }
 
-    private async Task SendDueRemindersAsync()
+    private async Task SendDuePushRemindersAsync()
     {
         if (_meeting is { Closed: not null } closed)
         {
@@ -90,22 +91,22 @@ internal sealed partial class MeetingGrain
 
         if (_meeting is not { } meeting || _links.All(link => link.Content.User is null))
         {
-            await CancelReminderAsync(NotifyReminderName);
+            await UnregisterOrleansReminderAsync(NotifyReminderName);
             return;
         }
 
         var now = time.GetUtcNow();
-        foreach (var link in _links.Where(link => GetReminderTime(meeting, link, now) <= now))
+        foreach (var link in _links.Where(link => GetPushReminderTime(meeting, link, now) <= now))
         {
             var item = $"the reminder of link {link.Number} of meeting {new MaskedUuid(Id)}";
-            await skipped.RunOrSkipAsync(nameof(MeetingGrain), item, () => SendReminderAsync(meeting, link, now));
+            await skipped.RunOrSkipAsync(nameof(MeetingGrain), item, () => SendPushReminderAsync(meeting, link, now));
             await StoreLinkAsync(link with { IsReminded = true });
         }
 
-        await ScheduleReminderAsync(meeting, _links);
+        await ScheduleNextPushReminderAsync(meeting, _links);
     }
 
-    private async Task SendReminderAsync(StoredMeeting meeting, StoredLink link, DateTimeOffset now)
+    private async Task SendPushReminderAsync(StoredMeeting meeting, StoredLink link, DateTimeOffset now)
     {
         // The message ID is the same on every attempt, so a retry sends no duplicate. It must also be unguessable,
         // because the message contains the personal link.
@@ -132,7 +133,7 @@ internal sealed partial class MeetingGrain
     }
 
     /// <summary>Returns when to send the push reminder to a link's holder, or null if there is none to send.</summary>
-    private DateTimeOffset? GetReminderTime(StoredMeeting meeting, StoredLink link, DateTimeOffset now)
+    private DateTimeOffset? GetPushReminderTime(StoredMeeting meeting, StoredLink link, DateTimeOffset now)
     {
         var isPending = link is { IsReminded: false, Revoked: null, Content.User: not null };
         if (!isPending || _options.RemindBefore <= TimeSpan.Zero)
@@ -140,14 +141,14 @@ internal sealed partial class MeetingGrain
             return null;
         }
 
-        var start = GetStart(meeting, link);
+        var start = GetStartTime(meeting, link);
         return start > now ? start - _options.RemindBefore : null;
     }
 
     /// <summary>
     /// Returns the meeting's start, or the link's opening time if that is later. Returns null if neither is set.
     /// </summary>
-    private DateTimeOffset? GetStart(StoredMeeting meeting, StoredLink? link = null)
+    private DateTimeOffset? GetStartTime(StoredMeeting meeting, StoredLink? link = null)
     {
         var plan = MeetingPlan.Parse(meeting.Content.Metadata, organisation.Value.Zone);
         return new[] { plan.Start ?? meeting.Content.NotBefore, link?.Content.NotBefore }.Max();
@@ -159,9 +160,9 @@ internal sealed partial class MeetingGrain
         DateTimeOffset now
     )
     {
-        var start = GetStart(meeting, link)!.Value;
+        var start = GetStartTime(meeting, link)!.Value;
         var plan = MeetingPlan.Parse(meeting.Content.Metadata, organisation.Value.Zone);
-        var end = start + TimeSpan.FromMinutes(plan.Minutes ?? DefaultDurationMinutes);
+        var end = start + TimeSpan.FromMinutes(plan.DurationMinutes ?? DefaultDurationMinutes);
         var texts = InvitationTexts.ForLocale(link.Content.Locale, organisation.Value.Zone);
         var (summary, body) = texts.GetPushReminder(meeting.Content.Name, start);
         var url = $"{link.Address ?? meeting.Address}/meeting/{Id:D}#link={await DeriveLinkKeyAsync(link)}";

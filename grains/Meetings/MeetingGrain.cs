@@ -4,12 +4,12 @@ namespace Actors.Meetings;
 internal sealed partial class MeetingGrain(
     [PersistentState("meeting")] IPersistentState<MeetingState> state,
     IBbbApi bbb,
-    BbbServers servers,
+    BbbServerProvider servers,
     MeetingList list,
     MeetingSecrets secrets,
     InvitationSender invitations,
-    MeetingEvents events,
-    SkippedItems skipped,
+    MeetingEndedWebhooks events,
+    SkippedItemTracker skipped,
     MeetingInstruments instruments,
     IOptions<MeetingOptions> options,
     IOptions<PublicOptions> organisation,
@@ -73,7 +73,7 @@ internal sealed partial class MeetingGrain(
         await StoreAsync(
             state.State with
             {
-                Meeting = next with { Server = conference.Server, CreateAnswer = conference.Values },
+                Meeting = next with { Server = conference.Server, CreateAnswer = conference.CreateResponseValues },
             }
         );
         await UpdateMeetingListAsync();
@@ -100,7 +100,8 @@ internal sealed partial class MeetingGrain(
             return new(MeetingStatus.Unknown);
         }
 
-        return CheckJoinWindow(meeting, command.Role, link: null) ?? await AdmitAsync(meeting, command);
+        return RejectIfOutsideJoinWindow(meeting, command.Role, link: null)
+            ?? await CreateJoinUrlAsync(meeting, command);
     }
 
     public async Task<bool> HandleEndedCallbackAsync(string token)
@@ -113,7 +114,7 @@ internal sealed partial class MeetingGrain(
         // BigBlueButton does not sign the callback, so do not trust it. Poll to find out whether the conference has
         // really ended.
         _conference = null;
-        await GrainFactory.GetBbbServerGrain(meeting.Server).ProbeAsync();
+        await GrainFactory.GetBbbServerGrain(meeting.Server).PollUnlessRecentAsync();
         return true;
     }
 
@@ -123,7 +124,7 @@ internal sealed partial class MeetingGrain(
     /// <remarks>
     /// Agents can join before the meeting's opening time. So can users, if the conference is already running.
     /// </remarks>
-    private JoinOutcome? CheckJoinWindow(StoredMeeting meeting, MeetingRole role, LinkContent? link)
+    private JoinOutcome? RejectIfOutsideJoinWindow(StoredMeeting meeting, MeetingRole role, LinkDefinition? link)
     {
         if (meeting.Closed is { } closed)
         {
@@ -146,7 +147,7 @@ internal sealed partial class MeetingGrain(
     /// <param name="updatedLink">
     /// The new state of the personal link, which is saved if the join succeeds. Null for a shared link.
     /// </param>
-    private async Task<JoinOutcome> AdmitAsync(
+    private async Task<JoinOutcome> CreateJoinUrlAsync(
         StoredMeeting meeting,
         JoinMeeting command,
         string? userId = null,

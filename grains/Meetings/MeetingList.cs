@@ -33,7 +33,7 @@ public sealed class MeetingList(Tables tables)
             ON CONFLICT (id) DO UPDATE SET closed = excluded.closed
             WHERE meeting.closed IS NULL AND excluded.closed IS NOT NULL
             """,
-            new { rows = ColumnTypes.Json(rows) },
+            new { rows = ColumnTypes.ToJson(rows) },
             cancellationToken
         );
     }
@@ -64,7 +64,7 @@ public sealed class MeetingList(Tables tables)
             Where =
                 (only is null ? "true" : $"id IN {tables.JsonValuesSql("@only")}")
                 + (from is null ? "" : " AND starts >= @from AND closed IS NULL"),
-            SearchKey = "search_key",
+            NameSearchSql = "search_key",
             Sorts =
             {
                 ["name"] = "search_key",
@@ -75,7 +75,7 @@ public sealed class MeetingList(Tables tables)
         return tables.PageAsync(
             list,
             query,
-            new { only = ColumnTypes.Json(only), from = from ?? default },
+            new { only = ColumnTypes.ToJson(only), from = from ?? default },
             (MeetingRow row) => row.ToMeeting(),
             cancellationToken
         );
@@ -85,7 +85,10 @@ public sealed class MeetingList(Tables tables)
     /// Returns the delivery status of the latest email for each personal link of a meeting. Emails that the mail queue
     /// has already deleted are omitted.
     /// </summary>
-    public async Task<IReadOnlyList<InvitationMail>> ListMailsAsync(Guid meeting, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<InvitationMailStatus>> ListInvitationStatusesAsync(
+        Guid meeting,
+        CancellationToken cancellationToken
+    )
     {
         // Mail IDs have the form meeting-{guid}-{link}-{created}-{sequence}>{recipient}. Sort by length first, so that
         // sequence 10 counts as later than 9. Each link's latest email then comes first.
@@ -95,10 +98,11 @@ public sealed class MeetingList(Tables tables)
             ORDER BY length(id) DESC, id DESC LIMIT 10000
             """,
             new { first = $"meeting-{meeting:N}-", last = $"meeting-{meeting:N}." },
-            (MailRow row) => new InvitationMail(row.Id.Split('-')[2], row.Id.Split('>')[1], row.State, row.LastError),
+            (MailRow row) =>
+                new InvitationMailStatus(row.Id.Split('-')[2], row.Id.Split('>')[1], row.State, row.LastError),
             cancellationToken
         );
-        return [.. mails.DistinctBy(mail => mail.Link)];
+        return [.. mails.DistinctBy(mail => mail.LinkNumber)];
     }
 
     private sealed record MeetingRow(

@@ -4,11 +4,16 @@ namespace Actors.Meetings;
 /// The part of a meeting's metadata that is shown to participants: <c>start</c>, <c>duration</c>, <c>place</c> and
 /// <c>prepare</c> (protocols/meetings.md).
 /// </summary>
-/// <param name="Minutes">The planned duration in minutes, or null.</param>
-/// <param name="Prepare">Up to 50 things that participants should have ready, such as documents.</param>
-public sealed record MeetingPlan(DateTimeOffset? Start, double? Minutes, string? Place, ImmutableArray<string> Prepare)
+/// <param name="DurationMinutes">The planned duration in minutes, or null.</param>
+/// <param name="ItemsToPrepare">Up to 50 things that participants should have ready, such as documents.</param>
+public sealed record MeetingPlan(
+    DateTimeOffset? Start,
+    double? DurationMinutes,
+    string? Place,
+    ImmutableArray<string> ItemsToPrepare
+)
 {
-    private const int MaxStrings = 50;
+    private const int MaxItemsToPrepare = 50;
 
     /// <summary>Parses a meeting's metadata JSON. Malformed values are treated as missing.</summary>
     public static MeetingPlan Parse(string metadata, TimeZoneInfo zone)
@@ -59,7 +64,7 @@ public sealed record MeetingPlan(DateTimeOffset? Start, double? Minutes, string?
                     .EnumerateArray()
                     .Where(item => item.ValueKind is JsonValueKind.String)
                     .Select(item => item.GetString()!)
-                    .Take(MaxStrings),
+                    .Take(MaxItemsToPrepare),
             ],
             _ => [],
         };

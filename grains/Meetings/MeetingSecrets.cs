@@ -8,7 +8,7 @@ public sealed class MeetingSecrets(SettingStore settings)
 {
     private const int SecretBytes = 16;
 
-    private byte[]? _key;
+    private byte[]? _masterKey;
 
     /// <summary>
     /// Derives one of a meeting's secrets, as 32 lowercase hexadecimal digits. <paramref name="purpose"/> says which
@@ -35,11 +35,11 @@ public sealed class MeetingSecrets(SettingStore settings)
 
     private async ValueTask<byte[]> HashAsync(string text, CancellationToken cancellationToken)
     {
-        _key ??= await settings.GetOrCreateAsync(
+        _masterKey ??= await settings.GetOrCreateAsync(
             "meetings-key",
             static () => RandomNumberGenerator.GetBytes(32),
             cancellationToken
         );
-        return HMACSHA256.HashData(_key, Encoding.UTF8.GetBytes(text));
+        return HMACSHA256.HashData(_masterKey, Encoding.UTF8.GetBytes(text));
     }
 }

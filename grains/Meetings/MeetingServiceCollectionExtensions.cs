@@ -7,7 +7,7 @@ public static class MeetingServiceCollectionExtensions
     /// <remarks>The host must register the options, the storage and <see cref="IBbbApi"/>.</remarks>
     internal static IServiceCollection AddMeetings(this IServiceCollection services)
     {
-        services.TryAddSingleton<BbbServers>();
+        services.TryAddSingleton<BbbServerProvider>();
         return services
             .AddSingleton<MeetingInstruments>()
             .AddSingleton<MeetingListMigration>()
@@ -17,16 +17,16 @@ public static class MeetingServiceCollectionExtensions
     }
 
     /// <summary>Adds the services that silos and API processes share: BigBlueButton access and invitations.</summary>
-    public static IServiceCollection AddConferences(this IServiceCollection services) =>
+    public static IServiceCollection AddSharedMeetingServices(this IServiceCollection services) =>
         services
             .AddSingleton<MeetingSecrets>()
-            .AddSingleton<BbbServers>()
+            .AddSingleton<BbbServerProvider>()
             .AddSingleton<BbbHttp>()
-            .AddSingleton<BbbCheck>()
+            .AddSingleton<BbbServerChecker>()
             .AddSingleton<IBbbApi, BbbClient>()
             .AddSingleton<InvitationSender>();
 
     /// <summary>Adds the stores, which every process needs. Call it after registering the database.</summary>
     internal static IServiceCollection AddMeetingStores(this IServiceCollection services) =>
-        services.AddSingleton<MeetingList>().AddSingleton<BbbServerStore>().AddSingleton<MeetingEvents>();
+        services.AddSingleton<MeetingList>().AddSingleton<BbbServerStore>().AddSingleton<MeetingEndedWebhooks>();
 }

@@ -18,7 +18,7 @@ namespace Actors.Meetings;
 [GenerateSerializer, Immutable, Alias("actors.meetings.stored-link")]
 internal sealed record StoredLink(
     int Number,
-    LinkContent Content,
+    LinkDefinition Content,
     DateTimeOffset Created,
     DateTimeOffset? FirstUsed,
     string? UsedBy,

@@ -4,7 +4,7 @@ namespace Actors.Meetings;
 /// <param name="Address">The public base URL of Actors at the time the meeting was created.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.stored")]
 internal sealed record StoredMeeting(
-    MeetingContent Content,
+    MeetingDefinition Content,
     string Address,
     DateTimeOffset Created,
     DateTimeOffset Updated,

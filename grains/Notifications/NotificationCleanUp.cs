@@ -20,7 +20,7 @@ internal sealed class NotificationCleanUp(
     {
         var now = Time.GetUtcNow();
         return FanOut.RunStepsAsync(
-            [() => RemoveSharedDevicesAsync(cancellationToken), () => DeleteOldAsync(now, cancellationToken)],
+            [() => RemoveSharedDevicesAsync(cancellationToken), () => DeleteOldDataAsync(now, cancellationToken)],
             cancellationToken
         );
     }
@@ -40,17 +40,17 @@ internal sealed class NotificationCleanUp(
             cancellationToken
         );
 
-    private async Task DeleteOldAsync(DateTimeOffset now, CancellationToken cancellationToken)
+    private async Task DeleteOldDataAsync(DateTimeOffset now, CancellationToken cancellationToken)
     {
         // Delete deliveries first, then notifications, and last the messages that hold their content.
         await Tables.DeleteInBatchesAsync(limit =>
-            deliveries.DeleteAsync(now - _options.KeepDeliveries, limit, cancellationToken)
+            deliveries.DeleteOldAsync(now - _options.KeepDeliveries, limit, cancellationToken)
         );
         await Tables.DeleteInBatchesAsync(limit =>
-            notifications.DeleteAsync(now - _options.KeepNotifications, limit, cancellationToken)
+            notifications.DeleteOldAsync(now - _options.KeepNotifications, limit, cancellationToken)
         );
         await Tables.DeleteInBatchesAsync(limit =>
-            messages.DeleteAsync(now - _options.KeepNotifications, limit, cancellationToken)
+            messages.DeleteOldAsync(now - _options.KeepNotifications, limit, cancellationToken)
         );
     }
 }

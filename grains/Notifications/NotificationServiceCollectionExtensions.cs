@@ -21,7 +21,7 @@ public static class NotificationServiceCollectionExtensions
     {
         services.TryAddSingleton(TimeProvider.System);
         return services
-            .AddSingleton<VapidKeys>()
+            .AddSingleton<VapidKeyProvider>()
             .AddSingleton<PushEndpointRules>()
             .AddSingleton<INetwork, SocketNetwork>()
             .AddSingleton<IPushSender, PushSender>()

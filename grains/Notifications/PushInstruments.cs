@@ -7,14 +7,14 @@ namespace Actors.Notifications;
 /// The metrics for deliveries, tagged by push service.
 /// </summary>
 /// <remarks>
-/// Only the first <see cref="MaxOrigins"/> push services get their own tag, and the rest share the tag <c>others</c>.
+/// Only the first <see cref="MaxServiceTags"/> push services get their own tag, and the rest share the tag <c>others</c>.
 /// Otherwise clients could create any number of tags by subscribing with made-up hosts.
 /// </remarks>
 internal sealed class PushInstruments : IDisposable
 {
     public const string MeterName = "Actors.Notifications";
 
-    private const int MaxOrigins = 50;
+    private const int MaxServiceTags = 50;
     private static readonly InstrumentAdvice<double> s_secondsBuckets = new()
     {
         HistogramBucketBoundaries = [0.05, 0.1, 0.25, 0.5, 1, 2.5, 10, 60, 600, 3_600],
@@ -25,13 +25,13 @@ internal sealed class PushInstruments : IDisposable
     private readonly Histogram<double> _responseTime;
     private readonly Histogram<double> _queueTime;
     private readonly TimeProvider _time;
-    private readonly ConcurrentDictionary<string, bool> _origins = new(StringComparer.Ordinal);
-    private ImmutableArray<QueueLength> _queues = [];
+    private readonly ConcurrentDictionary<string, bool> _taggedServices = new(StringComparer.Ordinal);
+    private ImmutableArray<QueueLength> _queueLengths = [];
 
     public PushInstruments(IMeterFactory meters, TimeProvider time)
     {
         _time = time;
-        Statistics = new PushStatisticsBuffer(time);
+        StatisticsBuffer = new PushStatisticsBuffer(time);
         _meter = meters.Create(MeterName);
         _requestCount = _meter.CreateCounter<long>(
             "actors.push.sent",
@@ -64,29 +64,29 @@ internal sealed class PushInstruments : IDisposable
         );
     }
 
-    internal PushStatisticsBuffer Statistics { get; }
+    internal PushStatisticsBuffer StatisticsBuffer { get; }
 
     internal void RecordResponse(string origin, int status, TimeSpan duration)
     {
         var name = GetServiceTag(origin);
         var service = new KeyValuePair<string, object?>("service", name);
-        Statistics.Add(name, status, duration);
+        StatisticsBuffer.Add(name, status, duration);
         _requestCount.Add(1, service, new KeyValuePair<string, object?>("status", status));
         _responseTime.Record(duration.TotalSeconds, service);
     }
 
-    internal void RecordDelivery(string origin, TimeSpan wait) =>
+    internal void RecordQueueTime(string origin, TimeSpan wait) =>
         _queueTime.Record(wait.TotalSeconds, new KeyValuePair<string, object?>("service", GetServiceTag(origin)));
 
-    internal void SetQueueLengths(ImmutableArray<QueueLength> queues) => _queues = queues;
+    internal void SetQueueLengths(ImmutableArray<QueueLength> queues) => _queueLengths = queues;
 
     public void Dispose() => _meter.Dispose();
 
     private IEnumerable<Measurement<T>> MeasureQueues<T>(Func<QueueLength, T> value)
         where T : struct =>
         [
-            .. _queues
-                .Take(MaxOrigins)
+            .. _queueLengths
+                .Take(MaxServiceTags)
                 .Select(queue => new Measurement<T>(
                     value(queue),
                     new KeyValuePair<string, object?>("service", queue.Origin)
@@ -95,12 +95,12 @@ internal sealed class PushInstruments : IDisposable
 
     private string GetServiceTag(string origin)
     {
-        if (_origins.Count < MaxOrigins)
+        if (_taggedServices.Count < MaxServiceTags)
         {
             // Several queue partitions can add the same origin concurrently.
-            _origins.TryAdd(origin, value: true);
+            _taggedServices.TryAdd(origin, value: true);
         }
 
-        return _origins.ContainsKey(origin) ? origin : "others";
+        return _taggedServices.ContainsKey(origin) ? origin : "others";
     }
 }

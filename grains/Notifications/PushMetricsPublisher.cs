@@ -29,7 +29,7 @@ internal sealed class PushMetricsPublisher(
 
     private async Task PublishStatisticsAsync(CancellationToken cancellationToken)
     {
-        var statistics = instruments.Statistics.Drain();
+        var statistics = instruments.StatisticsBuffer.Drain();
         if (statistics.IsEmpty)
         {
             return;
@@ -43,7 +43,7 @@ internal sealed class PushMetricsPublisher(
         {
             // Put the statistics back, so that the next run sends them. If the grain did receive them, they are counted
             // twice, which is acceptable.
-            instruments.Statistics.Add(statistics);
+            instruments.StatisticsBuffer.Add(statistics);
             throw;
         }
     }

@@ -6,27 +6,27 @@ namespace Actors.Operations;
 /// <inheritdoc cref="IProbeGrain"/>
 internal sealed class ProbeGrain(
     MailOptions mail,
-    BbbCheck bbb,
+    BbbServerChecker bbb,
     IOptions<PublicOptions> organisation,
     TimeProvider time
 ) : Grain, IProbeGrain
 {
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(30);
 
-    private static readonly LocalizableText s_checkAccount = Translatable(
+    private static readonly LocalizableText s_accountRemedy = Translatable(
         "Check Mail:User and Mail:Password, then restart."
     );
 
-    private static readonly LocalizableText s_checkEncryption = Translatable(
+    private static readonly LocalizableText s_encryptionRemedy = Translatable(
         "Check that Mail:Security matches Mail:Port. For a certificate "
             + "from a private authority, set Mail:Authority."
     );
 
-    private static readonly LocalizableText s_checkConnection = Translatable(
+    private static readonly LocalizableText s_connectionRemedy = Translatable(
         "Check Mail:Host, Mail:Port, Mail:Security and the firewall."
     );
 
-    private static string Process => ProcessInfo.CurrentName;
+    private static string ProcessName => ProcessInfo.CurrentName;
 
     public Task PingAsync() => Task.CompletedTask;
 
@@ -35,7 +35,7 @@ internal sealed class ProbeGrain(
         if (!mail.IsSendingEnabled)
         {
             return Findings.Create(
-                Process,
+                ProcessName,
                 Error,
                 Translatable("This process is not set up to send email."),
                 Translatable("Set Mail:Host and Mail:From, leave Mail:Enabled on, then restart.")
@@ -51,15 +51,15 @@ internal sealed class ProbeGrain(
         {
             var server = $"{mail.Host}:{mail.EffectivePort}";
             return Findings.Create(
-                Process,
+                ProcessName,
                 Error,
                 Translatable("The connection to {server} failed.", server),
                 exception.InnerException switch
                 {
                     MailKit.Security.AuthenticationException or MailKit.ServiceNotAuthenticatedException =>
-                        s_checkAccount,
-                    MailKit.Security.SslHandshakeException or NotSupportedException => s_checkEncryption,
-                    _ => s_checkConnection,
+                        s_accountRemedy,
+                    MailKit.Security.SslHandshakeException or NotSupportedException => s_encryptionRemedy,
+                    _ => s_connectionRemedy,
                 },
                 exception is IOException ? exception.Message : $"no response within {s_timeout.TotalSeconds} s"
             );
@@ -69,13 +69,13 @@ internal sealed class ProbeGrain(
     public async Task<ImmutableArray<Finding>> TestBbbAsync()
     {
         var none = Findings.Create(
-            Process,
+            ProcessName,
             Warning,
             Translatable("No BigBlueButton server is set up."),
             Translatable("Add one on the Meetings page.")
         );
         var checks = await bbb.RunAsync(CancellationToken.None);
-        return [.. checks.Select(Describe).DefaultIfEmpty(none)];
+        return [.. checks.Select(DescribeBbbCheck).DefaultIfEmpty(none)];
     }
 
     private static Finding DescribeSmtpResult(SmtpResult result)
@@ -83,7 +83,7 @@ internal sealed class ProbeGrain(
         if (result.Verdict is SmtpVerdict.Taken)
         {
             return Findings.Create(
-                Process,
+                ProcessName,
                 Ok,
                 Translatable("The mail server accepted the email."),
                 Translatable("Check the inbox and the spam folder.")
@@ -94,11 +94,11 @@ internal sealed class ProbeGrain(
         var remedy = result.Reason switch
         {
             ['4', ..] => Translatable("The error is temporary. Try again in a few minutes."),
-            ['5', '3', ..] => s_checkAccount,
+            ['5', '3', ..] => s_accountRemedy,
             _ => Translatable("Check the address, and that Mail:From is allowed to send to it."),
         };
         return Findings.Create(
-            Process,
+            ProcessName,
             Error,
             Translatable("The mail server rejected the email."),
             remedy,
@@ -106,16 +106,16 @@ internal sealed class ProbeGrain(
         );
     }
 
-    private static Finding Describe(ServerCheck server) =>
+    private static Finding DescribeBbbCheck(BbbServerCheckResult server) =>
         server.Good
             ? Findings.Create(
-                Process,
+                ProcessName,
                 Ok,
                 Translatable("{server} is reachable and accepts the secret.", server.Name),
                 detail: $"BigBlueButton {server.Version}, {server.Milliseconds:0} ms"
             )
             : Findings.Create(
-                Process,
+                ProcessName,
                 Error,
                 Translatable("The test of {server} failed. {problem}", server.Name, server.ProblemText),
                 server.RemedyText
@@ -129,7 +129,7 @@ internal sealed class ProbeGrain(
             $"test-{Guid.NewGuid():N}",
             [to],
             language.L("Test email from Actors"),
-            language.L("Sending email works. This test was sent by {process}.", Process) + "\n"
+            language.L("Sending email works. This test was sent by {process}.", ProcessName) + "\n"
         );
         using var timeout = new CancellationTokenSource(s_timeout, time);
         using var session = new SmtpSession(mail);

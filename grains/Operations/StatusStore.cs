@@ -10,7 +10,7 @@ public sealed class StatusStore(Tables tables, SettingStore settings, TimeProvid
     private const string Backup = "last-backup";
     private static readonly TimeSpan s_overdueAfter = TimeSpan.FromMinutes(15);
 
-    public Task<QueueInfo> ReadMailAsync(CancellationToken cancellationToken) =>
+    public Task<QueueInfo> ReadMailQueueAsync(CancellationToken cancellationToken) =>
         ReadQueueAsync(
             """
             SELECT count(*) AS waiting, count(last_error) AS retrying,
@@ -26,7 +26,7 @@ public sealed class StatusStore(Tables tables, SettingStore settings, TimeProvid
     /// overdue, because a large mailing takes hours. They are overdue only if no mailing has made progress for 15
     /// minutes.
     /// </summary>
-    public Task<QueueInfo> ReadTicketMailAsync(CancellationToken cancellationToken) =>
+    public Task<QueueInfo> ReadTicketMailQueueAsync(CancellationToken cancellationToken) =>
         ReadQueueAsync(
             $"""
             SELECT count(*) AS waiting, 0 AS retrying,
@@ -41,7 +41,7 @@ public sealed class StatusStore(Tables tables, SettingStore settings, TimeProvid
     /// Counts pending Web Push deliveries. The overdue count also includes each message that is late in creating its
     /// deliveries.
     /// </summary>
-    public Task<QueueInfo> ReadPushAsync(CancellationToken cancellationToken) =>
+    public Task<QueueInfo> ReadPushQueueAsync(CancellationToken cancellationToken) =>
         ReadQueueAsync(
             """
             SELECT count(*) AS waiting, count(*) FILTER (WHERE state = 1) AS retrying,
@@ -58,7 +58,7 @@ public sealed class StatusStore(Tables tables, SettingStore settings, TimeProvid
     /// <see cref="QueueInfo.Retrying"/> is the number of failing webhooks, because each retries only one delivery at a
     /// time.
     /// </summary>
-    public Task<QueueInfo> ReadWebhooksAsync(CancellationToken cancellationToken) =>
+    public Task<QueueInfo> ReadWebhookQueueAsync(CancellationToken cancellationToken) =>
         ReadQueueAsync(
             """
             SELECT count(*) AS waiting, (SELECT count(*) FROM webhook WHERE failures > 0) AS retrying,
@@ -71,8 +71,8 @@ public sealed class StatusStore(Tables tables, SettingStore settings, TimeProvid
     /// <summary>
     /// Returns the size in bytes of the PostgreSQL database, or of the SQLite files in the data folder.
     /// </summary>
-    public async Task<long> ReadSizeAsync(string dataPath, CancellationToken cancellationToken) =>
-        tables.IsShared
+    public async Task<long> ReadDatabaseSizeAsync(string dataPath, CancellationToken cancellationToken) =>
+        tables.IsPostgres
             ? await tables.FindAsync<long>(
                 "SELECT pg_database_size(current_database())",
                 parameters: null,
@@ -83,7 +83,7 @@ public sealed class StatusStore(Tables tables, SettingStore settings, TimeProvid
                 .Where(file => file.Extension is ".db" or ".db-wal" && file.Exists)
                 .Sum(file => file.Length);
 
-    public async Task<BackupInfo?> ReadBackupAsync(CancellationToken cancellationToken) =>
+    public async Task<BackupInfo?> ReadLastBackupAsync(CancellationToken cancellationToken) =>
         await settings.ReadAsync(Backup, cancellationToken) is { } json
             ? JsonSerializer.Deserialize<BackupInfo>(json)
             : null;

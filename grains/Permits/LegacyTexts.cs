@@ -8,7 +8,7 @@ internal static class LegacyTexts
 {
     private const string ArrayElementSuffix = " a un élément qui";
 
-    private static readonly (DossierFault Code, string Pattern)[] s_faults =
+    private static readonly (DossierFault Code, string Pattern)[] s_faultPatterns =
     [
         (DossierFault.DuplicateField, "« * » est là deux fois : la première compte"),
         (DossierFault.FieldNotADate, "« * » est « * », qui n'est pas une date"),
@@ -30,7 +30,7 @@ internal static class LegacyTexts
         (DossierFault.GroupMissing, "metadata.group.id manque : le dossier n'est à aucun groupe"),
     ];
 
-    private static readonly (RunError Code, string Pattern)[] s_runErrors =
+    private static readonly (RunError Code, string Pattern)[] s_runErrorPatterns =
     [
         (RunError.Interrupted, "Le processus s'est arrêté ; la tâche recommence."),
         (RunError.Unexpected, "* : voir le journal du serveur."),
@@ -46,10 +46,10 @@ internal static class LegacyTexts
 
     /// <summary>Converts a stored French fault to a <see cref="CodedText"/>. Other text is unchanged.</summary>
     public static string UpgradeFault(string stored) =>
-        Upgrade(stored.Replace(ArrayElementSuffix, "[]", StringComparison.Ordinal), s_faults) ?? stored;
+        Upgrade(stored.Replace(ArrayElementSuffix, "[]", StringComparison.Ordinal), s_faultPatterns) ?? stored;
 
     /// <summary>Converts a stored French run error to a <see cref="CodedText"/>. Other text is unchanged.</summary>
-    public static string UpgradeRunError(string stored) => Upgrade(stored, s_runErrors) ?? stored;
+    public static string UpgradeRunError(string stored) => Upgrade(stored, s_runErrorPatterns) ?? stored;
 
     public static AlertCloseReason? FindCloseReason(string? stored) =>
         stored switch

@@ -7,7 +7,7 @@ public sealed class PermitInstruments(IMeterFactory meters)
 {
     public const string MeterName = "Actors.Permits";
 
-    public Counter<long> Checks { get; } =
+    public Counter<long> ValidityCheckCounter { get; } =
         meters
             .Create(MeterName)
             .CreateCounterAtZero(
@@ -17,7 +17,7 @@ public sealed class PermitInstruments(IMeterFactory meters)
                 "Invalid"
             );
 
-    public Counter<long> Dossiers { get; } =
+    public Counter<long> ReceivedDossierCounter { get; } =
         meters
             .Create(MeterName)
             .CreateCounterAtZero(

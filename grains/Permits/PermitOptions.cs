@@ -128,7 +128,7 @@ public sealed class PermitOptions : ISettings
         foreach (var property in cronProperties)
         {
             if (
-                property.GetValue(this) is string cron and not PermitJobs.NeverCron
+                property.GetValue(this) is string cron and not PermitJobs.DisabledCron
                 && !CronExpression.TryParse(cron, CronFormat.IncludeSeconds, out _)
             )
             {

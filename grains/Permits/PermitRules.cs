@@ -30,8 +30,8 @@ public static class PermitRules
             starts,
             ends,
             dossier.Siret,
-            Mask(dossier.FirstName ?? ""),
-            Mask(dossier.LastName ?? ""),
+            MaskName(dossier.FirstName ?? ""),
+            MaskName(dossier.LastName ?? ""),
             dossier.Fields
         );
     }
@@ -47,7 +47,7 @@ public static class PermitRules
     /// Replaces each character with an asterisk, except the second character and spaces. <c>Jean Paul</c> becomes
     /// <c>*e** ****</c>.
     /// </summary>
-    internal static string Mask(string name) =>
+    internal static string MaskName(string name) =>
         string.Concat(
             name.EnumerateRunes().Select((rune, index) => index == 1 || rune.Value == ' ' ? rune.ToString() : "*")
         );

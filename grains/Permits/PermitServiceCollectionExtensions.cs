@@ -6,15 +6,15 @@ public static class PermitServiceCollectionExtensions
     /// <summary>Adds the services that a silo needs, including the scheduler.</summary>
     internal static IServiceCollection AddPermits(this IServiceCollection services) =>
         services
-            .AddPermitRules()
+            .AddCommonPermitServices()
             .AddSingleton<AlertRules>()
             .AddSingleton<IDossierSource, KintoSource>()
-            .AddSingleton<IPermitMails, PermitMails>()
+            .AddSingleton<IPermitMailer, PermitMailer>()
             .AddSingleton<PermitJobs>()
             .AddHostedService<PermitScheduler>();
 
     /// <summary>Adds the services that both silos and API processes need.</summary>
-    public static IServiceCollection AddPermitRules(this IServiceCollection services) =>
+    public static IServiceCollection AddCommonPermitServices(this IServiceCollection services) =>
         services
             .AddSingleton<WorkCalendar>()
             .AddSingleton<MailTemplates>()
@@ -29,5 +29,5 @@ public static class PermitServiceCollectionExtensions
             .AddSingleton<AlertStore>()
             .AddSingleton<PermitStore>()
             .AddSingleton<ReportStore>()
-            .AddSingleton<RunStore>();
+            .AddSingleton<ScheduleRunStore>();
 }

@@ -65,7 +65,11 @@ public sealed class PermitStore(Tables tables)
     /// Deletes old entries from the log of validity checks, and returns how many were deleted. For speed, only the
     /// first <paramref name="limit"/> rows in insertion order are examined. These are normally the oldest.
     /// </summary>
-    internal ValueTask<int> DeleteLookupsAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
+    internal ValueTask<int> DeleteOldLookupsAsync(
+        DateTimeOffset before,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
         tables.WriteAsync(
             """
             DELETE FROM permit_lookup WHERE place IN (

@@ -5,9 +5,9 @@ namespace Actors.Permits;
 /// </summary>
 public sealed class WorkCalendar
 {
-    private const int EasterMondayOffset = 1;
-    private const int AscensionOffset = 39;
-    private const int WhitMondayOffset = 50;
+    private const int DaysFromEasterToEasterMonday = 1;
+    private const int DaysFromEasterToAscension = 39;
+    private const int DaysFromEasterToWhitMonday = 50;
 
     private readonly HashSet<DateOnly> _extraHolidays;
     private readonly bool _countsWorkingDaysOnly;
@@ -21,9 +21,9 @@ public sealed class WorkCalendar
 
     public TimeZoneInfo Zone { get; }
 
-    public DateOnly GetDate(DateTimeOffset time) => DateOnly.FromDateTime(Zone.ToLocalTime(time));
+    public DateOnly GetLocalDate(DateTimeOffset time) => DateOnly.FromDateTime(Zone.ToLocalTime(time));
 
-    public DateOnly GetMonth(DateTimeOffset time) => GetDate(time).AddDays(1 - GetDate(time).Day);
+    public DateOnly GetFirstDayOfMonth(DateTimeOffset time) => GetLocalDate(time).AddDays(1 - GetLocalDate(time).Day);
 
     public DateTimeOffset GetStartOfDay(DateOnly day) => Zone.ToInstant(day.ToDateTime(TimeOnly.MinValue));
 
@@ -33,13 +33,13 @@ public sealed class WorkCalendar
     /// </summary>
     /// <param name="pauses">The periods that do not count, in chronological order.</param>
     /// <returns>The deadline, or null if it is not known yet because a pause is still ongoing.</returns>
-    internal DateTimeOffset? GetDeadline(DateTimeOffset start, int days, IEnumerable<Pause> pauses)
+    internal DateTimeOffset? GetDeadline(DateTimeOffset start, int days, IEnumerable<DeadlinePause> pauses)
     {
         var current = Zone.ToLocalTime(start);
         var remaining = TimeSpan.FromDays(days);
 
         // Append a dummy pause in the far future, so that the loop also counts the time after the last real pause.
-        foreach (var pause in pauses.Append(new Pause(DateTimeOffset.MaxValue, Until: null)))
+        foreach (var pause in pauses.Append(new DeadlinePause(DateTimeOffset.MaxValue, Until: null)))
         {
             var pauseStart = Zone.ToLocalTime(pause.From);
             while (current < pauseStart)
@@ -83,9 +83,9 @@ public sealed class WorkCalendar
     private static bool IsHoliday(DateOnly day) =>
         (day.Month, day.Day) is (1, 1) or (5, 1) or (5, 8) or (7, 14) or (8, 15) or (11, 1) or (11, 11) or (12, 25)
         || day.DayNumber - GetEasterSunday(day.Year).DayNumber
-            is EasterMondayOffset
-                or AscensionOffset
-                or WhitMondayOffset;
+            is DaysFromEasterToEasterMonday
+                or DaysFromEasterToAscension
+                or DaysFromEasterToWhitMonday;
 
     /// <summary>Returns Easter Sunday in the Gregorian calendar (Meeus, Astronomical Algorithms, chapter 8).</summary>
     private static DateOnly GetEasterSunday(int year)

@@ -12,9 +12,9 @@ public sealed class PrintLog(Tables tables)
     /// <summary>
     /// Appends a print to the log, and queues its webhook event in the same transaction. Idempotent by print ID.
     /// </summary>
-    internal async ValueTask AddAsync(PrintLogEntry fact, CancellationToken cancellationToken)
+    internal async ValueTask AddAsync(PrintLogEntry entry, CancellationToken cancellationToken)
     {
-        WebhookEvent[] events = [PrintWebhookEvents.FromPrint(fact)];
+        WebhookEvent[] events = [PrintWebhookEvents.FromPrint(entry)];
         await tables.WriteAsync(
             $"""
             {WebhookOutbox.BuildInsertSql(tables, events)}
@@ -24,13 +24,13 @@ public sealed class PrintLog(Tables tables)
             """,
             new
             {
-                fact.Id,
-                fact.File,
-                fact.Member,
-                fact.Terminal,
-                fact.At,
-                fact.Sheets,
-                events = ColumnTypes.Json(events),
+                entry.Id,
+                entry.File,
+                entry.Member,
+                entry.Terminal,
+                entry.At,
+                entry.Sheets,
+                events = ColumnTypes.ToJson(events),
             },
             cancellationToken
         );
@@ -42,7 +42,7 @@ public sealed class PrintLog(Tables tables)
     /// </summary>
     /// <param name="until">The exclusive end of the period.</param>
     /// <param name="limit">The maximum number of groups, 1 to 100,000.</param>
-    public async ValueTask<ImmutableArray<PrintSum>> SumAsync(
+    public async ValueTask<ImmutableArray<PrintTotals>> GetTotalsAsync(
         PrintSumBy by,
         DateTimeOffset since,
         DateTimeOffset until,
@@ -62,7 +62,7 @@ public sealed class PrintLog(Tables tables)
             PrintSumBy.Member => "member",
             _ => "terminal",
         };
-        var sums = await tables.ListAsync<PrintSum>(
+        var sums = await tables.ListAsync<PrintTotals>(
             $"""
             SELECT CAST({key} AS text) AS key, count(*) AS prints, CAST(sum(sheets) AS bigint) AS sheets
             FROM print_fact WHERE {PeriodSql} GROUP BY {key} ORDER BY {key} NULLS FIRST LIMIT @limit
@@ -81,10 +81,10 @@ public sealed class PrintLog(Tables tables)
         }
 
         var days = sums.GroupBy(GetLocalDay)
-            .Select(day => new PrintSum(day.Key, day.Sum(sum => sum.Prints), day.Sum(sum => sum.Sheets)));
+            .Select(day => new PrintTotals(day.Key, day.Sum(sum => sum.Prints), day.Sum(sum => sum.Sheets)));
         return [.. days.Take(limit)];
 
-        string GetLocalDay(PrintSum sum)
+        string GetLocalDay(PrintTotals sum)
         {
             var start = DateTimeOffset.UnixEpoch.AddTicks(long.Parse(sum.Key!) * quarter);
             return $"{zone.ToLocalTime(start):yyyy-MM-dd}";
@@ -93,4 +93,4 @@ public sealed class PrintLog(Tables tables)
 }
 
 /// <summary>The number of prints and sheets in one group of the statistics.</summary>
-public sealed record PrintSum(string? Key, long Prints, long Sheets);
+public sealed record PrintTotals(string? Key, long Prints, long Sheets);

@@ -15,8 +15,11 @@ public sealed class TallyingInstruments
         );
         Conflicts = meter.CreateCounterAtZero("actors.tallying.conflicts", "Offline scan conflicts sent to readers.");
         Pushes = meter.CreateCounterAtZero("actors.tallying.pushes", "Batches of events pushed to readers.");
-        Full = meter.CreateCounterAtZero("actors.tallying.full", "How often a campaign reached its capacity.");
-        SyncSize = meter.CreateHistogram<int>("actors.tallying.sync.size", "{scan}", "Scans per uploaded batch.");
+        CapacityReached = meter.CreateCounterAtZero(
+            "actors.tallying.full",
+            "How often a campaign reached its capacity."
+        );
+        ScansPerBatch = meter.CreateHistogram<int>("actors.tallying.sync.size", "{scan}", "Scans per uploaded batch.");
     }
 
     public Counter<long> Scans { get; }
@@ -25,7 +28,7 @@ public sealed class TallyingInstruments
 
     public Counter<long> Pushes { get; }
 
-    public Counter<long> Full { get; }
+    public Counter<long> CapacityReached { get; }
 
-    public Histogram<int> SyncSize { get; }
+    public Histogram<int> ScansPerBatch { get; }
 }

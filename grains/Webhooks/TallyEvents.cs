@@ -4,7 +4,7 @@ using Actors.Tallying;
 namespace Actors.Webhooks;
 
 /// <summary>Reads the scan log from a cursor and creates webhook events for first check-ins and conflicts.</summary>
-internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
+internal sealed class TallyEvents(Tables tables, SkippedItemTracker skipped)
 {
     private const int FirstOutcome = (int)ScanOutcome.First;
     private const int DuplicateOutcome = (int)ScanOutcome.Duplicate;
@@ -77,9 +77,9 @@ internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
         {
             return CreateEvent(row);
         }
-        catch (Exception exception) when (Failures.IsBadItem(exception))
+        catch (Exception exception) when (Failures.IsCausedByInvalidItem(exception))
         {
-            skipped.Add(nameof(TallyEvents), $"the scan at position {position}", exception);
+            skipped.RecordSkippedItem(nameof(TallyEvents), $"the scan at position {position}", exception);
             return null;
         }
     }

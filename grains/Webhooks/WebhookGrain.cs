@@ -19,16 +19,16 @@ internal sealed partial class WebhookGrain(
     IOptions<TallyingOptions> tallying,
     IOptions<PublicOptions> organisation,
     WebhookInstruments instruments,
-    SkippedItems skipped,
+    SkippedItemTracker skipped,
     TimeProvider time,
     ILogger<WebhookGrain> logger
 ) : Grain, IWebhookGrain
 {
     private const int BatchSize = 200;
-    private static readonly TimeSpan s_interval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>The backoff after each consecutive failure. The delays add up to 24 hours and 43 minutes.</summary>
-    private static readonly int[] s_retrySeconds =
+    private static readonly int[] s_retryDelaySeconds =
     [
         5,
         30,
@@ -49,8 +49,8 @@ internal sealed partial class WebhookGrain(
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
         _timer = this.RegisterGrainTimer(
-            TickAsync,
-            new GrainTimerCreationOptions(TimeSpan.Zero, s_interval) { Interleave = true }
+            QueueAndSendAsync,
+            new GrainTimerCreationOptions(TimeSpan.Zero, s_pollInterval) { Interleave = true }
         );
         return Task.CompletedTask;
     }
@@ -61,7 +61,7 @@ internal sealed partial class WebhookGrain(
     /// Queues webhook events for new scans, then sends one batch of queued events. Sending a whole backlog at once
     /// would delay the grain's deactivation.
     /// </summary>
-    private async Task TickAsync()
+    private async Task QueueAndSendAsync()
     {
         try
         {
@@ -72,7 +72,7 @@ internal sealed partial class WebhookGrain(
             }
 
             await skipped.RunOrSkipAsync(nameof(WebhookGrain), $"the scans for webhook {hook.Id}", () =>
-                QueueScansAsync(hook)
+                QueueScanEventsAsync(hook)
             );
             var isDue = hook.Enabled && (hook.RetryAt is null || hook.RetryAt <= time.GetUtcNow());
             if (!isDue)
@@ -83,13 +83,13 @@ internal sealed partial class WebhookGrain(
             var hasMore = await SendBatchAsync(hook);
             if (hasMore)
             {
-                _timer!.Change(TimeSpan.Zero, s_interval);
+                _timer!.Change(TimeSpan.Zero, s_pollInterval);
             }
         }
         catch (IOException exception)
         {
             LogStorageError(this.GetId(), exception.Message);
-            _timer!.Change(5 * s_interval, s_interval);
+            _timer!.Change(5 * s_pollInterval, s_pollInterval);
         }
         catch (OperationCanceledException) when (_stopping.IsCancellationRequested)
         {
@@ -97,7 +97,7 @@ internal sealed partial class WebhookGrain(
         }
     }
 
-    private async Task QueueScansAsync(Webhook hook)
+    private async Task QueueScanEventsAsync(Webhook hook)
     {
         var end = hook.SubscribesToScans ? await tallyLog.GetLastPositionAsync(_stopping) : 0;
         var cursor = hook.TallyCursor;
@@ -127,8 +127,8 @@ internal sealed partial class WebhookGrain(
         {
             var attempt = await sender.SendAsync(hook, delivery, _stopping);
             attempts.Add(attempt);
-            instruments.Posts.Increment(attempt.IsDelivered ? "Done" : "Failed");
-            if (!attempt.IsDelivered || time.GetElapsedTime(startedAt) >= s_interval)
+            instruments.DeliveryAttempts.Increment(attempt.IsDelivered ? "Done" : "Failed");
+            if (!attempt.IsDelivered || time.GetElapsedTime(startedAt) >= s_pollInterval)
             {
                 break;
             }
@@ -156,7 +156,9 @@ internal sealed partial class WebhookGrain(
     private async Task HandleFailureAsync(Webhook hook, string result)
     {
         DateTimeOffset? retryAt =
-            hook.Failures < s_retrySeconds.Length ? time.GetUtcNow().AddSeconds(s_retrySeconds[hook.Failures]) : null;
+            hook.Failures < s_retryDelaySeconds.Length
+                ? time.GetUtcNow().AddSeconds(s_retryDelaySeconds[hook.Failures])
+                : null;
         if (retryAt is not null)
         {
             LogFailed(hook.Id, result, retryAt);

@@ -7,7 +7,7 @@ public sealed class WebhookInstruments(IMeterFactory meters)
 {
     public const string MeterName = "Actors.Webhooks";
 
-    public Counter<long> Posts { get; } =
+    public Counter<long> DeliveryAttempts { get; } =
         meters
             .Create(MeterName)
             .CreateCounterAtZero("actors.webhooks.posts", "Attempts to deliver an event.", "Done", "Failed");

@@ -30,7 +30,7 @@ public sealed class WebhookOptions : ISettings
     {
         try
         {
-            return EndpointRules.Validate(url, allowPrivate: IsInternalHost(new Uri(url).IdnHost)) is null;
+            return OutgoingUrlRules.Validate(url, allowPrivate: IsInternalHost(new Uri(url).IdnHost)) is null;
         }
         catch (UriFormatException)
         {

@@ -22,7 +22,7 @@ public sealed class WebhookQueue(Tables tables)
             {
                 hook,
                 cursor,
-                events = ColumnTypes.Json(events),
+                events = ColumnTypes.ToJson(events),
             },
             cancellationToken
         );
@@ -52,7 +52,7 @@ public sealed class WebhookQueue(Tables tables)
             new(Columns, "webhook_delivery", "at DESC, place DESC")
             {
                 Where = "hook = @hook",
-                SearchText = "id || ' ' || body",
+                TextSearchSql = "id || ' ' || body",
                 Sorts = { ["time"] = "at" },
             },
             query,
@@ -72,21 +72,21 @@ public sealed class WebhookQueue(Tables tables)
             FROM {tables.JsonRowsSql("@attempts", "id text, at bigint, answer text, is_delivered boolean")}
             WHERE place = (SELECT place FROM webhook_delivery d WHERE d.hook = @hook AND d.id = item.id)
             """,
-            new { hook, attempts = ColumnTypes.Json(attempts) },
+            new { hook, attempts = ColumnTypes.ToJson(attempts) },
             cancellationToken
         );
 
     /// <summary>Queues a delivery again, or skips it if it is pending. Also resets the webhook's backoff.</summary>
-    /// <param name="isWaiting">True to requeue the delivery, or false to skip it.</param>
+    /// <param name="requeue">True to requeue the delivery, or false to skip it.</param>
     /// <returns>False if the delivery does not exist.</returns>
     public async Task<bool> RequeueOrSkipAsync(
         string hook,
         string id,
-        bool isWaiting,
+        bool requeue,
         CancellationToken cancellationToken
     )
     {
-        var newState = isWaiting ? "0" : "CASE state WHEN 0 THEN 2 ELSE state END";
+        var newState = requeue ? "0" : "CASE state WHEN 0 THEN 2 ELSE state END";
         var changed = await tables.WriteAsync(
             $"""
             UPDATE webhook_delivery SET state = {newState} WHERE hook = @hook AND id = @id;

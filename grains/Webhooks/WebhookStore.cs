@@ -3,7 +3,7 @@ namespace Actors.Webhooks;
 /// <summary>Stores the registered webhooks. Update methods return false if the webhook does not exist.</summary>
 public sealed class WebhookStore(Tables tables)
 {
-    public const int MaxHooks = 20;
+    public const int MaxWebhooks = 20;
 
     /// <summary>
     /// The SQL <c>SET</c> assignments that reset a webhook's backoff after a change by staff, so that delivery is
@@ -18,16 +18,20 @@ public sealed class WebhookStore(Tables tables)
         "version = version + 1, failures = CASE WHEN enabled THEN 0 ELSE failures END, retry_at = NULL";
 
     private const int AdvisoryLockId = 16;
-    private const string Select = """
+    private const string SelectWebhooksSql = """
         SELECT id, name, url, events, email, secret, site, tally_cursor, enabled, version, failures, retry_at
         FROM webhook
         """;
 
     public ValueTask<ImmutableArray<Webhook>> ListAsync(CancellationToken cancellationToken) =>
-        tables.ListAsync<Webhook>($"{Select} ORDER BY name, id", parameters: null, cancellationToken);
+        tables.ListAsync<Webhook>($"{SelectWebhooksSql} ORDER BY name, id", parameters: null, cancellationToken);
 
     public ValueTask<Webhook?> FindAsync(string id, CancellationToken cancellationToken) =>
-        tables.FindAsync<Webhook>($"{Select} WHERE id = @id", new { id = ColumnText.Truncate(id) }, cancellationToken);
+        tables.FindAsync<Webhook>(
+            $"{SelectWebhooksSql} WHERE id = @id",
+            new { id = ColumnText.Truncate(id) },
+            cancellationToken
+        );
 
     /// <summary>Adds a webhook, which receives only future events.</summary>
     /// <returns>False if the name is taken or the maximum number of webhooks is reached.</returns>
@@ -37,8 +41,8 @@ public sealed class WebhookStore(Tables tables)
             {tables.AdvisoryLockSql(
                 AdvisoryLockId
             )} INSERT INTO webhook (id, name, url, events, email, secret, site, tally_cursor)
-            SELECT @Id, @Name, @Url, @Events, @Email, @Secret, @Site, ({LogHead.Log.SelectSql})
-            WHERE (SELECT count(*) FROM webhook) < {MaxHooks}
+            SELECT @Id, @Name, @Url, @Events, @Email, @Secret, @Site, ({LogPositionCounter.ScanLog.SelectSql})
+            WHERE (SELECT count(*) FROM webhook) < {MaxWebhooks}
               AND NOT EXISTS (SELECT 1 FROM webhook WHERE name = @Name)
             """,
             hook,
@@ -53,7 +57,7 @@ public sealed class WebhookStore(Tables tables)
         ChangeAsync(
             $"""
             name = @Name, url = @Url, events = @Events, email = @Email,
-            tally_cursor = CASE WHEN events LIKE '%tally.%' THEN tally_cursor ELSE ({LogHead.Log.SelectSql}) END
+            tally_cursor = CASE WHEN events LIKE '%tally.%' THEN tally_cursor ELSE ({LogPositionCounter.ScanLog.SelectSql}) END
             """,
             hook,
             cancellationToken

@@ -46,7 +46,7 @@ public sealed partial class Charset(Encoding? declared)
 
     /// <summary>
     /// Prepares a body for streaming: removes the byte order mark and converts UTF-16 or UTF-32 to UTF-8. The caller
-    /// then splits the stream into lines or fields, and converts each with <see cref="TryToUtf8"/>.
+    /// then splits the stream into lines or fields, and converts each with <see cref="TryConvertToUtf8"/>.
     /// </summary>
     public async ValueTask<Stream> OpenAsync(Stream body, CancellationToken cancellationToken)
     {
@@ -64,11 +64,14 @@ public sealed partial class Charset(Encoding? declared)
     {
         var (multiByte, bomLength) = DetectEncoding(body);
         var bytes = body.Slice(bomLength).ToArray();
-        return TryToUtf8(multiByte is null ? bytes : Encoding.Convert(multiByte, Encoding.UTF8, bytes), out utf8);
+        return TryConvertToUtf8(
+            multiByte is null ? bytes : Encoding.Convert(multiByte, Encoding.UTF8, bytes),
+            out utf8
+        );
     }
 
     /// <summary>Converts a line or a field. Returns false if its encoding cannot be determined reliably.</summary>
-    public bool TryToUtf8(ReadOnlyMemory<byte> bytes, out ReadOnlyMemory<byte> utf8)
+    public bool TryConvertToUtf8(ReadOnlyMemory<byte> bytes, out ReadOnlyMemory<byte> utf8)
     {
         if (Utf8.IsValid(bytes.Span))
         {

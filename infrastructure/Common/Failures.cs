@@ -12,7 +12,7 @@ public static class Failures
     /// The <see cref="Exception.HResult"/> values of a file system that is full, read-only, failing or unreachable. On
     /// Unix, .NET stores the errno value there.
     /// </summary>
-    private static readonly int[] s_diskFailures =
+    private static readonly int[] s_diskErrorCodes =
     [
         5, // EIO
         23, // ENFILE
@@ -38,13 +38,13 @@ public static class Failures
     /// </summary>
     public static bool IsDependencyUnavailable(Exception exception) =>
         exception is DependencyUnavailableException or DirectoryNotFoundException
-        || (exception is IOException && Array.IndexOf(s_diskFailures, exception.HResult) >= 0);
+        || (exception is IOException && Array.IndexOf(s_diskErrorCodes, exception.HResult) >= 0);
 
     /// <summary>
     /// Returns whether the exception was caused by the data of the item being processed, so that a retry would fail
     /// again.
     /// </summary>
-    public static bool IsBadItem(Exception exception) =>
+    public static bool IsCausedByInvalidItem(Exception exception) =>
         exception switch
         {
             RowRefusedException => true,
@@ -55,7 +55,7 @@ public static class Failures
             TimeoutException or DbException or SocketException => false,
             OperationCanceledException or ObjectDisposedException or OutOfMemoryException => false,
             Orleans.Serialization.UnavailableExceptionFallbackException => false,
-            { InnerException: { } cause } => IsBadItem(cause),
+            { InnerException: { } cause } => IsCausedByInvalidItem(cause),
             _ => true,
         };
 }

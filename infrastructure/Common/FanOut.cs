@@ -12,14 +12,14 @@ public sealed class FanOut(int limit)
 {
     /// <summary>
     /// The number of failures after which no more calls start. Failures that are caused by an item's own data (see
-    /// <see cref="Failures.IsBadItem"/>) do not count.
+    /// <see cref="Failures.IsCausedByInvalidItem"/>) do not count.
     /// </summary>
-    public const int MaxFailures = 100;
+    public const int MaxOutageFailures = 100;
 
     private Exception? _firstException;
-    private int _failures;
-    private int _outages;
-    private long _count;
+    private int _failureCount;
+    private int _outageCount;
+    private long _trueResultCount;
 
     /// <summary>
     /// Runs a call for each item, and returns how many calls returned true. If calls fail, the exception is thrown
@@ -34,7 +34,7 @@ public sealed class FanOut(int limit)
     {
         var calls = new FanOut(limit);
         await calls.RunAsync(items, call, cancellationToken);
-        return calls.Complete();
+        return calls.GetCountOrThrow();
     }
 
     /// <summary>Processes items one at a time. Failures are thrown after the last item.</summary>
@@ -101,8 +101,8 @@ public sealed class FanOut(int limit)
     }
 
     /// <summary>
-    /// Runs a call for each item. Exceptions are collected, and <see cref="Complete"/> throws them later. After
-    /// <see cref="MaxFailures"/> failures, this method stops early and throws.
+    /// Runs a call for each item. Exceptions are collected, and <see cref="GetCountOrThrow"/> throws them later. After
+    /// <see cref="MaxOutageFailures"/> failures, this method stops early and throws.
     /// </summary>
     public async Task RunAsync<T>(
         IReadOnlyCollection<T> items,
@@ -112,31 +112,31 @@ public sealed class FanOut(int limit)
     {
         var queue = new ConcurrentQueue<T>(items);
         await Task.WhenAll(Enumerable.Range(0, Math.Min(limit, items.Count)).Select(_ => WorkAsync()));
-        if (_outages >= MaxFailures)
+        if (_outageCount >= MaxOutageFailures)
         {
-            Complete();
+            GetCountOrThrow();
         }
 
         async Task WorkAsync()
         {
-            while (Volatile.Read(ref _outages) < MaxFailures && queue.TryDequeue(out var item))
+            while (Volatile.Read(ref _outageCount) < MaxOutageFailures && queue.TryDequeue(out var item))
             {
                 cancellationToken.ThrowIfCancellationRequested();
                 try
                 {
                     if (await call(item))
                     {
-                        Interlocked.Increment(ref _count);
+                        Interlocked.Increment(ref _trueResultCount);
                     }
                 }
                 catch (Exception exception)
                     when (exception is not OutOfMemoryException && !cancellationToken.IsCancellationRequested)
                 {
                     Interlocked.CompareExchange(ref _firstException, exception, comparand: null);
-                    Interlocked.Increment(ref _failures);
-                    if (!Failures.IsBadItem(exception))
+                    Interlocked.Increment(ref _failureCount);
+                    if (!Failures.IsCausedByInvalidItem(exception))
                     {
-                        Interlocked.Increment(ref _outages);
+                        Interlocked.Increment(ref _outageCount);
                     }
                 }
             }
@@ -147,14 +147,14 @@ public sealed class FanOut(int limit)
     /// <exception cref="InvalidOperationException">
     /// Several calls failed. If only one failed, its exception is rethrown instead.
     /// </exception>
-    public long Complete()
+    public long GetCountOrThrow()
     {
-        if (_failures > 1)
+        if (_failureCount > 1)
         {
             throw new InvalidOperationException(
                 string.Create(
                     CultureInfo.InvariantCulture,
-                    $"{_failures} items failed. The first error was: {_firstException!.Message}"
+                    $"{_failureCount} items failed. The first error was: {_firstException!.Message}"
                 ),
                 _firstException
             );
@@ -165,6 +165,6 @@ public sealed class FanOut(int limit)
             ExceptionDispatchInfo.Throw(_firstException);
         }
 
-        return _count;
+        return _trueResultCount;
     }
 }

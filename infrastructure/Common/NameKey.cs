@@ -9,7 +9,7 @@ namespace Actors;
 /// <remarks><see cref="string.Normalize()"/> is not used because it does not decompose text without ICU.</remarks>
 public static class NameKey
 {
-    private const string MarkedCyrillic = "ЁЙЇЎЀЍЃЌ";
+    private const string AccentedCyrillic = "ЁЙЇЎЀЍЃЌ";
     private const string PlainCyrillic = "ЕИІУЕИГК";
 
     /// <summary>Returns the comparison key of a name. Text without letters or digits is returned trimmed.</summary>
@@ -32,7 +32,7 @@ public static class NameKey
             else
             {
                 var other = letter.ToString();
-                var index = MarkedCyrillic.IndexOf(other, StringComparison.Ordinal);
+                var index = AccentedCyrillic.IndexOf(other, StringComparison.Ordinal);
                 key.Append(index >= 0 ? PlainCyrillic.AsSpan(index, 1) : other);
             }
         }

@@ -4,7 +4,7 @@ namespace Actors;
 public static class Times
 {
     /// <summary>9999-12-31T23:59:59Z in Unix seconds.</summary>
-    private const double MaxSeconds = 253402300799;
+    private const double MaxUnixSeconds = 253402300799;
     private const int MaxFractionDigits = 7;
     private const int MaxTextLength = 40;
 
@@ -22,14 +22,14 @@ public static class Times
     /// Converts Unix seconds from a reader's clock. Out-of-range values are clamped rather than rejected, so that scans
     /// from a reader with a broken clock are still accepted.
     /// </summary>
-    public static DateTimeOffset FromSeconds(double seconds) =>
+    public static DateTimeOffset FromUnixSeconds(double seconds) =>
         DateTimeOffset.UnixEpoch.AddTicks(
-            (long)(Math.Clamp(double.IsNaN(seconds) ? 0 : seconds, 0, MaxSeconds) * 1_000_000d)
+            (long)(Math.Clamp(double.IsNaN(seconds) ? 0 : seconds, 0, MaxUnixSeconds) * 1_000_000d)
                 * TimeSpan.TicksPerMicrosecond
         );
 
     /// <summary>Converts a time to Unix seconds with microsecond precision.</summary>
-    public static decimal ToSeconds(DateTimeOffset time) =>
+    public static decimal ToUnixSeconds(DateTimeOffset time) =>
         (time - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond / 1_000_000m;
 
     /// <summary>Formats a time as ISO 8601 in UTC, to the second. Returns null for null.</summary>

@@ -15,7 +15,7 @@ public sealed class GuardedConnector(INetwork network, bool allowPrivate)
         var found = IPAddress.TryParse(endPoint.Host, out var literal)
             ? [literal]
             : await network.ResolveAsync(endPoint.Host, cancellationToken);
-        var allowed = allowPrivate ? found : [.. found.Where(PublicAddresses.IsPublic)];
+        var allowed = allowPrivate ? found : [.. found.Where(PublicIpAddresses.IsPublic)];
         if (allowed.Length == 0)
         {
             throw new SocketException((int)SocketError.HostNotFound);

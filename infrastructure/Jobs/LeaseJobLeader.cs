@@ -6,7 +6,7 @@ namespace Actors.Jobs;
 /// Elects a job's leader with a lease in the database. API processes use it instead of <see cref="SiloJobLeader"/>,
 /// because they are not in the Orleans membership table.
 /// </summary>
-public sealed class LeaseJobLeader(Leases leases, TimeProvider time) : IJobLeader
+public sealed class LeaseJobLeader(LeaseStore leases, TimeProvider time) : IJobLeader
 {
     private static readonly TimeSpan s_leaseDuration = TimeSpan.FromSeconds(30);
 

@@ -16,20 +16,20 @@ public abstract partial class PeriodicService(
     private static readonly TimeSpan s_retryDelay = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_stalledAfter = TimeSpan.FromMinutes(15);
 
-    private volatile JobProblem? _failing;
-    private volatile JobProblem? _currentRun;
+    private volatile JobProblem? _failureStreak;
+    private volatile JobProblem? _problemIfStalled;
 
     /// <summary>Describes a stalled run or repeated failures. Null if the job is healthy.</summary>
     public JobProblem? CurrentProblem
     {
         get
         {
-            if (_currentRun is { } round && time.GetUtcNow() - round.Since > s_stalledAfter)
+            if (_problemIfStalled is { } round && time.GetUtcNow() - round.Since > s_stalledAfter)
             {
                 return round;
             }
 
-            return _failing is { Count: >= FailuresBeforeReport } failing ? failing : null;
+            return _failureStreak is { Count: >= FailuresBeforeReport } failing ? failing : null;
         }
     }
 
@@ -49,16 +49,22 @@ public abstract partial class PeriodicService(
             timer.Period = interval;
             try
             {
-                _currentRun = new(GetType().Name, JobProblemKind.Stalled, time.GetUtcNow(), Count: 0, Error: null);
+                _problemIfStalled = new(
+                    GetType().Name,
+                    JobProblemKind.Stalled,
+                    time.GetUtcNow(),
+                    Count: 0,
+                    Error: null
+                );
                 await OnTickAsync(stoppingToken);
-                _failing = null;
+                _failureStreak = null;
             }
             catch (Exception exception)
                 when (exception is not OutOfMemoryException && !stoppingToken.IsCancellationRequested)
             {
-                var since = _failing?.Since ?? time.GetUtcNow();
-                var count = (_failing?.Count ?? 0) + 1;
-                _failing = new(GetType().Name, JobProblemKind.Failing, since, count, exception.GetType().Name);
+                var since = _failureStreak?.Since ?? time.GetUtcNow();
+                var count = (_failureStreak?.Count ?? 0) + 1;
+                _failureStreak = new(GetType().Name, JobProblemKind.Failing, since, count, exception.GetType().Name);
 
                 // Retry the first failures after a minute instead of the full interval. The status page reports a job
                 // only after three failures, and an hourly job would otherwise take hours to get there.
@@ -71,7 +77,7 @@ public abstract partial class PeriodicService(
             }
             finally
             {
-                _currentRun = null;
+                _problemIfStalled = null;
             }
         }
     }

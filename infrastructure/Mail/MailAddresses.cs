@@ -7,7 +7,7 @@ public static class MailAddresses
 {
     private const int MaxLength = 254;
 
-    private static readonly ParserOptions s_strict = new()
+    private static readonly ParserOptions s_strictParserOptions = new()
     {
         AddressParserComplianceMode = RfcComplianceMode.Strict,
         AllowAddressesWithoutDomain = false,
@@ -63,7 +63,7 @@ public static class MailAddresses
     {
         try
         {
-            return MailboxAddress.TryParse(s_strict, text, out var parsed) ? parsed : null;
+            return MailboxAddress.TryParse(s_strictParserOptions, text, out var parsed) ? parsed : null;
         }
         catch (Exception exception) when (exception is ArgumentException or FormatException)
         {

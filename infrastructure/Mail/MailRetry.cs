@@ -13,7 +13,7 @@ internal static class MailRetry
     /// Returns the time of the next retry, or null after the last attempt. Uses exponential backoff, capped at one
     /// hour, with 20 % jitter.
     /// </summary>
-    public static DateTimeOffset? GetNextAttempt(int tries, DateTimeOffset now)
+    public static DateTimeOffset? GetNextAttemptTime(int tries, DateTimeOffset now)
     {
         if (tries >= MaxAttempts)
         {

@@ -18,7 +18,7 @@ internal sealed partial class MailSender(
     private static readonly TimeSpan s_maxPollInterval = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_retention = TimeSpan.FromDays(30);
     private static readonly TimeSpan s_storageRetryDelay = TimeSpan.FromSeconds(5);
-    private DateTimeOffset _nextCleanup = DateTimeOffset.MinValue;
+    private DateTimeOffset _nextCleanupAt = DateTimeOffset.MinValue;
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -39,7 +39,7 @@ internal sealed partial class MailSender(
             {
                 if (await SendDueAsync(stoppingToken) == 0)
                 {
-                    await WaitAsync(stoppingToken);
+                    await CleanUpAndWaitAsync(stoppingToken);
                 }
             }
             catch (Exception exception)
@@ -69,12 +69,12 @@ internal sealed partial class MailSender(
                     ? await SendAsync(session, mail, cancellationToken)
                     : new SmtpResult(SmtpVerdict.Later, connectionError);
             }
-            catch (Exception exception) when (session.ConnectFailed && !cancellationToken.IsCancellationRequested)
+            catch (Exception exception) when (session.HasConnectFailed && !cancellationToken.IsCancellationRequested)
             {
                 connectionError = exception.Message;
                 result = new SmtpResult(SmtpVerdict.Later, connectionError);
             }
-            catch (Exception exception) when (Failures.IsBadItem(exception))
+            catch (Exception exception) when (Failures.IsCausedByInvalidItem(exception))
             {
                 // An email that cannot be built fails permanently, so that it does not block the queue.
                 result = new SmtpResult(SmtpVerdict.Refused, exception.GetType().Name);
@@ -86,7 +86,7 @@ internal sealed partial class MailSender(
                 result = new SmtpResult(SmtpVerdict.Later, exception.Message);
             }
 
-            await RecordAsync(mail, result, cancellationToken);
+            await RecordResultAsync(mail, result, cancellationToken);
         }
 
         if (connectionError is null)
@@ -109,10 +109,10 @@ internal sealed partial class MailSender(
         );
     }
 
-    private async Task RecordAsync(QueuedMail mail, SmtpResult result, CancellationToken cancellationToken)
+    private async Task RecordResultAsync(QueuedMail mail, SmtpResult result, CancellationToken cancellationToken)
     {
         var retryAt =
-            result.Verdict is SmtpVerdict.Later ? MailRetry.GetNextAttempt(mail.Tries, time.GetUtcNow()) : null;
+            result.Verdict is SmtpVerdict.Later ? MailRetry.GetNextAttemptTime(mail.Tries, time.GetUtcNow()) : null;
         if (result.Verdict is SmtpVerdict.Taken)
         {
             MailInstruments.Sent.Add(1);
@@ -139,18 +139,18 @@ internal sealed partial class MailSender(
         await store.MarkFailedAsync(mail.Id, storedReason, retryAt, cancellationToken);
     }
 
-    private async Task WaitAsync(CancellationToken cancellationToken)
+    private async Task CleanUpAndWaitAsync(CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
-        if (now >= _nextCleanup)
+        if (now >= _nextCleanupAt)
         {
-            _nextCleanup = now + TimeSpan.FromHours(1);
+            _nextCleanupAt = now + TimeSpan.FromHours(1);
             await Tables.DeleteInBatchesAsync(limit =>
                 store.DeleteFinishedAsync(now - s_retention, limit, cancellationToken)
             );
         }
 
-        var wait = await store.GetNextDueAsync(cancellationToken) - now ?? s_maxPollInterval;
+        var wait = await store.GetNextDueTimeAsync(cancellationToken) - now ?? s_maxPollInterval;
         if (wait > TimeSpan.Zero)
         {
             await signal.WaitAsync(wait < s_maxPollInterval ? wait : s_maxPollInterval, time, cancellationToken);

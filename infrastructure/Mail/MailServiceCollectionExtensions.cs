@@ -4,10 +4,10 @@ namespace Actors.Mail;
 public static class MailServiceCollectionExtensions
 {
     /// <summary>Adds the mail queue and sender. Requires storage and <see cref="MailOptions"/>.</summary>
-    /// <param name="sends">Whether this process sends queued mail. In a cluster, only the silos do.</param>
-    public static IServiceCollection AddMail(this IServiceCollection services, bool sends = true)
+    /// <param name="sendsMail">Whether this process sends queued mail. In a cluster, only the silos do.</param>
+    public static IServiceCollection AddMail(this IServiceCollection services, bool sendsMail = true)
     {
         services.AddSingleton<MailSignal>().AddSingleton<MailQueue>();
-        return sends ? services.AddHostedService<MailSender>() : services;
+        return sendsMail ? services.AddHostedService<MailSender>() : services;
     }
 }

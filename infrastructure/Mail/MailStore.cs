@@ -103,7 +103,7 @@ public class MailStore(Tables tables)
         tables.FindAsync<QueuedMail>($"SELECT {Columns} FROM mail WHERE id = @id", new { id }, cancellationToken);
 
     /// <summary>Returns when the next email is due, or null if the queue is empty.</summary>
-    public ValueTask<DateTimeOffset?> GetNextDueAsync(CancellationToken cancellationToken) =>
+    public ValueTask<DateTimeOffset?> GetNextDueTimeAsync(CancellationToken cancellationToken) =>
         tables.FindAsync<DateTimeOffset?>(
             "SELECT min(next_attempt_at) FROM mail WHERE state = 1",
             parameters: null,

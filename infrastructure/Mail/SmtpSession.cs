@@ -30,7 +30,7 @@ public sealed class SmtpSession : IDisposable
     }
 
     /// <summary>Whether the last attempt to connect and authenticate failed.</summary>
-    public bool ConnectFailed { get; private set; }
+    public bool HasConnectFailed { get; private set; }
 
     /// <summary>Sends an email to one recipient.</summary>
     /// <exception cref="DependencyUnavailableException">
@@ -47,9 +47,9 @@ public sealed class SmtpSession : IDisposable
         {
             if (!_client.IsConnected)
             {
-                ConnectFailed = true;
+                HasConnectFailed = true;
                 await ConnectAsync(cancellationToken);
-                ConnectFailed = false;
+                HasConnectFailed = false;
             }
 
             await _client.SendAsync(

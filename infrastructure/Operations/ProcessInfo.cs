@@ -33,7 +33,7 @@ public sealed record ProcessInfo(
     public IReadOnlyList<JobProblem>? JobProblems { get; init; }
 
     /// <summary>Returns whether the process has missed four heartbeats.</summary>
-    public bool IsSilentAt(DateTimeOffset now) => now - SeenAt > 4 * HeartbeatInterval;
+    public bool HasMissedHeartbeatsAt(DateTimeOffset now) => now - SeenAt > 4 * HeartbeatInterval;
 
     /// <summary>
     /// Returns whether this process is a restart of <paramref name="other"/>. Both must have the same role, machine and

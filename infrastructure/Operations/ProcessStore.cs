@@ -21,8 +21,8 @@ public sealed class ProcessStore(Tables tables)
             {
                 process.Name,
                 process.SeenAt,
-                info = ColumnTypes.Json(process),
-                settings = ColumnTypes.Json(settings),
+                info = ColumnTypes.ToJson(process),
+                settings = ColumnTypes.ToJson(settings),
             },
             cancellationToken
         );
@@ -44,7 +44,7 @@ public sealed class ProcessStore(Tables tables)
         );
 
     /// <summary>Returns the current time of the PostgreSQL server.</summary>
-    public ValueTask<DateTimeOffset> ReadClockAsync(CancellationToken cancellationToken) =>
+    public ValueTask<DateTimeOffset> ReadDatabaseTimeAsync(CancellationToken cancellationToken) =>
         tables.FindAsync(
             "SELECT clock_timestamp()",
             parameters: null,

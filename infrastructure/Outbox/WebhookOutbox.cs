@@ -9,7 +9,7 @@ public static class WebhookOutbox
     /// </summary>
     /// <remarks>
     /// Run the SQL in the same transaction as the change that the events report. Serialize the events with
-    /// <see cref="ColumnTypes.Json{T}(T)"/> and pass them as <c>@events</c>.
+    /// <see cref="ColumnTypes.ToJson{T}(T)"/> and pass them as <c>@events</c>.
     /// </remarks>
     /// <param name="condition">An additional SQL condition for the insert.</param>
     public static string BuildInsertSql(Tables tables, WebhookEvent[]? events, string condition = "1 = 1") =>

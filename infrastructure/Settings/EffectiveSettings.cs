@@ -30,17 +30,17 @@ public sealed class EffectiveSettings(IConfigurationRoot configuration)
     /// Records the value and source of one setting. If the options class has a matching <c>Effective…</c> property,
     /// such as <c>EffectivePort</c> for <c>Port</c>, that property's value is recorded instead.
     /// </summary>
-    /// <param name="given">
+    /// <param name="configuredSection">
     /// The configuration section that supplied the value, possibly under an alternative name.
     /// </param>
-    public void Add(string name, object options, PropertyInfo property, IConfigurationSection given)
+    public void Add(string name, object options, PropertyInfo property, IConfigurationSection configuredSection)
     {
         var effective = options.GetType().GetProperty("Effective" + property.Name) ?? property;
-        Add(name, effective.GetValue(options), property.IsDefined(typeof(NotSecretAttribute)), given);
+        Add(name, effective.GetValue(options), property.IsDefined(typeof(NotSecretAttribute)), configuredSection);
     }
 
     /// <summary>Records the configured .NET and ASP.NET Core settings that are relevant to an operator.</summary>
-    public void AddFramework()
+    public void AddFrameworkSettings()
     {
         foreach (var section in s_nonSecretFrameworkSections.Append("Kestrel"))
         {
@@ -96,7 +96,7 @@ public sealed class EffectiveSettings(IConfigurationRoot configuration)
         return $"{scheme}://{userInfo}{hostAndPath}{query}";
     }
 
-    private void Add(string name, object? value, bool isNotSecret, IConfigurationSection given)
+    private void Add(string name, object? value, bool isNotSecret, IConfigurationSection configuredSection)
     {
         if (value is not IDictionary { Count: > 0 } dictionary)
         {
@@ -104,7 +104,7 @@ public sealed class EffectiveSettings(IConfigurationRoot configuration)
                 new(
                     name,
                     Format(value, isNotSecret),
-                    [.. GetLeaves(given).Select(leaf => GetSource(leaf.Key)).Distinct()]
+                    [.. GetLeaves(configuredSection).Select(leaf => GetSource(leaf.Key)).Distinct()]
                 )
             );
             return;
@@ -114,7 +114,7 @@ public sealed class EffectiveSettings(IConfigurationRoot configuration)
         {
             if (dictionary[key] is IEnumerable list)
             {
-                Add($"{name}:{key}", list, isNotSecret, given.GetSection(key));
+                Add($"{name}:{key}", list, isNotSecret, configuredSection.GetSection(key));
                 continue;
             }
 
@@ -124,7 +124,7 @@ public sealed class EffectiveSettings(IConfigurationRoot configuration)
                     $"{name}:{key}:{property.Name}",
                     dictionary[key]!,
                     property,
-                    given.GetSection($"{key}:{property.Name}")
+                    configuredSection.GetSection($"{key}:{property.Name}")
                 );
             }
         }

@@ -74,7 +74,10 @@ internal static class SettingBinder
                 Activator.CreateInstance(typeof(Dictionary<,>).MakeGenericType(typeof(string), item))!;
             foreach (var child in section.GetChildren())
             {
-                dictionary.Add(child.Key, IsList(item) ? ReadList(child) ?? [] : ReadItem(item, child, problems));
+                dictionary.Add(
+                    child.Key,
+                    IsList(item) ? ReadList(child) ?? [] : ReadDictionaryValue(item, child, problems)
+                );
             }
 
             return dictionary;
@@ -102,7 +105,7 @@ internal static class SettingBinder
         return null;
     }
 
-    private static object ReadItem(Type type, IConfigurationSection section, List<string> problems)
+    private static object ReadDictionaryValue(Type type, IConfigurationSection section, List<string> problems)
     {
         var item = Activator.CreateInstance(type)!;
         foreach (var property in GetWritableProperties(type))

@@ -35,12 +35,12 @@ public static class SettingNames
         }
 
         return unknown.Select(item =>
-            $"{item.Value} is not a setting of this program.{Suggest(item.Key, catalog.Names)}"
+            $"{item.Value} is not a setting of this program.{FormatSuggestion(item.Key, catalog.Names)}"
         );
     }
 
     /// <summary>Returns " Did you mean X?" if one of the names is similar, or an empty string otherwise.</summary>
-    public static string Suggest(string name, IEnumerable<string> names)
+    public static string FormatSuggestion(string name, IEnumerable<string> names)
     {
         var best = names
             .Select(candidate =>

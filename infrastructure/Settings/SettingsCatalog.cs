@@ -47,18 +47,18 @@ public sealed class SettingsCatalog
     /// Declares sections or individual settings that .NET or ASP.NET Core reads, so that they are not reported as
     /// unknown.
     /// </summary>
-    public SettingsCatalog AddFramework(params IEnumerable<string> names)
+    public SettingsCatalog AddFrameworkSettings(params IEnumerable<string> names)
     {
         _frameworkSections.UnionWith(names);
         return this;
     }
 
     /// <summary>Binds, validates and registers every section, and returns the error messages.</summary>
-    public IReadOnlyList<string> Read(IConfigurationRoot configuration, IServiceCollection services)
+    public IReadOnlyList<string> BindAndValidate(IConfigurationRoot configuration, IServiceCollection services)
     {
         var problems = new List<string>(SettingNames.FindUnknown(configuration, this));
         var effective = new EffectiveSettings(configuration);
-        effective.AddFramework();
+        effective.AddFrameworkSettings();
         services.TryAddSingleton(effective);
         foreach (var entry in _entries)
         {

@@ -25,9 +25,9 @@ public static class Workbook
     /// <summary>
     /// The cell style for text. Without it, Excel turns a value such as "=1+1" into a formula when the cell is edited.
     /// </summary>
-    public static Style Text => new() { Format = NumberFormat.Standard(StandardNumberFormat.Text) };
+    public static Style TextStyle => new() { Format = NumberFormat.Standard(StandardNumberFormat.Text) };
 
-    public static Style Link =>
+    public static Style LinkStyle =>
         new() { Font = { Underline = Underline.Single, Color = System.Drawing.Color.FromArgb(0x05, 0x63, 0xC1) } };
 
     /// <summary>

@@ -4,7 +4,7 @@ namespace Actors.Storage;
 /// A batch of rows to append to a table. Each row receives a log position, which is a sequence number that follows
 /// commit order.
 /// </summary>
-/// <param name="Head">The table's counter, which assigns the log positions.</param>
+/// <param name="Counter">The table's counter, which assigns the log positions.</param>
 /// <param name="Now">
 /// The current time in microseconds since the Unix epoch. Every row gets a log position greater than this.
 /// </param>
@@ -13,7 +13,7 @@ namespace Actors.Storage;
 /// <param name="OnConflict">The <c>ON CONFLICT</c> clause for rows that already exist.</param>
 /// <param name="Values">The column values of each row. An object in a text column is stored as JSON.</param>
 public sealed record AppendBatch(
-    LogHead Head,
+    LogPositionCounter Counter,
     long Now,
     string Table,
     string PositionColumn,

@@ -14,7 +14,7 @@ public sealed class Batcher<TItem, TResult> : IDisposable
     private readonly Channel<PendingItem> _queue = Channel.CreateBounded<PendingItem>(
         new BoundedChannelOptions(MaxQueueLength) { SingleReader = true }
     );
-    private readonly Func<List<TItem>, Task<TResult[]>> _run;
+    private readonly Func<List<TItem>, Task<TResult[]>> _processBatch;
     private readonly Task _loop;
 
     /// <param name="run">
@@ -23,7 +23,7 @@ public sealed class Batcher<TItem, TResult> : IDisposable
     /// </param>
     public Batcher(Func<List<TItem>, Task<TResult[]>> run, int maxSize = 500)
     {
-        _run = run;
+        _processBatch = run;
         _loop = Task.Run(() => ProcessQueueAsync(maxSize));
     }
 
@@ -65,8 +65,8 @@ public sealed class Batcher<TItem, TResult> : IDisposable
     {
         try
         {
-            StatementSpans.SetCallers(batch.Select(pending => pending.Caller));
-            var results = await _run(batch.ConvertAll(pending => pending.Item));
+            StatementSpans.SetParentSpans(batch.Select(pending => pending.Caller));
+            var results = await _processBatch(batch.ConvertAll(pending => pending.Item));
             for (var i = 0; i < batch.Count; i++)
             {
                 batch[i].Result.SetResult(results[i]);

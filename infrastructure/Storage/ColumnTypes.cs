@@ -40,12 +40,12 @@ public static class ColumnTypes
     public static string ToByteaHex(ReadOnlySpan<byte> bytes) => @"\x" + Convert.ToHexString(bytes);
 
     /// <summary>Serializes a value to JSON with snake_case property names, which match column names.</summary>
-    public static string Json<T>(T value) => JsonSerializer.Serialize(value, s_json);
+    public static string ToJson<T>(T value) => JsonSerializer.Serialize(value, s_json);
 
-    /// <summary>Deserializes a column that was written with <see cref="Json{T}(T)"/>.</summary>
+    /// <summary>Deserializes a column that was written with <see cref="ToJson{T}(T)"/>.</summary>
     public static T FromJson<T>(string json) => JsonSerializer.Deserialize<T>(json, s_json)!;
 
-    /// <summary>Deserializes the UTF-8 content of a column that was written with <see cref="Json{T}(T)"/>.</summary>
+    /// <summary>Deserializes the UTF-8 content of a column that was written with <see cref="ToJson{T}(T)"/>.</summary>
     public static T FromJson<T>(ReadOnlySpan<byte> json) => JsonSerializer.Deserialize<T>(json, s_json)!;
 
     public static T? FromJsonOrNull<T>(string? json)

@@ -8,7 +8,7 @@ namespace Actors.Storage;
 /// an application table. A SQL script cannot do such a copy, because SQLite keeps grain state and application tables in
 /// different files.
 /// </summary>
-public sealed class GrainStateReader(OrleansDatabase database, SkippedItems skipped)
+public sealed class GrainStateReader(OrleansDatabase database, SkippedItemTracker skipped)
 {
     private const int BatchSize = 500;
 
@@ -35,7 +35,7 @@ public sealed class GrainStateReader(OrleansDatabase database, SkippedItems skip
             {
                 await copy([.. rows.Select(Parse<TState>)]);
             }
-            catch (Exception exception) when (Failures.IsBadItem(exception))
+            catch (Exception exception) when (Failures.IsCausedByInvalidItem(exception))
             {
                 foreach (var row in rows)
                 {

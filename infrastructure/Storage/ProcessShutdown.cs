@@ -9,13 +9,13 @@ namespace Actors.Storage;
 /// </remarks>
 public static class ProcessShutdown
 {
-    private static int s_begun;
+    private static int s_hasBegun;
 
     /// <summary>Starts the shutdown and returns immediately. Only the first call has an effect.</summary>
     /// <param name="lifetime">The host's lifetime. If it is null, as in tests, this method does nothing.</param>
     public static void Begin(IHostApplicationLifetime? lifetime)
     {
-        if (lifetime is not null && Interlocked.Exchange(ref s_begun, 1) == 0)
+        if (lifetime is not null && Interlocked.Exchange(ref s_hasBegun, 1) == 0)
         {
             _ = ShutDownAsync(lifetime);
         }
@@ -23,9 +23,9 @@ public static class ProcessShutdown
 
     private static async Task ShutDownAsync(IHostApplicationLifetime lifetime)
     {
-        Environment.ExitCode = Exit.Failed;
+        Environment.ExitCode = Exit.Failure;
         lifetime.StopApplication();
         await Task.Delay(TimeSpan.FromSeconds(2), TimeProvider.System);
-        Environment.Exit(Exit.Failed);
+        Environment.Exit(Exit.Failure);
     }
 }

@@ -10,17 +10,17 @@ internal static class StatementSpans
 {
     private const int MaxTextLength = 2_000;
     private static readonly ActivitySource s_source = new("Actors.Storage");
-    private static readonly AsyncLocal<ActivityContext[]?> s_callers = new();
+    private static readonly AsyncLocal<ActivityContext[]?> s_parentSpans = new();
 
     /// <summary>
     /// Makes the given spans the parents of the SQL statements that the current async method runs next. One batch write
     /// then appears in the trace of every request that contributed to the batch.
     /// </summary>
-    public static void SetCallers(IEnumerable<Activity?> callers)
+    public static void SetParentSpans(IEnumerable<Activity?> callers)
     {
         if (s_source.HasListeners())
         {
-            s_callers.Value =
+            s_parentSpans.Value =
             [
                 .. callers.Where(caller => caller is { Recorded: true }).Select(caller => caller!.Context).Distinct(),
             ];
@@ -34,12 +34,12 @@ internal static class StatementSpans
             return run();
         }
 
-        return RecordAsync(tables.IsShared ? "postgresql" : "sqlite", name, sql, run);
+        return RecordAsync(tables.IsPostgres ? "postgresql" : "sqlite", name, sql, run);
     }
 
     private static async ValueTask<T> RecordAsync<T>(string system, string name, string sql, Func<ValueTask<T>> run)
     {
-        var parents = s_callers.Value ?? (Activity.Current is { Recorded: true } current ? [current.Context] : []);
+        var parents = s_parentSpans.Value ?? (Activity.Current is { Recorded: true } current ? [current.Context] : []);
         var spans = parents
             .Select(parent => s_source.StartActivity(name, ActivityKind.Client, parent))
             .OfType<Activity>()

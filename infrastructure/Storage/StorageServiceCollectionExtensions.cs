@@ -28,7 +28,9 @@ public static class StorageServiceCollectionExtensions
                 new StorageHealth(provider.GetService<ILogger<StorageHealth>>())
             ))
             .AddSharedStores()
-            .AddSingleton<IFileStore>(_ => new FolderFileStore(Path.Combine(dataPath, FolderFileStore.DefaultName)));
+            .AddSingleton<IFileStore>(_ => new FolderFileStore(
+                Path.Combine(dataPath, FolderFileStore.DefaultFolderName)
+            ));
     }
 
     /// <summary>Registers the cluster's PostgreSQL database. It is opened when the first store is resolved.</summary>
@@ -47,14 +49,14 @@ public static class StorageServiceCollectionExtensions
                 {
                     ConnectionString = connectionString,
                     StartupTimeout = TimeSpan.FromMinutes(1),
-                    Stopping = provider.GetService<IHostApplicationLifetime>()?.ApplicationStopping ?? default,
+                    StoppingToken = provider.GetService<IHostApplicationLifetime>()?.ApplicationStopping ?? default,
                     OnReplaced = () => ProcessShutdown.Begin(provider.GetService<IHostApplicationLifetime>()),
                 },
                 provider.GetService<ILogger<PostgresDatabase>>()
             ))
             .AddSingleton(provider => new OrleansDatabase(
                 PostgresDatabase.Invariant,
-                provider.GetRequiredService<PostgresDatabase>().Grains
+                provider.GetRequiredService<PostgresDatabase>().GrainPool
             ))
             .AddSingleton<Tables, PostgresTables>()
             .AddSharedStores()
@@ -69,12 +71,12 @@ public static class StorageServiceCollectionExtensions
         services
             .AddSingleton<TokenStore>()
             .AddSingleton<SessionStore>()
-            .AddSingleton<AuditLog>()
+            .AddSingleton<AuditStore>()
             .AddSingleton<SettingStore>()
             .AddSingleton<ProcessStore>()
-            .AddSingleton<SkippedItems>()
+            .AddSingleton<SkippedItemTracker>()
             .AddSingleton<GrainStateReader>()
             .AddSingleton<JobRunStore>()
             .AddSingleton<MailStore>()
-            .AddSingleton<Leases>();
+            .AddSingleton<LeaseStore>();
 }

@@ -24,7 +24,7 @@ public abstract class Tables(StorageHealth health)
     static Tables() => ColumnTypes.Register();
 
     /// <summary>Whether the database is shared by a cluster (PostgreSQL) rather than embedded (SQLite).</summary>
-    public abstract bool IsShared { get; }
+    public abstract bool IsPostgres { get; }
 
     /// <summary>The instance to use for large batch writes. On PostgreSQL, it has a dedicated connection.</summary>
     public virtual Tables ForBatches => this;
@@ -68,7 +68,7 @@ public abstract class Tables(StorageHealth health)
 
     /// <summary>Returns SQL that expands a JSON array of objects into a table named <c>item</c>.</summary>
     /// <param name="parameter">
-    /// The SQL parameter that holds the array, serialized with <see cref="ColumnTypes.Json{T}(T)"/>.
+    /// The SQL parameter that holds the array, serialized with <see cref="ColumnTypes.ToJson{T}(T)"/>.
     /// </param>
     /// <param name="columns">
     /// The properties to read, with their PostgreSQL types, such as <c>surname text, id bigint</c>. A nested object in

@@ -77,14 +77,14 @@ internal static partial class ClusterHosting
         silo.AddOutgoingGrainCallFilter<OutageCallFilter>();
         silo.AddGrainService<DatabaseWitness>();
         silo.Services.AddSingleton<DatabaseWitnessClient>();
-        silo.Services.AddSingleton<DatabaseWatch>();
-        silo.Services.AddHostedService(services => services.GetRequiredService<DatabaseWatch>());
-        silo.Services.AddHealthChecks().AddCheck<DatabaseWatch>("database");
+        silo.Services.AddSingleton<DatabaseIsolationMonitor>();
+        silo.Services.AddHostedService(services => services.GetRequiredService<DatabaseIsolationMonitor>());
+        silo.Services.AddHealthChecks().AddCheck<DatabaseIsolationMonitor>("database");
         silo.AddStartupTask(
             (services, _) =>
             {
                 var address = services.GetRequiredService<ILocalSiloDetails>().SiloAddress;
-                services.GetRequiredService<ILogger<DatabaseWatch>>().LogActive(address);
+                services.GetRequiredService<ILogger<DatabaseIsolationMonitor>>().LogActive(address);
                 return Task.CompletedTask;
             }
         );
@@ -95,7 +95,7 @@ internal static partial class ClusterHosting
                     (membership, database) =>
                     {
                         membership.Invariant = PostgresDatabase.Invariant;
-                        membership.DataSource = database.Membership;
+                        membership.DataSource = database.MembershipPool;
                     }
                 )
             );
@@ -113,14 +113,14 @@ internal static partial class ClusterHosting
         client.Services.AddSingleton<IClientConnectionRetryFilter, RetryForeverFilter>();
         client.Services.AddSingleton<SiloLossMonitor>();
         client.AddOutgoingGrainCallFilter<OutageCallFilter>();
-        client.AddOutgoingGrainCallFilter<CallRetry>();
+        client.AddOutgoingGrainCallFilter<CallRetryFilter>();
         client.Services.AddSingleton<IOutgoingGrainCallFilter>(services =>
             services.GetRequiredService<SiloLossMonitor>()
         );
         client.Services.AddSingleton<IClusterConnectionStatusObserver>(services =>
             services.GetRequiredService<SiloLossMonitor>()
         );
-        client.Configure<ClientMessagingOptions>(messaging => messaging.ResponseTimeout = CallRetry.Timeout);
+        client.Configure<ClientMessagingOptions>(messaging => messaging.ResponseTimeout = CallRetryFilter.Timeout);
         // Start hosted services concurrently. The API process can then listen, and report that it is not ready, while
         // the Orleans client is still waiting for a silo.
         client.Services.Configure<HostOptions>(host => host.ServicesStartConcurrently = true);
@@ -135,7 +135,7 @@ internal static partial class ClusterHosting
                     (membership, database) =>
                     {
                         membership.Invariant = PostgresDatabase.Invariant;
-                        membership.DataSource = database.Membership;
+                        membership.DataSource = database.MembershipPool;
                     }
                 )
             );

@@ -15,7 +15,7 @@ public sealed partial class ProcessHeartbeat(
     EffectiveSettings settings,
     DataOptions data,
     MailOptions mail,
-    SkippedItems skipped,
+    SkippedItemTracker skipped,
     IServiceProvider container,
     TimeProvider time,
     ILogger<ProcessHeartbeat> logger
@@ -25,7 +25,7 @@ public sealed partial class ProcessHeartbeat(
     private DateTimeOffset _startedAt;
     private double _clockAheadSeconds;
 
-    public static void Add(IServiceCollection services, ProcessRole role) =>
+    public static void Register(IServiceCollection services, ProcessRole role) =>
         services
             .AddSingleton(provider => ActivatorUtilities.CreateInstance<ProcessHeartbeat>(provider, role))
             .AddHostedService(provider => provider.GetRequiredService<ProcessHeartbeat>());
@@ -72,7 +72,7 @@ public sealed partial class ProcessHeartbeat(
         // Measure the clock skew. The database reads its clock at some point between "before" and "after". If its time
         // lies in that range, assume no skew, so that a slow response does not look like a clock error.
         var before = Time.GetUtcNow();
-        var database = await store.ReadClockAsync(cancellationToken);
+        var database = await store.ReadDatabaseTimeAsync(cancellationToken);
         var after = Time.GetUtcNow();
         _clockAheadSeconds =
             database < before ? (before - database).TotalSeconds : Math.Min(0, (after - database).TotalSeconds);
@@ -100,7 +100,7 @@ public sealed partial class ProcessHeartbeat(
         await base.StopAsync(cancellationToken);
         // Delete the heartbeat row only after a clean exit. After a failure, the status page should report the process
         // as missing.
-        if (ExecuteTask is not null && Environment.ExitCode == Exit.Done)
+        if (ExecuteTask is not null && Environment.ExitCode == Exit.Success)
         {
             await store.DeleteAsync(ProcessInfo.CurrentName, cancellationToken);
         }

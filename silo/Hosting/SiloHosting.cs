@@ -44,19 +44,23 @@ public static class SiloHosting
     /// </param>
     public static void AddOrleansSiloOrClient(this IHostApplicationBuilder builder, bool isServing)
     {
-        var connections = builder.Services.Find<ConnectionStringsOptions>();
-        builder.Services.AddActorsStorage(builder.Services.Find<DataOptions>().FullPath, connections.Actors, isServing);
+        var connections = builder.Services.GetSettings<ConnectionStringsOptions>();
+        builder.Services.AddActorsStorage(
+            builder.Services.GetSettings<DataOptions>().FullPath,
+            connections.Actors,
+            isServing
+        );
         if (connections.Actors is null)
         {
             builder.UseOrleans(silo => silo.UseSingleNode().AddTracing().AddActorsGrains().AddDashboard(HideLogStream));
         }
         else
         {
-            builder.AddClusterClient(builder.Services.Find<ClusterOptions>(), connections.Redis);
+            builder.AddClusterClient(builder.Services.GetSettings<ClusterOptions>(), connections.Redis);
             builder.Services.AddSingleton<IJobLeader, LeaseJobLeader>().AddSingleton<JobScheduler>();
         }
 
-        builder.Services.AddMail(sends: connections.Actors is null);
+        builder.Services.AddMail(sendsMail: connections.Actors is null);
     }
 
     /// <summary>Adds a silo that joins the cluster. Membership is in Redis if configured, else in PostgreSQL.</summary>

@@ -6,7 +6,7 @@ namespace Actors.Silo.Hosting;
 /// </summary>
 /// <remarks>
 /// An API process cannot tell which of its calls went to the lost silo. It therefore gives all pending calls a short
-/// time to complete, and fails the rest. <see cref="CallRetry"/> then retries the idempotent ones.
+/// time to complete, and fails the rest. <see cref="CallRetryFilter"/> then retries the idempotent ones.
 /// </remarks>
 public sealed class SiloLossMonitor : IOutgoingGrainCallFilter, IClusterConnectionStatusObserver, IDisposable
 {
@@ -20,7 +20,7 @@ public sealed class SiloLossMonitor : IOutgoingGrainCallFilter, IClusterConnecti
     private readonly Lock _lock = new();
     private readonly List<Action> _handlers = [];
     private HashSet<Uri> _silos = [];
-    private CancellationTokenSource _inFlight = new();
+    private CancellationTokenSource _inFlightCancellation = new();
 
     /// <summary>
     /// Whether at least one silo accepts calls from API processes, according to the membership table.
@@ -41,7 +41,7 @@ public sealed class SiloLossMonitor : IOutgoingGrainCallFilter, IClusterConnecti
 
     public async Task Invoke(IOutgoingGrainCallContext context)
     {
-        var lost = Volatile.Read(ref _inFlight).Token;
+        var lost = Volatile.Read(ref _inFlightCancellation).Token;
         var call = context.Invoke();
         try
         {
@@ -94,7 +94,7 @@ public sealed class SiloLossMonitor : IOutgoingGrainCallFilter, IClusterConnecti
         _ = NotifyAsync(isLoss: !before.IsSubsetOf(now));
     }
 
-    public void Dispose() => _inFlight.Dispose();
+    public void Dispose() => _inFlightCancellation.Dispose();
 
     /// <summary>
     /// Runs the <see cref="OnSilosChanged"/> callbacks twice, one second apart. The first run may be too early to renew
@@ -120,9 +120,9 @@ public sealed class SiloLossMonitor : IOutgoingGrainCallFilter, IClusterConnecti
 
     private async Task FailInFlightCallsAsync()
     {
-        var inFlight = Volatile.Read(ref _inFlight);
+        var inFlight = Volatile.Read(ref _inFlightCancellation);
         await Task.Delay(s_propagationDelay, TimeProvider.System);
-        Interlocked.CompareExchange(ref _inFlight, new CancellationTokenSource(), inFlight);
+        Interlocked.CompareExchange(ref _inFlightCancellation, new CancellationTokenSource(), inFlight);
         await Task.Delay(s_gracePeriod, TimeProvider.System);
         await inFlight.CancelAsync();
     }

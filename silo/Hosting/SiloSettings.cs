@@ -26,5 +26,5 @@ public static class SiloSettings
             .Add<PushOptions>()
             .Add<PermitOptions>()
             .Add<WebhookOptions>()
-            .AddFramework("Logging", "Environment", "ContentRoot", "ApplicationName", "ShutdownTimeoutSeconds");
+            .AddFrameworkSettings("Logging", "Environment", "ContentRoot", "ApplicationName", "ShutdownTimeoutSeconds");
 }

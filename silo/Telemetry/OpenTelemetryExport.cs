@@ -14,7 +14,7 @@ namespace Actors.Silo.Telemetry;
 /// <summary>Configures the Prometheus endpoint and the OTLP export of traces and metrics.</summary>
 public static class OpenTelemetryExport
 {
-    private static readonly string[] s_standardVariables =
+    private static readonly string[] s_otlpEndpointVariables =
     [
         "OTEL_EXPORTER_OTLP_ENDPOINT",
         "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT",
@@ -34,11 +34,11 @@ public static class OpenTelemetryExport
     /// <returns>False if no exporter is configured, in which case nothing is registered.</returns>
     public static bool AddTelemetry(this IHostApplicationBuilder builder, ProcessRole role)
     {
-        var otlp = builder.Services.Find<OtlpOptions>();
-        var listen = builder.Services.Find<PrometheusOptions>().Listen;
+        var otlp = builder.Services.GetSettings<OtlpOptions>();
+        var listen = builder.Services.GetSettings<PrometheusOptions>().Listen;
         var hasCollector =
             otlp.Endpoint is not null
-            || s_standardVariables.Any(name => !string.IsNullOrEmpty(builder.Configuration[name]));
+            || s_otlpEndpointVariables.Any(name => !string.IsNullOrEmpty(builder.Configuration[name]));
         if (!hasCollector && listen is null)
         {
             return false;

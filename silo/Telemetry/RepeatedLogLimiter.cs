@@ -15,7 +15,7 @@ internal sealed class RepeatedLogLimiter(TimeProvider time)
     private readonly Dictionary<
         (string Category, LogLevel Level, int Event, Type? Failure),
         (long Since, int Count)
-    > _seen = [];
+    > _countsByKind = [];
 
     /// <summary>Returns whether the entry should be written.</summary>
     /// <param name="note">A suffix for the entry, such as " (5 similar entries were suppressed)", or empty.</param>
@@ -35,7 +35,7 @@ internal sealed class RepeatedLogLimiter(TimeProvider time)
         var kind = (entry.Category, entry.LogLevel, entry.EventId.Id, entry.Exception?.GetType());
         lock (_lock)
         {
-            if (!_seen.TryGetValue(kind, out var seen) || time.GetElapsedTime(seen.Since) >= s_window)
+            if (!_countsByKind.TryGetValue(kind, out var seen) || time.GetElapsedTime(seen.Since) >= s_window)
             {
                 note =
                     seen.Count > MaxPerWindow ? $" ({seen.Count - MaxPerWindow} similar entries were suppressed)" : "";
@@ -43,7 +43,7 @@ internal sealed class RepeatedLogLimiter(TimeProvider time)
             }
 
             seen.Count++;
-            _seen[kind] = seen;
+            _countsByKind[kind] = seen;
             if (seen.Count == MaxPerWindow)
             {
                 note = " (similar entries are suppressed for a minute)";

@@ -11,14 +11,14 @@ namespace Actors.Silo.Telemetry;
 internal sealed class RequestSampler(double ratio) : Sampler
 {
     /// <summary>The maximum number of child spans per span. Without a limit, one import could create 100,000.</summary>
-    public const int MaxChildren = 50;
+    public const int MaxChildSpans = 50;
 
-    private readonly ParentBasedSampler _requests = new(new TraceIdRatioBasedSampler(ratio));
-    private readonly ConditionalWeakTable<Activity, StrongBox<int>> _children = [];
+    private readonly ParentBasedSampler _requestSampler = new(new TraceIdRatioBasedSampler(ratio));
+    private readonly ConditionalWeakTable<Activity, StrongBox<int>> _childCounts = [];
 
     public override SamplingResult ShouldSample(in SamplingParameters samplingParameters) =>
         IsRequest(samplingParameters)
-            ? _requests.ShouldSample(samplingParameters)
+            ? _requestSampler.ShouldSample(samplingParameters)
             : new(ShouldSampleChild(samplingParameters.ParentContext));
 
     private static bool IsRequest(in SamplingParameters span) =>
@@ -51,6 +51,6 @@ internal sealed class RequestSampler(double ratio) : Sampler
             return false;
         }
 
-        return Interlocked.Increment(ref _children.GetOrCreateValue(local).Value) <= MaxChildren;
+        return Interlocked.Increment(ref _childCounts.GetOrCreateValue(local).Value) <= MaxChildSpans;
     }
 }

@@ -14,14 +14,14 @@ internal static class Appearance
             .violations.flatMap(rule => rule.nodes.map(node => `${rule.id}: ${node.html}`))
         """;
 
-    private static readonly (int Width, int Height)[] s_screens = [(1280, 800), (740, 360), (360, 740)];
+    private static readonly (int Width, int Height)[] s_screenSizes = [(1280, 800), (740, 360), (360, 740)];
 
     /// <summary>
     /// Asserts that the page has no accessibility violations (axe) in light and dark mode. Also asserts that it does
     /// not scroll horizontally on a desktop, portrait or landscape screen. If ACTORS_PICTURES names a folder, saves
     /// screenshots there.
     /// </summary>
-    public static async Task CheckAppearanceAsync(this IPage page, string name)
+    public static async Task AssertAccessibleAndResponsiveAsync(this IPage page, string name)
     {
         await Assertions.Expect(page.Locator(".list[aria-busy]")).ToHaveCountAsync(0);
         if (!await page.EvaluateAsync<bool>("'axe' in window"))
@@ -36,7 +36,7 @@ internal static class Appearance
             await page.EmulateMediaAsync(new() { ColorScheme = scheme, ReducedMotion = ReducedMotion.Reduce });
             // The layout is the same in both modes, so check the screen sizes only in light mode. Screenshots, if
             // requested, are taken in both.
-            foreach (var (width, height) in folder is null && scheme is ColorScheme.Dark ? [] : s_screens)
+            foreach (var (width, height) in folder is null && scheme is ColorScheme.Dark ? [] : s_screenSizes)
             {
                 await page.SetViewportSizeAsync(width, height);
                 if (folder is not null)

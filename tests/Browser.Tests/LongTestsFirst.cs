@@ -11,7 +11,7 @@ namespace Actors.Browser.Tests;
 /// <summary>Starts the slowest test classes first, so that the run does not end waiting for a single class.</summary>
 public sealed class LongTestsFirst : ITestCollectionOrderer
 {
-    private static readonly string[] s_longest =
+    private static readonly string[] s_slowestTestClasses =
     [
         nameof(Tallying.FirefoxPairedPhonesTests),
         nameof(Tallying.ChromiumPairedPhonesTests),
@@ -37,7 +37,9 @@ public sealed class LongTestsFirst : ITestCollectionOrderer
 
     private static int GetRank(string collection)
     {
-        var index = Array.FindIndex(s_longest, name => collection.Contains($".{name}", StringComparison.Ordinal));
-        return index < 0 ? s_longest.Length : index;
+        var index = Array.FindIndex(s_slowestTestClasses, name =>
+            collection.Contains($".{name}", StringComparison.Ordinal)
+        );
+        return index < 0 ? s_slowestTestClasses.Length : index;
     }
 }

@@ -6,7 +6,7 @@ namespace Actors.Browser.Tests;
 /// </summary>
 internal sealed class ServerClock : TimeProvider
 {
-    private long _offsetTicks = -(System.GetUtcNow().Ticks % AttemptTable.Window.Ticks);
+    private long _offsetTicks = -(System.GetUtcNow().Ticks % AttemptTable.WindowLength.Ticks);
 
     public override DateTimeOffset GetUtcNow() => base.GetUtcNow().AddTicks(Interlocked.Read(ref _offsetTicks));
 

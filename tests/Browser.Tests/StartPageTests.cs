@@ -4,7 +4,7 @@ namespace Actors.Browser.Tests;
 
 public sealed class StartPageTests
 {
-    private const string ListLoadedCatalogs = """
+    private const string ListLoadedTranslationsScript = """
         performance.getEntriesByType('resource')
           .flatMap(({ name }) => /\/assets\/(\w+\.[a-z]{2})-/.exec(name)?.[1] ?? [])
         """;
@@ -20,11 +20,11 @@ public sealed class StartPageTests
 
         Assert.Equal(404, (await page.GotoAsync($"{api.BaseAddress}no/such/page"))!.Status);
         await Expect(page.Locator("h1")).ToHaveTextAsync("Page not found");
-        await page.CheckAppearanceAsync("not-found");
+        await page.AssertAccessibleAndResponsiveAsync("not-found");
         await page.GetByText("Go to the home page").ClickAsync();
         await Expect(page.Locator("#language option")).ToHaveTextAsync(["English", "Deutsch", "Français"]);
         await Assert.ThrowsAsync<PlaywrightException>(() => page.EvaluateAsync("localStorage.length"));
-        await page.CheckAppearanceAsync("start");
+        await page.AssertAccessibleAndResponsiveAsync("start");
         await page.Locator("a[href='/print']").ClickAsync();
         await Expect(page.Locator("#language option")).ToHaveTextAsync(["English", "Deutsch", "Français", "Русский"]);
         await page.Locator("#language select").SelectOptionAsync("fr");
@@ -41,7 +41,7 @@ public sealed class StartPageTests
     [InlineData("fr-FR", "fr", "Lien du lecteur", "fr")]
     [InlineData("de-DE", "de", "Scanner-Link", "en")]
     [InlineData("es-ES", "en", "Scanner link", "en")]
-    public async Task EveryPage_UsesTheBrowserLanguageOrEnglish_AndLoadsOnlyItsOwnCatalog(
+    public async Task EveryPage_UsesTheBrowserLanguageOrEnglish_AndLoadsOnlyItsOwnTranslations(
         string locale,
         string language,
         string label,
@@ -59,7 +59,7 @@ public sealed class StartPageTests
             await Expect(page.Locator("#language select")).ToHaveValueAsync(language);
             await Expect(page.Locator("html")).ToHaveAttributeAsync("lang", language);
             string[] expected = language == "en" ? [] : [$"{area}.{language}"];
-            Assert.Equal(expected, await page.EvaluateAsync<string[]>(ListLoadedCatalogs));
+            Assert.Equal(expected, await page.EvaluateAsync<string[]>(ListLoadedTranslationsScript));
         }
 
         await page.GotoAsync($"{api.BaseAddress}no/such/page");
@@ -68,7 +68,7 @@ public sealed class StartPageTests
         await Expect(page.Locator("html")).ToHaveAttributeAsync("lang", consoleLanguage);
         await page.GotoAsync(api.BaseAddress.ToString());
         await Expect(page.Locator("label[for=address]")).ToHaveTextAsync(label);
-        await page.CheckAppearanceAsync($"start-{language}");
+        await page.AssertAccessibleAndResponsiveAsync($"start-{language}");
 
         // A language chosen on one page applies to all other pages.
         await page.Locator("#language select").SelectOptionAsync("fr");

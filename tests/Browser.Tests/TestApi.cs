@@ -13,7 +13,7 @@ internal static class TestApi
 
     /// <summary>Creates a campaign, by default under a unique slug.</summary>
     public static Task<CampaignClient> CreateCampaignAsync(this ApiServer api, string? campaign = null) =>
-        CampaignClient.OpenAsync(
+        CampaignClient.CreateAsync(
             api.CreateClient(),
             campaign ?? NewCampaignSlug(),
             TestContext.Current.CancellationToken

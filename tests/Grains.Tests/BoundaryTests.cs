@@ -14,7 +14,7 @@ public sealed class BoundaryTests
         Assembly.Load("Actors.Grains"),
     ];
 
-    private static readonly HashSet<Type> s_scalars =
+    private static readonly HashSet<Type> s_scalarTypes =
     [
         typeof(bool),
         typeof(byte),
@@ -80,7 +80,7 @@ public sealed class BoundaryTests
 
     [Theory]
     [MemberData(nameof(GrainCallTypes))]
-    public void Value_CrossingAGrainBoundary_IsImmutable(string method, Type type) =>
+    public void GrainArgumentOrResultType_IsImmutable(string method, Type type) =>
         Assert.Null(FindMutabilityProblem(type, method, []));
 
     [Theory]
@@ -121,7 +121,7 @@ public sealed class BoundaryTests
         }
 
         if (
-            s_scalars.Contains(type)
+            s_scalarTypes.Contains(type)
             || type.IsEnum
             || (type.IsInterface && typeof(IAddressable).IsAssignableFrom(type))
             || !seen.Add(type)
@@ -148,7 +148,7 @@ public sealed class BoundaryTests
             return $"{path}: {type} is not [Immutable].";
         }
 
-        foreach (var property in GetProperties(type))
+        foreach (var property in GetSerializedProperties(type))
         {
             if (
                 property.SetMethod is { } setter
@@ -176,7 +176,7 @@ public sealed class BoundaryTests
             return FindSerializationProblem(inner, path, seen);
         }
 
-        if (s_scalars.Contains(type) || type == typeof(byte[]) || type.IsEnum || !seen.Add(type))
+        if (s_scalarTypes.Contains(type) || type == typeof(byte[]) || type.IsEnum || !seen.Add(type))
         {
             return null;
         }
@@ -201,12 +201,12 @@ public sealed class BoundaryTests
         }
 
         var instance = type.GetConstructor(Type.EmptyTypes) is { } constructor ? constructor.Invoke(null) : null;
-        foreach (var property in GetProperties(type))
+        foreach (var property in GetSerializedProperties(type))
         {
             if (
                 instance is not null
                 && property.SetMethod is not null
-                && !IsDefault(property.GetValue(instance), property.PropertyType)
+                && !IsDefaultOrEmpty(property.GetValue(instance), property.PropertyType)
             )
             {
                 return $"{path}.{property.Name} is initialized to a non-default value.";
@@ -221,11 +221,11 @@ public sealed class BoundaryTests
         return null;
     }
 
-    private static IEnumerable<PropertyInfo> GetProperties(Type type) =>
+    private static IEnumerable<PropertyInfo> GetSerializedProperties(Type type) =>
         type.GetProperties(BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance)
             .Where(property => property.GetCustomAttribute<IdAttribute>() is not null);
 
-    private static bool IsDefault(object? value, Type type) =>
+    private static bool IsDefaultOrEmpty(object? value, Type type) =>
         value switch
         {
             null => true,

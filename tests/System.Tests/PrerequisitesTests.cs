@@ -6,7 +6,7 @@ public sealed class PrerequisitesTests
     /// Every prerequisite needs a row in tests/prerequisites.txt. Without one, it would count as installed everywhere.
     /// </summary>
     [Fact]
-    public void PrerequisitesFile_EveryPrerequisite_HasAProbe()
+    public void PrerequisitesFile_ListsEveryPrerequisiteExceptRoot()
     {
         var listed = File.ReadLines(Repository.PathOf("tests/prerequisites.txt"))
             .Where(line => line.Length > 0 && !line.StartsWith('#'))

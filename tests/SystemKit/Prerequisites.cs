@@ -6,14 +6,14 @@ public static class Prerequisites
     /// <summary>
     /// The prefix of an exception message that makes xUnit report the test as skipped (Xunit.v3.DynamicSkipToken).
     /// </summary>
-    private const string SkipToken = "$XunitDynamicSkip$";
+    private const string SkipMessagePrefix = "$XunitDynamicSkip$";
 
-    private static readonly Row[] s_rows =
+    private static readonly PrerequisiteRow[] s_rows =
     [
         .. File.ReadLines(Repository.PathOf("tests/prerequisites.txt"))
             .Where(line => line.Length > 0 && !line.StartsWith('#'))
             .Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries))
-            .Select(columns => new Row(
+            .Select(columns => new PrerequisiteRow(
                 columns[0],
                 Enum.Parse<Prerequisite>(columns[1], ignoreCase: true),
                 columns[2],
@@ -31,14 +31,14 @@ public static class Prerequisites
     /// </remarks>
     public static void Require(params Prerequisite[] prerequisites)
     {
-        if (FindMissing(prerequisites) is { } reason)
+        if (FindSkipReason(prerequisites) is { } reason)
         {
             var isCi = string.Equals(
                 Environment.GetEnvironmentVariable("CI"),
                 "true",
                 StringComparison.OrdinalIgnoreCase
             );
-            throw new InvalidOperationException(isCi ? reason : SkipToken + reason);
+            throw new InvalidOperationException(isCi ? reason : SkipMessagePrefix + reason);
         }
     }
 
@@ -47,9 +47,9 @@ public static class Prerequisites
     /// </summary>
     public static void RequireLinux() => Require();
 
-    public static bool AreMet(params Prerequisite[] prerequisites) => FindMissing(prerequisites) is null;
+    public static bool AreMet(params Prerequisite[] prerequisites) => FindSkipReason(prerequisites) is null;
 
-    private static string? FindMissing(Prerequisite[] prerequisites)
+    private static string? FindSkipReason(Prerequisite[] prerequisites)
     {
         if (!OperatingSystem.IsLinux())
         {
@@ -90,5 +90,5 @@ public static class Prerequisites
         return matches.Any();
     }
 
-    private sealed record Row(string Level, Prerequisite Name, string Probe, string Package);
+    private sealed record PrerequisiteRow(string Level, Prerequisite Name, string Probe, string Package);
 }

@@ -20,20 +20,20 @@ public static class LoopbackPorts
 
     private static readonly Lock s_gate = new();
     private static readonly List<Socket> s_reservations = [];
-    private static readonly Queue<int> s_unused = new();
+    private static readonly Queue<int> s_unusedPorts = new();
 
-    public static int Next()
+    public static int Allocate()
     {
         lock (s_gate)
         {
             while (true)
             {
-                if (s_unused.Count == 0)
+                if (s_unusedPorts.Count == 0)
                 {
                     ReserveBlock();
                 }
 
-                var port = s_unused.Dequeue();
+                var port = s_unusedPorts.Dequeue();
                 // Bind to check that the port is free, but do not listen. A child process that starts at this moment
                 // can inherit the socket, and would keep the port busy if it were listening.
                 using var probe = TryBind(port, listen: false);
@@ -56,7 +56,7 @@ public static class LoopbackPorts
                 s_reservations.Add(reservation);
                 foreach (var port in Enumerable.Range(first + 1, BlockSize - 1))
                 {
-                    s_unused.Enqueue(port);
+                    s_unusedPorts.Enqueue(port);
                 }
 
                 return;

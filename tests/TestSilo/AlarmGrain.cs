@@ -10,18 +10,18 @@ public sealed class AlarmGrain([PersistentState("alarm")] IPersistentState<Alarm
         IAlarmGrain,
         IRemindable
 {
-    private const string Reminder = "alarm";
+    private const string ReminderName = "alarm";
 
     /// <summary>The reminder period. After a missed tick, the alarm rings at most this much later.</summary>
-    public static readonly TimeSpan Period = TimeSpan.FromSeconds(5);
+    public static readonly TimeSpan ReminderPeriod = TimeSpan.FromSeconds(5);
 
     public async Task SetAsync(TimeSpan dueTime)
     {
         await StoreAsync(new AlarmState { Rings = state.State.Rings, DueAt = time.GetUtcNow() + dueTime });
-        await this.RegisterOrUpdateReminder(Reminder, dueTime, Period);
+        await this.RegisterOrUpdateReminder(ReminderName, dueTime, ReminderPeriod);
     }
 
-    public Task<int> RingsAsync() => Task.FromResult(state.State.Rings);
+    public Task<int> GetRingCountAsync() => Task.FromResult(state.State.Rings);
 
     public async Task ReceiveReminder(string reminderName, TickStatus status)
     {
@@ -35,7 +35,7 @@ public sealed class AlarmGrain([PersistentState("alarm")] IPersistentState<Alarm
             await StoreAsync(new AlarmState { Rings = state.State.Rings + 1 });
         }
 
-        if (await this.GetReminder(Reminder) is { } reminder)
+        if (await this.GetReminder(ReminderName) is { } reminder)
         {
             await this.UnregisterReminder(reminder);
         }

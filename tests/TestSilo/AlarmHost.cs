@@ -27,7 +27,7 @@ public static class AlarmHost
         {
             builder.AddClusterSilo(cluster, redis: null);
             builder.Services.Configure<ReminderOptions>(reminders =>
-                reminders.MinimumReminderPeriod = AlarmGrain.Period
+                reminders.MinimumReminderPeriod = AlarmGrain.ReminderPeriod
             );
         }
         else

@@ -10,5 +10,5 @@ public interface IAlarmGrain : IGrainWithStringKey
 
     /// <summary>Returns how many times the alarm has rung.</summary>
     [Alias("rings"), Idempotent]
-    Task<int> RingsAsync();
+    Task<int> GetRingCountAsync();
 }

@@ -1,7 +1,7 @@
 using Actors.TestSilo;
 using Microsoft.Extensions.Hosting;
 
-if (args is [SqliteWriter.Command, var folder])
+if (args is [SqliteWriter.CommandName, var folder])
 {
     await SqliteWriter.RunAsync(folder);
     return;

@@ -10,9 +10,9 @@ public static class SqliteWriter
     /// <summary>
     /// The first command-line argument that makes the program run this writer. The second argument is the data folder.
     /// </summary>
-    public const string Command = "write-sqlite";
+    public const string CommandName = "write-sqlite";
 
-    private const int Writers = 16;
+    private const int ConcurrentWriterCount = 16;
 
     /// <summary>Keeps writing until standard input closes, so that the process does not outlive its test.</summary>
     public static async Task RunAsync(string folder)
@@ -25,7 +25,7 @@ public static class SqliteWriter
         var settings = storage.GetRequiredService<SettingStore>();
         await using var input = Console.OpenStandardInput();
 
-        var writers = Enumerable.Range(0, Writers).Select(_ => Task.Run(() => WriteAsync(log, settings)));
+        var writers = Enumerable.Range(0, ConcurrentWriterCount).Select(_ => Task.Run(() => WriteAsync(log, settings)));
         var ended = await Task.WhenAny([input.CopyToAsync(Stream.Null), .. writers]);
         await ended;
     }

@@ -6,14 +6,14 @@ namespace Actors.Web.Tests;
 /// </summary>
 public sealed class VitestTests
 {
-    private static Task<VitestRun>? s_run;
+    private static Task<VitestRun>? s_sharedVitestRun;
 
     // No lock is needed, because xUnit runs the tests of one class sequentially.
-    private static Task<VitestRun> Run => s_run ??= VitestRun.RunAsync();
+    private static Task<VitestRun> SharedVitestRun => s_sharedVitestRun ??= VitestRun.RunAsync();
 
     public static async Task<IEnumerable<TheoryDataRow<string, string>>> GetResultsAsync()
     {
-        var run = await Run;
+        var run = await SharedVitestRun;
         return run.Results.Select(result => new TheoryDataRow<string, string>(result.Status, result.Failure)
         {
             TestDisplayName = result.Name,
@@ -36,7 +36,7 @@ public sealed class VitestTests
     [Fact]
     public async Task Vitest_WholeSuite_RunsTestsAndExitsWithoutError()
     {
-        var run = await Run;
+        var run = await SharedVitestRun;
 
         Assert.True(run.ExitCode == 0, $"Vitest exited with code {run.ExitCode}. {run.Output}");
         Assert.True(run.Results.Any(result => result.Status is "passed"), $"Vitest ran no test. {run.Output}");

@@ -9,11 +9,11 @@ namespace Actors.Api.Auth;
 /// therefore cannot hide another. Even above the limit, the first event from each of up to 20 <i>sources</i> is
 /// written. A source is an IP address together with the id of the record that it accessed.
 /// </remarks>
-/// <param name="allowance">How many events of one kind get their own rows in each counting period.</param>
+/// <param name="maxRowsPerKind">How many events of one kind get their own rows in each counting period.</param>
 /// <param name="maxKinds">
 /// How many kinds of event get a limit of their own. Events of any further kinds share one limit per status code.
 /// </param>
-internal sealed class AuditRateLimiter(int allowance, int maxKinds)
+internal sealed class AuditRateLimiter(int maxRowsPerKind, int maxKinds)
 {
     private const int MaxSources = 20;
 
@@ -36,7 +36,7 @@ internal sealed class AuditRateLimiter(int allowance, int maxKinds)
             var period = GetOrAddPeriod(kind, now);
             var source = new Source(kind.Address, subject);
             var isFirst = period.Sources.Count < MaxSources && period.Sources.TryAdd(source, null);
-            if (canWrite && (isFirst || period.WrittenCount < allowance))
+            if (canWrite && (isFirst || period.WrittenCount < maxRowsPerKind))
             {
                 period.WrittenCount++;
                 return true;
@@ -48,7 +48,7 @@ internal sealed class AuditRateLimiter(int allowance, int maxKinds)
                 source = new Source(address, Subject: "");
             }
 
-            var repeats = period.Sources.GetValueOrDefault(source) ?? new Repeats(Count: 0, now, now);
+            var repeats = period.Sources.GetValueOrDefault(source) ?? new CountedEvents(Count: 0, now, now);
             period.Sources[source] = repeats with { Count = repeats.Count + 1, Last = now };
             return false;
         }
@@ -82,7 +82,7 @@ internal sealed class AuditRateLimiter(int allowance, int maxKinds)
         return summaries;
     }
 
-    private static AuditEvent Summarize(AuditEvent kind, Source source, Repeats repeats)
+    private static AuditEvent Summarize(AuditEvent kind, Source source, CountedEvents repeats)
     {
         var count = $"{repeats.Count} more from {repeats.First:u} to {repeats.Last:u}";
         var about = $"{kind.About} {source.Subject}".Trim();
@@ -108,7 +108,7 @@ internal sealed class AuditRateLimiter(int allowance, int maxKinds)
 
     private sealed record Source(string Address, string Subject);
 
-    private sealed record Repeats(long Count, DateTimeOffset First, DateTimeOffset Last);
+    private sealed record CountedEvents(long Count, DateTimeOffset First, DateTimeOffset Last);
 
     private sealed class Period(DateTimeOffset start)
     {
@@ -120,6 +120,6 @@ internal sealed class AuditRateLimiter(int allowance, int maxKinds)
         /// For each source seen in this period, the events that were counted instead of written, or null if there were
         /// none.
         /// </summary>
-        public Dictionary<Source, Repeats?> Sources { get; } = [];
+        public Dictionary<Source, CountedEvents?> Sources { get; } = [];
     }
 }

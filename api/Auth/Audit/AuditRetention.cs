@@ -6,7 +6,7 @@ namespace Actors.Api.Auth;
 /// default of 180 days, even if the operator chose to keep events longer.
 /// </remarks>
 internal sealed class AuditRetention(
-    AuditLog store,
+    AuditStore store,
     AuditOptions options,
     JobScheduler scheduler,
     TimeProvider time,

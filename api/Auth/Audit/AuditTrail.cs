@@ -7,7 +7,7 @@ namespace Actors.Api.Auth;
 /// Decides what goes into the audit log, and writes it. Each administrative action gets its own row. Repeated
 /// rejections and repeated reads of personal data are combined into summary rows.
 /// </summary>
-internal sealed class AuditTrail(AuditLog store, TimeProvider time, ILogger<AuditTrail> logger)
+internal sealed class AuditTrail(AuditStore store, TimeProvider time, ILogger<AuditTrail> logger)
     : PeriodicService(TimeSpan.FromSeconds(2), time, logger)
 {
     /// <summary>
@@ -25,11 +25,11 @@ internal sealed class AuditTrail(AuditLog store, TimeProvider time, ILogger<Audi
     private static readonly TimeSpan s_summaryPeriod = TimeSpan.FromMinutes(1);
 
     private readonly AuditWriter _writer = new(store, time, logger);
-    private readonly AuditRateLimiter _failedAttempts = new(allowance: 100, maxKinds: 500);
-    private readonly AuditRateLimiter _rejections = new(allowance: 100, maxKinds: 10_000);
-    private readonly AuditRateLimiter _failedActions = new(allowance: 1_000, maxKinds: 10_000);
-    private readonly AuditRateLimiter _dataAccesses = new(allowance: 0, maxKinds: 10_000);
-    private readonly AuditRateLimiter _overflow = new(allowance: 0, maxKinds: 10_000);
+    private readonly AuditRateLimiter _failedAttempts = new(maxRowsPerKind: 100, maxKinds: 500);
+    private readonly AuditRateLimiter _rejections = new(maxRowsPerKind: 100, maxKinds: 10_000);
+    private readonly AuditRateLimiter _failedActions = new(maxRowsPerKind: 1_000, maxKinds: 10_000);
+    private readonly AuditRateLimiter _dataAccesses = new(maxRowsPerKind: 0, maxKinds: 10_000);
+    private readonly AuditRateLimiter _backlogOverflow = new(maxRowsPerKind: 0, maxKinds: 10_000);
     private volatile bool _isStopped;
 
     /// <summary>
@@ -52,7 +52,7 @@ internal sealed class AuditTrail(AuditLog store, TimeProvider time, ILogger<Audi
         [CallerMemberName] string action = ""
     )
     {
-        caller = WithAction(caller, action);
+        caller = WithConsoleAction(caller, action);
         var outcome = StatusCodes.Status500InternalServerError;
         try
         {
@@ -159,7 +159,7 @@ internal sealed class AuditTrail(AuditLog store, TimeProvider time, ILogger<Audi
         [CallerMemberName] string action = ""
     )
     {
-        caller = WithAction(caller, action);
+        caller = WithConsoleAction(caller, action);
         var auditEvent = CreateEvent(caller, StatusCodes.Status200OK, subject.Length > 0 ? subject : collection);
         return AddOrCountAsync(
             _dataAccesses,
@@ -198,12 +198,12 @@ internal sealed class AuditTrail(AuditLog store, TimeProvider time, ILogger<Audi
         ListQuery query,
         DateTimeOffset? from,
         DateTimeOffset? before,
-        bool refused,
+        bool failedOnly,
         CancellationToken cancellationToken
     )
     {
         caller.EnsureScope(Scopes.AuditRead);
-        return (await store.SearchAsync(query, from, before, refused, cancellationToken)).Select(AuditEntry.From);
+        return (await store.SearchAsync(query, from, before, failedOnly, cancellationToken)).Select(AuditEntry.From);
     }
 
     /// <summary>Records an administrative action. If the write fails, it is retried in the background.</summary>
@@ -215,7 +215,7 @@ internal sealed class AuditTrail(AuditLog store, TimeProvider time, ILogger<Audi
         }
 
         _writer.CopyToProcessLog(auditEvent);
-        _overflow.ShouldWrite(auditEvent with { About = "" }, subject: "", canWrite: false, Time.GetUtcNow());
+        _backlogOverflow.ShouldWrite(auditEvent with { About = "" }, subject: "", canWrite: false, Time.GetUtcNow());
         return Task.CompletedTask;
     }
 
@@ -258,7 +258,7 @@ internal sealed class AuditTrail(AuditLog store, TimeProvider time, ILogger<Audi
     /// Sets the action that the audit log shows for a console caller, who has no HTTP method or route. The action is
     /// the name of the service method. API callers are returned unchanged.
     /// </summary>
-    private static Caller WithAction(Caller caller, string action)
+    private static Caller WithConsoleAction(Caller caller, string action)
     {
         var name = action.Replace("Async", "", StringComparison.Ordinal);
         return caller.IsConsole
@@ -291,7 +291,7 @@ internal sealed class AuditTrail(AuditLog store, TimeProvider time, ILogger<Audi
         };
 
     private async Task AddOrCountAsync(
-        AuditRateLimiter summaries,
+        AuditRateLimiter limiter,
         AuditEvent auditEvent,
         AuditEvent kind,
         string subject = "",
@@ -299,7 +299,7 @@ internal sealed class AuditTrail(AuditLog store, TimeProvider time, ILogger<Audi
     )
     {
         var canWrite = _writer.Backlog < maxBacklog;
-        if (_isStopped || summaries.ShouldWrite(kind, subject, canWrite, Time.GetUtcNow()))
+        if (_isStopped || limiter.ShouldWrite(kind, subject, canWrite, Time.GetUtcNow()))
         {
             await AddAsync(auditEvent);
         }
@@ -307,7 +307,7 @@ internal sealed class AuditTrail(AuditLog store, TimeProvider time, ILogger<Audi
 
     private Task WriteSummariesAsync(DateTimeOffset startedBefore)
     {
-        AuditRateLimiter[] all = [_overflow, _failedActions, _rejections, _failedAttempts, _dataAccesses];
+        AuditRateLimiter[] all = [_backlogOverflow, _failedActions, _rejections, _failedAttempts, _dataAccesses];
         var summaries = all.SelectMany(counted => counted.TakeSummaries(startedBefore, Time.GetUtcNow()));
         return Task.WhenAll(summaries.Select(_writer.WriteAsync));
     }

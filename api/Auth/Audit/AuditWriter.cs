@@ -3,16 +3,16 @@ using System.Collections.Concurrent;
 namespace Actors.Api.Auth;
 
 /// <summary>Writes audit events to the database, and keeps failed writes in memory until a retry succeeds.</summary>
-internal sealed partial class AuditWriter(AuditLog store, TimeProvider time, ILogger logger)
+internal sealed partial class AuditWriter(AuditStore store, TimeProvider time, ILogger logger)
 {
     /// <summary>
     /// The maximum length of each text in an audit event. It fits the description of a token that has the longest
     /// allowed name and every scope.
     /// </summary>
-    private const int MaxLength = 800;
+    private const int MaxTextLength = 800;
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(2);
 
-    private readonly ConcurrentQueue<AuditEvent> _failed = new();
+    private readonly ConcurrentQueue<AuditEvent> _failedEvents = new();
     private int _backlog;
 
     /// <summary>The number of events that are being written or are waiting for a retry.</summary>
@@ -24,8 +24,8 @@ internal sealed partial class AuditWriter(AuditLog store, TimeProvider time, ILo
     /// <summary>Strips NUL characters and lone surrogates, which PostgreSQL rejects, and truncates the text.</summary>
     public static string Sanitize(string text)
     {
-        var valid = Encoding.UTF8.GetString(Encoding.UTF8.GetBytes(ColumnText.Truncate(text, MaxLength)));
-        return text.Length > MaxLength ? $"{valid}…" : valid;
+        var valid = Encoding.UTF8.GetString(Encoding.UTF8.GetBytes(ColumnText.Truncate(text, MaxTextLength)));
+        return text.Length > MaxTextLength ? $"{valid}…" : valid;
     }
 
     /// <summary>
@@ -46,14 +46,14 @@ internal sealed partial class AuditWriter(AuditLog store, TimeProvider time, ILo
         // A row's timestamp is the time at which it is written, and a retry can happen much later. Prepare a copy for
         // retries whose text says when the event really occurred.
         var forRetry = clean with { About = $"{clean.About} (occurred {time.GetUtcNow():u})".TrimStart() };
-        if (!await WaitAsync(TryWriteAsync(clean, forRetry)))
+        if (!await WaitWithTimeoutAsync(TryWriteAsync(clean, forRetry)))
         {
             CopyToProcessLog(clean);
         }
     }
 
     /// <summary>Retries the failed writes and returns whether all of them succeeded.</summary>
-    public Task<bool> RetryAsync() => WaitAsync(RetryAllAsync());
+    public Task<bool> RetryAsync() => WaitWithTimeoutAsync(RetryAllAsync());
 
     /// <summary>
     /// Copies an event that is not in the database to the process log, so that it is not lost if the process exits.
@@ -63,7 +63,7 @@ internal sealed partial class AuditWriter(AuditLog store, TimeProvider time, ILo
     private async Task<bool> RetryAllAsync()
     {
         var writes = new List<Task<bool>>();
-        for (var left = _failed.Count; left > 0 && _failed.TryDequeue(out var failed); left--)
+        for (var left = _failedEvents.Count; left > 0 && _failedEvents.TryDequeue(out var failed); left--)
         {
             writes.Add(TryWriteAsync(failed, failed));
         }
@@ -81,13 +81,13 @@ internal sealed partial class AuditWriter(AuditLog store, TimeProvider time, ILo
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
-            _failed.Enqueue(forRetry);
+            _failedEvents.Enqueue(forRetry);
             LastException = exception;
             return false;
         }
     }
 
-    private async Task<bool> WaitAsync(Task<bool> write)
+    private async Task<bool> WaitWithTimeoutAsync(Task<bool> write)
     {
         try
         {

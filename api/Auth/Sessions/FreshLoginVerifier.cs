@@ -19,7 +19,7 @@ internal sealed class FreshLoginVerifier(SessionStore store, TimeProvider time)
     /// </summary>
     private const int ToleranceSeconds = 2;
 
-    private const int MaxDurationSeconds = 15 * 60;
+    private const int MaxSignInSeconds = 15 * 60;
 
     /// <summary>
     /// Records when the user is redirected to the provider. The time is kept in the OpenID Connect <c>state</c>
@@ -49,7 +49,7 @@ internal sealed class FreshLoginVerifier(SessionStore store, TimeProvider time)
 
         var challengedAt = long.Parse(properties.GetString(ChallengedAtKey) ?? "0", CultureInfo.InvariantCulture);
         var duration = time.GetUtcNow().ToUnixTimeSeconds() - challengedAt;
-        if (duration > MaxDurationSeconds)
+        if (duration > MaxSignInSeconds)
         {
             throw new AuthenticationFailureException("The sign-in was started too long ago.");
         }

@@ -42,10 +42,10 @@ internal sealed class OidcOptions : ISettings
     /// </summary>
     public bool ReturnAfterSignOut { get; set; }
 
-    public ImmutableArray<string> GetScopes(ClaimsPrincipal user) =>
+    public ImmutableArray<string> GetGrantedScopes(ClaimsPrincipal user) =>
         [
             .. Roles
-                .Select(Parse)
+                .Select(ParseRoleMapping)
                 .Where(role => user.HasClaim(RoleClaim, role.Value))
                 .SelectMany(role => role.Grants)
                 .Distinct(),
@@ -65,21 +65,21 @@ internal sealed class OidcOptions : ISettings
             yield return "Oidc:Authority, Oidc:ClientId and Oidc:Roles (such as it-team=admin) must be set together.";
         }
 
-        foreach (var invalid in Roles.Where(role => Parse(role) is { Value: "" } or { Grants: [] }))
+        foreach (var invalid in Roles.Where(role => ParseRoleMapping(role) is { Value: "" } or { Grants: [] }))
         {
             var roleNames = string.Join(", ", Role.All.Select(role => role.Name));
             yield return $"Oidc:Roles has '{invalid}'. Use value=scope or value=role, with one of: {roleNames}.";
         }
     }
 
-    private static (string Value, string[] Grants) Parse(string text)
+    private static (string Value, string[] Grants) ParseRoleMapping(string text)
     {
         var separator = text.LastIndexOf('=');
         var value = text[..Math.Max(separator, 0)].Trim();
         var name = text[(separator + 1)..].Trim();
         if (Role.All.FirstOrDefault(role => role.Name == name) is { } knownRole)
         {
-            return (value, knownRole.Grants);
+            return (value, knownRole.GrantedScopes);
         }
 
         string[] grants = Auth.Scopes.IsKnown(name) ? [name] : [];

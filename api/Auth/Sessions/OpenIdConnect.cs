@@ -49,7 +49,7 @@ internal static class OpenIdConnect
                     OnRedirectToIdentityProvider = context =>
                     {
                         var site = context
-                            .HttpContext.RequestServices.GetRequiredService<PublicAddress>()
+                            .HttpContext.RequestServices.GetRequiredService<PublicUrlProvider>()
                             .GetBaseUrl(context.Request);
                         context.ProtocolMessage.RedirectUri = site + oidc.CallbackPath;
                         context
@@ -98,7 +98,7 @@ internal static class OpenIdConnect
             ?? user.FindFirstValue("preferred_username")
             ?? user.FindFirstValue("email")
             ?? subject;
-        var caller = new Caller(GetCallerId(subject), ColumnText.Truncate(name), provider.GetScopes(user));
+        var caller = new Caller(GetCallerId(subject), ColumnText.Truncate(name), provider.GetGrantedScopes(user));
         context.HandleResponse();
         if (caller.Scopes.IsEmpty)
         {

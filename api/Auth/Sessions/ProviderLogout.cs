@@ -16,7 +16,7 @@ internal sealed class ProviderLogout(
     IOptionsMonitor<OpenIdConnectOptions> handlerOptions,
     SessionStore sessions,
     AuditTrail audit,
-    PublicAddress address,
+    PublicUrlProvider address,
     TimeProvider time
 )
 {
@@ -26,9 +26,9 @@ internal sealed class ProviderLogout(
     /// How far a logout token's issue time (<c>iat</c>) may be from now. This allows for clock skew and delayed
     /// delivery.
     /// </summary>
-    private const int MaxAgeSeconds = 10 * 60;
+    private const int MaxTokenAgeSeconds = 10 * 60;
 
-    private OpenIdConnectOptions Handler => handlerOptions.Get(OpenIdConnect.Scheme);
+    private OpenIdConnectOptions HandlerOptions => handlerOptions.Get(OpenIdConnect.Scheme);
 
     /// <summary>Returns the provider's end-session URL, or null if the provider has none or is unreachable.</summary>
     public async Task<string?> GetEndSessionUrlAsync(HttpContext http, string idToken)
@@ -41,7 +41,7 @@ internal sealed class ProviderLogout(
         OpenIdConnectConfiguration configuration;
         try
         {
-            configuration = await Handler.ConfigurationManager!.GetConfigurationAsync(http.RequestAborted);
+            configuration = await HandlerOptions.ConfigurationManager!.GetConfigurationAsync(http.RequestAborted);
         }
         catch (InvalidOperationException exception)
         {
@@ -104,7 +104,7 @@ internal sealed class ProviderLogout(
             new TokenValidationParameters
             {
                 // Supplies the issuer and the signing keys, and reloads the keys after a rotation.
-                ConfigurationManager = (BaseConfigurationManager)Handler.ConfigurationManager!,
+                ConfigurationManager = (BaseConfigurationManager)HandlerOptions.ConfigurationManager!,
                 ValidAudience = provider.ClientId,
                 // Accept a token without an exp claim, because the specification did not require one before 2023. If
                 // the claim is present, it is still validated.
@@ -116,7 +116,10 @@ internal sealed class ProviderLogout(
         var token = (JsonWebToken)result.SecurityToken;
         var now = time.GetUtcNow().ToUnixTimeSeconds();
         Require(token.TryGetPayloadValue("iat", out long issuedAt), "has no iat");
-        Require(issuedAt >= now - MaxAgeSeconds && issuedAt <= now + MaxAgeSeconds, "was not issued recently");
+        Require(
+            issuedAt >= now - MaxTokenAgeSeconds && issuedAt <= now + MaxTokenAgeSeconds,
+            "was not issued recently"
+        );
         Require(!string.IsNullOrEmpty(token.Id), "has no jti");
         Require(!string.IsNullOrEmpty(token.Subject) || OpenIdConnect.GetSid(token) is not null, "has no sub or sid");
         Require(HasLogoutEvent(token), "has no logout event");

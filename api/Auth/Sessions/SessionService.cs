@@ -10,7 +10,7 @@ internal sealed partial class SessionService(
     SessionStore store,
     TokenService tokens,
     AuditTrail audit,
-    PublicAddress address,
+    PublicUrlProvider address,
     ConsoleSessionOptions options,
     TimeProvider time,
     ILogger<SessionService> logger
@@ -19,13 +19,13 @@ internal sealed partial class SessionService(
     public const string SignInPath = "/console/sign-in";
     public const string AddressClaim = "address";
     public const string BaseUrlClaim = "site";
-    private static readonly TimeSpan s_lifetime = TimeSpan.FromHours(12);
+    private static readonly TimeSpan s_maxSessionLifetime = TimeSpan.FromHours(12);
 
     /// <summary>
     /// The minimum time between two reports of user activity from one console page. With the default idle timeout, it
     /// is one minute.
     /// </summary>
-    public TimeSpan ActivityInterval => options.IdleTimeout / 30;
+    public TimeSpan ActivityReportInterval => options.IdleTimeout / 30;
 
     public static string? GetSessionId(ClaimsPrincipal user) => user.FindFirst(ClaimTypes.Sid)?.Value;
 
@@ -84,7 +84,7 @@ internal sealed partial class SessionService(
     {
         try
         {
-            await store.ExtendAsync(id, time.GetUtcNow() + options.IdleTimeout, CancellationToken.None);
+            await store.ExtendIdleTimeoutAsync(id, time.GetUtcNow() + options.IdleTimeout, CancellationToken.None);
         }
         catch (Exception exception) when (Outages.IsOutage(exception))
         {
@@ -97,7 +97,7 @@ internal sealed partial class SessionService(
     /// same-site even if its Host header differs, because a proxy may have rewritten Host.
     /// </summary>
     public bool IsCrossSite(HttpRequest request) =>
-        BasicPassword.IsCrossSite(request) && request.Headers.Origin != address.GetBaseUrl(request);
+        BasicAuthentication.IsCrossSite(request) && request.Headers.Origin != address.GetBaseUrl(request);
 
     public async Task SignInAsync(HttpContext http, Caller caller, ProviderLogin? login = null)
     {
@@ -113,7 +113,7 @@ internal sealed partial class SessionService(
 
         var secret = TokenSecret.Create();
         var origin = await tokens.GetOriginAsync(caller, http.RequestAborted);
-        var expiresAt = origin.LimitExpiry(time.GetUtcNow() + s_lifetime);
+        var expiresAt = origin.LimitExpiry(time.GetUtcNow() + s_maxSessionLifetime);
         var session = new StaffSession(TokenSecret.CreateId(), caller.Id, caller.Name, caller.Scopes, expiresAt)
         {
             IdleExpiresAt = time.GetUtcNow() + options.IdleTimeout,
@@ -160,21 +160,21 @@ internal sealed partial class SessionService(
     /// URL for this host. The second check is needed behind a TLS proxy that Proxy:Known does not list, because its
     /// requests look like plain HTTP.
     /// </summary>
-    private bool IsSecure(HttpRequest request) =>
+    private bool IsHttps(HttpRequest request) =>
         request.IsHttps || address.GetBaseUrl(request) == $"https://{request.Host}";
 
     /// <summary>
     /// Returns the name of the session cookie. Over HTTPS, the name has the <c>__Host-</c> prefix. This prevents other
     /// subdomains and plain HTTP responses from setting the cookie (RFC 6265bis, 4.1.3).
     /// </summary>
-    private string GetCookieName(HttpRequest request) => IsSecure(request) ? "__Host-actors-session" : "actors-session";
+    private string GetCookieName(HttpRequest request) => IsHttps(request) ? "__Host-actors-session" : "actors-session";
 
     private CookieOptions CreateCookieOptions(HttpRequest request) =>
         new()
         {
             HttpOnly = true,
             SameSite = SameSiteMode.Lax,
-            Secure = IsSecure(request),
+            Secure = IsHttps(request),
         };
 
     [LoggerMessage(Level = LogLevel.Debug, Message = "The activity of a session could not be recorded: {Reason}")]

@@ -47,9 +47,9 @@ internal sealed class TokenAuthenticationHandler(
 
         // Look up the token before checking the rate limit. A valid token then works even if its IP address is blocked
         // because of other clients. This is safe because tokens are too long to guess.
-        if (await tokens.FindAsync(secret, Context.RequestAborted) is { } caller)
+        if (await tokens.FindCallerAsync(secret, Context.RequestAborted) is { } caller)
         {
-            uses.Add(caller.Id, Request);
+            uses.RecordUse(caller.Id, Request);
             return AuthenticateResult.Success(new AuthenticationTicket(caller.ToPrincipal(Scheme.Name), Scheme.Name));
         }
 
@@ -69,7 +69,7 @@ internal sealed class TokenAuthenticationHandler(
 
         if (Context.Items[typeof(TokenAuthenticationHandler)] is TimeSpan wait)
         {
-            await Context.TooManyAttempts(wait).ExecuteAsync(Context);
+            await Context.CreateTooManyAttemptsResult(wait).ExecuteAsync(Context);
             return;
         }
 
@@ -78,7 +78,7 @@ internal sealed class TokenAuthenticationHandler(
             ? "Bearer realm=\"actors\", error=\"invalid_token\""
             : "Bearer realm=\"actors\"";
         if (
-            Context.GetEndpoint()?.Metadata.GetMetadata<BasicPassword>() is not null
+            Context.GetEndpoint()?.Metadata.GetMetadata<BasicAuthentication>() is not null
             && !Request.Headers.Authorization.ToString().StartsWith("Bearer", StringComparison.OrdinalIgnoreCase)
         )
         {
@@ -123,9 +123,9 @@ internal sealed class TokenAuthenticationHandler(
             return header[named.Length..].Trim();
         }
 
-        if (BasicPassword.ReadPassword(header) is { Length: > 0 } password)
+        if (BasicAuthentication.ReadPassword(header) is { Length: > 0 } password)
         {
-            return BasicPassword.IsCrossSite(request) ? null : password;
+            return BasicAuthentication.IsCrossSite(request) ? null : password;
         }
 
         var isBareToken = header.Length > 0 && !header.Contains(' ', StringComparison.Ordinal);

@@ -10,13 +10,13 @@ internal static class TokenEndpoints
             .MapPost("", CreateAsync)
             .WithName("createToken")
             .WithSummary("Creates a token. Its secret is returned only in this response.")
-            .Produces<CreatedToken>(StatusCodes.Status201Created)
+            .Produces<CreateTokenResponse>(StatusCodes.Status201Created)
             .ProducesValidationProblem();
         tokens
             .MapGet("", ListAsync)
             .WithName("listTokens")
             .WithSummary("Lists the active tokens, without their secrets.")
-            .Produces<TokenList>();
+            .Produces<TokenListResponse>();
         tokens
             .MapDelete("{id}", RevokeAsync)
             .WithName("revokeToken")
@@ -58,17 +58,17 @@ internal static class TokenEndpoints
 
     private static async Task<IResult> CreateAsync(
         Caller caller,
-        NewToken body,
+        CreateTokenRequest body,
         TokenService tokens,
         CancellationToken cancellationToken
     )
     {
         var (token, secret) = await tokens.CreateAsync(caller, body, cancellationToken);
-        var created = new CreatedToken(token.Id, secret, token.Name, token.Scopes, token.ExpiresAt);
+        var created = new CreateTokenResponse(token.Id, secret, token.Name, token.Scopes, token.ExpiresAt);
         return Results.Created($"/api/tokens/{token.Id}", created);
     }
 
-    private static async Task<TokenList> ListAsync(
+    private static async Task<TokenListResponse> ListAsync(
         Caller caller,
         TokenService tokens,
         CancellationToken cancellationToken
@@ -92,7 +92,7 @@ internal static class TokenEndpoints
 /// <param name="Name">The display name.</param>
 /// <param name="Scopes">The granted scopes.</param>
 /// <param name="ExpiresAt">The expiry, or null if the token does not expire.</param>
-public sealed record CreatedToken(
+public sealed record CreateTokenResponse(
     string Id,
     string Token,
     string Name,

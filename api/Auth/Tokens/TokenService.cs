@@ -6,7 +6,7 @@ namespace Actors.Api.Auth;
 internal sealed class TokenService(
     TokenStore store,
     TokenUses uses,
-    MachineKey machine,
+    LocalAdminToken machine,
     AuditTrail audit,
     TimeProvider time
 )
@@ -17,14 +17,14 @@ internal sealed class TokenService(
     /// </summary>
     public static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(1);
     public const int MaxNameLength = 100;
-    private const int MaxCached = 10_000;
+    private const int MaxCachedTokens = 10_000;
     private readonly ConcurrentDictionary<string, (Caller Caller, DateTimeOffset Until)> _cache = new(
         StringComparer.Ordinal
     );
 
     /// <summary>Returns the caller that a secret identifies, or null.</summary>
     /// <remarks>Only valid tokens are cached, so a flood of invalid ones cannot fill memory.</remarks>
-    public async ValueTask<Caller?> FindAsync(string secret, CancellationToken cancellationToken)
+    public async ValueTask<Caller?> FindCallerAsync(string secret, CancellationToken cancellationToken)
     {
         if (secret.Length is 0 or > TokenSecret.MaxLength)
         {
@@ -51,7 +51,7 @@ internal sealed class TokenService(
             return null;
         }
 
-        if (_cache.Count >= MaxCached)
+        if (_cache.Count >= MaxCachedTokens)
         {
             _cache.Clear();
         }
@@ -76,7 +76,7 @@ internal sealed class TokenService(
     /// <summary>Creates a token at an administrator's request, and records that in the audit log.</summary>
     public Task<(ApiToken Token, string Secret)> CreateAsync(
         Caller caller,
-        NewToken token,
+        CreateTokenRequest token,
         CancellationToken cancellationToken
     ) =>
         audit.DoAsync(
@@ -93,7 +93,7 @@ internal sealed class TokenService(
                 var origin = await GetOriginAsync(caller, cancellationToken);
                 if (token.ExpiresAt is { } requested)
                 {
-                    CheckExpiry(requested);
+                    ThrowIfExpiryIsPast(requested);
                     origin = origin with { NotAfter = origin.LimitExpiry(requested) };
                 }
 
@@ -127,13 +127,13 @@ internal sealed class TokenService(
         return (token, secret);
     }
 
-    public async ValueTask<bool> HasAdminAsync(CancellationToken cancellationToken) =>
+    public async ValueTask<bool> HasAdminTokenAsync(CancellationToken cancellationToken) =>
         await store.CountActiveAsync(Scopes.Admin, cancellationToken) > 0;
 
     /// <summary>Creates the first admin token with this secret. Returns false if an admin token exists.</summary>
     public ValueTask<bool> CreateFirstAdminAsync(string secret, CancellationToken cancellationToken) =>
         store.InsertIfNoneHasScopeAsync(
-            BuildToken(AdminToken.Name, [Scopes.Admin], secret, new("server start")),
+            BuildToken(InitialAdminToken.Name, [Scopes.Admin], secret, new("server start")),
             Scopes.Admin,
             cancellationToken
         );
@@ -141,7 +141,7 @@ internal sealed class TokenService(
     /// <summary>Stores the secret from the Admin:Token setting as an admin token, if it is not stored yet.</summary>
     public async ValueTask EnsureAdminAsync(string secret, CancellationToken cancellationToken) =>
         await store.InsertAsync(
-            BuildToken(AdminToken.Name, [Scopes.Admin], secret, new("Admin:Token")),
+            BuildToken(InitialAdminToken.Name, [Scopes.Admin], secret, new("Admin:Token")),
             cancellationToken
         );
 
@@ -178,10 +178,10 @@ internal sealed class TokenService(
     public ValueTask<bool> RenameAsync(string id, string name, CancellationToken cancellationToken) =>
         store.RenameAsync(id, name, cancellationToken);
 
-    public ValueTask<ImmutableArray<string>> FindInactiveAsync(
+    public ValueTask<ImmutableArray<string>> FindInactiveIdsAsync(
         IReadOnlyCollection<string> ids,
         CancellationToken cancellationToken
-    ) => store.FindInactiveAsync(ids, cancellationToken);
+    ) => store.FindInactiveIdsAsync(ids, cancellationToken);
 
     /// <summary>Revokes a token and evicts it from the local cache. Returns false if it was not found.</summary>
     public async ValueTask<bool> RevokeAsync(string id, CancellationToken cancellationToken)
@@ -198,7 +198,7 @@ internal sealed class TokenService(
         return revoked;
     }
 
-    private static Dictionary<string, LocalizableText[]>? Validate(NewToken token)
+    private static Dictionary<string, LocalizableText[]>? Validate(CreateTokenRequest token)
     {
         var unknown = token
             .Scopes.Where(scope => !Auth.Scopes.IsKnown(scope))
@@ -232,7 +232,7 @@ internal sealed class TokenService(
         return null;
     }
 
-    private void CheckExpiry(DateTimeOffset expiresAt)
+    private void ThrowIfExpiryIsPast(DateTimeOffset expiresAt)
     {
         if (expiresAt <= time.GetUtcNow())
         {

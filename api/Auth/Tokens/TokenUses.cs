@@ -10,20 +10,20 @@ namespace Actors.Api.Auth;
 internal sealed class TokenUses(TokenStore store, TimeProvider time, ILogger<TokenUses> logger)
     : PeriodicService(TimeSpan.FromSeconds(10), time, logger)
 {
-    private readonly ConcurrentDictionary<string, (DateTimeOffset At, string What)> _unsaved = new(
+    private readonly ConcurrentDictionary<string, (DateTimeOffset At, string What)> _unsavedUses = new(
         StringComparer.Ordinal
     );
 
     /// <summary>Records the request as the token's latest use, replacing any use that is not saved yet.</summary>
-    /// <param name="token">The token's ID, not its secret.</param>
-    public void Add(string token, HttpRequest request) =>
-        _unsaved[token] = (Time.GetUtcNow(), $"{request.Method} {request.Path.Value}");
+    /// <param name="tokenId">The token's ID, not its secret.</param>
+    public void RecordUse(string tokenId, HttpRequest request) =>
+        _unsavedUses[tokenId] = (Time.GetUtcNow(), $"{request.Method} {request.Path.Value}");
 
     /// <summary>
     /// Returns a copy of a stored token with the latest use that this process has seen but not saved yet.
     /// </summary>
     public ApiToken WithLatestUse(ApiToken token) =>
-        _unsaved.TryGetValue(token.Id, out var use)
+        _unsavedUses.TryGetValue(token.Id, out var use)
             ? token with
             {
                 UsedAt = use.At,
@@ -34,7 +34,7 @@ internal sealed class TokenUses(TokenStore store, TimeProvider time, ILogger<Tok
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
         await FanOut.ForEachSequentiallyAsync(
-            _unsaved.ToArray(),
+            _unsavedUses.ToArray(),
             async use =>
             {
                 await store.RecordUseAsync(
@@ -43,7 +43,7 @@ internal sealed class TokenUses(TokenStore store, TimeProvider time, ILogger<Tok
                     Masking.MaskSecrets(use.Value.What),
                     cancellationToken
                 );
-                _unsaved.TryRemove(use);
+                _unsavedUses.TryRemove(use);
             },
             cancellationToken
         );

@@ -4,7 +4,10 @@ namespace Actors.Api.Notifications;
 public sealed class DeviceChange : PreferenceChange
 {
     /// <summary>The device's new name. Null or an empty string removes the name.</summary>
-    [StringLength(100), RegularExpression(Patterns.SingleLine, ErrorMessage = Patterns.LineMessage)]
+    [
+        StringLength(100),
+        RegularExpression(ValidationPatterns.SingleLine, ErrorMessage = ValidationPatterns.ControlCharactersMessage)
+    ]
     public string? Name
     {
         get;

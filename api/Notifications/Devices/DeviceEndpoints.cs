@@ -5,7 +5,7 @@ namespace Actors.Api.Notifications;
 /// <summary>Endpoints for managing the current user's devices and notification preferences.</summary>
 internal static class DeviceEndpoints
 {
-    private const int TestLifetimeSeconds = 3_600;
+    private const int TestNotificationLifetimeSeconds = 3_600;
 
     private const string SubscriptionExample = """
         {"endpoint":"https://push.example.org/wpush/v2/gAAAA","expirationTime":null,"replaces":null,
@@ -31,7 +31,7 @@ internal static class DeviceEndpoints
         ("Safari/", "Safari"),
     ];
 
-    private static readonly (string Mark, string Name)[] s_systems =
+    private static readonly (string Mark, string Name)[] s_operatingSystems =
     [
         ("Android", "Android"),
         ("iPhone", "iPhone"),
@@ -47,13 +47,13 @@ internal static class DeviceEndpoints
         app.MapGet("/push/public-key", GetPublicKeyAsync)
             .WithName("getPushKey")
             .WithSummary("Returns the VAPID public key that browsers need to subscribe.")
-            .Produces<KeyBody>();
+            .Produces<VapidPublicKeyResponse>();
         var userRoutes = app.MapGroup("/push")
             .WithMetadata(
                 new ReportBindingErrorsAsInvalid(),
                 new RequestSizeLimitAttribute(RequestBodies.MaxEntityBytes)
             )
-            .RequireUser();
+            .RequireUserToken();
         var devices = userRoutes.MapGroup("/subscriptions");
         devices
             .MapPost("", SubscribeAsync)
@@ -64,7 +64,7 @@ internal static class DeviceEndpoints
                 "Adds this browser to the user's devices or renews its subscription. "
                     + "Removes the oldest device if the user has too many."
             )
-            .Produces<SubscribedBody>(StatusCodes.Status201Created)
+            .Produces<SubscribedDeviceResponse>(StatusCodes.Status201Created)
             .ProducesProblem(StatusCodes.Status409Conflict);
         devices
             .MapGet("", ListAsync)
@@ -76,16 +76,16 @@ internal static class DeviceEndpoints
             .WithExample(ChangeExample)
             .WithName("changeDevice")
             .WithSummary("Updates a device's name, on/off state, muted senders or quiet hours.")
-            .Produces<DeviceBody>()
+            .Produces<DeviceResponse>()
             .ProducesProblem(StatusCodes.Status404NotFound);
         devices
-            .MapPost("{id}/test", TestAsync)
+            .MapPost("{id}/test", SendTestNotificationAsync)
             .WithName("testDevice")
             .WithSummary(
                 "Sends a test notification to one device. To see whether it arrived, call `GET "
                     + "/push/notifications/{id}/deliveries` with the returned ID."
             )
-            .Produces<TestBody>(StatusCodes.Status202Accepted)
+            .Produces<TestNotificationResponse>(StatusCodes.Status202Accepted)
             .ProducesProblem(StatusCodes.Status404NotFound)
             .ProducesProblem(StatusCodes.Status409Conflict);
         devices
@@ -99,13 +99,13 @@ internal static class DeviceEndpoints
             .MapDelete("", RemoveAllAsync)
             .WithName("removeDevices")
             .WithSummary("Removes all devices.")
-            .Produces<RemovedBody>();
+            .Produces<RemovedDevicesResponse>();
         var preferences = userRoutes.MapGroup("/preferences");
         preferences
             .MapGet("", GetPreferencesAsync)
             .WithName("getPreferences")
             .WithSummary("Returns the muted senders and quiet hours that apply to all of the user's devices.")
-            .Produces<PreferencesBody>();
+            .Produces<NotificationPreferencesResponse>();
         preferences
             .MapPut("", SetPreferencesAsync)
             .WithExample("""{"mutedOrigins":["library"],"quiet":null}""")
@@ -113,11 +113,11 @@ internal static class DeviceEndpoints
             .WithSummary(
                 "Sets the muted senders and quiet hours for all devices. Urgent notifications are delivered regardless."
             )
-            .Produces<PreferencesBody>();
+            .Produces<NotificationPreferencesResponse>();
     }
 
-    private static async Task<IResult> GetPublicKeyAsync(VapidKeys keys, HttpContext http) =>
-        Results.Ok(new KeyBody((await keys.GetAsync(http.RequestAborted)).PublicKey));
+    private static async Task<IResult> GetPublicKeyAsync(VapidKeyProvider keys, HttpContext http) =>
+        Results.Ok(new VapidPublicKeyResponse((await keys.GetAsync(http.RequestAborted)).PublicKey));
 
     private static async Task<IResult> SubscribeAsync(
         NewSubscription body,
@@ -129,7 +129,7 @@ internal static class DeviceEndpoints
     {
         var caller = http.GetUserCaller();
         var subscription = body.ToSubscription();
-        var owner = await deliveries.FindOwnerAsync(subscription.Endpoint, http.RequestAborted);
+        var owner = await deliveries.FindEndpointOwnerAsync(subscription.Endpoint, http.RequestAborted);
         if (
             owner is not null
             && owner != caller.User
@@ -161,7 +161,7 @@ internal static class DeviceEndpoints
         var token = await tokens.CreateDeviceTokenAsync(caller.User, device.Id, http.RequestAborted);
         return Results.Created(
             $"/push/subscriptions/{device.Id}",
-            new SubscribedBody(DeviceBody.Create(device), token)
+            new SubscribedDeviceResponse(DeviceResponse.Create(device), token)
         );
     }
 
@@ -170,7 +170,7 @@ internal static class DeviceEndpoints
         var user = grains.GetCurrentUserGrain(http);
         return Results.Ok(
             new DeviceList(
-                [.. (await user.GetDevicesAsync()).Select(DeviceBody.Create)],
+                [.. (await user.GetDevicesAsync()).Select(DeviceResponse.Create)],
                 await user.GetExpiredDevicesAsync()
             )
         );
@@ -185,16 +185,21 @@ internal static class DeviceEndpoints
     {
         var outcome = await grains.GetCurrentUserGrain(http).ChangeDeviceAsync(change.ToCommand(id));
         return outcome.Device is { } device
-            ? Results.Ok(DeviceBody.Create(device))
+            ? Results.Ok(DeviceResponse.Create(device))
             : PushProblems.DeviceUnknown.ToResult();
     }
 
-    private static async Task<IResult> TestAsync(HttpContext http, IGrainFactory grains, TimeProvider time, string id)
+    private static async Task<IResult> SendTestNotificationAsync(
+        HttpContext http,
+        IGrainFactory grains,
+        TimeProvider time,
+        string id
+    )
     {
         var language = http.FindRequestedLanguage("notifications") ?? Language.English;
         var outcome = await grains
             .GetCurrentUserGrain(http)
-            .TestDeviceAsync(
+            .SendTestNotificationAsync(
                 id,
                 new NotificationContent(
                     "test",
@@ -205,15 +210,18 @@ internal static class DeviceEndpoints
                     Image: null,
                     language.Code,
                     Actions: [],
-                    TestLifetimeSeconds,
+                    TestNotificationLifetimeSeconds,
                     Urgency.High,
                     Topic: null,
                     ValidFrom: null,
-                    time.GetUtcNow().AddSeconds(TestLifetimeSeconds)
+                    time.GetUtcNow().AddSeconds(TestNotificationLifetimeSeconds)
                 )
             );
         return outcome.Notification is { } notification
-            ? Results.Accepted($"/push/notifications/{notification}/deliveries", new TestBody(notification))
+            ? Results.Accepted(
+                $"/push/notifications/{notification}/deliveries",
+                new TestNotificationResponse(notification)
+            )
             : PushProblems.ToResult(outcome.Status, PushProblems.DeviceUnknown);
     }
 
@@ -230,10 +238,12 @@ internal static class DeviceEndpoints
     }
 
     private static async Task<IResult> RemoveAllAsync(HttpContext http, IGrainFactory grains) =>
-        Results.Ok(new RemovedBody(await grains.GetCurrentUserGrain(http).RemoveDevicesAsync(device: null)));
+        Results.Ok(new RemovedDevicesResponse(await grains.GetCurrentUserGrain(http).RemoveDevicesAsync(device: null)));
 
     private static async Task<IResult> GetPreferencesAsync(HttpContext http, IGrainFactory grains) =>
-        Results.Ok(PreferencesBody.Create(await grains.GetCurrentUserGrain(http).GetPreferencesAsync()));
+        Results.Ok(
+            NotificationPreferencesResponse.Create(await grains.GetCurrentUserGrain(http).GetPreferencesAsync())
+        );
 
     private static async Task<IResult> SetPreferencesAsync(
         PreferenceChange change,
@@ -243,13 +253,13 @@ internal static class DeviceEndpoints
     {
         var preferences = change.ToPreferences();
         await grains.GetCurrentUserGrain(http).SetPreferencesAsync(preferences);
-        return Results.Ok(PreferencesBody.Create(preferences));
+        return Results.Ok(NotificationPreferencesResponse.Create(preferences));
     }
 
     /// <summary>Converts a User-Agent header to a readable label, such as <c>Firefox, Linux</c>.</summary>
     private static string GetDeviceLabel(string userAgent)
     {
-        var names = new[] { s_browsers, s_systems }.Select(known =>
+        var names = new[] { s_browsers, s_operatingSystems }.Select(known =>
             Array.Find(known, item => userAgent.Contains(item.Mark, StringComparison.Ordinal)).Name
         );
         return string.Join(", ", names.OfType<string>()) is { Length: > 0 } label ? label : "?";

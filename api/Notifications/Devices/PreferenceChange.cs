@@ -22,7 +22,7 @@ public class PreferenceChange : IValidatableObject
     }
 
     /// <summary>The quiet hours, or null for none.</summary>
-    public QuietBody? Quiet
+    public QuietHoursJson? Quiet
     {
         get;
         set

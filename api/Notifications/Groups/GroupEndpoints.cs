@@ -8,44 +8,51 @@ internal static class GroupEndpoints
     private const string Example = """{"users":["ada","grace"]}""";
 
     /// <summary>The maximum and default page size (the <c>limit</c> parameter) when listing members.</summary>
-    private const int MaxLimit = 1_000;
+    private const int MaxPageSize = 1_000;
 
     public static void MapGroups(this IEndpointRouteBuilder app)
     {
         var members = app.MapGroup("/api/groups/{id}/members")
             .RequireScope(Scopes.PushSend)
-            .WithMetadata(new RequestSizeLimitAttribute(PortalEndpoints.MaxBytes), new ReportBindingErrorsAsInvalid());
+            .WithMetadata(
+                new RequestSizeLimitAttribute(PortalEndpoints.MaxRequestBytes),
+                new ReportBindingErrorsAsInvalid()
+            );
         members
-            .MapPut("", (GroupMembers body, Caller caller, NotificationService notifications, HttpContext http) =>
-                ToMemberCountBodyAsync(notifications.ReplaceGroupAsync(caller, Ids.FromRoute(http), body))
+            .MapPut(
+                "",
+                (GroupMembersRequest body, Caller caller, NotificationService notifications, HttpContext http) =>
+                    ToMemberCountResponseAsync(notifications.ReplaceGroupAsync(caller, Ids.GetValidRouteId(http), body))
             )
-            .Produces<MembersBody>()
+            .Produces<GroupMembersResponse>()
             .WithExample(Example)
             .WithName("replaceGroup")
             .WithSummary("Replaces all members of the group.");
         members
-            .MapPost("", (GroupMembers body, Caller caller, NotificationService notifications, HttpContext http) =>
-                ToMemberCountBodyAsync(notifications.AddToGroupAsync(caller, Ids.FromRoute(http), body))
+            .MapPost(
+                "",
+                (GroupMembersRequest body, Caller caller, NotificationService notifications, HttpContext http) =>
+                    ToMemberCountResponseAsync(notifications.AddToGroupAsync(caller, Ids.GetValidRouteId(http), body))
             )
-            .Produces<MembersBody>()
+            .Produces<GroupMembersResponse>()
             .WithExample(Example)
             .WithName("addToGroup")
             .WithSummary("Adds members to the group.");
         members
             .MapDelete("", RemoveAsync)
-            .Produces<MembersBody>()
+            .Produces<GroupMembersResponse>()
             .WithExample(Example)
             .WithName("removeFromGroup")
             .WithSummary("Removes members from the group. A request without a body removes all members.");
         members
             .MapGet("", ListAsync)
-            .Produces<MembersBody>()
+            .Produces<GroupMembersResponse>()
             .WithName("listGroup")
             .WithSummary("Lists the members of the group, ordered by user id.");
     }
 
-    private static Task<MembersBody> RemoveAsync(
-        GroupMembers? members,
+    private static Task<GroupMembersResponse> RemoveAsync(
+        GroupMembersRequest? members,
         Caller caller,
         NotificationService notifications,
         HttpContext http
@@ -53,7 +60,9 @@ internal static class GroupEndpoints
     {
         if (members is not null)
         {
-            return ToMemberCountBodyAsync(notifications.RemoveFromGroupAsync(caller, Ids.FromRoute(http), members));
+            return ToMemberCountResponseAsync(
+                notifications.RemoveFromGroupAsync(caller, Ids.GetValidRouteId(http), members)
+            );
         }
 
         // A request without a body removes all members. A body that is the JSON literal null also makes `members` null.
@@ -64,22 +73,23 @@ internal static class GroupEndpoints
             throw new ProblemException(Problem.Invalid, Translatable("The body must be a JSON object."));
         }
 
-        return ToMemberCountBodyAsync(notifications.ReplaceGroupAsync(caller, Ids.FromRoute(http), new([])));
+        return ToMemberCountResponseAsync(notifications.ReplaceGroupAsync(caller, Ids.GetValidRouteId(http), new([])));
     }
 
-    private static async Task<MembersBody> ToMemberCountBodyAsync(Task<int> change) => new(Users: null, await change);
+    private static async Task<GroupMembersResponse> ToMemberCountResponseAsync(Task<int> change) =>
+        new(Users: null, await change);
 
-    private static async Task<MembersBody> ListAsync(
+    private static async Task<GroupMembersResponse> ListAsync(
         Caller caller,
         NotificationService notifications,
         HttpContext http,
         string? after = null,
-        int limit = MaxLimit
+        int limit = MaxPageSize
     )
     {
         if (
-            Ids.FromRoute(http) is not { } id
-            || limit is < 1 or > MaxLimit
+            Ids.GetValidRouteId(http) is not { } id
+            || limit is < 1 or > MaxPageSize
             || after is not null && !Ids.IsValidUserOrGroupId(after)
         )
         {
@@ -90,6 +100,6 @@ internal static class GroupEndpoints
         }
 
         var page = await notifications.ListGroupAsync(caller, id, after, limit);
-        return new MembersBody(page.Users, page.Count);
+        return new GroupMembersResponse(page.Users, page.Count);
     }
 }

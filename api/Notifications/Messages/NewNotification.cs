@@ -24,41 +24,62 @@ namespace Actors.Api.Notifications;
 public sealed record NewNotification(
     [property:
         StringLength(64, MinimumLength = 1),
-        RegularExpression(Patterns.SingleLine, ErrorMessage = Patterns.LineMessage)
+        RegularExpression(ValidationPatterns.SingleLine, ErrorMessage = ValidationPatterns.ControlCharactersMessage)
     ]
         string Origin,
     [property:
         StringLength(200, MinimumLength = 1),
-        RegularExpression(Patterns.SingleLine, ErrorMessage = Patterns.LineMessage)
+        RegularExpression(ValidationPatterns.SingleLine, ErrorMessage = ValidationPatterns.ControlCharactersMessage)
     ]
         string Summary,
-    [property: StringLength(2_000), RegularExpression(Patterns.Multiline, ErrorMessage = Patterns.LineMessage)]
+    [property:
+        StringLength(2_000),
+        RegularExpression(ValidationPatterns.Multiline, ErrorMessage = ValidationPatterns.ControlCharactersMessage)
+    ]
         string? Body = null,
-    [property: StringLength(64, MinimumLength = 1), RegularExpression(Patterns.Id, ErrorMessage = Patterns.IdMessage)]
+    [property:
+        StringLength(64, MinimumLength = 1),
+        RegularExpression(ValidationPatterns.Id, ErrorMessage = ValidationPatterns.IdMessage)
+    ]
         string? Id = null,
     [property:
         StringLength(128, MinimumLength = 1),
-        RegularExpression(Patterns.SingleLine, ErrorMessage = Patterns.LineMessage)
+        RegularExpression(ValidationPatterns.SingleLine, ErrorMessage = ValidationPatterns.ControlCharactersMessage)
     ]
         string? User = null,
     [property: Length(1, 100_000)] IReadOnlyList<string>? Users = null,
     [property:
         StringLength(128, MinimumLength = 1),
-        RegularExpression(Patterns.SingleLine, ErrorMessage = Patterns.LineMessage)
+        RegularExpression(ValidationPatterns.SingleLine, ErrorMessage = ValidationPatterns.ControlCharactersMessage)
     ]
         string? Group = null,
-    [property: StringLength(1_000), RegularExpression(Patterns.Link, ErrorMessage = Patterns.LinkMessage)]
+    [property:
+        StringLength(1_000),
+        RegularExpression(ValidationPatterns.Link, ErrorMessage = ValidationPatterns.LinkMessage)
+    ]
         string? Url = null,
-    [property: StringLength(1_000), RegularExpression(Patterns.Link, ErrorMessage = Patterns.LinkMessage)]
+    [property:
+        StringLength(1_000),
+        RegularExpression(ValidationPatterns.Link, ErrorMessage = ValidationPatterns.LinkMessage)
+    ]
         string? Icon = null,
-    [property: StringLength(1_000), RegularExpression(Patterns.Link, ErrorMessage = Patterns.LinkMessage)]
+    [property:
+        StringLength(1_000),
+        RegularExpression(ValidationPatterns.Link, ErrorMessage = ValidationPatterns.LinkMessage)
+    ]
         string? Image = null,
-    [property: StringLength(35), RegularExpression(Patterns.SingleLine, ErrorMessage = Patterns.LineMessage)]
+    [property:
+        StringLength(35),
+        RegularExpression(ValidationPatterns.SingleLine, ErrorMessage = ValidationPatterns.ControlCharactersMessage)
+    ]
         string? Locale = null,
-    [property: MaxLength(2)] IReadOnlyList<NewAction>? Actions = null,
+    [property: MaxLength(2)] IReadOnlyList<NewNotificationAction>? Actions = null,
     [property: Range(0, 28 * 86_400)] int? Ttl = null,
     [property: AllowedValues(null, "very-low", "low", "normal", "high")] string? Urgency = null,
-    [property: StringLength(32, MinimumLength = 1), RegularExpression(Patterns.Id, ErrorMessage = Patterns.IdMessage)]
+    [property:
+        StringLength(32, MinimumLength = 1),
+        RegularExpression(ValidationPatterns.Id, ErrorMessage = ValidationPatterns.IdMessage)
+    ]
         string? Topic = null,
     [property: JsonConverter(typeof(TimeConverter))] DateTimeOffset? ValidFrom = null,
     [property: JsonConverter(typeof(TimeConverter))] DateTimeOffset? ValidTo = null
@@ -102,7 +123,7 @@ public sealed record NewNotification(
             Locale,
             [.. (Actions ?? []).Select(action => new NotificationAction(action.Action, action.Title, action.Url))],
             Ttl ?? DefaultTtlSeconds,
-            Urgencies.Parse(Urgency ?? "normal"),
+            UrgencyNames.Parse(Urgency ?? "normal"),
             Topic,
             ValidFrom,
             ValidTo
@@ -129,17 +150,20 @@ public sealed record NewNotification(
 /// </param>
 /// <param name="Url">The URL that a custom action opens, or null.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
-public sealed record NewAction(
+public sealed record NewNotificationAction(
     [property:
         StringLength(32, MinimumLength = 1),
-        RegularExpression(Patterns.SingleLine, ErrorMessage = Patterns.LineMessage)
+        RegularExpression(ValidationPatterns.SingleLine, ErrorMessage = ValidationPatterns.ControlCharactersMessage)
     ]
         string Action,
     [property:
         StringLength(60, MinimumLength = 1),
-        RegularExpression(Patterns.SingleLine, ErrorMessage = Patterns.LineMessage)
+        RegularExpression(ValidationPatterns.SingleLine, ErrorMessage = ValidationPatterns.ControlCharactersMessage)
     ]
         string Title,
-    [property: StringLength(1_000), RegularExpression(Patterns.Link, ErrorMessage = Patterns.LinkMessage)]
+    [property:
+        StringLength(1_000),
+        RegularExpression(ValidationPatterns.Link, ErrorMessage = ValidationPatterns.LinkMessage)
+    ]
         string? Url = null
 );

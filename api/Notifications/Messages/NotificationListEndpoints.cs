@@ -9,7 +9,7 @@ internal static class NotificationListEndpoints
 
     public static void MapNotificationList(this IEndpointRouteBuilder app)
     {
-        var notifications = app.MapGroup("/push/notifications").RequireUser();
+        var notifications = app.MapGroup("/push/notifications").RequireUserToken();
         notifications
             .MapGet("", ListAsync)
             .WithName("listNotifications")
@@ -25,24 +25,24 @@ internal static class NotificationListEndpoints
             .MapPost("ack", (HttpContext http, IGrainFactory grains, string id) =>
                 MarkAsync(http, grains, id, NotificationMark.Acknowledged)
             )
-            .AsMarkEndpoint()
+            .WithMarkingConventions()
             .WithName("acknowledgeNotification")
             .WithSummary("Marks a notification as read and removes it from the user's other devices.");
         marks
             .MapPost("forget", (HttpContext http, IGrainFactory grains, string id) =>
                 MarkAsync(http, grains, id, NotificationMark.Forgotten)
             )
-            .AsMarkEndpoint()
+            .WithMarkingConventions()
             .WithName("forgetNotification")
             .WithSummary("Dismisses a notification, which removes it from the user's list and other devices.");
         marks
             .MapPost("shown", MarkShownAsync)
-            .AsMarkEndpoint()
+            .WithMarkingConventions()
             .WithName("notificationShown")
             .WithSummary("Records that the device has displayed a notification. Requires a device token.");
     }
 
-    private static RouteHandlerBuilder AsMarkEndpoint(this RouteHandlerBuilder route) =>
+    private static RouteHandlerBuilder WithMarkingConventions(this RouteHandlerBuilder route) =>
         route
             .AllowDeviceToken()
             .Produces(StatusCodes.Status204NoContent)
@@ -66,9 +66,15 @@ internal static class NotificationListEndpoints
             return Problem.Invalid.ToResult(Translatable("limit must be 1 to 100."));
         }
 
-        var page = await grains.GetCurrentUserGrain(http).ListAsync(new ListNotifications(@new, before, limit));
+        var page = await grains
+            .GetCurrentUserGrain(http)
+            .ListNotificationsAsync(new ListNotifications(@new, before, limit));
         return Results.Ok(
-            new NotificationList([.. page.Items.Select(NotificationBody.Create)], page.Unread, FormatCursor(page.Next))
+            new NotificationList(
+                [.. page.Items.Select(NotificationResponse.Create)],
+                page.Unread,
+                FormatCursor(page.Next)
+            )
         );
     }
 
@@ -82,7 +88,9 @@ internal static class NotificationListEndpoints
         var deliveries = await grains.GetMessageGrain(NotificationIds.GetMessageId(id)).GetDeliveriesAsync(id);
         return Results.Ok(
             new DeliveryList([
-                .. deliveries.Where(delivery => delivery.User == http.GetUserCaller().User).Select(DeliveryBody.Create),
+                .. deliveries
+                    .Where(delivery => delivery.User == http.GetUserCaller().User)
+                    .Select(PushDeliveryResponse.Create),
             ])
         );
     }
@@ -99,7 +107,9 @@ internal static class NotificationListEndpoints
             return PushProblems.NotificationUnknown.ToResult();
         }
 
-        var status = await grains.GetCurrentUserGrain(http).MarkAsync(id, mark, http.GetUserCaller().Device);
+        var status = await grains
+            .GetCurrentUserGrain(http)
+            .MarkNotificationAsync(id, mark, http.GetUserCaller().Device);
         return PushProblems.ToResult(status, PushProblems.NotificationUnknown);
     }
 
@@ -155,7 +165,7 @@ internal static class NotificationListEndpoints
 /// <summary>A page of a user's notifications, newest first.</summary>
 /// <param name="Unread">The user's total number of unread notifications, capped at 1,000.</param>
 /// <param name="Cursor">The cursor for the next page, or null on the last page.</param>
-internal sealed record NotificationList(IReadOnlyList<NotificationBody> Items, int Unread, string? Cursor);
+internal sealed record NotificationList(IReadOnlyList<NotificationResponse> Items, int Unread, string? Cursor);
 
 /// <summary>The deliveries of a notification to the user's devices.</summary>
-internal sealed record DeliveryList(IReadOnlyList<DeliveryBody> Items);
+internal sealed record DeliveryList(IReadOnlyList<PushDeliveryResponse> Items);

@@ -12,13 +12,13 @@ internal static class PortalEndpoints
         "actions":[{"action":"ack","title":"OK"}],"ttl":86400,"urgency":"normal","topic":"permit-4711"}
         """;
 
-    private const int MaxListedIds = 1_000;
+    private const int MaxNotificationIdsInResponse = 1_000;
     private const int MaxIdempotencyKeyLength = 256;
 
     /// <summary>
     /// The maximum request body size. It allows for 100,000 user IDs of maximum length plus the message content.
     /// </summary>
-    internal const int MaxBytes = 20 << 20;
+    internal const int MaxRequestBytes = 20 << 20;
 
     public static void MapPortal(this IEndpointRouteBuilder app)
     {
@@ -28,35 +28,35 @@ internal static class PortalEndpoints
             .WithSummary(
                 "Creates a short-lived token that lets a user's browser subscribe to notifications and read them."
             )
-            .Produces<UserTokenBody>()
+            .Produces<UserTokenResponse>()
             .ProducesProblem(StatusCodes.Status400BadRequest);
         var messages = app.MapGroup("/api/notifications").RequireScope(Scopes.PushSend);
         messages
             .MapPost("", SendAsync)
-            .WithMetadata(new RequestSizeLimitAttribute(MaxBytes), new ReportBindingErrorsAsInvalid())
+            .WithMetadata(new RequestSizeLimitAttribute(MaxRequestBytes), new ReportBindingErrorsAsInvalid())
             .WithExample(Example)
             .WithName("sendNotification")
             .WithSummary(
                 "Sends a message to one user, a list of users (at most 100,000) or a group. "
                     + "A retry with the same `id` or `Idempotency-Key` header does not send the message twice."
             )
-            .Produces<SentBody>(StatusCodes.Status202Accepted)
+            .Produces<MessageAcceptedResponse>(StatusCodes.Status202Accepted)
             .ProducesProblem(StatusCodes.Status409Conflict);
         messages
             .MapGet("{id}", GetAsync)
             .WithName("getNotification")
             .WithSummary("Returns the progress of a message and the delivery state on each device.")
-            .Produces<MessageBody>()
+            .Produces<MessageProgressResponse>()
             .ProducesProblem(StatusCodes.Status404NotFound);
     }
 
-    private static async Task<UserTokenBody> CreateTokenAsync(
+    private static async Task<UserTokenResponse> CreateTokenAsync(
         Caller caller,
         NotificationService notifications,
         HttpContext http
     )
     {
-        var id = Ids.FromRoute(http)
+        var id = Ids.GetValidRouteId(http)
             ?? throw new ProblemException(Problem.Invalid, Translatable("A user id must have 1 to 128 characters."));
         return await notifications.CreateUserTokenAsync(caller, id, http.RequestAborted);
     }
@@ -80,16 +80,20 @@ internal static class PortalEndpoints
         var command = message.ToCommand();
         var id = await notifications.SendAsync(caller, message, command, key);
         var ids =
-            message.Users is not null && command.Users.Length <= MaxListedIds
+            message.Users is not null && command.Users.Length <= MaxNotificationIdsInResponse
                 ? command.Users.Select(user => NotificationIds.ForRecipient(id, user)).ToList()
                 : null;
-        return Results.Accepted($"/api/notifications/{id}", new SentBody(id, ids));
+        return Results.Accepted($"/api/notifications/{id}", new MessageAcceptedResponse(id, ids));
     }
 
-    private static async Task<MessageBody> GetAsync(string id, Caller caller, NotificationService notifications)
+    private static async Task<MessageProgressResponse> GetAsync(
+        string id,
+        Caller caller,
+        NotificationService notifications
+    )
     {
-        var (message, deliveries) = await notifications.GetAsync(caller, id);
-        return MessageBody.Create(id, message, deliveries);
+        var (message, deliveries) = await notifications.GetMessageProgressAsync(caller, id);
+        return MessageProgressResponse.Create(id, message, deliveries);
     }
 }
 
@@ -98,7 +102,7 @@ internal static class PortalEndpoints
 /// The ID of each recipient's notification, in the order of <c>users</c>. Present only if <c>users</c> has at most
 /// 1,000 entries.
 /// </param>
-internal sealed record SentBody(
+internal sealed record MessageAcceptedResponse(
     string Id,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyList<string>? Ids
 );

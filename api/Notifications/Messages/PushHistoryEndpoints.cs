@@ -57,7 +57,7 @@ internal static class PushHistoryEndpoints
             .WithSummary("Lists the users who have at least one device.");
         routes
             .MapGet("users/{id}", (Caller caller, PushHistoryService history, HttpContext http) =>
-                history.GetUserAsync(caller, Ids.FromRoute(http), http.RequestAborted)
+                history.GetUserAsync(caller, Ids.GetValidRouteId(http), http.RequestAborted)
             )
             .WithName("getPushUser")
             .WithSummary("Returns a user's devices, muted senders, quiet hours, groups and scheduled messages.");
@@ -65,7 +65,7 @@ internal static class PushHistoryEndpoints
             .MapGet(
                 "users/{id}/messages",
                 (Caller caller, PushHistoryService history, [AsParameters] ListQuery query, HttpContext http) =>
-                    history.ListReceivedAsync(caller, Ids.FromRoute(http), query, http.RequestAborted)
+                    history.ListReceivedAsync(caller, Ids.GetValidRouteId(http), query, http.RequestAborted)
             )
             .WithName("listReceivedPushMessages")
             .WithSummary("Lists a user's messages, newest first, with the delivery outcome on each device.");
@@ -85,7 +85,7 @@ internal static class PushHistoryEndpoints
             .MapGet(
                 "groups/{id}",
                 (Caller caller, PushHistoryService history, [AsParameters] ListQuery query, HttpContext http) =>
-                    history.ListMembersAsync(caller, Ids.FromRoute(http), query, http.RequestAborted)
+                    history.ListMembersAsync(caller, Ids.GetValidRouteId(http), query, http.RequestAborted)
             )
             .WithName("listPushGroupMembers")
             .WithSummary("Searches the members of a group. Sort by `user` or `added`.");

@@ -9,17 +9,17 @@ internal sealed class PushHistoryService(IGrainFactory grains, PushHistory histo
         Caller caller,
         ListQuery query,
         CancellationToken cancellationToken
-    ) => Authorize(caller).ListMessagesAsync(query, cancellationToken);
+    ) => GetHistoryIfAuthorized(caller).ListMessagesAsync(query, cancellationToken);
 
     public async Task<MessageReport> GetMessageAsync(
         Caller caller,
         string reference,
         CancellationToken cancellationToken
     ) =>
-        await Authorize(caller).FindAsync(Ids.EnsureValid(reference), cancellationToken)
+        await GetHistoryIfAuthorized(caller).FindMessageAsync(Ids.EnsureValid(reference), cancellationToken)
         ?? throw new ProblemException(PushProblems.NotificationUnknown);
 
-    public Task<ListPage<PushReceipt>> ListRecipientsAsync(
+    public Task<ListPage<RecipientOutcome>> ListRecipientsAsync(
         Caller caller,
         string reference,
         bool undelivered,
@@ -44,15 +44,15 @@ internal sealed class PushHistoryService(IGrainFactory grains, PushHistory histo
         var grain = grains.GetUserGrain(id);
         return new(
             id,
-            [.. (await grain.GetDevicesAsync()).Select(DeviceBody.Create)],
+            [.. (await grain.GetDevicesAsync()).Select(DeviceResponse.Create)],
             (await grain.GetExpiredDevicesAsync()).Length,
-            PreferencesBody.Create(await grain.GetPreferencesAsync()),
+            NotificationPreferencesResponse.Create(await grain.GetPreferencesAsync()),
             await history.ListUserGroupsAsync(id, cancellationToken),
-            await history.ListScheduledAsync(id, time.GetUtcNow(), cancellationToken)
+            await history.ListScheduledMessagesAsync(id, time.GetUtcNow(), cancellationToken)
         );
     }
 
-    public Task<ListPage<PushReceipt>> ListReceivedAsync(
+    public Task<ListPage<RecipientOutcome>> ListReceivedAsync(
         Caller caller,
         string? user,
         ListQuery query,
@@ -64,7 +64,7 @@ internal sealed class PushHistoryService(IGrainFactory grains, PushHistory histo
         Caller caller,
         ListQuery query,
         CancellationToken cancellationToken
-    ) => Authorize(caller).ListGroupsAsync(query, cancellationToken);
+    ) => GetHistoryIfAuthorized(caller).ListGroupsAsync(query, cancellationToken);
 
     public Task<ListPage<GroupMembership>> ListMembersAsync(
         Caller caller,
@@ -81,7 +81,7 @@ internal sealed class PushHistoryService(IGrainFactory grains, PushHistory histo
         return result;
     }
 
-    private PushHistory Authorize(Caller caller)
+    private PushHistory GetHistoryIfAuthorized(Caller caller)
     {
         caller.EnsureScope(Scopes.PushManage);
         return history;

@@ -16,7 +16,7 @@ internal static class FileEndpoints
             .WithName("registerFile")
             .WithSummary("Creates an empty print file and returns its PIN. Upload the content next.")
             .ProducesProblem(StatusCodes.Status403Forbidden)
-            .WithExample(PrintExamples.File, PrintExamples.FileResponse);
+            .WithExample(PrintExamples.RegisterFileRequest, PrintExamples.FileResponse);
         print
             .MapGet("/static/{filename}", DownloadAsync)
             .WithName("getContent")
@@ -28,7 +28,7 @@ internal static class FileEndpoints
             .ProducesProblem(StatusCodes.Status404NotFound)
             .ProducesProblem(StatusCodes.Status429TooManyRequests);
         // The handler enforces the size limit itself, so that the error response has the legacy API's format.
-        pins.MapPost("", UploadEndpoint.UploadAsync)
+        pins.MapPost("", UploadEndpoint.UploadLegacyPdfAsync)
             .WithName("uploadFile")
             .WithSummary("Uploads the file's content. The content cannot be replaced afterwards.")
             .WithStreamedBody()
@@ -43,11 +43,11 @@ internal static class FileEndpoints
             )
             .ProducesProblem(StatusCodes.Status415UnsupportedMediaType)
             .WithExample(response: PrintExamples.GetFileResponse);
-        pins.MapPatch("", ChangeAsync)
+        pins.MapPatch("", ChangeOptionsAsync)
             .WithName("changeFile")
             .WithSummary("Updates the file's print options.")
             .ProducesProblem(StatusCodes.Status416RangeNotSatisfiable)
-            .WithExample(PrintExamples.Options, PrintExamples.FileResponse);
+            .WithExample(PrintExamples.OptionsRequest, PrintExamples.FileResponse);
         pins.MapDelete("", DeleteAsync)
             .WithName("deleteFile")
             .WithSummary(
@@ -71,18 +71,18 @@ internal static class FileEndpoints
     }
 
     /// <summary>Returns the legacy API's success response, <c>{"status":"ok"}</c>.</summary>
-    public static IResult OkResponse() => SnakeJson.ToResult(new { Status = "ok" });
+    public static IResult CreateOkResponse() => SnakeJson.ToResult(new { Status = "ok" });
 
-    public static IResult FileResponse(PrintFileInfo file) => SnakeJson.ToResult(new { file.Pin, file.Options });
+    public static IResult CreateFileResponse(PrintFileInfo file) => SnakeJson.ToResult(new { file.Pin, file.Options });
 
     private static async Task<IResult> RegisterAsync(HttpContext http, MemberLookup members, FileIntake intake)
     {
-        var body = await PrintBodies.ReadAsync<FileBody>(http, MaxBodyBytes);
+        var body = await LegacyRequestBodies.ReadAsync<RegisterFileRequest>(http, MaxBodyBytes);
         var hasOwner = body.Surname is not null && body.Number is not null;
         var (wait, owner, _) = hasOwner ? await members.FindAsync(http, body.Surname!, body.Number!) : default;
         if (wait is { } retryAfter)
         {
-            return http.TooManyAttempts(retryAfter);
+            return http.CreateTooManyAttemptsResult(retryAfter);
         }
 
         if (owner is null && (hasOwner || !Caller.HasScope(http.User, Scopes.PrintFileSend)))
@@ -90,7 +90,7 @@ internal static class FileEndpoints
             return PrintProblems.NotAMember.ToResult();
         }
 
-        if (FileBody.GetExtension(body.Filename!) is null)
+        if (RegisterFileRequest.GetExtension(body.Filename!) is null)
         {
             return PrintProblems.InvalidFileName.ToResult();
         }
@@ -102,12 +102,12 @@ internal static class FileEndpoints
             owner,
             PrintOptions.Default.With(body.ToChange())
         );
-        var (file, rejection) = await intake.ReserveAsync(
+        var (file, rejection) = await intake.ReservePinAsync(
             command,
-            UploadQuota.GetQuotaIpAddress(http),
+            FileCountQuota.GetQuotaIpAddress(http),
             http.RequestAborted
         );
-        return rejection?.ToResult() ?? FileResponse(file!);
+        return rejection?.ToResult() ?? CreateFileResponse(file!);
     }
 
     private static async Task<IResult> GetAsync(HttpContext http, IGrainFactory grains, string pin)
@@ -116,10 +116,10 @@ internal static class FileEndpoints
         var terminal = TerminalNames.GetTerminalId(http.User);
         var (isInQuota, file, limit) = terminal is not null
             ? await grain.FetchForPrintingAsync(terminal)
-            : new TakeOutcome(IsInQuota: true, await grain.GetAsync());
+            : new FetchByPinOutcome(IsInQuota: true, await grain.GetAsync());
         if (!isInQuota)
         {
-            return PrintProblems.QuotaExceeded(limit, left: null).ToResult();
+            return PrintProblems.CreateQuotaExceededResult(limit, left: null).ToResult();
         }
 
         if (file is null)
@@ -129,24 +129,24 @@ internal static class FileEndpoints
 
         if (file.StoredName is null)
         {
-            return PrintProblems.NotUploaded.ToResult();
+            return PrintProblems.FileNotUploaded.ToResult();
         }
 
         var options = terminal is null ? file.Options : file.Options.WithExplicitPages(file.Pages);
         return SnakeJson.ToResult(new { Filename = file.StoredName, Options = options });
     }
 
-    private static async Task<IResult> ChangeAsync(
+    private static async Task<IResult> ChangeOptionsAsync(
         HttpContext http,
         IGrainFactory grains,
         IOptions<PrintingOptions> options,
         string pin
     )
     {
-        var change = await PrintBodies.ReadAsync<OptionsBody>(http, MaxBodyBytes);
+        var change = await LegacyRequestBodies.ReadAsync<PrintOptionsRequest>(http, MaxBodyBytes);
         var outcome = await grains.GetPrintFileGrain(pin).ChangeAsync(change.ToChange());
         return outcome.Status is PrintFileStatus.Done
-            ? FileResponse(outcome.File!)
+            ? CreateFileResponse(outcome.File!)
             : PrintProblems.Create(outcome.Status, pin, options.Value).ToResult();
     }
 
@@ -169,7 +169,7 @@ internal static class FileEndpoints
             surname is null || number is null ? default : await members.FindAsync(http, surname, number);
         if (wait is { } retryAfter)
         {
-            return http.TooManyAttempts(retryAfter);
+            return http.CreateTooManyAttemptsResult(retryAfter);
         }
 
         if (!Caller.HasScope(http.User, Scopes.PrintFileSend) && (owner is null || owner.Id != file.Owner?.Id))
@@ -177,8 +177,8 @@ internal static class FileEndpoints
             return PrintProblems.NotTheOwner.ToResult();
         }
 
-        await intake.RemoveAsync(file);
-        return OkResponse();
+        await intake.DeleteFileAsync(file);
+        return CreateOkResponse();
     }
 
     /// <summary>Streams a stored PDF. No API token is required, because the stored name cannot be guessed.</summary>
@@ -219,7 +219,7 @@ internal static class FileEndpoints
                 await Retry.ExecuteAsync(
                     async _ =>
                     {
-                        await grains.GetTerminalGrain(terminal).MarkFetchedAsync(filename);
+                        await grains.GetTerminalGrain(terminal).MarkFileDownloadedAsync(filename);
                         return true;
                     },
                     PrintService.RetryTimeout,
@@ -242,11 +242,11 @@ internal static class FileEndpoints
         PinLimiter pins
     )
     {
-        var body = await PrintBodies.ReadAsync<PrintByQrTokenBody>(http, MaxBodyBytes);
-        return await codes.WithTerminalAsync(http, body.QrToken!, async (terminal, token) =>
+        var body = await LegacyRequestBodies.ReadAsync<PrintByQrTokenRequest>(http, MaxBodyBytes);
+        return await codes.FindTerminalAndRespondAsync(http, body.QrToken!, async (terminal, token) =>
         {
-            var result = await pins.AttemptAsync(
-                pins.GetClient(http),
+            var result = await pins.RunRateLimitedLookupAsync(
+                pins.GetRateLimitKey(http),
                 body.Surname,
                 surname => service.PrintAsync(terminal, token, [.. body.Pins], surname, http.RequestAborted),
                 static result => result.IsWrongPin,
@@ -254,17 +254,18 @@ internal static class FileEndpoints
             );
             return result switch
             {
-                { Wait: { } wait } => http.TooManyAttempts(wait, result.Problem),
-                { Value: { Job: not null } } => OkResponse(),
+                { RetryAfter: { } wait } => http.CreateTooManyAttemptsResult(wait, result.Problem),
+                { Value: { Job: not null } } => CreateOkResponse(),
                 _ => result.Value!.ToResult(),
             };
         });
     }
 
-    private sealed record PrintByQrTokenBody(
-        [property: Required(AllowEmptyStrings = true, ErrorMessage = PrintBodies.MissingFieldMessage)]
+    private sealed record PrintByQrTokenRequest(
+        [property: Required(AllowEmptyStrings = true, ErrorMessage = LegacyRequestBodies.MissingFieldMessage)]
             string? QrToken = null,
-        [property: Required(ErrorMessage = PrintBodies.MissingFieldMessage)] ImmutableArray<string>? Files = null,
+        [property: Required(ErrorMessage = LegacyRequestBodies.MissingFieldMessage)]
+            ImmutableArray<string>? Files = null,
         string? Surname = null
     ) : IValidatableObject
     {

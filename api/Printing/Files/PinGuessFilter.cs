@@ -8,8 +8,8 @@ internal sealed class PinGuessFilter(PinLimiter limiter, RecentPins recent, IGra
         var http = context.HttpContext;
         var pin = (string)http.Request.RouteValues["pin"]!;
         var needsSurname = false;
-        var guess = await limiter.AttemptAsync(
-            limiter.GetClient(http),
+        var guess = await limiter.RunRateLimitedLookupAsync(
+            limiter.GetRateLimitKey(http),
             http.Request.Query["surname"],
             surname =>
             {
@@ -21,7 +21,7 @@ internal sealed class PinGuessFilter(PinLimiter limiter, RecentPins recent, IGra
         );
         return guess switch
         {
-            { Wait: { } wait } => http.TooManyAttempts(wait, guess.Problem),
+            { RetryAfter: { } wait } => http.CreateTooManyAttemptsResult(wait, guess.Problem),
             { Value: true } => await next(context),
             // The legacy API words this error differently for GET: "1 file(s) not found".
             _ when HttpMethods.IsGet(http.Request.Method) => PrintProblems.CreateFilesNotFoundResult(1).ToResult(),

@@ -16,11 +16,11 @@ internal sealed class PinLimiter(GuessLimiter limiter, AttemptCounter counter, I
         pin.Length is > 0 and <= MaxPinLength && pin.All(char.IsAsciiLetterOrDigit);
 
     /// <summary>Identifies the client to rate-limit: a terminal, another API token or an IP address.</summary>
-    public (GuessKind Kind, Requester Asker) GetClient(HttpContext http)
+    public (GuessKind Kind, Requester Asker) GetRateLimitKey(HttpContext http)
     {
         if (TerminalNames.GetTerminalId(http.User) is { } terminal)
         {
-            return GetTerminalClient(terminal);
+            return GetTerminalRateLimitKey(terminal);
         }
 
         var client = limiter.GetRequester(http, GuessKind.Pins);
@@ -29,10 +29,10 @@ internal sealed class PinLimiter(GuessLimiter limiter, AttemptCounter counter, I
             return (GuessKind.Pins, Requester.Trusted);
         }
 
-        return (GuessKind.Pins, client with { Limit = options.Value.PinMisses });
+        return (GuessKind.Pins, client with { MaxFailedAttempts = options.Value.PinMisses });
     }
 
-    public (GuessKind Kind, Requester Asker) GetTerminalClient(string terminal) =>
+    public (GuessKind Kind, Requester Asker) GetTerminalRateLimitKey(string terminal) =>
         (GuessKind.TerminalPins, new Requester("terminal " + terminal, options.Value.TerminalPinMisses));
 
     /// <summary>
@@ -42,7 +42,7 @@ internal sealed class PinLimiter(GuessLimiter limiter, AttemptCounter counter, I
     /// <param name="attempt">
     /// Looks up the PIN. Its argument is the surname that the file's owner must have, or null if none is required.
     /// </param>
-    public async Task<GuessResult<T>> AttemptAsync<T>(
+    public async Task<GuessResult<T>> RunRateLimitedLookupAsync<T>(
         (GuessKind Kind, Requester Asker) limitedClient,
         string? surname,
         Func<string?, Task<T>> attempt,
@@ -53,17 +53,17 @@ internal sealed class PinLimiter(GuessLimiter limiter, AttemptCounter counter, I
         var (kind, requester) = limitedClient;
         if (requester.IsTrusted)
         {
-            return new(Wait: null, await attempt(null));
+            return new(RetryAfter: null, await attempt(null));
         }
 
         var isTerminal = kind == GuessKind.TerminalPins;
         var globalLimit = isTerminal ? options.Value.TotalTerminalPinMisses : options.Value.TotalPinMisses;
         var globalFailures = await counter.GetCountAsync(kind.Name, requesterKey: null, cancellationToken);
-        var isGlobalLimitReached = globalFailures.Value >= globalLimit;
+        var isGlobalLimitReached = globalFailures.EstimatedCount >= globalLimit;
         if (isGlobalLimitReached && isTerminal)
         {
             // Terminals cannot send a surname, so block each terminal after a single wrong PIN instead.
-            requester = requester with { Limit = 1 };
+            requester = requester with { MaxFailedAttempts = 1 };
         }
         else if (isGlobalLimitReached && string.IsNullOrWhiteSpace(surname))
         {
@@ -79,7 +79,7 @@ internal sealed class PinLimiter(GuessLimiter limiter, AttemptCounter counter, I
             isFailedAttempt,
             cancellationToken
         );
-        if (guess.Wait is not null || !isFailedAttempt(guess.Value!))
+        if (guess.RetryAfter is not null || !isFailedAttempt(guess.Value!))
         {
             return guess;
         }

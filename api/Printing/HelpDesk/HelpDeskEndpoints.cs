@@ -38,7 +38,7 @@ internal static class HelpDeskEndpoints
             .Produces(StatusCodes.Status204NoContent);
     }
 
-    private static Task<ListPage<DeskFile>> SearchAsync(
+    private static Task<ListPage<HelpDeskFile>> SearchAsync(
         [AsParameters] ListQuery query,
         string? stage,
         Caller caller,

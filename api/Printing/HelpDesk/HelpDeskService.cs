@@ -10,7 +10,7 @@ internal sealed class HelpDeskService(
     IGrainFactory grains,
     PrintFileList list,
     TerminalNames names,
-    UploadQuota uploads,
+    FileCountQuota uploads,
     AuditTrail audit
 )
 {
@@ -19,13 +19,13 @@ internal sealed class HelpDeskService(
         caller.EnsureScope(Scopes.PrintFileService);
         var counts = await list.CountByStageAsync(cancellationToken);
         return new(
-            counts.GetValueOrDefault(PrintFileList.Waiting),
-            counts.GetValueOrDefault(PrintFileList.Printed),
-            counts.GetValueOrDefault(PrintFileList.Failed)
+            counts.GetValueOrDefault(PrintFileList.WaitingStage),
+            counts.GetValueOrDefault(PrintFileList.PrintedStage),
+            counts.GetValueOrDefault(PrintFileList.FailedStage)
         );
     }
 
-    public async Task<ListPage<DeskFile>> SearchFilesAsync(
+    public async Task<ListPage<HelpDeskFile>> SearchFilesAsync(
         Caller caller,
         ListQuery query,
         string? stage,
@@ -33,7 +33,9 @@ internal sealed class HelpDeskService(
     )
     {
         caller.EnsureScope(Scopes.PrintFileService);
-        if (stage is not (null or PrintFileList.Waiting or PrintFileList.Printed or PrintFileList.Failed))
+        if (
+            stage is not (null or PrintFileList.WaitingStage or PrintFileList.PrintedStage or PrintFileList.FailedStage)
+        )
         {
             throw new ProblemException(Problem.Invalid, Translatable("'stage' must be waiting, printed or failed."));
         }
@@ -47,7 +49,7 @@ internal sealed class HelpDeskService(
             row => row.Print.File,
             row => new PrintCharge(row.Print.Id, row.Print.At, row.Print.Sheets, row.IsRefunded)
         );
-        return page.Select(file => new DeskFile(
+        return page.Select(file => new HelpDeskFile(
             file.Id,
             file.Name,
             file.Owner,
@@ -73,7 +75,7 @@ internal sealed class HelpDeskService(
             {
                 var isCancelled =
                     file is { Terminal: { } terminal, Job: { } job }
-                    && await grains.GetTerminalGrain(terminal).ForceCancelAsync(job);
+                    && await grains.GetTerminalGrain(terminal).ForceCancelJobAsync(job);
                 if (!isCancelled)
                 {
                     throw new ProblemException(PrintProblems.NoJob);
@@ -101,7 +103,7 @@ internal sealed class HelpDeskService(
                     );
                 }
 
-                return await grains.GetPrintQuotaGrain(member).GrantAsync(print.Id, print.Sheets);
+                return await grains.GetPrintQuotaGrain(member).GrantSheetsAsync(print.Id, print.Sheets);
             },
             cancellationToken
         );

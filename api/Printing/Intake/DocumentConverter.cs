@@ -31,7 +31,7 @@ internal sealed partial class DocumentConverter(
     private static readonly TimeSpan s_formatsMaxAge = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_initialFormatsTimeout = TimeSpan.FromSeconds(2);
 
-    private readonly SemaphoreSlim _slots = new(MaxConcurrency);
+    private readonly SemaphoreSlim _conversionSlots = new(MaxConcurrency);
     private readonly PartitionedRateLimiter<string> _senderLimiter = PartitionedRateLimiter.Create<string, string>(
         sender =>
             RateLimitPartition.GetConcurrencyLimiter(sender, static _ => new ConcurrencyLimiterOptions
@@ -80,12 +80,12 @@ internal sealed partial class DocumentConverter(
         }
 
         var convertible = DocumentFormats
-            .Photos.Concat(DocumentFormats.Office)
+            .PhotoFormats.Concat(DocumentFormats.OfficeFormats)
             .Intersect(formats, StringComparer.Ordinal);
         return new(
             [DocumentFormats.Pdf, .. convertible],
             formats.Contains("pwg"),
-            formats.Contains(DocumentFormats.Gray),
+            formats.Contains(DocumentFormats.GrayscaleCapability),
             missing
         );
     }
@@ -117,7 +117,7 @@ internal sealed partial class DocumentConverter(
     public async Task<long> ConvertAsync(
         SpoolFile spool,
         string format,
-        PrintTicket ticket,
+        DocumentSettings settings,
         string sender,
         CancellationToken cancellationToken
     )
@@ -132,12 +132,12 @@ internal sealed partial class DocumentConverter(
                 throw new TimeoutException("Too many files from one sender are waiting for conversion.");
             }
 
-            await _slots.WaitAsync(linked.Token);
+            await _conversionSlots.WaitAsync(linked.Token);
             try
             {
                 await using var file = spool.Open();
-                var layout = ticket.Fill ? "fill" : "fit";
-                var colors = ticket.Gray ? "gray" : "color";
+                var layout = settings.Fill ? "fill" : "fit";
+                var colors = settings.Gray ? "gray" : "color";
                 var request = $"{format} {file.Length} {layout} {colors}";
                 // If the caller cancels, the conversion stops too, because its sandbox is killed or its connection is
                 // closed.
@@ -145,7 +145,7 @@ internal sealed partial class DocumentConverter(
             }
             finally
             {
-                _slots.Release();
+                _conversionSlots.Release();
             }
         }
         catch (OperationCanceledException exception) when (!cancellationToken.IsCancellationRequested)
@@ -156,7 +156,7 @@ internal sealed partial class DocumentConverter(
 
     public void Dispose()
     {
-        _slots.Dispose();
+        _conversionSlots.Dispose();
         _senderLimiter.Dispose();
     }
 
@@ -166,7 +166,7 @@ internal sealed partial class DocumentConverter(
     /// <returns>
     /// The response's length in bytes. If it exceeds <paramref name="maxBytes"/>, the file is left empty.
     /// </returns>
-    private static async Task<long> ExchangeAsync(
+    private static async Task<long> SendAndOverwriteFileAsync(
         Stream requestStream,
         Stream responseStream,
         string request,
@@ -276,7 +276,7 @@ internal sealed partial class DocumentConverter(
                     cancellationToken
                 );
                 await using var stream = new NetworkStream(socket);
-                return await ExchangeAsync(stream, stream, request, file, maxBytes, cancellationToken);
+                return await SendAndOverwriteFileAsync(stream, stream, request, file, maxBytes, cancellationToken);
             }
 
             var start = new ProcessStartInfo("bash", [Path.Combine(AppContext.BaseDirectory, "convert.sh"), "--box"])
@@ -293,7 +293,7 @@ internal sealed partial class DocumentConverter(
             using var sandbox = Process.Start(start)!;
             try
             {
-                return await ExchangeAsync(
+                return await SendAndOverwriteFileAsync(
                     sandbox.StandardInput.BaseStream,
                     sandbox.StandardOutput.BaseStream,
                     request,

@@ -12,18 +12,19 @@ internal static class DocumentFormats
     /// <summary>
     /// Not a file format: convert.sh lists it with its supported formats if it can convert PDFs to grayscale.
     /// </summary>
-    public const string Gray = "gray";
+    public const string GrayscaleCapability = "gray";
 
     /// <summary>How many bytes are read to detect the format. PDF viewers look this far for the PDF header.</summary>
     private const int HeadBytes = 1024;
-    private const string OpenDocument = "application/vnd.oasis.opendocument.";
+    private const string OpenDocumentMediaTypePrefix = "application/vnd.oasis.opendocument.";
 
-    public static ImmutableArray<string> Photos { get; } = ["jpeg", "png", "heic", "webp"];
+    public static ImmutableArray<string> PhotoFormats { get; } = ["jpeg", "png", "heic", "webp"];
 
-    public static ImmutableArray<string> Office { get; } = ["docx", "odt", "xlsx", "ods", "pptx", "odp", "rtf", Text];
+    public static ImmutableArray<string> OfficeFormats { get; } =
+    ["docx", "odt", "xlsx", "ods", "pptx", "odp", "rtf", Text];
 
     /// <summary>The bitmap formats that print dialogs can send instead of PDF: PWG raster and Apple raster.</summary>
-    public static ImmutableArray<string> Rasters { get; } = ["pwg", "urf"];
+    public static ImmutableArray<string> RasterFormats { get; } = ["pwg", "urf"];
 
     /// <summary>Returns the format of a file, or null if it is not recognized.</summary>
     /// <remarks>The file name is used only to detect plain text, which has no signature.</remarks>
@@ -99,9 +100,9 @@ internal static class DocumentFormats
             var length = content.ReadAtLeast(type, type.Length, throwOnEndOfStream: false);
             return Encoding.ASCII.GetString(type, 0, length).Trim() switch
             {
-                OpenDocument + "text" => "odt",
-                OpenDocument + "spreadsheet" => "ods",
-                OpenDocument + "presentation" => "odp",
+                OpenDocumentMediaTypePrefix + "text" => "odt",
+                OpenDocumentMediaTypePrefix + "spreadsheet" => "ods",
+                OpenDocumentMediaTypePrefix + "presentation" => "odp",
                 _ => null,
             };
 

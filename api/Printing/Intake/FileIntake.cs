@@ -4,7 +4,7 @@ namespace Actors.Api.Printing;
 internal sealed class FileIntake(
     IGrainFactory grains,
     IFileStore store,
-    UploadQuota quota,
+    FileCountQuota quota,
     UploadSpool spools,
     PdfCheckerPool checkers,
     DocumentConverter converter,
@@ -16,7 +16,7 @@ internal sealed class FileIntake(
     /// A bitmap document from a print dialog may be this many times larger than <c>Print:MAX_SIZE</c>. It shrinks when
     /// it is converted to PDF.
     /// </summary>
-    public const int RasterSizeFactor = 4;
+    public const int RasterMaxSizeMultiplier = 4;
     private const int MaxPinGenerationAttempts = 64;
 
     /// <summary>
@@ -25,12 +25,12 @@ internal sealed class FileIntake(
     private const int RandomNameLength = 128;
 
     /// <inheritdoc cref="UploadSpool.Create"/>
-    public SpoolFile CreateSpool(Guid file, PrintOwner? owner, string? address, UploadOrigin origin) =>
-        spools.Create(file, owner, address, origin);
+    public SpoolFile CreateSpoolFile(Guid file, PrintOwner? owner, string? address, UploadAttempt attempt) =>
+        spools.Create(file, owner, address, attempt);
 
     /// <summary>Reserves a random, unused PIN for a new file.</summary>
-    /// <param name="address">The uploader's IP address, from <see cref="UploadQuota.GetQuotaIpAddress"/>.</param>
-    public async Task<IntakeResult> ReserveAsync(
+    /// <param name="address">The uploader's IP address, from <see cref="FileCountQuota.GetQuotaIpAddress"/>.</param>
+    public async Task<IntakeResult> ReservePinAsync(
         ReservePrintFile command,
         string? address,
         CancellationToken cancellationToken
@@ -62,10 +62,10 @@ internal sealed class FileIntake(
 
     /// <summary>Validates and stores the uploaded content of a file that already has a PIN.</summary>
     /// <param name="conversion">How to convert the content, or null to accept only PDF, as the legacy API does.</param>
-    public async Task<IntakeResult> AcceptAsync(
+    public async Task<IntakeResult> StoreUploadAsync(
         PrintFileInfo file,
         SpoolFile spool,
-        PrintTicket? conversion,
+        DocumentSettings? conversion,
         string? address,
         CancellationToken cancellationToken
     )
@@ -83,13 +83,13 @@ internal sealed class FileIntake(
             return IntakeResult.Rejected(rejection);
         }
 
-        var extension = conversion is null ? FileBody.GetExtension(file.Name) : null;
+        var extension = conversion is null ? RegisterFileRequest.GetExtension(file.Name) : null;
         return await StoreAsync(file, spool, pages, extension);
     }
 
     /// <summary>Converts a document, reserves a PIN and stores the PDF. A rejected document is not kept.</summary>
     /// <remarks>Requested pages beyond the end of the document are ignored, as on a real printer.</remarks>
-    public async Task<IntakeResult> AddAsync(
+    public async Task<IntakeResult> CreateFileFromJobAsync(
         PrintOwner owner,
         PrinterJob job,
         string source,
@@ -101,18 +101,18 @@ internal sealed class FileIntake(
         var (pages, rejection) = await ConvertAndCountPagesAsync(
             spool,
             job.Name,
-            job.Ticket,
+            job.Settings,
             owner,
             address,
             cancellationToken
         );
-        if (rejection is not null || PageRanges.Clip(job.Ticket.Options.Pages, pages) is not { } ranges)
+        if (rejection is not null || PageRanges.ClipToDocument(job.Settings.Options.Pages, pages) is not { } ranges)
         {
             return IntakeResult.Rejected(rejection ?? new(PrintProblems.NoSuchPage));
         }
 
-        var reserved = await ReserveAsync(
-            new(job.File, job.Name, source, owner, job.Ticket.Options with { Pages = ranges }),
+        var reserved = await ReservePinAsync(
+            new(job.File, job.Name, source, owner, job.Settings.Options with { Pages = ranges }),
             address,
             cancellationToken
         );
@@ -124,13 +124,13 @@ internal sealed class FileIntake(
         var stored = await StoreAsync(reserved.File, spool, pages, extension: null);
         if (stored.File is null)
         {
-            await RemoveAsync(reserved.File);
+            await DeleteFileAsync(reserved.File);
         }
 
         return stored;
     }
 
-    public async Task RemoveAsync(PrintFileInfo file)
+    public async Task DeleteFileAsync(PrintFileInfo file)
     {
         await grains.GetPrintFileGrain(file.Pin).DeleteAsync();
         await quota.ReleaseAsync(file.Id);
@@ -140,7 +140,7 @@ internal sealed class FileIntake(
     private async Task<(int Pages, PrintResult? Refused)> ConvertAndCountPagesAsync(
         SpoolFile spool,
         string name,
-        PrintTicket? conversion,
+        DocumentSettings? conversion,
         PrintOwner? owner,
         string? address,
         CancellationToken cancellationToken
@@ -158,29 +158,30 @@ internal sealed class FileIntake(
         var check = await checkers.CountPagesAsync(spool.Path, sender, cancellationToken);
         return check.Pages is { } pages
             ? (pages, null)
-            : (0, new(check.IsTruncated ? PrintProblems.Truncated : PrintProblems.Corrupted));
+            : (0, new(check.IsTruncated ? PrintProblems.FileTruncated : PrintProblems.FileCorrupted));
     }
 
     private async Task<PrintResult?> ConvertAsync(
         SpoolFile spool,
         string name,
-        PrintTicket ticket,
+        DocumentSettings settings,
         string sender,
         CancellationToken cancellationToken
     )
     {
         var format = DocumentFormats.Detect(spool.Path, name);
-        var sizeFactor = DocumentFormats.Rasters.Contains(format!) ? RasterSizeFactor : 1;
+        var sizeFactor = DocumentFormats.RasterFormats.Contains(format!) ? RasterMaxSizeMultiplier : 1;
         if (new FileInfo(spool.Path).Length > options.Value.MaxSize * sizeFactor)
         {
-            return PrintProblems.SizeExceeded(options.Value);
+            return PrintProblems.CreateFileTooLargeResult(options.Value);
         }
 
-        ticket = ticket with
+        settings = settings with
         {
-            Gray = ticket.Gray && await converter.SupportsAsync(DocumentFormats.Gray, cancellationToken),
+            Gray =
+                settings.Gray && await converter.SupportsAsync(DocumentFormats.GrayscaleCapability, cancellationToken),
         };
-        if (format is DocumentFormats.Pdf && !ticket.Gray)
+        if (format is DocumentFormats.Pdf && !settings.Gray)
         {
             return null;
         }
@@ -208,16 +209,16 @@ internal sealed class FileIntake(
             && await checkers.CountPagesAsync(spool.Path, sender, cancellationToken) is { Pages: null }
         )
         {
-            return new(PrintProblems.Corrupted);
+            return new(PrintProblems.FileCorrupted);
         }
 
-        var length = await converter.ConvertAsync(spool, format, ticket, sender, cancellationToken);
+        var length = await converter.ConvertAsync(spool, format, settings, sender, cancellationToken);
         if (length == 0)
         {
-            return new(PrintProblems.NotConverted);
+            return new(PrintProblems.ConversionFailed);
         }
 
-        return length > options.Value.MaxSize ? PrintProblems.SizeExceeded(options.Value) : null;
+        return length > options.Value.MaxSize ? PrintProblems.CreateFileTooLargeResult(options.Value) : null;
     }
 
     private async Task<IntakeResult> StoreAsync(PrintFileInfo file, SpoolFile spool, int pages, string? extension)
@@ -235,7 +236,7 @@ internal sealed class FileIntake(
         var name = $"{time.GetUtcNow().UtcDateTime:yyyy-MM-dd}-{randomPart}.{extension ?? "pdf"}";
         await store.SaveAsync(name, spool.Path, CancellationToken.None);
         var grain = grains.GetPrintFileGrain(file.Pin);
-        var command = new AcceptPrintContent(name, pages, length);
+        var command = new AttachPrintContent(name, pages, length);
         var outcome = await Retry.ExecuteAsync(
             _ => grain.AttachContentAsync(command),
             PrintService.RetryTimeout,

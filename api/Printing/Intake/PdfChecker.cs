@@ -6,7 +6,7 @@ namespace Actors.Api.Printing;
 /// <summary>A worker process that checks one PDF at a time, with limits on memory and CPU time.</summary>
 internal sealed class PdfChecker(Process process) : IDisposable
 {
-    private const string HeapLimit = "0x10000000";
+    private const string HeapLimitBytesHex = "0x10000000";
     private const int MaxErrorLength = 1_000;
 
     /// <summary>
@@ -19,7 +19,7 @@ internal sealed class PdfChecker(Process process) : IDisposable
     /// <summary>
     /// The only environment variables passed to the worker. Any other variable could contain a secret.
     /// </summary>
-    private static readonly string[] s_environment =
+    private static readonly string[] s_allowedEnvironmentVariables =
     [
         "PATH",
         "HOME",
@@ -62,18 +62,22 @@ internal sealed class PdfChecker(Process process) : IDisposable
             : "dotnet";
         var start =
             File.Exists(program) && Path.GetFileName(Environment.ProcessPath) is not ("Actors.Api" or "Actors.Api.exe")
-                ? new ProcessStartInfo(host, [program, PdfWorker.Command])
-                : new ProcessStartInfo(Environment.ProcessPath!, [PdfWorker.Command]);
+                ? new ProcessStartInfo(host, [program, PdfWorker.CommandName])
+                : new ProcessStartInfo(Environment.ProcessPath!, [PdfWorker.CommandName]);
         start.RedirectStandardInput = true;
         start.RedirectStandardOutput = true;
         start.RedirectStandardError = true;
         start.WorkingDirectory = AppContext.BaseDirectory;
-        foreach (var name in start.Environment.Keys.Except(s_environment, StringComparer.OrdinalIgnoreCase).ToList())
+        foreach (
+            var name in start
+                .Environment.Keys.Except(s_allowedEnvironmentVariables, StringComparer.OrdinalIgnoreCase)
+                .ToList()
+        )
         {
             start.Environment.Remove(name);
         }
 
-        start.Environment["DOTNET_GCHeapHardLimit"] = HeapLimit;
+        start.Environment["DOTNET_GCHeapHardLimit"] = HeapLimitBytesHex;
         start.Environment["DOTNET_gcConcurrent"] = "0";
         start.Environment["DOTNET_TieredPGO"] = "0";
         return new PdfChecker(
@@ -119,7 +123,7 @@ internal sealed class PdfChecker(Process process) : IDisposable
             ?? throw new EndOfStreamException($"The PDF worker process exited. Standard error: {await _errorOutput}");
         return int.TryParse(response, NumberStyles.None, CultureInfo.InvariantCulture, out var pages)
             ? new PdfCheckResult(pages)
-            : new PdfCheckResult(Pages: null, IsTruncated: response == PdfWorker.Truncated);
+            : new PdfCheckResult(Pages: null, IsTruncated: response == PdfWorker.TruncatedResponse);
     }
 
     public void Dispose()

@@ -19,7 +19,7 @@ internal sealed partial class PdfCheckerPool(TimeProvider time, ILogger<PdfCheck
     /// </summary>
     private static readonly TimeSpan s_cpuTimePerFile = TimeSpan.FromSeconds(5);
 
-    private readonly SemaphoreSlim _slots = new(MaxWorkers);
+    private readonly SemaphoreSlim _workerSlots = new(MaxWorkers);
     private readonly PartitionedRateLimiter<string?> _senderLimiter = PartitionedRateLimiter.Create<string?, string>(
         sender =>
             RateLimitPartition.GetConcurrencyLimiter(sender ?? "", static sender => new ConcurrencyLimiterOptions
@@ -28,8 +28,8 @@ internal sealed partial class PdfCheckerPool(TimeProvider time, ILogger<PdfCheck
                 QueueLimit = MaxQueuedPerSender,
             })
     );
-    private readonly ConcurrentStack<PdfChecker> _idle = new();
-    private readonly ConcurrentDictionary<PdfChecker, bool> _all = new();
+    private readonly ConcurrentStack<PdfChecker> _idleCheckers = new();
+    private readonly ConcurrentDictionary<PdfChecker, bool> _allCheckers = new();
     private readonly ILogger<PdfCheckerPool> _logger = logger;
 
     /// <summary>Checks that a file is a printable PDF, and counts its pages.</summary>
@@ -45,13 +45,13 @@ internal sealed partial class PdfCheckerPool(TimeProvider time, ILogger<PdfCheck
             throw new TimeoutException("Too many files from one sender are waiting to be checked.");
         }
 
-        await _slots.WaitAsync(cancellationToken);
+        await _workerSlots.WaitAsync(cancellationToken);
         PdfChecker? checker = null;
         try
         {
-            var isNew = !_idle.TryPop(out checker);
+            var isNew = !_idleCheckers.TryPop(out checker);
             checker ??= PdfChecker.Start();
-            _all[checker] = true;
+            _allCheckers[checker] = true;
             // A new process needs extra CPU time to start up.
             var pages = await checker.CountPagesAsync(
                 path,
@@ -59,7 +59,7 @@ internal sealed partial class PdfCheckerPool(TimeProvider time, ILogger<PdfCheck
                 time,
                 cancellationToken
             );
-            _idle.Push(checker);
+            _idleCheckers.Push(checker);
             checker = null;
             return pages;
         }
@@ -72,23 +72,23 @@ internal sealed partial class PdfCheckerPool(TimeProvider time, ILogger<PdfCheck
         {
             if (checker is not null)
             {
-                _all.TryRemove(checker, out _);
+                _allCheckers.TryRemove(checker, out _);
                 checker.Dispose();
             }
 
-            _slots.Release();
+            _workerSlots.Release();
         }
     }
 
     public void Dispose()
     {
         // Kill busy workers too. A worker that hangs on a file would otherwise outlive this process.
-        foreach (var checker in _all.Keys)
+        foreach (var checker in _allCheckers.Keys)
         {
             checker.Dispose();
         }
 
-        _slots.Dispose();
+        _workerSlots.Dispose();
         _senderLimiter.Dispose();
     }
 

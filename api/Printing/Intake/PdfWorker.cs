@@ -10,10 +10,10 @@ namespace Actors.Api.Printing;
 internal static partial class PdfWorker
 {
     /// <summary>The command-line argument that runs the program as a PDF worker.</summary>
-    public const string Command = "check-pdf";
+    public const string CommandName = "check-pdf";
 
-    public const string Truncated = "truncated";
-    private const string Refused = "refused";
+    public const string TruncatedResponse = "truncated";
+    private const string RefusedResponse = "refused";
 
     public static int Run()
     {
@@ -33,19 +33,21 @@ internal static partial class PdfWorker
             using var file = File.OpenRead(path);
             if (IsTruncated(file))
             {
-                return Truncated;
+                return TruncatedResponse;
             }
 
             using var document = Open(file);
-            var pages = new PdfPages(document.Structure);
+            var pages = new PdfPageTree(document.Structure);
             var count = pages.Count();
-            return count > 0 && pages.HasReadableContent() ? count.ToString(CultureInfo.InvariantCulture) : Refused;
+            return count > 0 && pages.HasReadableContent()
+                ? count.ToString(CultureInfo.InvariantCulture)
+                : RefusedResponse;
         }
 #pragma warning disable CA1031 // Any exception from the PDF parser means that the file is unreadable.
         catch (Exception)
 #pragma warning restore CA1031
         {
-            return Refused;
+            return RefusedResponse;
         }
     }
 

@@ -9,7 +9,7 @@ internal sealed class SpoolCleanUp(IFileStore files, TimeProvider time, ILogger<
 
     protected override Task RunOnceAsync(CancellationToken cancellationToken)
     {
-        FolderFileStore.DeleteOld(files.SpoolFolder, Time.GetUtcNow() - s_abandonedAfter, cancellationToken);
+        FolderFileStore.DeleteOldFiles(files.SpoolFolder, Time.GetUtcNow() - s_abandonedAfter, cancellationToken);
         return Task.CompletedTask;
     }
 }

@@ -20,12 +20,12 @@ internal sealed class SpoolFile(
     /// <summary>
     /// When a client retries an upload, the earlier attempt's storage reservation expires after this time.
     /// </summary>
-    private static readonly TimeSpan s_supersededGracePeriod = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_earlierAttemptGracePeriod = TimeSpan.FromSeconds(5);
 
     /// <summary>
     /// How many bytes to reserve beyond what a write needs, so that most writes need no database update.
     /// </summary>
-    private readonly long _headroom = Math.Min(1 << 20, Math.Min(options.MemberBytes, options.AddressBytes) / 16);
+    private readonly long _headroomBytes = Math.Min(1 << 20, Math.Min(options.MemberBytes, options.AddressBytes) / 16);
     private readonly CancellationTokenSource _stopWatching = new();
     private Task? _retryWatchTask;
     private long _peakLength;
@@ -35,7 +35,7 @@ internal sealed class SpoolFile(
 
     public string Path => path;
 
-    private bool HasQuota => quotaEntry.Member is not null || quotaEntry.Address is not null;
+    private bool IsSubjectToQuota => quotaEntry.Member is not null || quotaEntry.Address is not null;
 
     /// <summary>Opens or creates the file.</summary>
     /// <remarks>Writes throw <see cref="ProblemException"/> when a quota is exceeded.</remarks>
@@ -44,12 +44,12 @@ internal sealed class SpoolFile(
     /// <summary>Counts the file's final size against the storage quotas until <paramref name="expiry"/>.</summary>
     public async Task RecordFinalSizeAsync(DateTimeOffset expiry)
     {
-        await StopWatchingAsync();
-        if (HasQuota)
+        await StopWatchingForRetryAsync();
+        if (IsSubjectToQuota)
         {
             _hasQuotaEntry = true;
             var final = quotaEntry with { Bytes = new FileInfo(path).Length, Until = expiry, UploadKey = null };
-            await usageStore.RecordAsync(final, CancellationToken.None);
+            await usageStore.RecordAndGetTotalsAsync(final, CancellationToken.None);
         }
     }
 
@@ -60,7 +60,7 @@ internal sealed class SpoolFile(
 
     public async ValueTask DisposeAsync()
     {
-        await StopWatchingAsync();
+        await StopWatchingForRetryAsync();
         _stopWatching.Dispose();
         spool.ReleaseDiskSpace(quotaEntry.Address, _peakLength);
         File.Delete(path);
@@ -72,7 +72,7 @@ internal sealed class SpoolFile(
 
     private async Task ReserveSpaceAsync(long length, CancellationToken cancellationToken)
     {
-        if (HasQuota && length > _reservedBytes)
+        if (IsSubjectToQuota && length > _reservedBytes)
         {
             await ReserveQuotaAsync(length, cancellationToken);
         }
@@ -96,9 +96,9 @@ internal sealed class SpoolFile(
 
             // An earlier attempt at this upload may still have space reserved, because a broken connection can go
             // unnoticed for minutes. Make its reservation expire soon, and try again.
-            hasEarlierAttempts = await usageStore.SupersedeAsync(
+            hasEarlierAttempts = await usageStore.ExpireEarlierAttemptsAsync(
                 quotaEntry,
-                s_supersededGracePeriod,
+                s_earlierAttemptGracePeriod,
                 cancellationToken
             );
             if (hasEarlierAttempts)
@@ -110,10 +110,16 @@ internal sealed class SpoolFile(
 
     private async Task<bool> TryReserveQuotaAsync(long length)
     {
-        var requested = length + _headroom;
+        var requested = length + _headroomBytes;
         _hasQuotaEntry = true;
-        var sum = await usageStore.RecordAsync(quotaEntry with { Bytes = requested }, CancellationToken.None);
-        _retryWatchTask ??= AbortWhenSupersededAsync(_stopWatching.Token);
+        var sum = await usageStore.RecordAndGetTotalsAsync(
+            quotaEntry with
+            {
+                Bytes = requested,
+            },
+            CancellationToken.None
+        );
+        _retryWatchTask ??= AbortWhenClientRetriesAsync(_stopWatching.Token);
         var excess = Math.Max(sum.MemberBytes - options.MemberBytes, sum.AddressBytes - options.AddressBytes);
         _reservedBytes = requested - Math.Max(excess, 0);
         return _reservedBytes >= length;
@@ -123,14 +129,14 @@ internal sealed class SpoolFile(
     /// Aborts this upload if the client starts the same upload again. Polls the database, because the new attempt may
     /// have gone to another API process.
     /// </summary>
-    private async Task AbortWhenSupersededAsync(CancellationToken cancellationToken)
+    private async Task AbortWhenClientRetriesAsync(CancellationToken cancellationToken)
     {
         while (true)
         {
             await Task.Delay(s_pollInterval, time, cancellationToken);
             try
             {
-                if (!await usageStore.IsCurrentAsync(quotaEntry, cancellationToken))
+                if (!await usageStore.IsReservationActiveAsync(quotaEntry, cancellationToken))
                 {
                     abort();
                     return;
@@ -143,7 +149,7 @@ internal sealed class SpoolFile(
         }
     }
 
-    private async Task StopWatchingAsync()
+    private async Task StopWatchingForRetryAsync()
     {
         await _stopWatching.CancelAsync();
         if (_retryWatchTask is not null)

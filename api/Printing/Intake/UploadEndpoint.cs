@@ -6,56 +6,64 @@ namespace Actors.Api.Printing;
 internal static class UploadEndpoint
 {
     /// <summary>Handles the legacy API's upload route, which receives a PDF in a multipart body.</summary>
-    public static Task<IResult> UploadAsync(
+    public static Task<IResult> UploadLegacyPdfAsync(
         HttpContext http,
         IGrainFactory grains,
         FileIntake intake,
         IOptions<PrintingOptions> options,
         string pin
     ) =>
-        AcceptAsync(http, grains, intake, pin, conversion: null, async spool =>
+        ReceiveAndStoreAsync(http, grains, intake, pin, conversion: null, async spool =>
             (await UploadReader.ReceiveAsync(http, spool.Open, options.Value)).Problem
         );
 
     /// <summary>Receives a file in any supported format as the raw request body, and converts it to PDF.</summary>
-    public static Task<IResult> ConvertAsync(
+    public static Task<IResult> UploadAndConvertAsync(
         HttpContext http,
         IGrainFactory grains,
         FileIntake intake,
         IOptions<PrintingOptions> options,
         string pin,
         bool fill = false
-    ) => AcceptAsync(http, grains, intake, pin, new PrintTicket(PrintOptions.Default, Fill: fill), async spool =>
-        {
-            try
+    ) =>
+        ReceiveAndStoreAsync(
+            http,
+            grains,
+            intake,
+            pin,
+            new DocumentSettings(PrintOptions.Default, Fill: fill),
+            async spool =>
             {
-                var length = await UploadReader.CopyAsync(
-                    http.Request.Body,
-                    spool.Open,
-                    options.Value.MaxSize,
-                    http.RequestAborted
-                );
-                return length switch
+                try
                 {
-                    null => PrintProblems.SizeExceeded(options.Value).ToResult(),
-                    0 => PrintProblems.NoFileReceived.ToResult(),
-                    _ => null,
-                };
+                    var length = await UploadReader.CopyAsync(
+                        http.Request.Body,
+                        spool.Open,
+                        options.Value.MaxSize,
+                        http.RequestAborted
+                    );
+                    return length switch
+                    {
+                        null => PrintProblems.CreateFileTooLargeResult(options.Value).ToResult(),
+                        0 => PrintProblems.NoFileReceived.ToResult(),
+                        _ => null,
+                    };
+                }
+                catch (InvalidDataException)
+                {
+                    return PrintProblems.NoFileReceived.ToResult();
+                }
             }
-            catch (InvalidDataException)
-            {
-                return PrintProblems.NoFileReceived.ToResult();
-            }
-        });
+        );
 
     /// <summary>Receives, validates and stores the content of the file with this PIN.</summary>
     /// <param name="receive">Writes the body to the spool file. Returns an error response, or null on success.</param>
-    private static async Task<IResult> AcceptAsync(
+    private static async Task<IResult> ReceiveAndStoreAsync(
         HttpContext http,
         IGrainFactory grains,
         FileIntake intake,
         string pin,
-        PrintTicket? conversion,
+        DocumentSettings? conversion,
         Func<SpoolFile, Task<IResult?>> receive
     )
     {
@@ -69,8 +77,13 @@ internal static class UploadEndpoint
             return PrintProblems.AlreadyUploaded.ToResult();
         }
 
-        var address = UploadQuota.GetQuotaIpAddress(http);
-        await using var spool = intake.CreateSpool(file.Id, file.Owner, address, new($"file {file.Id}", http.Abort));
+        var address = FileCountQuota.GetQuotaIpAddress(http);
+        await using var spool = intake.CreateSpoolFile(
+            file.Id,
+            file.Owner,
+            address,
+            new($"file {file.Id}", http.Abort)
+        );
         try
         {
             if (await receive(spool) is { } error)
@@ -78,13 +91,13 @@ internal static class UploadEndpoint
                 return error;
             }
 
-            var result = await intake.AcceptAsync(file, spool, conversion, address, http.RequestAborted);
+            var result = await intake.StoreUploadAsync(file, spool, conversion, address, http.RequestAborted);
             if (result.Rejection is not null)
             {
                 return result.Rejection.ToResult();
             }
 
-            return conversion is null ? FileEndpoints.FileResponse(result.File!) : Results.NoContent();
+            return conversion is null ? FileEndpoints.CreateFileResponse(result.File!) : Results.NoContent();
         }
         catch (ProblemException exception)
         {

@@ -78,15 +78,15 @@ internal static class UploadReader
                 return (0, PrintProblems.NoFileReceived.ToResult(Translatable("Send one file.")));
             }
 
-            if (!IsAllowed(section.ContentType, options))
+            if (!IsAllowedContentType(section.ContentType, options))
             {
-                return (0, PrintProblems.TypeRefused(options, section.ContentType));
+                return (0, PrintProblems.CreateUnsupportedTypeResult(options, section.ContentType));
             }
 
             received = await CopyAsync(section.Body, open, options.MaxSize, http.RequestAborted);
             if (received is null)
             {
-                return (0, PrintProblems.SizeExceeded(options).ToResult());
+                return (0, PrintProblems.CreateFileTooLargeResult(options).ToResult());
             }
         }
 
@@ -98,16 +98,16 @@ internal static class UploadReader
         && disposition.DispositionType.Equals("form-data", StringComparison.OrdinalIgnoreCase)
         && HeaderUtilities.RemoveQuotes(disposition.Name).Equals("file", StringComparison.Ordinal);
 
-    private static bool IsAllowed(string? contentType, PrintingOptions options) =>
+    private static bool IsAllowedContentType(string? contentType, PrintingOptions options) =>
         MediaTypeHeaderValue.TryParse(contentType, out var type)
         && options.ContentTypes.Any(allowed => type.MediaType.Equals(allowed, StringComparison.OrdinalIgnoreCase));
 
-    /// <summary>Copies a body and returns its length in bytes, or null if it exceeds <paramref name="max"/>.</summary>
+    /// <summary>Copies a body and returns its length in bytes, or null if it exceeds <paramref name="maxBytes"/>.</summary>
     /// <exception cref="InvalidDataException">The body is malformed or incomplete.</exception>
     public static async Task<long?> CopyAsync(
         Stream body,
         Func<Stream> open,
-        long max,
+        long maxBytes,
         CancellationToken cancellationToken
     )
     {
@@ -125,7 +125,7 @@ internal static class UploadReader
             }
 
             length += count;
-            if (length > max)
+            if (length > maxBytes)
             {
                 return null;
             }

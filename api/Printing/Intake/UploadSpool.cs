@@ -22,8 +22,8 @@ internal sealed class UploadSpool(
 
     /// <summary>Creates the temporary file for one upload. Quota is reserved only as the file is written.</summary>
     /// <param name="file">The ID of the print file whose content is being uploaded.</param>
-    /// <param name="address">The uploader's IP address, from <see cref="UploadQuota.GetQuotaIpAddress"/>.</param>
-    public SpoolFile Create(Guid file, PrintOwner? owner, string? address, UploadOrigin origin)
+    /// <param name="address">The uploader's IP address, from <see cref="FileCountQuota.GetQuotaIpAddress"/>.</param>
+    public SpoolFile Create(Guid file, PrintOwner? owner, string? address, UploadAttempt attempt)
     {
         var id = Guid.NewGuid();
         var quotaEntry = new StorageUsageEntry(
@@ -33,10 +33,10 @@ internal sealed class UploadSpool(
             address,
             Bytes: 0,
             time.GetUtcNow() + s_reservationLifetime,
-            origin.Key
+            attempt.UploadKey
         );
         var path = Path.Combine(store.SpoolFolder, $"{id:N}.part");
-        return new SpoolFile(path, quotaEntry, origin.Abort, this, usageStore, options.Value, time);
+        return new SpoolFile(path, quotaEntry, attempt.Abort, this, usageStore, options.Value, time);
     }
 
     /// <exception cref="DependencyUnavailableException">

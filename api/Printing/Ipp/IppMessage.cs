@@ -8,7 +8,7 @@ internal sealed record IppMessage(
     ushort Version,
     ushort Code,
     int Id,
-    List<(IppTag Tag, List<IppValues> Attributes)> Groups
+    List<(IppTag Tag, List<IppAttributeValues> Attributes)> Groups
 )
 {
     public const string ContentType = "application/ipp";
@@ -133,12 +133,12 @@ internal sealed record IppMessage(
         };
 
     /// <summary>Writes an attribute. In IPP, the name is written with the first value only.</summary>
-    private static void Write(List<byte> bytes, IppValues attribute, string name)
+    private static void Write(List<byte> bytes, IppAttributeValues attribute, string name)
     {
         foreach (var (index, value) in attribute.Values.Index())
         {
             Write(bytes, attribute.Tag, index == 0 ? name : "", value);
-            if (value is IppValues[] members)
+            if (value is IppAttributeValues[] members)
             {
                 foreach (var member in members)
                 {

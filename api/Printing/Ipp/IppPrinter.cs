@@ -11,7 +11,7 @@ internal sealed partial class IppPrinter(
     PrinterService printers,
     PrinterStore store,
     DocumentConverter converter,
-    PublicAddress address,
+    PublicUrlProvider address,
     TimeProvider time,
     IOptions<PrintingOptions> options,
     ILogger<IppPrinter> logger
@@ -67,7 +67,7 @@ internal sealed partial class IppPrinter(
 
     public async Task<IResult> HandleAsync(HttpContext http, string key)
     {
-        if (await printers.FindByKeyAsync(key, http.RequestAborted) is not { } printer)
+        if (await printers.FindByIppKeyAsync(key, http.RequestAborted) is not { } printer)
         {
             return PrintProblems.UnknownPrinter.ToResult();
         }
@@ -104,10 +104,14 @@ internal sealed partial class IppPrinter(
             status = Status.Busy;
         }
 
-        List<IppValues> head =
+        List<IppAttributeValues> head =
         [
             new(IppTag.Charset, "attributes-charset", "utf-8"),
-            new(IppTag.Language, "attributes-natural-language", IppDescription.GetNaturalLanguage(printer.Printer)),
+            new(
+                IppTag.Language,
+                "attributes-natural-language",
+                IppAttributeBuilder.GetNaturalLanguage(printer.Printer)
+            ),
         ];
         var response = new IppMessage(
             isSupportedVersion ? request.Version : FallbackVersion,
@@ -120,17 +124,17 @@ internal sealed partial class IppPrinter(
 
     private static string SanitizeName(string? text, string fallback)
     {
-        var name = FileBody.Sanitize(text ?? "", MaxNameBytes).Trim();
+        var name = RegisterFileRequest.Sanitize(text ?? "", MaxNameBytes).Trim();
         while (Encoding.UTF8.GetByteCount(name) > MaxNameBytes)
         {
-            name = FileBody.Sanitize(name, name.Length - 1);
+            name = RegisterFileRequest.Sanitize(name, name.Length - 1);
         }
 
         return name.Length > 0 ? name : fallback;
     }
 
-    private static List<IppValues> FilterAttributes(
-        IEnumerable<IppValues> attributes,
+    private static List<IppAttributeValues> FilterAttributes(
+        IEnumerable<IppAttributeValues> attributes,
         IEnumerable<string> requested,
         string group
     )
@@ -143,7 +147,10 @@ internal sealed partial class IppPrinter(
                 names.Contains(attribute.Name)
                 || (
                     attribute.Name != "media-col-database"
-                    && names.Overlaps(["all", IppDescription.IsJobTemplate(attribute.Name) ? "job-template" : group])
+                    && names.Overlaps([
+                        "all",
+                        IppAttributeBuilder.IsJobTemplate(attribute.Name) ? "job-template" : group,
+                    ])
                 )
             ),
         ];
@@ -172,7 +179,7 @@ internal sealed partial class IppPrinter(
         if (
             operation is not Operation.GetPrinterAttributes
             && request.GetText("document-format") is { } format
-            && !IppDescription.GetMediaTypes(printable).Contains(format)
+            && !IppAttributeBuilder.GetMediaTypes(printable).Contains(format)
         )
         {
             return Status.FormatNotSupported;
@@ -186,7 +193,7 @@ internal sealed partial class IppPrinter(
         switch (operation)
         {
             case Operation.GetPrinterAttributes:
-                var all = IppDescription.GetPrinterAttributes(
+                var all = IppAttributeBuilder.GetPrinterAttributes(
                     context.Printer.Printer,
                     context.Uri,
                     address.GetBaseUrl(context.Http.Request),
@@ -203,7 +210,7 @@ internal sealed partial class IppPrinter(
             case Operation.ValidateJob or Operation.CreateJob or Operation.PrintJob:
                 return await CreateJobAsync(context, operation);
             case Operation.GetJobs or Operation.CancelMyJobs:
-                return await HandleJobListAsync(context, operation);
+                return await ListOrCancelJobsAsync(context, operation);
             case Operation.SendDocument or Operation.CloseJob or Operation.CancelJob or Operation.GetJobAttributes:
                 var id = request.GetNumber("job-id")
                     ?? (int.TryParse(uri.AsSpan(uri.LastIndexOf('/') + 1), out var number) ? number : 0);
@@ -242,7 +249,7 @@ internal sealed partial class IppPrinter(
             return accepted;
         }
 
-        var ticket = new PrintTicket(
+        var ticket = new DocumentSettings(
             new PrintOptions(pages.Text, copies, sides is not (null or "one-sided")),
             request.GetText("print-color-mode") is "monochrome",
             request.GetText("print-scaling") is "fill"
@@ -260,7 +267,7 @@ internal sealed partial class IppPrinter(
         );
         if (operation is Operation.PrintJob)
         {
-            job = await ReceiveAsync(context, job);
+            job = await ReceiveDocumentAsync(context, job);
         }
 
         AddJobAttributes(context, job, s_jobStatusAttributes);
@@ -283,7 +290,7 @@ internal sealed partial class IppPrinter(
             case Operation.SendDocument
                 when job.State is PrinterJobState.Pending
                     && await store.TryAdvanceJobAsync(job, PrinterJobState.Processing):
-                job = await ReceiveAsync(context, job);
+                job = await ReceiveDocumentAsync(context, job);
                 break;
             case Operation.SendDocument when job.State is not PrinterJobState.Completed:
                 return Status.NotPossible;
@@ -303,7 +310,7 @@ internal sealed partial class IppPrinter(
         return Status.Ok;
     }
 
-    private async Task<Status> HandleJobListAsync(IppContext context, Operation operation)
+    private async Task<Status> ListOrCancelJobsAsync(IppContext context, Operation operation)
     {
         var request = context.Request;
         var ids = request.GetValues<int>("job-ids").ToList();
@@ -343,7 +350,7 @@ internal sealed partial class IppPrinter(
     /// <summary>
     /// Receives and stores the job's document. If this throws or is cancelled, the job is marked as aborted.
     /// </summary>
-    private async Task<PrinterJob> ReceiveAsync(IppContext context, PrinterJob job)
+    private async Task<PrinterJob> ReceiveDocumentAsync(IppContext context, PrinterJob job)
     {
         var body = context.Http.Request.Body;
         await using var decompressed = context.Request.GetText("compression") is "gzip"
@@ -353,13 +360,13 @@ internal sealed partial class IppPrinter(
         {
             // An IPP client creates a new job when it retries, so the job ID does not show which uploads are retries.
             // Instead, treat any upload to this printer as a possible retry of an earlier one.
-            var origin = new UploadOrigin($"printer {context.Printer.Id}", context.Http.Abort);
-            return await printers.ReceiveAsync(
+            var origin = new UploadAttempt($"printer {context.Printer.Id}", context.Http.Abort);
+            return await printers.ReceiveDocumentAsync(
                 context.Printer,
                 job,
                 "ipp",
                 decompressed ?? body,
-                UploadQuota.GetQuotaIpAddress(context.Http),
+                FileCountQuota.GetQuotaIpAddress(context.Http),
                 origin,
                 context.Http.RequestAborted
             );
@@ -376,7 +383,7 @@ internal sealed partial class IppPrinter(
             (
                 IppTag.Job,
                 FilterAttributes(
-                    IppDescription.GetJobAttributes(
+                    IppAttributeBuilder.GetJobAttributes(
                         job,
                         context.Uri,
                         context.Language,
@@ -398,7 +405,7 @@ internal sealed partial class IppPrinter(
         OwnedPrinter Printer,
         string Uri,
         IppMessage Request,
-        List<(IppTag Tag, List<IppValues> Attributes)> ResponseGroups
+        List<(IppTag Tag, List<IppAttributeValues> Attributes)> ResponseGroups
     )
     {
         /// <summary>The user name that the client reports. It is not authenticated.</summary>

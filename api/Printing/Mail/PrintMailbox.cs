@@ -16,7 +16,7 @@ internal sealed partial class PrintMailbox(
     PrinterService printers,
     PrinterStore store,
     MailQueue mails,
-    Leases leases,
+    LeaseStore leases,
     IOptions<PrintingOptions> options,
     TimeProvider time,
     ILogger<PrintMailbox> logger
@@ -47,7 +47,7 @@ internal sealed partial class PrintMailbox(
     /// The time spent on each member's attachments during the current poll. A member gets at most
     /// <c>Mailbox:Interval</c> per poll, so that other members are not held up.
     /// </summary>
-    private readonly Dictionary<long, TimeSpan> _timeByMember = [];
+    private readonly Dictionary<long, TimeSpan> _processingTimeByMember = [];
 
     /// <summary>
     /// The emails that were postponed because their sender ran out of processing time in a poll. They stay unread, and
@@ -80,7 +80,7 @@ internal sealed partial class PrintMailbox(
             _failedMails.Remove(gone);
         }
 
-        _timeByMember.Clear();
+        _processingTimeByMember.Clear();
         _deferredMails.IntersectWith(unread);
 
         // Process new emails first, then postponed ones, then failed ones. Among failed emails, those with fewer
@@ -94,7 +94,7 @@ internal sealed partial class PrintMailbox(
         foreach (var id in queue.TakeWhile(_ => processed < MaxMailsPerPoll))
         {
             var isRetry = _failedMails.ContainsKey(id);
-            var exception = await ProcessAsync(client, id, cancellationToken);
+            var exception = await TryProcessMailAsync(client, id, cancellationToken);
             lastFailure = exception ?? lastFailure;
             processed += _deferredMails.Contains(id) ? 0 : 1;
             // End this poll if a previously failed email fails again. Each failure can take minutes, and more of them
@@ -126,7 +126,11 @@ internal sealed partial class PrintMailbox(
     }
 
     /// <summary>Processes one message, and returns the exception if that fails.</summary>
-    private async Task<Exception?> ProcessAsync(ImapClient client, UniqueId id, CancellationToken cancellationToken)
+    private async Task<Exception?> TryProcessMailAsync(
+        ImapClient client,
+        UniqueId id,
+        CancellationToken cancellationToken
+    )
     {
         var inbox = client.Inbox!;
         var earlier = _failedMails.GetValueOrDefault(id);
@@ -192,7 +196,8 @@ internal sealed partial class PrintMailbox(
         }
     }
 
-    private bool HasUsedTimeBudget(long member) => _timeByMember.GetValueOrDefault(member) >= mailbox.Interval;
+    private bool HasUsedTimeBudget(long member) =>
+        _processingTimeByMember.GetValueOrDefault(member) >= mailbox.Interval;
 
     private async Task<MailOutcome> StoreAttachmentsAndReplyAsync(
         IMailFolder inbox,
@@ -216,7 +221,7 @@ internal sealed partial class PrintMailbox(
 
         if (
             SenderAuthentication.GetSender(headers, results) is not { } sender
-            || await printers.FindByMailAsync(sender, cancellationToken) is not { } printer
+            || await printers.FindByEmailAddressAsync(sender, cancellationToken) is not { } printer
         )
         {
             return MailOutcome.Ignored;
@@ -246,18 +251,18 @@ internal sealed partial class PrintMailbox(
             var job = await store.AddJobAsync(
                 printer.Id,
                 HashedUuid.Create(Encoding.UTF8.GetBytes($"{idempotencyKey} {index}")),
-                FileBody.Sanitize(part.FileName!, ColumnText.MaxLength),
+                RegisterFileRequest.Sanitize(part.FileName!, ColumnText.MaxLength),
                 "mail",
-                new PrintTicket(PrintOptions.Default),
+                new DocumentSettings(PrintOptions.Default),
                 cancellationToken
             );
             await using var content = part.Content!.Open();
             if (!job.HasEnded && job.Pin is null)
             {
                 // Abort does nothing: only one API process reads the mailbox, so two attempts never overlap.
-                var origin = new UploadOrigin($"file {job.File}", Abort: static () => { });
+                var origin = new UploadAttempt($"file {job.File}", Abort: static () => { });
                 var started = Time.GetTimestamp();
-                job = await printers.ReceiveAsync(
+                job = await printers.ReceiveDocumentAsync(
                     printer,
                     job,
                     "mail",
@@ -266,7 +271,8 @@ internal sealed partial class PrintMailbox(
                     origin,
                     cancellationToken
                 );
-                _timeByMember[member] = _timeByMember.GetValueOrDefault(member) + Time.GetElapsedTime(started);
+                _processingTimeByMember[member] =
+                    _processingTimeByMember.GetValueOrDefault(member) + Time.GetElapsedTime(started);
             }
 
             lines.Add(PrinterTexts.DescribeOutcome(job, language, limits));
@@ -274,7 +280,7 @@ internal sealed partial class PrintMailbox(
 
         if (message is null)
         {
-            lines.Add(PrinterTexts.ExplainProblem(PrintProblems.TooLarge.Code, language, limits));
+            lines.Add(PrinterTexts.ExplainProblem(PrintProblems.FileTooLarge.Code, language, limits));
         }
         else if (attachments.Count is 0 or > MaxAttachments)
         {

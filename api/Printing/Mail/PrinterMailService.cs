@@ -20,7 +20,7 @@ internal sealed class PrinterMailService(
     /// Normalizes an email address for storage and comparison: lower case, with the domain in Unicode.
     /// </summary>
     /// <returns>Null when the text is not an email address.</returns>
-    public static string? Normalize(string address)
+    public static string? NormalizeAddress(string address)
     {
         var lower = address.ToLowerInvariant();
         // Validate the original too, because lower-casing turns some non-ASCII characters into ASCII letters.
@@ -33,25 +33,28 @@ internal sealed class PrinterMailService(
     }
 
     /// <summary>Returns the printer's mail settings, or null when no mailbox is configured.</summary>
-    public async Task<PrinterMail?> GetSettingsAsync(PersonalPrinter printer, CancellationToken cancellationToken)
+    public async Task<PrinterMailSettings?> GetSettingsAsync(
+        PersonalPrinter printer,
+        CancellationToken cancellationToken
+    )
     {
         if (mailbox.Host is null)
         {
             return null;
         }
 
-        return new(mailbox.Address!, printer.Mail, await codes.FindPendingAsync(printer.Id, cancellationToken));
+        return new(mailbox.Address!, printer.Mail, await codes.FindPendingAddressAsync(printer.Id, cancellationToken));
     }
 
     /// <summary>
     /// Mails a confirmation code to an email address. The printer keeps its current address until the code is entered.
     /// </summary>
-    /// <param name="caller">The IP address of the request.</param>
+    /// <param name="callerIpAddress">The IP address of the request.</param>
     /// <returns>Null on success.</returns>
     public async Task<Problem?> SendCodeAsync(
         PersonalPrinter printer,
         string address,
-        string caller,
+        string callerIpAddress,
         CancellationToken cancellationToken
     )
     {
@@ -60,13 +63,13 @@ internal sealed class PrinterMailService(
             return Problem.NotFound;
         }
 
-        if (Normalize(address) is not { } recipient)
+        if (NormalizeAddress(address) is not { } recipient)
         {
             return PrintProblems.MailAddressInvalid;
         }
 
         var code = RandomNumberGenerator.GetString("0123456789", CodeLength);
-        if (!await codes.AddAsync(printer, recipient, code, caller, cancellationToken))
+        if (!await codes.AddAsync(printer, recipient, code, callerIpAddress, cancellationToken))
         {
             return PrintProblems.TooManyMailCodes;
         }
@@ -88,7 +91,7 @@ internal sealed class PrinterMailService(
             return false;
         }
 
-        await printers.SetMailAsync(printer.Id, address, CancellationToken.None);
+        await printers.SetEmailAddressAsync(printer.Id, address, CancellationToken.None);
         return true;
     }
 
@@ -100,7 +103,7 @@ internal sealed class PrinterMailService(
     /// </remarks>
     private OutgoingMail CreateCodeMail(string recipient, string code, Language language)
     {
-        var minutes = (int)MailCodeStore.Lifetime.TotalMinutes;
+        var minutes = (int)MailCodeStore.CodeLifetime.TotalMinutes;
         var subject = language.L("{printer}: confirm your email address", options.Value.PrinterName);
         string[] paragraphs =
         [

@@ -51,8 +51,8 @@ internal static class SenderAuthentication
         }
 
         // Normalize both addresses, so that the Unicode and punycode forms of a domain compare as equal.
-        var sender = PrinterMailService.Normalize(from.Address);
-        var authenticated = PrinterMailService.Normalize($"{from.LocalPart}@{domain}");
+        var sender = PrinterMailService.NormalizeAddress(from.Address);
+        var authenticated = PrinterMailService.NormalizeAddress($"{from.LocalPart}@{domain}");
         return sender == authenticated ? sender : null;
     }
 

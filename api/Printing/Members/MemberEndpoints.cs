@@ -7,15 +7,15 @@ namespace Actors.Api.Printing;
 internal static class MemberEndpoints
 {
     private const int MaxMemberListBytes = 32 << 20;
-    private const int MaxMembers = 200_000;
+    private const int MaxMembersPerRequest = 200_000;
     public const int MaxTextLength = 250;
-    private const int PageSize = 100;
+    private const int DefaultPageSize = 100;
     private const int MaxPageSize = 1_000;
 
-    public static void MapMembers(this IEndpointRouteBuilder print)
+    public static void MapLegacyMemberRoutes(this IEndpointRouteBuilder print)
     {
         print
-            .MapPost("/is_union_member", PutAsync)
+            .MapPost("/is_union_member", AddOrReplaceAsync)
             .WithName("putMembers")
             .WithSummary(
                 "Adds members in one transaction. Each replaces any member with the same union or student number."
@@ -24,7 +24,7 @@ internal static class MemberEndpoints
             .RequireScope(Scopes.PrintUserUpdate)
             .RequireScope(Scopes.PrintUserDelete)
             .WithMetadata(new RequestSizeLimitAttribute(MaxMemberListBytes))
-            .WithExample(PrintExamples.Members, PrintExamples.MembersResponse);
+            .WithExample(PrintExamples.MembersRequest, PrintExamples.MembersResponse);
         print
             .MapGet("/is_union_member", FindAsync)
             .WithName("findMember")
@@ -34,14 +34,14 @@ internal static class MemberEndpoints
             .ProducesProblem(StatusCodes.Status429TooManyRequests);
     }
 
-    public static void MapMemberList(this IEndpointRouteBuilder api)
+    public static void MapMemberManagement(this IEndpointRouteBuilder api)
     {
         api.MapGet("/members", ListAsync)
             .RequireScope(Scopes.PrintUserUpdate)
             .WithName("listMembers")
             .WithSummary("Lists members, one page at a time.")
             .Produces<MemberPage>();
-        api.MapDelete("/members/{number}", DeleteAsync)
+        api.MapDelete("/members/{number}", DeleteByNumberAsync)
             .RequireScope(Scopes.PrintUserDelete)
             .WithName("deleteMember")
             .WithSummary(
@@ -66,7 +66,7 @@ internal static class MemberEndpoints
             .ProducesProblem(StatusCodes.Status409Conflict);
         var member = api.MapGroup("/members/by-id/{memberId}").ProducesProblem(StatusCodes.Status404NotFound);
         member
-            .MapDelete("", RemoveAsync)
+            .MapDelete("", DeleteByIdAsync)
             .RequireScope(Scopes.PrintUserDelete)
             .WithName("removeMember")
             .WithSummary("Deletes a member by id.")
@@ -94,9 +94,9 @@ internal static class MemberEndpoints
             .ProducesProblem(StatusCodes.Status409Conflict);
     }
 
-    private static async Task<IResult> PutAsync(HttpContext http, Caller caller, PrintService print)
+    private static async Task<IResult> AddOrReplaceAsync(HttpContext http, Caller caller, PrintService print)
     {
-        var body = await PrintBodies.ReadAsync<MembersBody>(http, MaxMemberListBytes);
+        var body = await LegacyRequestBodies.ReadAsync<PutMembersRequest>(http, MaxMemberListBytes);
         var count = await print.PutMembersAsync(
             caller,
             [
@@ -121,10 +121,10 @@ internal static class MemberEndpoints
     {
         if (string.IsNullOrWhiteSpace(surname) || string.IsNullOrWhiteSpace(number))
         {
-            throw PrintBodies.CreateValidationException(
+            throw LegacyRequestBodies.CreateValidationException(
                 new PrintValidationError(
                     ["query", string.IsNullOrWhiteSpace(surname) ? "surname" : "number"],
-                    PrintBodies.MissingFieldMessage,
+                    LegacyRequestBodies.MissingFieldMessage,
                     "missing"
                 )
             );
@@ -136,16 +136,16 @@ internal static class MemberEndpoints
         {
             // With ?v=1, always respond with a bare true or false, even if the caller is rate limited. The legacy
             // Telegram bot ignores the status code, and would read a JSON error object as true.
-            http.SetRetryAfter(guess.Wait);
+            http.SetRetryAfter(guess.RetryAfter);
             return SnakeJson.ToResult(
                 found is not null,
-                guess.Wait is null ? StatusCodes.Status202Accepted : StatusCodes.Status429TooManyRequests
+                guess.RetryAfter is null ? StatusCodes.Status202Accepted : StatusCodes.Status429TooManyRequests
             );
         }
 
-        if (guess.Wait is { } wait)
+        if (guess.RetryAfter is { } wait)
         {
-            return http.TooManyAttempts(wait);
+            return http.CreateTooManyAttemptsResult(wait);
         }
 
         return found is null
@@ -167,18 +167,18 @@ internal static class MemberEndpoints
         PrintService print,
         CancellationToken cancellationToken,
         long after = 0,
-        int limit = PageSize
+        int limit = DefaultPageSize
     )
     {
         limit = Math.Clamp(limit, 1, MaxPageSize);
         var page = await print.ListMembersAsync(caller, after, limit, cancellationToken);
         return new MemberPage(
-            [.. page.Select(member => new MemberBody(member.Surname, member.UnionNumber, member.StudentNumber))],
+            [.. page.Select(member => new MemberResponse(member.Surname, member.UnionNumber, member.StudentNumber))],
             page.Length < limit ? null : page[^1].Id
         );
     }
 
-    private static async Task<IResult> DeleteAsync(
+    private static async Task<IResult> DeleteByNumberAsync(
         Caller caller,
         PrintService print,
         string number,
@@ -197,13 +197,13 @@ internal static class MemberEndpoints
     ) => print.SearchMembersAsync(caller, query, cancellationToken);
 
     private static async Task<IResult> AddAsync(
-        AddMember body,
+        AddMemberRequest body,
         Caller caller,
         PrintService print,
         CancellationToken cancellationToken
     ) => Results.Created((string?)null, await print.AddMemberAsync(caller, body, cancellationToken));
 
-    private static async Task<IResult> RemoveAsync(
+    private static async Task<IResult> DeleteByIdAsync(
         long memberId,
         Caller caller,
         PrintService print,
@@ -273,15 +273,16 @@ internal static class MemberEndpoints
         return char.GetUnicodeCategory(character) is UnicodeCategory.DashPunctuation ? '-' : character;
     }
 
-    private sealed record MembersBody(
-        [property: Required(ErrorMessage = PrintBodies.MissingFieldMessage)] List<NewMemberBody?>? Users = null
+    private sealed record PutMembersRequest(
+        [property: Required(ErrorMessage = LegacyRequestBodies.MissingFieldMessage)]
+            List<LegacyMemberEntry?>? Users = null
     ) : IValidatableObject
     {
         public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
         {
-            if (Users!.Count > MaxMembers)
+            if (Users!.Count > MaxMembersPerRequest)
             {
-                return [new($"Input should be a valid list of at most {MaxMembers} items", ["users"])];
+                return [new($"Input should be a valid list of at most {MaxMembersPerRequest} items", ["users"])];
             }
 
             return Users
@@ -292,11 +293,11 @@ internal static class MemberEndpoints
                 .Take(1);
         }
 
-        private static IEnumerable<ValidationResult> ValidateUser(string[] path, NewMemberBody? user)
+        private static IEnumerable<ValidationResult> ValidateUser(string[] path, LegacyMemberEntry? user)
         {
             if (user?.Username is null)
             {
-                yield return new(PrintBodies.MissingFieldMessage, user is null ? path : [.. path, "username"]);
+                yield return new(LegacyRequestBodies.MissingFieldMessage, user is null ? path : [.. path, "username"]);
                 yield break;
             }
 
@@ -316,7 +317,7 @@ internal static class MemberEndpoints
         }
     }
 
-    private sealed record NewMemberBody(
+    private sealed record LegacyMemberEntry(
         string? Username = null,
         string? UnionNumber = null,
         string? StudentNumber = null
@@ -326,7 +327,7 @@ internal static class MemberEndpoints
 /// <summary>A page of members.</summary>
 /// <param name="Members">The members, in the order in which they were added.</param>
 /// <param name="Next">The cursor to send as <c>after</c> for the next page, or null on the last page.</param>
-public sealed record MemberPage(ImmutableArray<MemberBody> Members, long? Next);
+public sealed record MemberPage(ImmutableArray<MemberResponse> Members, long? Next);
 
 /// <summary>A member. The surname and numbers are in upper case.</summary>
-public sealed record MemberBody(string Surname, string? UnionNumber, string? StudentNumber);
+public sealed record MemberResponse(string Surname, string? UnionNumber, string? StudentNumber);

@@ -31,7 +31,7 @@ internal static class PrinterEndpoints
             .WithSummary("Returns a QR code that opens this personal printer's page on another device.")
             .Produces(StatusCodes.Status200OK, contentType: "image/svg+xml");
         printer
-            .MapGet("printer.mobileconfig", GetProfileAsync)
+            .MapGet("printer.mobileconfig", GetAppleProfileAsync)
             .WithName("getPrinterProfile")
             .WithSummary("Returns a configuration profile that adds the printer to an iPhone or iPad.")
             .Produces(StatusCodes.Status200OK, contentType: "application/x-apple-aspen-config");
@@ -88,7 +88,7 @@ internal static class PrinterEndpoints
         var language = ParseLanguage(body.Language);
         return await members.FindAsync(http, body.Surname, body.Number) switch
         {
-            { Wait: { } wait } => http.TooManyAttempts(wait),
+            { RetryAfter: { } wait } => http.CreateTooManyAttemptsResult(wait),
             { Value: { } owner } => Results.Created(
                 (string?)null,
                 new PrinterSecret(await printers.CreateAsync(owner, language, http.RequestAborted))
@@ -99,22 +99,24 @@ internal static class PrinterEndpoints
 
     private static Language ParseLanguage(string? tag)
     {
-        if (Languages.Find(tag, PrinterTexts.Area) is { } language)
+        if (Languages.Find(tag, PrinterTexts.LanguageArea) is { } language)
         {
             return language;
         }
 
-        var codes = Languages.All.Where(other => other.IsOfferedIn(PrinterTexts.Area)).Select(other => other.Code);
+        var codes = Languages
+            .All.Where(other => other.IsOfferedIn(PrinterTexts.LanguageArea))
+            .Select(other => other.Code);
         var error = Translatable("'language' must be one of: {codes}.", string.Join(", ", codes));
         throw new ProblemException(new Dictionary<string, LocalizableText[]> { ["language"] = [error] });
     }
 
-    private static async Task<PrinterBody> GetAsync(
+    private static async Task<PrinterResponse> GetAsync(
         string secret,
         HttpContext http,
         PrinterService printers,
         PrinterStore store,
-        PublicAddress address,
+        PublicUrlProvider address,
         PrinterMailService mail,
         IOptions<PrintingOptions> options
     )
@@ -126,15 +128,15 @@ internal static class PrinterEndpoints
         return new(
             options.Value.PrinterName,
             owner.Surname,
-            PrinterService.GetIppAddress(address.GetBaseUrl(http.Request), PrinterService.DeriveKey(secret)),
+            PrinterService.GetIppAddress(address.GetBaseUrl(http.Request), PrinterService.DeriveIppKey(secret)),
             await mail.GetSettingsAsync(printer, http.RequestAborted),
-            [.. jobs.Select(job => new PrinterJobBody(job.Id, job.Name, job.CreatedAt, job.Pin, job.Problem))]
+            [.. jobs.Select(job => new PrinterJobResponse(job.Id, job.Name, job.CreatedAt, job.Pin, job.Problem))]
         );
     }
 
     private static async Task<IResult> SendMailCodeAsync(
         string secret,
-        SenderAddressBody body,
+        SendMailCodeRequest body,
         HttpContext http,
         PrinterService printers,
         PrinterMailService mail
@@ -148,7 +150,7 @@ internal static class PrinterEndpoints
 
     private static async Task<IResult> ConfirmMailAsync(
         string secret,
-        ConfirmationCodeBody body,
+        ConfirmMailRequest body,
         HttpContext http,
         PrinterService printers,
         PrinterMailService mail
@@ -163,7 +165,7 @@ internal static class PrinterEndpoints
         string secret,
         HttpContext http,
         PrinterService printers,
-        PublicAddress address
+        PublicUrlProvider address
     )
     {
         await GetPrinterBySecretAsync(secret, http, printers);
@@ -178,11 +180,11 @@ internal static class PrinterEndpoints
     /// printer by its address.
     /// </summary>
     /// <remarks>See https://developer.apple.com/documentation/devicemanagement/airprint.</remarks>
-    private static async Task<IResult> GetProfileAsync(
+    private static async Task<IResult> GetAppleProfileAsync(
         string secret,
         HttpContext http,
         PrinterService printers,
-        PublicAddress address,
+        PublicUrlProvider address,
         IOptions<PrintingOptions> options
     )
     {
@@ -191,7 +193,7 @@ internal static class PrinterEndpoints
         var destination = Dictionary(
             ("IPAddress", site.IdnHost),
             ("Port", site.Port),
-            ("ResourcePath", $"{PrinterService.IppPath}/{PrinterService.DeriveKey(secret)}"),
+            ("ResourcePath", $"{PrinterService.IppPath}/{PrinterService.DeriveIppKey(secret)}"),
             ("ForceTLS", site.Scheme is "https")
         );
         var profile = Payload(
@@ -238,7 +240,7 @@ internal static class PrinterEndpoints
             );
     }
 
-    private static async Task<UserTokenBody> CreateUserTokenAsync(
+    private static async Task<UserTokenResponse> CreateUserTokenAsync(
         string secret,
         HttpContext http,
         PrinterService printers
@@ -283,20 +285,20 @@ public sealed record PrinterSecret(string Secret);
 /// <param name="Address">The IPP address. Anyone who has it can print as the member and see the job names.</param>
 /// <param name="Mail">The settings for printing by email, or null if no mailbox is configured.</param>
 /// <param name="Jobs">The jobs that are ready to print or were rejected, newest first.</param>
-public sealed record PrinterBody(
+public sealed record PrinterResponse(
     string Name,
     string Surname,
     string Address,
-    PrinterMail? Mail,
-    ImmutableArray<PrinterJobBody> Jobs
+    PrinterMailSettings? Mail,
+    ImmutableArray<PrinterJobResponse> Jobs
 );
 
 /// <summary>The email address from which a member wants to send documents.</summary>
-public sealed record SenderAddressBody([property: Required, StringLength(254)] string Address);
+public sealed record SendMailCodeRequest([property: Required, StringLength(254)] string Address);
 
 /// <summary>The eight-digit code from the confirmation email.</summary>
-public sealed record ConfirmationCodeBody([property: Required, StringLength(32)] string Code);
+public sealed record ConfirmMailRequest([property: Required, StringLength(32)] string Code);
 
 /// <summary>A document that was sent to a personal printer.</summary>
 /// <param name="Problem">The error code if the document was rejected, otherwise null.</param>
-public sealed record PrinterJobBody(int Id, string Name, DateTimeOffset At, string? Pin, string? Problem);
+public sealed record PrinterJobResponse(int Id, string Name, DateTimeOffset At, string? Pin, string? Problem);

@@ -23,11 +23,11 @@ internal sealed class PrinterService(
     public const string IppPath = "/ipp/print";
 
     /// <summary>The length of the key in a printer's IPP address. 20 characters of 5 bits each give 100 bits.</summary>
-    public const int KeyLength = 20;
-    private const int SecretLength = KeyLength + 6;
+    public const int IppKeyLength = 20;
+    private const int SecretLength = IppKeyLength + 6;
     private const int MessageIdLength = 32;
     private const int NotificationTtlSeconds = 86_400;
-    private const string Symbols = "abcdefghijkmnpqrstuvwxyz23456789";
+    private const string Alphabet = "abcdefghijkmnpqrstuvwxyz23456789";
 
     /// <summary>
     /// Limits each printer to two concurrent uploads. The limit is not per member, because anyone who knows a member's
@@ -41,7 +41,7 @@ internal sealed class PrinterService(
             })
     );
 
-    public static string DeriveKey(string secret) => Derive("key", secret);
+    public static string DeriveIppKey(string secret) => Derive("key", secret);
 
     /// <summary>
     /// Returns the printer's IPP address. It always includes the port, because IPP clients would otherwise use 631.
@@ -56,8 +56,14 @@ internal sealed class PrinterService(
     /// <exception cref="ProblemException">The member has too many printers.</exception>
     public async Task<string> CreateAsync(PrintOwner owner, Language language, CancellationToken cancellationToken)
     {
-        var secret = RandomNumberGenerator.GetString(Symbols, SecretLength);
-        var printer = new PersonalPrinter(Hash(DeriveKey(secret)), owner.Id, owner.Surname, language.Code, Mail: null);
+        var secret = RandomNumberGenerator.GetString(Alphabet, SecretLength);
+        var printer = new PersonalPrinter(
+            Hash(DeriveIppKey(secret)),
+            owner.Id,
+            owner.Surname,
+            language.Code,
+            Mail: null
+        );
         return await store.AddAsync(printer, cancellationToken)
             ? secret
             : throw new ProblemException(PrintProblems.TooManyPrinters);
@@ -66,19 +72,22 @@ internal sealed class PrinterService(
     /// <summary>Returns the printer that has this secret.</summary>
     /// <exception cref="ProblemException">The printer does not exist, or its owner may no longer print.</exception>
     public async Task<OwnedPrinter> GetBySecretAsync(string secret, CancellationToken cancellationToken) =>
-        await FindByKeyAsync(DeriveKey(secret), cancellationToken)
+        await FindByIppKeyAsync(DeriveIppKey(secret), cancellationToken)
         ?? throw new ProblemException(PrintProblems.UnknownPrinter);
 
-    public async Task<OwnedPrinter?> FindByKeyAsync(string key, CancellationToken cancellationToken) =>
-        await ResolveOwnerAsync(await store.FindAsync(Hash(key), cancellationToken), cancellationToken);
+    public async Task<OwnedPrinter?> FindByIppKeyAsync(string key, CancellationToken cancellationToken) =>
+        await WithOwnerIfAllowedToPrintAsync(await store.FindAsync(Hash(key), cancellationToken), cancellationToken);
 
     /// <summary>Returns the printer that has this confirmed email address, or null.</summary>
     /// <param name="mail">The sender's email address, normalized and authenticated.</param>
-    public async Task<OwnedPrinter?> FindByMailAsync(string mail, CancellationToken cancellationToken) =>
-        await ResolveOwnerAsync(await store.FindByMailAsync(mail, cancellationToken), cancellationToken);
+    public async Task<OwnedPrinter?> FindByEmailAddressAsync(string mail, CancellationToken cancellationToken) =>
+        await WithOwnerIfAllowedToPrintAsync(
+            await store.FindByEmailAddressAsync(mail, cancellationToken),
+            cancellationToken
+        );
 
     /// <summary>Creates a user token that gives access to this printer's notifications.</summary>
-    public async Task<UserTokenBody> CreateUserTokenAsync(OwnedPrinter printer, CancellationToken cancellationToken)
+    public async Task<UserTokenResponse> CreateUserTokenAsync(OwnedPrinter printer, CancellationToken cancellationToken)
     {
         var expires = time.GetUtcNow() + push.Value.UserTokenLifetime;
         return new(
@@ -90,13 +99,13 @@ internal sealed class PrinterService(
     /// <summary>Stores a job's document as a print file, finishes the job and notifies the member.</summary>
     /// <remarks>If this method throws, the job's state is unchanged.</remarks>
     /// <param name="address">The sender's IP address, for the storage quota. Null for email.</param>
-    public async Task<PrinterJob> ReceiveAsync(
+    public async Task<PrinterJob> ReceiveDocumentAsync(
         OwnedPrinter printer,
         PrinterJob job,
         string source,
         Stream document,
         string? address,
-        UploadOrigin origin,
+        UploadAttempt attempt,
         CancellationToken cancellationToken
     )
     {
@@ -109,16 +118,16 @@ internal sealed class PrinterService(
         IntakeResult result;
         try
         {
-            await using var spool = intake.CreateSpool(job.File, printer.Owner, address, origin);
-            var maxBytes = FileIntake.RasterSizeFactor * options.Value.MaxSize;
+            await using var spool = intake.CreateSpoolFile(job.File, printer.Owner, address, attempt);
+            var maxBytes = FileIntake.RasterMaxSizeMultiplier * options.Value.MaxSize;
             var length = await UploadReader.CopyAsync(document, spool.Open, maxBytes, cancellationToken);
             result = length is null
-                ? IntakeResult.Rejected(PrintProblems.TooLarge)
-                : await intake.AddAsync(printer.Owner, job, source, spool, address, cancellationToken);
+                ? IntakeResult.Rejected(PrintProblems.FileTooLarge)
+                : await intake.CreateFileFromJobAsync(printer.Owner, job, source, spool, address, cancellationToken);
         }
         catch (InvalidDataException)
         {
-            result = IntakeResult.Rejected(PrintProblems.Corrupted);
+            result = IntakeResult.Rejected(PrintProblems.FileCorrupted);
         }
         catch (ProblemException exception)
         {
@@ -131,7 +140,7 @@ internal sealed class PrinterService(
         {
             if (result.File is not null)
             {
-                await intake.RemoveAsync(result.File);
+                await intake.DeleteFileAsync(result.File);
             }
 
             return job with
@@ -153,11 +162,11 @@ internal sealed class PrinterService(
         string.Concat(
             SHA256
                 .HashData(Encoding.UTF8.GetBytes($"{purpose} {secret}"))
-                .Take(KeyLength)
-                .Select(value => Symbols[value % Symbols.Length])
+                .Take(IppKeyLength)
+                .Select(value => Alphabet[value % Alphabet.Length])
         );
 
-    private async Task<OwnedPrinter?> ResolveOwnerAsync(
+    private async Task<OwnedPrinter?> WithOwnerIfAllowedToPrintAsync(
         PersonalPrinter? printer,
         CancellationToken cancellationToken
     ) =>
@@ -173,7 +182,7 @@ internal sealed class PrinterService(
         var language = PrinterTexts.GetLanguage(printer);
         var content = new NotificationContent(
             options.Value.PrinterName,
-            PrinterTexts.GetTitle(job, language),
+            PrinterTexts.GetNotificationTitle(job, language),
             PrinterTexts.DescribeOutcome(job, language, options.Value),
             "/print",
             Icon: null,
@@ -188,7 +197,7 @@ internal sealed class PrinterService(
         );
         // Use a random message ID. The message contains the PIN, and any API client that may send notifications can
         // read a message if it knows the ID.
-        var message = grains.GetMessageGrain(RandomNumberGenerator.GetString(Symbols, MessageIdLength));
+        var message = grains.GetMessageGrain(RandomNumberGenerator.GetString(Alphabet, MessageIdLength));
         Task sending = message.SendAsync(
             new([.. job.File.ToByteArray()], content, printer.NotificationUserId, [], Group: null)
         );

@@ -6,12 +6,12 @@ internal static class PrinterTexts
     /// <summary>
     /// The part of the user interface that these texts belong to. A language can be offered for only some parts.
     /// </summary>
-    public const string Area = "print";
+    public const string LanguageArea = "print";
 
     /// <summary>Returns the language that the printer's owner chose, or English if it is no longer offered.</summary>
-    public static Language GetLanguage(PersonalPrinter printer) => Languages.Choose([printer.Language], Area);
+    public static Language GetLanguage(PersonalPrinter printer) => Languages.Choose([printer.Language], LanguageArea);
 
-    public static string GetTitle(PrinterJob job, Language language) =>
+    public static string GetNotificationTitle(PrinterJob job, Language language) =>
         job.State is PrinterJobState.Completed
             ? language.P("notification title", "Ready to print")
             : language.P("notification title", "Unable to print");
@@ -29,7 +29,7 @@ internal static class PrinterTexts
             _ when problem == PrintProblems.FormatUnknown.Code => language.L(
                 "This kind of file cannot be printed. Send it as a PDF."
             ),
-            _ when problem == PrintProblems.TooLarge.Code => language.L(
+            _ when problem == PrintProblems.FileTooLarge.Code => language.L(
                 "The file is larger than {size} MB. Split it into smaller files.",
                 options.MaxSize >> 20
             ),

@@ -13,19 +13,19 @@ internal sealed class KioskSession(
 {
     public override CancellationToken ConnectionClosed => page.ConnectionAborted;
 
-    public override void End() => page.Abort();
+    public override void AbortConnection() => page.Abort();
 
     /// <summary>Sends a QR token, job, command or cancellation to the kiosk page (see protocols/hubs.md).</summary>
-    protected override async Task SendAsync(QrToken? token, TerminalItem? item, bool withId, Guid? cancelled)
+    protected override async Task SendAsync(QrToken? token, TerminalQueueItem? item, bool withId, Guid? cancelled)
     {
         if (token is not null)
         {
-            await CallAsync("Token", new { QrToken = prefix + token.Text, Expires = token.ShownUntil });
+            await SendToPageAsync("Token", new { QrToken = prefix + token.Text, Expires = token.ShownUntil });
         }
 
         if (item is { Command: { } command })
         {
-            await CallAsync(
+            await SendToPageAsync(
                 "Command",
                 new { item.Id, Command = command is TerminalCommand.Reboot ? "reboot" : "update" }
             );
@@ -39,16 +39,16 @@ internal sealed class KioskSession(
                 file.Sheets,
                 file.Options,
             });
-            await CallAsync("Job", new { item.Id, Files = files });
+            await SendToPageAsync("Job", new { item.Id, Files = files });
         }
 
         if (cancelled is { } job)
         {
-            await CallAsync("Cancelled", job);
+            await SendToPageAsync("Cancelled", job);
         }
     }
 
-    protected override async Task ProbeAsync()
+    protected override async Task PingAndWaitAsync()
     {
         using var timeout = new CancellationTokenSource(options.ProbeTime, time);
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, ConnectionClosed);
@@ -62,6 +62,6 @@ internal sealed class KioskSession(
         }
     }
 
-    private async Task CallAsync(string method, object argument) =>
+    private async Task SendToPageAsync(string method, object argument) =>
         await page.WriteAsync(HubMessages.CreateInvocation(method, argument), ConnectionClosed);
 }

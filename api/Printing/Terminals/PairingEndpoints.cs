@@ -23,7 +23,7 @@ internal static class PairingEndpoints
         api.MapPost("/pairings", StartPairingAsync)
             .WithName("openPairing")
             .WithSummary("Starts pairing a kiosk. Returns a pairing code to display and a secret ID for polling.")
-            .Produces<OpenedPairing>(StatusCodes.Status201Created)
+            .Produces<StartedPairing>(StatusCodes.Status201Created)
             .ProducesProblem(StatusCodes.Status429TooManyRequests);
         api.MapGet("/pairings/{id}", PollPairingAsync)
             .WithName("claimPairing")
@@ -31,7 +31,7 @@ internal static class PairingEndpoints
                 "Returns whether staff have confirmed the kiosk's pairing code. "
                     + "Once they have, returns the kiosk's API token, but only once."
             )
-            .Produces<PairingBody>()
+            .Produces<PairingStatusResponse>()
             .ProducesProblem(StatusCodes.Status404NotFound);
         api.MapPost("/terminals/pair", ConfirmAsync)
             .WithName("confirmPairing")
@@ -50,9 +50,9 @@ internal static class PairingEndpoints
     )
     {
         // Each request activates a grain. To rate limit them per client, count every request as a failed attempt.
-        if (await http.CountFailedAttemptAsync(GuessKind.Pairings) is { } wait)
+        if (await http.CountFailedAttemptAsync(GuessKind.PairingCodes) is { } wait)
         {
-            return http.TooManyAttempts(wait);
+            return http.CreateTooManyAttemptsResult(wait);
         }
 
         var secret = Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(SecretBytes));
@@ -60,11 +60,11 @@ internal static class PairingEndpoints
         for (var attempt = 0; attempt < MaxCodeGenerationAttempts; attempt++)
         {
             var code = RandomNumberGenerator.GetString(CodeSymbols, CodeLength);
-            if (await grains.GetPairingGrain(code).OpenAsync(Hash(secret), until))
+            if (await grains.GetPairingGrain(code).ReserveCodeAsync(Hash(secret), until))
             {
                 return Results.Created(
                     $"/api/print/pairings/{code}{secret}",
-                    new OpenedPairing(code + secret, $"{code[..4]}-{code[4..]}", until)
+                    new StartedPairing(code + secret, $"{code[..4]}-{code[4..]}", until)
                 );
             }
         }
@@ -79,7 +79,7 @@ internal static class PairingEndpoints
             return PrintProblems.UnknownPairing.ToResult();
         }
 
-        switch (await grains.GetPairingGrain(id[..CodeLength]).ClaimAsync(Hash(id[CodeLength..])))
+        switch (await grains.GetPairingGrain(id[..CodeLength]).PollAndConsumeAsync(Hash(id[CodeLength..])))
         {
             case { IsKnown: false }:
                 return PrintProblems.UnknownPairing.ToResult(
@@ -93,13 +93,13 @@ internal static class PairingEndpoints
                     origin,
                     CancellationToken.None
                 );
-                return Results.Ok(new PairingBody("confirmed", secret, token.Id, token.Name));
+                return Results.Ok(new PairingStatusResponse("confirmed", secret, token.Id, token.Name));
             default:
-                return Results.Ok(new PairingBody("waiting", Token: null, Terminal: null, Name: null));
+                return Results.Ok(new PairingStatusResponse("waiting", Token: null, Terminal: null, Name: null));
         }
     }
 
-    private static async Task<IResult> ConfirmAsync(ConfirmPairing body, Caller caller, PrintService print) =>
+    private static async Task<IResult> ConfirmAsync(ConfirmPairingRequest body, Caller caller, PrintService print) =>
         Results.Accepted(value: new ConfirmedPairing(await print.ConfirmPairingAsync(caller, body.Code, body.Name)));
 
     public static bool IsWellFormedCode(string text) =>
@@ -112,19 +112,19 @@ internal static class PairingEndpoints
 /// <param name="Id">The secret id with which the kiosk polls the pairing.</param>
 /// <param name="Code">The code for the kiosk to display.</param>
 /// <param name="ExpiresAt">The time at which the code expires and the kiosk must request a new one.</param>
-public sealed record OpenedPairing(string Id, string Code, DateTimeOffset ExpiresAt);
+public sealed record StartedPairing(string Id, string Code, DateTimeOffset ExpiresAt);
 
 /// <summary>The state of a pairing.</summary>
 /// <param name="State">Either waiting or confirmed.</param>
 /// <param name="Token">The terminal's API token, which is returned only once. Null while waiting.</param>
 /// <param name="Terminal">The terminal's id. Null while waiting.</param>
 /// <param name="Name">The terminal's name. Null while waiting.</param>
-public sealed record PairingBody(string State, string? Token, string? Terminal, string? Name);
+public sealed record PairingStatusResponse(string State, string? Token, string? Terminal, string? Name);
 
 /// <summary>A request to register a kiosk as a terminal.</summary>
 /// <param name="Code">The pairing code on the kiosk's screen.</param>
 /// <param name="Name">The name of the new terminal.</param>
-public sealed record ConfirmPairing(
+public sealed record ConfirmPairingRequest(
     [property: Required, StringLength(50, MinimumLength = 1)] string Code,
     [property: Required, StringLength(TokenService.MaxNameLength, MinimumLength = 1)] string Name
 );

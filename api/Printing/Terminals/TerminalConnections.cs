@@ -29,7 +29,7 @@ internal sealed partial class TerminalConnections(
     private static readonly TimeSpan s_idleTimeout = TimeSpan.FromMinutes(3);
 
     /// <summary>A terminal is pinged after it has been silent for this long.</summary>
-    private static readonly TimeSpan s_pingAfter = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan s_idleTimeBeforePing = TimeSpan.FromSeconds(20);
 
     private readonly ConcurrentDictionary<Guid, TerminalSession> _sessions = new();
 
@@ -43,7 +43,7 @@ internal sealed partial class TerminalConnections(
     /// <summary>
     /// Registers a session with the terminal's grain. Returns false if the terminal already has a working connection.
     /// </summary>
-    public async Task<bool> OpenAsync(TerminalSession session)
+    public async Task<bool> TryRegisterAsync(TerminalSession session)
     {
         session.ObserverReference = grains.CreateObjectReference<IPushObserver>(session);
         for (var isRepeated = false; ; isRepeated = true)
@@ -61,12 +61,12 @@ internal sealed partial class TerminalConnections(
 
             if (outcome.Token is null)
             {
-                LogRefused(session.Terminal);
+                LogRefused(session.TerminalId);
                 return false;
             }
 
             _sessions[session.Id] = session;
-            await session.OnPushAsync(new TokenPush(outcome.Token));
+            await session.OnPushAsync(new QrTokenPush(outcome.Token));
             if (session.Abilities != known)
             {
                 // The terminal announced its capabilities while ConnectAsync was running. The grain did not know this
@@ -74,18 +74,18 @@ internal sealed partial class TerminalConnections(
                 await session.Grain.SetAbilitiesAsync(session.Id, session.Abilities);
             }
 
-            LogConnected(session.Terminal);
+            LogConnected(session.TerminalId);
             return true;
         }
     }
 
-    /// <summary>Unregisters a session. Must be called even if <see cref="OpenAsync"/> failed.</summary>
-    public async Task CloseAsync(TerminalSession session)
+    /// <summary>Unregisters a session. Must be called even if <see cref="TryRegisterAsync"/> failed.</summary>
+    public async Task UnregisterAsync(TerminalSession session)
     {
         _sessions.TryRemove(session.Id, out _);
         if (session.SendException is { } sendError && !IsDisconnect(sendError))
         {
-            LogSendFailed(sendError, session.Terminal);
+            LogSendFailed(sendError, session.TerminalId);
         }
 
         try
@@ -95,7 +95,7 @@ internal sealed partial class TerminalConnections(
         catch (Exception exception) when (Outages.IsOutage(exception))
         {
             // Safe to ignore: the grain drops a connection that is no longer renewed.
-            LogConnectionUpdateFailed(exception, session.Terminal);
+            LogConnectionUpdateFailed(exception, session.TerminalId);
         }
 
         grains.DeleteObjectReference<IPushObserver>(session.ObserverReference!);
@@ -105,7 +105,7 @@ internal sealed partial class TerminalConnections(
     {
         foreach (var session in _sessions.Values)
         {
-            session.End();
+            session.AbortConnection();
         }
 
         await base.StopAsync(cancellationToken);
@@ -128,26 +128,26 @@ internal sealed partial class TerminalConnections(
         try
         {
             var hasTimedOut = session.IdleTime > s_idleTimeout;
-            if (!hasTimedOut && session.IdleTime > s_pingAfter)
+            if (!hasTimedOut && session.IdleTime > s_idleTimeBeforePing)
             {
                 await session.PingAsync();
             }
 
             if (
                 hasTimedOut
-                || !await session.Grain.RenewAsync(
-                    new RenewTerminal(session.Id, session.Abilities),
+                || !await session.Grain.RenewConnectionAsync(
+                    new RenewTerminalConnection(session.Id, session.Abilities),
                     session.ObserverReference!
                 )
             )
             {
-                session.End();
+                session.AbortConnection();
             }
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
             // Keep the connection open. The next periodic renewal tries again.
-            LogConnectionUpdateFailed(exception, session.Terminal);
+            LogConnectionUpdateFailed(exception, session.TerminalId);
         }
     }
 

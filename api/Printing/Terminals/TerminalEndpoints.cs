@@ -75,7 +75,7 @@ internal static class TerminalEndpoints
     }
 
     private static async Task<IResult> CreateAsync(
-        NewTerminal body,
+        TerminalNameRequest body,
         Caller caller,
         PrintService print,
         CancellationToken cancellationToken
@@ -105,7 +105,7 @@ internal static class TerminalEndpoints
 
     private static async Task<IResult> RenameAsync(
         string id,
-        NewTerminal body,
+        TerminalNameRequest body,
         Caller caller,
         PrintService print,
         CancellationToken cancellationToken
@@ -128,7 +128,7 @@ internal static class TerminalEndpoints
 
     private static async Task<IResult> SendCommandAsync(
         string id,
-        NewCommand body,
+        TerminalCommandRequest body,
         Caller caller,
         PrintService print,
         CancellationToken cancellationToken
@@ -146,25 +146,25 @@ internal static class TerminalEndpoints
         TerminalCommand command
     )
     {
-        var body = await PrintBodies.ReadAsync<CommandBody>(http, MaxBodyBytes);
-        var terminal = await tokens.FindAsync(body.TerminalToken!, http.RequestAborted);
+        var body = await LegacyRequestBodies.ReadAsync<LegacyCommandRequest>(http, MaxBodyBytes);
+        var terminal = await tokens.FindCallerAsync(body.TerminalToken!, http.RequestAborted);
         if (terminal?.Scopes.Contains(Scopes.PrintQrTaskGet) is not true)
         {
             return PrintProblems.UnknownTerminal.ToResult();
         }
 
         await print.CommandAsync(caller, terminal.Id, command, http.RequestAborted);
-        return FileEndpoints.OkResponse();
+        return FileEndpoints.CreateOkResponse();
     }
 
-    private sealed record CommandBody(
-        [property: Required(AllowEmptyStrings = true, ErrorMessage = PrintBodies.MissingFieldMessage)]
+    private sealed record LegacyCommandRequest(
+        [property: Required(AllowEmptyStrings = true, ErrorMessage = LegacyRequestBodies.MissingFieldMessage)]
             string? TerminalToken = null
     );
 }
 
 /// <summary>A request to create or rename a terminal.</summary>
-public sealed record NewTerminal(
+public sealed record TerminalNameRequest(
     [property: Required, StringLength(TokenService.MaxNameLength, MinimumLength = 1)] string Name
 );
 
@@ -174,8 +174,8 @@ public sealed record CreatedTerminal(string Id, string Token, string Name);
 
 /// <summary>The list of terminals.</summary>
 /// <param name="Terminals">The terminals, oldest first.</param>
-public sealed record TerminalList(ImmutableArray<TerminalBody> Terminals);
+public sealed record TerminalList(ImmutableArray<TerminalResponse> Terminals);
 
 /// <summary>A command to a terminal.</summary>
 /// <param name="Command">Either update or reboot.</param>
-public sealed record NewCommand([property: Required] TerminalCommand Command);
+public sealed record TerminalCommandRequest([property: Required] TerminalCommand Command);

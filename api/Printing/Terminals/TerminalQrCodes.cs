@@ -5,7 +5,7 @@ internal sealed class TerminalQrCodes(
     IGrainFactory grains,
     GuessLimiter limiter,
     TerminalNames names,
-    PublicAddress address,
+    PublicUrlProvider address,
     TimeProvider time,
     IOptions<PrintingOptions> options
 )
@@ -24,7 +24,7 @@ internal sealed class TerminalQrCodes(
     /// <param name="respond">
     /// Creates the HTTP response. Its arguments are the terminal's ID and the QR token without its prefix.
     /// </param>
-    public async Task<IResult> WithTerminalAsync(
+    public async Task<IResult> FindTerminalAndRespondAsync(
         HttpContext http,
         string text,
         Func<string, string, Task<IResult>> respond
@@ -36,31 +36,31 @@ internal sealed class TerminalQrCodes(
         var requester = limiter.GetRequester(http, GuessKind.QrTokens);
         // Check the rate limit and look up the terminal concurrently, to reduce the delay before printing.
         var blocked = limiter.GetRetryAfterAsync(GuessKind.QrTokens, requester, http.RequestAborted).AsTask();
-        var found = token is null ? Task.FromResult<string?>(null) : grains.GetQrTokenGrain(token).FindAsync();
+        var found = token is null ? Task.FromResult<string?>(null) : grains.GetQrTokenGrain(token).FindTerminalAsync();
         await Task.WhenAll(blocked, found);
         if (await blocked is { } wait)
         {
-            return http.TooManyAttempts(wait);
+            return http.CreateTooManyAttemptsResult(wait);
         }
 
         if (await found is not { } terminal)
         {
             await limiter.RecordFailureAsync(GuessKind.QrTokens, requester, http.RequestAborted);
-            return PrintProblems.UnknownQr.ToResult();
+            return PrintProblems.UnknownQrToken.ToResult();
         }
 
         return await respond(terminal, token!);
     }
 
-    public Task<IResult> ClaimAsync(HttpContext http, string text) =>
-        WithTerminalAsync(http, text, async (terminal, token) =>
+    public Task<IResult> ExchangeForClaimAsync(HttpContext http, string text) =>
+        FindTerminalAndRespondAsync(http, text, async (terminal, token) =>
         {
             var claim = RandomNumberGenerator.GetHexString(ClaimLength);
             var isClaimed = await Retry.ExecuteAsync(
                 _ =>
                     grains
                         .GetTerminalGrain(terminal)
-                        .ClaimAsync(token, claim, TimeSpan.FromSeconds(ClaimLifetimeSeconds)),
+                        .ExchangeQrTokenForClaimAsync(token, claim, TimeSpan.FromSeconds(ClaimLifetimeSeconds)),
                 PrintService.RetryTimeout,
                 time,
                 http.RequestAborted
@@ -69,7 +69,7 @@ internal sealed class TerminalQrCodes(
                 ? Results.Ok(
                     new TerminalClaim(claim, await names.FindAsync(terminal, http.RequestAborted), ClaimLifetimeSeconds)
                 )
-                : PrintProblems.UnknownQr.ToResult();
+                : PrintProblems.UnknownQrToken.ToResult();
         });
 
     /// <summary>Extracts the QR token from the scanned text. Returns null if it is not well formed.</summary>

@@ -13,17 +13,17 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
     // The states of the send loop. WakeRequested means that a message was queued after the loop's last check.
     private const int Idle = 0;
     private const int Sending = 1;
-    private const int Woken = 2;
+    private const int WakeRequested = 2;
 
     private readonly Lock _lock = new();
-    private readonly List<TerminalItem> _unsentItems = [];
+    private readonly List<TerminalQueueItem> _unsentItems = [];
     private readonly Queue<Guid> _unsentCancellations = new();
-    private ImmutableArray<TerminalItem> _recentItems = [];
-    private QrToken? _token;
-    private DateTimeOffset _shownUntil;
+    private ImmutableArray<TerminalQueueItem> _recentItems = [];
+    private QrToken? _unsentQrToken;
+    private DateTimeOffset _latestQrTokenShownUntil;
     private int _sendLoopState;
 
-    public string Terminal => terminal;
+    public string TerminalId => terminal;
 
     public ITerminalGrain Grain => grain;
 
@@ -46,7 +46,7 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
     public abstract CancellationToken ConnectionClosed { get; }
 
     /// <summary>Closes the connection. The terminal reconnects automatically.</summary>
-    public abstract void End();
+    public abstract void AbortConnection();
 
     /// <summary>Pings the terminal without waiting for a response.</summary>
     public virtual Task PingAsync() => Task.CompletedTask;
@@ -72,11 +72,11 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
     {
         switch (push)
         {
-            case ChallengePush:
-                _ = ProbeAndNotifyGrainAsync();
+            case PingRequestPush:
+                _ = PingAndNotifyGrainAsync();
                 break;
-            case ReplacedPush:
-                End();
+            case ConnectionReplacedPush:
+                AbortConnection();
                 break;
             default:
                 Enqueue(push);
@@ -95,32 +95,32 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
     /// Whether to send the ID of the job or command, so that the terminal can acknowledge it.
     /// </param>
     /// <param name="cancelled">The ID of a job that was already sent and must no longer be printed.</param>
-    protected abstract Task SendAsync(QrToken? token, TerminalItem? item, bool withId, Guid? cancelled);
+    protected abstract Task SendAsync(QrToken? token, TerminalQueueItem? item, bool withId, Guid? cancelled);
 
     /// <summary>Pings the terminal and waits for a response.</summary>
-    protected abstract Task ProbeAsync();
+    protected abstract Task PingAndWaitAsync();
 
     private void Enqueue(Push push)
     {
         lock (_lock)
         {
-            var token = (push as TokenPush)?.Token ?? (push as ItemsPush)?.Token;
+            var token = (push as QrTokenPush)?.Token ?? (push as PendingItemsPush)?.Token;
             // Messages from the grain can arrive out of order, so ignore a QR token older than the current one.
-            if (token is not null && token.ShownUntil >= _shownUntil)
+            if (token is not null && token.ShownUntil >= _latestQrTokenShownUntil)
             {
-                _token = token;
-                _shownUntil = token.ShownUntil;
+                _unsentQrToken = token;
+                _latestQrTokenShownUntil = token.ShownUntil;
             }
 
             switch (push)
             {
-                case ItemsPush { Items: var items }:
+                case PendingItemsPush { Items: var items }:
                     // The grain resends jobs and commands until the terminal confirms receipt, so skip duplicates.
                     var added = items.ExceptBy(_recentItems.Select(known => known.Id), item => item.Id).ToList();
                     _unsentItems.AddRange(added);
                     _recentItems = [.. _recentItems.Concat(added).TakeLast(MaxRecentItems)];
                     break;
-                case CancelledPush { Item: var job }:
+                case JobCancelledPush { Item: var job }:
                     var wasUnsent = _unsentItems.RemoveAll(item => item.Id == job) > 0;
                     if (!wasUnsent)
                     {
@@ -139,14 +139,18 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
     /// </remarks>
     private void StartSendLoop()
     {
-        if (Interlocked.Exchange(ref _sendLoopState, Woken) is Idle)
+        if (Interlocked.Exchange(ref _sendLoopState, WakeRequested) is Idle)
         {
-            ThreadPool.UnsafeQueueUserWorkItem(static session => _ = session.SendAllAsync(), this, preferLocal: false);
+            ThreadPool.UnsafeQueueUserWorkItem(
+                static session => _ = session.RunSendLoopAsync(),
+                this,
+                preferLocal: false
+            );
         }
     }
 
     /// <summary>Sends the pending messages in order, until none is left.</summary>
-    private async Task SendAllAsync()
+    private async Task RunSendLoopAsync()
     {
         try
         {
@@ -163,25 +167,25 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
         {
             // TerminalConnections.UnregisterAsync logs the exception. The send loop does not restart after a failure.
             SendException = exception;
-            End();
+            AbortConnection();
         }
     }
 
-    private (QrToken? Token, TerminalItem? Item, bool WithId, Guid? Cancelled)? DequeueNext()
+    private (QrToken? Token, TerminalQueueItem? Item, bool WithId, Guid? Cancelled)? DequeueNext()
     {
         lock (_lock)
         {
             // A WebSocket message must include the current QR token, so send nothing until the grain has supplied one.
             if (
-                _shownUntil == default
-                || (_token is null && _unsentItems.Count == 0 && _unsentCancellations.Count == 0)
+                _latestQrTokenShownUntil == default
+                || (_unsentQrToken is null && _unsentItems.Count == 0 && _unsentCancellations.Count == 0)
             )
             {
                 return null;
             }
 
-            var token = _token;
-            _token = null;
+            var token = _unsentQrToken;
+            _unsentQrToken = null;
             var item = _unsentItems.FirstOrDefault();
             if (item is not null)
             {
@@ -192,12 +196,12 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
         }
     }
 
-    private async Task ProbeAndNotifyGrainAsync()
+    private async Task PingAndNotifyGrainAsync()
     {
         try
         {
-            await ProbeAsync();
-            await grain.MarkProbeAnsweredAsync(Id);
+            await PingAndWaitAsync();
+            await grain.MarkPingAnsweredAsync(Id);
         }
         catch (Exception exception) when (exception is HubException || TerminalConnections.IsDisconnect(exception))
         {

@@ -12,7 +12,7 @@ internal sealed class TerminalSocket : TerminalSession, IDisposable
     private static readonly TimeSpan s_closeTimeout = TimeSpan.FromSeconds(2);
 
     private readonly WebSocket _socket;
-    private readonly LastSeenStream _stream;
+    private readonly PingableStream _stream;
     private readonly string _qrTokenPrefix;
     private readonly CancellationTokenSource _closeSource = new();
     private readonly TimeProvider _time;
@@ -21,7 +21,7 @@ internal sealed class TerminalSocket : TerminalSession, IDisposable
     public TerminalSocket(
         string terminal,
         ITerminalGrain grain,
-        LastSeenStream stream,
+        PingableStream stream,
         string prefix,
         TimeProvider time
     )
@@ -41,7 +41,7 @@ internal sealed class TerminalSocket : TerminalSession, IDisposable
 
     public override CancellationToken ConnectionClosed => _closeSource.Token;
 
-    public override void End()
+    public override void AbortConnection()
     {
         try
         {
@@ -66,7 +66,7 @@ internal sealed class TerminalSocket : TerminalSession, IDisposable
     /// Sends an error message and closes the connection. On such an error, a legacy terminal exits instead of
     /// reconnecting.
     /// </summary>
-    public async Task RefuseAsync(string error)
+    public async Task SendErrorAndCloseAsync(string error)
     {
         await SendAsync(new { Error = error });
         await CloseAsync();
@@ -87,7 +87,7 @@ internal sealed class TerminalSocket : TerminalSession, IDisposable
     }
 
     /// <summary>Handles messages until the terminal disconnects or sends a binary or oversized message.</summary>
-    public async Task ReceiveAsync(Func<TerminalMessage, Task> handler)
+    public async Task RunReceiveLoopAsync(Func<TerminalMessage, Task> handler)
     {
         while (true)
         {
@@ -132,7 +132,7 @@ internal sealed class TerminalSocket : TerminalSession, IDisposable
     }
 
     /// <summary>Sends one frame. Every frame except an error includes the current QR token.</summary>
-    protected override async Task SendAsync(QrToken? token, TerminalItem? item, bool withId, Guid? cancelled)
+    protected override async Task SendAsync(QrToken? token, TerminalQueueItem? item, bool withId, Guid? cancelled)
     {
         if (token is null && item is null)
         {
@@ -165,17 +165,17 @@ internal sealed class TerminalSocket : TerminalSession, IDisposable
 
         if (isLegacyCommand)
         {
-            await ProbeAsync();
+            await PingAndWaitAsync();
         }
 
         await SendAsync(frame);
         if (isLegacyCommand)
         {
-            await Grain.MarkSentAsync(Id, [item!.Id]);
+            await Grain.MarkSentInLegacyFormatAsync(Id, [item!.Id]);
         }
     }
 
-    protected override Task ProbeAsync() => _stream.PingAndWaitAsync(_closeSource.Token);
+    protected override Task PingAndWaitAsync() => _stream.PingAndWaitAsync(_closeSource.Token);
 
     private async Task SendAsync(object frame)
     {

@@ -12,7 +12,7 @@ internal sealed partial class TerminalSocketMiddleware(
     TokenService tokens,
     IGrainFactory grains,
     TerminalConnections connections,
-    OpenConnections open,
+    ConnectionRevalidator open,
     TerminalQrCodes codes,
     IOptions<PrintingOptions> options,
     TimeProvider time,
@@ -48,7 +48,7 @@ internal sealed partial class TerminalSocketMiddleware(
     {
         http.Response.Headers.Upgrade = "websocket";
         http.Response.Headers.SecWebSocketVersion = WebSocketVersion;
-        return PrintProblems.UpgradeRequired.ToResult();
+        return PrintProblems.WebSocketRequired.ToResult();
     }
 
     private async Task AcceptAsync(HttpContext http, IHttpUpgradeFeature upgrade, string accept)
@@ -58,7 +58,7 @@ internal sealed partial class TerminalSocketMiddleware(
         {
             if (TokenAuthenticationHandler.ReadApiToken(http.Request) is { } secret)
             {
-                caller = await tokens.FindAsync(secret, http.RequestAborted);
+                caller = await tokens.FindCallerAsync(secret, http.RequestAborted);
                 if (caller is null)
                 {
                     await http.CountFailedAttemptAsync(GuessKind.Tokens);
@@ -74,7 +74,7 @@ internal sealed partial class TerminalSocketMiddleware(
         http.Response.Headers.Upgrade = "websocket";
         http.Response.Headers.Connection = "Upgrade";
         http.Response.Headers.SecWebSocketAccept = accept;
-        await using var stream = new LastSeenStream(await upgrade.UpgradeAsync(), time);
+        await using var stream = new PingableStream(await upgrade.UpgradeAsync(), time);
         var prefix = codes.GetPrefix(http.Request);
         // Release the request headers, which would otherwise stay in memory for the life of the connection.
         http.Request.Headers.Clear();
@@ -82,11 +82,11 @@ internal sealed partial class TerminalSocketMiddleware(
         using var socket = new TerminalSocket(terminal, grains.GetTerminalGrain(terminal), stream, prefix, time);
         if (caller is null)
         {
-            await socket.RefuseAsync("Not authenticated");
+            await socket.SendErrorAndCloseAsync("Not authenticated");
         }
         else if (!caller.HasScope(Scopes.PrintQrTaskGet))
         {
-            await socket.RefuseAsync("Unauthorized");
+            await socket.SendErrorAndCloseAsync("Unauthorized");
         }
         else
         {
@@ -98,35 +98,35 @@ internal sealed partial class TerminalSocketMiddleware(
     private async Task RunAsync(TerminalSocket socket, CancellationToken aborted)
     {
         await using var abortRegistration = aborted.UnsafeRegister(
-            static socket => ((TerminalSocket)socket!).End(),
+            static socket => ((TerminalSocket)socket!).AbortConnection(),
             socket
         );
         // Start reading before registering with the grain. Otherwise the terminal's replies to pings would go unread.
-        var receiving = socket.ReceiveAsync(message => HandleAsync(socket, message));
+        var receiving = socket.RunReceiveLoopAsync(message => HandleAsync(socket, message));
         var id = socket.Id.ToString();
-        open.Add(id, new TokenCredential(socket.Terminal), socket.End);
+        open.Track(id, new TokenCredential(socket.TerminalId), socket.AbortConnection);
         try
         {
-            if (await connections.OpenAsync(socket))
+            if (await connections.TryRegisterAsync(socket))
             {
                 await receiving;
                 await socket.CloseAsync();
             }
             else
             {
-                await socket.RefuseAsync("Token already used");
+                await socket.SendErrorAndCloseAsync("Token already used");
             }
         }
         catch (Exception exception) when (TerminalConnections.IsDisconnect(exception))
         {
             // The terminal reconnects after a few seconds.
-            LogEnded(socket.SendException ?? exception, socket.Terminal);
+            LogEnded(socket.SendException ?? exception, socket.TerminalId);
         }
         finally
         {
-            open.Remove(id);
-            socket.End();
-            await connections.CloseAsync(socket);
+            open.Untrack(id);
+            socket.AbortConnection();
+            await connections.UnregisterAsync(socket);
             await receiving.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
@@ -138,7 +138,7 @@ internal sealed partial class TerminalSocketMiddleware(
         {
             if (socket.ApplyHello(abilities) is { IsEmpty: false } sentWithoutId)
             {
-                await grain.MarkSentAsync(socket.Id, sentWithoutId);
+                await grain.MarkSentInLegacyFormatAsync(socket.Id, sentWithoutId);
             }
 
             await grain.SetAbilitiesAsync(socket.Id, abilities);

@@ -32,14 +32,14 @@ internal sealed class TerminalsHub(
         var isOpen = false;
         try
         {
-            isOpen = await connections.OpenAsync(page);
+            isOpen = await connections.TryRegisterAsync(page);
         }
         finally
         {
             if (!isOpen)
             {
                 // SignalR does not call OnDisconnectedAsync when OnConnectedAsync throws.
-                await connections.CloseAsync(page);
+                await connections.UnregisterAsync(page);
             }
         }
 
@@ -49,7 +49,7 @@ internal sealed class TerminalsHub(
         }
     }
 
-    public override Task OnDisconnectedAsync(Exception? exception) => connections.CloseAsync(Session);
+    public override Task OnDisconnectedAsync(Exception? exception) => connections.UnregisterAsync(Session);
 
     /// <summary>Acknowledges a job before the kiosk prints it.</summary>
     /// <returns>
@@ -74,14 +74,14 @@ internal sealed class TerminalsHub(
     /// </summary>
     public async Task<QueuedJob> Print(string pin)
     {
-        var result = await limiter.AttemptAsync(
-            limiter.GetTerminalClient(Session.Terminal),
+        var result = await limiter.RunRateLimitedLookupAsync(
+            limiter.GetTerminalRateLimitKey(Session.TerminalId),
             surname: null,
-            surname => service.PrintAsync(Session.Terminal, token: null, [pin], surname, Context.ConnectionAborted),
+            surname => service.PrintAsync(Session.TerminalId, token: null, [pin], surname, Context.ConnectionAborted),
             static result => result.IsWrongPin,
             Context.ConnectionAborted
         );
-        if (result.Wait is { } wait)
+        if (result.RetryAfter is { } wait)
         {
             throw HubProblems.CreateException(
                 Problem.TooManyAttempts,

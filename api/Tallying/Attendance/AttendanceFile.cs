@@ -80,8 +80,8 @@ internal sealed class AttendanceFile(
             output,
             async book =>
             {
-                var text = book.AddStyle(Workbook.Text);
-                var title = book.AddStyle(new Style { Font = { Bold = true }, Format = Workbook.Text.Format });
+                var text = book.AddStyle(Workbook.TextStyle);
+                var title = book.AddStyle(new Style { Font = { Bold = true }, Format = Workbook.TextStyle.Format });
                 var date = book.AddStyle(
                     new Style
                     {

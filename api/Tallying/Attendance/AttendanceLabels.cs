@@ -16,7 +16,7 @@ internal static class AttendanceLabels
         status switch
         {
             "expected" => language.P("attendee status", "Expected"),
-            AttendanceStore.CameFilter => language.P("attendee status", "Checked in"),
+            AttendanceStore.EverCheckedInFilter => language.P("attendee status", "Checked in"),
             "inside" => language.P("attendee status", "Inside"),
             "left" => language.P("attendee status", "Left"),
             _ => language.P("attendee status", "Ticket revoked"),

@@ -19,7 +19,7 @@ internal sealed class AttendanceService(
     private static readonly TimeSpan s_catchUpRetryDelay = TimeSpan.FromMilliseconds(100);
 
     public static IReadOnlyList<string> StatusFilters { get; } =
-    ["expected", AttendanceStore.CameFilter, "inside", "left", "revoked"];
+    ["expected", AttendanceStore.EverCheckedInFilter, "inside", "left", "revoked"];
 
     /// <summary>
     /// Searches attendees by their certificate's UUID, data (the fields in the QR code) or metadata (the fields stored
@@ -58,7 +58,7 @@ internal sealed class AttendanceService(
     }
 
     public Task<Attendance> GetAttendanceAsync(Caller caller, string slug, CancellationToken cancellationToken) =>
-        ReadCachedAsync(caller, slug, key: null, cancel => store.CountAsync(slug, cancel), cancellationToken);
+        ReadCachedAsync(caller, slug, key: null, cancel => store.GetAttendanceAsync(slug, cancel), cancellationToken);
 
     public async Task<ListPage<OpenConflict>> ListOpenConflictsAsync(
         Caller caller,
@@ -122,7 +122,7 @@ internal sealed class AttendanceService(
     )
     {
         caller.EnsureScope(Scopes.TallyRead);
-        var person = await FindAsync(slug, uuid, cancellationToken);
+        var person = await GetAttendeeOrThrowAsync(slug, uuid, cancellationToken);
         await audit.AddAccessAsync(caller, slug, $"{person.Certificate.Id}");
         return person;
     }
@@ -175,7 +175,7 @@ internal sealed class AttendanceService(
     public Task<bool> UndoScanAsync(Caller caller, string slug, string uuid, string eventId) =>
         audit.DoAsync(caller, Scopes.TallyWrite, eventId, async () =>
         {
-            var person = await FindAsync(slug, uuid, CancellationToken.None);
+            var person = await GetAttendeeOrThrowAsync(slug, uuid, CancellationToken.None);
             if (
                 !Uuids.TryParse(eventId, out var id)
                 || person.Rows.FirstOrDefault(row => row.Scan.EventId == id) is not { } target
@@ -227,7 +227,7 @@ internal sealed class AttendanceService(
         CancellationToken cancellationToken
     )
     {
-        if (Uuids.TryParse(search?.Trim(), out var id) && (await certificates.FindAsync(id)).State is not null)
+        if (Uuids.TryParse(search?.Trim(), out var id) && (await certificates.FindAsync(id)).Content is not null)
         {
             return id;
         }
@@ -285,7 +285,7 @@ internal sealed class AttendanceService(
         }
     }
 
-    private async Task<Attendee> FindAsync(string slug, string uuid, CancellationToken cancellationToken)
+    private async Task<Attendee> GetAttendeeOrThrowAsync(string slug, string uuid, CancellationToken cancellationToken)
     {
         if (Uuids.TryParse(uuid, out var id) && await store.FindAsync(slug, [id], cancellationToken) is [var person])
         {
@@ -299,7 +299,7 @@ internal sealed class AttendanceService(
     private async Task EnsureCampaignExistsAsync(string slug)
     {
         // Only an existing campaign has a secret. Secrets are cached, so this check rarely calls the campaign grain.
-        if (!Texts.IsSlug(slug) || await secrets.FindAsync(slug) is null)
+        if (!TextRules.IsSlug(slug) || await secrets.FindAsync(slug) is null)
         {
             throw new ProblemException(TallyProblems.CampaignUnknown);
         }

@@ -3,8 +3,8 @@ namespace Actors.Api.Tallying;
 /// <summary>Endpoints for campaigns and their signing keys, scan logs and conflicts.</summary>
 internal static class CampaignEndpoints
 {
-    private const int DefaultLimit = 500;
-    private const int MaxLimit = 1_000;
+    private const int DefaultPageSize = 500;
+    private const int MaxPageSize = 1_000;
 
     public static void MapCampaigns(this IEndpointRouteBuilder app)
     {
@@ -55,7 +55,7 @@ internal static class CampaignEndpoints
             .Produces(StatusCodes.Status200OK)
             .ProducesProblem(StatusCodes.Status404NotFound);
         campaigns
-            .MapPost("keys", RotateAsync)
+            .MapPost("keys", RotateKeyAsync)
             .RequireScope(Scopes.TallyAdmin)
             .WithName("rotateKeys")
             .WithSummary("Creates a new signing key. Certificates signed with older keys remain valid.")
@@ -122,7 +122,7 @@ internal static class CampaignEndpoints
         return Envelope.UnwrappedJson(new { Keys = JwkSet.Create(keys) });
     }
 
-    private static async Task<IResult> RotateAsync(Caller caller, TallyService tally, string slug) =>
+    private static async Task<IResult> RotateKeyAsync(Caller caller, TallyService tally, string slug) =>
         Results.Created($"/api/campaigns/{slug}/keys", ToResponse(await tally.RotateKeyAsync(caller, slug)));
 
     private static async Task<EventsResponse> ListEventsAsync(
@@ -169,12 +169,12 @@ internal static class CampaignEndpoints
             );
 
     private static int ValidateLimit(int? limit) =>
-        limit is < 1 or > MaxLimit
+        limit is < 1 or > MaxPageSize
             ? throw new ProblemException(
                 Problem.Invalid,
-                Translatable("'limit' must be between 1 and {max}.", MaxLimit)
+                Translatable("'limit' must be between 1 and {max}.", MaxPageSize)
             )
-            : limit ?? DefaultLimit;
+            : limit ?? DefaultPageSize;
 
     private static async Task<CertificateView> GetCertificateAsync(
         Caller caller,

@@ -11,8 +11,8 @@ namespace Actors.Api.Tallying;
 public sealed record SaveCampaign(
     [property:
         Required,
-        StringLength(Texts.MaxNameLength),
-        RegularExpression(Patterns.SingleLine, ErrorMessage = Patterns.LineMessage)
+        StringLength(TextRules.MaxNameLength),
+        RegularExpression(ValidationPatterns.SingleLine, ErrorMessage = ValidationPatterns.ControlCharactersMessage)
     ]
         string Name,
     [property: Range(0, 10_000_000)] int? Capacity = null,

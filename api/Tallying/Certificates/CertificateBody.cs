@@ -20,14 +20,14 @@ internal sealed class CertificateBody : ValidityBody
     {
         foreach (var pair in Data.Concat(Metadata))
         {
-            if (pair.Key.Length is 0 or > MaxKeyLength || !Texts.IsSingleLine(pair.Key))
+            if (pair.Key.Length is 0 or > MaxKeyLength || !TextRules.IsSingleLine(pair.Key))
             {
                 yield return Translatable(
                     "Keys in 'data' and 'metadata' must be a single line of 1 to {max} characters.",
                     MaxKeyLength
                 );
             }
-            else if (!Texts.IsMultilineText(pair.Value))
+            else if (!TextRules.IsMultilineText(pair.Value))
             {
                 yield return Translatable("{field} must not contain control characters.", $"'{pair.Key}'");
             }

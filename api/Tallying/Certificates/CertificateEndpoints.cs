@@ -9,7 +9,7 @@ internal static class CertificateEndpoints
     public static void MapCertificates(this IEndpointRouteBuilder app)
     {
         var passerelle = app.MapGroup("/qrcode/{campaign}")
-            .WithMetadata(Envelope.Shape)
+            .WithMetadata(Envelope.Instance)
             .DisableBodyTimeout()
             .ProducesProblem(StatusCodes.Status404NotFound)
             .WithTags("Certificates");
@@ -31,7 +31,7 @@ internal static class CertificateEndpoints
             .WithDescription("After an update, earlier QR codes remain valid, but readers mark them as outdated.");
         staff
             .MapGet("get-certificate/{uuid}", GetAsync)
-            .WithExample(response: Examples.Certificate)
+            .WithExample(response: Examples.CertificateResponse)
             .WithName("getCertificate")
             .WithSummary("Returns a certificate.");
         passerelle

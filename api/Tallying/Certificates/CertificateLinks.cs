@@ -17,7 +17,7 @@ internal sealed class CertificateLinks(CertificateSecrets secrets)
     /// <summary>Returns whether the <c>key</c> parameter of a QR code URL is valid for the certificate.</summary>
     public async ValueTask<bool> IsValidKeyAsync(string campaign, string certificate, string? key) =>
         key is { Length: > 0 }
-        && Texts.IsSlug(campaign)
+        && TextRules.IsSlug(campaign)
         && Uuids.TryParse(certificate, out var id)
         && await secrets.FindAsync(campaign) is { } secret
         && secret.VerifyAccessKey(id, key);

@@ -18,7 +18,7 @@ internal static class CertificateResponses
         {
             Cursor = Cursors.Format(changes.Cursor, GetCursorPrefix(withData)),
             changes.More,
-            Certificates = changes.Certificates.Select(change => new Change(
+            Certificates = changes.Certificates.Select(change => new CertificateChangeItem(
                 change.Id,
                 change.Revoked,
                 change.Version,
@@ -58,7 +58,7 @@ internal static class CertificateResponses
     public static Dictionary<string, string> ToDictionary(ImmutableArray<TextPair> texts) =>
         texts.ToDictionary(text => text.Key, text => text.Value);
 
-    private sealed record Change(
+    private sealed record CertificateChangeItem(
         Guid Certificate,
         bool Revoked,
         long Version,

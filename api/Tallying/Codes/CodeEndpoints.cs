@@ -86,7 +86,7 @@ internal static class CodeEndpoints
             );
         }
 
-        var request = new PrintCodes(format ?? LabelFormat.All[0].Name, certificate, time, skip, part);
+        var request = new PrintCodesRequest(format ?? LabelFormat.All[0].Name, certificate, time, skip, part);
         var (pdf, parts) = await codes.PrintCodesAsync(caller, slug, request, http.RequestAborted);
         http.Response.Headers["Total-Parts"] = $"{parts}";
         return Results.File(pdf, "application/pdf", parts > 1 ? $"{slug}-codes-{part}.pdf" : $"{slug}-codes.pdf");

@@ -8,7 +8,7 @@ internal sealed class CodeMailer(
     CodeMailStore mails,
     MailQueue queue,
     CertificateLinks links,
-    SkippedItems skipped,
+    SkippedItemTracker skipped,
     JobScheduler scheduler,
     TimeProvider time,
     ILogger<CodeMailer> logger
@@ -25,11 +25,15 @@ internal sealed class CodeMailer(
             {
                 await EnqueueAsync(mail, cancellationToken);
             }
-            catch (Exception exception) when (Failures.IsBadItem(exception))
+            catch (Exception exception) when (Failures.IsCausedByInvalidItem(exception))
             {
-                skipped.Add(nameof(CodeMailer), $"the email of ticket {new MaskedUuid(mail.Holder.Id)}", exception);
+                skipped.RecordSkippedItem(
+                    nameof(CodeMailer),
+                    $"the email of ticket {new MaskedUuid(mail.Holder.Id)}",
+                    exception
+                );
                 var reason = $"The email could not be queued ({exception.GetType().Name}).";
-                await mails.FailAsync(mail, reason, cancellationToken);
+                await mails.MarkFailedAsync(mail, reason, cancellationToken);
             }
         }
 

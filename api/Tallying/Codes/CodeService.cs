@@ -18,7 +18,7 @@ internal sealed class CodeService(
         )
     );
 
-    private static readonly Problem s_noCodes = new(
+    private static readonly Problem s_nothingToPrint = new(
         "no_codes",
         404,
         Translatable("There are no valid tickets to print.")
@@ -28,14 +28,14 @@ internal sealed class CodeService(
     /// Counts a campaign's unrevoked certificates. If <paramref name="since"/> is set, counts only those created or
     /// changed since then.
     /// </summary>
-    public async Task<int> CountAsync(
+    public async Task<int> CountCertificatesAsync(
         Caller caller,
         string slug,
         DateTimeOffset? since,
         CancellationToken cancellationToken
     )
     {
-        await FindCampaignAsync(caller, slug);
+        await AuthorizeAndGetCampaignAsync(caller, slug);
         return await holders.CountAsync(slug, since, cancellationToken);
     }
 
@@ -46,13 +46,17 @@ internal sealed class CodeService(
     public Task<(byte[] Pdf, int Parts)> PrintCodesAsync(
         Caller caller,
         string slug,
-        PrintCodes request,
+        PrintCodesRequest request,
         CancellationToken cancellationToken
     ) => audit.DoAsync(caller, Scopes.TallyWrite, request.Certificate?.ToString() ?? $"part {request.Part}", async () =>
         {
-            var campaign = await FindCampaignAsync(caller, slug);
+            var campaign = await AuthorizeAndGetCampaignAsync(caller, slug);
             var format = LabelFormat.GetByName(request.Format);
-            if (request.Part is < 1 or > 100_000 || request.Skip < 0 || request.Skip >= format.LabelsPerSheet)
+            if (
+                request.Part is < 1 or > 100_000
+                || request.LabelsToSkip < 0
+                || request.LabelsToSkip >= format.LabelsPerSheet
+            )
             {
                 throw new ProblemException(
                     Problem.Invalid,
@@ -67,11 +71,11 @@ internal sealed class CodeService(
                 ? await limiter.AcquireAsync(rows: 0, cancellationToken)
                 : null;
             var people = request.Certificate is { } id
-                ? [await FindHolderAsync(slug, id, cancellationToken)]
+                ? [await GetHolderAsync(slug, id, cancellationToken)]
                 : await holders.ListAsync(slug, request.Since, cancellationToken);
             Holder?[] labels =
             [
-                .. new Holder?[request.Skip],
+                .. new Holder?[request.LabelsToSkip],
                 .. people
                     .Where(holder => !holder.Revoked)
                     .OrderBy(holder => NameKey.From(holder.Name), StringComparer.Ordinal)
@@ -81,7 +85,7 @@ internal sealed class CodeService(
             if (part is null || part[^1] is null)
             {
                 // The requested part does not exist, or all of its labels are blank.
-                throw new ProblemException(s_noCodes);
+                throw new ProblemException(s_nothingToPrint);
             }
 
             var pdf = await QrLabelPdf.WriteAsync(campaign.Name, format, part, cancellationToken);
@@ -90,7 +94,7 @@ internal sealed class CodeService(
 
     public async Task<CodeMailing> GetMailingAsync(Caller caller, string slug, CancellationToken cancellationToken)
     {
-        var campaign = await FindCampaignAsync(caller, slug);
+        var campaign = await AuthorizeAndGetCampaignAsync(caller, slug);
         var template = await mails.FindTemplateAsync(slug, cancellationToken);
         return new(
             campaign.Name,
@@ -110,7 +114,7 @@ internal sealed class CodeService(
         CancellationToken cancellationToken
     )
     {
-        await FindCampaignAsync(caller, slug);
+        await AuthorizeAndGetCampaignAsync(caller, slug);
         await audit.AddAccessAsync(caller, slug);
         return await mails.ListAsync(slug, query, failed, cancellationToken);
     }
@@ -126,7 +130,7 @@ internal sealed class CodeService(
             slug,
             async () =>
             {
-                await FindCampaignAsync(caller, slug);
+                await AuthorizeAndGetCampaignAsync(caller, slug);
                 ProblemException.ThrowIfInvalid(request);
                 RequireMailServer();
                 await mails.SaveTemplateAsync(
@@ -135,7 +139,7 @@ internal sealed class CodeService(
                 );
                 var people = await holders.ListAsync(slug, since: null, CancellationToken.None);
                 return new MailCountResponse(
-                    await mails.RequestAsync(
+                    await mails.RequestEmailsAsync(
                         slug,
                         people,
                         request.RetryFailed ? [MailState.Failed] : [],
@@ -153,18 +157,18 @@ internal sealed class CodeService(
     public Task<MailCountResponse> StopMailingAsync(Caller caller, string slug) =>
         audit.DoAsync(caller, Scopes.TallyWrite, slug, async () =>
         {
-            await FindCampaignAsync(caller, slug);
-            return new MailCountResponse(await mails.StopAsync(slug, CancellationToken.None));
+            await AuthorizeAndGetCampaignAsync(caller, slug);
+            return new MailCountResponse(await mails.CancelPendingAsync(slug, CancellationToken.None));
         });
 
     /// <summary>Resends one attendee's QR code, unless an email to the same address is still pending.</summary>
     public Task<MailCountResponse> ResendCodeAsync(Caller caller, string slug, Guid uuid, ResendCode request) =>
         audit.DoAsync(caller, Scopes.TallyWrite, $"{uuid}", async () =>
         {
-            await FindCampaignAsync(caller, slug);
+            await AuthorizeAndGetCampaignAsync(caller, slug);
             ProblemException.ThrowIfInvalid(request);
             RequireMailServer();
-            var holder = await FindHolderAsync(slug, uuid, CancellationToken.None);
+            var holder = await GetHolderAsync(slug, uuid, CancellationToken.None);
             var expected = holder.Content;
             holder = holder with
             {
@@ -192,7 +196,12 @@ internal sealed class CodeService(
             }
 
             return new MailCountResponse(
-                await mails.RequestAsync(slug, [holder], [MailState.Sent, MailState.Failed], CancellationToken.None)
+                await mails.RequestEmailsAsync(
+                    slug,
+                    [holder],
+                    [MailState.Sent, MailState.Failed],
+                    CancellationToken.None
+                )
             );
         });
 
@@ -204,14 +213,14 @@ internal sealed class CodeService(
         }
     }
 
-    private async Task<Holder> FindHolderAsync(string slug, Guid uuid, CancellationToken cancellationToken) =>
+    private async Task<Holder> GetHolderAsync(string slug, Guid uuid, CancellationToken cancellationToken) =>
         await holders.FindAsync(slug, uuid, cancellationToken)
         ?? throw new ProblemException(TallyProblems.CertificateUnknown);
 
-    private async Task<CampaignInfo> FindCampaignAsync(Caller caller, string slug)
+    private async Task<CampaignInfo> AuthorizeAndGetCampaignAsync(Caller caller, string slug)
     {
         caller.EnsureScope(Scopes.TallyWrite);
-        var campaign = Texts.IsSlug(slug) ? await grains.GetCampaignGrain(slug).GetAsync() : null;
+        var campaign = TextRules.IsSlug(slug) ? await grains.GetCampaignGrain(slug).GetAsync() : null;
         return campaign ?? throw new ProblemException(TallyProblems.CampaignUnknown);
     }
 }

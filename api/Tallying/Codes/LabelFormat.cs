@@ -3,16 +3,16 @@ using PdfSharp.Drawing;
 namespace Actors.Api.Tallying;
 
 /// <summary>A grid of labels centred on a sheet. Sizes are in millimetres.</summary>
-/// <param name="Gap">The space between two columns.</param>
+/// <param name="ColumnGap">The space between two columns.</param>
 /// <param name="HasCutLines">Whether to draw cutting lines, for printing on plain paper.</param>
 internal sealed record LabelFormat(
     string Name,
     LocalizableText Description,
-    XSize Paper,
-    XSize Label,
+    XSize PaperSize,
+    XSize LabelSize,
     int Columns,
     int Rows,
-    double Gap = 0,
+    double ColumnGap = 0,
     bool HasCutLines = false
 )
 {
@@ -54,18 +54,18 @@ internal sealed record LabelFormat(
     /// <summary>Returns the bounds of a label on its sheet, in points.</summary>
     public XRect GetLabelBounds(int index)
     {
-        var columnPitch = Label.Width + Gap;
-        var leftMargin = (Paper.Width + Gap - (Columns * columnPitch)) / 2;
-        var topMargin = (Paper.Height - (Rows * Label.Height)) / 2;
+        var columnPitch = LabelSize.Width + ColumnGap;
+        var leftMargin = (PaperSize.Width + ColumnGap - (Columns * columnPitch)) / 2;
+        var topMargin = (PaperSize.Height - (Rows * LabelSize.Height)) / 2;
         var column = index % Columns;
         var row = index / Columns;
         var left = leftMargin + (column * columnPitch);
-        var top = topMargin + (row * Label.Height);
+        var top = topMargin + (row * LabelSize.Height);
         return new(
             left * PointsPerMillimetre,
             top * PointsPerMillimetre,
-            Label.Width * PointsPerMillimetre,
-            Label.Height * PointsPerMillimetre
+            LabelSize.Width * PointsPerMillimetre,
+            LabelSize.Height * PointsPerMillimetre
         );
     }
 }

@@ -10,7 +10,7 @@ namespace Actors.Api.Tallying;
 internal static class QrLabelPdf
 {
     private const int MinFontSize = 5;
-    private const double LineHeight = 1.2;
+    private const double LineHeightFactor = 1.2;
 
     /// <summary>
     /// Allows only one PDF to be rendered at a time, because the font objects are shared. This also leaves the other
@@ -58,8 +58,8 @@ internal static class QrLabelPdf
 
     private static void DrawSheet(PdfPage page, string title, LabelFormat format, Holder?[] labels)
     {
-        page.Width = XUnit.FromMillimeter(format.Paper.Width);
-        page.Height = XUnit.FromMillimeter(format.Paper.Height);
+        page.Width = XUnit.FromMillimeter(format.PaperSize.Width);
+        page.Height = XUnit.FromMillimeter(format.PaperSize.Height);
         var codes = new StringBuilder();
         using (var graphics = XGraphics.FromPdfPage(page))
         {
@@ -117,7 +117,7 @@ internal static class QrLabelPdf
             .Replace(" ", " \n", StringComparison.Ordinal)
             .Split('\n');
         var lines = Wrap();
-        while (size > MinFontSize && (lines.Count * size * LineHeight > box.Height || !lines.TrueForAll(Fits)))
+        while (size > MinFontSize && (lines.Count * size * LineHeightFactor > box.Height || !lines.TrueForAll(Fits)))
         {
             size--;
             lines = Wrap();
@@ -125,7 +125,7 @@ internal static class QrLabelPdf
 
         var state = graphics.Save();
         graphics.IntersectClip(box);
-        var top = Math.Max(box.Y, box.Center.Y - (lines.Count * size * LineHeight / 2));
+        var top = Math.Max(box.Y, box.Center.Y - (lines.Count * size * LineHeightFactor / 2));
         foreach (var (index, line) in lines.Index())
         {
             graphics.DrawString(
@@ -133,7 +133,7 @@ internal static class QrLabelPdf
                 GetFont(size, isBold),
                 XBrushes.Black,
                 box.Center.X,
-                top + (index * size * LineHeight),
+                top + (index * size * LineHeightFactor),
                 XStringFormats.TopCenter
             );
         }
@@ -223,6 +223,6 @@ internal static class QrLabelPdf
             new(bold ? "LiberationSans-Bold" : "LiberationSans-Regular");
 
         public byte[] GetFont(string faceName) =>
-            File.ReadAllBytes(Path.Combine(StaticPages.Root, "pdfjs", "standard_fonts", $"{faceName}.ttf"));
+            File.ReadAllBytes(Path.Combine(StaticPages.WebRootPath, "pdfjs", "standard_fonts", $"{faceName}.ttf"));
     }
 }

@@ -7,12 +7,16 @@ namespace Actors.Api.Tallying;
 /// </summary>
 /// <param name="RetryFailed">Whether to resend emails that failed.</param>
 public sealed record SendCodes(
-    [property: Required, StringLength(300), RegularExpression(Patterns.SingleLine, ErrorMessage = Patterns.LineMessage)]
+    [property:
+        Required,
+        StringLength(300),
+        RegularExpression(ValidationPatterns.SingleLine, ErrorMessage = ValidationPatterns.ControlCharactersMessage)
+    ]
         string Subject,
     [property:
         Required,
         StringLength(5_000),
-        RegularExpression(Patterns.Multiline, ErrorMessage = Patterns.LineMessage)
+        RegularExpression(ValidationPatterns.Multiline, ErrorMessage = ValidationPatterns.ControlCharactersMessage)
     ]
         string Text,
     bool RetryFailed = false

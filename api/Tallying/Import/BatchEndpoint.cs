@@ -5,7 +5,7 @@ namespace Actors.Api.Tallying;
 /// <summary>The endpoint that creates certificates in bulk.</summary>
 internal static class BatchEndpoint
 {
-    private const int MaxBytes = 256 << 20;
+    private const int MaxBodyBytes = 256 << 20;
 
     /// <summary>The request timeout. It is long enough to save 100,000 certificates.</summary>
     private static readonly TimeSpan s_timeout = BodyTimeouts.MaxTimeout;
@@ -13,7 +13,7 @@ internal static class BatchEndpoint
     public static void MapCertificateBatch(this IEndpointRouteBuilder app) =>
         app.MapPost("/api/campaigns/{slug}/certificates", CreateAsync)
             .RequireScope(Scopes.TallyWrite)
-            .WithMetadata(new RequestSizeLimitAttribute(MaxBytes))
+            .WithMetadata(new RequestSizeLimitAttribute(MaxBodyBytes))
             .WithStreamedBody()
             .WithExample(
                 """[{"uuid":"1b4e28ba-2fa1-4d2e-883f-b9a761bde3fb","data":{"name":"Ada"},"metadata":{"seat":"A2"}}]"""
@@ -40,13 +40,13 @@ internal static class BatchEndpoint
         try
         {
             var charset = RequestBodies.GetCharset(http);
-            http.HoldBodyBytes(Math.Min(http.Request.ContentLength ?? MaxBytes, BatchRow.MaxBytes));
+            http.HoldBodyBytes(Math.Min(http.Request.ContentLength ?? MaxBodyBytes, BatchRow.MaxBytes));
             await using var body = await charset.OpenAsync(http.Request.Body, linked.Token);
             var zone = http.GetTimeZone();
             var mediaType = http.Request.ContentType?.Split(';')[0].Trim().ToLowerInvariant();
             var rows = mediaType switch
             {
-                "application/json" => new JsonBatchReader(slug, zone, charset).ReadAsync(body, linked.Token),
+                "application/json" => new JsonBatchReader(slug, zone, charset).ReadArrayAsync(body, linked.Token),
                 "application/x-ndjson" or "application/jsonl" or "application/json-lines" => new JsonBatchReader(
                     slug,
                     zone,
@@ -60,7 +60,7 @@ internal static class BatchEndpoint
             };
             var language = http.FindRequestedLanguage(area: null) ?? Language.English;
             var report = await tally.ImportAsync(caller, slug, rows, language, linked.Token);
-            if (report is { Saved: 0, Refused: [{ Code: BatchRow.Malformed } malformed] })
+            if (report is { Saved: 0, Refused: [{ Code: BatchRow.MalformedErrorCode } malformed] })
             {
                 throw new ProblemException(
                     Problem.Malformed,

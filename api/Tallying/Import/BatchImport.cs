@@ -15,10 +15,10 @@ internal sealed class BatchImport(IGrainFactory grains, CertificateLinks links, 
     private const int MaxReportedRejections = 1_000;
 
     private readonly Lock _lock = new();
-    private readonly List<SavedLine> _saved = [];
-    private readonly List<RefusedLine> _refused = [];
-    private int _refusedCount;
-    private bool _complete = true;
+    private readonly List<SavedLine> _savedRows = [];
+    private readonly List<RefusedLine> _rejectedRows = [];
+    private int _rejectedCount;
+    private bool _wasWholeBodyRead = true;
 
     /// <summary>
     /// Saves all rows, and stops if storage fails. Rows that specify a UUID can be sent again without creating
@@ -33,18 +33,18 @@ internal sealed class BatchImport(IGrainFactory grains, CertificateLinks links, 
             SaveAsync,
             cancellationToken
         );
-        var lastLines = _saved
+        var lastLines = _savedRows
             .GroupBy(line => line.Uuid)
             .ToDictionary(group => group.Key, group => group.Max(line => line.Line));
-        var ordered = _saved.OrderBy(line => line.Line).ToList();
+        var ordered = _savedRows.OrderBy(line => line.Line).ToList();
         var current = ordered.Where(line => line.Line == lastLines[line.Uuid]);
         var replaced = ordered.Where(line => line.Line != lastLines[line.Uuid]);
         return new BatchReport(
             lastLines.Count,
-            _refusedCount,
-            _complete,
+            _rejectedCount,
+            _wasWholeBodyRead,
             [.. current],
-            [.. _refused.OrderBy(line => line.Line)],
+            [.. _rejectedRows.OrderBy(line => line.Line)],
             [.. replaced.Select(line => new ReplacedLine(line.Line, line.Uuid, lastLines[line.Uuid]))]
         );
     }
@@ -70,8 +70,8 @@ internal sealed class BatchImport(IGrainFactory grains, CertificateLinks links, 
 
             if (row.Error is { } error)
             {
-                var refused = new RefusedLine(row.Line, row.Code, language.Translate(error));
-                Reject(refused, isComplete: row.Code != BatchRow.Malformed);
+                var refused = new RefusedLine(row.Line, row.ErrorCode, language.Translate(error));
+                Reject(refused, isComplete: row.ErrorCode != BatchRow.MalformedErrorCode);
                 continue;
             }
 
@@ -91,7 +91,7 @@ internal sealed class BatchImport(IGrainFactory grains, CertificateLinks links, 
         var link = await links.CreateAsync(caller, row.Command!.Campaign, row.Id);
         lock (_lock)
         {
-            _saved.Add(new SavedLine(row.Line, row.Id, link.QrCodeUrl));
+            _savedRows.Add(new SavedLine(row.Line, row.Id, link.QrCodeUrl));
         }
     }
 
@@ -99,11 +99,11 @@ internal sealed class BatchImport(IGrainFactory grains, CertificateLinks links, 
     {
         lock (_lock)
         {
-            _refusedCount++;
-            _complete &= isComplete;
-            if (_refused.Count < MaxReportedRejections)
+            _rejectedCount++;
+            _wasWholeBodyRead &= isComplete;
+            if (_rejectedRows.Count < MaxReportedRejections)
             {
-                _refused.Add(line);
+                _rejectedRows.Add(line);
             }
         }
     }

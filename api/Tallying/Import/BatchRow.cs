@@ -5,17 +5,17 @@ namespace Actors.Api.Tallying;
 /// <param name="Id">The certificate's UUID, taken from the row or generated.</param>
 /// <param name="Command">The command that saves the certificate, or null if the row could not be parsed.</param>
 /// <param name="Error">The error message, or null if the row is valid.</param>
-/// <param name="Code">The machine-readable error code.</param>
+/// <param name="ErrorCode">The machine-readable error code.</param>
 internal sealed record BatchRow(
     int Line,
     Guid Id,
     SaveCertificate? Command,
     LocalizableText? Error,
-    string Code = "invalid"
+    string ErrorCode = "invalid"
 )
 {
     /// <summary>The error code for a row that is so malformed that the rest of the body cannot be read.</summary>
-    public const string Malformed = "malformed";
+    public const string MalformedErrorCode = "malformed";
 
     /// <summary>
     /// The maximum number of bytes to read while looking for the end of a row. Valid rows are far shorter.

@@ -16,7 +16,7 @@ internal sealed class BulkLimiter : IDisposable
         Translatable("Too many imports and PDF exports are running. Try again in a minute.")
     );
 
-    private readonly ConcurrencyLimiter _rows = new(
+    private readonly ConcurrencyLimiter _rowLimiter = new(
         new() { PermitLimit = 160_000, QueueLimit = 10 * MinRowsPerOperation }
     );
 
@@ -25,9 +25,9 @@ internal sealed class BulkLimiter : IDisposable
     /// <exception cref="ProblemException">The queue is full.</exception>
     public async Task<IDisposable> AcquireAsync(int rows, CancellationToken cancellationToken)
     {
-        var lease = await _rows.AcquireAsync(Math.Max(rows, MinRowsPerOperation), cancellationToken);
+        var lease = await _rowLimiter.AcquireAsync(Math.Max(rows, MinRowsPerOperation), cancellationToken);
         return lease.IsAcquired ? lease : throw new ProblemException(s_busy);
     }
 
-    public void Dispose() => _rows.Dispose();
+    public void Dispose() => _rowLimiter.Dispose();
 }

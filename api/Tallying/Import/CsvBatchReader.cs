@@ -14,7 +14,7 @@ internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset
     private const string MetadataPrefix = "metadata.";
     private const int MaxFieldLength = 16_384;
 
-    private static readonly string[] s_columns = ["uuid", "validity_start", "validity_end"];
+    private static readonly string[] s_standardColumns = ["uuid", "validity_start", "validity_end"];
     private static readonly CsvConfiguration s_format = new(CultureInfo.InvariantCulture)
     {
         DetectDelimiter = true,
@@ -52,7 +52,7 @@ internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset
 
             if (fatalError is not null)
             {
-                yield return BatchRow.Invalid(GetLineNumber(csv), fatalError, BatchRow.Malformed);
+                yield return BatchRow.Invalid(GetLineNumber(csv), fatalError, BatchRow.MalformedErrorCode);
                 yield break;
             }
 
@@ -68,7 +68,7 @@ internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset
             }
 
             yield return isReadable
-                ? Read(header, fields, GetLineNumber(csv))
+                ? ParseRow(header, fields, GetLineNumber(csv))
                 : BatchRow.Invalid(GetLineNumber(csv), Charset.UnreadableMessage);
         }
     }
@@ -102,7 +102,7 @@ internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset
     {
         for (var i = 0; i < fields.Length; i++)
         {
-            if (!charset.TryToUtf8(Encoding.Latin1.GetBytes(fields[i]), out var text))
+            if (!charset.TryConvertToUtf8(Encoding.Latin1.GetBytes(fields[i]), out var text))
             {
                 return false;
             }
@@ -120,7 +120,7 @@ internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset
     private static string NormalizeColumn(string name) =>
         name.Trim().Split('.', 2) is [var kind, var key]
             ? $"{kind.ToLowerInvariant()}.{key}"
-            : Array.Find(s_columns, column => NameKey.AreSame(column, name)) ?? name;
+            : Array.Find(s_standardColumns, column => NameKey.AreSame(column, name)) ?? name;
 
     /// <summary>Returns the line on which the current record starts. A quoted field can span several lines.</summary>
     private static int GetLineNumber(CsvParser csv) =>
@@ -141,7 +141,7 @@ internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset
 
         if (
             !header.All(name =>
-                s_columns.Contains(name)
+                s_standardColumns.Contains(name)
                 || HasKeyAfterPrefix(name, DataPrefix)
                 || HasKeyAfterPrefix(name, MetadataPrefix)
             )
@@ -158,7 +158,7 @@ internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset
     private static bool HasKeyAfterPrefix(string column, string prefix) =>
         column.Length > prefix.Length && column.StartsWith(prefix, StringComparison.Ordinal);
 
-    private BatchRow Read(string[] header, string[] fields, int line)
+    private BatchRow ParseRow(string[] header, string[] fields, int line)
     {
         if (fields.Length != header.Length)
         {

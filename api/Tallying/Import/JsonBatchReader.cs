@@ -19,7 +19,7 @@ internal sealed class JsonBatchReader(string campaign, TimeZoneInfo zone, Charse
         AllowDuplicateProperties = false,
     };
 
-    public async IAsyncEnumerable<BatchRow> ReadAsync(
+    public async IAsyncEnumerable<BatchRow> ReadArrayAsync(
         Stream body,
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
@@ -39,7 +39,7 @@ internal sealed class JsonBatchReader(string campaign, TimeZoneInfo zone, Charse
                 }
 
                 limited.EndRecord();
-                row = ReadLine(
+                row = ParseLine(
                     new BodyLine(line, JsonMarshal.GetRawUtf8Value(items.Current).ToArray(), IsTooLong: false)
                 );
             }
@@ -48,16 +48,16 @@ internal sealed class JsonBatchReader(string campaign, TimeZoneInfo zone, Charse
                 row = BatchRow.Invalid(
                     line,
                     Translatable("The body is not valid JSON at or shortly after this row."),
-                    BatchRow.Malformed
+                    BatchRow.MalformedErrorCode
                 );
             }
             catch (RecordTooLongException)
             {
-                row = BatchRow.Invalid(line, BatchRow.TooLongError, BatchRow.Malformed);
+                row = BatchRow.Invalid(line, BatchRow.TooLongError, BatchRow.MalformedErrorCode);
             }
 
             yield return row;
-            if (row.Code == BatchRow.Malformed)
+            if (row.ErrorCode == BatchRow.MalformedErrorCode)
             {
                 yield break;
             }
@@ -70,17 +70,17 @@ internal sealed class JsonBatchReader(string campaign, TimeZoneInfo zone, Charse
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        await foreach (var line in LineReader.ReadAsync(body, MaxLineBytes, hold: null, cancellationToken))
+        await foreach (var line in LineReader.ReadAsync(body, MaxLineBytes, onBufferGrowth: null, cancellationToken))
         {
             yield return line.IsTooLong
                 ? BatchRow.Invalid(line.Number, Translatable("The line is longer than {max} bytes.", MaxLineBytes))
-                : ReadLine(line);
+                : ParseLine(line);
         }
     }
 
-    private BatchRow ReadLine(BodyLine line)
+    private BatchRow ParseLine(BodyLine line)
     {
-        if (!charset.TryToUtf8(line.Text, out var text))
+        if (!charset.TryConvertToUtf8(line.Text, out var text))
         {
             return BatchRow.Invalid(line.Number, Charset.UnreadableMessage);
         }
@@ -88,7 +88,7 @@ internal sealed class JsonBatchReader(string campaign, TimeZoneInfo zone, Charse
         try
         {
             using var document = JsonDocument.Parse(text, s_lineOptions);
-            return Read(document.RootElement, line.Number);
+            return ParseRow(document.RootElement, line.Number);
         }
         catch (Exception exception) when (exception is JsonException or InvalidOperationException)
         {
@@ -96,7 +96,7 @@ internal sealed class JsonBatchReader(string campaign, TimeZoneInfo zone, Charse
         }
     }
 
-    private BatchRow Read(JsonElement item, int line)
+    private BatchRow ParseRow(JsonElement item, int line)
     {
         if (item.ValueKind != JsonValueKind.Object)
         {

@@ -22,26 +22,26 @@ internal sealed class PeopleImport(
         Translatable("The ticket is cancelled in the file, but is still valid here.")
     );
 
-    private static readonly ImportProblem s_revoked = new(
+    private static readonly ImportProblem s_ticketRevoked = new(
         TallyProblems.CertificateRevoked.Code,
         Translatable("This ticket was revoked. The import does not restore it.")
     );
 
-    private static readonly ImportProblem s_changed = new(
+    private static readonly ImportProblem s_editedDuringImport = new(
         TallyProblems.CertificateChanged.Code,
         Translatable("This attendee was edited during the import. Import the file again.")
     );
 
     private static readonly ImportProblem[] s_saveProblems =
     [
-        s_revoked,
-        s_changed,
+        s_ticketRevoked,
+        s_editedDuringImport,
         new(TallyProblems.CampaignUnknown.Code, TallyProblems.CampaignUnknown.Title),
         new(TallyProblems.OtherCampaign.Code, TallyProblems.OtherCampaign.Title),
         new(TallyProblems.CertificateTooLarge.Code, TallyProblems.CertificateTooLarge.Title),
     ];
 
-    private static readonly ImportProblem s_ambiguous = new(
+    private static readonly ImportProblem s_ambiguousMatch = new(
         "ambiguous",
         Translatable(
             "Several attendees match this row. Give each one their own email address or ticket number, both in "
@@ -72,7 +72,7 @@ internal sealed class PeopleImport(
     {
         caller.EnsureScope(Scopes.TallyWrite);
         using var lease = await limiter.AcquireAsync(table.Rows.Count, cancellationToken);
-        var rows = await PlanAsync(slug, table, cancellationToken);
+        var rows = await PlanImportAsync(slug, table, cancellationToken);
         await audit.AddAccessAsync(caller, slug);
         return new(table, rows.ConvertAll(row => row.Result));
     }
@@ -97,7 +97,7 @@ internal sealed class PeopleImport(
             async () =>
             {
                 using var lease = await limiter.AcquireAsync(table.Rows.Count, cancellationToken);
-                var rows = await PlanAsync(slug, table, cancellationToken);
+                var rows = await PlanImportAsync(slug, table, cancellationToken);
                 var done = 0;
                 foreach (var batch in rows.Chunk(BatchSize))
                 {
@@ -116,7 +116,13 @@ internal sealed class PeopleImport(
         var changed = rows.Index()
             .Where(row => row.Item.Result.Outcome is ImportOutcome.New or ImportOutcome.Updated)
             .Select(row =>
-                BatchRow.Create(row.Index, row.Item.Id, row.Item.ToBody(), slug, row.Item.ExistingCertificate?.Content)
+                BatchRow.Create(
+                    row.Index,
+                    row.Item.CertificateId,
+                    row.Item.ToCertificateBody(),
+                    slug,
+                    row.Item.ExistingCertificate?.Content
+                )
             )
             .ToList();
         var import = new BatchImport(grains, links, caller, Language.English);
@@ -135,16 +141,20 @@ internal sealed class PeopleImport(
             await audit.DoAsync(
                 caller,
                 Scopes.TallyWrite,
-                $"{row.Id}",
-                () => grains.GetCertificateGrain(row.Id).RevokeAsync(slug),
+                $"{row.CertificateId}",
+                () => grains.GetCertificateGrain(row.CertificateId).RevokeAsync(slug),
                 action: "Revoke"
             );
         }
     }
 
-    private async Task<List<PersonRow>> PlanAsync(string slug, ImportTable table, CancellationToken cancellationToken)
+    private async Task<List<PersonRow>> PlanImportAsync(
+        string slug,
+        ImportTable table,
+        CancellationToken cancellationToken
+    )
     {
-        var secret = (Texts.IsSlug(slug) ? await secrets.FindAsync(slug) : null)
+        var secret = (TextRules.IsSlug(slug) ? await secrets.FindAsync(slug) : null)
             ?? throw new ProblemException(TallyProblems.CampaignUnknown);
         var known = await holders.ListAsync(slug, since: null, cancellationToken);
         var rows = table.Rows.Select(row => new PersonRow(table, row, organisation.Zone)).ToList();
@@ -152,7 +162,7 @@ internal sealed class PeopleImport(
         MatchRowsToCertificates(people, known, secret);
         var absent = known
             .Where(holder => !holder.Revoked)
-            .ExceptBy(people.Select(row => row.Id), holder => holder.Id)
+            .ExceptBy(people.Select(row => row.CertificateId), holder => holder.Id)
             .Select(holder => NameKey.From(holder.Name))
             .ToHashSet();
         foreach (var row in people.Where(row => row.Result.Problem is null))
@@ -249,11 +259,11 @@ internal sealed class PeopleImport(
         var byId = known.ToDictionary(holder => holder.Id);
         foreach (var row in rows.Where(IsUnmatched))
         {
-            row.Id = Enumerable
+            row.CertificateId = Enumerable
                 .Range(0, int.MaxValue)
                 .Select(attempt => secret.GetAttendeeId($"{attempt}:{row.Key.Identity}"))
                 .First(taken.Add);
-            row.ExistingCertificate = byId.GetValueOrDefault(row.Id);
+            row.ExistingCertificate = byId.GetValueOrDefault(row.CertificateId);
         }
 
         static bool IsUnmatched(PersonRow row) => row is { ExistingCertificate: null, Result.Problem: null };
@@ -287,12 +297,12 @@ internal sealed class PeopleImport(
                 var key = keySelector(row.Key);
                 if (ambiguous.Contains(key))
                 {
-                    row.Result = row.Result.RejectIfProblem(s_ambiguous);
+                    row.Result = row.Result.RejectIfProblem(s_ambiguousMatch);
                 }
                 else if (available.TryGetValue(key, out var queue) && queue.TryDequeue(out var holder))
                 {
                     row.ExistingCertificate = holder;
-                    row.Id = holder.Id;
+                    row.CertificateId = holder.Id;
                     taken.Add(holder.Id);
                 }
             }
@@ -300,15 +310,17 @@ internal sealed class PeopleImport(
     }
 
     /// <summary>Returns a warning if the row may have been matched incorrectly, otherwise null.</summary>
-    /// <param name="absent">The normalised names of attendees with a valid certificate but no row in the file.</param>
-    private static ImportProblem? GetWarning(PersonRow row, HashSet<string> absent)
+    /// <param name="namesNotInFile">The normalised names of attendees with a valid certificate but no row in the file.</param>
+    private static ImportProblem? GetWarning(PersonRow row, HashSet<string> namesNotInFile)
     {
         if (
             row
             is not { ExistingCertificate: { } known, Result.Outcome: ImportOutcome.Updated or ImportOutcome.Unchanged }
         )
         {
-            return row is { Result.Outcome: ImportOutcome.New, Key.TicketNumber: "" } && absent.Contains(row.Key.Name)
+            return
+                row is { Result.Outcome: ImportOutcome.New, Key.TicketNumber: "" }
+                && namesNotInFile.Contains(row.Key.Name)
                 ? s_sameNameExists
                 : null;
         }
@@ -344,10 +356,10 @@ internal sealed class PeopleImport(
 
         if (known is { Revoked: true })
         {
-            return result.RejectIfProblem(s_revoked);
+            return result.RejectIfProblem(s_ticketRevoked);
         }
 
-        var body = row.ToBody();
+        var body = row.ToCertificateBody();
         if (body.ValidityStart >= body.ValidityEnd)
         {
             return result.RejectIfProblem(

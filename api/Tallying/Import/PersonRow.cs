@@ -56,14 +56,14 @@ internal sealed class PersonRow
             + "order status, statut de la commande, annulé, cancelled, canceled, status, statut, état"
     );
 
-    private static readonly ImportField s_start = new(
+    private static readonly ImportField s_validityStart = new(
         "validityStart",
         Translatable("Valid from"),
         "valid from, validity start, valable du, valable depuis, valable à partir du, début de validité",
         IsDate: true
     );
 
-    private static readonly ImportField s_end = new(
+    private static readonly ImportField s_validityEnd = new(
         "validityEnd",
         Translatable("Valid until"),
         "valid until, valid to, validity end, valable jusqu’au, fin de validité",
@@ -88,8 +88,8 @@ internal sealed class PersonRow
 
     private readonly ImportTable _table;
     private readonly string _email;
-    private readonly DateTimeOffset? _start;
-    private readonly DateTimeOffset? _end;
+    private readonly DateTimeOffset? _validityStart;
+    private readonly DateTimeOffset? _validityEnd;
 
     public PersonRow(ImportTable table, SheetRow row, TimeZoneInfo zone)
     {
@@ -104,13 +104,13 @@ internal sealed class PersonRow
         var attendeeEmail = table.GetCell(row, s_email);
         _email = attendeeEmail.Length > 0 ? attendeeEmail : table.GetCell(row, s_buyerEmail);
         var hasDates =
-            table.TryReadTime(table.GetCell(row, s_start), zone, isEnd: false, out _start)
-            && table.TryReadTime(table.GetCell(row, s_end), zone, isEnd: true, out _end);
+            table.TryReadTime(table.GetCell(row, s_validityStart), zone, isEnd: false, out _validityStart)
+            && table.TryReadTime(table.GetCell(row, s_validityEnd), zone, isEnd: true, out _validityEnd);
         var details = ImportRow.JoinDetails(
             _email,
             reference,
             table.GetCell(row, s_category),
-            (_start ?? _end) is null ? null : $"{Local(_start)} → {Local(_end)}"
+            (_validityStart ?? _validityEnd) is null ? null : $"{Local(_validityStart)} → {Local(_validityEnd)}"
         );
         Key = PersonKey.Create(reference, _email, name);
         IsCancelled = HasCancelledStatus(table, row);
@@ -134,7 +134,7 @@ internal sealed class PersonRow
 
     /// <summary>The fields that can be imported. The first one is required.</summary>
     public static IReadOnlyList<ImportField> Fields { get; } =
-    [s_name, s_firstName, s_email, s_buyerEmail, s_ticketNumber, s_category, s_status, s_start, s_end];
+    [s_name, s_firstName, s_email, s_buyerEmail, s_ticketNumber, s_category, s_status, s_validityStart, s_validityEnd];
 
     public PersonKey Key { get; }
 
@@ -145,13 +145,13 @@ internal sealed class PersonRow
     /// <summary>The attendee's existing certificate, or null if there is none.</summary>
     public Holder? ExistingCertificate { get; set; }
 
-    public Guid Id { get; set; }
+    public Guid CertificateId { get; set; }
 
     /// <summary>
     /// Builds the certificate to save. If the attendee already has one, the fields that are not in the file are kept.
     /// An empty cell does not clear an existing email address or ticket number.
     /// </summary>
-    public CertificateBody ToBody()
+    public CertificateBody ToCertificateBody()
     {
         var row = Result.Source;
         var data =
@@ -184,8 +184,8 @@ internal sealed class PersonRow
         {
             Data = data,
             Metadata = metadata,
-            ValidityStart = _table.Columns[s_start] > 0 ? _start : ExistingCertificate?.ValidityStart,
-            ValidityEnd = _table.Columns[s_end] > 0 ? _end : ExistingCertificate?.ValidityEnd,
+            ValidityStart = _table.Columns[s_validityStart] > 0 ? _validityStart : ExistingCertificate?.ValidityStart,
+            ValidityEnd = _table.Columns[s_validityEnd] > 0 ? _validityEnd : ExistingCertificate?.ValidityEnd,
         };
     }
 
@@ -219,9 +219,9 @@ internal sealed class PersonRow
             return new("name_missing", Translatable("The name is missing."));
         }
 
-        if (!Texts.IsName(name))
+        if (!TextRules.IsValidName(name))
         {
-            return new("too_long", Translatable("The name is longer than {max} characters.", Texts.MaxNameLength));
+            return new("too_long", Translatable("The name is longer than {max} characters.", TextRules.MaxNameLength));
         }
 
         if (_email.Length > 0 && !MailAddresses.IsValid(_email))

@@ -36,7 +36,7 @@ internal static class PeerEndpoints
             return problem!.ToResult();
         }
 
-        var body = await RequestBodies.BindAsync<PeerBody>(http, MaxRegistrationBytes);
+        var body = await RequestBodies.BindAsync<RegisterPhoneRequest>(http, MaxRegistrationBytes);
         var network = GuessLimiter.GetNetworkKey(http.Connection.RemoteIpAddress);
         return Envelope.Success(await peers.RegisterPhoneAsync(reader, body, network));
     }
@@ -49,7 +49,7 @@ internal static class PeerEndpoints
             return problem!.ToResult();
         }
 
-        var body = await RequestBodies.BindAsync<RelayBody>(http, MaxRelayBytes);
+        var body = await RequestBodies.BindAsync<RelayScansRequest>(http, MaxRelayBytes);
         var outcomes = await peers.RelayAsync(reader, body, http.RequestAborted);
         return Envelope.Success(new { Outcomes = outcomes });
     }

@@ -63,7 +63,7 @@ internal sealed record PeerPass(
             foreach (var candidate in byPhone[pass.Phone])
             {
                 var report = candidate.Parsed!.Value.Scan;
-                if (Times.ToSeconds(report.ReaderTime) < pass.Expires && candidate.Signed.IsSignedBy(key))
+                if (Times.ToUnixSeconds(report.ReaderTime) < pass.Expires && candidate.Signed.IsSignedBy(key))
                 {
                     verified.Add((pass.Reader, report));
                 }
@@ -82,12 +82,12 @@ internal sealed record PeerPass(
         try
         {
             var scan = JsonElement.Parse(text, new() { AllowDuplicateProperties = false });
-            if (!SyncBody.TryParseScan(scan, out var request, out _))
+            if (!SyncRequestParser.TryParseScan(scan, out var request, out _))
             {
                 return null;
             }
 
-            var signer = scan.Deserialize<Signer>(JsonSerializerOptions.Web);
+            var signer = scan.Deserialize<SignedScanHeader>(JsonSerializerOptions.Web);
             return signer is { Kind: "scan" } ? (signer.Phone, request.Scans[0]) : null;
         }
         catch (Exception exception) when (exception is JsonException or InvalidOperationException)
@@ -96,5 +96,5 @@ internal sealed record PeerPass(
         }
     }
 
-    private sealed record Signer(string? Kind, Guid Phone);
+    private sealed record SignedScanHeader(string? Kind, Guid Phone);
 }

@@ -29,7 +29,11 @@ internal sealed class PeerService(
 
     /// <summary>Adds a phone to the campaign's list of online phones, and issues its peer pass.</summary>
     /// <exception cref="ProblemException">The public key or a signalling message is not valid.</exception>
-    public async Task<PeerResponse> RegisterPhoneAsync(ReaderInfo reader, PeerBody body, string network)
+    public async Task<RegisterPhoneResponse> RegisterPhoneAsync(
+        ReaderInfo reader,
+        RegisterPhoneRequest body,
+        string network
+    )
     {
         using var phoneKey = SignedPayload.ImportKey(body.Key)
             ?? throw new ProblemException(
@@ -60,15 +64,15 @@ internal sealed class PeerService(
             readerId,
             reader.Name,
             body.Key,
-            Times.ToSeconds(now),
-            Times.ToSeconds(expires),
+            Times.ToUnixSeconds(now),
+            Times.ToUnixSeconds(expires),
             WireNames.Format(reader.Direction),
-            reader.CreatedAt is { } created ? Times.ToSeconds(created) : null
+            reader.CreatedAt is { } created ? Times.ToUnixSeconds(created) : null
         );
         return new(
             SignedPayload.Create(pass, key),
             Convert.ToBase64String(key.ExportSubjectPublicKeyInfo()),
-            SignedPayload.Create(new Revocations("revocations", directory.Revoked, Times.ToSeconds(now)), key),
+            SignedPayload.Create(new Revocations("revocations", directory.Revoked, Times.ToUnixSeconds(now)), key),
             directory.Phones,
             directory.Calls
         );
@@ -81,7 +85,7 @@ internal sealed class PeerService(
     /// </summary>
     public async Task<Dictionary<Guid, string>> RelayAsync(
         ReaderInfo uploader,
-        RelayBody body,
+        RelayScansRequest body,
         CancellationToken cancellationToken
     )
     {
@@ -105,12 +109,12 @@ internal sealed class PeerService(
             // could be processed before its entry.
             var request = new SyncRequest(
                 [.. batch.Where(scan => !unconfirmedCertificates.Contains(scan.CertificateId))],
-                After: 0,
-                NumericCursor: false,
+                AfterPosition: 0,
+                UsesNumericCursor: false,
                 ReaderNow: null,
-                Limit: 0,
-                More: true,
-                Relayed: true
+                PageSize: 0,
+                HasMoreScans: true,
+                IsRelayed: true
             );
             var outcome = readers.TryGetValue(batch.Key.Reader, out var reader)
                 ? await sync.RunAsync(reader, request, cancellationToken)

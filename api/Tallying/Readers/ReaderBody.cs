@@ -6,7 +6,7 @@ namespace Actors.Api.Tallying;
 internal sealed class ReaderBody : ValidityBody
 {
     private const int MaxReadableKeys = 64;
-    private const int MaxLength = 100;
+    private const int MaxKeyOrGateLength = 100;
 
     public string? Name { get; set; }
 
@@ -38,30 +38,34 @@ internal sealed class ReaderBody : ValidityBody
 
     protected override IEnumerable<LocalizableText> GetErrors()
     {
-        if (Name is not null && !Texts.IsName(Name))
+        if (Name is not null && !TextRules.IsValidName(Name))
         {
             yield return Translatable(
                 "'{field}' must be a single line of 1 to {max} characters.",
                 "name",
-                Texts.MaxNameLength
+                TextRules.MaxNameLength
             );
         }
 
         if (
             ReadableMetadatas.Length > MaxReadableKeys
-            || !ReadableMetadatas.All(key => key.Length is > 0 and <= MaxLength && Texts.IsSingleLine(key))
+            || !ReadableMetadatas.All(key => key.Length is > 0 and <= MaxKeyOrGateLength && TextRules.IsSingleLine(key))
         )
         {
             yield return Translatable(
                 "'readable_metadatas' must have at most {keys} keys of 1 to {max} characters.",
                 MaxReadableKeys,
-                MaxLength
+                MaxKeyOrGateLength
             );
         }
 
-        if (!string.IsNullOrEmpty(Gate) && (Gate.Length > MaxLength || !Texts.IsName(Gate)))
+        if (!string.IsNullOrEmpty(Gate) && (Gate.Length > MaxKeyOrGateLength || !TextRules.IsValidName(Gate)))
         {
-            yield return Translatable("'{field}' must be a single line of 1 to {max} characters.", "gate", MaxLength);
+            yield return Translatable(
+                "'{field}' must be a single line of 1 to {max} characters.",
+                "gate",
+                MaxKeyOrGateLength
+            );
         }
 
         if (WireNames.ParseDirection(Direction) is null)

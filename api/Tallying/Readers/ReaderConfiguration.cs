@@ -41,7 +41,7 @@ internal static class ReaderConfiguration
             },
             Campaign = new { campaign.Slug, campaign.Name },
             Keys = JwkSet.Create(campaign.Keys),
-            Now = Times.ToSeconds(time.GetUtcNow()),
+            Now = Times.ToUnixSeconds(time.GetUtcNow()),
         };
     }
 }

@@ -10,7 +10,7 @@ internal static class ReaderEndpoints
     public static void MapReaders(this IEndpointRouteBuilder app)
     {
         var passerelle = app.MapGroup("/qrcode/{campaign}")
-            .WithMetadata(Envelope.Shape)
+            .WithMetadata(Envelope.Instance)
             .DisableBodyTimeout()
             .ProducesProblem(StatusCodes.Status404NotFound)
             .WithTags("Readers");
@@ -31,7 +31,7 @@ internal static class ReaderEndpoints
             .WithSummary("Creates or updates the reader with this UUID.");
         staff
             .MapGet("get-reader/{uuid}", GetAsync)
-            .WithExample(response: Examples.Reader)
+            .WithExample(response: Examples.ReaderResponse)
             .WithName("getReader")
             .WithSummary("Returns a reader's settings and permissions.");
         passerelle.MapGet("open-reader/{uuid}", ServeReaderPageAsync).ExcludeFromDescription();
@@ -160,7 +160,7 @@ internal static class ReaderEndpoints
         var known = await tally.FindReaderAsync(campaign, uuid) is not null;
         if (!known && await http.CountFailedAttemptAsync(GuessKind.Readers) is { } wait)
         {
-            return http.TooManyAttempts(wait);
+            return http.CreateTooManyAttemptsResult(wait);
         }
 
         http.Response.StatusCode = known ? StatusCodes.Status200OK : StatusCodes.Status404NotFound;

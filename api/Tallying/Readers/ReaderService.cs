@@ -57,7 +57,7 @@ internal sealed class ReaderService(
                 }
 
                 var campaign = ValidateSlug(slug);
-                var (name, gate, direction) = Parse(settings);
+                var (name, gate, direction) = ParseSettings(settings);
                 var reader = new ReaderInfo(
                     campaign,
                     name,
@@ -90,7 +90,7 @@ internal sealed class ReaderService(
     public Task<ReaderLink> UpdateReaderAsync(Caller caller, string slug, string readerId, ReaderSettings settings) =>
         WithReaderAsync(caller, slug, readerId, id =>
         {
-            var (name, gate, direction) = Parse(settings);
+            var (name, gate, direction) = ParseSettings(settings);
             return grains.GetReaderAdminGrain(id).UpdateAsync(name, gate, direction);
         });
 
@@ -111,7 +111,7 @@ internal sealed class ReaderService(
     private static string FormatAuditSubject(ReaderLink link) => $"reader {link.ReaderId} {link.Name}";
 
     private static string ValidateSlug(string slug) =>
-        Texts.IsSlug(slug) ? slug : throw new ProblemException(TallyProblems.CampaignUnknown);
+        TextRules.IsSlug(slug) ? slug : throw new ProblemException(TallyProblems.CampaignUnknown);
 
     private static ReaderLink ToLink(Caller caller, ReaderInfo? reader)
     {
@@ -124,7 +124,7 @@ internal sealed class ReaderService(
         return new(ReaderRules.GetPublicId(reader.Id), reader.Name, url);
     }
 
-    private static (string Name, string? Gate, ReaderDirection Direction) Parse(ReaderSettings settings)
+    private static (string Name, string? Gate, ReaderDirection Direction) ParseSettings(ReaderSettings settings)
     {
         ProblemException.ThrowIfInvalid(settings);
         var gate = string.IsNullOrWhiteSpace(settings.Gate) ? null : settings.Gate;
@@ -136,14 +136,14 @@ internal sealed class ReaderService(
 
     /// <summary>Looks up a reader and runs an audited operation on it.</summary>
     /// <param name="readerId">The reader's public ID or its UUID.</param>
-    /// <param name="act">
+    /// <param name="operation">
     /// The operation. It receives the reader's UUID and returns the updated reader, or its replacement.
     /// </param>
     private Task<ReaderLink> WithReaderAsync(
         Caller caller,
         string slug,
         string readerId,
-        Func<Guid, Task<ReaderInfo?>> act,
+        Func<Guid, Task<ReaderInfo?>> operation,
         [CallerMemberName] string action = ""
     ) =>
         audit.DoAsync(
@@ -153,7 +153,7 @@ internal sealed class ReaderService(
             async () =>
             {
                 var id = await FindUuidAsync(slug, readerId) ?? throw new ProblemException(TallyProblems.ReaderUnknown);
-                var reader = await act(id);
+                var reader = await operation(id);
                 cache.Invalidate(caller);
                 return ToLink(caller, reader);
             },

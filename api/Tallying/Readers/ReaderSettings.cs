@@ -5,11 +5,14 @@ namespace Actors.Api.Tallying;
 public sealed record ReaderSettings(
     [property:
         Required,
-        StringLength(Texts.MaxNameLength),
-        RegularExpression(Patterns.SingleLine, ErrorMessage = Patterns.LineMessage)
+        StringLength(TextRules.MaxNameLength),
+        RegularExpression(ValidationPatterns.SingleLine, ErrorMessage = ValidationPatterns.ControlCharactersMessage)
     ]
         string Name,
-    [property: StringLength(100), RegularExpression(Patterns.SingleLine, ErrorMessage = Patterns.LineMessage)]
+    [property:
+        StringLength(100),
+        RegularExpression(ValidationPatterns.SingleLine, ErrorMessage = ValidationPatterns.ControlCharactersMessage)
+    ]
         string? Gate = null,
     [property: RegularExpression("entry|exit|both")] string? Direction = null
 );

@@ -31,6 +31,6 @@ internal static class MetadataLimiter
             Outcome: "429"
         );
         await http.RequestServices.GetRequiredService<AuditTrail>().AddFailedAttemptAsync(excess);
-        return http.TooManyAttempts(wait.Value, TallyProblems.TooManyReads);
+        return http.CreateTooManyAttemptsResult(wait.Value, TallyProblems.TooManyMetadataReads);
     }
 }

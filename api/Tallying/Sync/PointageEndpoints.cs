@@ -13,7 +13,7 @@ internal static class PointageEndpoints
     public static void MapPointage(this IEndpointRouteBuilder app)
     {
         var pages = app.MapGroup("")
-            .WithMetadata(Envelope.Shape)
+            .WithMetadata(Envelope.Instance)
             .LimitAttempts(GuessKind.Readers, TallyProblems.ReaderUnknown)
             .DisableBodyTimeout()
             .ProducesProblem(StatusCodes.Status403Forbidden)
@@ -22,7 +22,7 @@ internal static class PointageEndpoints
         pages
             .MapPost("/pointage/", (HttpContext http, TallySync sync, string? uuid) => SyncAsync(http, sync, uuid))
             .WithMetadata(new RequestSizeLimitAttribute(RequestBodies.MaxSyncBytes))
-            .WithExample(Examples.Sync, Examples.SyncResponse)
+            .WithExample(Examples.SyncRequest, Examples.SyncResponse)
             .WithName("synchronise")
             .WithSummary("Uploads a reader's scans and returns the campaign's new scan events.");
         pages
@@ -30,12 +30,12 @@ internal static class PointageEndpoints
                 SyncAsync(http, sync, reader)
             )
             .WithMetadata(new RequestSizeLimitAttribute(RequestBodies.MaxSyncBytes))
-            .WithExample(Examples.Sync, Examples.SyncResponse)
+            .WithExample(Examples.SyncRequest, Examples.SyncResponse)
             .WithName("tally")
             .WithSummary("Same as `POST /pointage/`. This URL is for clients of the Passerelle integration platform.");
         pages
             .MapGet("/pointage/configuration", GetConfigurationAsync)
-            .WithExample(response: Examples.Configuration)
+            .WithExample(response: Examples.ConfigurationResponse)
             .WithName("readerConfiguration")
             .WithSummary("Returns the settings and public keys that a reader needs to verify certificates offline.");
         pages
@@ -45,7 +45,7 @@ internal static class PointageEndpoints
             .WithSummary("Lists certificate revocations and updates in the order they occurred.");
         pages
             .MapGet("/pointage/readers", ListReaderContactsAsync)
-            .WithExample(response: Examples.Readers)
+            .WithExample(response: Examples.ReaderContactsResponse)
             .WithName("readerContacts")
             .WithSummary("Returns when each of the campaign's readers was last online.");
         pages
@@ -55,7 +55,7 @@ internal static class PointageEndpoints
             .WithSummary("Looks up a certificate by the short code printed under its QR code.");
         pages
             .MapGet("/qrcode/{campaign}/read-metadata/{reader}", GetMetadataAsync)
-            .WithExample(response: Examples.Metadata)
+            .WithExample(response: Examples.MetadataResponse)
             .WithName("readMetadata")
             .WithSummary("Returns the certificate metadata that this reader is allowed to read.")
             .WithDescription(
@@ -79,14 +79,14 @@ internal static class PointageEndpoints
 
         BodyLease.ChargeToReader(http, reader);
         var request = await RequestBodies.ReadAsync(http, RequestBodies.MaxSyncBytes, static body =>
-            SyncBody.TryParse(body, out var read, out var error)
+            SyncRequestParser.TryParse(body, out var read, out var error)
                 ? read
                 : throw new ProblemException(Problem.Invalid, Verbatim(error))
         );
         var outcome = await sync.RunAsync(reader, request, http.RequestAborted);
         return TallyProblems.FromStatus(outcome.Status)?.ToResult()
             ?? Envelope.WriteSuccess(json =>
-                SyncResponseWriter.WriteProperties(json, outcome, reader, "timestamp", request.NumericCursor)
+                SyncResponseWriter.WriteProperties(json, outcome, reader, "timestamp", request.UsesNumericCursor)
             );
     }
 
@@ -144,7 +144,7 @@ internal static class PointageEndpoints
                         {
                             Reader = ReaderRules.GetPublicId(seen.Reader, reader.Id),
                             ReaderName = seen.Name,
-                            Contact = Times.ToSeconds(seen.At),
+                            Contact = Times.ToUnixSeconds(seen.At),
                         }),
                 },
                 SnakeJson.Options
@@ -170,7 +170,7 @@ internal static class PointageEndpoints
             }
 
             var guess = await limiter.EvaluateAsync(
-                GuessKind.Codes,
+                GuessKind.ShortCodes,
                 limiter.GetReaderRequester(reader.Id, http),
                 target: null,
                 FindAsync,
@@ -179,7 +179,7 @@ internal static class PointageEndpoints
             );
             return guess switch
             {
-                { Wait: { } wait } => http.TooManyAttempts(wait),
+                { RetryAfter: { } wait } => http.CreateTooManyAttemptsResult(wait),
                 { Value: { } certificate } => Envelope.Success(CertificateResponses.ForReader(certificate)),
                 _ => TallyProblems.CodeUnknown.ToResult(),
             };

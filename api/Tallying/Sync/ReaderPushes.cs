@@ -16,11 +16,11 @@ internal sealed class ReaderPushes(Guid reader, IGrainFactory grains, TimeProvid
     /// </summary>
     private static readonly ConditionalWeakTable<EventsPush, SerializedHubMessage> s_serializedPushes = [];
 
-    private int _pendingChanges;
+    private int _pendingConfigurationChanges;
 
     public SerializedHubMessage? ReloadMessage => s_syncRequiredMessage;
 
-    public async ValueTask<SerializedHubMessage?> WriteAsync(Push push) =>
+    public async ValueTask<SerializedHubMessage?> SerializeAsync(Push push) =>
         push switch
         {
             EventsPush events => s_serializedPushes.GetValue(events, SerializeEvents),
@@ -55,7 +55,7 @@ internal sealed class ReaderPushes(Guid reader, IGrainFactory grains, TimeProvid
     /// </summary>
     private async Task<SerializedHubMessage?> LoadConfigurationAsync()
     {
-        if (Interlocked.Increment(ref _pendingChanges) > 1)
+        if (Interlocked.Increment(ref _pendingConfigurationChanges) > 1)
         {
             // Another call is loading the configuration. It will see the higher count and load it again.
             return null;
@@ -63,7 +63,7 @@ internal sealed class ReaderPushes(Guid reader, IGrainFactory grains, TimeProvid
 
         while (true)
         {
-            var seen = Volatile.Read(ref _pendingChanges);
+            var seen = Volatile.Read(ref _pendingConfigurationChanges);
             try
             {
                 var (opened, _) = await grains.FindValidReaderAsync(reader.ToString(), time);
@@ -75,7 +75,7 @@ internal sealed class ReaderPushes(Guid reader, IGrainFactory grains, TimeProvid
                         "Configuration",
                         await ReaderConfiguration.CreateAsync(opened, grains, time)
                     );
-                if (Interlocked.CompareExchange(ref _pendingChanges, 0, seen) == seen)
+                if (Interlocked.CompareExchange(ref _pendingConfigurationChanges, 0, seen) == seen)
                 {
                     return configuration;
                 }

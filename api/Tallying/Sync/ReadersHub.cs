@@ -33,7 +33,7 @@ internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactor
     /// </summary>
     public async Task<JsonElement> Scan(JsonElement scan)
     {
-        if (!SyncBody.TryParseScan(scan, out var request, out var error))
+        if (!SyncRequestParser.TryParseScan(scan, out var request, out var error))
         {
             throw HubProblems.CreateException(Problem.Invalid, Verbatim(error));
         }
@@ -52,7 +52,7 @@ internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactor
     /// </summary>
     public async Task<JsonElement> Sync(JsonElement body)
     {
-        if (!SyncBody.TryParse(body, out var request, out var error))
+        if (!SyncRequestParser.TryParse(body, out var request, out var error))
         {
             throw HubProblems.CreateException(Problem.Invalid, Verbatim(error));
         }
@@ -80,7 +80,7 @@ internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactor
         buffer.Json.WriteStartObject();
         members(buffer.Json);
         buffer.Json.WriteEndObject();
-        return JsonElement.Parse(buffer.Complete().Span);
+        return JsonElement.Parse(buffer.FlushAndGetBytes().Span);
     }
 
     /// <summary>
@@ -103,7 +103,7 @@ internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactor
 
             var wait =
                 problem == TallyProblems.ReaderUnknown ? await http.CountFailedAttemptAsync(GuessKind.Readers) : null;
-            var result = wait is null ? problem.ToResult() : http.TooManyAttempts(wait.Value);
+            var result = wait is null ? problem.ToResult() : http.CreateTooManyAttemptsResult(wait.Value);
             await result.ExecuteAsync(http);
         };
     }

@@ -3,14 +3,14 @@ namespace Actors.Api.Tallying;
 /// <summary>Writes the JSON of sync responses and push messages for reader pages, over HTTP and SignalR.</summary>
 internal static class SyncResponseWriter
 {
-    private const string WrongDirection = "direction";
+    private const string WrongDirectionReason = "direction";
 
     /// <summary>Writes the properties of a sync response into the current JSON object.</summary>
-    /// <param name="self">The UUID of the reader that receives the response.</param>
+    /// <param name="recipient">The UUID of the reader that receives the response.</param>
     public static void WriteProperties(
         Utf8JsonWriter json,
         SyncOutcome outcome,
-        Guid self,
+        Guid recipient,
         string cursorName,
         bool numericCursor
     )
@@ -36,7 +36,7 @@ internal static class SyncResponseWriter
         var events = numericCursor
             ? page.Events.Where(tallied => tallied.Type is TallyEventType.Seen or TallyEventType.Reorder)
             : page.Events;
-        WriteEvents(json, events, self);
+        WriteEvents(json, events, recipient);
 
         json.WriteStartObject("outcomes");
         Span<byte> name = stackalloc byte[36];
@@ -47,7 +47,7 @@ internal static class SyncResponseWriter
             result.EventId.TryFormat(name, out _);
             json.WriteStartObject(name);
             WriteOutcome(json, result);
-            WriteFirstScan(json, result.First, self, "reader_name", "timestamp");
+            WriteFirstScan(json, result.First, recipient, "reader_name", "timestamp");
             json.WriteEndObject();
         }
 
@@ -71,13 +71,13 @@ internal static class SyncResponseWriter
 
         if (result.WrongDirection)
         {
-            json.WriteString("reason", WrongDirection);
+            json.WriteString("reason", WrongDirectionReason);
         }
     }
 
     /// <summary>Writes the <c>events</c> property.</summary>
-    /// <param name="self">The UUID of the reader that receives the events. Omit it if all readers receive them.</param>
-    public static void WriteEvents(Utf8JsonWriter json, IEnumerable<TallyEvent> events, Guid self = default)
+    /// <param name="recipient">The UUID of the reader that receives the events. Omit it if all readers receive them.</param>
+    public static void WriteEvents(Utf8JsonWriter json, IEnumerable<TallyEvent> events, Guid recipient = default)
     {
         json.WriteStartArray("events");
         foreach (var tallied in events)
@@ -85,15 +85,15 @@ internal static class SyncResponseWriter
             json.WriteStartObject();
             json.WriteString("certificate", tallied.CertificateId);
             json.WriteString("event", tallied.EventId);
-            json.WriteString("reader", ReaderRules.GetPublicId(tallied.ReaderId, self));
+            json.WriteString("reader", ReaderRules.GetPublicId(tallied.ReaderId, recipient));
             json.WriteString("reader_name", tallied.ReaderName);
-            json.WriteNumber("timestamp", Times.ToSeconds(tallied.Time));
-            json.WriteNumber("received", Times.ToSeconds(tallied.ReceivedAt));
+            json.WriteNumber("timestamp", Times.ToUnixSeconds(tallied.Time));
+            json.WriteNumber("received", Times.ToUnixSeconds(tallied.ReceivedAt));
             json.WriteString("type", WireNames.Format(tallied.Type));
             json.WriteString("outcome", WireNames.Format(tallied.Outcome));
             if (DirectionRules.IsWrongDirection(tallied.Type, tallied.Outcome))
             {
-                json.WriteString("reason", WrongDirection);
+                json.WriteString("reason", WrongDirectionReason);
             }
 
             if (tallied.Offline)
@@ -129,18 +129,18 @@ internal static class SyncResponseWriter
     public static void WriteFirstScan(
         Utf8JsonWriter json,
         FirstScan? first,
-        Guid self,
-        string readerName = "readerName",
-        string time = "time"
+        Guid recipient,
+        string readerNameProperty = "readerName",
+        string timeProperty = "time"
     )
     {
         if (first is not null)
         {
             json.WriteStartObject("first");
             json.WriteString("event", first.EventId);
-            json.WriteString("reader", ReaderRules.GetPublicId(first.ReaderId, self));
-            json.WriteString(readerName, first.ReaderName);
-            json.WriteNumber(time, Times.ToSeconds(first.Time));
+            json.WriteString("reader", ReaderRules.GetPublicId(first.ReaderId, recipient));
+            json.WriteString(readerNameProperty, first.ReaderName);
+            json.WriteNumber(timeProperty, Times.ToUnixSeconds(first.Time));
             json.WriteEndObject();
         }
     }
@@ -160,7 +160,7 @@ internal static class SyncResponseWriter
             json.WriteNull("limit");
         }
 
-        json.WriteNumber("countedAt", Times.ToSeconds(counters.CountedAt));
+        json.WriteNumber("countedAt", Times.ToUnixSeconds(counters.CountedAt));
         json.WriteStartArray("gates");
         foreach (var gate in counters.Gates)
         {

@@ -25,9 +25,9 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisp
         Size = 1,
     };
 
-    private readonly MemoryCache _authorized = new(new MemoryCacheOptions { SizeLimit = 100_000 });
+    private readonly MemoryCache _authorizedReaders = new(new MemoryCacheOptions { SizeLimit = 100_000 });
 
-    public void Dispose() => _authorized.Dispose();
+    public void Dispose() => _authorizedReaders.Dispose();
 
     /// <summary>Authorises a reader before its request body is read. Returns the error, or null on success.</summary>
     /// <remarks>
@@ -35,7 +35,7 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisp
     /// </remarks>
     public async ValueTask<Problem?> AuthorizeAsync(Guid readerId, CancellationToken cancellationToken)
     {
-        if (_authorized.TryGetValue(readerId, out _))
+        if (_authorizedReaders.TryGetValue(readerId, out _))
         {
             return null;
         }
@@ -45,7 +45,7 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisp
         var problem = TallyProblems.FromStatus(ReaderRules.CheckCanRecordScans(reader, time.GetUtcNow()));
         if (problem is null)
         {
-            _authorized.Set(readerId, true, s_authorizationCacheOptions);
+            _authorizedReaders.Set(readerId, true, s_authorizationCacheOptions);
         }
 
         return problem;
@@ -61,23 +61,26 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisp
             // Send the scans to the grain in batches. Request the campaign's new events only with the last batch.
             var batch = GetNextBatch(remaining);
             remaining = remaining[batch.Length..];
-            var list = remaining.IsEmpty && request.Limit > 0 ? new ListEvents(request.After, request.Limit) : null;
+            var list =
+                remaining.IsEmpty && request.PageSize > 0
+                    ? new ListEvents(request.AfterPosition, request.PageSize)
+                    : null;
             var command = new SyncScans(
                 batch,
                 request.ReaderNow,
-                request.More || !remaining.IsEmpty,
+                request.HasMoreScans || !remaining.IsEmpty,
                 list,
-                request.Unsent + remaining.Length,
-                request.Relayed
+                request.UnsentScanCount + remaining.Length,
+                request.IsRelayed
             );
-            var outcome = await SyncAsync(reader, command, cancellationToken);
+            var outcome = await SendBatchAsync(reader, command, cancellationToken);
             results.AddRange(outcome.Results);
             if (!remaining.IsEmpty && outcome.Status == ReaderStatus.Usable)
             {
                 continue;
             }
 
-            if (request.NumericCursor && results.Any(static result => result.Outcome == ScanOutcome.Unconfirmed))
+            if (request.UsesNumericCursor && results.Any(static result => result.Outcome == ScanOutcome.Unconfirmed))
             {
                 // Legacy clients treat any successful response as confirmation that every scan was stored.
                 throw new DependencyUnavailableException("Not every scan could be stored.");
@@ -121,7 +124,7 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisp
     /// Sends one batch of scans to the reader grain, and retries once if any scan is not confirmed as stored. That
     /// often happens just after a silo starts, when the first calls to certificate grains can time out.
     /// </summary>
-    private async Task<SyncOutcome> SyncAsync(
+    private async Task<SyncOutcome> SendBatchAsync(
         IReaderGrain reader,
         SyncScans command,
         CancellationToken cancellationToken

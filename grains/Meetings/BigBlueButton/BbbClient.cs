@@ -3,7 +3,7 @@ using System.Collections.Concurrent;
 namespace Actors.Meetings;
 
 /// <summary>Implements the BigBlueButton API with signed HTTP requests.</summary>
-public sealed class BbbClient(BbbHttp http, BbbServers servers) : IBbbApi
+public sealed class BbbClient(BbbHttp http, BbbServerProvider servers) : IBbbApi
 {
     /// <summary>
     /// The secret that each server last accepted. If a server has two secrets, this one is tried first.
@@ -22,7 +22,10 @@ public sealed class BbbClient(BbbHttp http, BbbServers servers) : IBbbApi
             : new(new BbbProblem(response.MessageKey, response.Message), []);
     }
 
-    public async Task<ImmutableArray<BbbMeeting>> GetMeetingsAsync(string server, CancellationToken cancellationToken)
+    public async Task<ImmutableArray<BbbConferenceInfo>> GetMeetingsAsync(
+        string server,
+        CancellationToken cancellationToken
+    )
     {
         var response = await CallAsync(server, "getMeetings", [], cancellationToken);
         if (!response.IsSuccess)
@@ -63,7 +66,7 @@ public sealed class BbbClient(BbbHttp http, BbbServers servers) : IBbbApi
         );
 
     private BbbServerOptions GetServer(string name) =>
-        servers.Cached.All.TryGetValue(name, out var server)
+        servers.CachedServers.All.TryGetValue(name, out var server)
             ? server
             : throw new DependencyUnavailableException($"The BigBlueButton server {name} is not configured.");
 

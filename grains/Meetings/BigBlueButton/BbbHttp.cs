@@ -38,7 +38,7 @@ public sealed class BbbHttp(IOptions<MeetingOptions> options, TimeProvider time)
             var result = (int)response.StatusCode switch
             {
                 >= 300 and < 400 when Uri.TryCreate(address, response.Headers.Location, out var target) =>
-                    HandleRedirect(response.StatusCode, address, target),
+                    ConvertRedirectToError(response.StatusCode, address, target),
                 413 or 414 or 431 => BbbResponse.CreateFailure(
                     "requestTooLong",
                     "The request is too long for the BigBlueButton server. Shorten long parameters such as welcome."
@@ -69,7 +69,7 @@ public sealed class BbbHttp(IOptions<MeetingOptions> options, TimeProvider time)
     /// HTTP and HTTPS, returns a failed response: the configured URL is wrong. For any other redirect, such as one to a
     /// maintenance page, throws <see cref="IOException"/> so that the caller retries.
     /// </summary>
-    private static BbbResponse HandleRedirect(HttpStatusCode status, Uri address, Uri target)
+    private static BbbResponse ConvertRedirectToError(HttpStatusCode status, Uri address, Uri target)
     {
         var location = $"{target.Scheme}://{target.Authority}{target.AbsolutePath}";
         var message = $"The BigBlueButton server redirects to {location}, and redirects are not followed.";

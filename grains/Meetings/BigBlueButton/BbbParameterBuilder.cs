@@ -11,7 +11,7 @@ internal static class BbbParameterBuilder
 
     public static ImmutableArray<MeetingParameter> BuildCreateParameters(
         Guid meeting,
-        MeetingContent content,
+        MeetingDefinition content,
         string attendeePassword,
         string moderatorPassword,
         string endedUrl
@@ -33,7 +33,7 @@ internal static class BbbParameterBuilder
     public static ImmutableArray<MeetingParameter> BuildJoinParameters(
         Guid meeting,
         JoinMeeting join,
-        MeetingContent content,
+        MeetingDefinition content,
         string password,
         string? createTime,
         string? userId

@@ -12,7 +12,7 @@ internal sealed record BbbResponse(
     string MessageKey,
     string Message,
     ImmutableArray<MeetingParameter> Values,
-    ImmutableArray<BbbMeeting> Meetings
+    ImmutableArray<BbbConferenceInfo> Meetings
 )
 {
     public const string ChecksumErrorKey = "checksumError";
@@ -89,7 +89,7 @@ internal sealed record BbbResponse(
         body.Position = 0;
     }
 
-    private static BbbMeeting ParseMeeting(XElement meeting) =>
+    private static BbbConferenceInfo ParseMeeting(XElement meeting) =>
         new(
             GetText(meeting.Element("meetingID")),
             GetText(meeting.Element("running")) is "true",

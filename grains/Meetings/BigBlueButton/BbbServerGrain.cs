@@ -3,7 +3,7 @@ namespace Actors.Meetings;
 /// <inheritdoc cref="IBbbServerGrain"/>
 internal sealed partial class BbbServerGrain(
     IBbbApi bbb,
-    BbbServers servers,
+    BbbServerProvider servers,
     MeetingInstruments instruments,
     IOptions<MeetingOptions> options,
     TimeProvider time,
@@ -34,11 +34,11 @@ internal sealed partial class BbbServerGrain(
     private readonly Dictionary<Guid, MeetingPresence> _lastSentPresence = [];
 
     private Dictionary<Guid, MeetingPresence> _presenceByMeeting = [];
-    private ImmutableArray<BbbMeeting> _meetings = [];
+    private ImmutableArray<BbbConferenceInfo> _conferences = [];
     private BbbServerStatus _status = new(Answers: true, 0, SilentSince: null, Problem: null, 0, 0, 0, AskedAt: null);
     private DateTimeOffset _fastPollingUntil;
-    private DateTimeOffset _nextPoll;
-    private DateTimeOffset _polledAt;
+    private DateTimeOffset _nextIdlePollAt;
+    private DateTimeOffset _lastPollFinishedAt;
     private Task _currentPoll = Task.CompletedTask;
 
     private string Name => this.GetId();
@@ -81,19 +81,19 @@ internal sealed partial class BbbServerGrain(
         _fastPollingUntil = time.GetUtcNow() + s_fastPollingDuration;
         var id = $"{meeting:D}";
         return Task.FromResult(
-            _meetings
+            _conferences
                 .Where(conference => conference.Id == id)
                 .SelectMany(conference => conference.Attendees)
                 .ToImmutableArray()
         );
     }
 
-    public async Task<bool> HasEndedAsync(Guid meeting)
+    public async Task<bool> PollWhetherConferenceEndedAsync(Guid meeting)
     {
         // A poll in progress may have started before the conference was created, so wait for it and poll again.
         for (var polls = _currentPoll.IsCompleted ? 1 : 2; polls > 0 && _status.Answers; polls--)
         {
-            await PollAsync();
+            await StartOrJoinPollAsync();
         }
 
         return _status.Answers && !_presenceByMeeting.ContainsKey(meeting);
@@ -106,41 +106,45 @@ internal sealed partial class BbbServerGrain(
         return Task.CompletedTask;
     }
 
-    public async Task<BbbServerStatus> ProbeAsync()
+    public async Task<BbbServerStatus> PollUnlessRecentAsync()
     {
         _fastPollingUntil = time.GetUtcNow() + s_fastPollingDuration;
-        if (!_currentPoll.IsCompleted || time.GetUtcNow() - _polledAt >= s_minProbeInterval)
+        if (!_currentPoll.IsCompleted || time.GetUtcNow() - _lastPollFinishedAt >= s_minProbeInterval)
         {
-            await PollAsync();
+            await StartOrJoinPollAsync();
         }
 
         return await GetStatusAsync();
     }
 
-    public async Task RefreshAsync()
+    public async Task ForcePollAsync()
     {
         _fastPollingUntil = time.GetUtcNow() + s_fastPollingDuration;
         if (!_currentPoll.IsCompleted)
         {
             // A poll is in progress and may be using the old URL or secret. Wait for it to finish, then poll again.
-            await PollAsync();
+            await StartOrJoinPollAsync();
         }
 
-        await PollAsync();
+        await StartOrJoinPollAsync();
     }
 
     private async Task PollIfDueAsync(CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
-        if (now < _fastPollingUntil || now >= _nextPoll || _presenceByMeeting.Values.Any(presence => presence.Running))
+        if (
+            now < _fastPollingUntil
+            || now >= _nextIdlePollAt
+            || _presenceByMeeting.Values.Any(presence => presence.Running)
+        )
         {
-            await PollAsync();
-            _nextPoll = time.GetUtcNow() + _options.IdlePollInterval;
+            await StartOrJoinPollAsync();
+            _nextIdlePollAt = time.GetUtcNow() + _options.IdlePollInterval;
         }
     }
 
     /// <summary>Starts a poll, or returns the one in progress so that concurrent callers share it.</summary>
-    private Task PollAsync()
+    private Task StartOrJoinPollAsync()
     {
         if (_currentPoll.IsCompleted)
         {
@@ -153,11 +157,11 @@ internal sealed partial class BbbServerGrain(
     private async Task PollNowAsync()
     {
         var polledAt = time.GetUtcNow();
-        ImmutableArray<BbbMeeting> meetings;
+        ImmutableArray<BbbConferenceInfo> meetings;
         try
         {
             // A server that has been removed is treated as having no conferences.
-            meetings = (await servers.ReadOrCachedAsync()).All.ContainsKey(Name)
+            meetings = (await servers.ReadOrUseCacheAsync()).All.ContainsKey(Name)
                 ? await bbb.GetMeetingsAsync(Name, CancellationToken.None)
                 : [];
             instruments.Polls.Increment("Done");
@@ -181,7 +185,7 @@ internal sealed partial class BbbServerGrain(
         }
         finally
         {
-            _polledAt = time.GetUtcNow();
+            _lastPollFinishedAt = time.GetUtcNow();
         }
 
         if (!_status.Answers)
@@ -189,7 +193,7 @@ internal sealed partial class BbbServerGrain(
             LogReachable(Name);
         }
 
-        _meetings = meetings;
+        _conferences = meetings;
         _presenceByMeeting = meetings
             .Where(meeting => Guid.TryParseExact(meeting.Id, "D", out _))
             .GroupBy(meeting => Guid.ParseExact(meeting.Id, "D"))

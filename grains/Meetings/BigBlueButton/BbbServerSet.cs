@@ -8,18 +8,20 @@ public sealed class BbbServerSet
 {
     private readonly MeetingOptions _settings;
 
-    public BbbServerSet(MeetingOptions settings, ImmutableArray<AddedBbbServer> added)
+    public BbbServerSet(MeetingOptions settings, ImmutableArray<RuntimeBbbServer> added)
     {
         _settings = settings;
-        Added = added.Where(server => !settings.Servers.ContainsKey(server.Name)).ToDictionary(server => server.Name);
+        RuntimeServers = added
+            .Where(server => !settings.Servers.ContainsKey(server.Name))
+            .ToDictionary(server => server.Name);
         All = settings
-            .Servers.Concat(Added.Select(server => KeyValuePair.Create(server.Key, server.Value.Settings)))
+            .Servers.Concat(RuntimeServers.Select(server => KeyValuePair.Create(server.Key, server.Value.Settings)))
             .ToDictionary();
     }
 
     public IReadOnlyDictionary<string, BbbServerOptions> All { get; }
 
-    public IReadOnlyDictionary<string, AddedBbbServer> Added { get; }
+    public IReadOnlyDictionary<string, RuntimeBbbServer> RuntimeServers { get; }
 
     /// <summary>
     /// Returns the server names that a slug stands for: all servers of a pool, or a single server. Returns an empty
@@ -28,13 +30,15 @@ public sealed class BbbServerSet
     public IReadOnlyList<string> GetServerNames(string slug) =>
         [
             .. _settings.GetServerNames(slug),
-            .. Added.Values.Where(server => server.Name == slug || server.Pool == slug).Select(server => server.Name),
+            .. RuntimeServers
+                .Values.Where(server => server.Name == slug || server.Pool == slug)
+                .Select(server => server.Name),
         ];
 
     /// <summary>Returns the pools that contain a server, or the server's own name if it is in no pool.</summary>
     public IReadOnlyList<string> GetSlugs(string name)
     {
-        if (Added.TryGetValue(name, out var server))
+        if (RuntimeServers.TryGetValue(name, out var server))
         {
             return [server.Pool ?? name];
         }

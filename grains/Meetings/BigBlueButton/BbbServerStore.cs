@@ -3,12 +3,12 @@ namespace Actors.Meetings;
 /// <summary>Stores the BigBlueButton servers that were added at run time.</summary>
 public sealed class BbbServerStore(Tables tables)
 {
-    public ValueTask<ImmutableArray<AddedBbbServer>> ListAsync(CancellationToken cancellationToken) =>
+    public ValueTask<ImmutableArray<RuntimeBbbServer>> ListAsync(CancellationToken cancellationToken) =>
         tables.ListAsync(
             "SELECT name, pool, settings FROM bbb_server ORDER BY name",
             parameters: null,
             (ServerRow row) =>
-                new AddedBbbServer(row.Name, row.Pool, ColumnTypes.FromJson<BbbServerOptions>(row.Settings)),
+                new RuntimeBbbServer(row.Name, row.Pool, ColumnTypes.FromJson<BbbServerOptions>(row.Settings)),
             cancellationToken
         );
 
@@ -16,7 +16,7 @@ public sealed class BbbServerStore(Tables tables)
     /// Adds a server. Returns true if it was added or an identical server exists. Returns false if the name is already
     /// used by a server with different values.
     /// </summary>
-    public Task<bool> AddAsync(AddedBbbServer server, CancellationToken cancellationToken) =>
+    public Task<bool> AddAsync(RuntimeBbbServer server, CancellationToken cancellationToken) =>
         WriteAsync(
             """
             INSERT INTO bbb_server (name, pool, settings) VALUES (@Name, @Pool, @settings)
@@ -27,7 +27,7 @@ public sealed class BbbServerStore(Tables tables)
             cancellationToken
         );
 
-    public Task<bool> UpdateAsync(AddedBbbServer server, CancellationToken cancellationToken) =>
+    public Task<bool> UpdateAsync(RuntimeBbbServer server, CancellationToken cancellationToken) =>
         WriteAsync(
             "UPDATE bbb_server SET pool = @Pool, settings = @settings WHERE name = @Name",
             server,
@@ -37,14 +37,14 @@ public sealed class BbbServerStore(Tables tables)
     public async Task<bool> RemoveAsync(string name, CancellationToken cancellationToken) =>
         await tables.WriteAsync("DELETE FROM bbb_server WHERE name = @name", new { name }, cancellationToken) == 1;
 
-    private async Task<bool> WriteAsync(string sql, AddedBbbServer server, CancellationToken cancellationToken) =>
+    private async Task<bool> WriteAsync(string sql, RuntimeBbbServer server, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             sql,
             new
             {
                 server.Name,
                 server.Pool,
-                settings = ColumnTypes.Json(server.Settings),
+                settings = ColumnTypes.ToJson(server.Settings),
             },
             cancellationToken
         ) == 1;

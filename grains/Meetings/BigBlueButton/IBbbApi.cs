@@ -13,7 +13,7 @@ public interface IBbbApi
 
     /// <summary>Returns all conferences on the BigBlueButton server.</summary>
     /// <exception cref="IOException">The server is unreachable, responds invalidly or rejects the call.</exception>
-    Task<ImmutableArray<BbbMeeting>> GetMeetingsAsync(string server, CancellationToken cancellationToken);
+    Task<ImmutableArray<BbbConferenceInfo>> GetMeetingsAsync(string server, CancellationToken cancellationToken);
 
     /// <summary>Ends a conference. Succeeds if the conference does not exist.</summary>
     /// <exception cref="IOException">The server is unreachable, responds invalidly or rejects the call.</exception>

@@ -5,7 +5,7 @@ namespace Actors.Meetings;
 /// </summary>
 internal sealed class ServerWatch(
     IGrainFactory grains,
-    BbbServers servers,
+    BbbServerProvider servers,
     JobScheduler scheduler,
     TimeProvider time,
     ILogger<ServerWatch> logger
@@ -13,7 +13,7 @@ internal sealed class ServerWatch(
 {
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
-        var serverSet = await servers.ReadOrCachedAsync();
+        var serverSet = await servers.ReadOrUseCacheAsync();
         await Task.WhenAll(serverSet.All.Keys.Select(name => grains.GetBbbServerGrain(name).GetStatusAsync()));
     }
 }

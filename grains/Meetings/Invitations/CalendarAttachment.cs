@@ -29,7 +29,7 @@ internal static class CalendarAttachment
             Uid =
                 $"{invitation.Meeting:N}-{invitation.LinkNumber}-{invitation.LinkCreatedAt.ToUnixTimeSeconds()}@actors",
             Sequence = invitation.Sequence,
-            DtStamp = ToUtc(invitation.At),
+            DtStamp = ToUtc(invitation.RequestedAt),
             Start = ToUtc(time.Start),
             End = ToUtc(time.End),
             Summary = invitation.Content.Name,
@@ -73,19 +73,19 @@ internal static class CalendarAttachment
     public static (DateTimeOffset Start, DateTimeOffset End)? GetTimeRange(Invitation invitation, TimeZoneInfo zone)
     {
         var plan = MeetingPlan.Parse(invitation.Content.Metadata, zone);
-        if ((plan.Start ?? invitation.Person.NotBefore ?? invitation.Content.NotBefore) is not { } start)
+        if ((plan.Start ?? invitation.Link.NotBefore ?? invitation.Content.NotBefore) is not { } start)
         {
             return null;
         }
 
         DateTimeOffset? end = null;
-        if (plan.Minutes is { } minutes)
+        if (plan.DurationMinutes is { } minutes)
         {
             end = start.AddMinutes(minutes);
         }
         else if (plan.Start is null)
         {
-            end = invitation.Person.NotAfter ?? invitation.Content.NotAfter;
+            end = invitation.Link.NotAfter ?? invitation.Content.NotAfter;
         }
 
         return (start, end > start ? end.Value : start.AddMinutes(DefaultDurationMinutes));

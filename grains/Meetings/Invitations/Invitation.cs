@@ -3,17 +3,17 @@ namespace Actors.Meetings;
 /// <summary>The data for one invitation or cancellation email.</summary>
 /// <param name="LinkNumber">The link's number within the meeting.</param>
 /// <param name="Sequence">The revision number of the calendar event (RFC 5545, section 3.8.7.4).</param>
-/// <param name="Person">The personal link, which holds the recipient's name and email address.</param>
+/// <param name="Link">The personal link, which holds the recipient's name and email address.</param>
 /// <param name="LinkCreatedAt">When the link was created.</param>
-/// <param name="At">When the invitation was requested or the link was revoked.</param>
+/// <param name="RequestedAt">When the invitation was requested or the link was revoked.</param>
 internal sealed record Invitation(
     Guid Meeting,
     int LinkNumber,
     int Sequence,
     bool IsCancelled,
-    MeetingContent Content,
-    LinkContent Person,
+    MeetingDefinition Content,
+    LinkDefinition Link,
     DateTimeOffset LinkCreatedAt,
-    DateTimeOffset At,
+    DateTimeOffset RequestedAt,
     string Url
 );

@@ -7,16 +7,16 @@ internal sealed class InvitationSender(MailQueue mails, MailOptions mail, IOptio
     /// Adds an invitation or cancellation email to the mail queue. Queuing the same one again has no effect.
     /// </summary>
     /// <exception cref="ArgumentException">An email address is invalid.</exception>
-    public ValueTask SendAsync(Invitation invitation, CancellationToken cancellationToken)
+    public ValueTask EnqueueAsync(Invitation invitation, CancellationToken cancellationToken)
     {
-        var texts = InvitationTexts.ForLocale(invitation.Person.Locale, organisation.Value.Zone);
+        var texts = InvitationTexts.ForLocale(invitation.Link.Locale, organisation.Value.Zone);
         var organizer = mail.From is null ? null : MailAddresses.Parse(mail.From);
 
         // The mail queue ignores an email whose ID it already has. The ID includes the sequence number, which stays the
         // same for a retry but increases when an invitation is resent or cancelled.
         var created = invitation.LinkCreatedAt.ToUnixTimeSeconds();
         var id = $"meeting-{invitation.Meeting:N}-{invitation.LinkNumber}-{created}-{invitation.Sequence}";
-        var recipient = MailAddresses.Parse(invitation.Person.Email!) with { Name = invitation.Person.Name };
+        var recipient = MailAddresses.Parse(invitation.Link.Email!) with { Name = invitation.Link.Name };
         return mails.EnqueueAsync(
             new OutgoingMail(id, [recipient], texts.GetSubject(invitation), texts.GetTextBody(invitation))
             {

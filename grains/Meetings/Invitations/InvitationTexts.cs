@@ -81,7 +81,7 @@ public sealed class InvitationTexts(Language language, TimeZoneInfo zone)
     private IEnumerable<string> GetParagraphs(Invitation invitation)
     {
         var plan = MeetingPlan.Parse(invitation.Content.Metadata, zone);
-        yield return language.L("Hello {name},", invitation.Person.Name);
+        yield return language.L("Hello {name},", invitation.Link.Name);
         if (invitation.IsCancelled)
         {
             yield return language.L(
@@ -102,14 +102,14 @@ public sealed class InvitationTexts(Language language, TimeZoneInfo zone)
             yield return language.L("Where: {place}", plan.Place);
         }
 
-        if (!plan.Prepare.IsEmpty)
+        if (!plan.ItemsToPrepare.IsEmpty)
         {
-            yield return language.L("Please have ready: {items}", string.Join(" · ", plan.Prepare));
+            yield return language.L("Please have ready: {items}", string.Join(" · ", plan.ItemsToPrepare));
         }
     }
 
     private string GetDoNotShareWarning(Invitation invitation) =>
-        invitation.Person.IsSingle
+        invitation.Link.IsSingle
             ? language.L("This link is personal and works only once. Do not share it.")
             : language.L("This link is personal. Do not share it.");
 }

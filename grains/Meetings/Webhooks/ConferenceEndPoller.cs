@@ -6,7 +6,7 @@ namespace Actors.Meetings;
 /// </summary>
 internal sealed class ConferenceEndPoller(
     IGrainFactory grains,
-    MeetingEvents events,
+    MeetingEndedWebhooks events,
     JobScheduler scheduler,
     TimeProvider time,
     ILogger<ConferenceEndPoller> logger
@@ -15,7 +15,7 @@ internal sealed class ConferenceEndPoller(
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
         await FanOut.ForEachSequentiallyAsync(
-            await events.ListAsync(cancellationToken),
+            await events.ListStartedConferencesAsync(cancellationToken),
             async conference =>
             {
                 var server = grains.GetBbbServerGrain(conference.Server);

@@ -3,4 +3,9 @@ namespace Actors.Notifications;
 /// <summary>
 /// A delivery as the staff message history needs it: with its push service, its due time and its expiry time.
 /// </summary>
-internal sealed record DeliveryDetails(DeliveryInfo Info, string Service, DateTimeOffset Due, DateTimeOffset Expires);
+internal sealed record DeliveryDetails(
+    DeliveryInfo Info,
+    string PushServiceOrigin,
+    DateTimeOffset DueAt,
+    DateTimeOffset ExpiresAt
+);

@@ -18,7 +18,7 @@ internal static class DeliveryOutcomes
     )
     {
         var knownDevices = devices
-            ?? deliveries.Select(delivery => new NotifiedDevice(delivery.Info.Device, delivery.Service));
+            ?? deliveries.Select(delivery => new NotifiedDevice(delivery.Info.Device, delivery.PushServiceOrigin));
         var outcomes = new List<DevicePushOutcome>();
         foreach (var device in knownDevices)
         {
@@ -54,14 +54,14 @@ internal static class DeliveryOutcomes
             DeliveryState.Gone => (PushFate.Unsubscribed, info.LastAttempt),
             DeliveryState.Failed => (PushFate.Refused, info.LastAttempt),
             _ when info.LastStatus is 401 or 403 => (PushFate.KeysRefused, info.LastAttempt),
-            DeliveryState.Expired when readAt < delivery.Expires => (PushFate.AlreadyRead, readAt),
-            _ when isDeferredByQuietHours && delivery.Due >= delivery.Expires => (
+            DeliveryState.Expired when readAt < delivery.ExpiresAt => (PushFate.AlreadyRead, readAt),
+            _ when isDeferredByQuietHours && delivery.DueAt >= delivery.ExpiresAt => (
                 PushFate.ExpiredInQuietHours,
-                delivery.Expires
+                delivery.ExpiresAt
             ),
-            DeliveryState.Expired => (PushFate.Expired, info.LastAttempt ?? delivery.Expires),
-            DeliveryState.Retrying => (PushFate.Retrying, delivery.Due),
-            _ => (isDeferredByQuietHours ? PushFate.QuietHours : PushFate.Waiting, delivery.Due),
+            DeliveryState.Expired => (PushFate.Expired, info.LastAttempt ?? delivery.ExpiresAt),
+            DeliveryState.Retrying => (PushFate.Retrying, delivery.DueAt),
+            _ => (isDeferredByQuietHours ? PushFate.QuietHours : PushFate.Waiting, delivery.DueAt),
         };
         return new(device.Name, result.Fate, result.At, info.LastStatus is 0 ? null : info.LastStatus);
     }

@@ -10,7 +10,7 @@ internal static class DeliveryPlan
     /// Creates a delivery for each device that is switched on. Devices that have muted the sender are skipped unless
     /// the message is urgent.
     /// </summary>
-    public static ImmutableArray<NewDelivery> CreateDeliveries(
+    public static ImmutableArray<QueuedDelivery> CreateDeliveries(
         string user,
         UserState state,
         NotifyUser command,
@@ -29,7 +29,7 @@ internal static class DeliveryPlan
             let isMuted = IsMuted(state.Preferences, content.Origin) || IsMuted(device.Preferences, content.Origin)
             where !device.IsOff && (isUrgent || !isMuted)
             let due = isUrgent ? now : GetQuietHoursEnd(state, device, now)
-            select new NewDelivery(
+            select new QueuedDelivery(
                 command.Id,
                 user,
                 device.Id,
@@ -50,7 +50,7 @@ internal static class DeliveryPlan
     /// </summary>
     public static List<NotifiedDevice> CreateDeviceSnapshots(
         List<StoredDevice> devices,
-        ImmutableArray<NewDelivery> plan
+        ImmutableArray<QueuedDelivery> plan
     ) =>
         devices.ConvertAll(device => new NotifiedDevice(
             device.Id,
@@ -58,12 +58,12 @@ internal static class DeliveryPlan
             plan.FirstOrDefault(delivery => delivery.Device == device.Id) switch
             {
                 null => device.IsOff ? PushFate.DeviceOff : PushFate.Muted,
-                var delivery => delivery.Due > delivery.Queued ? PushFate.QuietHours : null,
+                var delivery => delivery.DueAt > delivery.QueuedAt ? PushFate.QuietHours : null,
             }
         ));
 
     /// <summary>Creates a test delivery to one device, ignoring muted senders and quiet hours.</summary>
-    public static NewDelivery CreateTestDelivery(
+    public static QueuedDelivery CreateTestDelivery(
         string user,
         StoredDevice device,
         string notification,
@@ -86,7 +86,7 @@ internal static class DeliveryPlan
     /// Creates the deliveries that remove a notification from the user's devices, except the device on which the user
     /// read or dismissed it.
     /// </summary>
-    public static ImmutableArray<NewDelivery> CreateRemovals(
+    public static ImmutableArray<QueuedDelivery> CreateRemovalDeliveries(
         string user,
         UserState state,
         string notification,
@@ -101,7 +101,7 @@ internal static class DeliveryPlan
             let device = state.Devices.FirstOrDefault(device => device.Id == delivery.Device)
             where
                 device is { IsOff: false } && DeliveryRules.AllowsSilentPush(device.Subscription.Endpoint, device.Label)
-            select new NewDelivery(
+            select new QueuedDelivery(
                 notification,
                 user,
                 device.Id,
@@ -119,7 +119,7 @@ internal static class DeliveryPlan
     {
         var subscription = device.Subscription;
         return new(
-            new PushQueueKey(Devices.GetOrigin(subscription), DeliveryRules.GetPartition(user)),
+            new PushQueueKey(DeviceRules.GetPushServiceOrigin(subscription), DeliveryRules.GetPartition(user)),
             subscription.Endpoint,
             subscription.P256dh.AsMemory(),
             subscription.Auth.AsMemory()
@@ -128,8 +128,8 @@ internal static class DeliveryPlan
 
     private static DateTimeOffset GetQuietHoursEnd(UserState state, StoredDevice device, DateTimeOffset now)
     {
-        var userEnd = QuietHoursRules.GetEnd(state.Preferences?.Quiet, now);
-        var deviceEnd = QuietHoursRules.GetEnd(device.Preferences?.Quiet, now);
+        var userEnd = QuietHoursRules.GetEarliestDeliveryTime(state.Preferences?.Quiet, now);
+        var deviceEnd = QuietHoursRules.GetEarliestDeliveryTime(device.Preferences?.Quiet, now);
         return deviceEnd > userEnd ? deviceEnd : userEnd;
     }
 

@@ -1,18 +1,18 @@
 namespace Actors.Notifications;
 
 /// <summary>The new state of a delivery after it was attempted or has expired.</summary>
-/// <param name="IsAttempt">
+/// <param name="WasAttempted">
 /// Whether to count this result as an attempt. If false, the stored attempt count and last status stay unchanged.
 /// </param>
 /// <param name="Status">The HTTP status, or 0 if there was no response.</param>
-/// <param name="Due">When to retry, if the state is <see cref="DeliveryState.Retrying"/>.</param>
+/// <param name="RetryAt">When to retry, if the state is <see cref="DeliveryState.Retrying"/>.</param>
 internal sealed record DeliveryResult(
     string Notification,
     string Device,
     DeliveryKind Kind,
     DeliveryState State,
-    bool IsAttempt,
+    bool WasAttempted,
     int Status,
     DateTimeOffset At,
-    DateTimeOffset Due
+    DateTimeOffset RetryAt
 );

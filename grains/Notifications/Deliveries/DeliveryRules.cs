@@ -45,7 +45,7 @@ internal static class DeliveryRules
     }
 
     /// <summary>Determines the state of a delivery after an attempt, and when to retry it.</summary>
-    public static DeliveryResult GetResult(
+    public static DeliveryResult GetAttemptResult(
         DueDelivery due,
         PushResponse response,
         PushOptions options,
@@ -67,7 +67,7 @@ internal static class DeliveryRules
             var backoff = GetRetryDelay(due.Attempts + 1, options, random);
             var retryAfter = response.RetryAfter ?? TimeSpan.Zero;
             var retryAt = now + (backoff > retryAfter ? backoff : retryAfter);
-            return retryAt < delivery.Expires
+            return retryAt < delivery.ExpiresAt
                 ? CreateResult(DeliveryState.Retrying, retryAt)
                 : CreateResult(DeliveryState.Expired, now);
         }
@@ -86,14 +86,14 @@ internal static class DeliveryRules
     }
 
     /// <summary>Returns the value of the TTL header: the remaining lifetime of the delivery, in seconds.</summary>
-    public static int GetTtlSeconds(NotificationContent content, NewDelivery delivery, DateTimeOffset now)
+    public static int GetTtlSeconds(NotificationContent content, QueuedDelivery delivery, DateTimeOffset now)
     {
         if (delivery.Kind is DeliveryKind.Remove)
         {
-            return (int)Math.Max(0, (delivery.Expires - now).TotalSeconds);
+            return (int)Math.Max(0, (delivery.ExpiresAt - now).TotalSeconds);
         }
 
-        var remaining = content.Ttl == 0 ? 0 : Math.Max(1, content.Ttl - (now - delivery.Queued).TotalSeconds);
+        var remaining = content.Ttl == 0 ? 0 : Math.Max(1, content.Ttl - (now - delivery.QueuedAt).TotalSeconds);
         if (content.ValidTo is { } validTo)
         {
             remaining = Math.Min(remaining, (validTo - now).TotalSeconds);

@@ -12,13 +12,14 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
 
     private const string IsWaitingSql = "state < 2";
 
-    private const string InQueueSql = "d.state < 2 AND d.origin = @origin AND d.part = @part AND d.priority = ";
+    private const string InQueueWithPrioritySql =
+        "d.state < 2 AND d.origin = @origin AND d.part = @part AND d.priority = ";
 
     private const string DeleteSubscriberSql = "DELETE FROM push_subscriber WHERE user_id = @user AND device = @device";
 
     /// <summary>Returns a queue's due deliveries, ordered by priority and then by due time.</summary>
     /// <param name="limit">The batch size, 1 to 1,000.</param>
-    internal async ValueTask<ImmutableArray<DueDelivery>> ReadDueAsync(
+    internal async ValueTask<ImmutableArray<DueDelivery>> ReadDueDeliveriesAsync(
         PushQueueKey queue,
         DeliveryPriority maxPriority,
         DateTimeOffset now,
@@ -35,7 +36,7 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
                     SELECT d.notification, d.user_id, d.device, d.kind, d.message, d.priority, d.origin, d.part,
                       d.endpoint, d.p256dh, d.auth, d.queued, d.due, d.expires, m.content, d.attempts
                     FROM push_delivery d JOIN push_message m ON m.id = d.message
-                    WHERE {InQueueSql} @priority AND d.due <= @now ORDER BY d.due LIMIT @limit
+                    WHERE {InQueueWithPrioritySql} @priority AND d.due <= @now ORDER BY d.due LIMIT @limit
                     """,
                     new
                     {
@@ -45,7 +46,7 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
                         now,
                         limit = limit - due.Length,
                     },
-                    (DueRow row) => row.ToDelivery(),
+                    (DueDeliveryRow row) => row.ToDelivery(),
                     cancellationToken
                 )
             );
@@ -54,12 +55,12 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
         return due;
     }
 
-    internal ValueTask<DateTimeOffset?> GetNextDueAsync(PushQueueKey queue, CancellationToken cancellationToken) =>
+    internal ValueTask<DateTimeOffset?> GetNextDueTimeAsync(PushQueueKey queue, CancellationToken cancellationToken) =>
         tables.FindAsync<DateTimeOffset?>(
             $"""
             SELECT min(due) FROM (
-              SELECT min(d.due) AS due FROM push_delivery d WHERE {InQueueSql} 0
-              UNION ALL SELECT min(d.due) FROM push_delivery d WHERE {InQueueSql} 1) AS priority
+              SELECT min(d.due) AS due FROM push_delivery d WHERE {InQueueWithPrioritySql} 0
+              UNION ALL SELECT min(d.due) FROM push_delivery d WHERE {InQueueWithPrioritySql} 1) AS priority
             """,
             new { origin = queue.Origin, part = queue.Part },
             cancellationToken
@@ -99,7 +100,7 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
 
     /// <summary>
     /// Stores a batch of results and their webhook events in one transaction. Only pending and retrying deliveries are
-    /// updated. The attempt count is incremented if <see cref="DeliveryResult.IsAttempt"/> is true.
+    /// updated. The attempt count is incremented if <see cref="DeliveryResult.WasAttempted"/> is true.
     /// </summary>
     internal async ValueTask StoreResultsAsync(
         ImmutableArray<DeliveryResult> results,
@@ -121,7 +122,7 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
             """,
             new
             {
-                events = ColumnTypes.Json(events),
+                events = ColumnTypes.ToJson(events),
                 results = JsonSerializer.Serialize(
                     results.Select(result => new
                     {
@@ -129,10 +130,10 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
                         to_device = result.Device,
                         what = result.Kind,
                         new_state = result.State,
-                        attempt = result.IsAttempt ? 1 : 0,
+                        attempt = result.WasAttempted ? 1 : 0,
                         status = result.Status,
                         at = ColumnTypes.ToTicks(result.At),
-                        next = ColumnTypes.ToTicks(result.Due),
+                        next = ColumnTypes.ToTicks(result.RetryAt),
                     })
                 ),
             },
@@ -162,7 +163,10 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
     /// Counts a message's deliveries of kind <see cref="DeliveryKind.Show"/> in each state. States without deliveries
     /// are omitted.
     /// </summary>
-    internal ValueTask<ImmutableArray<DeliveryCount>> CountAsync(string message, CancellationToken cancellationToken) =>
+    internal ValueTask<ImmutableArray<DeliveryCount>> CountByStateAsync(
+        string message,
+        CancellationToken cancellationToken
+    ) =>
         tables.ListAsync<DeliveryCount>(
             """
             SELECT state, count(*) AS count FROM push_delivery
@@ -172,11 +176,11 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    internal ValueTask<ImmutableArray<DeviceSuccess>> ListLastSuccessesAsync(
+    internal ValueTask<ImmutableArray<LastSuccessfulDelivery>> ListLastSuccessesAsync(
         string user,
         CancellationToken cancellationToken
     ) =>
-        tables.ListAsync<DeviceSuccess>(
+        tables.ListAsync<LastSuccessfulDelivery>(
             """
             SELECT device, max(last_attempt) AS at FROM push_delivery
             WHERE user_id = @user AND state = 2 GROUP BY device ORDER BY device
@@ -212,7 +216,7 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
         );
 
     /// <summary>Registers a device as the current owner of a push endpoint URL.</summary>
-    internal async ValueTask ClaimEndpointAsync(
+    internal async ValueTask SetEndpointOwnerAsync(
         string user,
         string device,
         string endpoint,
@@ -232,11 +236,14 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    internal async ValueTask ReleaseEndpointAsync(string user, string device, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(DeleteSubscriberSql, new { user, device }, cancellationToken);
+    internal async ValueTask RemoveEndpointOwnerAsync(
+        string user,
+        string device,
+        CancellationToken cancellationToken
+    ) => await tables.WriteAsync(DeleteSubscriberSql, new { user, device }, cancellationToken);
 
     /// <summary>Returns the user who most recently registered a push endpoint URL, or null.</summary>
-    public ValueTask<string?> FindOwnerAsync(string endpoint, CancellationToken cancellationToken) =>
+    public ValueTask<string?> FindEndpointOwnerAsync(string endpoint, CancellationToken cancellationToken) =>
         tables.FindAsync<string>(
             "SELECT user_id FROM push_subscriber WHERE endpoint = @endpoint ORDER BY place DESC LIMIT 1",
             new { endpoint },
@@ -280,7 +287,7 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
         );
 
     /// <summary>Cancels a device's pending deliveries by marking them <see cref="DeliveryState.Gone"/>.</summary>
-    internal async ValueTask CancelAsync(string user, string device, CancellationToken cancellationToken)
+    internal async ValueTask CancelPendingAsync(string user, string device, CancellationToken cancellationToken)
     {
         const string Unsent = $"user_id = @user AND device = @device AND {IsWaitingSql}";
         WebhookEvent[] events =
@@ -305,7 +312,7 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
             {
                 user,
                 device,
-                events = ColumnTypes.Json(events),
+                events = ColumnTypes.ToJson(events),
             },
             cancellationToken
         );
@@ -360,7 +367,7 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
     /// For speed, only the first <paramref name="limit"/> rows in insertion order are examined. These are normally the
     /// oldest.
     /// </remarks>
-    internal ValueTask<int> DeleteAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
+    internal ValueTask<int> DeleteOldAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
         tables.WriteAsync(
             """
             DELETE FROM push_delivery WHERE place IN (
@@ -373,7 +380,7 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
 
     private sealed record SubscriberRow(string UserId, string Device, string Endpoint);
 
-    private sealed record DueRow(
+    private sealed record DueDeliveryRow(
         string Notification,
         string UserId,
         string Device,
@@ -395,7 +402,7 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
         public DueDelivery ToDelivery()
         {
             var target = new PushTarget(new PushQueueKey(Origin, Part), Endpoint, P256dh, Auth);
-            var delivery = new NewDelivery(
+            var delivery = new QueuedDelivery(
                 Notification,
                 UserId,
                 Device,
@@ -413,4 +420,4 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
 }
 
 /// <summary>The time of the last successful delivery to a device.</summary>
-internal sealed record DeviceSuccess(string Device, DateTimeOffset At);
+internal sealed record LastSuccessfulDelivery(string Device, DateTimeOffset At);

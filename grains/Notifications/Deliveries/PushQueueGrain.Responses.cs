@@ -3,7 +3,7 @@ namespace Actors.Notifications;
 // Sends individual deliveries and handles the push service's responses.
 internal sealed partial class PushQueueGrain
 {
-    private List<(DueDelivery Due, DeliveryResult Result, PushResponse Response)> _results = [];
+    private List<(DueDelivery Due, DeliveryResult Result, PushResponse Response)> _unsavedResults = [];
 
     private async Task SendAsync(DueDelivery due)
     {
@@ -11,19 +11,19 @@ internal sealed partial class PushQueueGrain
         {
             var delivery = due.Delivery;
             var now = time.GetUtcNow();
-            if (now >= delivery.Expires)
+            if (now >= delivery.ExpiresAt)
             {
                 var expired = new DeliveryResult(
                     delivery.Notification,
                     delivery.Device,
                     delivery.Kind,
                     DeliveryState.Expired,
-                    IsAttempt: false,
+                    WasAttempted: false,
                     Status: 0,
                     now,
                     now
                 );
-                _results.Add((due, expired, default));
+                _unsavedResults.Add((due, expired, default));
                 return;
             }
 
@@ -41,15 +41,15 @@ internal sealed partial class PushQueueGrain
         }
         finally
         {
-            _inFlight--;
-            _signal.TrySetResult();
+            _inFlightRequestCount--;
+            _wakeSignal.TrySetResult();
         }
     }
 
     private static PushMessage CreateMessage(DueDelivery due, DateTimeOffset now)
     {
         var delivery = due.Delivery;
-        var content = ContentCodec.Decode(due.Content);
+        var content = NotificationContentCodec.Decode(due.Content);
         var isRemoval = delivery.Kind is DeliveryKind.Remove;
         return new PushMessage(
             new Uri(delivery.Target.Endpoint),
@@ -60,15 +60,15 @@ internal sealed partial class PushQueueGrain
                 : PushPayload.CreateShowPayload(delivery.Notification, content),
             DeliveryRules.GetTtlSeconds(content, delivery, now),
             isRemoval ? null : content.Urgency.ToText(),
-            Topics.Create(delivery, content)
+            TopicHeader.Create(delivery, content)
         );
     }
 
     private void HandleResponse(DueDelivery due, PushResponse response)
     {
         var now = time.GetUtcNow();
-        _results.Add(
-            (due, DeliveryRules.GetResult(due, response, _options, now, Random.Shared.NextDouble()), response)
+        _unsavedResults.Add(
+            (due, DeliveryRules.GetAttemptResult(due, response, _options, now, Random.Shared.NextDouble()), response)
         );
         var pausedBefore = _circuitBreaker.PausedUntil;
         var wasDown = _circuitBreaker.IsDown;
@@ -84,13 +84,13 @@ internal sealed partial class PushQueueGrain
         else if (wasDown && !_circuitBreaker.IsDown)
         {
             LogServiceRecovered(Key.Origin);
-            NotifyOtherPartitions(static queue => queue.RecoverAsync());
+            NotifyOtherPartitions(static queue => queue.ResumeAfterOutageAsync());
         }
 
         switch (response.Kind)
         {
             case PushAnswerKind.Accepted:
-                instruments.RecordDelivery(Key.Origin, now - due.Delivery.Queued);
+                instruments.RecordQueueTime(Key.Origin, now - due.Delivery.QueuedAt);
                 break;
             case PushAnswerKind.Refused:
                 LogCredentialsRejected(Key.Origin, response.Status);
@@ -107,13 +107,13 @@ internal sealed partial class PushQueueGrain
     /// <summary>Stores all results received since the last call, in one transaction.</summary>
     private async Task StoreResultsAsync()
     {
-        if (_results.Count == 0)
+        if (_unsavedResults.Count == 0)
         {
             return;
         }
 
-        var results = _results;
-        _results = [];
+        var results = _unsavedResults;
+        _unsavedResults = [];
         try
         {
             var events = DeliveryWebhookEvents.FromDeliveries(
@@ -127,13 +127,13 @@ internal sealed partial class PushQueueGrain
         }
         catch
         {
-            _results = [.. results, .. _results];
+            _unsavedResults = [.. results, .. _unsavedResults];
             throw;
         }
 
         foreach (var (due, _, response) in results)
         {
-            _unfinishedKeys.Remove(GetDeliveryKey(due));
+            _loadedDeliveryKeys.Remove(GetDeliveryKey(due));
             NotifyUserGrain(due.Delivery, response);
         }
     }
@@ -142,7 +142,7 @@ internal sealed partial class PushQueueGrain
     /// Notifies the user's grain when a subscription has ended or a delivery was rejected. The call is not awaited. If
     /// it is lost, the next delivery to the device fails in the same way and repeats the call.
     /// </summary>
-    private void NotifyUserGrain(NewDelivery delivery, PushResponse response)
+    private void NotifyUserGrain(QueuedDelivery delivery, PushResponse response)
     {
         var user = GrainFactory.GetUserGrain(delivery.User);
         switch (response.Kind)

@@ -4,7 +4,7 @@ namespace Actors.Notifications;
 /// <remarks>
 /// The grain has no stored state of its own: the queue is the <c>push_delivery</c> table. After a crash, the next
 /// activation resends the deliveries that were in flight. The user still sees each notification only once (see
-/// <see cref="Topics"/>).
+/// <see cref="TopicHeader"/>).
 /// </remarks>
 internal sealed partial class PushQueueGrain(
     DeliveryStore deliveries,
@@ -15,33 +15,33 @@ internal sealed partial class PushQueueGrain(
     ILogger<PushQueueGrain> logger
 ) : Grain, IPushQueueGrain
 {
-    private const int ReadAheadCount = 256;
+    private const int DeliveriesPerLoad = 256;
 
     /// <summary>
     /// The number of concurrent requests, in addition to <c>Push:Window</c>, that only messages with a single recipient
     /// may use. This keeps such messages from waiting behind bulk messages.
     /// </summary>
-    private const int ReservedDirectSlots = 8;
+    private const int ExtraRequestsForDirectMessages = 8;
 
     private static readonly TimeSpan s_maxTimerDelay = TimeSpan.FromHours(1);
 
     private readonly PushOptions _options = options.Value;
     private readonly PushServiceCircuitBreaker _circuitBreaker = new();
     private readonly List<DueDelivery> _buffer = [];
-    private readonly HashSet<(string Notification, string Device, DeliveryKind Kind)> _unfinishedKeys = [];
-    private TaskCompletionSource _signal = NewSignal();
-    private IGrainTimer? _timer;
+    private readonly HashSet<(string Notification, string Device, DeliveryKind Kind)> _loadedDeliveryKeys = [];
+    private TaskCompletionSource _wakeSignal = NewSignal();
+    private IGrainTimer? _sendLoopTimer;
     private Task _sendLoop = Task.CompletedTask;
-    private int _inFlight;
+    private int _inFlightRequestCount;
     private bool _shouldCheckDatabase;
-    private bool _hasLoadedAllDue;
+    private bool _hasLoadedAllDueDeliveries;
     private bool _isStopping;
 
     private PushQueueKey Key => PushQueueKey.Parse(this.GetId());
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
-        _timer = this.RegisterGrainTimer(
+        _sendLoopTimer = this.RegisterGrainTimer(
             _ => RunSendLoopAsync(),
             new GrainTimerCreationOptions(TimeSpan.Zero, Timeout.InfiniteTimeSpan)
             {
@@ -59,14 +59,14 @@ internal sealed partial class PushQueueGrain(
     public override async Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken)
     {
         _isStopping = true;
-        _signal.TrySetResult();
+        _wakeSignal.TrySetResult();
         await _sendLoop.WaitAsync(cancellationToken);
     }
 
     public Task WakeAsync()
     {
         _shouldCheckDatabase = true;
-        _signal.TrySetResult();
+        _wakeSignal.TrySetResult();
         ScheduleSendLoop(TimeSpan.Zero);
         return Task.CompletedTask;
     }
@@ -77,9 +77,9 @@ internal sealed partial class PushQueueGrain(
         return Task.CompletedTask;
     }
 
-    public Task RecoverAsync()
+    public Task ResumeAfterOutageAsync()
     {
-        _circuitBreaker.Recover();
+        _circuitBreaker.MarkAvailable();
         return WakeAsync();
     }
 
@@ -108,7 +108,7 @@ internal sealed partial class PushQueueGrain(
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
             // The database is unavailable, so retry later. A delivery whose result was not stored may be sent twice.
-            LogInterrupted(exception, Key.Origin, Key.Part);
+            LogDatabaseFailure(exception, Key.Origin, Key.Part);
             ClearBuffer();
             ScheduleSendLoop(_options.SweepInterval);
         }
@@ -133,7 +133,7 @@ internal sealed partial class PushQueueGrain(
             SendBufferedDeliveries();
         }
 
-        if (_inFlight == 0 && _results.Count == 0)
+        if (_inFlightRequestCount == 0 && _unsavedResults.Count == 0)
         {
             if (_isStopping || pause > TimeSpan.Zero)
             {
@@ -143,7 +143,7 @@ internal sealed partial class PushQueueGrain(
 
             if (_buffer.Count == 0 && !_shouldCheckDatabase)
             {
-                if (await deliveries.GetNextDueAsync(Key, CancellationToken.None) is { } next)
+                if (await deliveries.GetNextDueTimeAsync(Key, CancellationToken.None) is { } next)
                 {
                     ScheduleSendLoop(next - time.GetUtcNow());
                 }
@@ -153,12 +153,12 @@ internal sealed partial class PushQueueGrain(
         }
 
         var canReadMore = _shouldCheckDatabase && !_isStopping && _circuitBreaker.PausedUntil <= time.GetUtcNow();
-        if (_results.Count == 0 && !canReadMore && _inFlight > 0)
+        if (_unsavedResults.Count == 0 && !canReadMore && _inFlightRequestCount > 0)
         {
-            await _signal.Task;
+            await _wakeSignal.Task;
         }
 
-        _signal = NewSignal();
+        _wakeSignal = NewSignal();
         return true;
     }
 
@@ -171,13 +171,14 @@ internal sealed partial class PushQueueGrain(
         if (_shouldCheckDatabase)
         {
             _shouldCheckDatabase = false;
-            _hasLoadedAllDue = false;
+            _hasLoadedAllDueDeliveries = false;
             await LoadDueDeliveriesAsync(DeliveryPriority.Direct, atFront: true);
         }
 
-        if (_buffer.Count == 0 && !_hasLoadedAllDue)
+        if (_buffer.Count == 0 && !_hasLoadedAllDueDeliveries)
         {
-            _hasLoadedAllDue = await LoadDueDeliveriesAsync(DeliveryPriority.Bulk, atFront: false) < ReadAheadCount;
+            _hasLoadedAllDueDeliveries =
+                await LoadDueDeliveriesAsync(DeliveryPriority.Bulk, atFront: false) < DeliveriesPerLoad;
         }
     }
 
@@ -188,24 +189,24 @@ internal sealed partial class PushQueueGrain(
     /// <returns>The number of deliveries added.</returns>
     private async Task<int> LoadDueDeliveriesAsync(DeliveryPriority priority, bool atFront)
     {
-        var due = await deliveries.ReadDueAsync(
+        var due = await deliveries.ReadDueDeliveriesAsync(
             Key,
             priority,
             time.GetUtcNow(),
-            ReadAheadCount + _unfinishedKeys.Count,
+            DeliveriesPerLoad + _loadedDeliveryKeys.Count,
             CancellationToken.None
         );
-        var added = due.Where(delivery => _unfinishedKeys.Add(GetDeliveryKey(delivery))).ToList();
+        var added = due.Where(delivery => _loadedDeliveryKeys.Add(GetDeliveryKey(delivery))).ToList();
         _buffer.InsertRange(atFront ? 0 : _buffer.Count, added);
         return added.Count;
     }
 
     private void SendBufferedDeliveries()
     {
-        while (_buffer is [var due, ..] && _inFlight < GetMaxInFlight(due.Delivery.Priority))
+        while (_buffer is [var due, ..] && _inFlightRequestCount < GetMaxInFlight(due.Delivery.Priority))
         {
             _buffer.RemoveAt(0);
-            _inFlight++;
+            _inFlightRequestCount++;
             _ = SendAsync(due);
         }
     }
@@ -218,14 +219,14 @@ internal sealed partial class PushQueueGrain(
             return 1;
         }
 
-        return priority is DeliveryPriority.Direct ? _options.Window + ReservedDirectSlots : _options.Window;
+        return priority is DeliveryPriority.Direct ? _options.Window + ExtraRequestsForDirectMessages : _options.Window;
     }
 
     private void ClearBuffer()
     {
-        _unfinishedKeys.ExceptWith(_buffer.Select(GetDeliveryKey));
+        _loadedDeliveryKeys.ExceptWith(_buffer.Select(GetDeliveryKey));
         _buffer.Clear();
-        _hasLoadedAllDue = false;
+        _hasLoadedAllDueDeliveries = false;
         _shouldCheckDatabase = true;
     }
 
@@ -233,7 +234,7 @@ internal sealed partial class PushQueueGrain(
     {
         if (!_isStopping)
         {
-            _timer?.Change(
+            _sendLoopTimer?.Change(
                 TimeSpan.FromTicks(Math.Clamp(wait.Ticks, 0, s_maxTimerDelay.Ticks)),
                 Timeout.InfiniteTimeSpan
             );
@@ -244,5 +245,5 @@ internal sealed partial class PushQueueGrain(
         Level = LogLevel.Warning,
         Message = "Could not read or update the deliveries for {Origin} (partition {Part}). Retrying later."
     )]
-    private partial void LogInterrupted(Exception exception, string origin, int part);
+    private partial void LogDatabaseFailure(Exception exception, string origin, int part);
 }

@@ -10,21 +10,21 @@ internal sealed class PushServiceCircuitBreaker
     private static readonly TimeSpan s_firstPause = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_maxPause = TimeSpan.FromSeconds(15);
 
-    private int _failures;
+    private int _consecutiveFailures;
     private DateTimeOffset _throttledUntil;
     private DateTimeOffset _downUntil;
 
     public DateTimeOffset PausedUntil => _throttledUntil > _downUntil ? _throttledUntil : _downUntil;
 
-    public bool IsDown => _failures >= FailureThreshold;
+    public bool IsDown => _consecutiveFailures >= FailureThreshold;
 
     /// <summary>Pauses sending as requested by the push service. Never shortens an existing pause.</summary>
     public void Pause(DateTimeOffset until) => _throttledUntil = until > _throttledUntil ? until : _throttledUntil;
 
     /// <summary>Marks the service as available. A pause requested with Retry-After remains in effect.</summary>
-    public void Recover()
+    public void MarkAvailable()
     {
-        _failures = 0;
+        _consecutiveFailures = 0;
         _downUntil = default;
     }
 
@@ -33,7 +33,7 @@ internal sealed class PushServiceCircuitBreaker
     {
         if (response.Kind is not PushAnswerKind.Retry)
         {
-            Recover();
+            MarkAvailable();
             return false;
         }
 
@@ -49,13 +49,13 @@ internal sealed class PushServiceCircuitBreaker
             return false;
         }
 
-        _failures++;
+        _consecutiveFailures++;
         if (IsDown)
         {
-            var pause = s_firstPause * Math.Pow(2, Math.Min(_failures - FailureThreshold, 10));
+            var pause = s_firstPause * Math.Pow(2, Math.Min(_consecutiveFailures - FailureThreshold, 10));
             _downUntil = now + (pause < s_maxPause ? pause : s_maxPause);
         }
 
-        return _failures == FailureThreshold;
+        return _consecutiveFailures == FailureThreshold;
     }
 }

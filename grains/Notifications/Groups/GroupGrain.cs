@@ -5,16 +5,16 @@ internal sealed class GroupGrain(GroupStore groups, TimeProvider time) : Grain, 
 {
     private string Id => this.GetPortalId();
 
-    public Task ReplaceAsync(ImmutableArray<string> users) =>
+    public Task ReplaceMembersAsync(ImmutableArray<string> users) =>
         groups.ReplaceAsync(Id, users, time.GetUtcNow(), CancellationToken.None).AsTask();
 
-    public Task AddAsync(ImmutableArray<string> users) =>
+    public Task AddMembersAsync(ImmutableArray<string> users) =>
         groups.AddAsync(Id, users, time.GetUtcNow(), CancellationToken.None).AsTask();
 
-    public Task<int> RemoveAsync(ImmutableArray<string> users) =>
+    public Task<int> RemoveMembersAsync(ImmutableArray<string> users) =>
         groups.RemoveAsync(Id, users, CancellationToken.None).AsTask();
 
-    public async Task<GroupPage> ListAsync(string? after, int limit) =>
+    public async Task<GroupMemberPage> ListMembersAsync(string? after, int limit) =>
         new(
             await groups.ListAsync(Id, after, until: null, limit, CancellationToken.None),
             await groups.CountAsync(Id, CancellationToken.None)

@@ -12,7 +12,7 @@ public sealed class PushHistory(Tables tables)
         "m.id, m.content, m.created, m.due, m.user_id, m.group_id, m.total, m.told, m.done";
     private const string MemberColumns = "group_id, user_id, added";
 
-    public static string GetReference(string message) =>
+    public static string GetMessageReference(string message) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(message)).AsSpan(0, 12));
 
     internal static string GetSearchKey(NotificationContent content) =>
@@ -20,11 +20,11 @@ public sealed class PushHistory(Tables tables)
 
     public async Task<ListPage<ListedMessage>> ListMessagesAsync(ListQuery query, CancellationToken cancellationToken)
     {
-        await BackfillAsync(cancellationToken);
+        await BackfillSearchColumnsAsync(cancellationToken);
         var list = new ListSql(MessageColumns, "push_message m", "m.created DESC, m.id DESC")
         {
-            SearchKey = "m.search_key",
-            SearchText = "coalesce(m.user_id, m.group_id, '')",
+            NameSearchSql = "m.search_key",
+            TextSearchSql = "coalesce(m.user_id, m.group_id, '')",
             Sorts = { ["created"] = "m.created", ["summary"] = "m.search_key" },
         };
         return await tables.PageAsync(
@@ -36,9 +36,9 @@ public sealed class PushHistory(Tables tables)
         );
     }
 
-    public async Task<MessageReport?> FindAsync(string reference, CancellationToken cancellationToken)
+    public async Task<MessageReport?> FindMessageAsync(string reference, CancellationToken cancellationToken)
     {
-        await BackfillAsync(cancellationToken);
+        await BackfillSearchColumnsAsync(cancellationToken);
         const string Count = "SELECT count(*) FROM push_delivery d WHERE d.message = m.id AND d.kind = 0 AND d.state";
         return await tables.FindAsync(
             $"""
@@ -56,7 +56,7 @@ public sealed class PushHistory(Tables tables)
     /// If true, lists only the recipients who were not reached: none of their deliveries was sent, and they have not
     /// read the message.
     /// </param>
-    public Task<ListPage<PushReceipt>> ListRecipientsAsync(
+    public Task<ListPage<RecipientOutcome>> ListRecipientsAsync(
         string reference,
         bool undelivered,
         ListQuery query,
@@ -64,26 +64,26 @@ public sealed class PushHistory(Tables tables)
     )
     {
         const string Sent = "SELECT 1 FROM push_delivery d WHERE d.notification = n.id AND d.kind = 0 AND d.state = 2";
-        var list = CreateReceiptQuery("n.user_id") with
+        var list = CreateRecipientOutcomeQuery("n.user_id") with
         {
             Where =
                 "n.message = (SELECT id FROM push_message WHERE reference = @reference)"
                 + (undelivered ? $" AND n.mark = 0 AND NOT EXISTS ({Sent})" : ""),
-            SearchText = "n.user_id",
+            TextSearchSql = "n.user_id",
         };
-        return ListReceiptsAsync(list, query, new { reference }, cancellationToken);
+        return ListRecipientOutcomesAsync(list, query, new { reference }, cancellationToken);
     }
 
-    public Task<ListPage<PushReceipt>> ListUserMessagesAsync(
+    public Task<ListPage<RecipientOutcome>> ListUserMessagesAsync(
         string user,
         ListQuery query,
         CancellationToken cancellationToken
     ) =>
-        ListReceiptsAsync(
-            CreateReceiptQuery("n.created DESC, n.id DESC") with
+        ListRecipientOutcomesAsync(
+            CreateRecipientOutcomeQuery("n.created DESC, n.id DESC") with
             {
                 Where = "n.user_id = @user",
-                SearchKey = "m.search_key",
+                NameSearchSql = "m.search_key",
             },
             query,
             new { user },
@@ -91,7 +91,7 @@ public sealed class PushHistory(Tables tables)
         );
 
     /// <summary>Lists the next 20 scheduled messages for a user or for one of the user's groups.</summary>
-    public ValueTask<ImmutableArray<ListedMessage>> ListScheduledAsync(
+    public ValueTask<ImmutableArray<ListedMessage>> ListScheduledMessagesAsync(
         string user,
         DateTimeOffset now,
         CancellationToken cancellationToken
@@ -137,7 +137,7 @@ public sealed class PushHistory(Tables tables)
         var list = new ListSql(MemberColumns, "push_group_member", "user_id")
         {
             Where = "group_id = @group",
-            SearchText = "user_id",
+            TextSearchSql = "user_id",
             Sorts = { ["user"] = "user_id", ["added"] = "added" },
         };
         return tables.PageAsync(list, query, new { group }, (MemberRow row) => row.ToMembership(), cancellationToken);
@@ -161,36 +161,36 @@ public sealed class PushHistory(Tables tables)
             "id"
         )
         {
-            SearchText = "id",
+            TextSearchSql = "id",
         };
 
-    private static ListSql CreateReceiptQuery(string order) =>
+    private static ListSql CreateRecipientOutcomeQuery(string order) =>
         new(
             $"{MessageColumns}, n.id AS notification, n.user_id AS recipient, n.marked_at, n.devices",
             "notification n JOIN push_message m ON m.id = n.message",
             order
         );
 
-    private async Task<ListPage<PushReceipt>> ListReceiptsAsync(
+    private async Task<ListPage<RecipientOutcome>> ListRecipientOutcomesAsync(
         ListSql list,
         ListQuery query,
         object parameters,
         CancellationToken cancellationToken
     )
     {
-        await BackfillAsync(cancellationToken);
-        var page = await tables.PageAsync<ReceiptRow>(list, query, parameters, cancellationToken);
+        await BackfillSearchColumnsAsync(cancellationToken);
+        var page = await tables.PageAsync<RecipientOutcomeRow>(list, query, parameters, cancellationToken);
         var deliveries = await tables.ListAsync(
             $"""
             SELECT {DeliveryStore.InfoColumns}, origin, due, expires FROM push_delivery
             WHERE notification IN {tables.JsonValuesSql("@ids")} AND kind = 0
             """,
-            new { ids = ColumnTypes.Json(page.Items.Select(row => row.Notification)) },
+            new { ids = ColumnTypes.ToJson(page.Items.Select(row => row.Notification)) },
             (DeliveryRow row) => new DeliveryDetails(row.ToInfo(), row.Origin, row.Due, row.Expires),
             cancellationToken
         );
         var byNotification = deliveries.ToLookup(delivery => delivery.Info.Notification);
-        return page.Select(row => new PushReceipt(
+        return page.Select(row => new RecipientOutcome(
             row.Recipient,
             row.ToMessage(),
             row.MarkedAt,
@@ -206,7 +206,7 @@ public sealed class PushHistory(Tables tables)
     /// Fills in the <c>reference</c> and <c>search_key</c> columns of messages that were stored before those columns
     /// existed.
     /// </summary>
-    private async Task BackfillAsync(CancellationToken cancellationToken)
+    private async Task BackfillSearchColumnsAsync(CancellationToken cancellationToken)
     {
         while (true)
         {
@@ -217,8 +217,8 @@ public sealed class PushHistory(Tables tables)
                     new
                     {
                         message = row.Id,
-                        hash = GetReference(row.Id),
-                        words = GetSearchKey(ContentCodec.Decode(row.Content)),
+                        hash = GetMessageReference(row.Id),
+                        words = GetSearchKey(NotificationContentCodec.Decode(row.Content)),
                     },
                 cancellationToken
             );
@@ -235,7 +235,7 @@ public sealed class PushHistory(Tables tables)
                     "message text, hash text, words text"
                 )} WHERE push_message.id = item.message
                 """,
-                new { rows = ColumnTypes.Json(rows) },
+                new { rows = ColumnTypes.ToJson(rows) },
                 cancellationToken
             );
         }
@@ -272,11 +272,11 @@ public sealed class PushHistory(Tables tables)
 
         public ListedMessage ToMessage()
         {
-            var content = ContentCodec.Decode(Content);
+            var content = NotificationContentCodec.Decode(Content);
             // Hide the body of a message that delivers a print PIN. Anyone who sees the PIN could print the file.
-            var body = PrivateUsers.IsPrivate(UserId) ? "" : content.Body;
+            var body = ReservedUserIds.IsReserved(UserId) ? "" : content.Body;
             return new(
-                GetReference(Id),
+                GetMessageReference(Id),
                 content.Origin,
                 content.Summary,
                 body,
@@ -301,7 +301,7 @@ public sealed class PushHistory(Tables tables)
         public required long Undelivered { get; init; }
     }
 
-    private sealed record ReceiptRow : MessageRow
+    private sealed record RecipientOutcomeRow : MessageRow
     {
         public required string Notification { get; init; }
 

@@ -16,10 +16,10 @@ internal static class PushResponseTotals
             where entry.Hour >= since
             group entry by (entry.Service, entry.Hour, entry.Status) into bucket
             orderby bucket.Key.Service, bucket.Key.Hour, bucket.Key.Status
-            select bucket.Aggregate(Add),
+            select bucket.Aggregate(Merge),
         ];
 
-    public static PushResponseStats Add(PushResponseStats one, PushResponseStats other) =>
+    public static PushResponseStats Merge(PushResponseStats one, PushResponseStats other) =>
         one with
         {
             Count = one.Count + other.Count,

@@ -7,7 +7,7 @@ namespace Actors.Notifications;
 internal sealed class PushStatisticsBuffer(TimeProvider time)
 {
     private readonly Lock _lock = new();
-    private readonly Dictionary<(string Service, DateTimeOffset Hour, int Status), PushResponseStats> _sums = [];
+    private readonly Dictionary<(string Service, DateTimeOffset Hour, int Status), PushResponseStats> _totals = [];
 
     public void Add(string service, int status, TimeSpan duration)
     {
@@ -24,7 +24,7 @@ internal sealed class PushStatisticsBuffer(TimeProvider time)
             foreach (var entry in entries)
             {
                 var key = (entry.Service, entry.Hour, entry.Status);
-                _sums[key] = _sums.TryGetValue(key, out var sum) ? PushResponseTotals.Add(sum, entry) : entry;
+                _totals[key] = _totals.TryGetValue(key, out var sum) ? PushResponseTotals.Merge(sum, entry) : entry;
             }
         }
     }
@@ -34,8 +34,8 @@ internal sealed class PushStatisticsBuffer(TimeProvider time)
     {
         lock (_lock)
         {
-            ImmutableArray<PushResponseStats> taken = [.. _sums.Values];
-            _sums.Clear();
+            ImmutableArray<PushResponseStats> taken = [.. _totals.Values];
+            _totals.Clear();
             return taken;
         }
     }

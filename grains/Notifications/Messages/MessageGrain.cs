@@ -9,17 +9,17 @@ internal sealed partial class MessageGrain(
     MessageStore messages,
     GroupStore groups,
     DeliveryStore deliveries,
-    SkippedItems skipped,
+    SkippedItemTracker skipped,
     IOptions<PushOptions> options,
     TimeProvider time,
     ILogger<MessageGrain> logger
 ) : Grain, IMessageGrain, IMayBeEmpty
 {
-    private const int BatchSize = 512;
+    private const int RecipientBatchSize = 512;
     private const int MaxListedDeliveries = 200;
 
     private readonly PushOptions _options = options.Value;
-    private IGrainTimer? _timer;
+    private IGrainTimer? _fanOutTimer;
     private bool _isFanningOut;
 
     private string Id => this.GetId();
@@ -34,7 +34,7 @@ internal sealed partial class MessageGrain(
         var message = new StoredMessage(
             Id,
             command.Fingerprint,
-            ContentCodec.Encode(command.Content),
+            NotificationContentCodec.Encode(command.Content),
             now,
             due,
             command.Group,
@@ -63,14 +63,14 @@ internal sealed partial class MessageGrain(
 
         return new(
             message.Id,
-            ContentCodec.Decode(message.Content),
+            NotificationContentCodec.Decode(message.Content),
             message.Created,
             message.User,
             message.Group,
             message.Total,
             message.Progress.Notified,
             message.Progress.IsDone,
-            await deliveries.CountAsync(Id, CancellationToken.None)
+            await deliveries.CountByStateAsync(Id, CancellationToken.None)
         );
     }
 
@@ -96,8 +96,8 @@ internal sealed partial class MessageGrain(
         }
 
         _isFanningOut = true;
-        _timer?.Dispose();
-        _timer = this.RegisterGrainTimer(
+        _fanOutTimer?.Dispose();
+        _fanOutTimer = this.RegisterGrainTimer(
             token => NotifyRecipientsAsync(message, token),
             new GrainTimerCreationOptions(TimeSpan.Zero, Timeout.InfiniteTimeSpan)
             {
@@ -126,7 +126,7 @@ internal sealed partial class MessageGrain(
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
             // NotificationSweep wakes this grain again later, and the batch is then retried.
-            LogInterrupted(exception, Id);
+            LogFanOutInterrupted(exception, Id);
         }
         finally
         {
@@ -138,11 +138,11 @@ internal sealed partial class MessageGrain(
     {
         try
         {
-            return ContentCodec.Decode(message.Content);
+            return NotificationContentCodec.Decode(message.Content);
         }
-        catch (Exception exception) when (Failures.IsBadItem(exception))
+        catch (Exception exception) when (Failures.IsCausedByInvalidItem(exception))
         {
-            skipped.Add(nameof(MessageGrain), $"message {Id}", exception);
+            skipped.RecordSkippedItem(nameof(MessageGrain), $"message {Id}", exception);
             return null;
         }
     }
@@ -181,7 +181,7 @@ internal sealed partial class MessageGrain(
             GrainFactory.WakeQueues(queues);
         }
 
-        var isLast = isExpired || message.User is not null || users.Length < BatchSize;
+        var isLast = isExpired || message.User is not null || users.Length < RecipientBatchSize;
         var next = new MessageProgress(
             progress.Notified + (isExpired ? 0 : users.Length),
             users.IsEmpty ? progress.Last : users[^1],
@@ -201,15 +201,21 @@ internal sealed partial class MessageGrain(
 
         if (message.Group is { } group)
         {
-            return await groups.ListAsync(group, progress.Last, message.Created, BatchSize, CancellationToken.None);
+            return await groups.ListAsync(
+                group,
+                progress.Last,
+                message.Created,
+                RecipientBatchSize,
+                CancellationToken.None
+            );
         }
 
-        return await messages.ListRecipientsAsync(Id, progress.Notified, BatchSize, CancellationToken.None);
+        return await messages.ListRecipientsAsync(Id, progress.Notified, RecipientBatchSize, CancellationToken.None);
     }
 
     [LoggerMessage(
         Level = LogLevel.Warning,
         Message = "The fan-out of message {Message} was interrupted. The next sweep will resume it."
     )]
-    private partial void LogInterrupted(Exception exception, string message);
+    private partial void LogFanOutInterrupted(Exception exception, string message);
 }

@@ -9,7 +9,7 @@ internal sealed class MessageStore(Tables tables)
     /// The number of recipients in each row of <c>push_message_users</c>, where they are stored as a JSON array. One
     /// row per recipient would be too slow for a message with 100,000 recipients.
     /// </summary>
-    private const int ChunkSize = 1_000;
+    private const int RecipientsPerRow = 1_000;
 
     private const string Columns = "id, fingerprint, content, created, due, group_id, user_id, total, told, last, done";
 
@@ -22,7 +22,7 @@ internal sealed class MessageStore(Tables tables)
     )
     {
         var chunks = users
-            .Chunk(ChunkSize)
+            .Chunk(RecipientsPerRow)
             .Select((chunk, number) => new { chunk = number, users = JsonSerializer.Serialize(chunk) });
         var chunkRows = tables.JsonRowsSql("@chunks", "chunk integer, users text");
         var stored = await tables.WriteAsync<MessageRow>(
@@ -51,7 +51,7 @@ internal sealed class MessageStore(Tables tables)
                 message.Progress.Last,
                 message.Progress.IsDone,
                 message.SearchKey,
-                reference = PushHistory.GetReference(message.Id),
+                reference = PushHistory.GetMessageReference(message.Id),
                 chunks = JsonSerializer.Serialize(chunks),
             },
             cancellationToken
@@ -77,7 +77,7 @@ internal sealed class MessageStore(Tables tables)
         CancellationToken cancellationToken
     )
     {
-        var first = from / ChunkSize;
+        var first = from / RecipientsPerRow;
         var chunks = await tables.ListAsync(
             """
             SELECT users FROM push_message_users
@@ -87,12 +87,12 @@ internal sealed class MessageStore(Tables tables)
             {
                 id,
                 first,
-                last = (from + limit - 1) / ChunkSize,
+                last = (from + limit - 1) / RecipientsPerRow,
             },
             (string users) => JsonSerializer.Deserialize<string[]>(users)!,
             cancellationToken
         );
-        return [.. chunks.SelectMany(chunk => chunk).Skip(from - (first * ChunkSize)).Take(limit)];
+        return [.. chunks.SelectMany(chunk => chunk).Skip(from - (first * RecipientsPerRow)).Take(limit)];
     }
 
     /// <summary>
@@ -132,7 +132,7 @@ internal sealed class MessageStore(Tables tables)
     /// <paramref name="before"/>, with their recipient lists.
     /// </summary>
     /// <returns>The number of messages deleted.</returns>
-    public async ValueTask<int> DeleteAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken)
+    public async ValueTask<int> DeleteOldAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken)
     {
         var ids = await tables.ListAsync<string>(
             "SELECT id FROM push_message WHERE done AND created < @before ORDER BY created LIMIT @limit",

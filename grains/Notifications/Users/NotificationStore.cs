@@ -5,22 +5,22 @@ namespace Actors.Notifications;
 /// </summary>
 internal sealed class NotificationStore(Tables tables)
 {
-    private const string SelectByUser = """
+    private const string SelectByUserSql = """
         SELECT n.user_id, n.id, n.message, n.created, n.valid_to, m.content, n.mark, n.marked_at
         FROM notification n JOIN push_message m ON m.id = n.message WHERE n.user_id = @user
         """;
-    private const string SelectMark = "SELECT mark FROM notification WHERE user_id = @user AND id = @id";
-    private const string NotExpired = "(valid_to IS NULL OR valid_to > @now)";
+    private const string SelectMarkSql = "SELECT mark FROM notification WHERE user_id = @user AND id = @id";
+    private const string IsNotExpiredSql = "(valid_to IS NULL OR valid_to > @now)";
 
     /// <summary>Adds a notification to a user's list and queues its deliveries, in one transaction.</summary>
     /// <returns>False if the notification already exists, in which case nothing changes.</returns>
     public async ValueTask<bool> AddAsync(
         StoredNotification notification,
-        ImmutableArray<NewDelivery> deliveries,
+        ImmutableArray<QueuedDelivery> deliveries,
         CancellationToken cancellationToken
     )
     {
-        var insertDeliveries = DeliveryRows.BuildInsertSql(tables, $"NOT EXISTS ({SelectMark})");
+        var insertDeliveries = DeliveryInsertSql.BuildInsertSql(tables, $"NOT EXISTS ({SelectMarkSql})");
         var inserted = await tables.WriteAsync<int>(
             $"""
             {insertDeliveries};
@@ -34,8 +34,8 @@ internal sealed class NotificationStore(Tables tables)
                 notification.Message,
                 notification.Created,
                 notification.ValidTo,
-                devices = notification.Devices is null ? null : ColumnTypes.Json(notification.Devices),
-                deliveries = DeliveryRows.ToJson(deliveries),
+                devices = notification.Devices is null ? null : ColumnTypes.ToJson(notification.Devices),
+                deliveries = DeliveryInsertSql.ToJson(deliveries),
             },
             cancellationToken
         );
@@ -57,9 +57,9 @@ internal sealed class NotificationStore(Tables tables)
     ) =>
         tables.ListAsync(
             $"""
-            {SelectByUser} AND n.mark {(
+            {SelectByUserSql} AND n.mark {(
                 unreadOnly ? "= 0" : "< 2"
-            )} AND (n.created, n.id) < (@created, @id) AND {NotExpired}
+            )} AND (n.created, n.id) < (@created, @id) AND {IsNotExpiredSql}
             ORDER BY n.created DESC, n.id DESC LIMIT @limit
             """,
             new
@@ -76,7 +76,7 @@ internal sealed class NotificationStore(Tables tables)
 
     public ValueTask<ListedNotification?> ReadAsync(string user, string id, CancellationToken cancellationToken) =>
         tables.FindAsync(
-            $"{SelectByUser} AND n.id = @id",
+            $"{SelectByUserSql} AND n.id = @id",
             new { user, id },
             (NotificationRow row) => row.ToNotification(),
             cancellationToken
@@ -92,7 +92,7 @@ internal sealed class NotificationStore(Tables tables)
         tables.FindAsync<int>(
             $"""
             SELECT count(*) FROM (
-              SELECT 1 FROM notification WHERE user_id = @user AND mark = 0 AND {NotExpired} LIMIT @limit) AS new
+              SELECT 1 FROM notification WHERE user_id = @user AND mark = 0 AND {IsNotExpiredSql} LIMIT @limit) AS new
             """,
             new
             {
@@ -117,17 +117,17 @@ internal sealed class NotificationStore(Tables tables)
         string id,
         NotificationMark mark,
         DateTimeOffset at,
-        ImmutableArray<NewDelivery> removals,
+        ImmutableArray<QueuedDelivery> removals,
         CancellationToken cancellationToken
     )
     {
         var before = await tables.WriteAsync<NotificationMark>(
             $"""
-            {DeliveryRows.BuildInsertSql(tables, $"EXISTS ({SelectMark} AND mark < @mark)")};
+            {DeliveryInsertSql.BuildInsertSql(tables, $"EXISTS ({SelectMarkSql} AND mark < @mark)")};
             UPDATE push_delivery SET state = 4
               WHERE notification = @id AND kind = 0 AND user_id = @user AND state < 2
-                AND EXISTS ({SelectMark} AND mark < @mark);
-            {SelectMark};
+                AND EXISTS ({SelectMarkSql} AND mark < @mark);
+            {SelectMarkSql};
             UPDATE notification SET mark = @mark, marked_at = coalesce(marked_at, @at)
               WHERE user_id = @user AND id = @id AND mark < @mark
             """,
@@ -137,7 +137,7 @@ internal sealed class NotificationStore(Tables tables)
                 id,
                 mark,
                 at,
-                deliveries = DeliveryRows.ToJson(removals),
+                deliveries = DeliveryInsertSql.ToJson(removals),
             },
             cancellationToken
         );
@@ -151,7 +151,7 @@ internal sealed class NotificationStore(Tables tables)
     /// For speed, only the first <paramref name="limit"/> rows in insertion order are examined. These are normally the
     /// oldest.
     /// </remarks>
-    public ValueTask<int> DeleteAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
+    public ValueTask<int> DeleteOldAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
         tables.WriteAsync(
             """
             DELETE FROM notification WHERE place IN (

@@ -7,7 +7,7 @@ internal static class QuietHoursRules
     /// If <paramref name="time"/> is within the quiet hours, returns when they end. Otherwise returns
     /// <paramref name="time"/>.
     /// </summary>
-    public static DateTimeOffset GetEnd(QuietHours? quiet, DateTimeOffset time)
+    public static DateTimeOffset GetEarliestDeliveryTime(QuietHours? quiet, DateTimeOffset time)
     {
         if (quiet is null || quiet.From == quiet.To || !TimeZones.TryFind(quiet.TimeZone, out var zone))
         {

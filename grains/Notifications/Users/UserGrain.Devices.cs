@@ -3,13 +3,13 @@ namespace Actors.Notifications;
 // Manages the user's devices, which are browsers with a push subscription.
 internal sealed partial class UserGrain
 {
-    private const int TestsPerMinute = 5;
+    private const int MaxTestNotificationsPerMinute = 5;
 
     private readonly List<DateTimeOffset> _recentTestTimes = [];
 
     public async Task<DeviceInfo> SubscribeDeviceAsync(SubscribeDevice command)
     {
-        var (devices, subscribed, gone) = Devices.Subscribe(
+        var (devices, subscribed, gone) = DeviceRules.Subscribe(
             state.State.Devices,
             command,
             _options.MaxDevices,
@@ -19,19 +19,24 @@ internal sealed partial class UserGrain
         // Point pending deliveries at the new subscription before saving the device. If the device were saved first, a
         // crash could leave its deliveries addressed to the old subscription.
         await deliveries.UpdatePendingTargetAsync(
-            User,
+            UserId,
             subscribed.Id,
-            DeliveryPlan.GetTarget(User, subscribed),
+            DeliveryPlan.GetTarget(UserId, subscribed),
             CancellationToken.None
         );
-        await deliveries.ClaimEndpointAsync(User, subscribed.Id, command.Subscription.Endpoint, CancellationToken.None);
+        await deliveries.SetEndpointOwnerAsync(
+            UserId,
+            subscribed.Id,
+            command.Subscription.Endpoint,
+            CancellationToken.None
+        );
         await StoreDevicesAsync(devices);
         foreach (var device in gone)
         {
             await CleanUpRemovedDeviceAsync(device.Id);
         }
 
-        return Devices.ToInfo(subscribed, lastSuccess: null);
+        return DeviceRules.ToInfo(subscribed, lastSuccess: null);
     }
 
     public async Task<ImmutableArray<DeviceInfo>> GetDevicesAsync()
@@ -41,28 +46,28 @@ internal sealed partial class UserGrain
             return [];
         }
 
-        var successes = await deliveries.ListLastSuccessesAsync(User, CancellationToken.None);
+        var successes = await deliveries.ListLastSuccessesAsync(UserId, CancellationToken.None);
         return
         [
             .. state.State.Devices.Select(device =>
-                Devices.ToInfo(device, successes.FirstOrDefault(success => success.Device == device.Id)?.At)
+                DeviceRules.ToInfo(device, successes.FirstOrDefault(success => success.Device == device.Id)?.At)
             ),
         ];
     }
 
     public Task<bool> HasDeviceAsync(string device) => Task.FromResult(FindDevice(device) is not null);
 
-    public async Task<DeviceOutcome> ChangeDeviceAsync(ChangeDevice command)
+    public async Task<ChangeDeviceOutcome> ChangeDeviceAsync(ChangeDevice command)
     {
         if (FindDevice(command.Id) is not { } device)
         {
             return new(NotificationStatus.Unknown);
         }
 
-        await StoreDeviceAsync(Devices.Change(device, command));
+        await StoreDeviceAsync(DeviceRules.ApplyChange(device, command));
         if (command.IsOn is false)
         {
-            await deliveries.CancelAsync(User, device.Id, CancellationToken.None);
+            await deliveries.CancelPendingAsync(UserId, device.Id, CancellationToken.None);
         }
 
         return new(NotificationStatus.Done, (await GetDevicesAsync()).Single(changed => changed.Id == command.Id));
@@ -142,7 +147,7 @@ internal sealed partial class UserGrain
         }
     }
 
-    public async Task<TestOutcome> TestDeviceAsync(string device, NotificationContent content)
+    public async Task<TestNotificationOutcome> SendTestNotificationAsync(string device, NotificationContent content)
     {
         var now = time.GetUtcNow();
         _recentTestTimes.RemoveAll(earlier => now - earlier >= TimeSpan.FromMinutes(1));
@@ -157,7 +162,7 @@ internal sealed partial class UserGrain
             return new(NotificationStatus.Off);
         }
 
-        if (_recentTestTimes.Count >= TestsPerMinute)
+        if (_recentTestTimes.Count >= MaxTestNotificationsPerMinute)
         {
             return new(NotificationStatus.TooOften);
         }
@@ -168,19 +173,19 @@ internal sealed partial class UserGrain
         var message = new StoredMessage(
             id,
             [],
-            ContentCodec.Encode(content),
+            NotificationContentCodec.Encode(content),
             now,
             now,
             Group: null,
-            User,
+            UserId,
             Total: 1,
             done,
             PushHistory.GetSearchKey(content)
         );
         await messages.AddAsync(message, [], CancellationToken.None);
-        var delivery = DeliveryPlan.CreateTestDelivery(User, known, id, now);
+        var delivery = DeliveryPlan.CreateTestDelivery(UserId, known, id, now);
         var notification = new StoredNotification(
-            User,
+            UserId,
             id,
             id,
             now,
@@ -197,8 +202,8 @@ internal sealed partial class UserGrain
 
     private async Task CleanUpRemovedDeviceAsync(string removedDevice)
     {
-        await deliveries.CancelAsync(User, removedDevice, CancellationToken.None);
-        await deliveries.ReleaseEndpointAsync(User, removedDevice, CancellationToken.None);
+        await deliveries.CancelPendingAsync(UserId, removedDevice, CancellationToken.None);
+        await deliveries.RemoveEndpointOwnerAsync(UserId, removedDevice, CancellationToken.None);
     }
 
     private StoredDevice? FindDevice(string device) => state.State.Devices.Find(known => known.Id == device);

@@ -16,7 +16,7 @@ internal sealed partial class UserGrain(
     private readonly PushOptions _options = options.Value;
     private readonly Watchers _watchers = new(time, logger);
 
-    private string User => this.GetPortalId();
+    private string UserId => this.GetPortalId();
 
     public Task<PushPreferences> GetPreferencesAsync() =>
         Task.FromResult(state.State.Preferences ?? new PushPreferences([], Quiet: null));
@@ -26,9 +26,9 @@ internal sealed partial class UserGrain(
 
     public async Task<ImmutableArray<string>> NotifyAsync(NotifyUser command)
     {
-        var plan = DeliveryPlan.CreateDeliveries(User, state.State, command, _options.GiveUpAfter, time.GetUtcNow());
+        var plan = DeliveryPlan.CreateDeliveries(UserId, state.State, command, _options.GiveUpAfter, time.GetUtcNow());
         var notification = new StoredNotification(
-            User,
+            UserId,
             command.Id,
             command.Message,
             command.Created,
@@ -55,11 +55,11 @@ internal sealed partial class UserGrain(
         return GetQueueKeys(plan);
     }
 
-    public async Task<NotificationPage> ListAsync(ListNotifications command)
+    public async Task<NotificationPage> ListNotificationsAsync(ListNotifications command)
     {
         var now = time.GetUtcNow();
         var listed = await notifications.ListAsync(
-            User,
+            UserId,
             command.IsNew,
             command.Before,
             now,
@@ -71,13 +71,17 @@ internal sealed partial class UserGrain(
         return new(page, await CountUnreadAsync(), next);
     }
 
-    public async Task<NotificationStatus> MarkAsync(string notification, NotificationMark mark, string? device)
+    public async Task<NotificationStatus> MarkNotificationAsync(
+        string notification,
+        NotificationMark mark,
+        string? device
+    )
     {
         var now = time.GetUtcNow();
         var sent = await deliveries.ListAsync(notification, _options.MaxDevices * 2, CancellationToken.None);
-        var mine = sent.Where(delivery => delivery.User == User).ToList();
-        var removals = DeliveryPlan.CreateRemovals(
-            User,
+        var mine = sent.Where(delivery => delivery.User == UserId).ToList();
+        var removals = DeliveryPlan.CreateRemovalDeliveries(
+            UserId,
             state.State,
             notification,
             mine,
@@ -86,7 +90,7 @@ internal sealed partial class UserGrain(
             now
         );
         var previousMark = await notifications.MarkAsync(
-            User,
+            UserId,
             notification,
             mark,
             now,
@@ -101,7 +105,7 @@ internal sealed partial class UserGrain(
         if (mark > previousMark)
         {
             GrainFactory.WakeQueues(GetQueueKeys(removals));
-            await NotifyOpenPagesAsync(new RemovedPush(notification));
+            await NotifyOpenPagesAsync(new NotificationRemovedPush(notification));
         }
 
         return NotificationStatus.Done;
@@ -112,12 +116,12 @@ internal sealed partial class UserGrain(
             ? NotificationStatus.Done
             : NotificationStatus.Unknown;
 
-    public async Task<Guid> WatchAsync(IPushObserver observer, Guid known)
+    public async Task<Guid> WatchAsync(IPushObserver observer, Guid knownActivationId)
     {
         _watchers.Add(observer);
-        if (known != _watchers.ActivationId)
+        if (knownActivationId != _watchers.ActivationId)
         {
-            await observer.OnPushAsync(new UnreadPush(await CountUnreadAsync()));
+            await observer.OnPushAsync(new UnreadCountPush(await CountUnreadAsync()));
         }
 
         return _watchers.ActivationId;
@@ -132,17 +136,17 @@ internal sealed partial class UserGrain(
     private static NotificationInfo ToInfo(ListedNotification listed) =>
         new(
             listed.Notification.Id,
-            ContentCodec.Decode(listed.Content),
+            NotificationContentCodec.Decode(listed.Content),
             listed.Notification.Created,
             listed.Mark,
             listed.MarkedAt
         );
 
-    private static ImmutableArray<string> GetQueueKeys(ImmutableArray<NewDelivery> plan) =>
+    private static ImmutableArray<string> GetQueueKeys(ImmutableArray<QueuedDelivery> plan) =>
         [.. plan.Select(delivery => delivery.Target.Queue.ToString()).Distinct(StringComparer.Ordinal)];
 
     private ValueTask<int> CountUnreadAsync() =>
-        notifications.CountUnreadAsync(User, time.GetUtcNow(), MaxUnreadCount, CancellationToken.None);
+        notifications.CountUnreadAsync(UserId, time.GetUtcNow(), MaxUnreadCount, CancellationToken.None);
 
     /// <summary>Sends an update and the new unread count to the user's open pages, if there are any.</summary>
     private async Task NotifyOpenPagesAsync(Push push)
@@ -150,7 +154,7 @@ internal sealed partial class UserGrain(
         if (_watchers.HasObservers)
         {
             await _watchers.NotifyAsync(push);
-            await _watchers.NotifyAsync(new UnreadPush(await CountUnreadAsync()));
+            await _watchers.NotifyAsync(new UnreadCountPush(await CountUnreadAsync()));
         }
     }
 }

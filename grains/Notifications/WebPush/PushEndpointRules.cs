@@ -4,7 +4,7 @@ using Actors.Http;
 namespace Actors.Notifications;
 
 /// <summary>
-/// Checks whether Actors may send to a push endpoint URL. The URL must satisfy <see cref="EndpointRules"/> and
+/// Checks whether Actors may send to a push endpoint URL. The URL must satisfy <see cref="OutgoingUrlRules"/> and
 /// <c>Push:AllowedHosts</c>.
 /// </summary>
 public sealed class PushEndpointRules(IOptions<PushOptions> settings)
@@ -18,7 +18,7 @@ public sealed class PushEndpointRules(IOptions<PushOptions> settings)
     )
     {
         uri = null;
-        reason = EndpointRules.Validate(endpoint, _settings.AllowPrivateEndpoints);
+        reason = OutgoingUrlRules.Validate(endpoint, _settings.AllowPrivateEndpoints);
         if (reason is not null)
         {
             return false;

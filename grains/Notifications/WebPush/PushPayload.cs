@@ -16,7 +16,7 @@ internal static class PushPayload
     /// Payloads are padded to a multiple of this size. Otherwise the encrypted message would reveal the length of its
     /// text.
     /// </summary>
-    private const int PaddingBlockSize = 256;
+    private const int PaddingBlockBytes = 256;
 
     private const string Ellipsis = "…";
 
@@ -45,7 +45,7 @@ internal static class PushPayload
     /// <summary>Pads the payload with trailing spaces, which JSON allows.</summary>
     private static byte[] Pad(byte[] json)
     {
-        var roundedUp = (json.Length + PaddingBlockSize - 1) / PaddingBlockSize * PaddingBlockSize;
+        var roundedUp = (json.Length + PaddingBlockBytes - 1) / PaddingBlockBytes * PaddingBlockBytes;
         var padded = new byte[Math.Max(json.Length, Math.Min(roundedUp, MaxBytes))];
         padded.AsSpan(json.Length).Fill((byte)' ');
         json.CopyTo(padded, 0);

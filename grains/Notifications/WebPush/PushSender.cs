@@ -18,18 +18,18 @@ public sealed class PushSender : IPushSender, IDisposable
     /// </summary>
     private const int MaxPayloadBytes = 3_993;
 
-    private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_requestTimeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan s_maxRetryAfter = TimeSpan.FromHours(24);
 
-    private static readonly PushResponse s_accepted = new(PushAnswerKind.Accepted, (int)HttpStatusCode.Created);
+    private static readonly PushResponse s_acceptedResponse = new(PushAnswerKind.Accepted, (int)HttpStatusCode.Created);
 
-    private readonly VapidKeys _keys;
-    private readonly PushEndpointRules _rules;
+    private readonly VapidKeyProvider _keys;
+    private readonly PushEndpointRules _endpointRules;
     private readonly PushOptions _settings;
     private readonly TimeProvider _time;
     private readonly HttpClient _http;
     private readonly PushServiceClient _client;
-    private readonly VapidTokenCache _tokens;
+    private readonly VapidTokenCache _vapidTokenCache;
     private VapidAuthentication? _authentication;
 
     /// <param name="rules">
@@ -38,7 +38,7 @@ public sealed class PushSender : IPushSender, IDisposable
     /// </param>
     /// <param name="trust">The certificate chain policy, or null to use the system trust store.</param>
     public PushSender(
-        VapidKeys keys,
+        VapidKeyProvider keys,
         PushEndpointRules rules,
         INetwork network,
         IOptions<PushOptions> settings,
@@ -47,10 +47,10 @@ public sealed class PushSender : IPushSender, IDisposable
     )
     {
         _keys = keys;
-        _rules = rules;
+        _endpointRules = rules;
         _settings = settings.Value;
         _time = time;
-        _tokens = new VapidTokenCache(time);
+        _vapidTokenCache = new VapidTokenCache(time);
         var connector = new GuardedConnector(network, settings.Value.AllowPrivateEndpoints);
         var sockets = new SocketsHttpHandler
         {
@@ -58,7 +58,7 @@ public sealed class PushSender : IPushSender, IDisposable
             UseProxy = false,
             UseCookies = false,
             AutomaticDecompression = DecompressionMethods.None,
-            ConnectTimeout = s_timeout,
+            ConnectTimeout = s_requestTimeout,
             EnableMultipleHttp2Connections = true,
             MaxConnectionsPerServer = 64,
             MaxResponseHeadersLength = 16,
@@ -84,7 +84,7 @@ public sealed class PushSender : IPushSender, IDisposable
     public async Task<PushResponse> SendAsync(PushMessage message, CancellationToken cancellationToken)
     {
         cancellationToken.ThrowIfCancellationRequested();
-        if (!_rules.IsAllowed(message.Endpoint.OriginalString, out var endpoint, out _))
+        if (!_endpointRules.IsAllowed(message.Endpoint.OriginalString, out var endpoint, out _))
         {
             return CreateFailure(PushAnswerKind.Forbidden, "the settings do not allow the endpoint");
         }
@@ -103,7 +103,7 @@ public sealed class PushSender : IPushSender, IDisposable
         var subscription = new Lib.Net.Http.WebPush.PushSubscription { Endpoint = endpoint.AbsoluteUri };
         subscription.SetKey(PushEncryptionKeyName.P256DH, Base64Url.EncodeToString(message.P256dh));
         subscription.SetKey(PushEncryptionKeyName.Auth, Base64Url.EncodeToString(message.Auth));
-        using var timeout = new CancellationTokenSource(s_timeout, _time);
+        using var timeout = new CancellationTokenSource(s_requestTimeout, _time);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
         try
         {
@@ -114,7 +114,7 @@ public sealed class PushSender : IPushSender, IDisposable
                 VapidAuthenticationScheme.Vapid,
                 linked.Token
             );
-            return s_accepted;
+            return s_acceptedResponse;
         }
         catch (PushServiceClientException exception)
         {
@@ -150,7 +150,7 @@ public sealed class PushSender : IPushSender, IDisposable
         {
             TimeToLive = message.TtlSeconds,
             Topic = message.Topic,
-            Urgency = Enum.Parse<PushMessageUrgency>(Urgencies.Parse(message.Urgency ?? "normal").ToString()),
+            Urgency = Enum.Parse<PushMessageUrgency>(UrgencyNames.Parse(message.Urgency ?? "normal").ToString()),
         };
 
     private async ValueTask<VapidAuthentication> CreateAuthenticationAsync(CancellationToken cancellationToken)
@@ -159,7 +159,7 @@ public sealed class PushSender : IPushSender, IDisposable
         return new VapidAuthentication(pair.PublicKey, pair.PrivateKey)
         {
             Subject = new Uri(_settings.Subject ?? VapidSubject.Placeholder).AbsoluteUri,
-            TokenCache = _tokens,
+            TokenCache = _vapidTokenCache,
         };
     }
 
@@ -167,12 +167,12 @@ public sealed class PushSender : IPushSender, IDisposable
     {
         if (status is 401 or 403)
         {
-            _tokens.Evict(origin);
+            _vapidTokenCache.Evict(origin);
         }
 
         return status switch
         {
-            >= 200 and < 300 => s_accepted,
+            >= 200 and < 300 => s_acceptedResponse,
             404 or 410 => new(PushAnswerKind.Gone, status),
             401 or 403 => new(PushAnswerKind.Refused, status),
             408 or 425 or 429 or >= 500 => new(PushAnswerKind.Retry, status, GetRetryAfter(retryAfter)),

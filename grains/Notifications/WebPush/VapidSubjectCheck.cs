@@ -15,7 +15,7 @@ internal sealed partial class VapidSubjectCheck(IOptions<PushOptions> settings, 
         }
         else if (!VapidSubject.HasPublicDomain(settings.Value.Subject))
         {
-            LogUnreachable(logger, settings.Value.Subject);
+            LogSubjectNotPublic(logger, settings.Value.Subject);
         }
 
         return Task.CompletedTask;
@@ -35,5 +35,5 @@ internal sealed partial class VapidSubjectCheck(IOptions<PushOptions> settings, 
         Message = "Push:Subject is {Subject}, which is not a public address, so Apple's push service will reject all "
             + "messages. Use an address on a public domain."
     )]
-    private static partial void LogUnreachable(ILogger logger, string subject);
+    private static partial void LogSubjectNotPublic(ILogger logger, string subject);
 }

@@ -6,7 +6,7 @@ namespace Actors.Notifications;
 /// <summary>Caches one VAPID token (RFC 8292) per push service until shortly before it expires.</summary>
 internal sealed class VapidTokenCache(TimeProvider time) : IVapidTokenCache
 {
-    private const int MaxOrigins = 1_000;
+    private const int MaxCachedTokens = 1_000;
     private static readonly TimeSpan s_renewalMargin = TimeSpan.FromHours(1);
 
     private readonly ConcurrentDictionary<string, (string Token, DateTimeOffset Expires)> _tokens = new(
@@ -20,7 +20,7 @@ internal sealed class VapidTokenCache(TimeProvider time) : IVapidTokenCache
 
     public void Put(string audience, DateTimeOffset expiration, string token)
     {
-        if (_tokens.Count >= MaxOrigins)
+        if (_tokens.Count >= MaxCachedTokens)
         {
             _tokens.Clear();
         }

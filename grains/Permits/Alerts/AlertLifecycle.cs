@@ -9,7 +9,7 @@ internal static class AlertLifecycle
     private static readonly TimeSpan s_mailWindow = TimeSpan.FromDays(2);
 
     /// <summary>The alerts that are emailed to the applicant. All of them concern invalid permit dates.</summary>
-    public static ImmutableArray<AlertCode> MailedCodes { get; } =
+    public static ImmutableArray<AlertCode> EmailedAlertCodes { get; } =
     [AlertCode.StartMissing, AlertCode.EndMissing, AlertCode.EndBeforeStart, AlertCode.TooLong];
 
     /// <summary>
@@ -46,7 +46,7 @@ internal static class AlertLifecycle
     private static PermitAlert Open(Dossier dossier, AlertCode code, DateTimeOffset now, string? comment)
     {
         var mail = AlertMail.None;
-        if (MailedCodes.Contains(code))
+        if (EmailedAlertCodes.Contains(code))
         {
             mail = IsWithinMailWindow(dossier.ProcessedAt, now) ? AlertMail.ToSend : AlertMail.Blocked;
         }
@@ -93,7 +93,7 @@ internal static class AlertLifecycle
     private static AlertCloseReason GetCloseReason(AlertCode code, Dossier dossier) =>
         (code, dossier.State) switch
         {
-            (_, DossierState.Closed) when MailedCodes.Contains(code) => AlertCloseReason.DatesCorrected,
+            (_, DossierState.Closed) when EmailedAlertCodes.Contains(code) => AlertCloseReason.DatesCorrected,
             (AlertCode.MessageAfterAcceptance, DossierState.Closed) => AlertCloseReason.Answered,
             (AlertCode.MessageAfterRefusal, DossierState.Refused) => AlertCloseReason.Answered,
             (AlertCode.MessageAfterFiling, DossierState.WithoutContinuation) => AlertCloseReason.Answered,

@@ -73,14 +73,17 @@ internal sealed class AlertRules(WorkCalendar calendar, IOptions<PermitOptions> 
     /// Returns the periods in which an instructor was waiting for the applicant to reply. These periods do not count
     /// towards the processing deadline.
     /// </summary>
-    private static IEnumerable<Pause> GetPauses(DateTimeOffset start, ImmutableArray<DossierMessages> messages)
+    private static IEnumerable<DeadlinePause> GetPauses(
+        DateTimeOffset start,
+        ImmutableArray<DossierMessageSequence> messages
+    )
     {
         for (var i = 0; i < messages.Length; i++)
         {
             DateTimeOffset? until = i + 1 < messages.Length ? messages[i + 1].First : null;
             if (messages[i].IsOurs && (until is null || until > start))
             {
-                yield return new Pause(messages[i].First > start ? messages[i].First : start, until);
+                yield return new DeadlinePause(messages[i].First > start ? messages[i].First : start, until);
             }
         }
     }

@@ -65,7 +65,7 @@ public sealed class AlertStore(Tables tables)
                     + BuildConditionSql(!search.Open, "closed")
                     + BuildConditionSql(search.Handled, "coalesce(handled, false)")
                     + BuildConditionSql(search.Snoozed, "(NOT closed AND coalesce(snoozed_until, 0) > @now)"),
-                SearchText = "key",
+                TextSearchSql = "key",
                 Sorts =
                 {
                     ["dossier"] = "key",
@@ -88,7 +88,7 @@ public sealed class AlertStore(Tables tables)
     /// Fills in the <c>handled</c> and <c>snoozed_until</c> columns of alerts that were stored before those columns
     /// existed.
     /// </summary>
-    internal async Task BackfillAsync(CancellationToken cancellationToken)
+    internal async Task BackfillFilterColumnsAsync(CancellationToken cancellationToken)
     {
         const string Unfilled = "SELECT record FROM permit_alert WHERE handled IS NULL LIMIT @PageSize";
         while (true)
@@ -117,7 +117,7 @@ public sealed class AlertStore(Tables tables)
                 FROM {tables.JsonRowsSql("@rows", "key text, code smallint, done boolean, wakes bigint")}
                 WHERE permit_alert.key = item.key AND permit_alert.code = item.code AND handled IS NULL
                 """,
-                new { rows = ColumnTypes.Json(rows) },
+                new { rows = ColumnTypes.ToJson(rows) },
                 cancellationToken
             );
         }

@@ -9,9 +9,9 @@ internal sealed class DossierForm
     private static readonly string[] s_dateFormats = ["yyyy-MM-dd", "d/M/yyyy"];
 
     private readonly Dictionary<string, string?> _values = [];
-    private readonly DossierFaults _faults;
+    private readonly DossierFaultCollector _faults;
 
-    public DossierForm(SourceValue fields, DossierFaults faults)
+    public DossierForm(LenientJsonValue fields, DossierFaultCollector faults)
     {
         _faults = faults;
         foreach (var field in fields.GetItems())

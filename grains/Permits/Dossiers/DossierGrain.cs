@@ -11,14 +11,14 @@ internal sealed partial class DossierGrain(
     DossierStore dossiers,
     AlertRules rules,
     WorkCalendar calendar,
-    IPermitMails mails,
+    IPermitMailer mails,
     PermitInstruments instruments,
     IOptions<PublicOptions> organisation,
     TimeProvider time,
     ILogger<DossierGrain> logger
 ) : Grain, IDossierGrain, IMayBeEmpty
 {
-    private const int MaxRetries = 3;
+    private const int MaxWriteConflictRetries = 3;
     private static readonly TimeSpan s_certificateRetryDelay = TimeSpan.FromMinutes(1);
 
     private StoredDossier? _dossier;
@@ -54,7 +54,7 @@ internal sealed partial class DossierGrain(
                 )
             );
         });
-        instruments.Dossiers.Increment(status.ToString());
+        instruments.ReceivedDossierCounter.Increment(status.ToString());
         if (status is SaveDossierStatus.Saved)
         {
             await SyncCertificateAsync();
@@ -95,7 +95,7 @@ internal sealed partial class DossierGrain(
                 : null
         );
 
-    public async Task<bool> EvaluateAsync()
+    public async Task<bool> EvaluateAlertsAsync()
     {
         var before = _dossier;
         await ChangeAsync(ApplyAlertRules);
@@ -138,7 +138,7 @@ internal sealed partial class DossierGrain(
         return FindAlert(code)?.Mail ?? AlertMail.None;
     }
 
-    public async Task<IssueOutcome> IssueAsync(string campaign)
+    public async Task<IssuePermitOutcome> IssueCertificateAsync(string campaign)
     {
         if (_dossier is not { } stored)
         {
@@ -181,7 +181,7 @@ internal sealed partial class DossierGrain(
 
         // If staff revoked the certificate directly in its campaign, call this method again to issue a new one.
         return status is SaveCertificateStatus.Revoked
-            ? await IssueAsync(campaign)
+            ? await IssueCertificateAsync(campaign)
             : new(IssueStatus.UnknownCampaign, Certificate: null);
     }
 
@@ -251,13 +251,13 @@ internal sealed partial class DossierGrain(
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
-            LogCertificateStale(exception, Key);
+            LogCertificateUpdateFailed(exception, Key);
             await ChangeAsync(old => old with { NextLook = time.GetUtcNow() + s_certificateRetryDelay });
         }
     }
 
     private Permit? GetValidPermit(StoredDossier stored) =>
-        stored.Permit is { } permit && (permit.IsIntroduction || permit.Ends >= calendar.GetDate(time.GetUtcNow()))
+        stored.Permit is { } permit && (permit.IsIntroduction || permit.Ends >= calendar.GetLocalDate(time.GetUtcNow()))
             ? permit
             : null;
 
@@ -338,7 +338,7 @@ internal sealed partial class DossierGrain(
                 return;
             }
 
-            if (attempt > MaxRetries)
+            if (attempt > MaxWriteConflictRetries)
             {
                 DeactivateOnIdle();
                 throw new InconsistentStateException($"Write conflict on dossier {Key} after {attempt} attempts.");
@@ -370,5 +370,5 @@ internal sealed partial class DossierGrain(
         Level = LogLevel.Warning,
         Message = "Failed to update the certificate of dossier {Dossier}. The update will be retried."
     )]
-    private partial void LogCertificateStale(Exception exception, string dossier);
+    private partial void LogCertificateUpdateFailed(Exception exception, string dossier);
 }

@@ -10,14 +10,14 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
     internal const string BirthDateLabel = "Date de naissance";
 
     private const int MaxKeyLength = 64;
-    private const int MaxAddresses = 50;
-    private const int MaxMessages = 64;
+    private const int MaxEmailAddresses = 50;
+    private const int MaxMessageSequences = 64;
     private const int MaxShortTextLength = 32;
 
     /// <summary>
     /// The extra form fields that the public validity check shows. The list comes from the legacy back office.
     /// </summary>
-    private static readonly string[] s_publicFields =
+    private static readonly string[] s_publicFieldLabels =
     [
         "Lieu de naissance",
         "Nationalité",
@@ -26,7 +26,7 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
         "Nombre d'heures",
     ];
 
-    private static readonly Dictionary<string, DossierState> s_states = new()
+    private static readonly Dictionary<string, DossierState> s_statesByName = new()
     {
         [NameKey.From("initiated")] = DossierState.Initiated,
         [NameKey.From("received")] = DossierState.Received,
@@ -51,8 +51,8 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
             return (null, Translatable("The record is not a JSON object."));
         }
 
-        var faults = new DossierFaults();
-        var source = new SourceValue(record, "", faults);
+        var faults = new DossierFaultCollector();
+        var source = new LenientJsonValue(record, "", faults);
         if (source["ds_key"].GetText(MaxKeyLength) is not { } key || !IsValidKey(key))
         {
             return (null, Translatable("ds_key is missing or invalid. Use a key such as 123-456789."));
@@ -89,7 +89,7 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
             Ends = isIntroduction ? null : decision.GetDate("Date de fin APT", _zone),
             Fields =
             [
-                .. s_publicFields
+                .. s_publicFieldLabels
                     .Where(label => form.GetText(label) is not null)
                     .Select(label => new DossierField(label, form.GetText(label)!)),
             ],
@@ -119,17 +119,17 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
             ? number
             : null;
 
-    private static ImmutableArray<string> ReadEmailAddresses(SourceValue list) =>
+    private static ImmutableArray<string> ReadEmailAddresses(LenientJsonValue list) =>
         [
             .. list.GetItems()
                 .Select(item => item.GetText())
                 .OfType<string>()
                 .Where(text => text.Length > 0)
                 .Distinct()
-                .Take(MaxAddresses),
+                .Take(MaxEmailAddresses),
         ];
 
-    private static DossierState ParseState(string? text, DossierFaults faults)
+    private static DossierState ParseState(string? text, DossierFaultCollector faults)
     {
         if (text is null)
         {
@@ -137,7 +137,7 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
             return DossierState.Unknown;
         }
 
-        if (!s_states.TryGetValue(NameKey.From(text), out var state))
+        if (!s_statesByName.TryGetValue(NameKey.From(text), out var state))
         {
             faults.Add(DossierFault.StateUnknown, text);
         }
@@ -170,7 +170,7 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
     /// <summary>
     /// Parses the messages between the applicant and instructors, merging consecutive messages from the same side.
     /// </summary>
-    private ImmutableArray<DossierMessages> ReadMessages(SourceValue comments)
+    private ImmutableArray<DossierMessageSequence> ReadMessages(LenientJsonValue comments)
     {
         var messages = new List<(DateTimeOffset At, bool IsFromStaff)>();
         foreach (var comment in comments.GetItems())
@@ -188,7 +188,7 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
             }
         }
 
-        var sequences = new List<DossierMessages>();
+        var sequences = new List<DossierMessageSequence>();
         foreach (var (at, isFromStaff) in messages.OrderBy(message => message.At))
         {
             if (sequences is [.., var last] && last.IsOurs == isFromStaff)
@@ -197,10 +197,10 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
             }
             else
             {
-                sequences.Add(new DossierMessages(isFromStaff, at, at));
+                sequences.Add(new DossierMessageSequence(isFromStaff, at, at));
             }
         }
 
-        return [.. sequences.TakeLast(MaxMessages)];
+        return [.. sequences.TakeLast(MaxMessageSequences)];
     }
 }

@@ -28,7 +28,7 @@ public sealed class DossierStore(Tables tables)
     private const string InsertPermitSql = $"""
         INSERT INTO permit (key, number, ends, record) SELECT @key, @number, @permitEnds, @permit WHERE {WasWrittenSql};
         """;
-    private const string FaultyColumns = "key, group_id, group_label, saved_at, faults";
+    private const string FaultyDossierColumns = "key, group_id, group_label, saved_at, faults";
     private const string AlertColumnDefinitions =
         "code smallint, group_id text, opened_at bigint, closed boolean, mail smallint, handled boolean, "
         + "snoozed_until bigint, record bytea";
@@ -121,7 +121,7 @@ public sealed class DossierStore(Tables tables)
                 faults = record.Faults.IsEmpty ? null : DossierCodec.Encode(record.Faults),
                 record = DossierCodec.Encode(new Document(record, changed.Certificate)),
                 alerts = JsonSerializer.Serialize(alerts),
-                events = ColumnTypes.Json(events),
+                events = ColumnTypes.ToJson(events),
                 number = permit?.Number ?? 0,
                 permitEnds = permit?.Ends?.DayNumber,
                 permit = permit is null ? null : DossierCodec.Encode(permit),
@@ -152,7 +152,7 @@ public sealed class DossierStore(Tables tables)
     }
 
     /// <summary>Returns the keys of the dossiers that are due for evaluation, earliest first.</summary>
-    internal ValueTask<ImmutableArray<string>> ListDueKeysAsync(
+    internal ValueTask<ImmutableArray<string>> ListKeysDueForEvaluationAsync(
         DateTimeOffset now,
         int limit,
         CancellationToken cancellationToken
@@ -193,7 +193,7 @@ public sealed class DossierStore(Tables tables)
     /// ordered by decision time and key.
     /// </summary>
     /// <param name="group">A department id, or null for all departments.</param>
-    internal ValueTask<ImmutableArray<ProcessedDossier>> ListProcessedAsync(
+    internal ValueTask<ImmutableArray<DecidedDossier>> ListDecidedDossiersAsync(
         string? group,
         DateTimeOffset from,
         DateTimeOffset until,
@@ -211,11 +211,11 @@ public sealed class DossierStore(Tables tables)
                 from,
                 until,
             },
-            (ProcessedRow row) => row.ToDossier(),
+            (DecidedDossierRow row) => row.ToDossier(),
             cancellationToken
         );
 
-    internal ValueTask<DateTimeOffset?> GetFirstProcessedAtAsync(CancellationToken cancellationToken) =>
+    internal ValueTask<DateTimeOffset?> GetEarliestDecisionTimeAsync(CancellationToken cancellationToken) =>
         tables.FindAsync<DateTimeOffset?>(
             "SELECT min(processed_at) FROM permit_case WHERE processed_at IS NOT NULL",
             parameters: null,
@@ -230,20 +230,20 @@ public sealed class DossierStore(Tables tables)
     ) =>
         tables.ListAsync(
             $"""
-            SELECT {FaultyColumns} FROM permit_case WHERE faults IS NOT NULL AND key > @after ORDER BY key LIMIT @limit
+            SELECT {FaultyDossierColumns} FROM permit_case WHERE faults IS NOT NULL AND key > @after ORDER BY key LIMIT @limit
             """,
             new { after = after ?? "", limit },
-            (FaultyRow row) => row.ToDossier(),
+            (FaultyDossierRow row) => row.ToDossier(),
             cancellationToken
         );
 
     /// <summary>Searches the dossiers that have missing or invalid data, by dossier key or department.</summary>
     public Task<ListPage<FaultyDossier>> SearchFaultyAsync(ListQuery query, CancellationToken cancellationToken) =>
         tables.PageAsync(
-            new(FaultyColumns, "permit_case", "key")
+            new(FaultyDossierColumns, "permit_case", "key")
             {
                 Where = "faults IS NOT NULL",
-                SearchText = "key || ' ' || group_id || ' ' || group_label",
+                TextSearchSql = "key || ' ' || group_id || ' ' || group_label",
                 Sorts =
                 {
                     ["dossier"] = "key",
@@ -253,14 +253,14 @@ public sealed class DossierStore(Tables tables)
             },
             query,
             parameters: null,
-            (FaultyRow row) => row.ToDossier(),
+            (FaultyDossierRow row) => row.ToDossier(),
             cancellationToken
         );
 
     /// <summary>
     /// Returns the number of dossiers for each department and state, ordered by department and then state.
     /// </summary>
-    public ValueTask<ImmutableArray<DossierCount>> CountAsync(CancellationToken cancellationToken) =>
+    public ValueTask<ImmutableArray<DossierCount>> CountByGroupAndStateAsync(CancellationToken cancellationToken) =>
         tables.ListAsync(
             """
             SELECT c.group_id, c.state, c.cases,
@@ -289,7 +289,7 @@ public sealed class DossierStore(Tables tables)
 
     private sealed record CountRow(string GroupId, string GroupLabel, DossierState State, long Cases);
 
-    private sealed record FaultyRow(
+    private sealed record FaultyDossierRow(
         string Key,
         string GroupId,
         string GroupLabel,
@@ -306,7 +306,7 @@ public sealed class DossierStore(Tables tables)
             );
     }
 
-    private sealed record ProcessedRow(
+    private sealed record DecidedDossierRow(
         string Key,
         string GroupId,
         string GroupLabel,
@@ -319,7 +319,7 @@ public sealed class DossierStore(Tables tables)
         string? Nationality
     )
     {
-        public ProcessedDossier ToDossier() =>
+        public DecidedDossier ToDossier() =>
             new(
                 Key,
                 new DossierGroup(GroupId, GroupLabel),

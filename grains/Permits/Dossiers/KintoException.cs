@@ -6,5 +6,5 @@ internal sealed class KintoException(string error, Exception? cause = null)
     : IOException(RunErrorTexts.Describe(error).ToString(), cause)
 {
     /// <summary>The value to store in <see cref="ScheduleRun.Error"/>.</summary>
-    public string Error { get; } = error;
+    public string EncodedError { get; } = error;
 }

@@ -13,7 +13,7 @@ internal sealed partial class KintoSource(
     DossierStore dossiers,
     IGrainFactory grains,
     IOptions<PermitOptions> options,
-    SkippedItems skipped,
+    SkippedItemTracker skipped,
     TimeProvider time,
     ILogger<KintoSource> logger
 ) : IDossierSource, IDisposable
@@ -77,7 +77,7 @@ internal sealed partial class KintoSource(
 
         // Kinto can hold several records for one dossier, and a dossier must be deleted only if none remains. For each
         // deleted record, fetch the other records of the same dossier.
-        foreach (var ids in run.Deleted.Chunk(KeysPerRequest).ToList())
+        foreach (var ids in run.DeletedRecordIds.Chunk(KeysPerRequest).ToList())
         {
             var keys = await Task.WhenAll(
                 ids.Select(async id => await dossiers.FindKeyBySourceIdAsync(id, cancellationToken))
@@ -95,7 +95,7 @@ internal sealed partial class KintoSource(
             }
         }
 
-        changed += await DeleteAsync(run, cancellationToken);
+        changed += await ApplyDeletionsAsync(run, cancellationToken);
         _etag = etag;
         return changed;
     }
@@ -151,7 +151,7 @@ internal sealed partial class KintoSource(
             {
                 // If the record's encoding is invalid, parse the raw bytes anyway. The unreadable values are then
                 // reported to staff as faults of the dossier.
-                if (ParseRecord(charset.TryToUtf8(element, out var text) ? text : element, run) is { } record)
+                if (ParseRecord(charset.TryConvertToUtf8(element, out var text) ? text : element, run) is { } record)
                 {
                     records.Add(record);
                 }
@@ -172,12 +172,12 @@ internal sealed partial class KintoSource(
         return await FanOut.RunAndCountAsync(
             latest,
             options.Value.FanOut,
-            record => SaveAsync(record, run),
+            record => SaveDossierAsync(record, run),
             cancellationToken
         );
     }
 
-    private async Task<bool> SaveAsync(Dossier record, SyncRun run)
+    private async Task<bool> SaveDossierAsync(Dossier record, SyncRun run)
     {
         var status = SaveDossierStatus.Unchanged;
         await skipped.RunOrSkipAsync(nameof(KintoSource), $"dossier {record.Key}", async () =>
@@ -185,7 +185,7 @@ internal sealed partial class KintoSource(
         );
         if (status is SaveDossierStatus.Outdated)
         {
-            run.Outdated[record.Key] = record;
+            run.OutdatedRecordsByKey[record.Key] = record;
         }
 
         return status is SaveDossierStatus.Saved;
@@ -195,22 +195,22 @@ internal sealed partial class KintoSource(
     /// Deletes the dossiers whose Kinto records were deleted. Call this only after all fetched records are saved.
     /// Otherwise a dossier that was deleted and recreated in Kinto would lose its alerts.
     /// </summary>
-    private Task<long> DeleteAsync(SyncRun run, CancellationToken cancellationToken) =>
+    private Task<long> ApplyDeletionsAsync(SyncRun run, CancellationToken cancellationToken) =>
         FanOut.RunAndCountAsync(
-            run.Deleted,
+            run.DeletedRecordIds,
             options.Value.FanOut,
             async id =>
             {
                 var isChanged = false;
                 await skipped.RunOrSkipAsync(nameof(KintoSource), "a deleted record", async () =>
-                    isChanged = await DeleteAsync(id, run, cancellationToken)
+                    isChanged = await ApplyDeletionsAsync(id, run, cancellationToken)
                 );
                 return isChanged;
             },
             cancellationToken
         );
 
-    private async Task<bool> DeleteAsync(string id, SyncRun run, CancellationToken cancellationToken)
+    private async Task<bool> ApplyDeletionsAsync(string id, SyncRun run, CancellationToken cancellationToken)
     {
         if (await dossiers.FindKeyBySourceIdAsync(id, cancellationToken) is not { } key)
         {
@@ -218,12 +218,15 @@ internal sealed partial class KintoSource(
         }
 
         var dossier = grains.GetDossierGrain(key);
-        if (run.Outdated.TryGetValue(key, out var older) && !run.Deleted.Contains(older.SourceId ?? ""))
+        if (
+            run.OutdatedRecordsByKey.TryGetValue(key, out var older)
+            && !run.DeletedRecordIds.Contains(older.SourceId ?? "")
+        )
         {
             // Kinto still has an older record for this dossier, so save that record instead of deleting the dossier.
             // Give the record the stored dossier's UpdatedAt. Otherwise the grain would ignore it as outdated.
             var current = await dossier.GetAsync();
-            return await SaveAsync(older with { UpdatedAt = current?.Record.UpdatedAt }, run);
+            return await SaveDossierAsync(older with { UpdatedAt = current?.Record.UpdatedAt }, run);
         }
 
         return await dossier.DeleteAsync();
@@ -243,7 +246,7 @@ internal sealed partial class KintoSource(
             {
                 if (root.TryGetProperty("id", out var id) && id.ValueKind is JsonValueKind.String)
                 {
-                    run.Deleted.Add(id.GetString()!);
+                    run.DeletedRecordIds.Add(id.GetString()!);
                 }
 
                 return null;
@@ -252,7 +255,7 @@ internal sealed partial class KintoSource(
             var (record, problem) = reader.Read(root);
             if (record is not null)
             {
-                run.Deleted.Remove(record.SourceId ?? "");
+                run.DeletedRecordIds.Remove(record.SourceId ?? "");
                 return record;
             }
 
@@ -261,11 +264,11 @@ internal sealed partial class KintoSource(
         catch (JsonException exception)
         {
             LogRecordSkipped(element.IsEmpty ? "The record is larger than 64 MiB." : exception.Message);
-            skipped.Add(nameof(KintoSource), "an unreadable record", exception);
+            skipped.RecordSkippedItem(nameof(KintoSource), "an unreadable record", exception);
         }
-        catch (Exception exception) when (Failures.IsBadItem(exception))
+        catch (Exception exception) when (Failures.IsCausedByInvalidItem(exception))
         {
-            skipped.Add(nameof(KintoSource), "an unreadable record", exception);
+            skipped.RecordSkippedItem(nameof(KintoSource), "an unreadable record", exception);
         }
 
         return null;
@@ -385,10 +388,13 @@ internal sealed partial class KintoSource(
     private partial void LogRecordSkipped(string reason);
 
     /// <summary>What a synchronization remembers while it imports pages, to apply deletions at the end.</summary>
-    /// <param name="Deleted">The ids of the deleted Kinto records.</param>
-    /// <param name="Outdated">
+    /// <param name="DeletedRecordIds">The ids of the deleted Kinto records.</param>
+    /// <param name="OutdatedRecordsByKey">
     /// The fetched records that were ignored because the stored dossier is newer, by dossier key. If the stored
     /// dossier's own record turns out to be deleted, the ignored record is saved in its place.
     /// </param>
-    private sealed record SyncRun(HashSet<string> Deleted, ConcurrentDictionary<string, Dossier> Outdated);
+    private sealed record SyncRun(
+        HashSet<string> DeletedRecordIds,
+        ConcurrentDictionary<string, Dossier> OutdatedRecordsByKey
+    );
 }

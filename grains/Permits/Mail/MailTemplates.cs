@@ -7,9 +7,9 @@ public sealed class MailTemplates(MailOptions options)
     private static readonly string s_builtInFolder = Path.Combine(AppContext.BaseDirectory, "templates", "mail");
     private readonly Lazy<Dictionary<string, Template>> _templates = new(() => LoadTemplates(options.Templates));
 
-    public static IReadOnlyList<TemplateKind> Kinds { get; } = PermitMails.Kinds;
+    public static IReadOnlyList<TemplateKind> Kinds { get; } = PermitMailer.TemplateKinds;
 
-    public static TemplateKind? Find(string name) => Kinds.FirstOrDefault(kind => kind.Name == name);
+    public static TemplateKind? FindKind(string name) => Kinds.FirstOrDefault(kind => kind.Name == name);
 
     /// <summary>Validates the template overrides in Mail:Templates and returns the error messages.</summary>
     public static IEnumerable<string> Validate(MailOptions options)

@@ -10,10 +10,10 @@ internal static class PermitMailExamples
         new(
             s_paris,
             s_startDate,
-            CreateReportCount(174),
-            CreateReportCount(83),
-            CreateReportCount(12),
-            CreateReportCount(9)
+            CreateReportCategory(174),
+            CreateReportCategory(83),
+            CreateReportCategory(12),
+            CreateReportCategory(9)
         );
 
     public static Dashboard Dashboard { get; } =
@@ -42,6 +42,6 @@ internal static class PermitMailExamples
             },
         };
 
-    private static ReportCount CreateReportCount(int dossiers) =>
+    private static ReportCategory CreateReportCategory(int dossiers) =>
         new([.. Enumerable.Range(567_001, dossiers).Select(number => $"1234-{number}")], []);
 }

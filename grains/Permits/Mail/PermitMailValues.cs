@@ -7,7 +7,7 @@ internal static class PermitMailValues
     /// A permit can be renewed this many days after it starts. The email about a permit that lasts more than 12 months
     /// shows this renewal date.
     /// </summary>
-    private const int RenewalDays = 330;
+    private const int DaysUntilRenewable = 330;
 
     public static Dictionary<string, object> From(Dossier dossier, Language language) =>
         new()
@@ -17,7 +17,7 @@ internal static class PermitMailValues
             ["department_name"] = dossier.Group.Label,
             ["starts"] = FormatDate(dossier.Starts, language),
             ["ends"] = FormatDate(dossier.Ends, language),
-            ["renewable_from"] = FormatDate(dossier.Starts?.AddDays(RenewalDays), language),
+            ["renewable_from"] = FormatDate(dossier.Starts?.AddDays(DaysUntilRenewable), language),
         };
 
     public static Dictionary<string, object> From(MonthlyReport report, Language language) =>
@@ -39,7 +39,7 @@ internal static class PermitMailValues
             ["groups"] = dashboard.Groups.Select(group => From(group, language)).ToArray(),
         };
 
-    private static Dictionary<string, object> From(GroupDashboard group, Language language) =>
+    private static Dictionary<string, object> From(DepartmentStatistics group, Language language) =>
         new()
         {
             ["id"] = group.Group.Id,

@@ -12,7 +12,7 @@ public sealed class DashboardBuilder(DossierStore dossiers, AlertStore alerts, W
     public async Task<Dashboard> BuildForWeekBeforeAsync(DateOnly day, CancellationToken cancellationToken)
     {
         var from = day.AddDays(-PeriodDays);
-        var decided = await dossiers.ListProcessedAsync(
+        var decided = await dossiers.ListDecidedDossiersAsync(
             group: null,
             calendar.GetStartOfDay(from),
             calendar.GetStartOfDay(day),
@@ -22,7 +22,7 @@ public sealed class DashboardBuilder(DossierStore dossiers, AlertStore alerts, W
             dossier => dossier.Group.Id,
             dossier => (dossier.ProcessedAt - (dossier.InitiatedAt ?? dossier.ReceivedAt))?.TotalDays ?? 0
         );
-        var counts = await dossiers.CountAsync(cancellationToken);
+        var counts = await dossiers.CountByGroupAndStateAsync(cancellationToken);
         var open = await alerts.CountOpenAsync(cancellationToken);
         return new Dashboard(
             from,
@@ -34,7 +34,7 @@ public sealed class DashboardBuilder(DossierStore dossiers, AlertStore alerts, W
                     .Select(group =>
                     {
                         double[] days = [.. durations[group.Key].Order()];
-                        return new GroupDashboard(
+                        return new DepartmentStatistics(
                             group.First().Group,
                             CountInState(group, DossierState.Initiated),
                             CountInState(group, DossierState.Received),

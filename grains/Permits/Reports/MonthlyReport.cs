@@ -8,8 +8,8 @@ namespace Actors.Permits;
 public sealed record MonthlyReport(
     DossierGroup Group,
     DateOnly Month,
-    ReportCount AcceptedLong,
-    ReportCount AcceptedShort,
-    ReportCount Refused,
-    ReportCount Filed
+    ReportCategory AcceptedLong,
+    ReportCategory AcceptedShort,
+    ReportCategory Refused,
+    ReportCategory Filed
 );

@@ -9,7 +9,7 @@ namespace Actors.Permits;
 internal sealed class ReportGrain(
     DossierStore dossiers,
     ReportStore reports,
-    IPermitMails mails,
+    IPermitMailer mails,
     WorkCalendar calendar,
     TimeProvider time
 ) : Grain, IReportGrain
@@ -26,15 +26,15 @@ internal sealed class ReportGrain(
     {
         var from = calendar.GetStartOfDay(Key.Month);
         var until = calendar.GetStartOfDay(Key.Month.AddMonths(1));
-        var processed = await dossiers.ListProcessedAsync(Key.Group, from, until, CancellationToken.None);
+        var processed = await dossiers.ListDecidedDossiersAsync(Key.Group, from, until, CancellationToken.None);
         var decided = processed.ToLookup(dossier => (dossier.State, IsLongPermit(dossier)));
         var report = new MonthlyReport(
             new DossierGroup(Key.Group, groupLabel),
             Key.Month,
-            CreateReportCount(decided[(DossierState.Closed, true)]),
-            CreateReportCount(decided[(DossierState.Closed, false)]),
-            CreateReportCount(decided[(DossierState.Refused, false)]),
-            CreateReportCount(decided[(DossierState.WithoutContinuation, false)])
+            CreateReportCategory(decided[(DossierState.Closed, true)]),
+            CreateReportCategory(decided[(DossierState.Closed, false)]),
+            CreateReportCategory(decided[(DossierState.Refused, false)]),
+            CreateReportCategory(decided[(DossierState.WithoutContinuation, false)])
         );
         var stored = await reports.ReadAsync(Key.Group, Key.Month, CancellationToken.None);
         if (
@@ -80,11 +80,11 @@ internal sealed class ReportGrain(
         return ToInfo(stored);
     }
 
-    private static bool IsLongPermit(ProcessedDossier dossier) =>
+    private static bool IsLongPermit(DecidedDossier dossier) =>
         dossier is { State: DossierState.Closed, Starts: { } starts, Ends: { } ends }
         && ends.DayNumber - starts.DayNumber + 1 >= MinLongPermitDays;
 
-    private static ReportCount CreateReportCount(IEnumerable<ProcessedDossier> dossiers) =>
+    private static ReportCategory CreateReportCategory(IEnumerable<DecidedDossier> dossiers) =>
         new(
             [.. dossiers.Select(dossier => dossier.Key)],
             [

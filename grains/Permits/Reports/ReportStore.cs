@@ -4,11 +4,11 @@ namespace Actors.Permits;
 public sealed class ReportStore(Tables tables)
 {
     private const string SelectSql = "SELECT report, revision, computed_at, mailed_at FROM permit_report";
-    private const string KeyFilter = "month = @month AND group_id = @group";
+    private const string KeyFilterSql = "month = @month AND group_id = @group";
 
     public ValueTask<StoredReport?> ReadAsync(string group, DateOnly month, CancellationToken cancellationToken) =>
         tables.FindAsync(
-            $"{SelectSql} WHERE {KeyFilter}",
+            $"{SelectSql} WHERE {KeyFilterSql}",
             new { group, month = month.DayNumber },
             (ReportRow row) => row.ToReport(),
             cancellationToken
@@ -25,7 +25,7 @@ public sealed class ReportStore(Tables tables)
         const string UpdateSql = $"""
             UPDATE permit_report
             SET revision = @Revision, computed_at = @ComputedAt, mailed_at = @MailedAt, report = @json
-            WHERE {KeyFilter} AND revision = @Revision - 1
+            WHERE {KeyFilterSql} AND revision = @Revision - 1
             """;
         var rowCount = await tables.WriteAsync(
             report.Revision == 1 ? InsertSql : UpdateSql,
@@ -52,7 +52,7 @@ public sealed class ReportStore(Tables tables)
         CancellationToken cancellationToken
     ) =>
         await tables.WriteAsync(
-            $"UPDATE permit_report SET mailed_at = coalesce(mailed_at, @at) WHERE {KeyFilter} AND revision = @revision",
+            $"UPDATE permit_report SET mailed_at = coalesce(mailed_at, @at) WHERE {KeyFilterSql} AND revision = @revision",
             new
             {
                 group,

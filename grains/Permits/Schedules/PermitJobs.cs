@@ -9,9 +9,9 @@ public sealed class PermitJobs(
     DossierStore dossiers,
     AlertStore alerts,
     PermitStore permits,
-    RunStore runs,
+    ScheduleRunStore runs,
     DashboardBuilder dashboards,
-    IPermitMails mails,
+    IPermitMailer mails,
     IGrainFactory grains,
     WorkCalendar calendar,
     IOptions<PermitOptions> options
@@ -46,7 +46,7 @@ public sealed class PermitJobs(
     public const string MailDashboardJob = "dashboard";
 
     /// <summary>The cron value that disables scheduled runs.</summary>
-    public const string NeverCron = "-";
+    public const string DisabledCron = "-";
 
     private const int MaxCatchUpMonths = 12;
     private static readonly TimeSpan s_runRetention = TimeSpan.FromDays(365);
@@ -64,7 +64,7 @@ public sealed class PermitJobs(
         MailDashboardJob,
     ];
 
-    /// <summary>Returns a job's six-field cron expression, or <see cref="NeverCron"/> if it is not scheduled.</summary>
+    /// <summary>Returns a job's six-field cron expression, or <see cref="DisabledCron"/> if it is not scheduled.</summary>
     internal string GetCron(string job) =>
         job switch
         {
@@ -74,7 +74,7 @@ public sealed class PermitJobs(
             MailAlertsJob => _options.AlertMailsCron,
             MonthlyReportsJob => _options.ReportsCron,
             MailDashboardJob => _options.DashboardCron,
-            _ => NeverCron,
+            _ => DisabledCron,
         };
 
     /// <summary>Runs a job once.</summary>
@@ -93,37 +93,37 @@ public sealed class PermitJobs(
             CleanupJob => DeleteOldDataAsync(now, cancellationToken),
             EvaluateAlertsJob => EvaluateAlertsAsync(since, cancellationToken),
             MailAlertsJob => MailAlertsAsync(cancellationToken),
-            MonthlyReportsJob => MailMonthlyReportsAsync(since, calendar.GetMonth(now), cancellationToken),
-            RecomputeReportsJob => RecomputeAllReportsAsync(calendar.GetMonth(now), cancellationToken),
-            MailDashboardJob => MailDashboardAsync(calendar.GetDate(now), cancellationToken),
+            MonthlyReportsJob => MailMonthlyReportsAsync(since, calendar.GetFirstDayOfMonth(now), cancellationToken),
+            RecomputeReportsJob => RecomputeAllReportsAsync(calendar.GetFirstDayOfMonth(now), cancellationToken),
+            MailDashboardJob => MailDashboardAsync(calendar.GetLocalDate(now), cancellationToken),
             _ => throw new ArgumentOutOfRangeException(nameof(job), job, "There is no such job."),
         };
 
     private async Task<long> DeleteOldDataAsync(DateTimeOffset now, CancellationToken cancellationToken)
     {
-        var today = calendar.GetDate(now);
+        var today = calendar.GetLocalDate(now);
         var count = await Tables.DeleteInBatchesAsync(limit =>
             permits.DeleteExpiredAsync(today, limit, cancellationToken)
         );
         await Tables.DeleteInBatchesAsync(limit =>
-            permits.DeleteLookupsAsync(now - _options.KeepLookups, limit, cancellationToken)
+            permits.DeleteOldLookupsAsync(now - _options.KeepLookups, limit, cancellationToken)
         );
-        await Tables.DeleteInBatchesAsync(limit => runs.DeleteAsync(now - s_runRetention, limit, cancellationToken));
+        await Tables.DeleteInBatchesAsync(limit => runs.DeleteOldAsync(now - s_runRetention, limit, cancellationToken));
         return count;
     }
 
     private async Task<long> EvaluateAlertsAsync(DateTimeOffset? since, CancellationToken cancellationToken)
     {
         await source.SyncAsync(since, cancellationToken);
-        return await ForEachAsync(
+        return await FanOutAndCountAsync(
             dossiers.ReadKeyPagesAsync(cancellationToken),
-            key => grains.GetDossierGrain(key).EvaluateAsync(),
+            key => grains.GetDossierGrain(key).EvaluateAlertsAsync(),
             cancellationToken
         );
     }
 
     private Task<long> MailAlertsAsync(CancellationToken cancellationToken) =>
-        ForEachAsync(
+        FanOutAndCountAsync(
             alerts.ReadPagesAsync(new AlertFilter(IsOpen: true, Mail: AlertMail.ToSend), cancellationToken),
             async alert => await grains.GetDossierGrain(alert.Key).MailAlertAsync(alert.Code) is AlertMail.Sent,
             cancellationToken
@@ -141,7 +141,7 @@ public sealed class PermitJobs(
         // if it was already reported, because its dossiers may have been corrected since.
         var previous = current.AddMonths(-1);
         var oldest = current.AddMonths(-MaxCatchUpMonths);
-        var from = since is { } lastRun ? calendar.GetMonth(lastRun) : previous;
+        var from = since is { } lastRun ? calendar.GetFirstDayOfMonth(lastRun) : previous;
         if (from < oldest)
         {
             from = oldest;
@@ -155,8 +155,13 @@ public sealed class PermitJobs(
     }
 
     private async Task<long> RecomputeAllReportsAsync(DateOnly current, CancellationToken cancellationToken) =>
-        await dossiers.GetFirstProcessedAtAsync(cancellationToken) is { } first
-            ? await ComputeReportsAsync(calendar.GetMonth(first), current, sendEmails: false, cancellationToken)
+        await dossiers.GetEarliestDecisionTimeAsync(cancellationToken) is { } first
+            ? await ComputeReportsAsync(
+                calendar.GetFirstDayOfMonth(first),
+                current,
+                sendEmails: false,
+                cancellationToken
+            )
             : 0;
 
     /// <summary>
@@ -171,7 +176,7 @@ public sealed class PermitJobs(
         CancellationToken cancellationToken
     )
     {
-        var counts = await dossiers.CountAsync(cancellationToken);
+        var counts = await dossiers.CountByGroupAndStateAsync(cancellationToken);
         var groups = counts
             .Select(count => count.Group)
             .Where(group => group.Id.Length > 0)
@@ -193,7 +198,7 @@ public sealed class PermitJobs(
             );
         }
 
-        return reports.Complete();
+        return reports.GetCountOrThrow();
     }
 
     private async Task<long> MailDashboardAsync(DateOnly today, CancellationToken cancellationToken)
@@ -202,7 +207,7 @@ public sealed class PermitJobs(
         return await mails.SendDashboardAsync(dashboard, cancellationToken) ? dashboard.Groups.Length : 0;
     }
 
-    private async Task<long> ForEachAsync<T>(
+    private async Task<long> FanOutAndCountAsync<T>(
         IAsyncEnumerable<ImmutableArray<T>> pages,
         Func<T, Task<bool>> call,
         CancellationToken cancellationToken
@@ -214,6 +219,6 @@ public sealed class PermitJobs(
             await calls.RunAsync(page, call, cancellationToken);
         }
 
-        return calls.Complete();
+        return calls.GetCountOrThrow();
     }
 }

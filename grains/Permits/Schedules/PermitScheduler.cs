@@ -18,7 +18,7 @@ internal sealed class PermitScheduler(
             [
                 () => WakeSchedulesAsync(cancellationToken),
                 () => EvaluateDueDossiersAsync(cancellationToken),
-                () => alerts.BackfillAsync(cancellationToken),
+                () => alerts.BackfillFilterColumnsAsync(cancellationToken),
             ],
             cancellationToken
         );
@@ -37,11 +37,11 @@ internal sealed class PermitScheduler(
         long done;
         do
         {
-            var due = await dossiers.ListDueKeysAsync(Time.GetUtcNow(), BatchSize, cancellationToken);
+            var due = await dossiers.ListKeysDueForEvaluationAsync(Time.GetUtcNow(), BatchSize, cancellationToken);
             done = await FanOut.RunAndCountAsync(
                 due,
                 options.Value.FanOut,
-                key => grains.GetDossierGrain(key).EvaluateAsync().WaitAsync(cancellationToken),
+                key => grains.GetDossierGrain(key).EvaluateAlertsAsync().WaitAsync(cancellationToken),
                 cancellationToken
             );
         } while (done == BatchSize);

@@ -12,7 +12,7 @@ namespace Actors.Permits;
 internal sealed partial class ScheduleGrain(
     [PersistentState("schedule")] IPersistentState<ScheduleState> state,
     PermitJobs jobs,
-    RunStore runs,
+    ScheduleRunStore runs,
     WorkCalendar calendar,
     TimeProvider time,
     ILogger<ScheduleGrain> logger
@@ -26,16 +26,16 @@ internal sealed partial class ScheduleGrain(
     /// The ID of the run that this activation is executing, or null. It is cleared only after the run's result has been
     /// stored.
     /// </summary>
-    private Guid? _currentRun;
+    private Guid? _currentRunId;
 
-    private string Name => this.GetId();
+    private string JobName => this.GetId();
 
-    private string Cron => jobs.GetCron(Name);
+    private string Cron => jobs.GetCron(JobName);
 
     public async Task WakeAsync()
     {
         var now = time.GetUtcNow();
-        if (_currentRun is not null)
+        if (_currentRunId is not null)
         {
             return;
         }
@@ -44,7 +44,7 @@ internal sealed partial class ScheduleGrain(
         {
             var interrupted = new ScheduleRun(
                 interruptedId,
-                Name,
+                JobName,
                 state.State.Started ?? now,
                 now,
                 Done: 0,
@@ -66,9 +66,9 @@ internal sealed partial class ScheduleGrain(
         }
     }
 
-    public async Task<Guid> RunAsync()
+    public async Task<Guid> RunNowAsync()
     {
-        if (_currentRun is { } runId)
+        if (_currentRunId is { } runId)
         {
             return runId;
         }
@@ -79,9 +79,9 @@ internal sealed partial class ScheduleGrain(
     public Task<ScheduleInfo> GetAsync() =>
         Task.FromResult(
             new ScheduleInfo(
-                Name,
+                JobName,
                 Cron,
-                IsRunning: _currentRun is not null,
+                IsRunning: _currentRunId is not null,
                 state.State.Cron == Cron ? state.State.Next : GetNextOccurrence(time.GetUtcNow()),
                 state.State.LastSuccess
             )
@@ -89,9 +89,9 @@ internal sealed partial class ScheduleGrain(
 
     private async Task<Guid> StartRunAsync(DateTimeOffset now)
     {
-        var run = new ScheduleRun(Guid.NewGuid(), Name, now, Ended: null, Done: 0, Error: null);
+        var run = new ScheduleRun(Guid.NewGuid(), JobName, now, Ended: null, Done: 0, Error: null);
         await StoreAsync(state.State with { Run = run.Id, Started = now, Cron = Cron, Next = GetNextOccurrence(now) });
-        _currentRun = run.Id;
+        _currentRunId = run.Id;
 
         // Run the job on an interleaving timer, so that this call returns immediately and other calls are not blocked.
         this.RegisterGrainTimer(
@@ -118,7 +118,7 @@ internal sealed partial class ScheduleGrain(
             }
 
             await runs.WriteAsync(ended, cancellationToken);
-            await StoreAsync(GetStateAfter(ended));
+            await StoreAsync(GetStateAfterRun(ended));
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
@@ -127,7 +127,7 @@ internal sealed partial class ScheduleGrain(
         }
         finally
         {
-            _currentRun = null;
+            _currentRunId = null;
         }
     }
 
@@ -135,15 +135,15 @@ internal sealed partial class ScheduleGrain(
     {
         try
         {
-            var done = await jobs.RunAsync(Name, state.State.LastSuccess, run.Started, cancellationToken);
+            var done = await jobs.RunAsync(JobName, state.State.LastSuccess, run.Started, cancellationToken);
             return run with { Ended = time.GetUtcNow(), Done = done };
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
-            LogFailed(exception, run.Schedule);
+            LogJobFailed(exception, run.Schedule);
             var error = exception switch
             {
-                KintoException kinto => kinto.Error,
+                KintoException kinto => kinto.EncodedError,
                 IOException or TimeoutException => exception.Message,
                 _ => CodedText.Encode(RunError.Unexpected, exception.GetType().Name),
             };
@@ -159,7 +159,7 @@ internal sealed partial class ScheduleGrain(
     /// Returns the schedule's state after a run. A failed run is retried with exponential backoff, because the next
     /// scheduled run may be a month away.
     /// </summary>
-    private ScheduleState GetStateAfter(ScheduleRun run)
+    private ScheduleState GetStateAfterRun(ScheduleRun run)
     {
         var ended = state.State with { Run = null, Started = null };
         if (run.Error is null)
@@ -176,7 +176,7 @@ internal sealed partial class ScheduleGrain(
     /// organisation's time zone.
     /// </summary>
     private DateTimeOffset? GetNextOccurrence(DateTimeOffset now) =>
-        Cron == PermitJobs.NeverCron
+        Cron == PermitJobs.DisabledCron
             ? null
             : CronExpression
                 .Parse(Cron, CronFormat.IncludeSeconds)
@@ -186,7 +186,7 @@ internal sealed partial class ScheduleGrain(
     private Task StoreAsync(ScheduleState next) => this.StoreAsync(state, next);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "The schedule {Schedule} failed and will be retried.")]
-    private partial void LogFailed(Exception exception, string schedule);
+    private partial void LogJobFailed(Exception exception, string schedule);
 
     [LoggerMessage(
         Level = LogLevel.Warning,

@@ -13,7 +13,7 @@ internal static class ReportCharts
     private const string BarColor = "0B3F46";
     private const uint PaperSizeA4 = 9;
 
-    public static void Add(Stream file, IEnumerable<BarChart> charts, Language language)
+    public static void AddToWorkbook(Stream file, IEnumerable<BarChart> charts, Language language)
     {
         using var document = SpreadsheetDocument.Open(file, isEditable: true);
         var book = document.WorkbookPart!;
@@ -55,15 +55,15 @@ internal static class ReportCharts
     private static Xdr.TwoCellAnchor CreateAnchor(BarChart chart, uint number, string id, Language language) =>
         new(
             new Xdr.FromMarker(
-                new Xdr.ColumnId($"{chart.Left}"),
+                new Xdr.ColumnId($"{chart.LeftColumn}"),
                 new Xdr.ColumnOffset("0"),
-                new Xdr.RowId($"{chart.Top}"),
+                new Xdr.RowId($"{chart.TopRow}"),
                 new Xdr.RowOffset("0")
             ),
             new Xdr.ToMarker(
-                new Xdr.ColumnId($"{chart.Right}"),
+                new Xdr.ColumnId($"{chart.RightColumn}"),
                 new Xdr.ColumnOffset("0"),
-                new Xdr.RowId($"{chart.Bottom}"),
+                new Xdr.RowId($"{chart.BottomRow}"),
                 new Xdr.RowOffset("0")
             ),
             new Xdr.GraphicFrame(
@@ -107,13 +107,13 @@ internal static class ReportCharts
             ),
             new CategoryAxisData(
                 new StringReference(
-                    new Formula(sheetPrefix + chart.Labels),
+                    new Formula(sheetPrefix + chart.LabelCellRange),
                     new StringCache(CreatePoints<StringPoint>(chart, bar => bar.Label))
                 )
             ),
             new Values(
                 new NumberReference(
-                    new Formula(sheetPrefix + chart.Values),
+                    new Formula(sheetPrefix + chart.ValueCellRange),
                     new NumberingCache(
                         CreatePoints<NumericPoint>(chart, bar => bar.Value.ToString(CultureInfo.InvariantCulture))
                     )

@@ -13,7 +13,7 @@ internal sealed class ReportStyles(Spreadsheet book)
             {
                 Font = { Bold = true, Size = 16 },
                 Border = CreateBorder(BorderStyle.DoubleLine),
-                Alignment = Centred,
+                Alignment = CentredAlignment,
             }
         );
 
@@ -33,15 +33,15 @@ internal sealed class ReportStyles(Spreadsheet book)
             }
         );
 
-    public StyleId Header { get; } = book.AddStyle(new Style { Font = { Bold = true }, Alignment = Centred });
+    public StyleId Header { get; } = book.AddStyle(new Style { Font = { Bold = true }, Alignment = CentredAlignment });
 
-    public StyleId Text { get; } = book.AddStyle(Workbook.Text with { Alignment = Centred });
+    public StyleId Text { get; } = book.AddStyle(Workbook.TextStyle with { Alignment = CentredAlignment });
 
-    public StyleId Number { get; } = book.AddStyle(new Style { Alignment = Centred });
+    public StyleId Number { get; } = book.AddStyle(new Style { Alignment = CentredAlignment });
 
-    public StyleId Link { get; } = book.AddStyle(Workbook.Link);
+    public StyleId Link { get; } = book.AddStyle(Workbook.LinkStyle);
 
-    private static Alignment Centred =>
+    private static Alignment CentredAlignment =>
         new() { Horizontal = HorizontalAlignment.Center, Vertical = VerticalAlignment.Center };
 
     private static Border CreateBorder(BorderStyle style) =>

@@ -24,16 +24,19 @@ internal sealed partial class FileCleanUp(
         FanOut.RunStepsAsync(
             [
                 () => migration.RunAsync(cancellationToken),
-                () => DeleteFilesAsync(cancellationToken),
-                () => DeletePrinterJobsAsync(cancellationToken),
+                () => DeleteExpiredFilesAsync(cancellationToken),
+                () => DeleteOldPrinterJobsAsync(cancellationToken),
             ],
             cancellationToken
         );
 
-    private async Task DeletePrinterJobsAsync(CancellationToken cancellationToken) =>
-        await printers.PurgeAsync(Time.GetUtcNow().AddHours(-options.Value.StorageTime), cancellationToken);
+    private async Task DeleteOldPrinterJobsAsync(CancellationToken cancellationToken) =>
+        await printers.DeleteObsoleteRowsAsync(
+            Time.GetUtcNow().AddHours(-options.Value.StorageTime),
+            cancellationToken
+        );
 
-    private async Task DeleteFilesAsync(CancellationToken cancellationToken)
+    private async Task DeleteExpiredFilesAsync(CancellationToken cancellationToken)
     {
         // Every file is deleted after STORAGE_TIME. A PDF that is twice that old must have been left by a crash.
         var age = 2 * TimeSpan.FromHours(options.Value.StorageTime);
@@ -47,9 +50,9 @@ internal sealed partial class FileCleanUp(
 
         async Task<long> ExpireAsync() =>
             await FanOut.RunAndCountAsync(
-                await expiries.ListExpiredAsync(cancellationToken),
+                await expiries.ListExpiredPinsAsync(cancellationToken),
                 MaxConcurrency,
-                pin => grains.GetPrintFileGrain(pin).ExpireAsync().WaitAsync(cancellationToken),
+                pin => grains.GetPrintFileGrain(pin).DeleteIfExpiredAsync().WaitAsync(cancellationToken),
                 cancellationToken
             );
     }

@@ -20,7 +20,7 @@ internal sealed class FileExpiryMigration(
     /// <summary>
     /// How long a 0.1.0 silo may take to shut down. The last pass runs at least this long after the first.
     /// </summary>
-    private static readonly TimeSpan s_shutdownAllowance = TimeSpan.FromMinutes(30);
+    private static readonly TimeSpan s_maxSiloShutdownDuration = TimeSpan.FromMinutes(30);
 
     /// <summary>
     /// Adds the files that are missing from the expiry table. Does nothing once the migration is complete.
@@ -41,18 +41,21 @@ internal sealed class FileExpiryMigration(
         await states.CopyAsync<PrintFileState>(
             nameof(FileExpiryMigration),
             PrintFileState.Name,
-            batch => AddAsync(batch, cancellationToken),
+            batch => AddExpiryRowsAsync(batch, cancellationToken),
             cancellationToken
         );
 
         var startedAt = new DateTimeOffset(BitConverter.ToInt64(started, startIndex: 0), TimeSpan.Zero);
-        if (now - startedAt >= s_shutdownAllowance)
+        if (now - startedAt >= s_maxSiloShutdownDuration)
         {
             await settings.GetOrCreateAsync(CompletedSetting, () => [1], cancellationToken);
         }
     }
 
-    private Task AddAsync(IReadOnlyList<StoredGrainState<PrintFileState>> batch, CancellationToken cancellationToken)
+    private Task AddExpiryRowsAsync(
+        IReadOnlyList<StoredGrainState<PrintFileState>> batch,
+        CancellationToken cancellationToken
+    )
     {
         var files = batch
             .Where(stored => stored.State.File is not null)

@@ -23,7 +23,7 @@ internal sealed class FileExpiryStore(Tables tables, TimeProvider time)
             SELECT * FROM {tables.JsonRowsSql("@rows", Columns)} WHERE true
             ON CONFLICT (pin, expires_at) DO NOTHING
             """,
-            new { rows = ColumnTypes.Json(rows) },
+            new { rows = ColumnTypes.ToJson(rows) },
             cancellationToken
         );
     }
@@ -37,14 +37,14 @@ internal sealed class FileExpiryStore(Tables tables, TimeProvider time)
         );
 
     /// <summary>Returns the PINs of the files whose expiry time has passed.</summary>
-    public ValueTask<ImmutableArray<string>> ListExpiredAsync(CancellationToken cancellationToken) =>
+    public ValueTask<ImmutableArray<string>> ListExpiredPinsAsync(CancellationToken cancellationToken) =>
         ListPinsAsync("SELECT DISTINCT pin FROM print_file_expiry WHERE expires_at <= @now", cancellationToken);
 
     /// <summary>
     /// Returns the unexpired PINs that are missing from the help desk's file list. The result includes the PINs of
     /// files that were deleted or never uploaded.
     /// </summary>
-    public ValueTask<ImmutableArray<string>> ListMissingFromFileListAsync(CancellationToken cancellationToken) =>
+    public ValueTask<ImmutableArray<string>> ListPinsMissingFromFileListAsync(CancellationToken cancellationToken) =>
         ListPinsAsync(
             """
             SELECT pin FROM print_file_expiry WHERE expires_at > @now

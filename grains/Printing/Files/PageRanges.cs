@@ -4,18 +4,18 @@ namespace Actors.Printing;
 /// A selection of pages, such as <c>1-5,3,2</c>. Page numbers start at 1, and may repeat or be in any order.
 /// </summary>
 /// <param name="Text">The selection without white space. Empty for all pages.</param>
-/// <param name="Count">The number of selected pages including repeats, or 0 for all pages.</param>
+/// <param name="SelectedPageCount">The number of selected pages including repeats, or 0 for all pages.</param>
 /// <param name="HighestPage">
 /// The highest selected page, capped at <see cref="int.MaxValue"/>, or 0 for all pages.
 /// </param>
-public sealed record PageRanges(string Text, long Count, int HighestPage)
+public sealed record PageRanges(string Text, long SelectedPageCount, int HighestPage)
 {
-    public const int MaxLength = 1_000;
+    public const int MaxTextLength = 1_000;
 
     /// <summary>Parses user input. Returns null if it is not a valid page selection.</summary>
     public static PageRanges? Parse(string text)
     {
-        if (text.Length > MaxLength)
+        if (text.Length > MaxTextLength)
         {
             return null;
         }
@@ -47,7 +47,7 @@ public sealed record PageRanges(string Text, long Count, int HighestPage)
     /// no page remains.
     /// </summary>
     /// <param name="text">A valid selection in the format of <see cref="Text"/>.</param>
-    public static string? Clip(string text, int pages)
+    public static string? ClipToDocument(string text, int pages)
     {
         if (text.Length == 0)
         {
@@ -72,7 +72,7 @@ public sealed record PageRanges(string Text, long Count, int HighestPage)
     /// <summary>Returns the number of sheets needed to print a document, including all copies.</summary>
     internal static long CountSheets(int pages, PrintOptions options)
     {
-        var selected = Parse(options.Pages) is { Count: > 0 } ranges ? ranges.Count : pages;
+        var selected = Parse(options.Pages) is { SelectedPageCount: > 0 } ranges ? ranges.SelectedPageCount : pages;
         return (options.TwoSided ? (selected + 1) / 2 : selected) * options.Copies;
     }
 

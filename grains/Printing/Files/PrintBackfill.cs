@@ -17,13 +17,16 @@ internal sealed class PrintBackfill(
 
     protected override Task RunOnceAsync(CancellationToken cancellationToken) =>
         FanOut.RunStepsAsync(
-            [async () => await members.FillSearchKeysAsync(cancellationToken), () => AddFilesAsync(cancellationToken)],
+            [
+                async () => await members.FillSearchKeysAsync(cancellationToken),
+                () => AddMissingFilesToListAsync(cancellationToken),
+            ],
             cancellationToken
         );
 
-    private async Task AddFilesAsync(CancellationToken cancellationToken)
+    private async Task AddMissingFilesToListAsync(CancellationToken cancellationToken)
     {
-        var pins = await expiries.ListMissingFromFileListAsync(cancellationToken);
+        var pins = await expiries.ListPinsMissingFromFileListAsync(cancellationToken);
         await FanOut.RunAndCountAsync(
             pins,
             MaxConcurrency,

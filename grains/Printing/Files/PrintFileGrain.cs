@@ -4,8 +4,8 @@ namespace Actors.Printing;
 internal sealed class PrintFileGrain(
     [PersistentState(PrintFileState.Name)] IPersistentState<PrintFileState> state,
     IFileStore files,
-    PrintLog facts,
-    PrintFileList list,
+    PrintLog printLog,
+    PrintFileList fileList,
     FileExpiryStore expiries,
     PrintingInstruments instruments,
     IOptions<PrintingOptions> options,
@@ -45,7 +45,7 @@ internal sealed class PrintFileGrain(
             return existing.Id == command.Id ? existing.ToFileInfo(Pin) : null;
         }
 
-        await ClearAsync();
+        await DeleteFileAndCancelJobAsync();
 
         // Record the expiry time before saving the file, so that the cleanup job finds the file even after a crash.
         var expiresAt = time.GetUtcNow() + TimeSpan.FromHours(_options.StorageTime);
@@ -71,7 +71,7 @@ internal sealed class PrintFileGrain(
 
     public Task<PrintFileInfo?> GetAsync() => Task.FromResult(UnexpiredFile?.ToFileInfo(Pin));
 
-    public async Task<PrintFileOutcome> AttachContentAsync(AcceptPrintContent command)
+    public async Task<PrintFileOutcome> AttachContentAsync(AttachPrintContent command)
     {
         var wasEmpty = _file?.StoredName is null;
         var outcome = await ChangeAsync(file =>
@@ -91,7 +91,7 @@ internal sealed class PrintFileGrain(
     public Task<PrintFileOutcome> ChangeAsync(PrintOptionsChange change) =>
         ChangeAsync(file => file with { Options = file.Options.With(change) });
 
-    public async Task<TakeOutcome> FetchForPrintingAsync(string terminal)
+    public async Task<FetchByPinOutcome> FetchForPrintingAsync(string terminal)
     {
         if (UnexpiredFile is not { StoredName: not null } file)
         {
@@ -125,7 +125,7 @@ internal sealed class PrintFileGrain(
             // twice, which is better than a free print.
             try
             {
-                await facts.AddAsync(print, CancellationToken.None);
+                await printLog.AddAsync(print, CancellationToken.None);
                 instruments.Sheets.Add(print.Sheets);
             }
             finally
@@ -137,13 +137,13 @@ internal sealed class PrintFileGrain(
             }
 
             await StoreAsync(file with { Terminal = terminal, TakenAt = now });
-            await list.SetProgressAsync([FileProgress.From(print)], CancellationToken.None);
+            await fileList.SetProgressAsync([FileProgress.From(print)], CancellationToken.None);
         }
 
         return new(IsInQuota: true, _file!.ToFileInfo(Pin));
     }
 
-    public async Task<bool> BindJobAsync(Guid file, PrintJobLocation job)
+    public async Task<bool> RecordJobAsync(Guid file, PrintJobLocation job)
     {
         if (UnexpiredFile is not { StoredName: not null } existing || existing.Id != file)
         {
@@ -170,7 +170,7 @@ internal sealed class PrintFileGrain(
         IEnumerable<FileProgress> prints;
         if (job is null || job.QueuedAt < file.TakenAt)
         {
-            var counted = await list.ListPrintsAsync([file.Id], CancellationToken.None);
+            var counted = await fileList.ListPrintsAsync([file.Id], CancellationToken.None);
             prints = counted.Select(row => FileProgress.From(row.Print));
         }
         else
@@ -178,30 +178,30 @@ internal sealed class PrintFileGrain(
             prints = [FileProgress.From(file.Id, file.Job!.Terminal, job)];
         }
 
-        await list.UpsertAsync(
+        await fileList.UpsertAsync(
             file.ToFileInfo(Pin),
             file.ExpiresAt.AddHours(-_options.StorageTime),
             CancellationToken.None
         );
-        await list.SetProgressAsync(prints, CancellationToken.None);
+        await fileList.SetProgressAsync(prints, CancellationToken.None);
         return true;
     }
 
     public async Task<bool> DeleteAsync()
     {
         var existed = UnexpiredFile is not null;
-        await ClearAsync();
+        await DeleteFileAndCancelJobAsync();
         return existed;
     }
 
-    public async Task<bool> ExpireAsync()
+    public async Task<bool> DeleteIfExpiredAsync()
     {
         // The cleanup job saw an expired file under this PIN, but a new file may have the PIN by now. Check again.
         var now = time.GetUtcNow();
         var isExpired = _file is { } file && file.ExpiresAt <= now;
         if (isExpired)
         {
-            await ClearAsync();
+            await DeleteFileAndCancelJobAsync();
         }
 
         // Use the same "now" as above. A later time could delete the expiry row of a file that was just kept. The
@@ -236,7 +236,7 @@ internal sealed class PrintFileGrain(
         // Update the help desk's list even if nothing changed. This call may be a retry after a failed list update.
         if (status is PrintFileStatus.Done && next.StoredName is not null)
         {
-            await list.UpsertAsync(next.ToFileInfo(Pin), time.GetUtcNow(), CancellationToken.None);
+            await fileList.UpsertAsync(next.ToFileInfo(Pin), time.GetUtcNow(), CancellationToken.None);
         }
 
         return new(status, _file!.ToFileInfo(Pin));
@@ -248,7 +248,7 @@ internal sealed class PrintFileGrain(
         _file = next;
     }
 
-    private async Task ClearAsync()
+    private async Task DeleteFileAndCancelJobAsync()
     {
         if (_file is not { } file)
         {
@@ -257,12 +257,12 @@ internal sealed class PrintFileGrain(
 
         if (file.Job is { } job)
         {
-            await GrainFactory.GetTerminalGrain(job.Terminal).CancelAsync(job.Job);
+            await GrainFactory.GetTerminalGrain(job.Terminal).CancelJobAsync(job.Job);
         }
 
         if (file.StoredName is { } name)
         {
-            await list.DeleteAsync(file.Id, CancellationToken.None);
+            await fileList.DeleteAsync(file.Id, CancellationToken.None);
             await files.DeleteAsync(name, CancellationToken.None);
         }
 

@@ -4,9 +4,9 @@ namespace Actors.Printing;
 /// <remarks>File and terminal grains update it after writing their own state.</remarks>
 public sealed class PrintFileList(Tables tables, TimeProvider time)
 {
-    public const string Waiting = "waiting";
-    public const string Printed = "printed";
-    public const string Failed = "failed";
+    public const string WaitingStage = "waiting";
+    public const string PrintedStage = "printed";
+    public const string FailedStage = "failed";
 
     private const string Columns = "id, pin, name, owner, sheets, expires_at, at, stage, state, reason, terminal, job";
 
@@ -14,12 +14,12 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
     internal async Task UpsertAsync(PrintFileInfo file, DateTimeOffset at, CancellationToken cancellationToken)
     {
         var name = ColumnText.Truncate(file.Name);
-        var owner = file.Owner is null ? null : MemberDirectory.GetLabel(file.Owner);
+        var owner = file.Owner is null ? null : MemberDirectory.GetDisplayName(file.Owner);
         var key = $"{NameKey.From(file.Owner?.Surname ?? "")} {NameKey.From(name)}";
         await tables.WriteAsync(
             $"""
             INSERT INTO print_file (id, pin, name, owner, search_key, sheets, expires_at, at, stage)
-            VALUES (@Id, @Pin, @name, @owner, @key, @Sheets, @ExpiresAt, @at, '{Waiting}')
+            VALUES (@Id, @Pin, @name, @owner, @key, @Sheets, @ExpiresAt, @at, '{WaitingStage}')
             ON CONFLICT (id) DO UPDATE SET sheets = excluded.sheets
             """,
             new
@@ -69,7 +69,7 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
                 FROM {items}
                 WHERE print_file.id = item.file AND (print_file.state IS NULL OR print_file.at <= item.at)
                 """,
-                new { rows = ColumnTypes.Json(rows) },
+                new { rows = ColumnTypes.ToJson(rows) },
                 cancellationToken
             );
         }
@@ -92,7 +92,7 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
             new(Columns, "print_file", "at DESC, id DESC")
             {
                 Where = "expires_at > @now" + (stage is null ? "" : " AND stage = @stage"),
-                SearchKey = "search_key",
+                NameSearchSql = "search_key",
                 Sorts =
                 {
                     ["at"] = "at",
@@ -127,7 +127,7 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
             FROM print_fact fact LEFT JOIN print_grant refund ON refund.member = fact.member AND refund.id = fact.id
             WHERE fact.file IN (SELECT id FROM {tables.JsonRowsSql("@rows", "id uuid")}) ORDER BY fact.place
             """,
-            new { rows = ColumnTypes.Json(files.Select(id => new { id })) },
+            new { rows = ColumnTypes.ToJson(files.Select(id => new { id })) },
             (PrintRow row) => (row.ToEntry(), row.Refund is not null),
             cancellationToken
         );
@@ -139,9 +139,9 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
     private static string GetStage(PrintState state) =>
         state switch
         {
-            PrintState.Taken or PrintState.Done => Printed,
-            PrintState.Stopped or PrintState.Failed or PrintState.Unknown => Failed,
-            _ => Waiting,
+            PrintState.Taken or PrintState.Done => PrintedStage,
+            PrintState.Stopped or PrintState.Failed or PrintState.Unknown => FailedStage,
+            _ => WaitingStage,
         };
 
     private sealed record CountRow(string Stage, long Files);

@@ -8,7 +8,10 @@ public sealed class StorageUsageStore(Tables tables, TimeProvider time)
     /// </summary>
     /// <remarks>While an upload is unfinished, an update changes the size but not the expiry time.</remarks>
     /// <exception cref="DependencyUnavailableException">The database is unavailable.</exception>
-    public async ValueTask<StorageUsage> RecordAsync(StorageUsageEntry file, CancellationToken cancellationToken)
+    public async ValueTask<StorageUsage> RecordAndGetTotalsAsync(
+        StorageUsageEntry file,
+        CancellationToken cancellationToken
+    )
     {
         await tables.WriteAsync(
             """
@@ -49,7 +52,7 @@ public sealed class StorageUsageStore(Tables tables, TimeProvider time)
     /// <paramref name="grace"/>. This attempt can then use their space.
     /// </summary>
     /// <returns>Whether an earlier attempt still has space reserved.</returns>
-    public async ValueTask<bool> SupersedeAsync(
+    public async ValueTask<bool> ExpireEarlierAttemptsAsync(
         StorageUsageEntry upload,
         TimeSpan grace,
         CancellationToken cancellationToken
@@ -78,7 +81,7 @@ public sealed class StorageUsageStore(Tables tables, TimeProvider time)
     /// Returns whether an unfinished upload may continue. Returns false if its storage reservation has expired or a
     /// retry has replaced the upload.
     /// </summary>
-    public ValueTask<bool> IsCurrentAsync(StorageUsageEntry upload, CancellationToken cancellationToken) =>
+    public ValueTask<bool> IsReservationActiveAsync(StorageUsageEntry upload, CancellationToken cancellationToken) =>
         tables.FindAsync<bool>(
             "SELECT 1 FROM print_kept WHERE id = @Id AND until = @Until AND until > @now",
             new

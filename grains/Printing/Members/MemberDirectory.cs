@@ -16,7 +16,7 @@ public sealed class MemberDirectory(Tables tables)
     /// <remarks>
     /// The rest of the number is hidden, because the surname and number are the member's only credentials.
     /// </remarks>
-    public static string GetLabel(PrintOwner member)
+    public static string GetDisplayName(PrintOwner member)
     {
         var number = member.UnionNumber ?? member.StudentNumber;
         var suffix = number is { Length: > 4 } ? number[^2..] : "";
@@ -63,7 +63,7 @@ public sealed class MemberDirectory(Tables tables)
     /// A new member keeps the ID of the member it replaces, so that the print log still refers to the same person. If
     /// it replaces several members, it keeps the lowest ID.
     /// </remarks>
-    public async ValueTask ReplaceAsync(ImmutableArray<NewMember> members, CancellationToken cancellationToken)
+    public async ValueTask AddOrReplaceAsync(ImmutableArray<NewMember> members, CancellationToken cancellationToken)
     {
         string[] numbers =
         [
@@ -120,7 +120,7 @@ public sealed class MemberDirectory(Tables tables)
             new
             {
                 replaced = JsonSerializer.Serialize(replaced.Select(id => new { id })),
-                rows = ColumnTypes.Json(rows),
+                rows = ColumnTypes.ToJson(rows),
             },
             cancellationToken
         );
@@ -186,7 +186,7 @@ public sealed class MemberDirectory(Tables tables)
         tables.PageAsync<PrintOwner>(
             new("id, surname, union_number, student_number", "print_member", "search_key, id")
             {
-                SearchKey = "search_key",
+                NameSearchSql = "search_key",
                 Sorts = { ["surname"] = "search_key", ["unionNumber"] = "union_number" },
             },
             query with
@@ -233,7 +233,7 @@ public sealed class MemberDirectory(Tables tables)
                 )}
                 WHERE print_member.id = item.id AND length(search_key) = 0
                 """,
-                new { rows = ColumnTypes.Json(rows) },
+                new { rows = ColumnTypes.ToJson(rows) },
                 cancellationToken
             );
         }
@@ -246,7 +246,7 @@ public sealed class MemberDirectory(Tables tables)
     public async ValueTask<bool> DeleteAsync(string number, CancellationToken cancellationToken)
     {
         var isDeleted = false;
-        foreach (var id in await FindIdsAsync(number, cancellationToken))
+        foreach (var id in await FindIdsByNumberAsync(number, cancellationToken))
         {
             isDeleted |= await DeleteAsync(id, cancellationToken);
         }
@@ -258,7 +258,7 @@ public sealed class MemberDirectory(Tables tables)
     /// Returns the IDs of the members with this union or student number. A number that differs only in spaces, dashes
     /// or leading zeros also matches, but only if it identifies a single member.
     /// </summary>
-    public async ValueTask<List<long>> FindIdsAsync(string number, CancellationToken cancellationToken)
+    public async ValueTask<List<long>> FindIdsByNumberAsync(string number, CancellationToken cancellationToken)
     {
         var similar = await FindByNumberAsync(number, cancellationToken);
         if (similar is [var only])
@@ -276,7 +276,9 @@ public sealed class MemberDirectory(Tables tables)
     ) =>
         tables.ListAsync<PrintOwner>(
             $"""
-            {SelectSql} WHERE {NormalizeSql("union_number")} = @key OR {NormalizeSql("student_number")} = @key
+            {SelectSql} WHERE {NormalizeNumberSql("union_number")} = @key OR {NormalizeNumberSql(
+                "student_number"
+            )} = @key
               OR union_number = @number OR student_number = @number
             """,
             new { number, key = NormalizeNumber(number) },
@@ -290,8 +292,8 @@ public sealed class MemberDirectory(Tables tables)
     ) =>
         tables.ListAsync<PrintOwner>(
             $"""
-            {SelectSql} WHERE {NormalizeSql("union_number")} IN {tables.JsonValuesSql("@keys")}
-              OR {NormalizeSql("student_number")} IN {tables.JsonValuesSql("@keys")} OR {ExactNumberMatchSql}
+            {SelectSql} WHERE {NormalizeNumberSql("union_number")} IN {tables.JsonValuesSql("@keys")}
+              OR {NormalizeNumberSql("student_number")} IN {tables.JsonValuesSql("@keys")} OR {ExactNumberMatchSql}
             """,
             new
             {
@@ -328,5 +330,6 @@ public sealed class MemberDirectory(Tables tables)
     /// Returns the SQL equivalent of <see cref="NormalizeNumber"/>. It must be identical to the expression in the
     /// indexes on <c>print_member</c>, or the database does not use them.
     /// </summary>
-    private static string NormalizeSql(string column) => $"ltrim(replace(replace({column}, ' ', ''), '-', ''), '0')";
+    private static string NormalizeNumberSql(string column) =>
+        $"ltrim(replace(replace({column}, ' ', ''), '-', ''), '0')";
 }

@@ -10,5 +10,6 @@ public sealed record MemberMonthlyUsage(long Member, int? OwnLimit, long Granted
     /// <summary>
     /// Returns the remaining sheets, or null if there is no limit. Negative if usage exceeds the limit.
     /// </summary>
-    public long? GetRemaining(PrintingOptions options, long held) => GetLimit(options) + Granted - Printed - held;
+    public long? GetRemainingSheets(PrintingOptions options, long reservedSheets) =>
+        GetLimit(options) + Granted - Printed - reservedSheets;
 }

@@ -17,24 +17,24 @@ internal sealed class PrintQuotaGrain(
     /// The member's monthly limit, or null if there is none. It is cached so that members without a limit can print
     /// without a database query.
     /// </summary>
-    private int? _limit;
+    private int? _monthlySheetLimit;
 
-    private long Member => long.Parse(this.GetId(), CultureInfo.InvariantCulture);
+    private long MemberId => long.Parse(this.GetId(), CultureInfo.InvariantCulture);
 
     private long ReservedSheets => GetActiveReservations(time.GetUtcNow()).Sum(reservation => (long)reservation.Sheets);
 
     public override async Task OnActivateAsync(CancellationToken cancellationToken) =>
-        _limit = (await ReadMonthlyUsageAsync()).GetLimit(_options);
+        _monthlySheetLimit = (await ReadMonthlyUsageAsync()).GetLimit(_options);
 
     public async Task<QuotaOutcome> ReserveAsync(ImmutableArray<SheetReservation> prints)
     {
-        if (_limit is null)
+        if (_monthlySheetLimit is null)
         {
             return new(IsReserved: true, long.MaxValue);
         }
 
         var month = await ReadMonthlyUsageAsync();
-        if (month.GetRemaining(_options, ReservedSheets) is not { } left)
+        if (month.GetRemainingSheets(_options, ReservedSheets) is not { } left)
         {
             return new(IsReserved: true, long.MaxValue);
         }
@@ -45,14 +45,14 @@ internal sealed class PrintQuotaGrain(
         var requested = added.Sum(print => (long)print.Sheets);
         if (requested > left || held.Length + added.Length > MaxReservations)
         {
-            return new(IsReserved: false, Math.Max(0, left), _limit);
+            return new(IsReserved: false, Math.Max(0, left), _monthlySheetLimit);
         }
 
         if (!added.IsEmpty)
         {
             // A reservation must expire even if its job never ends. By default, it lasts as long as a file is kept.
             var retention = TimeSpan.FromHours(_options.StorageTime);
-            var reservations = added.Select(print => new HeldSheets(
+            var reservations = added.Select(print => new StoredSheetReservation(
                 print.Print,
                 print.Sheets,
                 now + (print.Lifetime ?? retention)
@@ -60,7 +60,7 @@ internal sealed class PrintQuotaGrain(
             await StoreAsync([.. held, .. reservations]);
         }
 
-        return new(IsReserved: true, left - requested, _limit);
+        return new(IsReserved: true, left - requested, _monthlySheetLimit);
     }
 
     public async Task ReleaseAsync(ImmutableArray<Guid> prints)
@@ -77,27 +77,27 @@ internal sealed class PrintQuotaGrain(
 
     public async Task SetLimitAsync(int? sheets)
     {
-        await this.WriteOrDeactivateAsync(() => store.SetLimitAsync(Member, sheets, CancellationToken.None));
-        _limit = sheets ?? _options.MonthlySheets;
+        await this.WriteOrDeactivateAsync(() => store.SetLimitAsync(MemberId, sheets, CancellationToken.None));
+        _monthlySheetLimit = sheets ?? _options.MonthlySheets;
     }
 
-    public async Task<bool> GrantAsync(Guid id, int sheets)
+    public async Task<bool> GrantSheetsAsync(Guid id, int sheets)
     {
-        if (sheets < 0 && (await ReadMonthlyUsageAsync()).GetRemaining(_options, ReservedSheets) < -sheets)
+        if (sheets < 0 && (await ReadMonthlyUsageAsync()).GetRemainingSheets(_options, ReservedSheets) < -sheets)
         {
-            return await store.HasGrantAsync(id, Member, CancellationToken.None);
+            return await store.HasGrantAsync(id, MemberId, CancellationToken.None);
         }
 
-        await store.GrantAsync(id, Member, sheets, CancellationToken.None);
+        await store.GrantAsync(id, MemberId, sheets, CancellationToken.None);
         return true;
     }
 
     private async Task<MemberMonthlyUsage> ReadMonthlyUsageAsync() =>
-        (await store.ListAsync([Member], organisation.Value.Zone, CancellationToken.None))[0];
+        (await store.ListMonthlyUsageAsync([MemberId], organisation.Value.Zone, CancellationToken.None))[0];
 
-    private ImmutableArray<HeldSheets> GetActiveReservations(DateTimeOffset now) =>
+    private ImmutableArray<StoredSheetReservation> GetActiveReservations(DateTimeOffset now) =>
         state.State.Held.IsDefaultOrEmpty ? [] : state.State.Held.RemoveAll(reservation => reservation.Until <= now);
 
-    private Task StoreAsync(ImmutableArray<HeldSheets> held) =>
+    private Task StoreAsync(ImmutableArray<StoredSheetReservation> held) =>
         this.StoreAsync(state, new PrintQuotaState { Held = held });
 }

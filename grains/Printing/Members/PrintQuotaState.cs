@@ -8,5 +8,5 @@ internal sealed class PrintQuotaState
     /// The sheets reserved for queued prints. The array is uninitialized until the state is first saved.
     /// </summary>
     [Id(0)]
-    public ImmutableArray<HeldSheets> Held { get; set; }
+    public ImmutableArray<StoredSheetReservation> Held { get; set; }
 }

@@ -7,7 +7,7 @@ namespace Actors.Printing;
 public sealed class QuotaStore(Tables tables, TimeProvider time)
 {
     /// <summary>Returns each member's limit, grants and usage for the current month.</summary>
-    public ValueTask<ImmutableArray<MemberMonthlyUsage>> ListAsync(
+    public ValueTask<ImmutableArray<MemberMonthlyUsage>> ListMonthlyUsageAsync(
         IEnumerable<long> members,
         TimeZoneInfo zone,
         CancellationToken cancellationToken
@@ -23,7 +23,7 @@ public sealed class QuotaStore(Tables tables, TimeProvider time)
             """,
             new
             {
-                rows = ColumnTypes.Json(members.Select(id => new { id })),
+                rows = ColumnTypes.ToJson(members.Select(id => new { id })),
                 since = zone.ToInstant(first),
                 until = zone.ToInstant(first.AddMonths(1)),
             },

@@ -7,11 +7,11 @@ public sealed class MailCodeStore(Tables tables, TimeProvider time)
 {
     /// <summary>The number of wrong guesses that invalidates a confirmation code.</summary>
     public const int MaxAttempts = 5;
-    public const int MaxPerRecipient = 5;
-    public const int MaxPerMember = 10;
-    public const int MaxPerIpAddress = 100;
+    public const int MaxCodesPerRecipient = 5;
+    public const int MaxCodesPerMember = 10;
+    public const int MaxCodesPerIpAddress = 100;
 
-    public static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(15);
+    public static readonly TimeSpan CodeLifetime = TimeSpan.FromMinutes(15);
 
     /// <summary>The sliding window of the rate limits per recipient, per member and per IP address.</summary>
     public static readonly TimeSpan RateLimitWindow = TimeSpan.FromDays(1);
@@ -43,9 +43,9 @@ public sealed class MailCodeStore(Tables tables, TimeProvider time)
             {tables.AdvisoryLockSql(LockId)}
             INSERT INTO print_mail_code (printer, member, address, recipient, caller, code, attempts, created_at)
             SELECT @Id, @Member, @address, @recipient, @caller, @code, 0, @now
-            WHERE {CountSql("recipient = @recipient")} < {MaxPerRecipient}
-              AND {CountSql("member = @Member")} < {MaxPerMember}
-              AND {CountSql("caller = @caller")} < {MaxPerIpAddress}
+            WHERE {CountSql("recipient = @recipient")} < {MaxCodesPerRecipient}
+              AND {CountSql("member = @Member")} < {MaxCodesPerMember}
+              AND {CountSql("caller = @caller")} < {MaxCodesPerIpAddress}
             RETURNING 1
             """,
             new
@@ -68,14 +68,14 @@ public sealed class MailCodeStore(Tables tables, TimeProvider time)
     }
 
     /// <summary>Returns the email address that is awaiting confirmation for a printer, or null.</summary>
-    public ValueTask<string?> FindPendingAsync(string printer, CancellationToken cancellationToken) =>
+    public ValueTask<string?> FindPendingAddressAsync(string printer, CancellationToken cancellationToken) =>
         tables.FindAsync<string>(
             $"SELECT address FROM print_mail_code WHERE {ValidCodeSql}",
             new
             {
                 printer,
                 MaxAttempts,
-                since = time.GetUtcNow() - Lifetime,
+                since = time.GetUtcNow() - CodeLifetime,
             },
             cancellationToken
         );
@@ -94,7 +94,7 @@ public sealed class MailCodeStore(Tables tables, TimeProvider time)
                 printer,
                 code,
                 MaxAttempts,
-                since = time.GetUtcNow() - Lifetime,
+                since = time.GetUtcNow() - CodeLifetime,
             },
             cancellationToken
         );

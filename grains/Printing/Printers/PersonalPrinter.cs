@@ -16,5 +16,5 @@ public sealed record PersonalPrinter(string Id, long Member, string Surname, str
     /// The ID under which the notification service knows this printer's owner. The owner is notified of each file's
     /// PIN.
     /// </summary>
-    public string NotificationUserId => PrivateUsers.Prefix + Id[..24];
+    public string NotificationUserId => ReservedUserIds.Prefix + Id[..24];
 }

@@ -10,7 +10,7 @@ public sealed record PrinterJob(
     Guid File,
     string Name,
     string User,
-    PrintTicket Ticket,
+    DocumentSettings Settings,
     PrinterJobState State,
     string? Problem,
     DateTimeOffset CreatedAt,

@@ -12,7 +12,7 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
     /// </summary>
     public static readonly TimeSpan JobTimeout = TimeSpan.FromMinutes(20);
 
-    private const int AddLockId = 20;
+    private const int AddPrinterLockId = 20;
     private const string SelectPrintersSql = "SELECT id, member, surname, language, mail FROM print_printer";
 
     // Join jobs to files by file ID, not by PIN. A PIN may have been reused for another member's file.
@@ -32,7 +32,7 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
     {
         var added = await tables.WriteAsync<int>(
             $"""
-            {tables.AdvisoryLockSql(AddLockId)}
+            {tables.AdvisoryLockSql(AddPrinterLockId)}
             INSERT INTO print_printer (id, member, surname, language, mail_code, created_at)
             SELECT @Id, @Member, @Surname, @Language, 'unused ' || @Id, @now
             WHERE (SELECT count(*) FROM print_printer WHERE member = @Member AND surname = @Surname) < {MaxPrintersPerMember}
@@ -54,11 +54,11 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
     public ValueTask<PersonalPrinter?> FindAsync(string id, CancellationToken cancellationToken) =>
         tables.FindAsync<PersonalPrinter>($"{SelectPrintersSql} WHERE id = @id", new { id }, cancellationToken);
 
-    public ValueTask<PersonalPrinter?> FindByMailAsync(string mail, CancellationToken cancellationToken) =>
+    public ValueTask<PersonalPrinter?> FindByEmailAddressAsync(string mail, CancellationToken cancellationToken) =>
         tables.FindAsync<PersonalPrinter>($"{SelectPrintersSql} WHERE mail = @mail", new { mail }, cancellationToken);
 
     /// <summary>Assigns an email address to a printer and removes it from any other printer.</summary>
-    public async Task SetMailAsync(string id, string mail, CancellationToken cancellationToken) =>
+    public async Task SetEmailAddressAsync(string id, string mail, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             """
             UPDATE print_printer SET mail = NULL WHERE mail = @mail;
@@ -80,7 +80,7 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    public async Task DeleteAllAsync(long member, CancellationToken cancellationToken) =>
+    public async Task DeleteMemberPrintersAsync(long member, CancellationToken cancellationToken) =>
         await tables.WriteAsync("DELETE FROM print_printer WHERE member = @member", new { member }, cancellationToken);
 
     /// <summary>
@@ -92,7 +92,7 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
         Guid file,
         string name,
         string user,
-        PrintTicket ticket,
+        DocumentSettings settings,
         CancellationToken cancellationToken
     )
     {
@@ -111,7 +111,7 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
                 file,
                 name = ColumnText.Truncate(name),
                 user = ColumnText.Truncate(user),
-                ticket = ColumnTypes.Json(ticket),
+                ticket = ColumnTypes.ToJson(settings),
                 now = time.GetUtcNow(),
             },
             cancellationToken
@@ -178,7 +178,7 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
 
     /// <summary>Deletes old jobs and the printers of deleted members, in batches.</summary>
     /// <remarks>Also deletes email confirmation codes that are older than the rate limit window.</remarks>
-    internal async Task PurgeAsync(DateTimeOffset before, CancellationToken cancellationToken)
+    internal async Task DeleteObsoleteRowsAsync(DateTimeOffset before, CancellationToken cancellationToken)
     {
         await tables.WriteAsync(
             "DELETE FROM print_mail_code WHERE created_at < @since",
@@ -215,7 +215,7 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
             row.File,
             row.Name,
             row.UserName,
-            ColumnTypes.FromJson<PrintTicket>(row.Ticket),
+            ColumnTypes.FromJson<DocumentSettings>(row.Ticket),
             row.State,
             row.Problem,
             row.CreatedAt,

@@ -25,7 +25,7 @@ internal sealed partial class PrintSubmissionGrain(
     /// The submissions that have not yet been completed or undone. A finished submission is removed in memory at once,
     /// and from storage with the next write. After a crash it may be recovered again, which is harmless.
     /// </summary>
-    private ImmutableArray<QueuePrint> _pending = [];
+    private ImmutableArray<QueuePrintJob> _pendingSubmissions = [];
 
     private bool _isReminderRegistered;
 
@@ -35,11 +35,11 @@ internal sealed partial class PrintSubmissionGrain(
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
-        _pending = state.State.Pending.IsDefault ? [] : state.State.Pending;
+        _pendingSubmissions = state.State.Pending.IsDefault ? [] : state.State.Pending;
         return Task.CompletedTask;
     }
 
-    public async Task<PrintSubmissionOutcome> SubmitAsync(QueuePrint command)
+    public async Task<PrintSubmissionOutcome> SubmitAsync(QueuePrintJob command)
     {
         if (await Terminal.GetJobAsync(command.Id) is not null)
         {
@@ -63,7 +63,7 @@ internal sealed partial class PrintSubmissionGrain(
 
         if (outcome.Status is QueueStatus.Queued)
         {
-            await TryFinishSubmissionAsync(command, BindFilesAsync);
+            await TryFinishSubmissionAsync(command, RecordJobOnFilesAsync);
         }
         else
         {
@@ -75,12 +75,12 @@ internal sealed partial class PrintSubmissionGrain(
 
     public async Task ReceiveReminder(string reminderName, TickStatus status)
     {
-        foreach (var command in _pending)
+        foreach (var command in _pendingSubmissions)
         {
             await TryFinishSubmissionAsync(command, RecoverAsync);
         }
 
-        if (!_pending.IsEmpty)
+        if (!_pendingSubmissions.IsEmpty)
         {
             return;
         }
@@ -97,7 +97,7 @@ internal sealed partial class PrintSubmissionGrain(
         }
     }
 
-    private async Task StorePendingSubmissionAsync(QueuePrint command)
+    private async Task StorePendingSubmissionAsync(QueuePrintJob command)
     {
         // Register the reminder before saving the submission, so that recovery runs even after a crash in between.
         if (!_isReminderRegistered)
@@ -106,13 +106,13 @@ internal sealed partial class PrintSubmissionGrain(
             _isReminderRegistered = true;
         }
 
-        var others = _pending.Where(other => other.Id != command.Id).TakeLast(MaxPendingSubmissions - 1);
-        ImmutableArray<QueuePrint> next = [.. others, command];
+        var others = _pendingSubmissions.Where(other => other.Id != command.Id).TakeLast(MaxPendingSubmissions - 1);
+        ImmutableArray<QueuePrintJob> next = [.. others, command];
         await this.StoreAsync(state, new PrintSubmissionState { Pending = next });
-        _pending = next;
+        _pendingSubmissions = next;
     }
 
-    private async Task<PrintSubmissionOutcome> ReserveAndQueueAsync(QueuePrint command)
+    private async Task<PrintSubmissionOutcome> ReserveAndQueueAsync(QueuePrintJob command)
     {
         foreach (var owner in command.Files.Where(file => file.Owner is not null).GroupBy(file => file.Owner!.Value))
         {
@@ -125,19 +125,19 @@ internal sealed partial class PrintSubmissionGrain(
             }
         }
 
-        return new(await Terminal.PrintAsync(command), ExceededQuota: null);
+        return new(await Terminal.QueueJobAsync(command), ExceededQuota: null);
     }
 
     /// <summary>
     /// Runs the step that completes or undoes a submission. If the step fails, the submission stays pending, and the
     /// reminder retries it.
     /// </summary>
-    private async Task TryFinishSubmissionAsync(QueuePrint command, Func<QueuePrint, Task> settle)
+    private async Task TryFinishSubmissionAsync(QueuePrintJob command, Func<QueuePrintJob, Task> completeOrUndo)
     {
         try
         {
-            await settle(command);
-            _pending = _pending.RemoveAll(other => other.Id == command.Id);
+            await completeOrUndo(command);
+            _pendingSubmissions = _pendingSubmissions.RemoveAll(other => other.Id == command.Id);
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
@@ -146,7 +146,7 @@ internal sealed partial class PrintSubmissionGrain(
     }
 
     /// <summary>Completes an interrupted submission if its job was queued, and undoes it otherwise.</summary>
-    private async Task RecoverAsync(QueuePrint command)
+    private async Task RecoverAsync(QueuePrintJob command)
     {
         // If the terminal grain does not know the job, the job was never queued or ended long ago. In both cases, its
         // quota reservations can be removed.
@@ -156,11 +156,11 @@ internal sealed partial class PrintSubmissionGrain(
             return;
         }
 
-        await Task.WhenAll(command.Files.Select(file => BindFileUnlessNewerJobAsync(file, job)));
+        await Task.WhenAll(command.Files.Select(file => RecordJobUnlessFileHasNewerAsync(file, job)));
     }
 
     /// <summary>Records a job as a file's latest job, unless the file already has that job or a newer one.</summary>
-    private async Task BindFileUnlessNewerJobAsync(QueuedFile file, PrintJobInfo job)
+    private async Task RecordJobUnlessFileHasNewerAsync(QueuedFile file, PrintJobInfo job)
     {
         var current = await GrainFactory.GetPrintFileGrain(file.Pin).GetAsync();
         if (current is { Job: { } bound } && current.Id == file.File)
@@ -172,24 +172,24 @@ internal sealed partial class PrintSubmissionGrain(
             }
         }
 
-        await BindFileAsync(file, job.Id);
+        await RecordJobOnFileAsync(file, job.Id);
     }
 
-    private Task BindFilesAsync(QueuePrint command) =>
-        Task.WhenAll(command.Files.Select(file => BindFileAsync(file, command.Id)));
+    private Task RecordJobOnFilesAsync(QueuePrintJob command) =>
+        Task.WhenAll(command.Files.Select(file => RecordJobOnFileAsync(file, command.Id)));
 
-    private async Task BindFileAsync(QueuedFile file, Guid job)
+    private async Task RecordJobOnFileAsync(QueuedFile file, Guid job)
     {
         var location = new PrintJobLocation(job, TerminalId);
-        if (!await GrainFactory.GetPrintFileGrain(file.Pin).BindJobAsync(file.File, location))
+        if (!await GrainFactory.GetPrintFileGrain(file.Pin).RecordJobAsync(file.File, location))
         {
             // The file was deleted in the meantime. Deleting a file normally cancels its job, but the file did not know
             // this job yet. Cancel it now.
-            await Terminal.CancelAsync(job);
+            await Terminal.CancelJobAsync(job);
         }
     }
 
-    private Task ReleaseReservationsAsync(QueuePrint command)
+    private Task ReleaseReservationsAsync(QueuePrintJob command)
     {
         var owners = command.Files.Where(file => file.Owner is not null).GroupBy(file => file.Owner!.Value);
         return Task.WhenAll(

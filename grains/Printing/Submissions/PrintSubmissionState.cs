@@ -8,5 +8,5 @@ internal sealed class PrintSubmissionState
     /// The submissions that may be incomplete, oldest first. The array is uninitialized until the state is first saved.
     /// </summary>
     [Id(0)]
-    public ImmutableArray<QueuePrint> Pending { get; set; }
+    public ImmutableArray<QueuePrintJob> Pending { get; set; }
 }

@@ -1,36 +1,40 @@
 namespace Actors.Printing;
 
 /// <inheritdoc cref="IPairingGrain"/>
-internal sealed class PairingGrain([PersistentState("pairing")] IPersistentState<PairedKiosk> state, TimeProvider time)
-    : Grain,
-        IPairingGrain,
-        IRemindable,
-        IMayBeEmpty
+internal sealed class PairingGrain(
+    [PersistentState("pairing")] IPersistentState<PendingPairing> state,
+    TimeProvider time
+) : Grain, IPairingGrain, IRemindable, IMayBeEmpty
 {
     private const string ExpiryReminder = "expiry";
     private static readonly TimeSpan s_expiryRetryInterval = TimeSpan.FromHours(1);
 
-    private PairedKiosk? UnexpiredPairing =>
+    private PendingPairing? UnexpiredPairing =>
         state.RecordExists && state.State.Until > time.GetUtcNow() ? state.State : null;
 
     bool IMayBeEmpty.IsEmpty => !state.RecordExists;
 
-    public async Task<bool> OpenAsync(string kiosk, DateTimeOffset until)
+    public async Task<bool> ReserveCodeAsync(string kioskSecretHash, DateTimeOffset until)
     {
-        if (UnexpiredPairing is { } existing && existing.Kiosk != kiosk)
+        if (UnexpiredPairing is { } existing && existing.Kiosk != kioskSecretHash)
         {
             return false;
         }
 
         // Register the reminder before writing the state, so that an abandoned pairing is always deleted.
         await this.RegisterOrUpdateReminder(ExpiryReminder, until - time.GetUtcNow(), s_expiryRetryInterval);
-        await this.StoreAsync(state, new PairedKiosk { Kiosk = kiosk, Until = until });
+        await this.StoreAsync(state, new PendingPairing { Kiosk = kioskSecretHash, Until = until });
         return true;
     }
 
-    public Task<bool> ConfirmAsync(string name) => ConfirmByAsync(name, confirmedBy: null, tokenExpiresAt: null);
+    public Task<bool> ConfirmAsync(string name) =>
+        ConfirmWithTokenDetailsAsync(name, confirmedBy: null, tokenExpiresAt: null);
 
-    public async Task<bool> ConfirmByAsync(string name, string? confirmedBy, DateTimeOffset? tokenExpiresAt)
+    public async Task<bool> ConfirmWithTokenDetailsAsync(
+        string name,
+        string? confirmedBy,
+        DateTimeOffset? tokenExpiresAt
+    )
     {
         if (UnexpiredPairing is not { } kiosk)
         {
@@ -39,7 +43,7 @@ internal sealed class PairingGrain([PersistentState("pairing")] IPersistentState
 
         await this.StoreAsync(
             state,
-            new PairedKiosk
+            new PendingPairing
             {
                 Kiosk = kiosk.Kiosk,
                 Until = kiosk.Until,
@@ -51,9 +55,9 @@ internal sealed class PairingGrain([PersistentState("pairing")] IPersistentState
         return true;
     }
 
-    public async Task<PairingState> ClaimAsync(string kiosk)
+    public async Task<PairingState> PollAndConsumeAsync(string kioskSecretHash)
     {
-        if (UnexpiredPairing is not { } existing || existing.Kiosk != kiosk)
+        if (UnexpiredPairing is not { } existing || existing.Kiosk != kioskSecretHash)
         {
             return new(IsKnown: false, Name: null);
         }

@@ -11,7 +11,7 @@ internal sealed class QrTokenGrain(
 
     bool IMayBeEmpty.IsEmpty => !state.RecordExists;
 
-    public async Task<bool> BindAsync(string terminal, DateTimeOffset until)
+    public async Task<bool> ReserveAsync(string terminal, DateTimeOffset until)
     {
         if (UnexpiredReservation is { } existing && existing.Terminal != terminal)
         {
@@ -25,7 +25,7 @@ internal sealed class QrTokenGrain(
         return true;
     }
 
-    public Task<string?> FindAsync() => Task.FromResult(UnexpiredReservation?.Terminal);
+    public Task<string?> FindTerminalAsync() => Task.FromResult(UnexpiredReservation?.Terminal);
 
     public async Task ReleaseAsync(string terminal)
     {

@@ -19,7 +19,7 @@ internal sealed partial class TerminalGrain
     /// <summary>
     /// How long a connection stays active without renewal. The lease runs out if, for example, the API process crashes.
     /// </summary>
-    private static readonly TimeSpan s_leaseDuration = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan s_connectionLeaseDuration = TimeSpan.FromSeconds(90);
 
     /// <summary>The interval at which jobs and commands are resent until the terminal confirms receipt.</summary>
     private static readonly TimeSpan s_redeliveryInterval = TimeSpan.FromSeconds(30);
@@ -35,41 +35,41 @@ internal sealed partial class TerminalGrain
     private IGrainTimer? _cleanupTimer;
 
     private bool IsConnected =>
-        _connection is { } connection && time.GetUtcNow() - connection.RenewedAt < s_leaseDuration;
+        _connection is { } connection && time.GetUtcNow() - connection.RenewedAt < s_connectionLeaseDuration;
 
-    private TimeSpan DisplayDuration => TimeSpan.FromSeconds(_options.QrTokenTtl);
+    private TimeSpan QrTokenDisplayDuration => TimeSpan.FromSeconds(_options.QrTokenTtl);
 
-    private TimeSpan GracePeriod => TimeSpan.FromSeconds(_options.QrTokenDelay);
+    private TimeSpan QrTokenGracePeriod => TimeSpan.FromSeconds(_options.QrTokenDelay);
 
     public async Task<ConnectOutcome> ConnectAsync(ConnectTerminal command, IPushObserver observer)
     {
         if (IsConnected && _connection!.Id != command.Connection)
         {
-            if (!command.IsRepeated || _connection.PendingReplacement != command.Connection)
+            if (!command.IsRepeated || _connection.CompetingConnectionId != command.Connection)
             {
-                _connection.PendingReplacement = command.Connection;
-                _connection.HasAnsweredProbe = false;
-                await _connection.Observer.OnPushAsync(new ChallengePush());
+                _connection.CompetingConnectionId = command.Connection;
+                _connection.HasAnsweredPing = false;
+                await _connection.Observer.OnPushAsync(new PingRequestPush());
                 return new(ConnectStatus.Asked, Token: null);
             }
 
-            if (_connection.HasAnsweredProbe)
+            if (_connection.HasAnsweredPing)
             {
                 return new(ConnectStatus.Taken, Token: null);
             }
 
             LogReplaced(Id);
-            await _connection.Observer.OnPushAsync(new ReplacedPush());
+            await _connection.Observer.OnPushAsync(new ConnectionReplacedPush());
         }
 
         var next = await WithNextQrTokenAsync(_state.Disconnect(time.GetUtcNow()));
-        await StoreAsync(next with { SeenAt = time.GetUtcNow() });
+        await SaveStateAndPropagateAsync(next with { SeenAt = time.GetUtcNow() });
         SetConnection(command.Connection, observer, command.Abilities);
-        await PushItemsAsync();
+        await PushPendingItemsAsync();
         return new(ConnectStatus.Connected, GetDisplayedQrToken());
     }
 
-    public async Task<bool> RenewAsync(RenewTerminal command, IPushObserver observer)
+    public async Task<bool> RenewConnectionAsync(RenewTerminalConnection command, IPushObserver observer)
     {
         if (IsConnected)
         {
@@ -93,17 +93,17 @@ internal sealed partial class TerminalGrain
 
         if (time.GetUtcNow() - _connection!.ItemsSentAt >= s_redeliveryInterval)
         {
-            await PushItemsAsync();
+            await PushPendingItemsAsync();
         }
 
         return true;
     }
 
-    public Task MarkProbeAnsweredAsync(Guid connection)
+    public Task MarkPingAnsweredAsync(Guid connection)
     {
         if (_connection?.Id == connection)
         {
-            _connection.HasAnsweredProbe = true;
+            _connection.HasAnsweredPing = true;
         }
 
         return Task.CompletedTask;
@@ -114,7 +114,7 @@ internal sealed partial class TerminalGrain
         if (_connection?.Id == connection)
         {
             _connection.Abilities = abilities;
-            await PushItemsAsync();
+            await PushPendingItemsAsync();
         }
     }
 
@@ -125,11 +125,11 @@ internal sealed partial class TerminalGrain
             _connection = null;
             StopTimers();
             var now = time.GetUtcNow();
-            await StoreAsync(_state.Disconnect(now) with { SeenAt = now });
+            await SaveStateAndPropagateAsync(_state.Disconnect(now) with { SeenAt = now });
         }
     }
 
-    public async Task<bool> ClaimAsync(string token, string claim, TimeSpan lifetime)
+    public async Task<bool> ExchangeQrTokenForClaimAsync(string token, string claim, TimeSpan lifetime)
     {
         var now = time.GetUtcNow();
         var valid = _state.Tokens.RemoveAll(known => known.GoodUntil <= now);
@@ -139,7 +139,7 @@ internal sealed partial class TerminalGrain
             return valid.Any(known => known.Text == claim);
         }
 
-        await GrainFactory.GetQrTokenGrain(claim).BindAsync(Id, now + lifetime);
+        await GrainFactory.GetQrTokenGrain(claim).ReserveAsync(Id, now + lifetime);
         var oldest = valid.Where(known => known.IsClaim).ElementAtOrDefault(MaxClaims - 1);
         var others = _state.Tokens.Select(known => known.Text == token || known == oldest ? known.Invalidate() : known);
         var next = _state with { Tokens = [new StoredQrToken(claim, now, now + lifetime, IsClaim: true), .. others] };
@@ -148,7 +148,7 @@ internal sealed partial class TerminalGrain
             next = await WithNextQrTokenAsync(next);
         }
 
-        await StoreAsync(next);
+        await SaveStateAndPropagateAsync(next);
         await PushQrTokenAsync();
         return true;
     }
@@ -164,15 +164,15 @@ internal sealed partial class TerminalGrain
             RenewedAt = time.GetUtcNow(),
         };
         StopTimers();
-        _rotationTimer = this.RegisterGrainTimer(RotateQrTokenAsync, DisplayDuration, DisplayDuration);
-        ScheduleCleanup();
+        _rotationTimer = this.RegisterGrainTimer(RotateQrTokenAsync, QrTokenDisplayDuration, QrTokenDisplayDuration);
+        ScheduleQrTokenCleanup();
     }
 
     /// <summary>
     /// Starts the cleanup timer unless it is already running. Restarting it each time could postpone the cleanup
     /// forever on a busy terminal.
     /// </summary>
-    private void ScheduleCleanup() =>
+    private void ScheduleQrTokenCleanup() =>
         _cleanupTimer ??= this.RegisterGrainTimer(CleanUpQrTokensAsync, s_cleanupDelay, Timeout.InfiniteTimeSpan);
 
     private void StopTimers()
@@ -187,7 +187,9 @@ internal sealed partial class TerminalGrain
     {
         if (IsConnected)
         {
-            await StoreAsync(await WithNextQrTokenAsync(_state with { SeenAt = _connection!.RenewedAt }));
+            await SaveStateAndPropagateAsync(
+                await WithNextQrTokenAsync(_state with { SeenAt = _connection!.RenewedAt })
+            );
             await PushQrTokenAsync();
         }
         else
@@ -208,15 +210,15 @@ internal sealed partial class TerminalGrain
         }
 
         var now = time.GetUtcNow();
-        var shownUntil = now + DisplayDuration;
-        var validUntil = shownUntil + GracePeriod;
+        var shownUntil = now + QrTokenDisplayDuration;
+        var validUntil = shownUntil + QrTokenGracePeriod;
         var spare = before.Spare;
         if (spare is null || spare.GoodUntil < validUntil)
         {
             spare = new StoredQrToken(await ReserveQrTokenAsync(validUntil), shownUntil, validUntil);
         }
 
-        var graceEnd = now + GracePeriod;
+        var graceEnd = now + QrTokenGracePeriod;
         var kept = before.Tokens.Select(token =>
             !token.IsClaim && token.GoodUntil > graceEnd ? token with { ShownUntil = now, GoodUntil = graceEnd } : token
         );
@@ -227,8 +229,8 @@ internal sealed partial class TerminalGrain
 
         if (_rotationTimer is not null)
         {
-            _rotationTimer.Change(DisplayDuration, DisplayDuration);
-            ScheduleCleanup();
+            _rotationTimer.Change(QrTokenDisplayDuration, QrTokenDisplayDuration);
+            ScheduleQrTokenCleanup();
         }
 
         return before with
@@ -254,7 +256,7 @@ internal sealed partial class TerminalGrain
         {
             // The reservation must cover three periods: the wait while the current QR token is displayed, the new
             // token's own time on the screen, and its grace period.
-            var until = time.GetUtcNow() + DisplayDuration + DisplayDuration + GracePeriod;
+            var until = time.GetUtcNow() + QrTokenDisplayDuration + QrTokenDisplayDuration + QrTokenGracePeriod;
             _state = _state with { Spare = new StoredQrToken(await ReserveQrTokenAsync(until), until, until) };
         }
     }
@@ -277,7 +279,7 @@ internal sealed partial class TerminalGrain
             if (
                 _state.Spare?.Text != text
                 && _state.Tokens.All(token => token.Text != text)
-                && await GrainFactory.GetQrTokenGrain(text).BindAsync(Id, until)
+                && await GrainFactory.GetQrTokenGrain(text).ReserveAsync(Id, until)
             )
             {
                 return text;
@@ -293,17 +295,17 @@ internal sealed partial class TerminalGrain
     {
         if (IsConnected && GetDisplayedQrToken() is { } token)
         {
-            await _connection!.Observer.OnPushAsync(new TokenPush(token));
+            await _connection!.Observer.OnPushAsync(new QrTokenPush(token));
         }
     }
 
-    private async Task PushItemsAsync(QrToken? token = null)
+    private async Task PushPendingItemsAsync(QrToken? token = null)
     {
         if (IsConnected && _state.Items.Any(item => !item.IsTaken))
         {
             _connection!.ItemsSentAt = time.GetUtcNow();
             await _connection.Observer.OnPushAsync(
-                new ItemsPush(
+                new PendingItemsPush(
                     [.. _state.Items.Where(item => !item.IsTaken).Select(item => item.WithoutFetchedFiles)],
                     token
                 )
@@ -333,8 +335,8 @@ internal sealed record TerminalConnection(Guid Id, IPushObserver Observer)
     /// <summary>
     /// The ID of a newer connection, which replaces this one unless the terminal answers a ping here.
     /// </summary>
-    public Guid? PendingReplacement { get; set; }
+    public Guid? CompetingConnectionId { get; set; }
 
     /// <summary>Whether the terminal has answered the latest ping on this connection.</summary>
-    public bool HasAnsweredProbe { get; set; }
+    public bool HasAnsweredPing { get; set; }
 }

@@ -3,9 +3,9 @@ namespace Actors.Printing;
 /// <inheritdoc cref="ITerminalGrain"/>
 internal sealed partial class TerminalGrain(
     [PersistentState("terminal")] IPersistentState<TerminalState> state,
-    PrintLog facts,
+    PrintLog printLog,
     PrintingInstruments instruments,
-    PrintFileList list,
+    PrintFileList fileList,
     IOptions<PrintingOptions> options,
     TimeProvider time,
     ILogger<TerminalGrain> logger
@@ -14,34 +14,36 @@ internal sealed partial class TerminalGrain(
     private readonly PrintingOptions _options = options.Value;
 
     /// <summary>The current state. Read-only calls use this copy, so they never see a write in progress.</summary>
-    private TerminalState _state = TerminalState.None;
+    private TerminalState _state = TerminalState.Empty;
 
     /// <summary>
     /// The terminal's state when the help desk's file list was last updated. Comparing it with the current state shows
     /// which jobs have changed since.
     /// </summary>
-    private TerminalState _lastListedState = TerminalState.None;
+    private TerminalState _stateAtLastFileListUpdate = TerminalState.Empty;
 
     private string Id => this.GetId();
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
-        _state = state.RecordExists ? state.State.Normalize() : TerminalState.None;
+        _state = state.RecordExists ? state.State.WithInitializedArrays() : TerminalState.Empty;
         return Task.CompletedTask;
     }
 
-    public Task<QueueStatus> PrintAsync(QueuePrint command) =>
-        QueueAsync(new TerminalItem(command.Id, command.Files, Command: null), command.Token);
+    public Task<QueueStatus> QueueJobAsync(QueuePrintJob command) =>
+        QueueAsync(new TerminalQueueItem(command.Id, command.Files, Command: null), command.Token);
 
     public Task<QueueStatus> QueueCommandAsync(Guid id, TerminalCommand command) =>
-        QueueAsync(new TerminalItem(id, Files: [], command), token: null);
+        QueueAsync(new TerminalQueueItem(id, Files: [], command), token: null);
 
     public Task<PrintJobInfo?> GetJobAsync(Guid job) =>
-        Task.FromResult(_state.Find(job)?.ToJobInfo() ?? _state.Ended.FirstOrDefault(ended => ended.Id == job));
+        Task.FromResult(
+            _state.FindQueuedItem(job)?.ToJobInfo() ?? _state.Ended.FirstOrDefault(ended => ended.Id == job)
+        );
 
-    public async Task<CancelStatus> CancelAsync(Guid job)
+    public async Task<CancelStatus> CancelJobAsync(Guid job)
     {
-        if (_state.Find(job) is not { } found)
+        if (_state.FindQueuedItem(job) is not { } found)
         {
             return _state.Ended.FirstOrDefault(ended => ended.Id == job) switch
             {
@@ -63,24 +65,29 @@ internal sealed partial class TerminalGrain(
             return CancelStatus.Taken;
         }
 
-        await ForceCancelAsync(job);
+        await ForceCancelJobAsync(job);
         return CancelStatus.Cancelled;
     }
 
-    public async Task<bool> ForceCancelAsync(Guid job)
+    public async Task<bool> ForceCancelJobAsync(Guid job)
     {
-        if (_state.Find(job) is not { } found)
+        if (_state.FindQueuedItem(job) is not { } found)
         {
             await UpdateFileListAsync();
             return await GetJobAsync(job) is { Progress.State: PrintState.Cancelled };
         }
 
-        await StoreAsync(
-            _state.Finish(found with { Progress = found.Progress with { State = PrintState.Cancelled, Reason = null } })
+        await SaveStateAndPropagateAsync(
+            _state.FinishItem(
+                found with
+                {
+                    Progress = found.Progress with { State = PrintState.Cancelled, Reason = null },
+                }
+            )
         );
         if (IsConnected)
         {
-            await _connection!.Observer.OnPushAsync(new CancelledPush(job));
+            await _connection!.Observer.OnPushAsync(new JobCancelledPush(job));
         }
 
         return true;
@@ -90,43 +97,43 @@ internal sealed partial class TerminalGrain(
     {
         foreach (var item in _state.Items)
         {
-            await ForceCancelAsync(item.Item.Id);
+            await ForceCancelJobAsync(item.Item.Id);
         }
 
-        await StoreAsync(_state with { IsRemoved = true });
+        await SaveStateAndPropagateAsync(_state with { IsRemoved = true });
     }
 
-    public async Task MarkSentAsync(Guid connection, ImmutableArray<Guid> items)
+    public async Task MarkSentInLegacyFormatAsync(Guid connection, ImmutableArray<Guid> items)
     {
         if (_connection?.Id == connection && _state.Items.Any(item => items.Contains(item.Item.Id)))
         {
             // Save the state now. Otherwise, a reboot command could be sent again when the terminal reconnects.
-            await StoreAsync(_state.MarkSentInLegacyFormat(items));
+            await SaveStateAndPropagateAsync(_state.MarkSentInLegacyFormat(items));
         }
     }
 
-    public async Task MarkFetchedAsync(string storedName)
+    public async Task MarkFileDownloadedAsync(string storedName)
     {
         var isAcknowledging = _connection?.Abilities.Acknowledges == true;
-        if (_state.FindUnfetched(storedName) is not var (item, file) || (isAcknowledging && !item.IsPlain))
+        if (_state.FindJobAwaitingDownload(storedName) is not var (item, file) || (isAcknowledging && !item.IsPlain))
         {
             return;
         }
 
-        await RecordPrintAsync(file);
-        await StoreAsync(_state.MarkFetched(item, file));
+        await AddToPrintLogAsync(file);
+        await SaveStateAndPropagateAsync(_state.MarkFileDownloaded(item, file));
     }
 
     public async Task<bool> AcknowledgeAsync(Guid connection, Guid item)
     {
-        if (_connection?.Id != connection || _state.Find(item) is not { } found)
+        if (_connection?.Id != connection || _state.FindQueuedItem(item) is not { } found)
         {
             return false;
         }
 
         if (!found.IsTaken)
         {
-            await StoreAsync(_state.Acknowledge(found, time.GetUtcNow()));
+            await SaveStateAndPropagateAsync(_state.Acknowledge(found, time.GetUtcNow()));
         }
 
         return true;
@@ -143,11 +150,11 @@ internal sealed partial class TerminalGrain(
         // printer's status.
         var reported = _state.WithPrinterStatus(progress, time.GetUtcNow());
         var hasPrinterChanged = reported.Printer?.Problem != _state.Printer?.Problem;
-        if (_state.Find(item) is not { IsTaken: true } found)
+        if (_state.FindQueuedItem(item) is not { IsTaken: true } found)
         {
-            if (hasPrinterChanged && _state.Contains(item))
+            if (hasPrinterChanged && _state.IsQueuedOrEnded(item))
             {
-                await StoreAsync(reported);
+                await SaveStateAndPropagateAsync(reported);
             }
 
             return;
@@ -158,22 +165,22 @@ internal sealed partial class TerminalGrain(
         {
             foreach (var file in found.Item.Files)
             {
-                await RecordPrintAsync(file);
+                await AddToPrintLogAsync(file);
             }
         }
 
         if (progress.State is PrintState.Done or PrintState.Failed)
         {
-            await StoreAsync(reported.Finish(next));
+            await SaveStateAndPropagateAsync(reported.FinishItem(next));
         }
         else if (progress.State != found.Progress.State || hasPrinterChanged)
         {
-            await StoreAsync(reported.Replace(next));
+            await SaveStateAndPropagateAsync(reported.ReplaceItem(next));
         }
         else
         {
             // Only the sheet counter changed. Keep it in memory to avoid a database write per sheet.
-            _state = reported.Replace(next);
+            _state = reported.ReplaceItem(next);
         }
     }
 
@@ -194,9 +201,9 @@ internal sealed partial class TerminalGrain(
     /// Queues a job or command, unless its ID is already known. If a QR token is given, checks that it is valid and
     /// then invalidates it.
     /// </summary>
-    private async Task<QueueStatus> QueueAsync(TerminalItem item, string? token)
+    private async Task<QueueStatus> QueueAsync(TerminalQueueItem item, string? token)
     {
-        if (_state.Contains(item.Id))
+        if (_state.IsQueuedOrEnded(item.Id))
         {
             return QueueStatus.Queued;
         }
@@ -213,7 +220,7 @@ internal sealed partial class TerminalGrain(
             return QueueStatus.Full;
         }
 
-        var next = _state.Add(item, now) with
+        var next = _state.Enqueue(item, now) with
         {
             Tokens = [.. _state.Tokens.Select(shown => shown.Text == token ? shown.Invalidate() : shown)],
         };
@@ -222,7 +229,7 @@ internal sealed partial class TerminalGrain(
             next = await WithNextQrTokenAsync(next);
         }
 
-        await StoreStateAsync(next);
+        await SaveStateAsync(next);
         if (item.Command is { } command)
         {
             LogCommand(Id, command);
@@ -232,14 +239,14 @@ internal sealed partial class TerminalGrain(
             LogQueued(Id, item.Files.Length);
         }
 
-        await PushItemsAsync(GetDisplayedQrToken());
+        await PushPendingItemsAsync(GetDisplayedQrToken());
         await UpdateFileListAsync();
         return QueueStatus.Queued;
     }
 
-    private async Task RecordPrintAsync(QueuedFile file)
+    private async Task AddToPrintLogAsync(QueuedFile file)
     {
-        await facts.AddAsync(
+        await printLog.AddAsync(
             new PrintLogEntry(file.Print, file.File, file.Owner, Id, time.GetUtcNow(), file.Sheets),
             CancellationToken.None
         );
@@ -249,14 +256,14 @@ internal sealed partial class TerminalGrain(
     /// <summary>
     /// Saves the state. Then removes the quota reservations of finished prints and updates the help desk's file list.
     /// </summary>
-    private async Task StoreAsync(TerminalState next)
+    private async Task SaveStateAndPropagateAsync(TerminalState next)
     {
-        await StoreStateAsync(next);
-        await ReleaseReservationsAsync();
+        await SaveStateAsync(next);
+        await ReleaseQuotaReservationsAsync();
         await UpdateFileListAsync();
     }
 
-    private async Task StoreStateAsync(TerminalState next)
+    private async Task SaveStateAsync(TerminalState next)
     {
         await this.StoreAsync(state, next);
         if (instruments.Jobs.Enabled)
@@ -273,7 +280,7 @@ internal sealed partial class TerminalGrain(
             terminal.GetJobs().Select(job => (job.Id, job.Progress.State));
     }
 
-    private async Task ReleaseReservationsAsync()
+    private async Task ReleaseQuotaReservationsAsync()
     {
         var releases = _state.Releases ?? [];
         foreach (var member in releases.GroupBy(release => release.Member))
@@ -300,11 +307,11 @@ internal sealed partial class TerminalGrain(
     {
         try
         {
-            await list.SetProgressAsync(
-                GetProgress(_state).Except(GetProgress(_lastListedState)),
+            await fileList.SetProgressAsync(
+                GetProgress(_state).Except(GetProgress(_stateAtLastFileListUpdate)),
                 CancellationToken.None
             );
-            _lastListedState = _state;
+            _stateAtLastFileListUpdate = _state;
         }
         catch (IOException exception)
         {

@@ -16,7 +16,7 @@ internal sealed record TerminalState
     );
 
     /// <summary>The state of a terminal that has never been used.</summary>
-    public static TerminalState None { get; } =
+    public static TerminalState Empty { get; } =
         new()
         {
             Tokens = [],
@@ -32,7 +32,7 @@ internal sealed record TerminalState
 
     /// <summary>The unfinished jobs and commands, in queue order.</summary>
     [Id(1)]
-    public ImmutableArray<StoredItem> Items { get; init; }
+    public ImmutableArray<StoredQueueItem> Items { get; init; }
 
     /// <summary>The most recently ended jobs, newest first.</summary>
     [Id(2)]
@@ -62,10 +62,10 @@ internal sealed record TerminalState
     /// finishes the print, so a crash cannot lose them.
     /// </summary>
     [Id(7)]
-    public ImmutableArray<PendingRelease>? Releases { get; init; }
+    public ImmutableArray<PendingQuotaRelease>? Releases { get; init; }
 
     /// <summary>Returns a copy in which arrays left uninitialized by deserialization are empty.</summary>
-    public TerminalState Normalize() =>
+    public TerminalState WithInitializedArrays() =>
         this with
         {
             Tokens = Tokens.IsDefault ? [] : Tokens,
@@ -93,14 +93,14 @@ internal sealed record TerminalState
             _ => this with { Printer = new(Problem: null, now) },
         };
 
-    public bool Contains(Guid id) => Find(id) is not null || Ended.Any(job => job.Id == id);
+    public bool IsQueuedOrEnded(Guid id) => FindQueuedItem(id) is not null || Ended.Any(job => job.Id == id);
 
-    public StoredItem? Find(Guid id) => Items.FirstOrDefault(item => item.Item.Id == id);
+    public StoredQueueItem? FindQueuedItem(Guid id) => Items.FirstOrDefault(item => item.Item.Id == id);
 
     /// <summary>
     /// Returns the oldest unacknowledged job for which the terminal still has to download this file, or null.
     /// </summary>
-    public (StoredItem Item, QueuedFile File)? FindUnfetched(string storedName)
+    public (StoredQueueItem Item, QueuedFile File)? FindJobAwaitingDownload(string storedName)
     {
         foreach (var item in Items.Where(item => !item.IsTaken))
         {
@@ -113,42 +113,42 @@ internal sealed record TerminalState
         return null;
     }
 
-    public TerminalState Add(TerminalItem item, DateTimeOffset now) =>
+    public TerminalState Enqueue(TerminalQueueItem item, DateTimeOffset now) =>
         this with
         {
-            Items = Items.Add(new StoredItem(item, now, TakenAt: null, Fetched: [], s_queuedProgress)),
+            Items = Items.Add(new StoredQueueItem(item, now, TakenAt: null, Fetched: [], s_queuedProgress)),
         };
 
-    public TerminalState Replace(StoredItem item) =>
+    public TerminalState ReplaceItem(StoredQueueItem item) =>
         this with
         {
             Items = [.. Items.Select(existing => existing.Item.Id == item.Item.Id ? item : existing)],
         };
 
     /// <summary>Marks a file as downloaded, and ends the job if that was its last file.</summary>
-    public TerminalState MarkFetched(StoredItem item, QueuedFile file)
+    public TerminalState MarkFileDownloaded(StoredQueueItem item, QueuedFile file)
     {
         var next = item with
         {
             Fetched = item.Fetched.Add(file.Print),
             Progress = item.Progress with { State = PrintState.Taken },
         };
-        return next.WithoutFetchedFiles.Files.IsEmpty ? Finish(next) : Replace(next).AddPendingReleases([file]);
+        return next.WithoutFetchedFiles.Files.IsEmpty ? FinishItem(next) : ReplaceItem(next).AddPendingReleases([file]);
     }
 
     /// <summary>
     /// Records the terminal's acknowledgement. A job stays in the queue, and a command is removed from it.
     /// </summary>
-    public TerminalState Acknowledge(StoredItem item, DateTimeOffset now) =>
+    public TerminalState Acknowledge(StoredQueueItem item, DateTimeOffset now) =>
         item.Item.Command is null
-            ? Replace(item with { TakenAt = now, Progress = item.Progress with { State = PrintState.Taken } })
-            : Finish(item);
+            ? ReplaceItem(item with { TakenAt = now, Progress = item.Progress with { State = PrintState.Taken } })
+            : FinishItem(item);
 
     /// <summary>
     /// Removes a job or command from the queue. A job is added to <see cref="Ended"/>, and its quota reservations are
     /// marked for removal.
     /// </summary>
-    public TerminalState Finish(StoredItem item) =>
+    public TerminalState FinishItem(StoredQueueItem item) =>
         AddPendingReleases(item.Item.Files) with
         {
             Items = Items.RemoveAll(existing => existing.Item.Id == item.Item.Id),
@@ -163,7 +163,7 @@ internal sealed record TerminalState
         Items
             .Where(item => items.Contains(item.Item.Id))
             .Aggregate(this, (next, item) =>
-                item.Item.Command is null ? next.Replace(item with { IsPlain = true }) : next.Finish(item)
+                item.Item.Command is null ? next.ReplaceItem(item with { IsPlain = true }) : next.FinishItem(item)
             );
 
     /// <summary>Returns the state after the terminal has disconnected.</summary>
@@ -187,7 +187,7 @@ internal sealed record TerminalState
         var lost = this with { Items = [.. items] };
         return lost
             .Items.Where(item => item.TakenAt + s_reportTimeout < now)
-            .Aggregate(lost, static (next, item) => next.Finish(item));
+            .Aggregate(lost, static (next, item) => next.FinishItem(item));
     }
 
     /// <summary>Returns a copy without this member's entries in <see cref="Releases"/>.</summary>
@@ -202,7 +202,7 @@ internal sealed record TerminalState
         var existing = Releases ?? [];
         var added = files
             .Where(file => file.Owner is not null)
-            .Select(file => new PendingRelease(file.Owner!.Value, file.Print));
+            .Select(file => new PendingQuotaRelease(file.Owner!.Value, file.Print));
         return this with { Releases = existing.Union(added).ToImmutableArray() };
     }
 }

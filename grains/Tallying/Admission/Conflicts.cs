@@ -9,24 +9,24 @@ internal static class Conflicts
     /// Builds the conflict between a duplicate scan and the other scan that admitted the attendee. Returns null if
     /// either scan was undone.
     /// </summary>
-    /// <param name="byRelated">
+    /// <param name="rowsByTargetScan">
     /// The log rows that undo a scan or resolve its conflict, grouped by that scan's ID.
     /// </param>
-    public static ConflictInfo? FromDuplicate(TallyRow duplicate, ILookup<Guid?, TallyRow> byRelated)
+    public static ConflictInfo? FromDuplicate(TallyRow duplicate, ILookup<Guid?, TallyRow> rowsByTargetScan)
     {
         var scan = duplicate.Scan;
         var first = duplicate.Decision.First!;
         var later = duplicate.Decision.Displaced
             ?? new FirstScan(scan.EventId, scan.ReaderId, scan.ReaderName, scan.Time);
-        var isUndone = byRelated[first.EventId]
-            .Concat(byRelated[later.EventId])
+        var isUndone = rowsByTargetScan[first.EventId]
+            .Concat(rowsByTargetScan[later.EventId])
             .Any(row => row.Scan.Type == TallyEventType.Undo);
         if (isUndone)
         {
             return null;
         }
 
-        var resolvedAt = byRelated[later.EventId].FirstOrDefault()?.Scan.Time;
+        var resolvedAt = rowsByTargetScan[later.EventId].FirstOrDefault()?.Scan.Time;
         return new ConflictInfo(duplicate.Certificate, first, later, resolvedAt);
     }
 

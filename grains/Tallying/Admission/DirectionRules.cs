@@ -21,7 +21,7 @@ public static class DirectionRules
     /// <summary>
     /// Returns whether the reader was set to accept this type of scan (entry or exit) at the given time.
     /// </summary>
-    internal static bool Allows(ReaderInfo reader, TallyEventType type, DateTimeOffset time)
+    internal static bool AllowsScan(ReaderInfo reader, TallyEventType type, DateTimeOffset time)
     {
         var past = reader.PastDirections?.FirstOrDefault(period => time < period.Until);
         var direction = past?.Direction ?? reader.Direction;
@@ -38,7 +38,7 @@ public static class DirectionRules
     /// stored one is added to the list.
     /// </summary>
     /// <param name="stored">The reader before the save, or null for a new one.</param>
-    internal static PastDirection[] GetHistoryAfterSave(
+    internal static PastDirection[] GetPastDirectionsAfterSave(
         ReaderInfo? stored,
         ReaderDirection direction,
         DateTimeOffset now

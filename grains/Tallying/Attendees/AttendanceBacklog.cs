@@ -17,10 +17,10 @@ public sealed class AttendanceBacklog(Tables tables)
     /// <summary>
     /// Returns the positions of the newest scan and the newest certificate change, across all campaigns.
     /// </summary>
-    internal async Task<AttendanceCursor> GetHeadAsync(CancellationToken cancellationToken) =>
+    internal async Task<AttendanceCursor> GetNewestPositionsAsync(CancellationToken cancellationToken) =>
         (
             await tables.ListAsync<AttendanceCursor>(
-                $"SELECT ({LogHead.Certificates.SelectSql}) AS change, ({LogHead.Log.SelectSql}) AS position",
+                $"SELECT ({LogPositionCounter.Certificates.SelectSql}) AS change, ({LogPositionCounter.ScanLog.SelectSql}) AS position",
                 parameters: null,
                 cancellationToken
             )
@@ -57,7 +57,7 @@ public sealed class AttendanceBacklog(Tables tables)
     /// Returns the total number of a campaign's certificate changes and scans after a cursor. It counts at most
     /// <paramref name="limit"/> of each.
     /// </summary>
-    internal ValueTask<long> CountAsync(
+    internal ValueTask<long> CountChangesAndScansAsync(
         string campaign,
         AttendanceCursor after,
         int limit,

@@ -14,7 +14,7 @@ public sealed class AttendanceIndex(
     Tables tables,
     AttendanceStore store,
     AttendanceBacklog backlog,
-    SkippedItems skipped
+    SkippedItemTracker skipped
 )
 {
     /// <summary>
@@ -50,8 +50,13 @@ public sealed class AttendanceIndex(
     public async Task<bool> TryCatchUpAsync(string campaign, TimeSpan lateAfter, CancellationToken cancellationToken)
     {
         var update = await StartUpdateAsync(campaign, cancellationToken);
-        var cursor = await GetCursorAsync(update, cancellationToken);
-        var pending = await backlog.CountAsync(campaign, cursor, MaxCatchUpBacklog + 1, cancellationToken);
+        var cursor = await GetIndexedPositionsAsync(update, cancellationToken);
+        var pending = await backlog.CountChangesAndScansAsync(
+            campaign,
+            cursor,
+            MaxCatchUpBacklog + 1,
+            cancellationToken
+        );
         if (pending > MaxCatchUpBacklog)
         {
             return false;
@@ -60,7 +65,7 @@ public sealed class AttendanceIndex(
         var isCurrent = pending == 0;
         for (var batch = 0; !isCurrent && batch < MaxCatchUpBatches; batch++)
         {
-            isCurrent = await RunBatchAsync(update, lateAfter, cancellationToken);
+            isCurrent = await IndexNextBatchAsync(update, lateAfter, cancellationToken);
         }
 
         return isCurrent;
@@ -77,7 +82,7 @@ public sealed class AttendanceIndex(
     }
 
     /// <summary>Indexes the next batch of an update, and returns whether the update is finished.</summary>
-    internal async Task<bool> RunBatchAsync(
+    internal async Task<bool> IndexNextBatchAsync(
         AttendanceUpdate update,
         TimeSpan lateAfter,
         CancellationToken cancellationToken
@@ -87,7 +92,7 @@ public sealed class AttendanceIndex(
         await campaignLock.WaitAsync(cancellationToken);
         try
         {
-            var from = await GetCursorAsync(update, cancellationToken);
+            var from = await GetIndexedPositionsAsync(update, cancellationToken);
             var changed = await ReadChangesAsync(update, from.Change, cancellationToken);
             var scanned = await ReadScansAsync(update, from.Position, cancellationToken);
             var to = new AttendanceCursor(changed.LastPosition, scanned.LastPosition);
@@ -98,12 +103,12 @@ public sealed class AttendanceIndex(
 
             Guid[] certificates = [.. changed.Certificates.Union(scanned.Certificates)];
             var people = await LoadAttendeesAsync(update.Campaign, certificates, cancellationToken);
-            if (!await TryWriteAsync(update.Campaign, people, from, to, lateAfter, cancellationToken))
+            if (!await TryWriteBatchAsync(update.Campaign, people, from, to, lateAfter, cancellationToken))
             {
                 return false;
             }
 
-            update.AddBatch(certificates, people);
+            update.RecordIndexedBatch(certificates, people);
             return changed.IsLast && scanned.IsLast;
         }
         finally
@@ -144,7 +149,10 @@ public sealed class AttendanceIndex(
     /// A campaign that has never been indexed starts at its first certificate and skips the existing scan log. No scan
     /// is missed, because indexing a certificate also reads all its scans.
     /// </remarks>
-    private async Task<AttendanceCursor> GetCursorAsync(AttendanceUpdate update, CancellationToken cancellationToken) =>
+    private async Task<AttendanceCursor> GetIndexedPositionsAsync(
+        AttendanceUpdate update,
+        CancellationToken cancellationToken
+    ) =>
         await tables.FindAsync<AttendanceCursor>(
             "SELECT change, place AS position FROM tally_person_cursor WHERE campaign = @Campaign",
             new { update.Campaign },
@@ -156,7 +164,11 @@ public sealed class AttendanceIndex(
     /// Unlike <see cref="ReadScansAsync"/>, this method does not stop at a position fixed when the update started. An
     /// edit moves a certificate to the end of the order, so stopping early could miss that certificate altogether.
     /// </remarks>
-    private async Task<Batch> ReadChangesAsync(AttendanceUpdate update, long after, CancellationToken cancellationToken)
+    private async Task<CertificateBatch> ReadChangesAsync(
+        AttendanceUpdate update,
+        long after,
+        CancellationToken cancellationToken
+    )
     {
         var rows = await tables.ListAsync<SourceRow>(
             """
@@ -172,14 +184,22 @@ public sealed class AttendanceIndex(
             cancellationToken
         );
         var lastPosition = rows is [.., var last] ? last.Position : after;
-        return new Batch(rows.Select(row => row.Certificate), lastPosition, rows.Length < update.ChangeBatchSize);
+        return new CertificateBatch(
+            rows.Select(row => row.Certificate),
+            lastPosition,
+            rows.Length < update.ChangeBatchSize
+        );
     }
 
     /// <summary>
     /// Reads the next batch of scans and returns their certificates. Skips certificates that the update has already
     /// indexed.
     /// </summary>
-    private async Task<Batch> ReadScansAsync(AttendanceUpdate update, long after, CancellationToken cancellationToken)
+    private async Task<CertificateBatch> ReadScansAsync(
+        AttendanceUpdate update,
+        long after,
+        CancellationToken cancellationToken
+    )
     {
         var rows = await tables.ListAsync<SourceRow>(
             $"""
@@ -200,20 +220,20 @@ public sealed class AttendanceIndex(
             certificates.Add(row.Certificate);
             if (certificates.Count == update.ScanBatchSize)
             {
-                return new Batch(certificates, row.Position, IsLast: false);
+                return new CertificateBatch(certificates, row.Position, IsLast: false);
             }
         }
 
         return rows.Length == ScansPerRead
-            ? new Batch(certificates, rows[^1].Position, IsLast: false)
-            : new Batch(certificates, Math.Max(after, update.EndPosition), IsLast: true);
+            ? new CertificateBatch(certificates, rows[^1].Position, IsLast: false)
+            : new CertificateBatch(certificates, Math.Max(after, update.EndPosition), IsLast: true);
     }
 
     /// <summary>
     /// Writes a batch of attendees and their conflicts, and advances the index cursor. Does nothing and returns false
     /// if another process has advanced the cursor in the meantime, to avoid overwriting newer rows.
     /// </summary>
-    private async Task<bool> TryWriteAsync(
+    private async Task<bool> TryWriteBatchAsync(
         string campaign,
         List<Attendee> people,
         AttendanceCursor from,
@@ -252,9 +272,9 @@ public sealed class AttendanceIndex(
                 place = from.Position,
                 nextChange = to.Change,
                 nextPlace = to.Position,
-                ids = ColumnTypes.Json(people.Select(person => new { Certificate = person.Certificate.Id })),
-                people = ColumnTypes.Json(people.Select(ToPersonRow)),
-                conflicts = ColumnTypes.Json(
+                ids = ColumnTypes.ToJson(people.Select(person => new { Certificate = person.Certificate.Id })),
+                people = ColumnTypes.ToJson(people.Select(ToPersonRow)),
+                conflicts = ColumnTypes.ToJson(
                     people.SelectMany(
                         person => person.GetOpenConflicts(lateAfter),
                         (person, conflict) =>
@@ -289,5 +309,5 @@ public sealed class AttendanceIndex(
     /// <summary>A certificate change or a scan.</summary>
     private sealed record SourceRow(Guid Certificate, long Position);
 
-    private sealed record Batch(IEnumerable<Guid> Certificates, long LastPosition, bool IsLast);
+    private sealed record CertificateBatch(IEnumerable<Guid> Certificates, long LastPosition, bool IsLast);
 }

@@ -13,21 +13,21 @@ internal sealed class AttendanceIndexer(
     ILogger<AttendanceIndexer> logger
 ) : ClusterJob(Interval, scheduler, time, logger)
 {
-    private readonly ScanBurstDetector _bursts = new(backlog, time);
+    private readonly ScanBurstDetector _burstDetector = new(backlog, time);
 
     /// <summary>The unfinished updates by campaign. The next run continues them.</summary>
     private readonly Dictionary<string, AttendanceUpdate> _updates = new(StringComparer.Ordinal);
 
     /// <summary>The positions of the newest scan and certificate change when all lists were last up to date.</summary>
-    private AttendanceCursor? _indexedHead;
+    private AttendanceCursor? _indexedPositions;
 
     public static TimeSpan Interval { get; } = TimeSpan.FromSeconds(2);
 
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
         var startedAt = Time.GetTimestamp();
-        var head = await backlog.GetHeadAsync(cancellationToken);
-        if (await _bursts.IsBurstAsync(head.Position, cancellationToken) || head == _indexedHead)
+        var head = await backlog.GetNewestPositionsAsync(cancellationToken);
+        if (await _burstDetector.IsBurstAsync(head.Position, cancellationToken) || head == _indexedPositions)
         {
             return;
         }
@@ -40,7 +40,7 @@ internal sealed class AttendanceIndexer(
 
         if (campaigns.Count == 0)
         {
-            _indexedHead = head;
+            _indexedPositions = head;
             return;
         }
 
@@ -49,20 +49,24 @@ internal sealed class AttendanceIndexer(
         var calls = new FanOut(limit: 1);
         do
         {
-            await calls.RunAsync(campaigns, campaign => RunBatchAsync(campaign, cancellationToken), cancellationToken);
+            await calls.RunAsync(
+                campaigns,
+                campaign => IndexNextBatchAsync(campaign, cancellationToken),
+                cancellationToken
+            );
             campaigns = [.. _updates.Keys];
-            head = await backlog.GetHeadAsync(cancellationToken);
+            head = await backlog.GetNewestPositionsAsync(cancellationToken);
         } while (
             campaigns.Count > 0
             && Time.GetElapsedTime(startedAt) < Interval
-            && !await _bursts.IsBurstAsync(head.Position, cancellationToken)
+            && !await _burstDetector.IsBurstAsync(head.Position, cancellationToken)
         );
 
-        calls.Complete();
+        calls.GetCountOrThrow();
     }
 
     /// <summary>Indexes one batch, and returns whether the campaign's lists are now up to date.</summary>
-    private async Task<bool> RunBatchAsync(string campaign, CancellationToken cancellationToken)
+    private async Task<bool> IndexNextBatchAsync(string campaign, CancellationToken cancellationToken)
     {
         // Put the update back into _updates only if the batch succeeds. A failing campaign then waits for the next run.
         if (!_updates.Remove(campaign, out var update))
@@ -70,7 +74,7 @@ internal sealed class AttendanceIndexer(
             update = await index.StartUpdateAsync(campaign, cancellationToken);
         }
 
-        var isFinished = await index.RunBatchAsync(update, options.Value.LateAfter, cancellationToken);
+        var isFinished = await index.IndexNextBatchAsync(update, options.Value.LateAfter, cancellationToken);
         if (!isFinished)
         {
             _updates.Add(campaign, update);

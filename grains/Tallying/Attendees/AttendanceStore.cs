@@ -7,12 +7,12 @@ namespace Actors.Tallying;
 public sealed class AttendanceStore(Tables tables)
 {
     /// <summary>A value for the status filter that matches every attendee who has checked in at least once.</summary>
-    public const string CameFilter = "came";
+    public const string EverCheckedInFilter = "came";
 
     private const string ListItemColumns =
         "p.certificate AS uuid, p.name, p.email, p.reference, p.status, p.first_entry, p.gate";
     private const long TicksPerQuarterHour = 15 * TimeSpan.TicksPerMinute;
-    private const int PageSize = 1_000;
+    private const int MetadataSampleSize = 1_000;
 
     /// <summary>
     /// Returns the attendees who hold the given certificates. A replaced certificate finds the holder of its
@@ -49,14 +49,14 @@ public sealed class AttendanceStore(Tables tables)
             CROSS JOIN tally_event WHERE certificate = held
             """,
             Ids(found.Select(certificate => certificate.Id)),
-            (HeldEventRow row) => (row.Holder, Row: row.ToTallyRow()),
+            (AttendeeEventRow row) => (row.Holder, Row: row.ToTallyRow()),
             cancellationToken
         );
         var byHolder = rows.OrderBy(row => row.Row.Position).ToLookup(row => row.Holder, row => row.Row);
         return [.. found.Select(certificate => new Attendee(certificate, [.. byHolder[certificate.Id]]))];
 
         static object Ids(IEnumerable<Guid> ids) =>
-            new { ids = ColumnTypes.Json(ids.Select(wanted => new { wanted })) };
+            new { ids = ColumnTypes.ToJson(ids.Select(wanted => new { wanted })) };
     }
 
     /// <summary>
@@ -75,7 +75,7 @@ public sealed class AttendanceStore(Tables tables)
         );
 
     /// <summary>Returns a page of a campaign's attendees.</summary>
-    /// <param name="status">The status to filter by, <see cref="CameFilter"/>, or null for all.</param>
+    /// <param name="status">The status to filter by, <see cref="EverCheckedInFilter"/>, or null for all.</param>
     /// <param name="certificate">The certificate to filter by, or null for all.</param>
     public Task<ListPage<AttendeeLine>> ListAsync(
         string campaign,
@@ -90,7 +90,7 @@ public sealed class AttendanceStore(Tables tables)
         var statusFilter = status switch
         {
             null => "",
-            CameFilter => "AND coalesce(first_entry, 0) <> 0",
+            EverCheckedInFilter => "AND coalesce(first_entry, 0) <> 0",
             _ => "AND status = @status",
         };
         var certificateFilter = certificate is null
@@ -100,7 +100,7 @@ public sealed class AttendanceStore(Tables tables)
         var list = new ListSql(ListItemColumns, "tally_person p", "name_key, certificate")
         {
             Where = $"campaign = @campaign {statusFilter} {certificateFilter}",
-            SearchKey = "search_key",
+            NameSearchSql = "search_key",
             Sorts =
             {
                 ["name"] = "name_key",
@@ -126,7 +126,7 @@ public sealed class AttendanceStore(Tables tables)
     public Task<CheckedInSnapshot> GetCheckedInAsync(string campaign, CancellationToken cancellationToken) =>
         CheckedInSnapshot.CreateAsync(tables, campaign, cancellationToken);
 
-    public async Task<Attendance> CountAsync(string campaign, CancellationToken cancellationToken)
+    public async Task<Attendance> GetAttendanceAsync(string campaign, CancellationToken cancellationToken)
     {
         var rows = await tables.ListAsync<Totals>(
             """
@@ -170,7 +170,7 @@ public sealed class AttendanceStore(Tables tables)
         )
         {
             Where = "c.campaign = @campaign",
-            SearchKey = "p.search_key",
+            NameSearchSql = "p.search_key",
         };
         return tables.PageAsync<OpenConflict>(list, query, new { campaign }, cancellationToken);
     }
@@ -179,7 +179,7 @@ public sealed class AttendanceStore(Tables tables)
     public async Task<IEnumerable<string>> ListMetadataNamesAsync(string campaign, CancellationToken cancellationToken)
     {
         var keysPerCertificate = await tables.ListAsync(
-            $"SELECT metadata FROM tally_certificate WHERE campaign = @campaign ORDER BY change DESC LIMIT {PageSize}",
+            $"SELECT metadata FROM tally_certificate WHERE campaign = @campaign ORDER BY change DESC LIMIT {MetadataSampleSize}",
             new { campaign },
             (string metadata) => ColumnTypes.FromJson<List<TextPair>>(metadata).ConvertAll(pair => pair.Key),
             cancellationToken
@@ -189,7 +189,7 @@ public sealed class AttendanceStore(Tables tables)
 
     private sealed record Totals(long People, long Came, long LastArrival);
 
-    private sealed record HeldEventRow : TallyEventRow
+    private sealed record AttendeeEventRow : TallyEventRow
     {
         public required Guid Holder { get; init; }
     }

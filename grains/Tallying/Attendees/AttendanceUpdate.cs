@@ -18,7 +18,7 @@ internal sealed class AttendanceUpdate(string campaign, long endPosition)
     /// </summary>
     private const int TargetRowsPerBatch = 2_000;
 
-    private readonly HashSet<Guid> _indexed = [];
+    private readonly HashSet<Guid> _indexedCertificates = [];
     private int _batchCount;
 
     public string Campaign => campaign;
@@ -36,12 +36,12 @@ internal sealed class AttendanceUpdate(string campaign, long endPosition)
     /// Returns whether this update has already written the certificate's row in the attendee list. If so, the row
     /// includes all of the certificate's scans up to <see cref="EndPosition"/>.
     /// </summary>
-    public bool HasIndexed(Guid certificate) => _indexed.Contains(certificate);
+    public bool HasIndexed(Guid certificate) => _indexedCertificates.Contains(certificate);
 
     /// <summary>Records a batch that has been written.</summary>
-    public void AddBatch(IEnumerable<Guid> certificates, List<Attendee> attendees)
+    public void RecordIndexedBatch(IEnumerable<Guid> certificates, List<Attendee> attendees)
     {
-        _indexed.UnionWith(certificates);
+        _indexedCertificates.UnionWith(certificates);
         _batchCount++;
         if (attendees.Count > 0)
         {

@@ -12,7 +12,7 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
     /// The maximum length of <see cref="SearchKey"/>. The search key is stored in a PostgreSQL index together with the
     /// name, and PostgreSQL limits the size of an index row.
     /// </summary>
-    private const int MaxSearchLength = 600;
+    private const int MaxSearchKeyLength = 600;
 
     // The data keys that can hold a name. Keep both lists in sync with web/src/reader/attendee-name.ts.
     private static readonly string[] s_nameKeys =
@@ -45,7 +45,7 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
 
     /// <summary>
     /// The text that attendee searches match against: the normalized data and metadata values, as many as fit in
-    /// <see cref="MaxSearchLength"/>.
+    /// <see cref="MaxSearchKeyLength"/>.
     /// </summary>
     public string SearchKey =>
         new[] { Name, Email, Reference }
@@ -53,7 +53,7 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
             .OfType<string>()
             .Select(text => ColumnText.Truncate(NameKey.From(text)))
             .Distinct()
-            .Aggregate((keys, key) => keys.Length + key.Length < MaxSearchLength ? $"{keys} {key}" : keys);
+            .Aggregate((keys, key) => keys.Length + key.Length < MaxSearchKeyLength ? $"{keys} {key}" : keys);
 
     /// <summary>One of <c>expected</c>, <c>inside</c>, <c>left</c> and <c>revoked</c>.</summary>
     public string Status
@@ -65,7 +65,7 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
                 return "revoked";
             }
 
-            if (Visit.First is not null)
+            if (LatestVisitState.First is not null)
             {
                 return "inside";
             }
@@ -93,28 +93,29 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
     /// <summary>
     /// The check-in if the attendee is inside, otherwise the last check-out. No other scan can be undone.
     /// </summary>
-    public Scan? UndoableScan => FindRow(Visit.First?.EventId ?? Visit.Closed.LastOrDefault()?.ClosedBy)?.Scan;
+    public Scan? UndoableScan =>
+        FindRow(LatestVisitState.First?.EventId ?? LatestVisitState.Closed.LastOrDefault()?.ClosedBy)?.Scan;
 
     /// <summary>
     /// The log row of a check-in that still has to be moved from a replaced certificate to the current one, or null.
     /// </summary>
     public TallyRow? OpenEntryOnReplacedCertificate =>
-        Visits
+        VisitStatesPerCertificate
             .Select(visit => FindRow(visit.First?.EventId))
             .OfType<TallyRow>()
             .FirstOrDefault(row => row.Certificate != Certificate.Id);
 
     /// <summary>The latest check-in state of each of the attendee's certificates, oldest certificate first.</summary>
-    private IEnumerable<VisitState> Visits =>
+    private IEnumerable<VisitState> VisitStatesPerCertificate =>
         Rows.Where(row => row.Visit is not null).GroupBy(row => row.Certificate, (_, rows) => rows.Last().Visit!);
 
-    private VisitState Visit =>
-        Visits.LastOrDefault(visit => visit is not { First: null, Closed: [] }) ?? new VisitState();
+    private VisitState LatestVisitState =>
+        VisitStatesPerCertificate.LastOrDefault(visit => visit is not { First: null, Closed: [] }) ?? new VisitState();
 
     /// <summary>
     /// Returns the IDs of the entry scans that were copied from a lost certificate to its replacement.
     /// </summary>
-    public HashSet<Guid> GetMovedEventIds() => [.. GetRelatedEventIds(TallyEventType.Seen)];
+    public HashSet<Guid> GetMovedEventIds() => [.. GetIdsReferencedBy(TallyEventType.Seen)];
 
     /// <summary>Returns the IDs of the scans that were undone.</summary>
     /// <remarks>
@@ -123,7 +124,7 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
     /// </remarks>
     public HashSet<Guid> GetUndoneEventIds() =>
         [
-            .. GetRelatedEventIds(TallyEventType.Undo)
+            .. GetIdsReferencedBy(TallyEventType.Undo)
                 .Except([.. GetMovedEventIds(), UndoableScan?.EventId ?? Guid.Empty]),
         ];
 
@@ -174,7 +175,7 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
     /// Returns the IDs that events of the given type refer to. For example, for <c>Undo</c>, returns the IDs of the
     /// scans that the undo events target.
     /// </summary>
-    private IEnumerable<Guid> GetRelatedEventIds(TallyEventType type) =>
+    private IEnumerable<Guid> GetIdsReferencedBy(TallyEventType type) =>
         Rows.Where(row => row.Scan.Type == type).Select(row => row.Scan.RelatedEventId).OfType<Guid>();
 
     private TallyRow? FindRow(Guid? eventId) => Rows.FirstOrDefault(row => row.Scan.EventId == eventId);

@@ -29,22 +29,22 @@ internal sealed class AttendeeGrain(
             return null;
         }
 
-        await BeginAsync(new AttendeeIntent(campaign, IsReplacement: true));
-        await CompleteAsync();
+        await StoreIntentAsync(new AttendeeIntent(campaign, IsReplacement: true));
+        await CompleteIntentAsync();
         return await GetReplacementIdAsync(campaign);
     }
 
     public async Task UndoAsync(Guid undoId, Scan scan)
     {
         var isReplacementPending = intent.RecordExists && intent.State.IsReplacement;
-        await BeginAsync(new AttendeeIntent(scan.Campaign, isReplacementPending));
+        await StoreIntentAsync(new AttendeeIntent(scan.Campaign, isReplacementPending));
         await RecordUndoAsync(Id, undoId, scan);
-        await CompleteAsync();
+        await CompleteIntentAsync();
     }
 
-    public Task ReceiveReminder(string reminderName, TickStatus status) => CompleteAsync();
+    public Task ReceiveReminder(string reminderName, TickStatus status) => CompleteIntentAsync();
 
-    private async Task BeginAsync(AttendeeIntent next)
+    private async Task StoreIntentAsync(AttendeeIntent next)
     {
         // Register the reminder before storing the intent. Otherwise, a crash in between would leave an intent that is
         // never resumed.
@@ -52,7 +52,7 @@ internal sealed class AttendeeGrain(
         await this.StoreAsync(intent, next);
     }
 
-    private async Task CompleteAsync()
+    private async Task CompleteIntentAsync()
     {
         if (intent.RecordExists)
         {

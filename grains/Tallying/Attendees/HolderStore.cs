@@ -64,5 +64,6 @@ public sealed class HolderStore(Tables tables)
             cancellationToken
         );
 
-    private static long ToPosition(DateTimeOffset? time) => LogHead.PositionAt(time ?? DateTimeOffset.UnixEpoch);
+    private static long ToPosition(DateTimeOffset? time) =>
+        LogPositionCounter.GetPositionAt(time ?? DateTimeOffset.UnixEpoch);
 }

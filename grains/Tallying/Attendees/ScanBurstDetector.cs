@@ -7,14 +7,14 @@ namespace Actors.Tallying;
 internal sealed class ScanBurstDetector(AttendanceBacklog backlog, TimeProvider time)
 {
     /// <summary>The lowest rate that counts as a burst, summed over all campaigns.</summary>
-    public const int ScansPerSecond = 500;
+    public const int MinBurstScansPerSecond = 500;
 
     // Limits on the period over which the scan rate is measured. In too short a period, one large upload would look
     // like a burst. In too long a period, there would be too many scans to count.
     private static readonly TimeSpan s_minSamplePeriod = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan s_maxSamplePeriod = TimeSpan.FromSeconds(10);
 
-    private Sample? _previous;
+    private Sample? _previousSample;
     private long? _burstStartedAt;
 
     /// <summary>
@@ -27,16 +27,18 @@ internal sealed class ScanBurstDetector(AttendanceBacklog backlog, TimeProvider 
     public async Task<bool> IsBurstAsync(long position, CancellationToken cancellationToken)
     {
         var now = time.GetTimestamp();
-        _previous ??= new Sample(now, position);
-        var period = time.GetElapsedTime(_previous.Timestamp, now);
+        _previousSample ??= new Sample(now, position);
+        var period = time.GetElapsedTime(_previousSample.Timestamp, now);
         if (period >= s_minSamplePeriod)
         {
-            var threshold = (int)(ScansPerSecond * Math.Min(period.TotalSeconds, s_maxSamplePeriod.TotalSeconds));
+            var threshold = (int)(
+                MinBurstScansPerSecond * Math.Min(period.TotalSeconds, s_maxSamplePeriod.TotalSeconds)
+            );
             var isHighRate =
-                position != _previous.Position
-                && await backlog.CountScansAsync(_previous.Position, threshold, cancellationToken) == threshold;
+                position != _previousSample.Position
+                && await backlog.CountScansAsync(_previousSample.Position, threshold, cancellationToken) == threshold;
             _burstStartedAt = isHighRate ? _burstStartedAt ?? now : null;
-            _previous = new Sample(now, position);
+            _previousSample = new Sample(now, position);
         }
 
         return _burstStartedAt is { } startedAt && time.GetElapsedTime(startedAt, now) < MaxDuration;

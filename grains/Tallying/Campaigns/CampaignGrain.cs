@@ -19,22 +19,22 @@ internal sealed partial class CampaignGrain(
     /// The state as last saved. Interleaved calls read this copy, so they never see a change that is still being
     /// written.
     /// </summary>
-    private CampaignState? _current;
-    private ECDsa? _signer;
+    private CampaignState? _savedState;
+    private ECDsa? _signingKey;
 
-    private CampaignTally _tally = null!;
+    private CampaignScanCounter _scanCounter = null!;
     private Task? _countsUpdate;
     private IGrainTimer? _storeCountsTimer;
     private bool _wasFull;
 
     private string Slug => this.GetId();
 
-    bool IMayBeEmpty.IsEmpty => _current is null;
+    bool IMayBeEmpty.IsEmpty => _savedState is null;
 
     public override async Task OnActivateAsync(CancellationToken cancellationToken)
     {
         ApplyState(state.RecordExists ? state.State : null);
-        _tally = new CampaignTally(counts.RecordExists ? counts.State : null);
+        _scanCounter = new CampaignScanCounter(counts.RecordExists ? counts.State : null);
         try
         {
             // The campaign's row in the campaign list may be stale: its last write may have failed, or an older silo
@@ -49,67 +49,67 @@ internal sealed partial class CampaignGrain(
 
     public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken)
     {
-        _signer?.Dispose();
+        _signingKey?.Dispose();
         return Task.CompletedTask;
     }
 
-    public Task<CampaignInfo?> GetAsync() => Task.FromResult(_current?.ToInfo(Slug));
+    public Task<CampaignInfo?> GetAsync() => Task.FromResult(_savedState?.ToInfo(Slug));
 
     public async Task<CampaignInfo?> CreateAsync(Guid requestId, CampaignChange change)
     {
-        if (_current is null)
+        if (_savedState is null)
         {
             var created = new CampaignState(change.Name, [CreateKey()], CreationRequestId: requestId);
             return await StoreIfChangedAsync(created.Apply(change));
         }
 
-        return _current.CreationRequestId == requestId ? await StoreIfChangedAsync(_current) : null;
+        return _savedState.CreationRequestId == requestId ? await StoreIfChangedAsync(_savedState) : null;
     }
 
     public Task<CampaignInfo> ApplyAsync(CampaignChange change)
     {
-        var campaign = _current ?? new CampaignState(change.Name, [CreateKey()]);
+        var campaign = _savedState ?? new CampaignState(change.Name, [CreateKey()]);
         return StoreIfChangedAsync(campaign.Apply(change));
     }
 
     public Task<CampaignInfo> SaveAsync(string name) => ApplyAsync(new CampaignChange(name));
 
     public async Task<CampaignInfo?> SetCapacityAsync(int? capacity) =>
-        _current is null ? null : await StoreIfChangedAsync(_current with { Capacity = capacity });
+        _savedState is null ? null : await StoreIfChangedAsync(_savedState with { Capacity = capacity });
 
     public async Task<CampaignInfo?> ConfigureAsync(DoorSettings change) =>
-        _current is null ? null : await ApplyAsync(new CampaignChange(_current.Name, Doors: change));
+        _savedState is null ? null : await ApplyAsync(new CampaignChange(_savedState.Name, Doors: change));
 
     public async Task<RotateKeyOutcome> RotateKeyAsync()
     {
-        if (_current is null)
+        if (_savedState is null)
         {
             return new(RotateKeyStatus.UnknownCampaign, Campaign: null);
         }
 
-        if (_current.Keys.Count >= CampaignState.MaxKeys)
+        if (_savedState.Keys.Count >= CampaignState.MaxKeys)
         {
-            return new(RotateKeyStatus.TooManyKeys, _current.ToInfo(Slug));
+            return new(RotateKeyStatus.TooManyKeys, _savedState.ToInfo(Slug));
         }
 
-        await StoreAsync(_current with { Keys = [.. _current.Keys, CreateKey()] });
-        LogRotated(Slug, _current.Keys[^1].KeyId);
-        return new(RotateKeyStatus.Rotated, _current.ToInfo(Slug));
+        await StoreAsync(_savedState with { Keys = [.. _savedState.Keys, CreateKey()] });
+        LogRotated(Slug, _savedState.Keys[^1].KeyId);
+        return new(RotateKeyStatus.Rotated, _savedState.ToInfo(Slug));
     }
 
     public Task<string?> SignAsync(ImmutableArray<byte> payload) =>
-        Task.FromResult(_signer is null ? null : CertificateText.Sign(payload.AsSpan(), _signer));
+        Task.FromResult(_signingKey is null ? null : CertificateText.Sign(payload.AsSpan(), _signingKey));
 
     public Task<ImmutableArray<byte>?> GetSecretAsync() =>
-        Task.FromResult<ImmutableArray<byte>?>(_current is null ? null : [.. _current.DeriveSecret()]);
+        Task.FromResult<ImmutableArray<byte>?>(_savedState is null ? null : [.. _savedState.DeriveSecret()]);
 
     public async Task<EventPage?> ReadEventsAsync(long after, int limit) =>
-        _current is null
+        _savedState is null
             ? null
             : await tallyLog.ReadSinceAsync(Slug, after, limit, time.GetUtcNow() - options.Value.RecentWindow);
 
     public async Task<ConflictPage?> ReadConflictsAsync(long after, int limit) =>
-        _current is null ? null : await tallyLog.ReadConflictsAsync(Slug, after, limit, options.Value.LateAfter);
+        _savedState is null ? null : await tallyLog.ReadConflictsAsync(Slug, after, limit, options.Value.LateAfter);
 
     public async Task<ConflictInfo?> ResolveConflictAsync(Guid eventId)
     {
@@ -152,34 +152,34 @@ internal sealed partial class CampaignGrain(
     }
 
     public async Task<CertificateChanges?> ReadChangesAsync(long after, int limit) =>
-        _current is null ? null : await certificates.ReadChangesAsync(Slug, after, limit, CancellationToken.None);
+        _savedState is null ? null : await certificates.ReadChangesAsync(Slug, after, limit, CancellationToken.None);
 
     public async Task<ImmutableArray<Guid>> FindByCodeAsync(string code) =>
         await certificates.FindByCodeAsync(Slug, code, CancellationToken.None);
 
     public async Task<CampaignStatistics?> GetStatisticsAsync()
     {
-        if (_current is null)
+        if (_savedState is null)
         {
             return null;
         }
 
         await UpdateCountsAsync();
-        return _tally.GetStatistics(_current.Capacity, time.GetUtcNow());
+        return _scanCounter.GetStatistics(_savedState.Capacity, time.GetUtcNow());
     }
 
     public async Task<CampaignCounters?> GetCountersAsync()
     {
-        if (_current is null)
+        if (_savedState is null)
         {
             return null;
         }
 
         await UpdateCountsAsync();
-        var counters = _tally.GetCounters(_current.Capacity, time.GetUtcNow());
+        var counters = _scanCounter.GetCounters(_savedState.Capacity, time.GetUtcNow());
         if (counters.IsFull && !_wasFull)
         {
-            instruments.Full.Add(1);
+            instruments.CapacityReached.Add(1);
             LogFull(Slug, counters.Inside, counters.Capacity!.Value);
         }
 
@@ -198,11 +198,11 @@ internal sealed partial class CampaignGrain(
 
         if (_countsUpdate is null or { IsCompleted: true })
         {
-            _countsUpdate = _tally.CatchUpAsync(tallyLog, Slug);
+            _countsUpdate = _scanCounter.CatchUpAsync(tallyLog, Slug);
         }
 
         await _countsUpdate;
-        if (_tally.Cursor != counts.State.Cursor)
+        if (_scanCounter.Cursor != counts.State.Cursor)
         {
             _storeCountsTimer ??= this.RegisterGrainTimer(
                 StoreCountsAsync,
@@ -214,19 +214,19 @@ internal sealed partial class CampaignGrain(
 
     private async Task StoreCountsAsync()
     {
-        if (_tally.Cursor == counts.State.Cursor)
+        if (_scanCounter.Cursor == counts.State.Cursor)
         {
             _storeCountsTimer?.Dispose();
             _storeCountsTimer = null;
             return;
         }
 
-        await this.StoreAsync(counts, _tally.ToState());
+        await this.StoreAsync(counts, _scanCounter.ToState());
     }
 
     private async Task<CampaignInfo> StoreIfChangedAsync(CampaignState next)
     {
-        if (next != _current)
+        if (next != _savedState)
         {
             await StoreAsync(next);
         }
@@ -249,7 +249,7 @@ internal sealed partial class CampaignGrain(
 
     private async Task UpdateCampaignListAsync()
     {
-        if (_current is { } campaign)
+        if (_savedState is { } campaign)
         {
             await campaigns.PutCampaignAsync(Slug, campaign, long.Parse(state.Etag!), CancellationToken.None);
         }
@@ -257,13 +257,13 @@ internal sealed partial class CampaignGrain(
 
     private void ApplyState(CampaignState? stored)
     {
-        _current = stored;
-        _signer?.Dispose();
-        _signer = null;
+        _savedState = stored;
+        _signingKey?.Dispose();
+        _signingKey = null;
         if (stored is { Keys: [.., var newest] })
         {
-            _signer = ECDsa.Create();
-            _signer.ImportPkcs8PrivateKey(newest.PrivateKey, out _);
+            _signingKey = ECDsa.Create();
+            _signingKey.ImportPkcs8PrivateKey(newest.PrivateKey, out _);
         }
     }
 

@@ -26,7 +26,7 @@ public sealed class CampaignStore(Tables tables)
             (ReaderRow row) => row.ToReader(),
             cancellationToken
         );
-        return await UpgradeReadersAsync(campaign, [.. readers], cancellationToken);
+        return await UpgradeLegacyReadersAsync(campaign, [.. readers], cancellationToken);
     }
 
     /// <summary>
@@ -110,7 +110,7 @@ public sealed class CampaignStore(Tables tables)
     /// Older releases let entry readers record exits, and such readers must keep working. The change is not stored.
     /// </summary>
     /// <param name="readers">The campaign's stored readers, with their IDs set.</param>
-    internal async Task<List<ReaderInfo>> UpgradeReadersAsync(
+    internal async Task<List<ReaderInfo>> UpgradeLegacyReadersAsync(
         string campaign,
         List<ReaderInfo> readers,
         CancellationToken cancellationToken
@@ -148,7 +148,7 @@ public sealed class CampaignStore(Tables tables)
             new
             {
                 campaign,
-                contacts = ColumnTypes.Json(
+                contacts = ColumnTypes.ToJson(
                     contacts.Select(contact => new
                     {
                         contact.Reader,

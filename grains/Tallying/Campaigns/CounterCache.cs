@@ -33,7 +33,7 @@ internal sealed partial class CounterCache
         {
             if (_counters is null)
             {
-                Refresh();
+                RequestRefresh();
             }
 
             return _counters;
@@ -41,7 +41,7 @@ internal sealed partial class CounterCache
     }
 
     /// <summary>Requests a refresh. Pending requests are coalesced.</summary>
-    public void Refresh() => _refreshRequests.Writer.TryWrite(true);
+    public void RequestRefresh() => _refreshRequests.Writer.TryWrite(true);
 
     private async Task RunRefreshLoopAsync()
     {
@@ -77,7 +77,7 @@ internal sealed partial class CounterCache
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
             LogRefreshFailed(exception, _campaign);
-            Refresh();
+            RequestRefresh();
         }
     }
 

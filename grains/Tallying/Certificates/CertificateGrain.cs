@@ -22,16 +22,16 @@ internal sealed partial class CertificateGrain(
 
     private Guid Id => Guid.ParseExact(this.GetId(), "N");
 
-    bool IMayBeEmpty.IsEmpty => _cached.State is null;
+    bool IMayBeEmpty.IsEmpty => _cached.Content is null;
 
     public override async Task OnActivateAsync(CancellationToken cancellationToken) =>
         _cached = await store.FindAsync(Id);
 
-    public Task<CertificateInfo?> GetAsync() => Task.FromResult(_cached.State);
+    public Task<CertificateInfo?> GetAsync() => Task.FromResult(_cached.Content);
 
     public Task<ImmutableArray<TextPair>?> ReadMetadataAsync(string campaign, ImmutableArray<string> keys) =>
         Task.FromResult<ImmutableArray<TextPair>?>(
-            _cached.State is { } certificate && certificate.Campaign == campaign
+            _cached.Content is { } certificate && certificate.Campaign == campaign
                 ? [.. certificate.Metadata.Where(pair => keys.Contains(pair.Key))]
                 : null
         );
@@ -70,12 +70,12 @@ internal sealed partial class CertificateGrain(
             await StoreAsync(next);
         }
 
-        return new(SaveCertificateStatus.Saved, _cached.State);
+        return new(SaveCertificateStatus.Saved, _cached.Content);
     }
 
     public async Task<CertificateInfo?> RevokeAsync(string campaign)
     {
-        if (_cached.State is not { } certificate || certificate.Campaign != campaign)
+        if (_cached.Content is not { } certificate || certificate.Campaign != campaign)
         {
             return null;
         }
@@ -108,14 +108,14 @@ internal sealed partial class CertificateGrain(
         }
 
         GrainFactory.GetReaderDirectoryGrain(campaign).NotifyConfigurationAsync().Ignore();
-        return _cached.State;
+        return _cached.Content;
     }
 
     public async Task<ScanResponse> ScanAsync(Scan scan)
     {
         if (
             scan is { Type: not TallyEventType.Seen, RelatedEventId: { } related }
-            && !await IsValidTargetAsync(scan, related)
+            && !await MayUndoOrResolveAsync(scan, related)
         )
         {
             scan = scan with { RelatedEventId = null };
@@ -161,7 +161,7 @@ internal sealed partial class CertificateGrain(
     /// </remarks>
     private async Task<VisitDecision> DecideAsync(Scan scan)
     {
-        var decision = VisitRules.Decide(_cached.State, _cached.Visit, scan);
+        var decision = VisitRules.Decide(_cached.Content, _cached.Visit, scan);
         if (
             decision.Result.Outcome
             is ScanOutcome.Unknown
@@ -171,7 +171,7 @@ internal sealed partial class CertificateGrain(
         )
         {
             _cached = await store.FindAsync(Id);
-            decision = VisitRules.Decide(_cached.State, _cached.Visit, scan);
+            decision = VisitRules.Decide(_cached.Content, _cached.Visit, scan);
         }
 
         return decision;
@@ -179,11 +179,11 @@ internal sealed partial class CertificateGrain(
 
     private async Task<long?> AppendAsync(Scan scan, ScanDecision decision, VisitState visit)
     {
-        var number = _cached.Number + 1;
+        var number = _cached.LastSequenceNumber + 1;
         var position = await tallyLog.AppendAsync(new TallyRow(Id, number, scan, decision, visit));
         if (position is not null)
         {
-            _cached = _cached with { Number = number, Visit = visit };
+            _cached = _cached with { LastSequenceNumber = number, Visit = visit };
         }
 
         return position;
@@ -197,7 +197,7 @@ internal sealed partial class CertificateGrain(
     /// The earlier scan must be an entry or exit of this certificate. A reader may undo only its own scans, but may
     /// resolve any conflict in its campaign. Staff (an empty reader ID) may do both for any scan in the campaign.
     /// </remarks>
-    private async Task<bool> IsValidTargetAsync(Scan scan, Guid related)
+    private async Task<bool> MayUndoOrResolveAsync(Scan scan, Guid related)
     {
         var target = await tallyLog.FindAsync(related);
         if (target is not { Scan.Type: TallyEventType.Seen or TallyEventType.Exit } || target.Certificate != Id)
@@ -214,7 +214,7 @@ internal sealed partial class CertificateGrain(
     }
 
     private SaveCertificateStatus? Validate(SaveCertificate command) =>
-        _cached.State switch
+        _cached.Content switch
         {
             _ when !CertificateLimits.AreSatisfiedBy(command.Data, command.Metadata) => SaveCertificateStatus.TooLarge,
             { } stored when stored.Campaign != command.Campaign => SaveCertificateStatus.OtherCampaign,
@@ -223,7 +223,7 @@ internal sealed partial class CertificateGrain(
         };
 
     private bool HasContent(CertificateContent content) =>
-        _cached.State is { } stored
+        _cached.Content is { } stored
         && stored.Data.SequenceEqual(content.Data)
         && stored.Metadata.SequenceEqual(content.Metadata)
         && stored.ValidityStart == content.ValidityStart
@@ -231,7 +231,7 @@ internal sealed partial class CertificateGrain(
 
     private async Task<CertificateInfo?> SignAsync(SaveCertificate command)
     {
-        var version = Math.Max(time.GetUtcNow().ToUnixTimeSeconds(), (_cached.State?.Version ?? 0) + 1);
+        var version = Math.Max(time.GetUtcNow().ToUnixTimeSeconds(), (_cached.Content?.Version ?? 0) + 1);
         var claims = new CertificateClaims(
             Id,
             version,
@@ -272,7 +272,7 @@ internal sealed partial class CertificateGrain(
                 throw new InconsistentStateException("Write conflict: another activation changed this certificate.");
             }
         });
-        _cached = _cached with { State = next };
+        _cached = _cached with { Content = next };
     }
 
     private static DateTimeOffset? TruncateToSeconds(DateTimeOffset? time) =>

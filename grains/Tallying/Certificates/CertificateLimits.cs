@@ -9,7 +9,7 @@ public static class CertificateLimits
     /// </summary>
     public const int MaxDataBytes = 1_400;
 
-    private const int MaxFields = 64;
+    private const int MaxFieldCount = 64;
     private const int MaxKeyLength = 100;
     private const int MaxMetadataBytes = 32_768;
 
@@ -19,12 +19,12 @@ public static class CertificateLimits
     public static bool AreSatisfiedBy(ImmutableArray<TextPair> data, ImmutableArray<TextPair> metadata) =>
         HaveValidKeys(data)
         && HaveValidKeys(metadata)
-        && ClaimsCodec.GetDataLength(data) <= MaxDataBytes
+        && ClaimsCodec.GetEncodedByteCount(data) <= MaxDataBytes
         && metadata.Sum(pair => Encoding.UTF8.GetByteCount(pair.Key) + Encoding.UTF8.GetByteCount(pair.Value))
             <= MaxMetadataBytes;
 
     private static bool HaveValidKeys(ImmutableArray<TextPair> pairs) =>
-        pairs.Length <= MaxFields
+        pairs.Length <= MaxFieldCount
         && pairs.All(pair => pair.Key.Length is >= 1 and <= MaxKeyLength)
         && pairs.DistinctBy(pair => pair.Key).Count() == pairs.Length;
 }

@@ -8,13 +8,13 @@ namespace Actors.Tallying;
 /// </summary>
 public sealed class CertificateSecret(ImmutableArray<byte> secret)
 {
-    private const int KeyBytes = 16;
+    private const int AccessKeyBytes = 16;
 
     /// <summary>
     /// Returns the 22-character base64url key that a URL must contain to show the certificate's QR code.
     /// </summary>
     public string GetAccessKey(Guid certificate) =>
-        Base64Url.EncodeToString(Hash("key", certificate).AsSpan(0, KeyBytes));
+        Base64Url.EncodeToString(Hash("key", certificate).AsSpan(0, AccessKeyBytes));
 
     public bool VerifyAccessKey(Guid certificate, string key) =>
         CryptographicOperations.FixedTimeEquals(

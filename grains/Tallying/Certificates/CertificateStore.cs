@@ -95,7 +95,7 @@ public class CertificateStore : IDisposable
     private async Task<StoredCertificate[]> ReadAsync(List<Guid> certificates)
     {
         var found = await _tables
-            .ListAsync<LookupRow>(
+            .ListAsync<CertificateLookupRow>(
                 $"""
                 SELECT item.certificate, c.campaign, c.version, c.revoked, c.validity_start, c.validity_end, c.data,
                   c.metadata, c.qr_text, newest.number, newest.visit
@@ -104,7 +104,7 @@ public class CertificateStore : IDisposable
                 LEFT JOIN tally_event newest ON newest.certificate = item.certificate
                   AND newest.number = (SELECT max(number) FROM tally_event e WHERE e.certificate = item.certificate)
                 """,
-                new { certificates = ColumnTypes.Json(certificates.Select(certificate => new { certificate })) },
+                new { certificates = ColumnTypes.ToJson(certificates.Select(certificate => new { certificate })) },
                 CancellationToken.None
             )
             .AsTask()
@@ -118,8 +118,8 @@ public class CertificateStore : IDisposable
         var newValues = string.Join(", ", s_columns.Split(", ").Select(name => "excluded." + name));
         var written = await _tables.ForBatches.InsertAsync(
             new AppendBatch(
-                LogHead.Certificates,
-                LogHead.PositionAt(_time.GetUtcNow()),
+                LogPositionCounter.Certificates,
+                LogPositionCounter.GetPositionAt(_time.GetUtcNow()),
                 "tally_certificate",
                 "change",
                 ColumnDefinitions,
@@ -131,7 +131,7 @@ public class CertificateStore : IDisposable
                 [.. rows.Select(row => ToColumnValues(row.Certificate, row.Code))]
             )
         );
-        return written.Stored;
+        return written.IsRowStored;
     }
 
     private static object?[] ToColumnValues(CertificateInfo certificate, string code) =>
@@ -173,7 +173,7 @@ public class CertificateStore : IDisposable
     /// A requested certificate and the state in its newest scan log row. Columns are null if the certificate does not
     /// exist or has no log row.
     /// </summary>
-    private sealed record LookupRow(
+    private sealed record CertificateLookupRow(
         Guid Certificate,
         string? Campaign,
         long? Version,

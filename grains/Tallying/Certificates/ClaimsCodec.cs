@@ -5,26 +5,26 @@ namespace Actors.Tallying;
 /// <summary>Encodes a certificate's claims as a CWT claims map (RFC 8392) in deterministic CBOR.</summary>
 internal static class ClaimsCodec
 {
-    private const int Expires = 4;
-    private const int NotBefore = 5;
-    private const int IssuedAt = 6;
-    private const int CertificateId = 7;
+    private const int ExpiresClaim = 4;
+    private const int NotBeforeClaim = 5;
+    private const int IssuedAtClaim = 6;
+    private const int CertificateIdClaim = 7;
 
     /// <summary>
     /// The claim key for the certificate's data fields. Keys below -65536 are for private use (RFC 8392 §9.1.1).
     /// </summary>
-    private const int Data = -65537;
+    private const int DataClaim = -65537;
 
     public static byte[] Encode(CertificateClaims claims)
     {
         var writer = new CborWriter(CborConformanceMode.Canonical);
         writer.WriteStartMap(3 + (claims.Expires is null ? 0 : 1) + (claims.NotBefore is null ? 0 : 1));
-        WriteTime(Expires, claims.Expires);
-        WriteTime(NotBefore, claims.NotBefore);
-        WriteTime(IssuedAt, claims.IssuedAt);
-        writer.WriteInt32(CertificateId);
+        WriteTime(ExpiresClaim, claims.Expires);
+        WriteTime(NotBeforeClaim, claims.NotBefore);
+        WriteTime(IssuedAtClaim, claims.IssuedAt);
+        writer.WriteInt32(CertificateIdClaim);
         writer.WriteByteString(claims.Id.ToByteArray(bigEndian: true));
-        writer.WriteInt32(Data);
+        writer.WriteInt32(DataClaim);
         writer.WriteStartMap(claims.Data.Length);
         foreach (var (key, value) in claims.Data)
         {
@@ -47,7 +47,7 @@ internal static class ClaimsCodec
     }
 
     /// <summary>Returns how many bytes a certificate's key-value pairs take when they are encoded as CBOR.</summary>
-    public static int GetDataLength(ImmutableArray<TextPair> data)
+    public static int GetEncodedByteCount(ImmutableArray<TextPair> data)
     {
         const int MaxMapHeaderLength = 2;
         return MaxMapHeaderLength + data.Sum(entry => TextLength(entry.Key) + TextLength(entry.Value));

@@ -1,6 +1,6 @@
 namespace Actors.Tallying;
 
 /// <summary>A certificate's stored content and check-in state.</summary>
-/// <param name="State">The content, or null if the certificate does not exist.</param>
-/// <param name="Number">The sequence number of the certificate's newest log row, or 0 if it has none.</param>
-public sealed record StoredCertificate(CertificateInfo? State, int Number, VisitState Visit);
+/// <param name="Content">The content, or null if the certificate does not exist.</param>
+/// <param name="LastSequenceNumber">The sequence number of the certificate's newest log row, or 0 if it has none.</param>
+public sealed record StoredCertificate(CertificateInfo? Content, int LastSequenceNumber, VisitState Visit);

@@ -13,8 +13,8 @@ namespace Actors.Tallying;
 public sealed class CodeMailStore(Tables tables, TimeProvider time)
 {
     private const int AdvisoryLockId = 11;
-    private const int Stopped = -1;
-    private const int Requested = 0;
+    private const int CancelledState = -1;
+    private const int RequestedState = 0;
     private const int RowsPerWrite = 1_000;
     public const string MailWithCertificateSql =
         "tally_code_mail m JOIN tally_certificate c ON c.certificate = m.certificate";
@@ -52,7 +52,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
     /// Also emails the attendees whose previous email is in one of these states, such as failed.
     /// </param>
     /// <returns>The number of emails requested.</returns>
-    public async Task<int> RequestAsync(
+    public async Task<int> RequestEmailsAsync(
         string campaign,
         IEnumerable<Holder> people,
         MailState[] statesToResend,
@@ -62,7 +62,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
         const string Types =
             "certificate uuid, mail text, name_key text, address text, entry text, state smallint, error text";
         var rowSource = tables.JsonRowsSql("@rows", Types);
-        var resendStates = string.Join(", ", statesToResend.Select(state => (int)state).Append(Stopped));
+        var resendStates = string.Join(", ", statesToResend.Select(state => (int)state).Append(CancelledState));
         var count = 0;
         foreach (var batch in people.Where(holder => !holder.Revoked && holder.Email.Length > 0).Chunk(RowsPerWrite))
         {
@@ -82,7 +82,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
                 {
                     campaign,
                     now = time.GetUtcNow(),
-                    rows = ColumnTypes.Json(batch.Select(ToRow)),
+                    rows = ColumnTypes.ToJson(batch.Select(ToRow)),
                 },
                 cancellationToken
             );
@@ -94,7 +94,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
 
     /// <summary>Cancels the pending emails. Emails that are being enqueued or sent right now are still sent.</summary>
     /// <returns>The number of emails cancelled.</returns>
-    public async Task<int> StopAsync(string campaign, CancellationToken cancellationToken)
+    public async Task<int> CancelPendingAsync(string campaign, CancellationToken cancellationToken)
     {
         var waiting = await tables.ListAsync(
             """
@@ -114,14 +114,14 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
                 {tables.AdvisoryLockSql(AdvisoryLockId)} {IncrementRevisionSql} = @campaign;
                 DELETE FROM mail WHERE id IN (SELECT m.mail FROM tally_code_mail m WHERE {batchFilter})
                   AND (tries = 0 OR (state = 1 AND last_error IS NOT NULL));
-                UPDATE tally_code_mail AS m SET state = {Stopped}, error = NULL
+                UPDATE tally_code_mail AS m SET state = {CancelledState}, error = NULL
                 WHERE {batchFilter} AND NOT EXISTS (SELECT 1 FROM mail q WHERE q.id = m.mail) RETURNING 1
                 """,
                 new
                 {
                     campaign,
                     now = time.GetUtcNow(),
-                    rows = ColumnTypes.Json(batch),
+                    rows = ColumnTypes.ToJson(batch),
                 },
                 cancellationToken
             );
@@ -168,7 +168,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
     }
 
     /// <summary>Marks a requested email as failed because it cannot be enqueued.</summary>
-    public async Task FailAsync(RequestedMail mail, string error, CancellationToken cancellationToken) =>
+    public async Task MarkFailedAsync(RequestedMail mail, string error, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             $"""
             {tables.AdvisoryLockSql(AdvisoryLockId)} {IncrementRevisionSql} = @Campaign;
@@ -177,7 +177,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
             """,
             new
             {
-                mail.Letter.Campaign,
+                mail.Template.Campaign,
                 mail.Holder.Id,
                 mail.QueueId,
                 error,
@@ -213,7 +213,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
                 UPDATE tally_code_mail AS m SET state = q.state, error = q.last_error
                 FROM mail q WHERE q.id = m.mail AND {batchFilter}
                 """,
-                new { now = time.GetUtcNow(), rows = ColumnTypes.Json(batch.Select(id => new { certificate = id })) },
+                new { now = time.GetUtcNow(), rows = ColumnTypes.ToJson(batch.Select(id => new { certificate = id })) },
                 cancellationToken
             );
         }
@@ -245,7 +245,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
             $"""
             SELECT CASE WHEN replace(c.metadata, m.entry, '') <> c.metadata THEN m.state
               WHEN replace(c.metadata, @any, '') <> c.metadata AND replace(c.metadata, @empty, '') = c.metadata
-              THEN {Stopped} ELSE {NoAddress} END AS state, count(*) AS count
+              THEN {CancelledState} ELSE {NoAddress} END AS state, count(*) AS count
             FROM tally_certificate c LEFT JOIN tally_code_mail m ON m.certificate = c.certificate
             WHERE c.campaign = @campaign AND NOT c.revoked GROUP BY 1
             """,
@@ -259,8 +259,8 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
         );
         var result = new CodeMailCounts(
             WithoutAddress: CountIn(NoAddress),
-            Unsent: CountIn(Stopped),
-            Queued: CountIn(Requested) + CountIn((int)MailState.Queued),
+            Unsent: CountIn(CancelledState),
+            Queued: CountIn(RequestedState) + CountIn((int)MailState.Queued),
             Sent: CountIn((int)MailState.Sent),
             Failed: CountIn((int)MailState.Failed)
         );
@@ -271,13 +271,13 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
     }
 
     /// <summary>Returns a page of a campaign's QR code emails.</summary>
-    /// <param name="failed">
+    /// <param name="onlyWithErrors">
     /// Whether to return only the emails that have an error, including those that will be retried.
     /// </param>
     public Task<ListPage<CodeMail>> ListAsync(
         string campaign,
         ListQuery query,
-        bool failed,
+        bool onlyWithErrors,
         CancellationToken cancellationToken
     ) =>
         tables.PageAsync(
@@ -288,10 +288,10 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
             )
             {
                 Where =
-                    $"m.campaign = @campaign AND m.state <> {Stopped} AND NOT c.revoked "
-                    + (failed ? "AND m.error IS NOT NULL" : ""),
-                SearchKey = "m.name_key",
-                SearchText = "m.address",
+                    $"m.campaign = @campaign AND m.state <> {CancelledState} AND NOT c.revoked "
+                    + (onlyWithErrors ? "AND m.error IS NOT NULL" : ""),
+                NameSearchSql = "m.name_key",
+                TextSearchSql = "m.address",
                 Sorts = { ["name"] = "m.name_key", ["state"] = "m.state" },
             },
             query,
@@ -308,7 +308,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
         );
 
     private static string SerializeEmailField(string email) =>
-        ColumnTypes.Json(new TextPair(Attendee.EmailField, email));
+        ColumnTypes.ToJson(new TextPair(Attendee.EmailField, email));
 
     private static object ToRow(Holder holder)
     {
@@ -320,7 +320,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
             NameKey = ColumnText.Truncate(NameKey.From(holder.Name)),
             Address = address is null ? ColumnText.Truncate(holder.Email) : holder.Email,
             Entry = SerializeEmailField(holder.Email),
-            State = address is null ? (int)MailState.Failed : Requested,
+            State = address is null ? (int)MailState.Failed : RequestedState,
             Error = address is null ? CodeMail.InvalidAddressError : null,
         };
     }

@@ -47,7 +47,7 @@ internal sealed partial class CampaignGossip
     private readonly Queue<Guid> _evictionQueue = new();
 
     /// <summary>New events that are waiting to be pushed to pages and forwarded to other silos.</summary>
-    private readonly Channel<(ImmutableArray<TallyEvent> ToPush, ImmutableArray<TallyEvent> ToPassOn)> _outgoing =
+    private readonly Channel<(ImmutableArray<TallyEvent> ToPush, ImmutableArray<TallyEvent> ToPassOn)> _outgoingEvents =
         Channel.CreateUnbounded<(ImmutableArray<TallyEvent> ToPush, ImmutableArray<TallyEvent> ToPassOn)>();
 
     private ImmutableArray<ReaderNode> _otherSilos = [];
@@ -56,7 +56,7 @@ internal sealed partial class CampaignGossip
     private int _isCatchingUp;
 
     // The cache has every event between these two scan log positions.
-    private long _start;
+    private long _cacheStart;
     private long _cursor;
 
     public CampaignGossip(string campaign, GossipContext services)
@@ -64,9 +64,9 @@ internal sealed partial class CampaignGossip
         _campaign = campaign;
         _services = services;
         _logger = services.Logger;
-        _start = LogHead.PositionAt(services.Time.GetUtcNow() - services.Options.RecentWindow);
-        _cursor = _start;
-        _counters = new CounterCache(campaign, services, Push);
+        _cacheStart = LogPositionCounter.GetPositionAt(services.Time.GetUtcNow() - services.Options.RecentWindow);
+        _cursor = _cacheStart;
+        _counters = new CounterCache(campaign, services, PushToPages);
         Task.Run(RunSendLoopAsync).Ignore();
     }
 
@@ -80,7 +80,7 @@ internal sealed partial class CampaignGossip
     /// Registers a reader that is active on this silo. When the first reader joins, the silo starts exchanging scan
     /// events with other silos.
     /// </summary>
-    public void Join(Guid reader)
+    public void AddReader(Guid reader)
     {
         lock (_lock)
         {
@@ -95,7 +95,7 @@ internal sealed partial class CampaignGossip
     }
 
     /// <summary>Unregisters a reader whose grain is being deactivated.</summary>
-    public void Leave(Guid reader)
+    public void RemoveReader(Guid reader)
     {
         lock (_lock)
         {
@@ -113,7 +113,7 @@ internal sealed partial class CampaignGossip
                 _events.Clear();
                 _eventsByCertificate.Clear();
                 _evictionQueue.Clear();
-                _start = _cursor;
+                _cacheStart = _cursor;
                 _isCursorInitialized = false;
                 _hasCaughtUp = false;
             }
@@ -143,7 +143,7 @@ internal sealed partial class CampaignGossip
     /// </summary>
     public void Publish(ImmutableArray<TallyEvent> events) => AddEvents(events, isFromLog: false);
 
-    public void Push(Push push)
+    public void PushToPages(Push push)
     {
         var now = _services.Time.GetUtcNow();
         foreach (var (observer, until) in _observers)
@@ -164,7 +164,7 @@ internal sealed partial class CampaignGossip
     /// can fetch it later from the database. If there may be a gap right after <paramref name="after"/>, the page holds
     /// the newest events instead.
     /// </remarks>
-    public EventPage Read(long after, int limit)
+    public EventPage ReadCachedEvents(long after, int limit)
     {
         lock (_lock)
         {
@@ -172,7 +172,7 @@ internal sealed partial class CampaignGossip
                 .Values.Where(cached => cached.Position > after)
                 .OrderBy(cached => cached.Position)
                 .ToList();
-            if (after >= _start && events.Count > limit)
+            if (after >= _cacheStart && events.Count > limit)
             {
                 var last = Math.Min(events[limit - 1].Position, _cursor);
                 if (last >= events[0].Position)
@@ -181,8 +181,8 @@ internal sealed partial class CampaignGossip
                 }
             }
 
-            var cursor = after < _start ? after : Math.Max(after, _cursor);
-            var hasGap = !_hasCaughtUp || after < _start || events.Count > limit;
+            var cursor = after < _cacheStart ? after : Math.Max(after, _cursor);
+            var hasGap = !_hasCaughtUp || after < _cacheStart || events.Count > limit;
             return new EventPage(cursor, More: false, [.. events.TakeLast(limit)], hasGap);
         }
     }
@@ -232,7 +232,7 @@ internal sealed partial class CampaignGossip
         try
         {
             var nodes = await _services.Grains.GetReaderDirectoryGrain(_campaign).ReportAsync(CreateReport());
-            _otherSilos = [.. nodes.Where(node => node.Node != _services.Node).OrderBy(node => node.Node)];
+            _otherSilos = [.. nodes.Where(node => node.Node != _services.SiloId).OrderBy(node => node.Node)];
             if (Interlocked.Exchange(ref _isCatchingUp, 1) == 0)
             {
                 try
@@ -255,7 +255,7 @@ internal sealed partial class CampaignGossip
     {
         lock (_lock)
         {
-            return new ReaderReport(_services.Node, [.. _readers.Take(MaxGossipRecipients)], [.. _contacts.Values]);
+            return new ReaderReport(_services.SiloId, [.. _readers.Take(MaxGossipRecipients)], [.. _contacts.Values]);
         }
     }
 
@@ -270,7 +270,7 @@ internal sealed partial class CampaignGossip
         while (true)
         {
             var startedAt = _services.Time.GetTimestamp();
-            var page = await ReadNextAsync();
+            var page = await ReadNextPageAsync();
             AddEvents(page.Events, isFromLog: true);
             _cursor = page.Cursor;
             if (!page.More)
@@ -296,19 +296,19 @@ internal sealed partial class CampaignGossip
                 _cursor,
                 _services.Options.RecentEvents
             );
-            _start = _cursor;
+            _cacheStart = _cursor;
         }
         catch (DependencyUnavailableException)
         {
-            // The database is unavailable. Leave the cursor where it is: ReadNextAsync will read from another silo.
+            // The database is unavailable. Leave the cursor where it is: ReadNextPageAsync will read from another silo.
         }
     }
 
     /// <summary>
     /// Reads the next page of the scan log. If the database is unavailable, reads from another silo's cache instead.
-    /// This cannot skip events, because <see cref="Read"/> never moves its cursor past one that may be missing.
+    /// This cannot skip events, because <see cref="ReadCachedEvents"/> never moves its cursor past one that may be missing.
     /// </summary>
-    private async Task<EventPage> ReadNextAsync()
+    private async Task<EventPage> ReadNextPageAsync()
     {
         try
         {
@@ -345,7 +345,7 @@ internal sealed partial class CampaignGossip
         ImmutableArray<TallyEvent> toPassOn = isFromLog ? [] : events;
         if (!toPush.IsEmpty || !toPassOn.IsEmpty)
         {
-            _outgoing.Writer.TryWrite((toPush, toPassOn));
+            _outgoingEvents.Writer.TryWrite((toPush, toPassOn));
         }
     }
 
@@ -359,7 +359,7 @@ internal sealed partial class CampaignGossip
                 return;
             }
 
-            _start = Math.Max(_start, oldest.Position);
+            _cacheStart = Math.Max(_cacheStart, oldest.Position);
             if (!_eventsByCertificate.TryGetValue(oldest.CertificateId, out var certificateEvents))
             {
                 continue;
@@ -383,18 +383,18 @@ internal sealed partial class CampaignGossip
     /// </summary>
     private async Task RunSendLoopAsync()
     {
-        while (await _outgoing.Reader.WaitToReadAsync())
+        while (await _outgoingEvents.Reader.WaitToReadAsync())
         {
             var toPush = new List<TallyEvent>();
             var toPassOn = new List<TallyEvent>();
-            while (_outgoing.Reader.TryRead(out var news))
+            while (_outgoingEvents.Reader.TryRead(out var news))
             {
                 toPush.AddRange(news.ToPush);
                 toPassOn.AddRange(news.ToPassOn);
             }
 
             _services.Instruments.Pushes.Add(1);
-            Push(
+            PushToPages(
                 toPush.Count > _services.Options.PushPageSize
                     ? new EventsPush([], More: true)
                     : new EventsPush([.. toPush])
@@ -407,7 +407,7 @@ internal sealed partial class CampaignGossip
                 }
             }
 
-            _counters.Refresh();
+            _counters.RequestRefresh();
             await Task.Delay(_services.Options.PushInterval, _services.Time);
         }
     }
@@ -420,7 +420,7 @@ internal sealed partial class CampaignGossip
             return [];
         }
 
-        var next = others.FirstOrDefault(node => node.Node.CompareTo(_services.Node) > 0) ?? others[0];
+        var next = others.FirstOrDefault(node => node.Node.CompareTo(_services.SiloId) > 0) ?? others[0];
         return others.Remove(next).Shuffle().Take(RandomSiloCount).Prepend(next);
     }
 

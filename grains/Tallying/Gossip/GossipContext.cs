@@ -1,9 +1,9 @@
 namespace Actors.Tallying;
 
 /// <summary>The dependencies that all <see cref="CampaignGossip"/> instances on a silo share.</summary>
-/// <param name="Node">A random ID that identifies the silo until it restarts.</param>
+/// <param name="SiloId">A random ID that identifies the silo until it restarts.</param>
 internal sealed record GossipContext(
-    Guid Node,
+    Guid SiloId,
     IGrainFactory Grains,
     ITallyLog TallyLog,
     TimeProvider Time,

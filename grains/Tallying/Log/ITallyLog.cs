@@ -57,7 +57,7 @@ internal interface ITallyLog
             }
         }
 
-        return await ReadAsync(campaign, LogHead.PositionAt(since), limit, CancellationToken.None);
+        return await ReadAsync(campaign, LogPositionCounter.GetPositionAt(since), limit, CancellationToken.None);
     }
 
     /// <summary>

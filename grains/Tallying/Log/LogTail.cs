@@ -15,23 +15,23 @@ internal sealed class LogTail
     private const int MaxRows = 131_072;
 
     private readonly Lock _lock = new();
-    private readonly Dictionary<string, List<Entry>> _campaigns = new(StringComparer.Ordinal);
-    private int _count;
-    private long _start = long.MaxValue;
-    private long _end;
+    private readonly Dictionary<string, List<CachedRow>> _rowsByCampaign = new(StringComparer.Ordinal);
+    private int _rowCount;
+    private long _startPosition = long.MaxValue;
+    private long _endPosition;
 
-    public long End
+    public long EndPosition
     {
         get
         {
             lock (_lock)
             {
-                return _end;
+                return _endPosition;
             }
         }
     }
 
-    public bool IsInitialized => Volatile.Read(ref _start) != long.MaxValue;
+    public bool IsInitialized => Volatile.Read(ref _startPosition) != long.MaxValue;
 
     /// <summary>Starts caching from the given end position of the scan log. Later calls have no effect.</summary>
     public void Initialize(long end)
@@ -40,39 +40,43 @@ internal sealed class LogTail
         {
             if (!IsInitialized)
             {
-                _start = end;
-                _end = end;
+                _startPosition = end;
+                _endPosition = end;
             }
         }
     }
 
     /// <summary>Adds a batch of rows that was just written.</summary>
-    /// <param name="previous">
+    /// <param name="previousEnd">
     /// The position at which the log ended before these rows were written. If it is not the end of the cache, another
     /// process has written rows in between, and the cache is cleared.
     /// </param>
     /// <param name="rows">The rows, in log order.</param>
-    public void Add(long previous, long end, IEnumerable<TallyRow> rows)
+    public void AddRows(long previousEnd, long end, IEnumerable<TallyRow> rows)
     {
         lock (_lock)
         {
-            if (previous != _end)
+            if (previousEnd != _endPosition)
             {
-                _campaigns.Clear();
-                _start = previous;
-                _count = 0;
+                _rowsByCampaign.Clear();
+                _startPosition = previousEnd;
+                _rowCount = 0;
             }
 
-            _end = end;
+            _endPosition = end;
             foreach (var row in rows)
             {
-                ref var campaign = ref CollectionsMarshal.GetValueRefOrAddDefault(_campaigns, row.Scan.Campaign, out _);
+                ref var campaign = ref CollectionsMarshal.GetValueRefOrAddDefault(
+                    _rowsByCampaign,
+                    row.Scan.Campaign,
+                    out _
+                );
                 campaign ??= [];
-                campaign.Add(new Entry(row.Position, [.. row.ToEvents()]));
-                _count++;
+                campaign.Add(new CachedRow(row.Position, [.. row.ToEvents()]));
+                _rowCount++;
             }
 
-            if (_count > MaxRows)
+            if (_rowCount > MaxRows)
             {
                 EvictOlderHalf();
             }
@@ -86,12 +90,12 @@ internal sealed class LogTail
     {
         lock (_lock)
         {
-            if (after < _start)
+            if (after < _startPosition)
             {
                 return null;
             }
 
-            var rows = _campaigns.TryGetValue(campaign, out var known) ? CollectionsMarshal.AsSpan(known) : [];
+            var rows = _rowsByCampaign.TryGetValue(campaign, out var known) ? CollectionsMarshal.AsSpan(known) : [];
             rows = rows[CountUpTo(rows, after)..];
             var page = rows[..Math.Min(limit, rows.Length)];
             var events = ImmutableArray.CreateBuilder<TallyEvent>(page.Length);
@@ -110,29 +114,29 @@ internal sealed class LogTail
 
     private void EvictOlderHalf()
     {
-        _start += (_end - _start) / 2;
-        foreach (var (campaign, rows) in _campaigns)
+        _startPosition += (_endPosition - _startPosition) / 2;
+        foreach (var (campaign, rows) in _rowsByCampaign)
         {
-            var old = CountUpTo(CollectionsMarshal.AsSpan(rows), _start);
+            var old = CountUpTo(CollectionsMarshal.AsSpan(rows), _startPosition);
             rows.RemoveRange(0, old);
-            _count -= old;
+            _rowCount -= old;
             if (rows.Count == 0)
             {
-                _campaigns.Remove(campaign);
+                _rowsByCampaign.Remove(campaign);
             }
         }
     }
 
-    private static int CountUpTo(ReadOnlySpan<Entry> rows, long position)
+    private static int CountUpTo(ReadOnlySpan<CachedRow> rows, long position)
     {
         var index = rows.BinarySearch(new PositionComparable(position));
         return index < 0 ? ~index : index + 1;
     }
 
-    private sealed record Entry(long Position, ImmutableArray<TallyEvent> Events);
+    private sealed record CachedRow(long Position, ImmutableArray<TallyEvent> Events);
 
-    private readonly struct PositionComparable(long position) : IComparable<Entry>
+    private readonly struct PositionComparable(long position) : IComparable<CachedRow>
     {
-        public int CompareTo(Entry? other) => position.CompareTo(other!.Position);
+        public int CompareTo(CachedRow? other) => position.CompareTo(other!.Position);
     }
 }

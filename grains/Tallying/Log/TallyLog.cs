@@ -11,7 +11,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     /// The event type of a revocation, as an integer for SQL. Lists of scan events omit revocations. See
     /// <see cref="VisitState.Revoked"/> for why they are logged.
     /// </summary>
-    private const int RevokedType = (int)TallyEventType.Revoked;
+    private const int RevokedEventType = (int)TallyEventType.Revoked;
 
     private const string ColumnDefinitions =
         "certificate uuid, number int, event_id uuid, campaign text, type int, related_event uuid, reader uuid, "
@@ -80,7 +80,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         var rows = await _tables.ListAsync(
             $"""
             SELECT {Columns}, id FROM tally_event
-            WHERE campaign = @campaign AND id > @after AND type <> {RevokedType} ORDER BY id LIMIT @limit
+            WHERE campaign = @campaign AND id > @after AND type <> {RevokedEventType} ORDER BY id LIMIT @limit
             """,
             new
             {
@@ -162,9 +162,9 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         ) ?? after;
 
     public async Task<long> GetLastPositionAsync(CancellationToken cancellationToken) =>
-        !_tables.IsShared && _tail.IsInitialized
-            ? _tail.End
-            : await _tables.FindAsync<long>(LogHead.Log.SelectSql, parameters: null, cancellationToken);
+        !_tables.IsPostgres && _tail.IsInitialized
+            ? _tail.EndPosition
+            : await _tables.FindAsync<long>(LogPositionCounter.ScanLog.SelectSql, parameters: null, cancellationToken);
 
     public async Task<long> DeleteBeforeAsync(DateTimeOffset before, CancellationToken cancellationToken)
     {
@@ -173,7 +173,13 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         {
             var from = 0L;
             while (
-                await FindDeleteBatchEndAsync(campaign, from, LogHead.PositionAt(before), cancellationToken) is { } to
+                await FindDeleteBatchEndAsync(
+                    campaign,
+                    from,
+                    LogPositionCounter.GetPositionAt(before),
+                    cancellationToken
+                )
+                    is { } to
             )
             {
                 deleted += await _tables.WriteAsync(
@@ -205,16 +211,20 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     {
         if (
             _tail.IsInitialized
-            && (!_tables.IsShared || _time.GetElapsedTime(Volatile.Read(ref _tailCheckedAt)) < s_maxTailStaleness)
+            && (!_tables.IsPostgres || _time.GetElapsedTime(Volatile.Read(ref _tailCheckedAt)) < s_maxTailStaleness)
         )
         {
             return _isTailCurrent;
         }
 
         var startedAt = _time.GetTimestamp();
-        var end = await _tables.FindAsync<long>(LogHead.Log.SelectSql, parameters: null, cancellationToken);
+        var end = await _tables.FindAsync<long>(
+            LogPositionCounter.ScanLog.SelectSql,
+            parameters: null,
+            cancellationToken
+        );
         _tail.Initialize(end);
-        SetTailCurrent(end <= _tail.End, startedAt);
+        SetTailCurrent(end <= _tail.EndPosition, startedAt);
         return _isTailCurrent;
     }
 
@@ -229,11 +239,11 @@ internal sealed class TallyLog : ITallyLog, IDisposable
 
     private async Task<long?[]> WriteAsync(List<(TallyRow Row, object?[] Values)> rows)
     {
-        var known = _tail.End;
+        var known = _tail.EndPosition;
         var written = await _tables.ForBatches.InsertAsync(
             new AppendBatch(
-                LogHead.Log,
-                LogHead.PositionAt(_time.GetUtcNow()),
+                LogPositionCounter.ScanLog,
+                LogPositionCounter.GetPositionAt(_time.GetUtcNow()),
                 "tally_event",
                 "id",
                 ColumnDefinitions,
@@ -241,15 +251,15 @@ internal sealed class TallyLog : ITallyLog, IDisposable
                 rows.ConvertAll(row => row.Values)
             )
         );
-        if (written.Previous < known)
+        if (written.PreviousPosition < known)
         {
             _tables.ThrowDatabaseReplaced("its log ends before a position that this process has already written");
         }
 
         long?[] positions = [.. written.Positions];
-        _tail.Add(
-            written.Previous,
-            written.End,
+        _tail.AddRows(
+            written.PreviousPosition,
+            written.LastPosition,
             rows.Zip(positions, (row, position) => row.Row with { Position = position ?? 0 })
                 .Where(row => row.Position > 0 && row.Scan.Type != TallyEventType.Revoked)
         );
@@ -263,7 +273,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         return
         [
             row.Certificate,
-            row.Number,
+            row.SequenceNumber,
             scan.EventId,
             scan.Campaign,
             (int)scan.Type,
@@ -283,7 +293,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
             Json(row.Visit),
         ];
 
-        static string? Json<T>(T? value) => value is null ? null : ColumnTypes.Json(value);
+        static string? Json<T>(T? value) => value is null ? null : ColumnTypes.ToJson(value);
     }
 
     /// <summary>

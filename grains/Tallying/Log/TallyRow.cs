@@ -3,7 +3,7 @@ namespace Actors.Tallying;
 /// <summary>
 /// A row of the scan log. It holds a scan, the decision on that scan, and the certificate's resulting check-in state.
 /// </summary>
-/// <param name="Number">
+/// <param name="SequenceNumber">
 /// The row's sequence number among the rows of its certificate, starting at 1. Null for a refused scan, which is
 /// written without calling the certificate grain.
 /// </param>
@@ -11,7 +11,7 @@ namespace Actors.Tallying;
 /// <param name="Position">The row's position in the log, assigned when it is stored.</param>
 public sealed record TallyRow(
     Guid Certificate,
-    int? Number,
+    int? SequenceNumber,
     Scan Scan,
     ScanDecision Decision,
     VisitState? Visit,

@@ -12,7 +12,7 @@ namespace Actors.Tallying;
 internal sealed class LastSyncTracker(TimeSpan maxSpan)
 {
     private DateTimeOffset? _firstBatchAt;
-    private bool _isComplete = true;
+    private bool _areAllScansConfirmed = true;
 
     /// <summary>
     /// Whether <see cref="LastSyncAt"/> has been set. If not, load it from storage and call <see cref="SetLastSync"/>.
@@ -36,27 +36,27 @@ internal sealed class LastSyncTracker(TimeSpan maxSpan)
     {
         if (_firstBatchAt is { } begun && received - begun > maxSpan)
         {
-            EndBatch(begun, more: false, isComplete: true);
+            EndBatch(begun, hasMoreBatches: false, areAllScansConfirmed: true);
         }
 
         _firstBatchAt ??= received;
         return LastSyncAt;
     }
 
-    public void EndBatch(DateTimeOffset received, bool more, bool isComplete)
+    public void EndBatch(DateTimeOffset received, bool hasMoreBatches, bool areAllScansConfirmed)
     {
-        _isComplete &= isComplete;
-        if (more)
+        _areAllScansConfirmed &= areAllScansConfirmed;
+        if (hasMoreBatches)
         {
             return;
         }
 
-        if (_isComplete)
+        if (_areAllScansConfirmed)
         {
             SetLastSync(received);
         }
 
         _firstBatchAt = null;
-        _isComplete = true;
+        _areAllScansConfirmed = true;
     }
 }

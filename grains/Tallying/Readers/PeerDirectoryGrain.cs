@@ -22,7 +22,7 @@ internal sealed class PeerDirectoryGrain(CampaignStore store, TimeProvider time)
     private const int MaxRevokedReaders = 2_000;
 
     /// <summary>How long a phone stays listed after its last report. Phones report every 10 seconds.</summary>
-    private static readonly TimeSpan s_lease = TimeSpan.FromSeconds(45);
+    private static readonly TimeSpan s_phoneTimeout = TimeSpan.FromSeconds(45);
     private static readonly TimeSpan s_refreshInterval = TimeSpan.FromSeconds(5);
 
     private readonly Dictionary<Guid, OnlinePhone> _phones = [];
@@ -41,7 +41,7 @@ internal sealed class PeerDirectoryGrain(CampaignStore store, TimeProvider time)
         {
             if (_phones.TryGetValue(call.Phone, out var called) && CanQueueSignal(called, report))
             {
-                called.Calls[report.Phone] = call with { Phone = report.Phone, Reader = report.Reader };
+                called.QueuedSignals[report.Phone] = call with { Phone = report.Phone, Reader = report.Reader };
             }
         }
 
@@ -49,21 +49,21 @@ internal sealed class PeerDirectoryGrain(CampaignStore store, TimeProvider time)
         var proposed = ProposePeers(report);
         if (HasRoomForPhone(report.Reader))
         {
-            _phones[report.Phone] = new OnlinePhone(report.Reader, report.Network, now + s_lease, []);
+            _phones[report.Phone] = new OnlinePhone(report.Reader, report.Network, now + s_phoneTimeout, []);
         }
 
-        return new(proposed, before is null ? [] : [.. before.Calls.Values], _revokedReaders);
+        return new(proposed, before is null ? [] : [.. before.QueuedSignals.Values], _revokedReaders);
     }
 
-    private static bool CanQueueSignal(OnlinePhone called, PeerReport caller)
+    private static bool CanQueueSignal(OnlinePhone recipient, PeerReport caller)
     {
-        if (called.Calls.ContainsKey(caller.Phone))
+        if (recipient.QueuedSignals.ContainsKey(caller.Phone))
         {
             return true;
         }
 
-        var countForReader = called.Calls.Values.Count(call => call.Reader == caller.Reader);
-        return called.Calls.Count < MaxQueuedSignals && countForReader < MaxQueuedSignalsPerReader;
+        var countForReader = recipient.QueuedSignals.Values.Count(call => call.Reader == caller.Reader);
+        return recipient.QueuedSignals.Count < MaxQueuedSignals && countForReader < MaxQueuedSignalsPerReader;
     }
 
     /// <summary>
@@ -115,13 +115,13 @@ internal sealed class PeerDirectoryGrain(CampaignStore store, TimeProvider time)
     }
 
     /// <summary>A phone that is online. It is removed unless it reports again before <c>Until</c>.</summary>
-    /// <param name="Calls">
+    /// <param name="QueuedSignals">
     /// The signalling messages waiting for this phone, by sender ID. Only each sender's latest message is kept.
     /// </param>
     private sealed record OnlinePhone(
         Guid Reader,
         string Network,
         DateTimeOffset Until,
-        Dictionary<Guid, PeerCall> Calls
+        Dictionary<Guid, PeerCall> QueuedSignals
     );
 }

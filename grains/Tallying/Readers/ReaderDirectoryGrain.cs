@@ -8,18 +8,18 @@ internal sealed class ReaderDirectoryGrain(CampaignStore store, TimeProvider tim
     /// <summary>
     /// How long a silo stays listed after its last report. Silos report every 3 seconds, so a few reports can be lost.
     /// </summary>
-    private static readonly TimeSpan s_lease = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan s_siloTimeout = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan s_saveInterval = TimeSpan.FromSeconds(30);
 
-    private readonly Dictionary<Guid, (ReaderNode Node, DateTimeOffset Until)> _nodes = [];
+    private readonly Dictionary<Guid, (ReaderNode Node, DateTimeOffset Until)> _silos = [];
     private readonly Dictionary<Guid, ReaderContact> _contacts = [];
     private readonly HashSet<Guid> _readersWithUnsavedContact = [];
-    private DateTimeOffset _savedAt;
+    private DateTimeOffset _contactsSavedAt;
 
     public Task<ImmutableArray<ReaderNode>> ReportAsync(ReaderReport report)
     {
         var now = time.GetUtcNow();
-        _nodes[report.Node] = (new ReaderNode(report.Node, report.Readers), now + s_lease);
+        _silos[report.Node] = (new ReaderNode(report.Node, report.Readers), now + s_siloTimeout);
         foreach (var contact in report.Contacts)
         {
             var shouldUpdate = _contacts.TryGetValue(contact.Reader, out var known)
@@ -32,7 +32,7 @@ internal sealed class ReaderDirectoryGrain(CampaignStore store, TimeProvider tim
             }
         }
 
-        if (_readersWithUnsavedContact.Count > 0 && now - _savedAt >= s_saveInterval)
+        if (_readersWithUnsavedContact.Count > 0 && now - _contactsSavedAt >= s_saveInterval)
         {
             // Do not await the write, because silos must be able to register while the database is down. If it fails,
             // only the readers' "last seen" times are out of date.
@@ -40,31 +40,31 @@ internal sealed class ReaderDirectoryGrain(CampaignStore store, TimeProvider tim
                 .SaveContactsAsync(this.GetId(), [.. _readersWithUnsavedContact.Select(reader => _contacts[reader])])
                 .Ignore();
             _readersWithUnsavedContact.Clear();
-            _savedAt = now;
+            _contactsSavedAt = now;
         }
 
-        return Task.FromResult(GetLiveNodes(now));
+        return Task.FromResult(GetRegisteredSilos(now));
     }
 
     public Task NotifyConfigurationAsync() =>
         Task.WhenAll(
-            GetLiveNodes(time.GetUtcNow())
+            GetRegisteredSilos(time.GetUtcNow())
                 .Select(node => GrainFactory.GetReaderGrain(node.Readers[0]).OnConfigurationChangedAsync())
         );
 
     public Task<ImmutableArray<ReaderContact>> ReadContactsAsync() =>
         Task.FromResult<ImmutableArray<ReaderContact>>([.. _contacts.Values]);
 
-    private ImmutableArray<ReaderNode> GetLiveNodes(DateTimeOffset now)
+    private ImmutableArray<ReaderNode> GetRegisteredSilos(DateTimeOffset now)
     {
-        foreach (var (id, node) in _nodes)
+        foreach (var (id, node) in _silos)
         {
             if (node.Until < now || node.Node.Readers.IsEmpty)
             {
-                _nodes.Remove(id);
+                _silos.Remove(id);
             }
         }
 
-        return [.. _nodes.Values.Select(node => node.Node)];
+        return [.. _silos.Values.Select(node => node.Node)];
     }
 }

@@ -16,13 +16,13 @@ internal sealed partial class ReaderGrain(
     ILogger<ReaderGrain> logger
 ) : Grain, IReaderGrain, IReaderAdminGrain, IMayBeEmpty
 {
-    private const int MaxScans = 1_000;
+    private const int MaxScansPerBatch = 1_000;
 
     /// <summary>
     /// The maximum number of conflicts to push to one reader per batch of scans. Further conflicts can still be read
     /// from the scan log.
     /// </summary>
-    private const int MaxConflicts = 100;
+    private const int MaxPushedConflicts = 100;
 
     /// <summary>
     /// The timeout for reading the scan log. After it, the grain responds from its silo's event cache instead. It must
@@ -53,7 +53,7 @@ internal sealed partial class ReaderGrain(
         if (state.RecordExists)
         {
             var stored = state.State with { Id = Id };
-            var upgraded = await campaigns.UpgradeReadersAsync(stored.Campaign, [stored], cancellationToken);
+            var upgraded = await campaigns.UpgradeLegacyReadersAsync(stored.Campaign, [stored], cancellationToken);
             ApplyState(upgraded[0]);
             await RepairReaderListAsync();
         }
@@ -61,7 +61,7 @@ internal sealed partial class ReaderGrain(
 
     public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken)
     {
-        _gossip?.Leave(Id);
+        _gossip?.RemoveReader(Id);
         return Task.CompletedTask;
     }
 
@@ -82,7 +82,7 @@ internal sealed partial class ReaderGrain(
         var now = TimeCorrection.TruncateToMicroseconds(time.GetUtcNow());
         reader = reader with
         {
-            PastDirections = DirectionRules.GetHistoryAfterSave(_reader, reader.Direction, now),
+            PastDirections = DirectionRules.GetPastDirectionsAfterSave(_reader, reader.Direction, now),
             CreatedAt = _reader is null ? now : _reader.CreatedAt,
         };
         await this.StoreAsync(state, reader);
@@ -94,9 +94,12 @@ internal sealed partial class ReaderGrain(
 
     public async Task<SyncOutcome> SyncAsync(SyncScans command)
     {
-        if (command.Events.Length > MaxScans)
+        if (command.Events.Length > MaxScansPerBatch)
         {
-            throw new ArgumentException($"A batch must not contain more than {MaxScans} scans.", nameof(command));
+            throw new ArgumentException(
+                $"A batch must not contain more than {MaxScansPerBatch} scans.",
+                nameof(command)
+            );
         }
 
         var now = TimeCorrection.TruncateToMicroseconds(time.GetUtcNow());
@@ -106,13 +109,13 @@ internal sealed partial class ReaderGrain(
             return new(status, []);
         }
 
-        instruments.SyncSize.Record(command.Events.Length);
+        instruments.ScansPerBatch.Record(command.Events.Length);
         if (!command.Relayed)
         {
             _gossip!.RecordContact(new ReaderContact(Id, _reader!.Name, now, _unsentScanCount));
         }
 
-        var responses = await DecideAsync(_reader!, command, now);
+        var responses = await ProcessScansAsync(_reader!, command, now);
         if (command.Unsent is { } notInBatch)
         {
             // Unconfirmed scans stay queued on the page, so count them as unsent too.
@@ -133,7 +136,7 @@ internal sealed partial class ReaderGrain(
         return new(status, results, counters, events);
     }
 
-    public async Task<Guid> WatchAsync(IPushObserver observer, Guid known)
+    public async Task<Guid> WatchAsync(IPushObserver observer, Guid knownActivationId)
     {
         if (_reader is { } reader)
         {
@@ -145,9 +148,9 @@ internal sealed partial class ReaderGrain(
                 return _watchers.ActivationId;
             }
 
-            _gossip!.Watch(observer, time.GetUtcNow() + Watchers.Lifetime);
+            _gossip!.Watch(observer, time.GetUtcNow() + Watchers.SubscriptionLifetime);
             _gossip.RecordContact(new ReaderContact(Id, reader.Name, time.GetUtcNow(), _unsentScanCount));
-            if (known != _watchers.ActivationId && _gossip.Counters is { } counters)
+            if (knownActivationId != _watchers.ActivationId && _gossip.Counters is { } counters)
             {
                 await observer.OnPushAsync(new CountersPush(counters));
             }
@@ -170,11 +173,11 @@ internal sealed partial class ReaderGrain(
     }
 
     public Task<EventPage> ReadCachedEventsAsync(long after, int limit) =>
-        Task.FromResult(_gossip?.Read(after, limit) ?? new EventPage(after, More: false, []));
+        Task.FromResult(_gossip?.ReadCachedEvents(after, limit) ?? new EventPage(after, More: false, []));
 
     public Task OnConfigurationChangedAsync()
     {
-        _gossip?.Push(new ConfigurationPush());
+        _gossip?.PushToPages(new ConfigurationPush());
         return Task.CompletedTask;
     }
 
@@ -192,7 +195,7 @@ internal sealed partial class ReaderGrain(
         _gossip = gossip.GetOrCreate(_reader.Campaign);
         if (ReaderRules.GetValidityStatus(_reader, time.GetUtcNow()) != ReaderStatus.Expired)
         {
-            _gossip.Join(Id);
+            _gossip.AddReader(Id);
         }
     }
 
@@ -208,11 +211,14 @@ internal sealed partial class ReaderGrain(
         catch (Exception exception) when (exception is DependencyUnavailableException or TimeoutException)
         {
             LogServedFromCache(exception, new MaskedUuid(Id));
-            return _gossip!.Read(list.After > 0 ? list.After : LogHead.PositionAt(since), list.Limit);
+            return _gossip!.ReadCachedEvents(
+                list.After > 0 ? list.After : LogPositionCounter.GetPositionAt(since),
+                list.Limit
+            );
         }
     }
 
-    private async Task<Dictionary<(Guid Event, Guid Certificate), ScanResponse>> DecideAsync(
+    private async Task<Dictionary<(Guid Event, Guid Certificate), ScanResponse>> ProcessScansAsync(
         ReaderInfo reader,
         SyncScans command,
         DateTimeOffset now
@@ -223,7 +229,7 @@ internal sealed partial class ReaderGrain(
             _syncTracker.SetLastSync(await tallyLog.FindLastSyncAsync(Id));
         }
 
-        var offset = TimeCorrection.GetOffset(now, command.ReaderNow);
+        var offset = TimeCorrection.GetClockOffset(now, command.ReaderNow);
         var notBefore = command.Relayed ? _syncTracker.LastSyncAt : _syncTracker.BeginBatch(now);
         if (notBefore is null || notBefore < reader.CreatedAt)
         {
@@ -234,12 +240,12 @@ internal sealed partial class ReaderGrain(
             .Events.DistinctBy(report => (report.EventId, report.CertificateId))
             .Select(report => ReceivedScan.Create(reader, report, now, offset, notBefore))
             .ToList();
-        var responses = await new ScanDispatcher(GrainFactory, tallyLog, time, options.Value, logger).DecideAsync(
+        var responses = await new ScanDispatcher(GrainFactory, tallyLog, time, options.Value, logger).DispatchAsync(
             scans
         );
         if (!command.Relayed)
         {
-            _syncTracker.EndBatch(now, command.More, isComplete: responses.Count == scans.Count);
+            _syncTracker.EndBatch(now, command.More, areAllScansConfirmed: responses.Count == scans.Count);
         }
 
         if (scans.Count > 0 && _syncTracker.LastSyncAt - _savedLastSync >= s_lastSyncSaveInterval)
@@ -253,7 +259,7 @@ internal sealed partial class ReaderGrain(
             .Where(scan => responses.TryGetValue(scan.Key, out var response) && response.Place is not null)
             .Select(scan => new TallyRow(
                 scan.Certificate,
-                Number: null,
+                SequenceNumber: null,
                 scan.Scan,
                 responses[scan.Key].Decision,
                 Visit: null,
@@ -290,7 +296,7 @@ internal sealed partial class ReaderGrain(
             .GroupBy(notice => notice.Reader, notice => notice.Conflict);
         foreach (var group in conflictsByReader)
         {
-            ImmutableArray<ScanConflict> conflicts = [.. group.Take(MaxConflicts)];
+            ImmutableArray<ScanConflict> conflicts = [.. group.Take(MaxPushedConflicts)];
             instruments.Conflicts.Add(conflicts.Length);
             if (group.Key == Id)
             {

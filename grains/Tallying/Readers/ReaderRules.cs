@@ -7,14 +7,14 @@ public static class ReaderRules
     /// Returns a reader's public ID, which is a hash of its UUID. The UUID is the reader's credential, so it must not
     /// be shown to other readers.
     /// </summary>
-    /// <param name="self">
+    /// <param name="viewer">
     /// The UUID of the reader to which the ID will be shown. A reader sees its own UUID instead of the hash.
     /// </param>
-    public static Guid GetPublicId(Guid reader, Guid self = default)
+    public static Guid GetPublicId(Guid reader, Guid viewer = default)
     {
-        if (reader == self)
+        if (reader == viewer)
         {
-            return self;
+            return viewer;
         }
 
         const int PrefixLength = 7;

@@ -3,8 +3,8 @@ namespace Actors.Tallying;
 /// <summary>
 /// An uploaded scan, after its time has been corrected and it has been checked against the reader's direction.
 /// </summary>
-/// <param name="Problem">For a refused scan, the reason why it was rejected.</param>
-internal sealed record ReceivedScan(Guid Certificate, Scan Scan, ScanOutcome Problem)
+/// <param name="RejectionReason">For a refused scan, the reason why it was rejected.</param>
+internal sealed record ReceivedScan(Guid Certificate, Scan Scan, ScanOutcome RejectionReason)
 {
     /// <summary>
     /// Identifies the scan within a batch. The certificate is included because a faulty page may reuse an event ID.
@@ -24,7 +24,9 @@ internal sealed record ReceivedScan(Guid Certificate, Scan Scan, ScanOutcome Pro
             reader.Id,
             reader.Name,
             reader.Campaign,
-            TimeCorrection.TruncateToMicroseconds(TimeCorrection.Correct(report.ReaderTime, offset, now, notBefore)),
+            TimeCorrection.TruncateToMicroseconds(
+                TimeCorrection.CorrectScanTime(report.ReaderTime, offset, now, notBefore)
+            ),
             report.Type,
             report.RelatedEventId,
             TimeCorrection.TruncateToMicroseconds(report.ReaderTime),
@@ -35,7 +37,7 @@ internal sealed record ReceivedScan(Guid Certificate, Scan Scan, ScanOutcome Pro
             reader.Gate,
             EntryOnly: reader.Direction == ReaderDirection.Entry
         );
-        return DirectionRules.Allows(reader, scan.Type, scan.Time)
+        return DirectionRules.AllowsScan(reader, scan.Type, scan.Time)
             ? new(report.CertificateId, scan, report.Problem)
             : new(
                 report.CertificateId,

@@ -17,14 +17,14 @@ internal sealed partial class ScanDispatcher(
     /// <summary>
     /// Sends the scans and returns the response to each one. Scans that failed or timed out are omitted.
     /// </summary>
-    public async Task<Dictionary<(Guid Event, Guid Certificate), ScanResponse>> DecideAsync(
+    public async Task<Dictionary<(Guid Event, Guid Certificate), ScanResponse>> DispatchAsync(
         IReadOnlyList<ReceivedScan> scans
     )
     {
         var responses = new Dictionary<(Guid Event, Guid Certificate), ScanResponse>(scans.Count);
         if (scans is [var only])
         {
-            if (await DecideAsync(only) is { } response)
+            if (await DispatchAsync(only) is { } response)
             {
                 responses[only.Key] = response;
             }
@@ -59,7 +59,7 @@ internal sealed partial class ScanDispatcher(
         {
             foreach (var received in scans)
             {
-                if (await DecideAsync(received) is not { } response)
+                if (await DispatchAsync(received) is not { } response)
                 {
                     // Skip this certificate's remaining scans, which would probably time out too.
                     break;
@@ -70,7 +70,7 @@ internal sealed partial class ScanDispatcher(
         }
     }
 
-    private async Task<ScanResponse?> DecideAsync(ReceivedScan received)
+    private async Task<ScanResponse?> DispatchAsync(ReceivedScan received)
     {
         var startedAt = time.GetTimestamp();
         while (true)
@@ -107,16 +107,16 @@ internal sealed partial class ScanDispatcher(
     /// </summary>
     private async Task<ScanResponse> AppendRefusedAsync(ReceivedScan received)
     {
-        var decision = new ScanDecision(received.Problem, First: null, Displaced: null);
-        var row = new TallyRow(received.Certificate, Number: null, received.Scan, decision, Visit: null);
+        var decision = new ScanDecision(received.RejectionReason, First: null, Displaced: null);
+        var row = new TallyRow(received.Certificate, SequenceNumber: null, received.Scan, decision, Visit: null);
         var position = await tallyLog.AppendAsync(row);
-        var wrongDirection = DirectionRules.IsWrongDirection(received.Scan.Type, received.Problem);
+        var wrongDirection = DirectionRules.IsWrongDirection(received.Scan.Type, received.RejectionReason);
         if (wrongDirection && position is null)
         {
             // This is a retry of a stored scan. The first attempt may have passed the direction check, for example if
             // the reader's direction was changed in between. If so, return the original decision.
             var original = await tallyLog.FindAsync(received.Scan.EventId);
-            if (original is { Number: not null } && original.Certificate == received.Certificate)
+            if (original is { SequenceNumber: not null } && original.Certificate == received.Certificate)
             {
                 var returning = VisitRules.IsReturn(original.Decision, original.Visit);
                 return new ScanResponse(original.Decision, Place: null, returning);

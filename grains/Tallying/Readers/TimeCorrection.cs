@@ -7,10 +7,10 @@ namespace Actors.Tallying;
 internal static class TimeCorrection
 {
     /// <summary>Returns the silo's clock minus the reader's clock, or zero if the reader sent no time.</summary>
-    public static TimeSpan GetOffset(DateTimeOffset received, DateTimeOffset? readerNow) =>
+    public static TimeSpan GetClockOffset(DateTimeOffset received, DateTimeOffset? readerNow) =>
         readerNow is { } now ? received - now : TimeSpan.Zero;
 
-    public static DateTimeOffset Correct(
+    public static DateTimeOffset CorrectScanTime(
         DateTimeOffset readerTime,
         TimeSpan offset,
         DateTimeOffset received,

@@ -42,7 +42,7 @@ internal static partial class BackupArchive
     )]
     private static partial Regex AllowedPathRegex { get; }
 
-    public static string Hash(string file)
+    public static string ComputeFileHash(string file)
     {
         using var content = File.OpenRead(file);
         return Convert.ToHexStringLower(SHA256.HashData(content));
@@ -65,7 +65,11 @@ internal static partial class BackupArchive
             .ToList();
         var manifest = new BackupManifest(
             createdAt,
-            paths.ToDictionary(path => path, path => Hash(Path.Combine(folder, path)), StringComparer.Ordinal)
+            paths.ToDictionary(
+                path => path,
+                path => ComputeFileHash(Path.Combine(folder, path)),
+                StringComparer.Ordinal
+            )
         );
         OwnerOnlyFile.Write(Path.Combine(folder, ManifestName), JsonSerializer.SerializeToUtf8Bytes(manifest, s_json));
 
@@ -119,7 +123,7 @@ internal static partial class BackupArchive
 
         try
         {
-            var encrypted = first == GzipFirstByte ? null : FindEncrypted(source);
+            var encrypted = first == GzipFirstByte ? null : ReadEncryptedPacket(source);
             var content = encrypted is null ? source : Decrypt(encrypted, passphrase);
             var manifest = Unpack(content, folder, cancellationToken);
             content.CopyTo(Stream.Null);
@@ -169,7 +173,7 @@ internal static partial class BackupArchive
             }
 
             var path = Path.Combine(folder, file.Key);
-            return File.Exists(path) && Hash(path) == file.Value;
+            return File.Exists(path) && ComputeFileHash(path) == file.Value;
         });
 
     private static BackupManifest Unpack(Stream content, string folder, CancellationToken cancellationToken)
@@ -217,7 +221,7 @@ internal static partial class BackupArchive
         return generator.Open(output, new byte[BufferBytes]);
     }
 
-    private static PgpPbeEncryptedData FindEncrypted(Stream source)
+    private static PgpPbeEncryptedData ReadEncryptedPacket(Stream source)
     {
         var packet = new PgpObjectFactory(source).NextPgpObject();
         if (

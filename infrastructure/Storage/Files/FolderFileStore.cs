@@ -6,7 +6,7 @@ namespace Actors.Storage;
 public sealed class FolderFileStore(string folder) : IFileStore
 {
     /// <summary>The subfolder of the data folder that is used unless an upload folder is configured.</summary>
-    public const string DefaultName = "files";
+    public const string DefaultFolderName = "files";
     private const int MaxNameLength = 200;
     private const string UnavailableMessage = "The upload folder is unavailable.";
 
@@ -24,7 +24,7 @@ public sealed class FolderFileStore(string folder) : IFileStore
         && !name.AsSpan().ContainsAnyExcept(s_allowedNameCharacters);
 
     /// <summary>Deletes the files last written before a given time and returns how many were deleted.</summary>
-    public static int DeleteOld(string folder, DateTimeOffset before, CancellationToken cancellationToken)
+    public static int DeleteOldFiles(string folder, DateTimeOffset before, CancellationToken cancellationToken)
     {
         var count = 0;
         Exception? firstFailure = null;
@@ -114,7 +114,7 @@ public sealed class FolderFileStore(string folder) : IFileStore
     }
 
     public ValueTask<int> DeleteOldAsync(DateTimeOffset before, CancellationToken cancellationToken) =>
-        ValueTask.FromResult(DeleteOld(folder, before, cancellationToken));
+        ValueTask.FromResult(DeleteOldFiles(folder, before, cancellationToken));
 
     private string GetPath(string name) =>
         IsSafeName(name)

@@ -81,7 +81,7 @@ internal sealed class TableFileStore(Tables tables, string dataPath, TimeProvide
                 "SELECT length, chunks FROM print_content WHERE name = @name",
                 new { name },
                 (ContentRow row) =>
-                    new ChunkStream(row.Length, row.Chunks, (ordinal, cancel) => ReadAsync(name, ordinal, cancel)),
+                    new ChunkStream(row.Length, row.Chunks, (ordinal, cancel) => ReadChunkAsync(name, ordinal, cancel)),
                 cancellationToken
             )
             : null;
@@ -112,7 +112,7 @@ internal sealed class TableFileStore(Tables tables, string dataPath, TimeProvide
             );
     }
 
-    private async ValueTask<byte[]> ReadAsync(string name, int ordinal, CancellationToken cancellationToken) =>
+    private async ValueTask<byte[]> ReadChunkAsync(string name, int ordinal, CancellationToken cancellationToken) =>
         await tables.FindAsync<byte[]>(
             "SELECT content FROM print_chunk WHERE name = @name AND ordinal = @ordinal",
             new { name, ordinal },
@@ -123,10 +123,10 @@ internal sealed class TableFileStore(Tables tables, string dataPath, TimeProvide
 
     /// <summary>Streams a stored file, keeping one chunk in memory at a time.</summary>
     private sealed class ChunkStream(long length, int chunks, Func<int, CancellationToken, ValueTask<byte[]>> read)
-        : ReadStream
+        : AsyncReadStream
     {
         private ReadOnlyMemory<byte> _remaining;
-        private int _next;
+        private int _nextChunkIndex;
 
         public override long Length => length;
 
@@ -135,10 +135,10 @@ internal sealed class TableFileStore(Tables tables, string dataPath, TimeProvide
             CancellationToken cancellationToken = default
         )
         {
-            if (_remaining.IsEmpty && _next < chunks)
+            if (_remaining.IsEmpty && _nextChunkIndex < chunks)
             {
-                _remaining = await read(_next, cancellationToken);
-                _next++;
+                _remaining = await read(_nextChunkIndex, cancellationToken);
+                _nextChunkIndex++;
             }
 
             var count = Math.Min(_remaining.Length, buffer.Length);

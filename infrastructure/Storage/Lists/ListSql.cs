@@ -14,12 +14,12 @@ public sealed record ListSql(string Columns, string From, string Order)
     /// The SQL expression in which personal names are searched, ignoring case and accents. Its columns must hold text
     /// that was normalized with <see cref="NameKey"/>.
     /// </summary>
-    public string? SearchKey { get; init; }
+    public string? NameSearchSql { get; init; }
 
     /// <summary>
     /// The SQL expression in which other text, such as ids and addresses, is searched, ignoring case.
     /// </summary>
-    public string? SearchText { get; init; }
+    public string? TextSearchSql { get; init; }
 
     /// <summary>Maps each allowed value of <see cref="ListQuery.Sort"/> to its SQL expression.</summary>
     public Dictionary<string, string> Sorts { get; } = [];

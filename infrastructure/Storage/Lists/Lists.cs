@@ -5,8 +5,8 @@ namespace Actors.Storage;
 /// <summary>Executes a <see cref="ListQuery"/>. Throws <see cref="ListQueryException"/> if it is invalid.</summary>
 public static class Lists
 {
-    private const int MaxWords = 8;
-    private const int MaxLimit = 1_000;
+    private const int MaxSearchWords = 8;
+    private const int MaxPageSize = 1_000;
 
     /// <summary>Searches, sorts and pages a list in SQL.</summary>
     public static async Task<ListPage<T>> PageAsync<T>(
@@ -24,8 +24,8 @@ public static class Lists
         {
             values.Add($"key{index}", ToLikePattern(NameKey.From(word)));
             values.Add($"word{index}", ToLikePattern(word));
-            where.Append($" AND (({list.SearchKey ?? "''"}) LIKE @key{index} ESCAPE '!'");
-            where.Append($" OR lower({list.SearchText ?? "''"}) LIKE lower(@word{index}) ESCAPE '!')");
+            where.Append($" AND (({list.NameSearchSql ?? "''"}) LIKE @key{index} ESCAPE '!'");
+            where.Append($" OR lower({list.TextSearchSql ?? "''"}) LIKE lower(@word{index}) ESCAPE '!')");
         }
 
         var direction = query.Descending ? "DESC" : "ASC";
@@ -91,7 +91,7 @@ public static class Lists
             .Truncate(query.Search ?? "")
             .Replace(',', ' ')
             .Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)
-            .Take(MaxWords);
+            .Take(MaxSearchWords);
 
     private static string ToLikePattern(string word)
     {
@@ -103,7 +103,7 @@ public static class Lists
     {
         var problem = query switch
         {
-            { Limit: < 1 or > MaxLimit } => Translatable("'limit' must be between 1 and {max}.", MaxLimit),
+            { Limit: < 1 or > MaxPageSize } => Translatable("'limit' must be between 1 and {max}.", MaxPageSize),
             { Offset: < 0 } => Translatable("'offset' must not be negative."),
             { Search.Length: > ColumnText.MaxLength } => Translatable(
                 "'search' must be at most {max} characters.",

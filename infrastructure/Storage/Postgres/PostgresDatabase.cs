@@ -8,10 +8,10 @@ public sealed partial class PostgresDatabase : IDisposable
 {
     public const string Invariant = "Npgsql";
 
-    /// <summary>The size of the <see cref="Tables"/> pool.</summary>
-    public const int TableConnections = 6;
-    private const int GrainConnections = 8;
-    private const int MembershipConnections = 2;
+    /// <summary>The size of the <see cref="TablePool"/> pool.</summary>
+    public const int TablePoolSize = 6;
+    private const int GrainPoolSize = 8;
+    private const int MembershipPoolSize = 2;
 
     /// <summary>
     /// The command timeout for batch writes, which normally take about 20 ms. It is short because all scans in this
@@ -20,19 +20,19 @@ public sealed partial class PostgresDatabase : IDisposable
     private const int BatchTimeoutSeconds = 5;
     private const int BatchBufferBytes = 1 << 20;
 
-    private readonly GenerationGuard _guard;
+    private readonly DatabaseRestoreDetector _guard;
 
     public PostgresDatabase(PostgresOptions options, ILogger? logger = null)
     {
         logger ??= NullLogger.Instance;
-        _guard = new GenerationGuard(exception =>
+        _guard = new DatabaseRestoreDetector(exception =>
         {
             LogReplaced(logger, exception);
             options.OnReplaced?.Invoke();
         });
         Health = new StorageHealth(logger);
-        Tables = PostgresSetup.Open(options with { MaxConnections = TableConnections }, _guard, logger);
-        Batches = PostgresSetup.Build(
+        TablePool = PostgresSetup.Open(options with { MaxConnections = TablePoolSize }, _guard, logger);
+        BatchPool = PostgresSetup.Build(
             options with
             {
                 MaxConnections = 1,
@@ -41,11 +41,11 @@ public sealed partial class PostgresDatabase : IDisposable
             },
             _guard
         );
-        Grains = PostgresSetup.Build(options with { MaxConnections = GrainConnections }, _guard);
-        Membership = PostgresSetup.Build(
+        GrainPool = PostgresSetup.Build(options with { MaxConnections = GrainPoolSize }, _guard);
+        MembershipPool = PostgresSetup.Build(
             options with
             {
-                MaxConnections = MembershipConnections,
+                MaxConnections = MembershipPoolSize,
                 CommandTimeoutSeconds = 2,
                 ConnectTimeoutSeconds = 2,
             },
@@ -56,16 +56,16 @@ public sealed partial class PostgresDatabase : IDisposable
     public StorageHealth Health { get; }
 
     /// <summary>The pool for the application tables.</summary>
-    public NpgsqlDataSource Tables { get; }
+    public NpgsqlDataSource TablePool { get; }
 
     /// <summary>A dedicated connection for batch writes.</summary>
-    public NpgsqlDataSource Batches { get; }
+    public NpgsqlDataSource BatchPool { get; }
 
     /// <summary>The pool for grain state and reminders.</summary>
-    public NpgsqlDataSource Grains { get; }
+    public NpgsqlDataSource GrainPool { get; }
 
     /// <summary>The pool for the Orleans membership table, which must not queue behind other queries.</summary>
-    public NpgsqlDataSource Membership { get; }
+    public NpgsqlDataSource MembershipPool { get; }
 
     public void ThrowIfReplaced() => _guard.ThrowIfReplaced();
 
@@ -81,10 +81,10 @@ public sealed partial class PostgresDatabase : IDisposable
 
     public void Dispose()
     {
-        Batches.Dispose();
-        Grains.Dispose();
-        Membership.Dispose();
-        Tables.Dispose();
+        BatchPool.Dispose();
+        GrainPool.Dispose();
+        MembershipPool.Dispose();
+        TablePool.Dispose();
         _guard.Dispose();
     }
 

@@ -21,7 +21,7 @@ public sealed record PostgresOptions
     public TimeSpan StartupTimeout { get; init; }
 
     /// <summary>Cancels the startup retries when the process is stopping.</summary>
-    public CancellationToken Stopping { get; init; }
+    public CancellationToken StoppingToken { get; init; }
 
     /// <summary>Called when the database was replaced or rolled back. The callback must stop the process.</summary>
     public Action? OnReplaced { get; init; }

@@ -17,9 +17,13 @@ internal static partial class PostgresSetup
     /// </summary>
     /// <exception cref="InvalidDataException">The database's version, settings or schema are not supported.</exception>
     /// <exception cref="DependencyUnavailableException">The database is unreachable or rejects the login.</exception>
-    public static NpgsqlDataSource Open(PostgresOptions options, GenerationGuard? guard = null, ILogger? logger = null)
+    public static NpgsqlDataSource Open(
+        PostgresOptions options,
+        DatabaseRestoreDetector? guard = null,
+        ILogger? logger = null
+    )
     {
-        guard ??= new GenerationGuard();
+        guard ??= new DatabaseRestoreDetector();
         var source = Build(options, guard);
         try
         {
@@ -37,11 +41,11 @@ internal static partial class PostgresSetup
                 catch (NpgsqlException exception)
                     when (PostgresFailure.IsTransientAtStartup(exception)
                         && TimeProvider.System.GetElapsedTime(startedAt) < options.StartupTimeout
-                        && !options.Stopping.IsCancellationRequested
+                        && !options.StoppingToken.IsCancellationRequested
                     )
                 {
                     LogWaiting(logger ?? NullLogger.Instance, PostgresFailure.ToIOException(exception).Message);
-                    options.Stopping.WaitHandle.WaitOne(s_retryDelay);
+                    options.StoppingToken.WaitHandle.WaitOne(s_retryDelay);
                 }
             }
         }
@@ -53,7 +57,7 @@ internal static partial class PostgresSetup
     }
 
     /// <summary>Creates a pool that applies the same session settings to every connection. Does not connect.</summary>
-    public static NpgsqlDataSource Build(PostgresOptions options, GenerationGuard guard)
+    public static NpgsqlDataSource Build(PostgresOptions options, DatabaseRestoreDetector guard)
     {
         var settings = Parse(options.ConnectionString)
             ?? throw new InvalidDataException(

@@ -22,8 +22,8 @@ internal sealed class PostgresTables : Tables, IDisposable
     private readonly PostgresTables? _forBatches;
 
     public PostgresTables(PostgresDatabase database)
-        : this(database, database.Tables, PostgresDatabase.TableConnections) =>
-        _forBatches = new PostgresTables(database, database.Batches, connections: 1);
+        : this(database, database.TablePool, PostgresDatabase.TablePoolSize) =>
+        _forBatches = new PostgresTables(database, database.BatchPool, connections: 1);
 
     private PostgresTables(PostgresDatabase database, NpgsqlDataSource source, int connections)
         : base(database.Health)
@@ -33,7 +33,7 @@ internal sealed class PostgresTables : Tables, IDisposable
         _connectionSlots = new SemaphoreSlim(connections);
     }
 
-    public override bool IsShared => true;
+    public override bool IsPostgres => true;
 
     /// <summary>
     /// The instance for batch writes. It always uses the same connection, which keeps the caches of that connection's
@@ -74,11 +74,11 @@ internal sealed class PostgresTables : Tables, IDisposable
         var arrayList = string.Join(", ", arrays);
         var results = await WriteAsync<LogPositionRow>(
             $"""
-            {rows.Head.AdvanceSql};
-            INSERT INTO {rows.Table} ({rows.ColumnNames}) SELECT {names}, ({rows.Head.SelectSql}) - @count + ordinal
+            {rows.Counter.AdvanceSql};
+            INSERT INTO {rows.Table} ({rows.ColumnNames}) SELECT {names}, ({rows.Counter.SelectSql}) - @count + ordinal
             FROM unnest({arrayList}) WITH ORDINALITY AS item ({names}, ordinal)
             {rows.OnConflict} RETURNING {rows.PositionColumn} AS place, NULL::bigint AS previous;
-            {rows.Head.SelectRangeSql}
+            {rows.Counter.SelectRangeSql}
             """,
             parameters,
             CancellationToken.None
@@ -167,7 +167,9 @@ internal sealed class PostgresTables : Tables, IDisposable
             "bigint" => values.Select(value => (long?)value).ToArray(),
             "int" => values.Select(value => (int?)value).ToArray(),
             "boolean" => values.Select(value => (bool?)value).ToArray(),
-            _ => values.Select(value => value as string ?? (value is null ? null : ColumnTypes.Json(value))).ToArray(),
+            _ => values
+                .Select(value => value as string ?? (value is null ? null : ColumnTypes.ToJson(value)))
+                .ToArray(),
         };
 
     private async Task<T> WithConnectionSlotAsync<T>(Func<Task<T>> use, CancellationToken cancellationToken)

@@ -70,7 +70,11 @@ public sealed class SessionStore(Tables tables, TimeProvider time)
     }
 
     /// <summary>Postpones the session's idle timeout. Does nothing if the session has already ended.</summary>
-    public async Task ExtendAsync(string id, DateTimeOffset idleExpiresAt, CancellationToken cancellationToken) =>
+    public async Task ExtendIdleTimeoutAsync(
+        string id,
+        DateTimeOffset idleExpiresAt,
+        CancellationToken cancellationToken
+    ) =>
         await tables.WriteAsync(
             $"UPDATE console_session SET idle_expires_at = @idleExpiresAt WHERE id = @id AND {IsValidSql}",
             new
@@ -90,7 +94,7 @@ public sealed class SessionStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    public ValueTask<ImmutableArray<string>> FindValidAsync(
+    public ValueTask<ImmutableArray<string>> FindValidIdsAsync(
         IReadOnlyCollection<string> ids,
         CancellationToken cancellationToken
     ) =>
@@ -102,7 +106,7 @@ public sealed class SessionStore(Tables tables, TimeProvider time)
 
     public Task<ListPage<StaffSession>> ListAsync(ListQuery query, CancellationToken cancellationToken) =>
         tables.PageAsync(
-            new(Columns, "console_session", "expires_at DESC, id") { Where = IsValidSql, SearchText = "name" },
+            new(Columns, "console_session", "expires_at DESC, id") { Where = IsValidSql, TextSearchSql = "name" },
             query,
             new { now = time.GetUtcNow() },
             (SessionRow row) => row.ToSession(),

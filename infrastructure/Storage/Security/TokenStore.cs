@@ -76,7 +76,7 @@ public sealed class TokenStore(Tables tables, TimeProvider time)
         );
 
     /// <summary>Returns the ids in <paramref name="ids"/> whose tokens are revoked or expired.</summary>
-    public ValueTask<ImmutableArray<string>> FindInactiveAsync(
+    public ValueTask<ImmutableArray<string>> FindInactiveIdsAsync(
         IReadOnlyCollection<string> ids,
         CancellationToken cancellationToken
     ) =>

@@ -55,7 +55,7 @@ internal sealed class SqliteInsert : IDisposable
             case bool flag:
                 return raw.sqlite3_bind_int(_statement, column, flag ? 1 : 0);
             default:
-                return raw.sqlite3_bind_text(_statement, column, value as string ?? ColumnTypes.Json(value));
+                return raw.sqlite3_bind_text(_statement, column, value as string ?? ColumnTypes.ToJson(value));
         }
     }
 

@@ -19,8 +19,8 @@ internal sealed class SqliteTables : Tables, IDisposable
 
     private readonly string _connectionString;
     private readonly SemaphoreSlim _writeLock = new(1);
-    private readonly SqliteConnection _writer;
-    private readonly Dictionary<string, SqliteInsert> _prepared = new(StringComparer.Ordinal);
+    private readonly SqliteConnection _writeConnection;
+    private readonly Dictionary<string, SqliteInsert> _preparedInserts = new(StringComparer.Ordinal);
 
     /// <param name="maxPages">A limit on the file's size, for tests of a full disk.</param>
     public SqliteTables(string connectionString, StorageHealth health, int? maxPages = null)
@@ -28,17 +28,17 @@ internal sealed class SqliteTables : Tables, IDisposable
     {
         _connectionString = connectionString;
         // The writer is not pooled, so that its PRAGMA settings do not leak to other connections.
-        _writer = new SqliteConnection(
+        _writeConnection = new SqliteConnection(
             new SqliteConnectionStringBuilder(connectionString) { Pooling = false }.ToString()
         );
-        _writer.Open();
-        _writer.Execute(
+        _writeConnection.Open();
+        _writeConnection.Execute(
             $"PRAGMA synchronous = FULL; PRAGMA cache_size = -{CacheKiB}; PRAGMA wal_autocheckpoint = {CheckpointPages}"
                 + (maxPages is { } pages ? $"; PRAGMA max_page_count = {pages}" : "")
         );
     }
 
-    public override bool IsShared => false;
+    public override bool IsPostgres => false;
 
     protected override string ProbeSql => "INSERT INTO probe (content) VALUES (zeroblob(65536)); DELETE FROM probe";
 
@@ -75,11 +75,11 @@ internal sealed class SqliteTables : Tables, IDisposable
         async Task<AppendResult> InsertRowsAsync(DbConnection connection)
         {
             await connection.ExecuteAsync(
-                rows.Head.AdvanceSql,
+                rows.Counter.AdvanceSql,
                 new { now = rows.Now, count = (long)rows.Values.Count }
             );
             var ranges = await connection.QueryRowsAsync<LogRangeRow>(
-                rows.Head.SelectRangeSql,
+                rows.Counter.SelectRangeSql,
                 parameters: null,
                 CancellationToken.None
             );
@@ -93,12 +93,12 @@ internal sealed class SqliteTables : Tables, IDisposable
 
     public void Dispose()
     {
-        foreach (var insert in _prepared.Values)
+        foreach (var insert in _preparedInserts.Values)
         {
             insert.Dispose();
         }
 
-        _writer.Dispose();
+        _writeConnection.Dispose();
         _writeLock.Dispose();
     }
 
@@ -132,8 +132,8 @@ internal sealed class SqliteTables : Tables, IDisposable
             var result = await Task.Run(
                 async () =>
                 {
-                    await using var transaction = await _writer.BeginTransactionAsync(CancellationToken.None);
-                    var writeResult = await write(_writer);
+                    await using var transaction = await _writeConnection.BeginTransactionAsync(CancellationToken.None);
+                    var writeResult = await write(_writeConnection);
                     await transaction.CommitAsync(CancellationToken.None);
                     return writeResult;
                 },
@@ -167,10 +167,10 @@ internal sealed class SqliteTables : Tables, IDisposable
 
     private SqliteInsert GetOrPrepareInsert(AppendBatch rows)
     {
-        if (!_prepared.TryGetValue(rows.Table, out var insert))
+        if (!_preparedInserts.TryGetValue(rows.Table, out var insert))
         {
-            insert = new SqliteInsert(_writer.Handle!, BuildInsertSql(rows));
-            _prepared[rows.Table] = insert;
+            insert = new SqliteInsert(_writeConnection.Handle!, BuildInsertSql(rows));
+            _preparedInserts[rows.Table] = insert;
         }
 
         return insert;

@@ -10,7 +10,7 @@ public sealed class GrainStateTests
     [Fact]
     public void GrainStateTable_IsReferencedOnlyByGrainStateReaderAndBackups()
     {
-        Assert.Equal(["Backups.cs", "GrainStateReader.cs"], FindFilesContaining("grain_state"));
+        Assert.Equal(["BackupService.cs", "GrainStateReader.cs"], FindFilesContaining("grain_state"));
     }
 
     [Fact]

@@ -22,20 +22,20 @@ public sealed class LayerTests
         "Printing",
     ];
 
-    private static readonly Assembly s_infrastructure = Assembly.Load("Actors.Infrastructure");
-    private static readonly Assembly s_api = Assembly.Load("Actors.Api");
+    private static readonly Assembly s_infrastructureAssembly = Assembly.Load("Actors.Infrastructure");
+    private static readonly Assembly s_apiAssembly = Assembly.Load("Actors.Api");
 
-    private static readonly Assembly[] s_product =
+    private static readonly Assembly[] s_productAssemblies =
     [
-        s_infrastructure,
+        s_infrastructureAssembly,
         Assembly.Load("Actors.GrainInterfaces"),
         Assembly.Load("Actors.Grains"),
         Assembly.Load("Actors.Silo"),
-        s_api,
+        s_apiAssembly,
     ];
 
     private static readonly ArchUnitNET.Domain.Architecture s_architecture = new ArchLoader()
-        .LoadAssemblies(s_product)
+        .LoadAssemblies(s_productAssemblies)
         .Build();
 
     public static TheoryData<string> CapabilitiesExceptTheLast => [.. s_capabilities.SkipLast(1)];
@@ -58,12 +58,12 @@ public sealed class LayerTests
     [Fact]
     public void Infrastructure_DoesNotDependOnAnyCapability()
     {
-        Assert.DoesNotContain(s_infrastructure.GetReferencedAssemblies(), reference =>
+        Assert.DoesNotContain(s_infrastructureAssembly.GetReferencedAssemblies(), reference =>
             IsProductAssembly(reference.Name)
         );
         Types()
             .That()
-            .ResideInAssembly(s_infrastructure)
+            .ResideInAssembly(s_infrastructureAssembly)
             .Should()
             .NotResideInNamespaceMatching(GetNamespacePattern(s_capabilities))
             .Check(s_architecture);
@@ -80,7 +80,7 @@ public sealed class LayerTests
 
         Types()
             .That()
-            .ResideInAssembly(s_api)
+            .ResideInAssembly(s_apiAssembly)
             .Should()
             .NotDependOnAny(databaseAccess)
             .Because("tables are accessed through the queries and commands of their capability")
@@ -90,7 +90,9 @@ public sealed class LayerTests
     [Fact]
     public void Internals_AreHiddenFromOtherProductAssemblies()
     {
-        var friends = s_product.SelectMany(assembly => assembly.GetCustomAttributes<InternalsVisibleToAttribute>());
+        var friends = s_productAssemblies.SelectMany(assembly =>
+            assembly.GetCustomAttributes<InternalsVisibleToAttribute>()
+        );
 
         Assert.DoesNotContain(friends, friend => IsProductAssembly(friend.AssemblyName));
     }
@@ -98,7 +100,7 @@ public sealed class LayerTests
     [Fact]
     public void EveryGrainMethod_IsMarkedIdempotentOrAtMostOnce()
     {
-        var methods = s_product
+        var methods = s_productAssemblies
             .SelectMany(assembly => assembly.GetTypes())
             .Where(type => type.IsInterface && type.IsAssignableTo(typeof(IAddressable)))
             .Where(type => !type.IsAssignableTo(typeof(IGrainObserver)))
@@ -117,5 +119,6 @@ public sealed class LayerTests
     private static string GetNamespacePattern(IEnumerable<string> capabilities) =>
         $@"^Actors\.(Api\.)?({string.Join('|', capabilities)})($|\.)";
 
-    private static bool IsProductAssembly(string? name) => s_product.Any(assembly => assembly.GetName().Name == name);
+    private static bool IsProductAssembly(string? name) =>
+        s_productAssemblies.Any(assembly => assembly.GetName().Name == name);
 }

@@ -10,7 +10,7 @@ public sealed partial class SourceLayoutTests
         RegexOptions.Multiline,
         matchTimeoutMilliseconds: 10_000
     )]
-    private static partial Regex TopLevelClass { get; }
+    private static partial Regex TopLevelClassPattern { get; }
 
     [Theory]
     [InlineData("infrastructure")]
@@ -24,7 +24,7 @@ public sealed partial class SourceLayoutTests
     {
         var classes = (
             from file in Directory.EnumerateFiles(Repository.PathOf(folder), "*.cs", SearchOption.AllDirectories)
-            from match in TopLevelClass.Matches(File.ReadAllText(file))
+            from match in TopLevelClassPattern.Matches(File.ReadAllText(file))
             select (Name: match.Groups["name"].Value, File: Path.GetFileName(file))
         ).ToList();
 

@@ -8,9 +8,9 @@ namespace Actors.Api.Tests.Auth;
 
 /// <summary>
 /// Checks the authorization of every route and hub method for every kind of caller. Routes and hub methods are
-/// discovered at run time, so adding one without a row in <see cref="Table"/> fails the tests.
+/// discovered at run time, so adding one without a row in <see cref="AccessRuleTable"/> fails the tests.
 /// </summary>
-public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<AccessTests.PermissiveApi>
+public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFixture<AccessTests.ApiWithoutRateLimits>
 {
     /// <summary>
     /// The access rule of each route and hub method. On console pages, the caller is signed in with their token.
@@ -23,7 +23,7 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
     /// <item>Otherwise, scopes. Any one is enough unless they are joined by +. <c>admin</c> grants them all.</item>
     /// </list>
     /// </summary>
-    private const string Table = """
+    private const string AccessRuleTable = """
         anyone                    GET    /
         token                     GET    /_framework/opaque-redirect
         print.terminal.service    POST   /admin/reboot
@@ -313,7 +313,7 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
 
     private static readonly HttpStatusCode[] s_deniedStatuses = [HttpStatusCode.Unauthorized, HttpStatusCode.Forbidden];
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task EveryRoute_ForEveryCaller_EnforcesItsAccessRule()
@@ -334,7 +334,7 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
             var rule = rules[route.ToString()];
             foreach (var caller in callers)
             {
-                var status = await GetStatusAsync(client, route, caller, (campaign.Slug, certificate, code));
+                var status = await GetResponseStatusAsync(client, route, caller, (campaign.Slug, certificate, code));
                 // Reader routes deny access with 404, so that the response does not reveal which reader UUIDs exist.
                 var isRefused =
                     s_deniedStatuses.Contains(status)
@@ -367,7 +367,7 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
             )
             .Where(hub => hub.Path != "/_blazor")
             .ToList();
-        var methods = hubs.SelectMany(hub => GetHubMethods(hub.HubType)).ToList();
+        var methods = hubs.SelectMany(hub => GetHubMethodNames(hub.HubType)).ToList();
         Assert.Equal(
             methods.Order(StringComparer.Ordinal),
             rules.Keys.Select(row => row["HUB ".Length..]).Order(StringComparer.Ordinal)
@@ -377,7 +377,10 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
         foreach (var caller in callers)
         {
             // The console's hub accepts any signed-in user, because each page and service checks its own scopes.
-            Assert.Equal(caller.IsAllowedBy("token"), await SessionTests.CanConnectToHubAsync(api, caller.Cookie));
+            Assert.Equal(
+                caller.IsAllowedBy("token"),
+                await SessionTests.CanConnectToConsoleHubAsync(api, caller.Cookie)
+            );
         }
 
         foreach (var (path, hub) in hubs)
@@ -386,7 +389,7 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
             {
                 var isAllowed = await CanCallHubAsync(path, caller);
                 violations.AddRange(
-                    GetHubMethods(hub)
+                    GetHubMethodNames(hub)
                         .Where(method => isAllowed != caller.IsAllowedBy(rules["HUB " + method]))
                         .Select(method => $"{method} was {(isAllowed ? "open" : "closed")} to {caller.Name}")
                 );
@@ -397,7 +400,7 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
     }
 
     private static Dictionary<string, string> ParseAccessRules(Func<Route, bool> isWanted) =>
-        Table
+        AccessRuleTable
             .Split('\n')
             .Select(line =>
                 (
@@ -408,12 +411,12 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
             .Where(row => isWanted(new Route(row.Row[0], row.Row[1])))
             .ToDictionary(row => string.Join(' ', row.Row), row => row.Rule, StringComparer.Ordinal);
 
-    private static IEnumerable<string> GetHubMethods(Type hub) =>
+    private static IEnumerable<string> GetHubMethodNames(Type hub) =>
         hub.GetMethods()
             .Where(method => method.DeclaringType == hub && method.GetBaseDefinition().DeclaringType == hub)
             .Select(method => $"{hub.Name}.{method.Name}");
 
-    private static async Task<HttpStatusCode> GetStatusAsync(
+    private static async Task<HttpStatusCode> GetResponseStatusAsync(
         HttpClient client,
         Route route,
         Caller caller,
@@ -425,7 +428,7 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
             route.Pattern.Contains("reader/{uuid}", StringComparison.Ordinal)
             && !route.Pattern.Contains("get-", StringComparison.Ordinal)
             && !route.Pattern.Contains("save-", StringComparison.Ordinal);
-        var path = route.Fill(name =>
+        var path = route.FillParameters(name =>
             name switch
             {
                 "campaign" or "slug" => known.Campaign,
@@ -455,7 +458,7 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
         }
 
         request.Content = route.Method is "GET" ? null : new StringContent("{}", Encoding.UTF8, "application/json");
-        using var response = await client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, Cancel);
+        using var response = await client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, Cancellation);
         return response.StatusCode;
     }
 
@@ -469,7 +472,7 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
         {
             await using var hub = await HubClient.ConnectAsync(
                 new Uri($"http://localhost{path}?reader={caller.Reader}&access_token={caller.Token}"),
-                Cancel,
+                Cancellation,
                 api.Server.CreateWebSocketClient().ConnectAsync
             );
             return await AcceptsCallsAsync(hub);
@@ -486,7 +489,7 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
     {
         try
         {
-            await hub.InvokeAsync("NoSuchMethod", Cancel);
+            await hub.InvokeAsync("NoSuchMethod", Cancellation);
             return true;
         }
         catch (HubException response) when (!response.Message.Contains("closed", StringComparison.Ordinal))
@@ -495,7 +498,7 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
         }
         catch (Exception closed) when (closed is HubException or InvalidOperationException)
         {
-            await hub.Events.Completion.WaitAsync(TimeSpan.FromMinutes(1), Cancel);
+            await hub.Events.Completion.WaitAsync(TimeSpan.FromMinutes(1), Cancellation);
             Assert.Matches("^[a-z_]+: ", hub.CloseReason);
             Assert.DoesNotMatch("^(internal|unavailable): ", hub.CloseReason);
             return false;
@@ -505,14 +508,18 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
     private async Task<IReadOnlyList<Caller>> CreateCallersAsync(TallyCampaign campaign)
     {
         using var other = await api.NewCampaignAsync();
-        using var minted = await campaign.StaffClient.PostAsync("/api/users/ada/tokens".ToUri(), content: null, Cancel);
+        using var minted = await campaign.StaffClient.PostAsync(
+            "/api/users/ada/tokens".ToUri(),
+            content: null,
+            Cancellation
+        );
         var user = (string)(await minted.ReadJsonAsync())["token"]!;
         var callers = new List<Caller>
         {
             new("a stranger"),
             new("a reader's link", Reader: await campaign.NewReaderAsync()),
-            new("another campaign's reader", Reader: await other.NewReaderAsync(), IsForeign: true),
-            new("a citizen", user, IsUser: true),
+            new("another campaign's reader", Reader: await other.NewReaderAsync(), IsFromAnotherCampaign: true),
+            new("a citizen", user, HasUserToken: true),
         };
         foreach (var scope in Api.Auth.Scopes.All)
         {
@@ -529,10 +536,10 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
 
         using var revoked = await api.CreateClientWithScopesAsync("admin");
         var cookie = await SessionTests.SignInAsync(api, revoked);
-        using var self = await revoked.GetAsync("/auth/me".ToUri(), Cancel);
+        using var self = await revoked.GetAsync("/auth/me".ToUri(), Cancellation);
         using var ended = await revoked.DeleteAsync(
             $"/api/tokens/{(string)(await self.ReadJsonAsync())["id"]!}".ToUri(),
-            Cancel
+            Cancellation
         );
         Assert.Equal(HttpStatusCode.NoContent, ended.StatusCode);
         return
@@ -543,9 +550,9 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
     }
 
     /// <summary>An API with the demo routes enabled and no limit on failed authentication attempts.</summary>
-    public sealed class PermissiveApi : TallyApi
+    public sealed class ApiWithoutRateLimits : TallyApi
     {
-        public PermissiveApi()
+        public ApiWithoutRateLimits()
         {
             Settings["Limits:Misses"] = "1000000";
             Settings["Print:PinMisses"] = "1000000";
@@ -560,8 +567,8 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
         string? Token = null,
         string? Scope = null,
         string? Reader = null,
-        bool IsForeign = false,
-        bool IsUser = false,
+        bool IsFromAnotherCampaign = false,
+        bool HasUserToken = false,
         string? Cookie = null
     )
     {
@@ -570,9 +577,9 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
             {
                 "anyone" => true,
                 "token" => Scope is not null,
-                "user" => IsUser,
+                "user" => HasUserToken,
                 "reader" => Reader is not null,
-                "own reader" => Reader is not null && !IsForeign,
+                "own reader" => Reader is not null && !IsFromAnotherCampaign,
                 _ => Scope == "admin" || rule.Split('+').All(needed => needed.Split(' ').Contains(Scope)),
             };
     }

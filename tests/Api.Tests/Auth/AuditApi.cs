@@ -10,9 +10,9 @@ namespace Actors.Api.Tests.Auth;
 /// </summary>
 public sealed class AuditApi : TallyApi
 {
-    public AuditApi() => ConfigureServices = StopAuditClock;
+    public AuditApi() => ConfigureServices = FreezeAuditClock;
 
-    private static void StopAuditClock(IServiceCollection services) =>
+    private static void FreezeAuditClock(IServiceCollection services) =>
         services.AddSingleton(provider =>
             ActivatorUtilities.CreateInstance<AuditTrail>(provider, new FakeTimeProvider())
         );

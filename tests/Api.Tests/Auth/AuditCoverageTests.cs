@@ -5,7 +5,7 @@ namespace Actors.Api.Tests.Auth;
 /// <summary>Tests that issuing tickets and reading personal data are recorded in the audit log.</summary>
 public sealed class AuditCoverageTests(AuditApi api) : IClassFixture<AuditApi>
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData("/api/campaigns/{slug}/certificates?search=Lovelace")]
@@ -31,22 +31,22 @@ public sealed class AuditCoverageTests(AuditApi api) : IClassFixture<AuditApi>
     [InlineData("/api/push/users/Lovelace/messages")]
     [InlineData("/api/push/groups/staff")]
     [InlineData("/api/groups/staff/members")]
-    public async Task ReadPersonalData_Repeatedly_IsAuditedOnceWithoutTheData(string route)
+    public async Task ReadPersonalData_Repeatedly_WritesOneAuditRecordThatOmitsTheData(string route)
     {
         using var campaign = await api.NewCampaignAsync();
         var ticket = await campaign.NewCertificateAsync(new { data = new { name = "Lovelace" } });
         var path = route
             .Replace("{slug}", campaign.Slug, StringComparison.Ordinal)
             .Replace("{ticket}", ticket, StringComparison.Ordinal);
-        var (client, id) = await CreateAdminAsync();
+        var (client, id) = await CreateAdminClientAsync();
 
         for (var poll = 0; poll < 3; poll++)
         {
-            using var response = await client.GetAsync(path.ToUri(), Cancel);
+            using var response = await client.GetAsync(path.ToUri(), Cancellation);
             response.EnsureSuccessStatusCode();
         }
 
-        var record = Assert.Single(await ReadRecordsAsync(id));
+        var record = Assert.Single(await ReadAuditRecordsAsync(id));
         Assert.Equal("200", (string?)record["outcome"]);
         Assert.DoesNotContain("Lovelace", record.ToJsonString(), StringComparison.OrdinalIgnoreCase);
         Assert.DoesNotContain(ticket, record.ToJsonString(), StringComparison.Ordinal);
@@ -59,13 +59,13 @@ public sealed class AuditCoverageTests(AuditApi api) : IClassFixture<AuditApi>
     public async Task IssueTicket_WithAnApiToken_IsAuditedWithoutPersonalData(string route, string body)
     {
         using var campaign = await api.NewCampaignAsync();
-        var (client, id) = await CreateAdminAsync();
+        var (client, id) = await CreateAdminClientAsync();
 
         var path = route.Replace("{slug}", campaign.Slug, StringComparison.Ordinal);
-        using var response = await client.PostAsync(path.ToUri(), TallyCampaign.CreateJsonContent(body), Cancel);
+        using var response = await client.PostAsync(path.ToUri(), TallyCampaign.CreateJsonContent(body), Cancellation);
 
         response.EnsureSuccessStatusCode();
-        var record = Assert.Single(await ReadRecordsAsync(id));
+        var record = Assert.Single(await ReadAuditRecordsAsync(id));
         Assert.DoesNotContain("Lovelace", record.ToJsonString(), StringComparison.OrdinalIgnoreCase);
     }
 
@@ -74,14 +74,14 @@ public sealed class AuditCoverageTests(AuditApi api) : IClassFixture<AuditApi>
     [InlineData("POST", "/api/dossiers/import")]
     public async Task SaveDossier_WithAnApiToken_IsAudited(string method, string path)
     {
-        var (client, id) = await CreateAdminAsync();
+        var (client, id) = await CreateAdminClientAsync();
         using var request = new HttpRequestMessage(HttpMethod.Parse(method), path);
         request.Content = TallyCampaign.CreateJsonContent(new SampleDossier().Json.ToJsonString());
 
-        using var response = await client.SendAsync(request, Cancel);
+        using var response = await client.SendAsync(request, Cancellation);
 
         response.EnsureSuccessStatusCode();
-        Assert.Single(await ReadRecordsAsync(id));
+        Assert.Single(await ReadAuditRecordsAsync(id));
     }
 
     [Fact]
@@ -92,52 +92,52 @@ public sealed class AuditCoverageTests(AuditApi api) : IClassFixture<AuditApi>
         var reader = await campaign.NewReaderAsync(new { name = "program", offline_roster = true });
 
         await TallyCampaign.ReadDataAsync(
-            await campaign.AnonymousClient.GetAsync($"/pointage/certificates?uuid={reader}".ToUri(), Cancel)
+            await campaign.AnonymousClient.GetAsync($"/pointage/certificates?uuid={reader}".ToUri(), Cancellation)
         );
 
-        var record = Assert.Single(await ReadRecordsAsync($"reader {await campaign.GetPublicIdAsync(reader)}"));
+        var record = Assert.Single(await ReadAuditRecordsAsync($"reader {await campaign.GetPublicIdAsync(reader)}"));
         Assert.DoesNotContain(reader, record.ToJsonString(), StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task DeleteMember_ByNumber_RecordsWhichMember()
+    public async Task DeleteMember_ByNumber_RecordsTheMemberIdInTheAuditLog()
     {
         using var admin = api.CreateClientWithToken();
         var member = new { surname = "Lovelace", unionNumber = "108" };
-        using var added = await admin.PostAsJsonAsync("/api/print/members", member, Cancel);
-        var (client, id) = await CreateAdminAsync();
+        using var added = await admin.PostAsJsonAsync("/api/print/members", member, Cancellation);
+        var (client, id) = await CreateAdminClientAsync();
 
-        using var deleted = await client.DeleteAsync("/api/print/members/108".ToUri(), Cancel);
+        using var deleted = await client.DeleteAsync("/api/print/members/108".ToUri(), Cancellation);
 
-        var record = Assert.Single(await ReadRecordsAsync(id));
+        var record = Assert.Single(await ReadAuditRecordsAsync(id));
         Assert.Equal($"member {(await added.ReadJsonAsync())["id"]}", (string?)record["about"]);
     }
 
     [Fact]
     public async Task CreateToken_WithALongNameAndAllScopes_RecordsEveryScope()
     {
-        var (client, id) = await CreateAdminAsync();
+        var (client, id) = await CreateAdminClientAsync();
         var token = new { name = new string('n', 100), scopes = Api.Auth.Scopes.All.Reverse() };
 
-        using var created = await client.PostAsJsonAsync("/api/tokens", token, Cancel);
+        using var created = await client.PostAsJsonAsync("/api/tokens", token, Cancellation);
 
-        var record = Assert.Single(await ReadRecordsAsync(id));
+        var record = Assert.Single(await ReadAuditRecordsAsync(id));
         Assert.EndsWith(string.Join(' ', token.scopes), (string?)record["about"], StringComparison.Ordinal);
     }
 
-    private async Task<(HttpClient Client, string Id)> CreateAdminAsync()
+    private async Task<(HttpClient Client, string Id)> CreateAdminClientAsync()
     {
         using var admin = api.CreateClientWithToken();
         string[] scopes = ["admin"];
-        using var created = await admin.PostAsJsonAsync("/api/tokens", new { name = "program", scopes }, Cancel);
+        using var created = await admin.PostAsJsonAsync("/api/tokens", new { name = "program", scopes }, Cancellation);
         var token = await created.ReadJsonAsync();
         return (api.CreateClientWithToken((string)token["token"]!), (string)token["id"]!);
     }
 
-    private async Task<List<JsonNode>> ReadRecordsAsync(string tokenId)
+    private async Task<List<JsonNode>> ReadAuditRecordsAsync(string tokenId)
     {
         using var admin = api.CreateClientWithToken();
-        var log = await admin.GetFromJsonAsync<JsonNode>("/api/audit?limit=1000", Cancel);
+        var log = await admin.GetFromJsonAsync<JsonNode>("/api/audit?limit=1000", Cancellation);
         return
         [
             .. log!["events"]!.AsArray().OfType<JsonNode>().Where(line => $"{line["who"]}" == $"program ({tokenId})"),

@@ -3,24 +3,24 @@ using Actors.Api.Auth;
 namespace Actors.Api.Tests.Auth;
 
 /// <summary>Tests that the audit log summarizes floods of similar events without losing any.</summary>
-public sealed class AuditFloodTests(AuditFloodTests.Server server) : IClassFixture<AuditFloodTests.Server>
+public sealed class AuditFloodTests(AuditFloodTests.Fixture server) : IClassFixture<AuditFloodTests.Fixture>
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task DeniedRequests_InAFloodWithVaryingPaths_AreSummarizedWithoutHidingOtherEvents()
+    public async Task ManyDeniedRequests_ToDifferentPaths_AreSummarizedWithoutHidingOtherAuditEvents()
     {
         var api = server.Api;
         using var client = api.CreateClient();
         string[] scopes = ["console.read"];
-        using var created = await client.PostAsJsonAsync("/api/tokens", new { name = "viewer", scopes }, Cancel);
+        using var created = await client.PostAsJsonAsync("/api/tokens", new { name = "viewer", scopes }, Cancellation);
         client.DefaultRequestHeaders.Authorization = new("Bearer", (string?)(await created.ReadJsonAsync())["token"]);
         for (var number = 0; number < 250; number++)
         {
-            using var harmless = await client.GetAsync($"/api/campaigns/c{number}".ToUri(), Cancel);
+            using var harmless = await client.GetAsync($"/api/campaigns/c{number}".ToUri(), Cancellation);
         }
 
-        using var serious = await client.DeleteAsync("/api/tokens/victim".ToUri(), Cancel);
+        using var serious = await client.DeleteAsync("/api/tokens/victim".ToUri(), Cancellation);
 
         var log = await RestartAndReadAuditLogAsync(api);
         Assert.Equal("403", Assert.Single(log, line => line.What == "DELETE /api/tokens/victim").Outcome);
@@ -30,14 +30,14 @@ public sealed class AuditFloodTests(AuditFloodTests.Server server) : IClassFixtu
     }
 
     [Fact]
-    public async Task Guesses_FromManyIpAddresses_AreSummarizedInAFewAuditRows()
+    public async Task WrongTokens_FromManyIpAddresses_AreSummarizedInTheAuditLog()
     {
         var api = server.Api;
         for (var number = 0; number < 400; number++)
         {
-            using var client = api.CreateClientFrom($"10.1.{number / 200}.{1 + (number % 200)}");
+            using var client = api.CreateClientFromIpAddress($"10.1.{number / 200}.{1 + (number % 200)}");
             client.DefaultRequestHeaders.Authorization = new("Bearer", $"act_wrong_{number}");
-            using var refused = await client.GetAsync("/api/tokens".ToUri(), Cancel);
+            using var refused = await client.GetAsync("/api/tokens".ToUri(), Cancellation);
         }
 
         var guesses = (await RestartAndReadAuditLogAsync(api)).Where(line => line.What == "guess tokens").ToList();
@@ -46,15 +46,15 @@ public sealed class AuditFloodTests(AuditFloodTests.Server server) : IClassFixtu
     }
 
     [Fact]
-    public async Task Tickets_IssuedWithAnApiToken_AreSummarizedAtShutdown()
+    public async Task IssueManyTickets_WithAnApiToken_WritesAnAuditSummaryAtShutdown()
     {
         var api = server.Api;
         using var client = api.CreateClient();
-        using var campaign = await client.PutAsJsonAsync("/api/campaigns/fair", new { name = "Fair" }, Cancel);
+        using var campaign = await client.PutAsJsonAsync("/api/campaigns/fair", new { name = "Fair" }, Cancellation);
         for (var number = 0; number < 30; number++)
         {
             var ticket = new { data = new { name = "Ada" } };
-            using var issued = await client.PostAsJsonAsync("/qrcode/fair/save-certificate/", ticket, Cancel);
+            using var issued = await client.PostAsJsonAsync("/qrcode/fair/save-certificate/", ticket, Cancellation);
         }
 
         var log = await RestartAndReadAuditLogAsync(api);
@@ -70,25 +70,25 @@ public sealed class AuditFloodTests(AuditFloodTests.Server server) : IClassFixtu
         using var admin = api.CreateClientWithToken();
         for (var number = 0; number < 120; number++)
         {
-            using var unknown = await admin.DeleteAsync($"/api/tokens/t{number}".ToUri(), Cancel);
+            using var unknown = await admin.DeleteAsync($"/api/tokens/t{number}".ToUri(), Cancellation);
         }
 
-        var log = await admin.GetFromJsonAsync<JsonNode>("/api/audit/search?search=DELETE", Cancel);
+        var log = await admin.GetFromJsonAsync<JsonNode>("/api/audit/search?search=DELETE", Cancellation);
         Assert.Equal(120, (int)log!["total"]!);
     }
 
     [Fact]
-    public async Task AdministrativeActions_WhileTheDatabaseFails_AreWrittenLater()
+    public async Task AuditRecords_WhileTheDatabaseFails_AreWrittenAfterItRecovers()
     {
         await using var api = new ApiFactory();
         using var admin = api.CreateClientWithToken();
         var trail = api.Services.GetRequiredService<AuditTrail>();
-        await api.RejectRowsAsync("audit_event");
+        await api.RejectInsertsAsync("audit_event");
         var caller = new Caller("1", "Ada", [Scopes.Admin], MethodAndPath: "PUT /backlog");
         await Task.WhenAll(Enumerable.Range(0, 1_050).Select(number => trail.AddAsync(caller, 200, $"item {number}")));
-        using var revoked = await admin.DeleteAsync("/api/tokens/victim".ToUri(), Cancel);
+        using var revoked = await admin.DeleteAsync("/api/tokens/victim".ToUri(), Cancellation);
 
-        await api.StopRejectingRowsAsync("audit_event");
+        await api.StopRejectingInsertsAsync("audit_event");
 
         await admin.GetUntilAsync("/api/audit/search?search=victim", page => (int)page["total"]! == 1);
         await admin.GetUntilAsync("/api/audit/search?search=backlog", page => (int)page["total"]! == 1_050);
@@ -105,14 +105,14 @@ public sealed class AuditFloodTests(AuditFloodTests.Server server) : IClassFixtu
     {
         await api.RestartAsync();
         using var admin = api.CreateClient();
-        return (await admin.GetFromJsonAsync<AuditResponse>("/api/audit?limit=1000", Cancel))!.Events;
+        return (await admin.GetFromJsonAsync<AuditResponse>("/api/audit?limit=1000", Cancellation))!.Events;
     }
 
     /// <summary>
     /// The API that these tests share. The tests do not interfere, because each one generates a different kind of audit
     /// event.
     /// </summary>
-    public sealed class Server : IAsyncLifetime
+    public sealed class Fixture : IAsyncLifetime
     {
         public ApiServer Api { get; private set; } = null!;
 

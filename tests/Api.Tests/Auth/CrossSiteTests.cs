@@ -6,12 +6,12 @@ namespace Actors.Api.Tests.Auth;
 /// </summary>
 public sealed class CrossSiteTests(SharedApiFactory api)
 {
-    private const string ActionPath = "/api/20190501/alerts/sync-all";
+    private const string SyncAlertsPath = "/api/20190501/alerts/sync-all";
 
-    private static readonly string s_password =
+    private static readonly string s_basicAuthorizationHeader =
         "Basic " + Convert.ToBase64String(Encoding.UTF8.GetBytes($"staff:{ApiFactory.AdminToken}"));
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData("Sec-Fetch-Site", "cross-site")]
@@ -20,19 +20,23 @@ public sealed class CrossSiteTests(SharedApiFactory api)
     [InlineData("Origin", "null")]
     public async Task BasicCredentials_OnACrossSiteRequest_AreRejected(string header, string value)
     {
-        using var response = await SendAsync(HttpMethod.Post, ActionPath, (header, value));
+        using var response = await SendWithBasicCredentialsAsync(HttpMethod.Post, SyncAlertsPath, (header, value));
         Assert.Equal(HttpStatusCode.Unauthorized, response.StatusCode);
-        using var form = await SendAsync(HttpMethod.Delete, "/api/20190501/alerts", (header, value));
+        using var form = await SendWithBasicCredentialsAsync(
+            HttpMethod.Delete,
+            "/api/20190501/alerts",
+            (header, value)
+        );
         Assert.Equal(HttpStatusCode.Unauthorized, form.StatusCode);
 
         var socket = api.Server.CreateWebSocketClient();
         socket.ConfigureRequest = request =>
         {
-            request.Headers.Authorization = s_password;
+            request.Headers.Authorization = s_basicAuthorizationHeader;
             request.Headers[header] = value;
         };
         var refused = await Assert.ThrowsAsync<InvalidOperationException>(() =>
-            socket.ConnectAsync(new Uri("ws://localhost/hubs/terminals"), Cancel)
+            socket.ConnectAsync(new Uri("ws://localhost/hubs/terminals"), Cancellation)
         );
         Assert.Contains("status code: 401", refused.Message, StringComparison.Ordinal);
     }
@@ -40,18 +44,18 @@ public sealed class CrossSiteTests(SharedApiFactory api)
     [Fact]
     public async Task BasicCredentials_OnSameOriginRequestsAndNavigations_AreAccepted()
     {
-        using var script = await SendAsync(HttpMethod.Post, ActionPath);
+        using var script = await SendWithBasicCredentialsAsync(HttpMethod.Post, SyncAlertsPath);
         Assert.Equal(HttpStatusCode.OK, script.StatusCode);
-        using var page = await SendAsync(
+        using var page = await SendWithBasicCredentialsAsync(
             HttpMethod.Post,
-            ActionPath,
+            SyncAlertsPath,
             ("Sec-Fetch-Site", "same-origin"),
             ("Origin", "http://localhost")
         );
         Assert.Equal(HttpStatusCode.OK, page.StatusCode);
 
         // Following a link from an email is a cross-site navigation, which is allowed.
-        using var link = await SendAsync(
+        using var link = await SendWithBasicCredentialsAsync(
             HttpMethod.Get,
             "/api/20190501/alerts/download",
             ("Sec-Fetch-Site", "cross-site"),
@@ -60,7 +64,7 @@ public sealed class CrossSiteTests(SharedApiFactory api)
         Assert.Equal(HttpStatusCode.OK, link.StatusCode);
     }
 
-    private async Task<HttpResponseMessage> SendAsync(
+    private async Task<HttpResponseMessage> SendWithBasicCredentialsAsync(
         HttpMethod method,
         string path,
         params (string Name, string Value)[] headers
@@ -69,13 +73,13 @@ public sealed class CrossSiteTests(SharedApiFactory api)
         using var client = api.CreateClient();
         using var request = new HttpRequestMessage(method, path)
         {
-            Headers = { Authorization = AuthenticationHeaderValue.Parse(s_password) },
+            Headers = { Authorization = AuthenticationHeaderValue.Parse(s_basicAuthorizationHeader) },
         };
         foreach (var (name, value) in headers)
         {
             request.Headers.TryAddWithoutValidation(name, value);
         }
 
-        return await client.SendAsync(request, Cancel);
+        return await client.SendAsync(request, Cancellation);
     }
 }

@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Auth;
 
-public sealed class IdleSessionTests(ClockedApi api) : IClassFixture<ClockedApi>
+public sealed class IdleSessionTests(AdjustableClockApi api) : IClassFixture<AdjustableClockApi>
 {
     [Fact]
     public async Task Session_WithOnlyBackgroundRequests_EndsAfterThirtyMinutes()
@@ -8,18 +8,18 @@ public sealed class IdleSessionTests(ClockedApi api) : IClassFixture<ClockedApi>
         var idle = await SessionTests.SignInAsync(api);
         var active = await SessionTests.SignInAsync(api);
 
-        api.Advance(TimeSpan.FromMinutes(20));
-        Assert.Equal(HttpStatusCode.OK, await GetConsoleAsync(idle, accept: "*/*"));
-        Assert.True(await SessionTests.CanConnectToHubAsync(api, idle));
-        Assert.Equal(HttpStatusCode.OK, await GetConsoleAsync(active, accept: "text/html"));
-        api.Advance(TimeSpan.FromMinutes(11));
+        api.AdvanceClock(TimeSpan.FromMinutes(20));
+        Assert.Equal(HttpStatusCode.OK, await GetConsoleStatusCodeAsync(idle, accept: "*/*"));
+        Assert.True(await SessionTests.CanConnectToConsoleHubAsync(api, idle));
+        Assert.Equal(HttpStatusCode.OK, await GetConsoleStatusCodeAsync(active, accept: "text/html"));
+        api.AdvanceClock(TimeSpan.FromMinutes(11));
 
-        Assert.Equal(HttpStatusCode.Redirect, await GetConsoleAsync(idle, accept: "text/html"));
-        Assert.False(await SessionTests.CanConnectToHubAsync(api, idle));
-        Assert.Equal(HttpStatusCode.OK, await GetConsoleAsync(active, accept: "text/html"));
+        Assert.Equal(HttpStatusCode.Redirect, await GetConsoleStatusCodeAsync(idle, accept: "text/html"));
+        Assert.False(await SessionTests.CanConnectToConsoleHubAsync(api, idle));
+        Assert.Equal(HttpStatusCode.OK, await GetConsoleStatusCodeAsync(active, accept: "text/html"));
     }
 
-    private async Task<HttpStatusCode> GetConsoleAsync(string cookie, string accept)
+    private async Task<HttpStatusCode> GetConsoleStatusCodeAsync(string cookie, string accept)
     {
         using var client = api.CreateDefaultClient();
         client.DefaultRequestHeaders.Add("Cookie", cookie);

@@ -3,6 +3,6 @@ namespace Actors.Api.Tests.Auth;
 /// <summary>The optional OpenID Connect features that the test provider supports.</summary>
 internal sealed record OidcFeatures(
     bool AlwaysSendsAuthTime = false,
-    bool PushedRequests = false,
-    bool EndSession = true
+    bool UsesPushedAuthorizationRequests = false,
+    bool HasEndSessionEndpoint = true
 );

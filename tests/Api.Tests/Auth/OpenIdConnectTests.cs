@@ -5,30 +5,30 @@ using System.Web;
 namespace Actors.Api.Tests.Auth;
 
 /// <summary>Tests sign-in and sign-out with a real OpenID Connect provider (npm oidc-provider).</summary>
-public sealed class OpenIdConnectTests(OidcSites sites) : IClassFixture<OidcSites>
+public sealed class OpenIdConnectTests(OidcEnvironments sites) : IClassFixture<OidcEnvironments>
 {
     private const string LogoutEvent = "http://schemas.openid.net/event/backchannel-logout";
 
     /// <summary>A unique user name for each test, because the API remembers each user's earlier logins.</summary>
-    private readonly string _user = $"Ada-{Guid.NewGuid():N}";
+    private readonly string _userName = $"Ada-{Guid.NewGuid():N}";
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
     public async Task SignIn_ReusingTheProviderSessionAfterSignOut_IsRefused(bool alwaysSendsAuthTime)
     {
-        var site = await sites.GetAsync(new(AlwaysSendsAuthTime: alwaysSendsAuthTime));
-        using var browser = new ProviderBrowser(site.Api);
+        var site = await sites.GetOrStartAsync(new(AlwaysSendsAuthTime: alwaysSendsAuthTime));
+        using var browser = new OidcBrowser(site.Api);
         var preparedEarlier = await browser.GetAuthorizationUrlAsync();
-        await browser.SignInAsync(_user);
+        await browser.SignInAsync(_userName);
         Assert.True(await browser.IsSignedInAsync());
         await browser.SignOutAsync();
 
         foreach (var challenge in (Uri[])[await browser.GetAuthorizationUrlAsync(), preparedEarlier])
         {
-            var end = await browser.OpenAsync(ProviderBrowser.WithoutForcedLogin(challenge));
+            var end = await browser.OpenAsync(OidcBrowser.RemoveForcedLoginParameters(challenge));
 
             Assert.False(await browser.IsSignedInAsync());
             Assert.Equal("/console/sign-in?problem=provider", end.PathAndQuery);
@@ -38,12 +38,12 @@ public sealed class OpenIdConnectTests(OidcSites sites) : IClassFixture<OidcSite
     [Fact]
     public async Task SignIn_ReusingAnOlderProviderSession_IsRefused()
     {
-        var site = await sites.GetAsync(new(AlwaysSendsAuthTime: true));
-        using var browser = new ProviderBrowser(site.Api);
-        await browser.SignInAsync(_user, returnToSite: false);
+        var site = await sites.GetOrStartAsync(new(AlwaysSendsAuthTime: true));
+        using var browser = new OidcBrowser(site.Api);
+        await browser.SignInAsync(_userName, returnToApi: false);
         await site.AdvanceProviderClockAsync(seconds: 120);
 
-        await browser.OpenAsync(ProviderBrowser.WithoutForcedLogin(await browser.GetAuthorizationUrlAsync()));
+        await browser.OpenAsync(OidcBrowser.RemoveForcedLoginParameters(await browser.GetAuthorizationUrlAsync()));
 
         Assert.False(await browser.IsSignedInAsync());
     }
@@ -51,13 +51,13 @@ public sealed class OpenIdConnectTests(OidcSites sites) : IClassFixture<OidcSite
     [Fact]
     public async Task SignIn_WithAnOldAuthorizationUrl_IsRefused()
     {
-        var site = await sites.GetAsync(new(AlwaysSendsAuthTime: true));
-        using var browser = new ProviderBrowser(site.Api);
+        var site = await sites.GetOrStartAsync(new(AlwaysSendsAuthTime: true));
+        using var browser = new OidcBrowser(site.Api);
         var kept = await browser.GetAuthorizationUrlAsync();
-        await browser.SignInAsync(_user, returnToSite: false);
-        site.Api.Advance(TimeSpan.FromMinutes(20));
+        await browser.SignInAsync(_userName, returnToApi: false);
+        site.Api.AdvanceClock(TimeSpan.FromMinutes(20));
 
-        await browser.OpenAsync(ProviderBrowser.WithoutForcedLogin(kept));
+        await browser.OpenAsync(OidcBrowser.RemoveForcedLoginParameters(kept));
 
         Assert.False(await browser.IsSignedInAsync());
     }
@@ -67,27 +67,27 @@ public sealed class OpenIdConnectTests(OidcSites sites) : IClassFixture<OidcSite
     [InlineData(true, 200)]
     public async Task SignIn_AfterAuthenticatingAgain_SucceedsDespiteClockSkew(bool pushedRequests, int skewSeconds)
     {
-        var site = await sites.GetAsync(new(PushedRequests: pushedRequests));
-        using var browser = new ProviderBrowser(site.Api);
+        var site = await sites.GetOrStartAsync(new(UsesPushedAuthorizationRequests: pushedRequests));
+        using var browser = new OidcBrowser(site.Api);
         await site.AdvanceProviderClockAsync(skewSeconds);
-        await browser.SignInAsync(_user);
+        await browser.SignInAsync(_userName);
         Assert.True(await browser.IsSignedInAsync());
         await browser.SignOutAsync();
         await site.AdvanceProviderClockAsync(seconds: 5);
 
         var challenge = await browser.GetAuthorizationUrlAsync();
         Assert.Equal(pushedRequests, challenge.Query.Contains("request_uri=", StringComparison.Ordinal));
-        await browser.SignInAsync(_user);
+        await browser.SignInAsync(_userName);
 
         Assert.True(await browser.IsSignedInAsync());
     }
 
     [Fact]
-    public async Task SignOut_ByDefault_RedirectsToTheProviderWithAnIdTokenHintAndNoReturnUrl()
+    public async Task SignOut_RedirectsToTheProviderWithAnIdTokenHintButNoReturnUrl()
     {
-        var site = await sites.GetAsync(new());
-        using var browser = new ProviderBrowser(site.Api);
-        await browser.SignInAsync(_user);
+        var site = await sites.GetOrStartAsync(new());
+        using var browser = new OidcBrowser(site.Api);
+        await browser.SignInAsync(_userName);
 
         await browser.SignOutAsync();
 
@@ -102,9 +102,9 @@ public sealed class OpenIdConnectTests(OidcSites sites) : IClassFixture<OidcSite
     [Fact]
     public async Task SignOut_ProviderWithoutEndSessionEndpoint_EndsTheLocalSession()
     {
-        var site = await sites.GetAsync(new(EndSession: false));
-        using var browser = new ProviderBrowser(site.Api);
-        await browser.SignInAsync(_user);
+        var site = await sites.GetOrStartAsync(new(HasEndSessionEndpoint: false));
+        using var browser = new OidcBrowser(site.Api);
+        await browser.SignInAsync(_userName);
 
         var end = await browser.SignOutAsync();
 
@@ -115,23 +115,23 @@ public sealed class OpenIdConnectTests(OidcSites sites) : IClassFixture<OidcSite
     [Fact]
     public async Task BackchannelLogout_BySubject_EndsOnlyEarlierSessionsOfThatUser()
     {
-        var site = await sites.GetAsync(new());
-        using var ada = new ProviderBrowser(site.Api);
-        using var bob = new ProviderBrowser(site.Api);
-        await ada.SignInAsync(_user);
+        var site = await sites.GetOrStartAsync(new());
+        using var ada = new OidcBrowser(site.Api);
+        using var bob = new OidcBrowser(site.Api);
+        await ada.SignInAsync(_userName);
         await bob.SignInAsync("Bob");
-        var token = site.Provider.Sign(CreateLogoutClaims(site));
+        var token = site.Provider.CreateSignedJwt(CreateLogoutClaims(site));
         var otherSession = CreateLogoutClaims(site);
         otherSession["sid"] = "another-browser";
 
-        Assert.Equal(HttpStatusCode.OK, await PostLogoutAsync(site, site.Provider.Sign(otherSession)));
+        Assert.Equal(HttpStatusCode.OK, await PostLogoutAsync(site, site.Provider.CreateSignedJwt(otherSession)));
         Assert.True(await ada.IsSignedInAsync());
         Assert.Equal(HttpStatusCode.OK, await PostLogoutAsync(site, token));
         Assert.False(await ada.IsSignedInAsync());
         Assert.True(await bob.IsSignedInAsync());
 
         await site.AdvanceProviderClockAsync(seconds: 5);
-        await ada.SignInAsync(_user);
+        await ada.SignInAsync(_userName);
         await PostLogoutAsync(site, token);
         Assert.True(await ada.IsSignedInAsync());
     }
@@ -139,18 +139,18 @@ public sealed class OpenIdConnectTests(OidcSites sites) : IClassFixture<OidcSite
     [Fact]
     public async Task BackchannelLogout_WithAnInvalidToken_IsRefused()
     {
-        var site = await sites.GetAsync(new());
-        using var browser = new ProviderBrowser(site.Api);
-        await browser.SignInAsync(_user);
+        var site = await sites.GetOrStartAsync(new());
+        using var browser = new OidcBrowser(site.Api);
+        await browser.SignInAsync(_userName);
         using var otherKey = RSA.Create(2048);
         var now = site.Api.Now.ToUnixTimeSeconds();
-        var payload = site.Provider.Sign(CreateLogoutClaims(site)).Split('.')[1];
+        var payload = site.Provider.CreateSignedJwt(CreateLogoutClaims(site)).Split('.')[1];
         var tokens = new Dictionary<string, string>
         {
             ["empty"] = "",
             ["no JWT"] = "a.b.c",
             ["unsigned"] = $"{Base64Url.EncodeToString("""{"alg":"none"}"""u8)}.{payload}.",
-            ["other key"] = site.Provider.Sign(CreateLogoutClaims(site), otherKey),
+            ["other key"] = site.Provider.CreateSignedJwt(CreateLogoutClaims(site), otherKey),
             ["other issuer"] = With("iss", "https://elsewhere.example"),
             ["other audience"] = With("aud", "another-client"),
             ["expired"] = With("exp", now - 3_600),
@@ -182,27 +182,27 @@ public sealed class OpenIdConnectTests(OidcSites sites) : IClassFixture<OidcSite
                 claims[name] = value;
             }
 
-            return site.Provider.Sign(claims);
+            return site.Provider.CreateSignedJwt(claims);
         }
     }
 
-    private JsonObject CreateLogoutClaims(OidcSite site) =>
+    private JsonObject CreateLogoutClaims(OidcEnvironment site) =>
         new()
         {
             ["iss"] = site.Provider.Issuer,
             ["aud"] = "actors",
-            ["sub"] = $"id-{_user}",
+            ["sub"] = $"id-{_userName}",
             ["iat"] = site.Api.Now.ToUnixTimeSeconds(),
             ["exp"] = site.Api.Now.ToUnixTimeSeconds() + 120,
             ["jti"] = Guid.NewGuid().ToString(),
             ["events"] = new JsonObject { [LogoutEvent] = new JsonObject() },
         };
 
-    private static async Task<HttpStatusCode> PostLogoutAsync(OidcSite site, string token)
+    private static async Task<HttpStatusCode> PostLogoutAsync(OidcEnvironment site, string token)
     {
         using var client = site.Api.CreateClient();
         using var form = new FormUrlEncodedContent([new("logout_token", token)]);
-        using var response = await client.PostAsync("/console/oidc/backchannel-logout".ToUri(), form, Cancel);
+        using var response = await client.PostAsync("/console/oidc/backchannel-logout".ToUri(), form, Cancellation);
         return response.StatusCode;
     }
 }

@@ -3,7 +3,7 @@ namespace Actors.Api.Tests.Auth;
 /// <summary>Tests which requests the console's session cookie authorizes.</summary>
 public sealed class SessionTests(SharedApiFactory api)
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData("GET", "/api/tokens", "same-origin", 200)]
@@ -12,7 +12,7 @@ public sealed class SessionTests(SharedApiFactory api)
     [InlineData("POST", "/api/20190501/alerts/sync-all", "same-origin", 401)]
     [InlineData("GET", "/hubs/terminals", "same-origin", 401)]
     [InlineData("GET", "/console/tokens", "cross-site", 200)]
-    public async Task Cookie_OnEachKindOfRequest_AuthorizesOnlyPagesAndSameOriginReads(
+    public async Task SessionCookie_AuthorizesOnlyConsolePagesAndSameOriginGetRequests(
         string method,
         string path,
         string site,
@@ -20,22 +20,22 @@ public sealed class SessionTests(SharedApiFactory api)
     ) => Assert.Equal(status, await GetStatusAsync(await SignInAsync(api), method, path, site));
 
     [Fact]
-    public async Task CrossSiteRequest_ToConnectSignInOrSignOut_IsRejected()
+    public async Task SignInSignOutAndHubConnection_FromAnotherSite_AreRejected()
     {
         var cookie = await SignInAsync(api);
         await GetStatusAsync(cookie, "POST", "/console/sign-out", "same-site");
 
         Assert.Equal(403, await GetStatusAsync(cookie, "POST", "/console/sign-in", "cross-site"));
-        Assert.False(await CanConnectToHubAsync(api, cookie, "https://elsewhere.example"));
-        Assert.True(await CanConnectToHubAsync(api, cookie));
+        Assert.False(await CanConnectToConsoleHubAsync(api, cookie, "https://elsewhere.example"));
+        Assert.True(await CanConnectToConsoleHubAsync(api, cookie));
     }
 
     [Fact]
-    public async Task Cookie_AsABearerTokenOrAfterSignOut_IsRejected()
+    public async Task SessionCookie_UsedAsABearerTokenOrAfterSignOut_IsRejected()
     {
         var cookie = await SignInAsync(api);
         using var thief = api.CreateClientWithToken(cookie.Split('=')[1]);
-        using var asToken = await thief.GetAsync("/api/tokens".ToUri(), Cancel);
+        using var asToken = await thief.GetAsync("/api/tokens".ToUri(), Cancellation);
         await GetStatusAsync(cookie, "POST", "/console/sign-out");
 
         Assert.Equal(HttpStatusCode.Unauthorized, asToken.StatusCode);
@@ -43,13 +43,13 @@ public sealed class SessionTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task SignIn_Again_EndsTheSessionOfTheReplacedCookie()
+    public async Task SignIn_AgainInTheSameBrowser_EndsThePreviousSession()
     {
         var first = await SignInAsync(api);
         using var client = api.CreateDefaultClient();
         client.DefaultRequestHeaders.Add("Cookie", first);
         using var form = new FormUrlEncodedContent([new("token", ApiFactory.AdminToken)]);
-        using var again = await client.PostAsync("/console/sign-in".ToUri(), form, Cancel);
+        using var again = await client.PostAsync("/console/sign-in".ToUri(), form, Cancellation);
 
         Assert.Equal(401, await GetStatusAsync(first, "GET", "/console"));
     }
@@ -61,7 +61,7 @@ public sealed class SessionTests(SharedApiFactory api)
     [InlineData("/console/\r\nX: é", "/console")]
     public async Task SignIn_WithANextUrl_RedirectsOnlyWithinTheConsole(string next, string location)
     {
-        using var response = await PostTokenAsync(
+        using var response = await PostSignInFormAsync(
             api,
             ApiFactory.AdminToken,
             $"https://localhost/console/sign-in?next={Uri.EscapeDataString(next)}"
@@ -79,24 +79,24 @@ public sealed class SessionTests(SharedApiFactory api)
     [InlineData("offset=-1", "'offset'")]
     [InlineData("sort=id;drop", "time, who")]
     [InlineData("from=01/07/2027", "ISO 8601")]
-    public async Task List_WithAnInvalidQuery_ExplainsTheError(string query, string expectedDetail)
+    public async Task SearchAuditLog_WithAnInvalidQuery_ExplainsTheError(string query, string expectedDetail)
     {
         using var client = api.CreateClientWithToken();
-        using var response = await client.GetAsync($"/api/audit/search?{query}".ToUri(), Cancel);
+        using var response = await client.GetAsync($"/api/audit/search?{query}".ToUri(), Cancellation);
 
         Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
         Assert.Contains(expectedDetail, (string?)(await response.ReadJsonAsync())["detail"], StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Audit_WithANulCharacter_StripsIt()
+    public async Task AuditRecord_WithANulCharacter_IsStoredWithoutIt()
     {
         var audit = api.Services.GetRequiredService<Api.Auth.AuditTrail>();
         var caller = new Api.Auth.Caller("1", "Ada", ["admin"]);
         await audit.AddAsync(caller, 200, "hid\0den");
 
         using var admin = api.CreateClientWithToken();
-        var page = await admin.WaitForAuditAsync("hidden");
+        var page = await admin.WaitForAuditRecordAsync("hidden");
         Assert.Equal("hidden", (string?)Assert.Single(page["items"]!.AsArray())!["about"]);
     }
 
@@ -106,7 +106,7 @@ public sealed class SessionTests(SharedApiFactory api)
     /// </summary>
     internal static async Task<string> SignInAsync(ApiFactory api, HttpClient? owner = null)
     {
-        using var response = await PostTokenAsync(
+        using var response = await PostSignInFormAsync(
             api,
             owner?.DefaultRequestHeaders.Authorization!.Parameter ?? ApiFactory.AdminToken,
             "http://localhost/console/sign-in"
@@ -114,7 +114,7 @@ public sealed class SessionTests(SharedApiFactory api)
         return response.Headers.GetValues("Set-Cookie").Single().Split(';')[0];
     }
 
-    internal static async Task<bool> CanConnectToHubAsync(
+    internal static async Task<bool> CanConnectToConsoleHubAsync(
         ApiFactory api,
         string? cookie,
         string origin = "http://localhost"
@@ -128,7 +128,7 @@ public sealed class SessionTests(SharedApiFactory api)
         };
         try
         {
-            using var socket = await client.ConnectAsync(new Uri("ws://localhost/_blazor"), Cancel);
+            using var socket = await client.ConnectAsync(new Uri("ws://localhost/_blazor"), Cancellation);
             return true;
         }
         catch (InvalidOperationException refused)
@@ -138,11 +138,11 @@ public sealed class SessionTests(SharedApiFactory api)
         }
     }
 
-    private static async Task<HttpResponseMessage> PostTokenAsync(ApiFactory api, string token, string url)
+    private static async Task<HttpResponseMessage> PostSignInFormAsync(ApiFactory api, string token, string url)
     {
         using var client = api.CreateDefaultClient();
         using var form = new FormUrlEncodedContent([new("token", token)]);
-        return await client.PostAsync(new Uri(url), form, Cancel);
+        return await client.PostAsync(new Uri(url), form, Cancellation);
     }
 
     private async Task<int> GetStatusAsync(string cookie, string method, string path, string site = "same-origin")
@@ -157,7 +157,7 @@ public sealed class SessionTests(SharedApiFactory api)
                 { "Sec-Fetch-Mode", "navigate" },
             },
         };
-        using var response = await client.SendAsync(request, Cancel);
+        using var response = await client.SendAsync(request, Cancellation);
         return (int)response.StatusCode;
     }
 }

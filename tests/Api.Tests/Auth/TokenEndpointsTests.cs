@@ -2,8 +2,8 @@ namespace Actors.Api.Tests.Auth;
 
 public sealed class TokenEndpointsTests(SharedApiFactory api)
 {
-    private static readonly string[] s_tallyRead = ["tally.read"];
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static readonly string[] s_tallyReadScopes = ["tally.read"];
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Create_KnownScope_ReturnsTheSecretOnce()
@@ -11,8 +11,8 @@ public sealed class TokenEndpointsTests(SharedApiFactory api)
         using var client = api.CreateClientWithToken();
         using var response = await client.PostAsJsonAsync(
             "/api/tokens",
-            new { name = "gate", scopes = s_tallyRead },
-            Cancel
+            new { name = "gate", scopes = s_tallyReadScopes },
+            Cancellation
         );
 
         Assert.Equal(HttpStatusCode.Created, response.StatusCode);
@@ -21,7 +21,7 @@ public sealed class TokenEndpointsTests(SharedApiFactory api)
         Assert.StartsWith("act_", (string?)created["token"], StringComparison.Ordinal);
         Assert.Equal($"/api/tokens/{created["id"]}", response.Headers.Location!.ToString());
 
-        var list = await client.GetStringAsync("/api/tokens".ToUri(), Cancel);
+        var list = await client.GetStringAsync("/api/tokens".ToUri(), Cancellation);
         Assert.Contains((string)created["id"]!, list, StringComparison.Ordinal);
         Assert.DoesNotContain((string)created["token"]!, list, StringComparison.Ordinal);
     }
@@ -33,7 +33,7 @@ public sealed class TokenEndpointsTests(SharedApiFactory api)
         using var response = await client.PostAsJsonAsync(
             "/api/tokens",
             new { name = "gate", scopes = new[] { "tally.raed" } },
-            Cancel
+            Cancellation
         );
 
         var problem = await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
@@ -49,7 +49,7 @@ public sealed class TokenEndpointsTests(SharedApiFactory api)
         using var response = await client.PostAsync(
             "/api/tokens".ToUri(),
             new StringContent(body, null, "application/json"),
-            Cancel
+            Cancellation
         );
 
         var problem = await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
@@ -60,7 +60,7 @@ public sealed class TokenEndpointsTests(SharedApiFactory api)
     public async Task Request_WithoutAToken_ReturnsAnAuthenticationChallenge()
     {
         using var client = api.CreateClient();
-        using var response = await client.GetAsync("/api/tokens".ToUri(), Cancel);
+        using var response = await client.GetAsync("/api/tokens".ToUri(), Cancellation);
 
         await response.ShouldBeProblemAsync(HttpStatusCode.Unauthorized, "unauthenticated");
         Assert.Equal("Bearer realm=\"actors\"", response.Headers.WwwAuthenticate.ToString());
@@ -70,7 +70,7 @@ public sealed class TokenEndpointsTests(SharedApiFactory api)
     public async Task Request_WithAWrongToken_ReturnsInvalidToken()
     {
         using var client = api.CreateClientWithToken("act_wrong");
-        using var response = await client.GetAsync("/api/tokens".ToUri(), Cancel);
+        using var response = await client.GetAsync("/api/tokens".ToUri(), Cancellation);
 
         await response.ShouldBeProblemAsync(HttpStatusCode.Unauthorized, "unauthenticated");
         Assert.Contains("invalid_token", response.Headers.WwwAuthenticate.ToString(), StringComparison.Ordinal);
@@ -81,7 +81,7 @@ public sealed class TokenEndpointsTests(SharedApiFactory api)
     {
         using var admin = api.CreateClientWithToken();
         using var client = api.CreateClientWithToken(await CreateTokenAsync(admin));
-        using var response = await client.GetAsync("/api/tokens".ToUri(), Cancel);
+        using var response = await client.GetAsync("/api/tokens".ToUri(), Cancellation);
 
         var problem = await response.ShouldBeProblemAsync(HttpStatusCode.Forbidden, "missing_scope");
         Assert.Equal("admin", (string?)problem["scope"]);
@@ -92,7 +92,10 @@ public sealed class TokenEndpointsTests(SharedApiFactory api)
     public async Task AccessTokenInTheQuery_OnANonHubRoute_IsUnauthorized()
     {
         using var client = api.CreateClient();
-        using var response = await client.GetAsync($"/api/tokens?access_token={ApiFactory.AdminToken}".ToUri(), Cancel);
+        using var response = await client.GetAsync(
+            $"/api/tokens?access_token={ApiFactory.AdminToken}".ToUri(),
+            Cancellation
+        );
 
         Assert.Equal(HttpStatusCode.Unauthorized, response.StatusCode);
     }
@@ -104,17 +107,20 @@ public sealed class TokenEndpointsTests(SharedApiFactory api)
         using var created = await admin.PostAsJsonAsync(
             "/api/tokens",
             new { name = "short-lived", scopes = new[] { "admin" } },
-            Cancel
+            Cancellation
         );
         var token = await created.ReadJsonAsync();
         using var client = api.CreateClientWithToken((string)token["token"]!);
-        Assert.Equal(HttpStatusCode.OK, (await client.GetAsync("/api/tokens".ToUri(), Cancel)).StatusCode);
+        Assert.Equal(HttpStatusCode.OK, (await client.GetAsync("/api/tokens".ToUri(), Cancellation)).StatusCode);
 
-        using var revoked = await admin.DeleteAsync($"/api/tokens/{token["id"]}".ToUri(), Cancel);
+        using var revoked = await admin.DeleteAsync($"/api/tokens/{token["id"]}".ToUri(), Cancellation);
 
         Assert.Equal(HttpStatusCode.NoContent, revoked.StatusCode);
-        Assert.Equal(HttpStatusCode.Unauthorized, (await client.GetAsync("/api/tokens".ToUri(), Cancel)).StatusCode);
-        using var again = await admin.DeleteAsync($"/api/tokens/{token["id"]}".ToUri(), Cancel);
+        Assert.Equal(
+            HttpStatusCode.Unauthorized,
+            (await client.GetAsync("/api/tokens".ToUri(), Cancellation)).StatusCode
+        );
+        using var again = await admin.DeleteAsync($"/api/tokens/{token["id"]}".ToUri(), Cancellation);
         await again.ShouldBeProblemAsync(HttpStatusCode.NotFound, "not_found");
     }
 
@@ -122,8 +128,8 @@ public sealed class TokenEndpointsTests(SharedApiFactory api)
     {
         using var response = await admin.PostAsJsonAsync(
             "/api/tokens",
-            new { name = "gate", scopes = s_tallyRead },
-            Cancel
+            new { name = "gate", scopes = s_tallyReadScopes },
+            Cancellation
         );
         return (string)(await response.ReadJsonAsync())["token"]!;
     }

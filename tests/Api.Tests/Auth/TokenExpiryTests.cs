@@ -1,53 +1,57 @@
 namespace Actors.Api.Tests.Auth;
 
-public sealed class TokenExpiryTests(ClockedApi api) : IClassFixture<ClockedApi>
+public sealed class TokenExpiryTests(AdjustableClockApi api) : IClassFixture<AdjustableClockApi>
 {
     /// <summary>
     /// The lifetime of the API tokens in these tests. It is short, so that an API token expires before any console
     /// session or user token that was created with it.
     /// </summary>
-    private static readonly TimeSpan s_lifetime = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan s_tokenLifetime = TimeSpan.FromMinutes(10);
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Token_AfterItsExpiry_LosesAccessToRoutesSessionsAndConnections()
     {
         using var admin = api.CreateClientWithToken();
-        var token = await CreateTokenAsync(admin, "admin", api.Now + s_lifetime);
-        var terminal = await CreateTokenAsync(admin, "print.qr_task.get", api.Now + s_lifetime);
+        var token = await CreateTokenAsync(admin, "admin", api.Now + s_tokenLifetime);
+        var terminal = await CreateTokenAsync(admin, "print.qr_task.get", api.Now + s_tokenLifetime);
         using var client = api.CreateClientWithToken((string)token["token"]!);
         var cookie = await SessionTests.SignInAsync(api, client);
         await using var hub = await HubClient.ConnectAsync(
             new Uri($"http://localhost/hubs/terminals?access_token={terminal["token"]}"),
-            Cancel,
+            Cancellation,
             api.Server.CreateWebSocketClient().ConnectAsync
         );
-        await hub.Events.ReadAsync(Cancel);
+        await hub.Events.ReadAsync(Cancellation);
         Assert.NotNull(await FindTokenAsync(client, token["id"]));
-        Assert.True(await SessionTests.CanConnectToHubAsync(api, cookie));
+        Assert.True(await SessionTests.CanConnectToConsoleHubAsync(api, cookie));
 
-        api.Advance(s_lifetime);
+        api.AdvanceClock(s_tokenLifetime);
 
-        using var refused = await client.GetAsync("/api/tokens".ToUri(), Cancel);
+        using var refused = await client.GetAsync("/api/tokens".ToUri(), Cancellation);
         await refused.ShouldBeProblemAsync(HttpStatusCode.Unauthorized, "unauthenticated");
-        Assert.False(await SessionTests.CanConnectToHubAsync(api, cookie));
+        Assert.False(await SessionTests.CanConnectToConsoleHubAsync(api, cookie));
         Assert.Null(await FindTokenAsync(admin, token["id"]));
-        await hub.Events.ReadAllAsync(Cancel).CountAsync(Cancel).AsTask().WaitAsync(TimeSpan.FromMinutes(1), Cancel);
+        await hub
+            .Events.ReadAllAsync(Cancellation)
+            .CountAsync(Cancellation)
+            .AsTask()
+            .WaitAsync(TimeSpan.FromMinutes(1), Cancellation);
     }
 
     [Fact]
-    public async Task Create_ByAnExpiringToken_RecordsTheCreatorAndDoesNotOutliveIt()
+    public async Task Token_CreatedWithAnExpiringToken_ExpiresWithItAndNamesItAsCreator()
     {
         using var admin = api.CreateClientWithToken();
-        var parent = await CreateTokenAsync(admin, "admin", api.Now + s_lifetime);
+        var parent = await CreateTokenAsync(admin, "admin", api.Now + s_tokenLifetime);
         using var client = api.CreateClientWithToken((string)parent["token"]!);
         var unlimited = await CreateTokenAsync(client, "admin", expiresAt: null);
         var longer = await CreateTokenAsync(client, "admin", api.Now.AddYears(1));
         var terminal = await PostAsync(client, "/api/print/terminals", new { name = "Hall" });
         var pairing = await PostAsync(client, "/api/print/pairings", new { });
         await PostAsync(client, "/api/print/terminals/pair", new { code = pairing["code"], name = "Kiosk" });
-        var kiosk = await admin.GetFromJsonAsync<JsonNode>($"/api/print/pairings/{pairing["id"]}", Cancel);
+        var kiosk = await admin.GetFromJsonAsync<JsonNode>($"/api/print/pairings/{pairing["id"]}", Cancellation);
         var user = await PostAsync(client, "/api/users/ada/tokens", new { });
 
         var expiry = (DateTimeOffset)parent["expiresAt"]!;
@@ -83,7 +87,7 @@ public sealed class TokenExpiryTests(ClockedApi api) : IClassFixture<ClockedApi>
             expiresAt = "2020-01-01",
         };
 
-        using var response = await admin.PostAsJsonAsync("/api/tokens", body, Cancel);
+        using var response = await admin.PostAsJsonAsync("/api/tokens", body, Cancellation);
 
         var problem = await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
         Assert.Contains("future", (string?)problem["errors"]?["expiresAt"]?[0], StringComparison.Ordinal);
@@ -103,7 +107,7 @@ public sealed class TokenExpiryTests(ClockedApi api) : IClassFixture<ClockedApi>
 
     private static async Task<JsonNode> PostAsync(HttpClient client, string path, object body)
     {
-        using var response = await client.PostAsJsonAsync(path, body, Cancel);
+        using var response = await client.PostAsJsonAsync(path, body, Cancellation);
         var json = await response.ReadJsonAsync();
         Assert.True(response.IsSuccessStatusCode, json.ToJsonString());
         return json;
@@ -111,7 +115,7 @@ public sealed class TokenExpiryTests(ClockedApi api) : IClassFixture<ClockedApi>
 
     private static async Task<JsonNode?> FindTokenAsync(HttpClient client, JsonNode? id)
     {
-        var list = await client.GetFromJsonAsync<JsonNode>("/api/tokens", Cancel);
+        var list = await client.GetFromJsonAsync<JsonNode>("/api/tokens", Cancellation);
         return list!["tokens"]!.AsArray().SingleOrDefault(token => JsonNode.DeepEquals(token!["id"], id));
     }
 }

@@ -5,14 +5,14 @@ namespace Actors.Api.Tests.Auth;
 /// </summary>
 public sealed class TokenGuessTests
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Get_ValidTokenFromARateLimitedAddress_Succeeds()
     {
-        await using var api = new ClockedApi();
+        await using var api = new AdjustableClockApi();
         api.Settings["Limits:Misses"] = "2";
-        api.AdvanceToNext(AttemptTable.Window);
+        api.AdvanceClockToNextMultipleOf(AttemptTable.WindowLength);
         HttpStatusCode[] expected =
         [
             HttpStatusCode.Unauthorized,
@@ -22,12 +22,12 @@ public sealed class TokenGuessTests
         using var stranger = api.CreateClientWithToken("a-wrong-token-of-some-length");
         foreach (var status in expected)
         {
-            using var problem = await stranger.GetAsync("/api/tokens".ToUri(), Cancel);
+            using var problem = await stranger.GetAsync("/api/tokens".ToUri(), Cancellation);
             Assert.Equal(status, problem.StatusCode);
         }
 
         using var staff = api.CreateClientWithToken();
-        using var response = await staff.GetAsync("/api/tokens".ToUri(), Cancel);
+        using var response = await staff.GetAsync("/api/tokens".ToUri(), Cancellation);
         Assert.Equal(HttpStatusCode.OK, response.StatusCode);
     }
 }

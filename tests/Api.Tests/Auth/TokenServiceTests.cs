@@ -5,32 +5,32 @@ namespace Actors.Api.Tests.Auth;
 public sealed class TokenServiceTests
 {
     private readonly FakeTimeProvider _time = new();
-    private readonly MachineKey _machine = new();
-    private readonly TokenStore _store = TestStorage.Open<TokenStore>();
+    private readonly LocalAdminToken _localAdminToken = new();
+    private readonly TokenStore _store = TestStorage.CreateStore<TokenStore>();
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Create_Token_StoresItsHashOnly()
+    public async Task Create_StoresOnlyTheHashOfTheSecret()
     {
-        var (token, secret) = await CreateService().CreateAsync("gate", [Scopes.TallyRead], new("test"), Cancel);
+        var (token, secret) = await CreateService().CreateAsync("gate", [Scopes.TallyRead], new("test"), Cancellation);
 
         Assert.Equal(32, token.Hash.Length);
         Assert.True(secret.Length >= 46);
-        Assert.Equal(token.Id, (await CreateService().FindAsync(secret, Cancel))!.Id);
+        Assert.Equal(token.Id, (await CreateService().FindCallerAsync(secret, Cancellation))!.Id);
     }
 
     [Fact]
     public async Task Find_RevokedByAnotherProcess_ReturnsNullAfterTheCacheExpires()
     {
         var service = CreateService();
-        var (token, secret) = await service.CreateAsync("gate", [Scopes.TallyRead], new("test"), Cancel);
-        Assert.NotNull(await service.FindAsync(secret, Cancel));
-        await _store.RevokeAsync(token.Id, _time.GetUtcNow(), Cancel);
+        var (token, secret) = await service.CreateAsync("gate", [Scopes.TallyRead], new("test"), Cancellation);
+        Assert.NotNull(await service.FindCallerAsync(secret, Cancellation));
+        await _store.RevokeAsync(token.Id, _time.GetUtcNow(), Cancellation);
 
-        Assert.NotNull(await service.FindAsync(secret, Cancel));
+        Assert.NotNull(await service.FindCallerAsync(secret, Cancellation));
         _time.Advance(TokenService.CacheDuration);
-        Assert.Null(await service.FindAsync(secret, Cancel));
+        Assert.Null(await service.FindCallerAsync(secret, Cancellation));
     }
 
     [Fact]
@@ -38,36 +38,44 @@ public sealed class TokenServiceTests
     {
         var service = CreateService();
         var lifetime = TokenService.CacheDuration / 2;
-        var (_, secret) = await service.CreateAsync("gate", [], new("test", _time.GetUtcNow() + lifetime), Cancel);
-        Assert.NotNull(await service.FindAsync(secret, Cancel));
+        var (_, secret) = await service.CreateAsync(
+            "gate",
+            [],
+            new("test", _time.GetUtcNow() + lifetime),
+            Cancellation
+        );
+        Assert.NotNull(await service.FindCallerAsync(secret, Cancellation));
 
         _time.Advance(lifetime);
 
-        Assert.Null(await service.FindAsync(secret, Cancel));
+        Assert.Null(await service.FindCallerAsync(secret, Cancellation));
     }
 
     [Fact]
-    public async Task Find_MachineKey_ReturnsAdminWithoutAStoredToken() =>
-        Assert.Equal([Scopes.Admin], (await CreateService().FindAsync(_machine.Secret, Cancel))!.Scopes);
+    public async Task Find_LocalAdminToken_GrantsAdminAlthoughItIsNotStored() =>
+        Assert.Equal(
+            [Scopes.Admin],
+            (await CreateService().FindCallerAsync(_localAdminToken.Secret, Cancellation))!.Scopes
+        );
 
     [Theory]
     [InlineData("")]
     [InlineData("act_unknown")]
     public async Task Find_UnknownSecret_ReturnsNull(string secret) =>
-        Assert.Null(await CreateService().FindAsync(secret, Cancel));
+        Assert.Null(await CreateService().FindCallerAsync(secret, Cancellation));
 
     [Fact]
     public async Task Find_OverlongSecret_ReturnsNull() =>
-        Assert.Null(await CreateService().FindAsync(new string('a', 100_000), Cancel));
+        Assert.Null(await CreateService().FindCallerAsync(new string('a', 100_000), Cancellation));
 
     [Fact]
     public async Task CreateFirstAdmin_Twice_CreatesOnlyOne()
     {
         var service = CreateService();
 
-        Assert.True(await service.CreateFirstAdminAsync(TokenSecret.Create(), Cancel));
-        Assert.False(await service.CreateFirstAdminAsync(TokenSecret.Create(), Cancel));
+        Assert.True(await service.CreateFirstAdminAsync(TokenSecret.Create(), Cancellation));
+        Assert.False(await service.CreateFirstAdminAsync(TokenSecret.Create(), Cancellation));
     }
 
-    private TokenService CreateService() => new(_store, uses: null!, _machine, audit: null!, _time);
+    private TokenService CreateService() => new(_store, uses: null!, _localAdminToken, audit: null!, _time);
 }

@@ -5,18 +5,18 @@ namespace Actors.Api.Tests.Chaos;
 /// </summary>
 public sealed class HistoryCheckerTests
 {
-    private static readonly Guid s_certificate = Guid.NewGuid();
+    private static readonly Guid s_certificateId = Guid.NewGuid();
     private static readonly Guid s_firstEventId = Guid.NewGuid();
     private static readonly Guid s_secondEventId = Guid.NewGuid();
 
     [Fact]
     public void Check_RetriedFirstScanAndADuplicate_ReportsNothing() =>
         Assert.Empty(
-            HistoryChecker.Check(
+            HistoryChecker.FindViolations(
                 [
-                    AcknowledgedScan(s_firstEventId, "first"),
-                    AcknowledgedScan(s_secondEventId, "duplicate"),
-                    AcknowledgedScan(s_firstEventId, "first"),
+                    CreateAcknowledgedScan(s_firstEventId, "first"),
+                    CreateAcknowledgedScan(s_secondEventId, "duplicate"),
+                    CreateAcknowledgedScan(s_firstEventId, "first"),
                 ],
                 [CreateStoredScan(s_firstEventId, "first"), CreateStoredScan(s_secondEventId, "duplicate")]
             )
@@ -25,7 +25,7 @@ public sealed class HistoryCheckerTests
     [Fact]
     public void Check_StoredScanThatWasNeverAcknowledged_ReportsNothing() =>
         Assert.Empty(
-            HistoryChecker.Check(
+            HistoryChecker.FindViolations(
                 [],
                 [CreateStoredScan(s_firstEventId, "first"), CreateStoredScan(s_secondEventId, "unconfirmed")]
             )
@@ -33,14 +33,17 @@ public sealed class HistoryCheckerTests
 
     [Fact]
     public void Check_AcknowledgedScanMissing_ReportsALostWrite() =>
-        Assert.Equal([ViolationKind.LostWrite], GetViolationKinds([AcknowledgedScan(s_firstEventId, "first")], []));
+        Assert.Equal(
+            [ViolationKind.LostWrite],
+            GetViolationKinds([CreateAcknowledgedScan(s_firstEventId, "first")], [])
+        );
 
     [Fact]
     public void Check_AcknowledgedScanStoredForAnotherCertificate_ReportsALostWrite() =>
         Assert.Equal(
             [ViolationKind.LostWrite],
             GetViolationKinds(
-                [AcknowledgedScan(s_firstEventId, "first")],
+                [CreateAcknowledgedScan(s_firstEventId, "first")],
                 [new StoredScan(Guid.NewGuid(), s_firstEventId, "first")]
             )
         );
@@ -50,7 +53,7 @@ public sealed class HistoryCheckerTests
         Assert.Equal(
             [ViolationKind.StoredTwice],
             GetViolationKinds(
-                [AcknowledgedScan(s_firstEventId, "first")],
+                [CreateAcknowledgedScan(s_firstEventId, "first")],
                 [CreateStoredScan(s_firstEventId, "first"), CreateStoredScan(s_firstEventId, "first")]
             )
         );
@@ -60,7 +63,7 @@ public sealed class HistoryCheckerTests
         Assert.Contains(
             ViolationKind.DoubleFirst,
             GetViolationKinds(
-                [AcknowledgedScan(s_firstEventId, "first"), AcknowledgedScan(s_secondEventId, "first")],
+                [CreateAcknowledgedScan(s_firstEventId, "first"), CreateAcknowledgedScan(s_secondEventId, "first")],
                 [CreateStoredScan(s_firstEventId, "first"), CreateStoredScan(s_secondEventId, "duplicate")]
             )
         );
@@ -70,7 +73,7 @@ public sealed class HistoryCheckerTests
         Assert.Equal(
             [ViolationKind.DoubleFirst],
             GetViolationKinds(
-                [AcknowledgedScan(s_firstEventId, "first")],
+                [CreateAcknowledgedScan(s_firstEventId, "first")],
                 [CreateStoredScan(s_firstEventId, "first"), CreateStoredScan(s_secondEventId, "first")]
             )
         );
@@ -79,10 +82,10 @@ public sealed class HistoryCheckerTests
     public void Check_OneOfflineAndOneOnlineFirstScan_ReportsNoViolation() =>
         Assert.Empty(
             HistoryChecker
-                .Check(
+                .FindViolations(
                     [
-                        AcknowledgedScan(s_firstEventId, "first"),
-                        AcknowledgedScan(s_secondEventId, "first") with
+                        CreateAcknowledgedScan(s_firstEventId, "first"),
+                        CreateAcknowledgedScan(s_secondEventId, "first") with
                         {
                             IsOnline = false,
                         },
@@ -103,7 +106,7 @@ public sealed class HistoryCheckerTests
         Assert.Equal(
             [ViolationKind.OutcomeChanged],
             GetViolationKinds(
-                [AcknowledgedScan(s_firstEventId, "duplicate"), AcknowledgedScan(s_firstEventId, "first")],
+                [CreateAcknowledgedScan(s_firstEventId, "duplicate"), CreateAcknowledgedScan(s_firstEventId, "first")],
                 [CreateStoredScan(s_firstEventId, "first")]
             )
         );
@@ -114,14 +117,17 @@ public sealed class HistoryCheckerTests
     public void Check_StoredOutcomeDiffersFromTheResponse_ReportsOutcomeChanged(string stored) =>
         Assert.Equal(
             [ViolationKind.OutcomeChanged],
-            GetViolationKinds([AcknowledgedScan(s_firstEventId, "first")], [CreateStoredScan(s_firstEventId, stored)])
+            GetViolationKinds(
+                [CreateAcknowledgedScan(s_firstEventId, "first")],
+                [CreateStoredScan(s_firstEventId, stored)]
+            )
         );
 
-    private static ObservedScan AcknowledgedScan(Guid id, string outcome) =>
-        new(s_certificate, id, outcome, IsOnline: true);
+    private static ObservedScan CreateAcknowledgedScan(Guid id, string outcome) =>
+        new(s_certificateId, id, outcome, IsOnline: true);
 
-    private static StoredScan CreateStoredScan(Guid id, string outcome) => new(s_certificate, id, outcome);
+    private static StoredScan CreateStoredScan(Guid id, string outcome) => new(s_certificateId, id, outcome);
 
     private static IEnumerable<ViolationKind> GetViolationKinds(ObservedScan[] responses, StoredScan[] log) =>
-        HistoryChecker.Check(responses, log).Select(violation => violation.Kind);
+        HistoryChecker.FindViolations(responses, log).Select(violation => violation.Kind);
 }

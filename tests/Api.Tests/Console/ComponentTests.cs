@@ -24,7 +24,7 @@ public sealed class ComponentTests(ConsoleHost host)
         await page.ClickAsync("Cancel");
         Assert.Equal(0, calls);
 
-        await page.ConfirmAsync("Delete", "Really?");
+        await page.ClickAndConfirmAsync("Delete", "Really?");
         Assert.Equal(1, calls);
         Assert.Empty(page.GetTexts("dialog"));
         Assert.Equal(["Deleted."], page.GetTexts("#notice .good span"));
@@ -70,9 +70,9 @@ public sealed class ComponentTests(ConsoleHost host)
         );
 
         await page.ClickAsync("Edit");
-        await page.SubmitInvalidAsync(message);
+        await page.SubmitExpectingErrorAsync(message);
 
-        Assert.False(page.Shows("internal detail"));
+        Assert.False(page.ShowsText("internal detail"));
         Assert.Empty(page.GetTexts("#notice p"));
     }
 
@@ -103,7 +103,7 @@ public sealed class ComponentTests(ConsoleHost host)
     }
 
     [Fact]
-    public async Task DataTable_WithTwoPages_PagesSortsAndSearches()
+    public async Task DataTable_SupportsPagingSortingAndSearching()
     {
         await using var page = await RenderTableAsync();
         page.ShouldShow("1–20 of 21");

@@ -33,16 +33,16 @@ public sealed class ConsoleHost : IAsyncLifetime, ICollectionFixture<ConsoleHost
         },
     };
 
-    private ClaimsPrincipal _admin = null!;
-    private Task<SampleData>? _samples;
+    private ClaimsPrincipal _adminUser = null!;
+    private Task<SampleData>? _sampleData;
 
     /// <summary>Calls the HTTP API as the administrator.</summary>
-    internal HttpClient Client { get; private set; } = null!;
+    internal HttpClient AdminClient { get; private set; } = null!;
 
     /// <summary>The fake BigBlueButton server, which is configured under the name <c>visio</c>.</summary>
     internal BbbDouble Bbb { get; private set; } = null!;
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public async ValueTask InitializeAsync()
     {
@@ -50,8 +50,8 @@ public sealed class ConsoleHost : IAsyncLifetime, ICollectionFixture<ConsoleHost
         _api.Settings["Bbb:Servers:visio:Url"] = Bbb.Address.AbsoluteUri;
         _api.Settings["Bbb:Servers:visio:Secret"] = Bbb.Secret;
         await _api.StartAsync();
-        Client = _api.CreateClientWithToken();
-        _admin = await SignInAsync(ApiFactory.AdminToken);
+        AdminClient = _api.CreateClientWithToken();
+        _adminUser = await SignInAsync(ApiFactory.AdminToken);
     }
 
     public async ValueTask DisposeAsync()
@@ -64,8 +64,8 @@ public sealed class ConsoleHost : IAsyncLifetime, ICollectionFixture<ConsoleHost
     /// <param name="user">
     /// The signed-in user, or null for the administrator. <see cref="SignInWithScopesAsync"/> creates other users.
     /// </param>
-    internal Task<ConsolePage> OpenAsync(string path, string language = "en", ClaimsPrincipal? user = null) =>
-        ConsolePage.OpenAsync<ConsoleRoutes>(_api.Services, user ?? _admin, path, routes =>
+    internal Task<ConsolePage> OpenPageAsync(string path, string language = "en", ClaimsPrincipal? user = null) =>
+        ConsolePage.OpenAsync<ConsoleRoutes>(_api.Services, user ?? _adminUser, path, routes =>
             routes.Add(x => x.LanguageCode, language).Add(x => x.GeneralLanguageCode, language)
         );
 
@@ -74,7 +74,9 @@ public sealed class ConsoleHost : IAsyncLifetime, ICollectionFixture<ConsoleHost
         Action<ComponentParameterCollectionBuilder<TComponent>> parameters
     )
         where TComponent : IComponent =>
-        ConsolePage.OpenAsync<Layout>(_api.Services, _admin, "/console", layout => layout.Add(x => x.Body, parameters));
+        ConsolePage.OpenAsync<Layout>(_api.Services, _adminUser, "/console", layout =>
+            layout.Add(x => x.Body, parameters)
+        );
 
     internal async Task<ClaimsPrincipal> SignInWithScopesAsync(params string[] scopes)
     {
@@ -87,7 +89,7 @@ public sealed class ConsoleHost : IAsyncLifetime, ICollectionFixture<ConsoleHost
     {
         using var browser = _api.CreateClient(new() { AllowAutoRedirect = false });
         using var form = new FormUrlEncodedContent([new("token", token)]);
-        using var response = await browser.PostAsync(SessionService.SignInPath.ToUri(), form, Cancel);
+        using var response = await browser.PostAsync(SessionService.SignInPath.ToUri(), form, Cancellation);
 
         var http = new DefaultHttpContext { RequestServices = _api.Services };
         http.Request.Scheme = "http";
@@ -106,15 +108,15 @@ public sealed class ConsoleHost : IAsyncLifetime, ICollectionFixture<ConsoleHost
     {
         using var browser = _api.CreateClient();
         browser.DefaultRequestHeaders.Add("Accept-Language", acceptLanguage);
-        return await browser.GetStringAsync(SessionService.SignInPath.ToUri(), Cancel);
+        return await browser.GetStringAsync(SessionService.SignInPath.ToUri(), Cancellation);
     }
 
-    internal Task<SampleData> GetSamplesAsync() => _samples ??= SampleData.CreateAsync(this);
+    internal Task<SampleData> GetSampleDataAsync() => _sampleData ??= SampleData.CreateAsync(this);
 
     internal Task<JsonNode> GetAsync(string path) => SendAsync(HttpMethod.Get, path, body: null);
 
     /// <summary>Returns the items of a paged list.</summary>
-    internal async Task<List<JsonNode>> ListAsync(string path) =>
+    internal async Task<List<JsonNode>> ListItemsAsync(string path) =>
         [.. (await GetAsync(path))["items"]!.AsArray().OfType<JsonNode>()];
 
     internal Task<JsonNode> PostAsync(string path, object body) => SendAsync(HttpMethod.Post, path, body);
@@ -125,8 +127,8 @@ public sealed class ConsoleHost : IAsyncLifetime, ICollectionFixture<ConsoleHost
     {
         using var request = new HttpRequestMessage(method, path);
         request.Content = body is null ? null : JsonContent.Create(body);
-        using var response = await Client.SendAsync(request, Cancel);
-        var text = await response.Content.ReadAsStringAsync(Cancel);
+        using var response = await AdminClient.SendAsync(request, Cancellation);
+        var text = await response.Content.ReadAsStringAsync(Cancellation);
         Assert.True(response.IsSuccessStatusCode, $"{method} {path} returned {response.StatusCode}: {text}");
         return text is "" ? new JsonObject() : JsonNode.Parse(text)!;
     }

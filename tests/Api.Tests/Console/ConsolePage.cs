@@ -26,14 +26,15 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
     private readonly BunitContext _context = new();
     private readonly FakeTimeProvider _pollingClock = new(TimeProvider.System.GetUtcNow());
     private ConsoleState _state = null!;
-    private IRenderedComponent<IComponent> _root = null!;
+    private IRenderedComponent<IComponent> _rootComponent = null!;
     private Exception? _renderError;
 
     public string Path => _state.Path;
 
     private NavigationManager Navigation => _context.Services.GetRequiredService<NavigationManager>();
 
-    private IElement ActiveContainer => _root.FindAll("dialog") is [.., var dialog] ? dialog : _root.Find("main");
+    private IElement OpenDialogOrMain =>
+        _rootComponent.FindAll("dialog") is [.., var dialog] ? dialog : _rootComponent.Find("main");
 
     public static async Task<ConsolePage> OpenAsync<TRoot>(
         IServiceProvider api,
@@ -46,34 +47,43 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
         var page = new ConsolePage();
         await page.OpenCircuitAsync(api, user);
         page.Navigation.NavigateTo(path);
-        page._root = (IRenderedComponent<IComponent>)page._context.Render(parameters);
+        page._rootComponent = (IRenderedComponent<IComponent>)page._context.Render(parameters);
         await page.RefreshAsync();
         return page;
     }
 
     /// <summary>Returns the visible text of each element that matches a CSS selector.</summary>
-    public string[] GetTexts(string selector) => [.. _root.FindAll(selector).Select(GetText)];
+    public string[] GetTexts(string selector) => [.. _rootComponent.FindAll(selector).Select(GetText)];
 
     /// <summary>Returns the value (<c>dd</c>) that a definition list shows for the given label (<c>dt</c>).</summary>
     public string GetDefinitionValue(string name) =>
-        GetText(FindOne(_root.FindAll("dt").Where(term => GetText(term) == name), name).NextElementSibling!);
+        GetText(
+            GetSingleElement(
+                _rootComponent.FindAll("dt").Where(term => GetText(term) == name),
+                name
+            ).NextElementSibling!
+        );
 
     public IElement FindField(string label) =>
-        FindOne(ActiveContainer.QuerySelectorAll("[name]").Where(field => field.GetAttribute("name") == label), label);
+        GetSingleElement(
+            OpenDialogOrMain.QuerySelectorAll("[name]").Where(field => field.GetAttribute("name") == label),
+            label
+        );
 
-    public void ShouldShow(string text) => Assert.True(Shows(text), $"'{text}' is not in: {GetText(ActiveContainer)}");
+    public void ShouldShow(string text) =>
+        Assert.True(ShowsText(text), $"'{text}' is not in: {GetText(OpenDialogOrMain)}");
 
-    public bool Shows(string text) => Contains(ActiveContainer, text);
+    public bool ShowsText(string text) => ContainsText(OpenDialogOrMain, text);
 
     /// <summary>Asserts that exactly one table row contains all the texts.</summary>
     public void ShouldHaveRow(params string[] texts) =>
-        FindOne(
-            _root.FindAll("tbody tr").Where(row => texts.All(text => Contains(row, text))),
+        GetSingleElement(
+            _rootComponent.FindAll("tbody tr").Where(row => texts.All(text => ContainsText(row, text))),
             string.Join(", ", texts)
         );
 
     public void ShouldHaveNoRow(string text) =>
-        Assert.DoesNotContain(_root.FindAll("tbody tr"), row => Contains(row, text));
+        Assert.DoesNotContain(_rootComponent.FindAll("tbody tr"), row => ContainsText(row, text));
 
     /// <summary>Clicks a button or follows a link.</summary>
     /// <param name="within">Text that identifies the table row or card that contains the control.</param>
@@ -81,9 +91,12 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
         RunAndWaitForRenderAsync(async () =>
         {
             var scope = within is null
-                ? ActiveContainer
-                : FindOne(_root.FindAll("tbody tr, section.card").Where(part => Contains(part, within)), within);
-            var control = FindOne(
+                ? OpenDialogOrMain
+                : GetSingleElement(
+                    _rootComponent.FindAll("tbody tr, section.card").Where(part => ContainsText(part, within)),
+                    within
+                );
+            var control = GetSingleElement(
                 scope.QuerySelectorAll("a, button").Where(control => GetText(control) == label),
                 label
             );
@@ -93,7 +106,7 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
             }
             else if (control.HasAttribute("data-close"))
             {
-                await ActiveContainer.TriggerEventAsync("onclose", EventArgs.Empty);
+                await OpenDialogOrMain.TriggerEventAsync("onclose", EventArgs.Empty);
             }
             else
             {
@@ -104,20 +117,20 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
     public Task FillAsync(string label, string text) =>
         RunAndWaitForRenderAsync(() => FindField(label).InputAsync(new ChangeEventArgs { Value = text }));
 
-    public Task CheckAsync(string label, bool isChecked = true) =>
+    public Task SetCheckboxAsync(string label, bool isChecked = true) =>
         RunAndWaitForRenderAsync(() => FindField(label).ChangeAsync(new ChangeEventArgs { Value = isChecked }));
 
     public Task SelectAsync(string label, string option) =>
         RunAndWaitForRenderAsync(() =>
         {
-            var chosen = FindOne(FindField(label).Children.Where(child => GetText(child) == option), option);
+            var chosen = GetSingleElement(FindField(label).Children.Where(child => GetText(child) == option), option);
             return FindField(label).ChangeAsync(new ChangeEventArgs { Value = chosen.GetAttribute("value") });
         });
 
     public async Task ChooseFileAsync(string name, byte[] content)
     {
-        _root.FindComponent<InputFile>().UploadFiles(InputFileContent.CreateFromBinary(content, name));
-        await WaitUntilAsync(() => _root.FindAll("progress").Count == 0);
+        _rootComponent.FindComponent<InputFile>().UploadFiles(InputFileContent.CreateFromBinary(content, name));
+        await WaitUntilAsync(() => _rootComponent.FindAll("progress").Count == 0);
     }
 
     /// <summary>Submits a form and asserts that it is accepted.</summary>
@@ -129,7 +142,7 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
     }
 
     /// <summary>Submits a form and asserts that it stays open and shows the error.</summary>
-    public async Task SubmitInvalidAsync(string error)
+    public async Task SubmitExpectingErrorAsync(string error)
     {
         await SendFormAsync(button: null);
         Assert.Contains(error, Assert.Single(GetTexts("form [role=alert]")), StringComparison.Ordinal);
@@ -138,7 +151,7 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
     /// <summary>
     /// Clicks a destructive button, asserts that a confirmation dialog shows the question, and confirms.
     /// </summary>
-    public async Task ConfirmAsync(string label, string question, string? within = null)
+    public async Task ClickAndConfirmAsync(string label, string question, string? within = null)
     {
         await ClickAsync(label, within);
         Assert.Contains(question, Assert.Single(GetTexts("dialog")), StringComparison.Ordinal);
@@ -150,9 +163,9 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
     {
         // Loading data can render new components, which have their own data to load. Repeat until none are new.
         LiveComponent[] loaded = [];
-        while (await _root.InvokeAsync(() => _state.LiveComponents.Except(loaded).Any()))
+        while (await _rootComponent.InvokeAsync(() => _state.LiveComponents.Except(loaded).Any()))
         {
-            await _root.InvokeAsync(() =>
+            await _rootComponent.InvokeAsync(() =>
             {
                 loaded = [.. _state.LiveComponents];
                 return _state.RefreshAsync();
@@ -169,7 +182,7 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
                 await RefreshAsync();
                 return condition();
             },
-            () => $"The page still shows: {GetText(ActiveContainer)}"
+            () => $"The page still shows: {GetText(OpenDialogOrMain)}"
         );
 
     /// <summary>Advances the fake clock, so that the page polls for new data, until the condition is met.</summary>
@@ -179,16 +192,16 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
         await Eventually.TrueAsync(() =>
         {
             _pollingClock.Advance(TimeSpan.FromSeconds(30));
-            return _root.InvokeAsync(condition);
+            return _rootComponent.InvokeAsync(condition);
         });
     }
 
     /// <summary>Waits until the condition is met, without refreshing the page.</summary>
     public async Task WaitUntilAsync(Func<bool> condition)
     {
-        await _root.WaitForStateAsync(condition, Poll.Timeout);
+        await _rootComponent.WaitForStateAsync(condition, Poll.Timeout);
         // Check for errors on the renderer's dispatcher, so that the check runs after any render in progress.
-        await _root.InvokeAsync(() => Assert.True(_renderError is null, _renderError?.ToString()));
+        await _rootComponent.InvokeAsync(() => Assert.True(_renderError is null, _renderError?.ToString()));
     }
 
     public ValueTask DisposeAsync() => _context.DisposeAsync();
@@ -207,7 +220,7 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
             _ => string.Join(' ', node.ChildNodes.Select(GetText).Where(text => text is not "")),
         };
 
-    private static bool Contains(INode node, string text) => GetText(node).Contains(text, StringComparison.Ordinal);
+    private static bool ContainsText(INode node, string text) => GetText(node).Contains(text, StringComparison.Ordinal);
 
     private async Task OpenCircuitAsync(IServiceProvider api, ClaimsPrincipal user)
     {
@@ -235,7 +248,7 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
     private async Task RunAndWaitForRenderAsync(Func<Task> action)
     {
         var path = Path;
-        await _root.InvokeAsync(action);
+        await _rootComponent.InvokeAsync(action);
         // Refresh only if the action navigated to another page. Refreshing after every action would hide bugs in which
         // an action leaves stale data on the screen.
         if (Path != path)
@@ -249,20 +262,23 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
     private Task SendFormAsync(string? button) =>
         RunAndWaitForRenderAsync(() =>
         {
-            var buttons = ActiveContainer
+            var buttons = OpenDialogOrMain
                 .QuerySelectorAll("[type=submit]")
                 .Where(submit => button is null || GetText(submit) == button);
-            return FindOne(buttons, button ?? "submit button")
+            return GetSingleElement(buttons, button ?? "submit button")
                 .Closest("form")!
                 .TriggerEventAsync("onsubmit", EventArgs.Empty);
         });
 
-    private Task WaitForTablesAsync() => WaitUntilAsync(() => _root.FindAll("[aria-busy]").Count == 0);
+    private Task WaitForTablesAsync() => WaitUntilAsync(() => _rootComponent.FindAll("[aria-busy]").Count == 0);
 
-    private IElement FindOne(IEnumerable<IElement> matches, string description)
+    private IElement GetSingleElement(IEnumerable<IElement> matches, string description)
     {
         var found = matches.ToList();
-        Assert.True(found.Count == 1, $"Found '{description}' {found.Count} times in: {GetText(_root.Find("main"))}");
+        Assert.True(
+            found.Count == 1,
+            $"Found '{description}' {found.Count} times in: {GetText(_rootComponent.Find("main"))}"
+        );
         return found[0];
     }
 }

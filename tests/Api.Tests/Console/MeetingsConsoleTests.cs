@@ -4,9 +4,9 @@ namespace Actors.Api.Tests.StaffConsole;
 public sealed class MeetingsConsoleTests(ConsoleHost host)
 {
     [Fact]
-    public async Task Meeting_CanBeCreatedWithInvitationsListedAndClosed()
+    public async Task Staff_CanCreateAMeetingInvitePeopleAndCloseIt()
     {
-        await using var page = await host.OpenAsync("/console/meetings");
+        await using var page = await host.OpenPageAsync("/console/meetings");
         await page.ClickAsync("New meeting");
         await page.FillAsync("Subject", "Permit interview");
         await page.FillAsync("Start", "2099-05-06T10:00");
@@ -16,26 +16,26 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
 
         await page.ClickAsync("Invite people");
         await page.FillAsync("People", "Marie Dupont <marie@example.org>\nOmar omar@");
-        await page.SubmitInvalidAsync("Correct the line “Omar omar@”");
+        await page.SubmitExpectingErrorAsync("Correct the line “Omar omar@”");
         await page.FillAsync("People", "Marie Dupont <marie@example.org>\nOmar Haddad");
         await page.SubmitAsync();
         page.ShouldHaveRow("Marie Dupont", "marie@example.org");
         page.ShouldHaveRow("Omar Haddad", "link only");
-        await page.ConfirmAsync("Revoke", "Revoke the link of Omar Haddad?", within: "Omar Haddad");
+        await page.ClickAndConfirmAsync("Revoke", "Revoke the link of Omar Haddad?", within: "Omar Haddad");
         page.ShouldHaveRow("Omar Haddad", "revoked");
 
-        await page.ConfirmAsync("Close for good", "Close this meeting?");
+        await page.ClickAndConfirmAsync("Close for good", "Close this meeting?");
         await page.ClickAsync("All meetings");
         page.ShouldHaveRow("Permit interview", "6 May 2099 10:00", "closed");
-        var meeting = Assert.Single(await host.ListAsync("/api/meetings?search=interview"));
+        var meeting = Assert.Single(await host.ListItemsAsync("/api/meetings?search=interview"));
         Assert.Equal(new DateTimeOffset(2099, 5, 6, 8, 0, 0, TimeSpan.Zero), (DateTimeOffset?)meeting["start"]);
         Assert.NotNull(meeting["closed"]);
     }
 
     [Fact]
-    public async Task BbbServer_AddedWithAWrongSecret_CanBeCorrectedDrainedAndRemoved()
+    public async Task Staff_CanAddEditDrainAndRemoveABbbServer()
     {
-        await using var page = await host.OpenAsync("/console/meetings/servers");
+        await using var page = await host.OpenPageAsync("/console/meetings/servers");
         await page.ClickAsync("Add server");
         await page.FillAsync("Name", "bbb-2");
         await page.FillAsync("Address", host.Bbb.Address.AbsoluteUri);
@@ -54,7 +54,10 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
 
         await page.ClickAsync("Drain", within: "bbb-2");
         page.ShouldHaveRow("bbb-2", "drained");
-        await page.ConfirmAsync("Remove", "Remove bbb-2?", within: "bbb-2");
-        Assert.Equal("visio", (string?)Assert.Single(await host.ListAsync("/api/meetings/servers/status"))["name"]);
+        await page.ClickAndConfirmAsync("Remove", "Remove bbb-2?", within: "bbb-2");
+        Assert.Equal(
+            "visio",
+            (string?)Assert.Single(await host.ListItemsAsync("/api/meetings/servers/status"))["name"]
+        );
     }
 }

@@ -4,20 +4,20 @@ namespace Actors.Api.Tests.StaffConsole;
 public sealed class NotificationsConsoleTests(ConsoleHost host)
 {
     [Fact]
-    public async Task Group_CreatedAndEdited_RefusesADuplicateName()
+    public async Task Staff_CanCreateAndEditAGroup_ButNotReuseItsName()
     {
-        await using var page = await host.OpenAsync("/console/notifications/groups");
+        await using var page = await host.OpenPageAsync("/console/notifications/groups");
         await FillNewGroupAsync();
         await page.SubmitAsync();
         await FillNewGroupAsync();
-        await page.SubmitInvalidAsync("This group exists.");
+        await page.SubmitExpectingErrorAsync("This group exists.");
         await page.ClickAsync("Cancel");
 
         await page.ClickAsync("Parents 6/B");
-        await page.ConfirmAsync("Remove", "Remove omar from the group Parents 6/B?", within: "omar");
+        await page.ClickAndConfirmAsync("Remove", "Remove omar from the group Parents 6/B?", within: "omar");
 
         Assert.Equal(["ada", "grace"], page.GetTexts("tbody a").Order(StringComparer.Ordinal));
-        Assert.Equal(2, (int?)Assert.Single(await host.ListAsync("/api/push/groups?search=Parents"))["members"]);
+        Assert.Equal(2, (int?)Assert.Single(await host.ListItemsAsync("/api/push/groups?search=Parents"))["members"]);
 
         async Task FillNewGroupAsync()
         {
@@ -31,7 +31,7 @@ public sealed class NotificationsConsoleTests(ConsoleHost host)
     public async Task Notification_SentToAGroupWithoutDevices_ShowsWhyItWasNotDelivered()
     {
         await host.PutAsync("/api/groups/teachers/members", new { users = new[] { "lina", "tom" } });
-        await using var page = await host.OpenAsync("/console/notifications/write");
+        await using var page = await host.OpenPageAsync("/console/notifications/write");
         await page.SelectAsync("To", "Group teachers");
         await page.FillAsync("Title", "School closed");
         await page.FillAsync("Text", "No classes on Monday.");
@@ -41,7 +41,7 @@ public sealed class NotificationsConsoleTests(ConsoleHost host)
         );
         Assert.True(page.FindField("Send it to everybody in teachers").HasAttribute("required"));
 
-        await page.CheckAsync("Send it to everybody in teachers");
+        await page.SetCheckboxAsync("Send it to everybody in teachers");
         await page.SubmitAsync();
 
         Assert.Equal(["School closed"], page.GetTexts("h1"));
@@ -50,7 +50,7 @@ public sealed class NotificationsConsoleTests(ConsoleHost host)
         page.ShouldHaveRow("School closed", "No device was registered then.");
         Assert.Equal(
             "teachers",
-            (string?)Assert.Single(await host.ListAsync("/api/push/messages?search=School"))["group"]
+            (string?)Assert.Single(await host.ListItemsAsync("/api/push/messages?search=School"))["group"]
         );
     }
 }

@@ -7,25 +7,25 @@ namespace Actors.Api.Tests.StaffConsole;
 public sealed class PermitsConsoleTests(ConsoleHost host)
 {
     [Fact]
-    public async Task Alert_HandledCommentedAndSnoozed_IsSavedAndLeavesTheList()
+    public async Task Staff_CanMarkAnAlertHandledAddACommentAndSnoozeIt()
     {
-        var key = await OpenAlertAsync(378401);
-        await using var page = await host.OpenAsync("/console/permits");
+        var key = await CreateDossierWithAlertAsync(378401);
+        await using var page = await host.OpenPageAsync("/console/permits");
 
         await page.ClickAsync("Mark handled", within: key);
         await page.ClickAsync("Comment", within: key);
         await page.FillAsync("Comment, for your colleagues", new string('x', PermitService.MaxCommentLength + 1));
-        await page.SubmitInvalidAsync("A comment can have at most 2000 characters");
+        await page.SubmitExpectingErrorAsync("A comment can have at most 2000 characters");
         await page.FillAsync("Comment, for your colleagues", "Seen on <b>Monday</b>");
         await page.SubmitAsync();
         page.ShouldHaveRow(key, "Seen on <b>Monday</b>", "Not handled yet");
-        var alert = Assert.Single(await host.ListAsync($"/api/alerts/search?search={key}"));
+        var alert = Assert.Single(await host.ListItemsAsync($"/api/alerts/search?search={key}"));
         Assert.Equal(("admin", "Seen on <b>Monday</b>"), ((string?)alert["handledBy"], (string?)alert["comment"]));
 
         await page.ClickAsync("Snooze", within: key);
         await page.SubmitAsync();
         page.ShouldHaveNoRow(key);
-        await page.CheckAsync("Show the snoozed ones too (1)");
+        await page.SetCheckboxAsync("Show the snoozed ones too (1)");
         await page.ClickAsync("Wake up", within: key);
         page.ShouldShow("Show the snoozed ones too (0)");
     }
@@ -33,9 +33,9 @@ public sealed class PermitsConsoleTests(ConsoleHost host)
     [Fact]
     public async Task RunSchedule_ThatDeletesPermits_AsksForConfirmation()
     {
-        await using var page = await host.OpenAsync("/console/permits/schedules");
+        await using var page = await host.OpenPageAsync("/console/permits/schedules");
 
-        await page.ConfirmAsync(
+        await page.ClickAndConfirmAsync(
             "Run now",
             "Delete expired permits from the public check now?",
             within: "Clearing expired permits"
@@ -50,8 +50,8 @@ public sealed class PermitsConsoleTests(ConsoleHost host)
     [Fact]
     public async Task Pages_ForAReadOnlyUser_OfferNoActions()
     {
-        var key = await OpenAlertAsync(378402);
-        await using var page = await host.OpenAsync(
+        var key = await CreateDossierWithAlertAsync(378402);
+        await using var page = await host.OpenPageAsync(
             "/console/permits",
             user: await host.SignInWithScopesAsync(Scopes.PermitsRead)
         );
@@ -63,11 +63,11 @@ public sealed class PermitsConsoleTests(ConsoleHost host)
         Assert.Empty(page.GetTexts("main button"));
     }
 
-    private async Task<string> OpenAlertAsync(int number)
+    private async Task<string> CreateDossierWithAlertAsync(int number)
     {
         var dossier = new SampleDossier().WithNumber(number).WithDates(starts: null, new DateOnly(2026, 7, 14));
         await host.PutAsync($"/api/dossiers/{dossier.Key}", dossier.Json);
-        await host.Client.GetUntilAsync($"/api/alerts/search?search={dossier.Key}", alerts =>
+        await host.AdminClient.GetUntilAsync($"/api/alerts/search?search={dossier.Key}", alerts =>
             (int?)alerts["total"] == 1
         );
         return dossier.Key;

@@ -4,10 +4,10 @@ namespace Actors.Api.Tests.StaffConsole;
 public sealed class PrintingConsoleTests(ConsoleHost host)
 {
     [Fact]
-    public async Task Member_CanBeAddedGivenAQuotaAndRemoved()
+    public async Task Staff_CanAddAMemberSetTheirQuotaAndRemoveThem()
     {
         const string Search = "/api/print/members/search?search=9000017";
-        await using var page = await host.OpenAsync("/console/print/members");
+        await using var page = await host.OpenPageAsync("/console/print/members");
         await page.ClickAsync("Add a member");
         await page.FillAsync("Surname", "Nguessan");
         await page.FillAsync("Union card number", "9000017");
@@ -19,21 +19,21 @@ public sealed class PrintingConsoleTests(ConsoleHost host)
         await page.ClickAsync("Give or take", within: "9000017");
         await page.SelectAsync("Action", "Take");
         await page.FillAsync("Sheets", "6");
-        await page.SubmitInvalidAsync("Deduct fewer.");
+        await page.SubmitExpectingErrorAsync("Deduct fewer.");
         await page.FillAsync("Sheets", "3");
         await page.SubmitAsync();
         page.ShouldHaveRow("9000017", "2 sheets left");
-        Assert.Equal(2, (int?)Assert.Single(await host.ListAsync(Search))["left"]);
+        Assert.Equal(2, (int?)Assert.Single(await host.ListItemsAsync(Search))["left"]);
 
-        await page.ConfirmAsync("Remove", "This person can upload no more files", within: "9000017");
+        await page.ClickAndConfirmAsync("Remove", "This person can upload no more files", within: "9000017");
         page.ShouldHaveNoRow("9000017");
-        Assert.Empty(await host.ListAsync(Search));
+        Assert.Empty(await host.ListItemsAsync(Search));
     }
 
     [Fact]
     public async Task MemberImport_OfACyrillicFile_AsksForTheCharacterSet()
     {
-        await using var page = await host.OpenAsync("/console/print/members/import", "fr");
+        await using var page = await host.OpenPageAsync("/console/print/members/import", "fr");
         await page.ChooseFileAsync(
             "members.csv",
             CodePagesEncodingProvider.Instance.GetEncoding(1251)!.GetBytes("Фамилия;Номер\nЧайковский;7730001\nГлинка;")
@@ -62,33 +62,33 @@ public sealed class PrintingConsoleTests(ConsoleHost host)
             }
         );
         var pin = (string)file["pin"]!;
-        using var pdf = new ByteArrayContent(PdfBuilder.Pages(3))
+        using var pdf = new ByteArrayContent(PdfBuilder.WithPageCount(3))
         {
             Headers = { ContentType = new("application/pdf") },
         };
         using var form = new MultipartFormDataContent { { pdf, "file", "thesis.pdf" } };
-        using var uploaded = await host.Client.PostAsync(
+        using var uploaded = await host.AdminClient.PostAsync(
             $"/print/file/{pin}".ToUri(),
             form,
             TestContext.Current.CancellationToken
         );
         uploaded.EnsureSuccessStatusCode();
-        await using var page = await host.OpenAsync("/console/print/files");
-        await page.RefreshUntilAsync(() => page.Shows("thesis.pdf"));
+        await using var page = await host.OpenPageAsync("/console/print/files");
+        await page.RefreshUntilAsync(() => page.ShowsText("thesis.pdf"));
 
         await page.ClickAsync("Show PIN", within: "thesis.pdf");
         Assert.Equal(pin, page.GetDefinitionValue("PIN"));
         await page.ClickAsync("Close");
 
-        await page.ConfirmAsync("Remove", "Remove “thesis.pdf”", within: "thesis.pdf");
+        await page.ClickAndConfirmAsync("Remove", "Remove “thesis.pdf”", within: "thesis.pdf");
         page.ShouldHaveNoRow("thesis.pdf");
-        Assert.Empty(await host.ListAsync("/api/print/desk/files?search=thesis"));
+        Assert.Empty(await host.ListItemsAsync("/api/print/desk/files?search=thesis"));
     }
 
     [Fact]
-    public async Task Terminal_AddedRenamedAndRemoved_ShowsItsTokenOnlyWhileItExists()
+    public async Task Staff_CanAddRenameAndRemoveATerminal()
     {
-        await using var page = await host.OpenAsync("/console/print/terminals");
+        await using var page = await host.OpenPageAsync("/console/print/terminals");
         await page.ClickAsync("Add with a token");
         await page.FillAsync("Name", "Basement");
         await page.SubmitAsync();
@@ -98,14 +98,14 @@ public sealed class PrintingConsoleTests(ConsoleHost host)
         await page.FillAsync("Name", "East wing");
         await page.SubmitAsync();
         page.ShouldHaveRow("East wing", "never connected");
-        Assert.Contains("East wing", await ListTerminalsAsync());
+        Assert.Contains("East wing", await ListTerminalNamesAsync());
 
-        await page.ConfirmAsync("Remove", "Remove “East wing”?", within: "East wing");
+        await page.ClickAndConfirmAsync("Remove", "Remove “East wing”?", within: "East wing");
         Assert.Empty(page.GetTexts(".copyable"));
-        Assert.DoesNotContain("East wing", await ListTerminalsAsync());
+        Assert.DoesNotContain("East wing", await ListTerminalNamesAsync());
     }
 
-    private async Task<List<string?>> ListTerminalsAsync() =>
+    private async Task<List<string?>> ListTerminalNamesAsync() =>
         [
             .. (await host.GetAsync("/api/print/terminals"))["terminals"]!
                 .AsArray()

@@ -3,7 +3,7 @@ namespace Actors.Api.Tests.StaffConsole;
 /// <summary>Creates one sample record of each kind, so that every console page has data to render.</summary>
 internal sealed class SampleData
 {
-    private const string Name = "sample";
+    private const string SampleName = "sample";
 
     private readonly Dictionary<string, string> _routeValues = new(StringComparer.Ordinal);
 
@@ -12,29 +12,31 @@ internal sealed class SampleData
         var samples = new SampleData();
         var values = samples._routeValues;
 
-        var campaign = await SampleEvent.CreateAsync(host, Name);
+        var campaign = await SampleCampaign.CreateAsync(host, SampleName);
         await campaign.ScanAsync();
-        values["{slug}"] = Name;
-        values["{uuid}"] = campaign.Certificate;
+        values["{slug}"] = SampleName;
+        values["{uuid}"] = campaign.CertificateId;
 
-        await host.PostAsync("/api/print/members", new { surname = Name, unionNumber = "1000001" });
-        values["{terminalId}"] = (await host.PostAsync("/api/print/terminals", new { name = Name }))["id"]!.ToString();
+        await host.PostAsync("/api/print/members", new { surname = SampleName, unionNumber = "1000001" });
+        values["{terminalId}"] = (await host.PostAsync("/api/print/terminals", new { name = SampleName }))[
+            "id"
+        ]!.ToString();
 
-        await host.PostAsync("/bbb/visio/meeting", new { name = Name, idempotent_id = Name });
-        var meeting = Assert.Single(await host.ListAsync($"/api/meetings?search={Name}"));
+        await host.PostAsync("/bbb/visio/meeting", new { name = SampleName, idempotent_id = SampleName });
+        var meeting = Assert.Single(await host.ListItemsAsync($"/api/meetings?search={SampleName}"));
         values["{reference:int}"] = meeting["number"]!.ToString();
 
-        await host.PutAsync($"/api/groups/{Name}/members", new { users = new[] { Name } });
+        await host.PutAsync($"/api/groups/{SampleName}/members", new { users = new[] { SampleName } });
         await host.PostAsync(
             "/api/notifications",
             new
             {
-                user = Name,
-                origin = Name,
-                summary = Name,
+                user = SampleName,
+                origin = SampleName,
+                summary = SampleName,
             }
         );
-        var message = Assert.Single(await host.ListAsync($"/api/push/messages?search={Name}"));
+        var message = Assert.Single(await host.ListItemsAsync($"/api/push/messages?search={SampleName}"));
         values["{reference}"] = message["reference"]!.ToString();
 
         var dossier = new SampleDossier().WithDates(new DateOnly(2026, 1, 1), ends: null);
@@ -42,7 +44,7 @@ internal sealed class SampleData
 
         var webhook = new
         {
-            name = Name,
+            name = SampleName,
             url = "http://127.0.0.1:1/",
             events = new[] { "alert.opened" },
             email = "it@example.org",
@@ -59,6 +61,6 @@ internal sealed class SampleData
     public string FillRoute(string template)
     {
         var segments = template.Split('/').Select(segment => segment.StartsWith('{') ? _routeValues[segment] : segment);
-        return $"{string.Join('/', segments)}?id={Name}";
+        return $"{string.Join('/', segments)}?id={SampleName}";
     }
 }

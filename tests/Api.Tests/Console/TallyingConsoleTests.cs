@@ -6,7 +6,7 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
     [Fact]
     public async Task Campaign_CanBeCreatedWithACapacityGatesAndAReader()
     {
-        await using var page = await host.OpenAsync("/console/campaigns");
+        await using var page = await host.OpenPageAsync("/console/campaigns");
         await page.ClickAsync("New campaign");
         await page.FillAsync("Name", "Fête d’été");
         await page.SubmitAsync();
@@ -28,11 +28,11 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
         await page.ClickAsync("Close");
         page.ShouldHaveRow("Paul", "South", "Not opened yet");
 
-        await page.ConfirmAsync("End", "End “Paul”?");
+        await page.ClickAndConfirmAsync("End", "End “Paul”?");
         page.ShouldHaveRow("Paul", "Ended");
         Assert.Equal(
             "ended",
-            (string?)Assert.Single(await host.ListAsync("/api/campaigns/fete-d-ete/readers"))["status"]
+            (string?)Assert.Single(await host.ListItemsAsync("/api/campaigns/fete-d-ete/readers"))["status"]
         );
     }
 
@@ -40,11 +40,11 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
     public async Task Attendee_AddedByHand_NeedsANameAndIsListed()
     {
         await host.PutAsync("/api/campaigns/by-hand", new { name = "By hand" });
-        await using var page = await host.OpenAsync("/console/campaigns/by-hand/people");
+        await using var page = await host.OpenPageAsync("/console/campaigns/by-hand/people");
         await page.ClickAsync("Add a person");
         await page.FillAsync("Name", " ");
         await page.FillAsync("Email", "grace@example.org");
-        await page.SubmitInvalidAsync("Enter a name.");
+        await page.SubmitExpectingErrorAsync("Enter a name.");
         await page.FillAsync("Name", "Grace Hopper");
         await page.SubmitAsync();
         Assert.Equal("grace@example.org", page.GetDefinitionValue("Email"));
@@ -53,22 +53,22 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
         page.ShouldHaveRow("Grace Hopper", "Expected");
         Assert.Equal(
             "Grace Hopper",
-            (string?)Assert.Single(await host.ListAsync("/api/campaigns/by-hand/certificates"))["name"]
+            (string?)Assert.Single(await host.ListItemsAsync("/api/campaigns/by-hand/certificates"))["name"]
         );
     }
 
     [Fact]
-    public async Task UndoingAScanOrRevokingACode_ChangesTheNextScanOutcome()
+    public async Task UndoingAScanOrRevokingATicket_ChangesTheOutcomeOfTheNextScan()
     {
-        var campaign = await SampleEvent.CreateAsync(host, "undo");
+        var campaign = await SampleCampaign.CreateAsync(host, "undo");
         await campaign.ScanAsync();
-        await using var page = await host.OpenAsync($"/console/campaigns/undo/people/{campaign.Certificate}");
+        await using var page = await host.OpenPageAsync($"/console/campaigns/undo/people/{campaign.CertificateId}");
 
-        await page.ConfirmAsync("Undo", "Undo this entry?");
+        await page.ClickAndConfirmAsync("Undo", "Undo this entry?");
         Assert.Equal("Expected", page.GetDefinitionValue("Status"));
         Assert.Equal("first", await campaign.ScanAsync());
 
-        await page.ConfirmAsync("Revoke", "Revoke the code of Ada Lovelace?");
+        await page.ClickAndConfirmAsync("Revoke", "Revoke the code of Ada Lovelace?");
         page.ShouldShow("The code is revoked. Replace it");
         Assert.Equal("revoked", await campaign.ScanAsync());
     }
@@ -76,8 +76,8 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
     [Fact]
     public async Task LivePage_WhileOpen_PollsForNewScans()
     {
-        var campaign = await SampleEvent.CreateAsync(host, "live");
-        await using var page = await host.OpenAsync("/console/campaigns/live", "fr");
+        var campaign = await SampleCampaign.CreateAsync(host, "live");
+        await using var page = await host.OpenPageAsync("/console/campaigns/live", "fr");
         Assert.Equal("0 sur 1", page.GetDefinitionValue("Déjà venus"));
 
         await campaign.ScanAsync();
@@ -87,30 +87,30 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
     [Fact]
     public async Task Conflict_MarkedAsResolved_IsClosed()
     {
-        var campaign = await SampleEvent.CreateAsync(host, "conflict");
+        var campaign = await SampleCampaign.CreateAsync(host, "conflict");
         await campaign.ScanAsync();
         await campaign.ScanAsync(offline: true);
-        await using var page = await host.OpenAsync("/console/campaigns/conflict", "fr");
-        await page.RefreshUntilAsync(() => page.Shows("Ada Lovelace"));
+        await using var page = await host.OpenPageAsync("/console/campaigns/conflict", "fr");
+        await page.RefreshUntilAsync(() => page.ShowsText("Ada Lovelace"));
 
         await page.ClickAsync("Traité");
 
         page.ShouldShow("Aucun conflit à traiter");
-        Assert.Empty(await host.ListAsync("/api/campaigns/conflict/conflicts/open"));
+        Assert.Empty(await host.ListItemsAsync("/api/campaigns/conflict/conflicts/open"));
     }
 
     [Fact]
     public async Task Import_WithAnInvalidRow_PreviewsSavesAndEmailsTheValidRows()
     {
         await host.PutAsync("/api/campaigns/gala", new { name = "Gala" });
-        await using var page = await host.OpenAsync("/console/campaigns/gala/import");
+        await using var page = await host.OpenPageAsync("/console/campaigns/gala/import");
         await page.ChooseFileAsync(
             "gala.csv",
             Encoding.UTF8.GetBytes("Invité;Courriel\nZoé Müller;zoe@example.org\nInès Roy;at home")
         );
         await page.SelectAsync("Name or last name", "A – Invité");
         page.ShouldHaveRow("Inès Roy", "The email address is not valid");
-        Assert.Empty(await host.ListAsync("/api/campaigns/gala/certificates"));
+        Assert.Empty(await host.ListItemsAsync("/api/campaigns/gala/certificates"));
 
         await page.SubmitAsync();
         Assert.Equal(("1", "1"), (page.GetDefinitionValue("New"), page.GetDefinitionValue("Refused")));
@@ -121,7 +121,7 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
         page.ShouldHaveRow("Zoé Müller", "Under way");
         Assert.Equal(
             "zoe@example.org",
-            (string?)Assert.Single(await host.ListAsync("/api/campaigns/gala/mails"))["email"]
+            (string?)Assert.Single(await host.ListItemsAsync("/api/campaigns/gala/mails"))["email"]
         );
         await page.ClickAsync("Stop sending");
         Assert.Equal("1", page.GetDefinitionValue("Not sent yet"));

@@ -5,7 +5,7 @@ namespace Actors.Api.Tests.Hosting;
 public sealed class CacheControlTests(TallyApi api) : IClassFixture<TallyApi>
 {
     /// <summary>Routes whose responses are the same for every caller and contain no personal data.</summary>
-    private static readonly string[] s_cacheable =
+    private static readonly string[] s_cacheableRoutes =
     [
         "GET /",
         "GET /api/campaigns/{slug}/keys",
@@ -16,10 +16,10 @@ public sealed class CacheControlTests(TallyApi api) : IClassFixture<TallyApi>
         "GET /terminal",
     ];
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task EveryRoute_ExceptThePublicOnes_IsNoStore()
+    public async Task EveryRoute_ExceptTheCacheableOnes_SendsCacheControlNoStore()
     {
         using var campaign = await api.NewCampaignAsync();
         var certificate = await campaign.NewCertificateAsync();
@@ -28,7 +28,7 @@ public sealed class CacheControlTests(TallyApi api) : IClassFixture<TallyApi>
 
         foreach (var route in Routes.GetAll(api))
         {
-            var path = route.Fill(name =>
+            var path = route.FillParameters(name =>
                 name switch
                 {
                     "campaign" or "slug" => campaign.Slug,
@@ -40,24 +40,24 @@ public sealed class CacheControlTests(TallyApi api) : IClassFixture<TallyApi>
             );
             foreach (var token in (string?[])[ApiFactory.AdminToken, null])
             {
-                if (!await IsNoStoreAsync(route.Method, $"{path}?uuid={reader}", token))
+                if (!await HasNoStoreHeaderAsync(route.Method, $"{path}?uuid={reader}", token))
                 {
                     cacheable.Add(route.ToString());
                 }
             }
         }
 
-        Assert.Equal(string.Join('\n', s_cacheable), string.Join('\n', cacheable));
-        Assert.True(await IsNoStoreAsync("GET", "/no-such-route", token: null));
+        Assert.Equal(string.Join('\n', s_cacheableRoutes), string.Join('\n', cacheable));
+        Assert.True(await HasNoStoreHeaderAsync("GET", "/no-such-route", token: null));
     }
 
-    private async Task<bool> IsNoStoreAsync(string method, string path, string? token)
+    private async Task<bool> HasNoStoreHeaderAsync(string method, string path, string? token)
     {
         using var client = api.CreateDefaultClient();
         using var request = new HttpRequestMessage(new HttpMethod(method), path);
         request.Headers.Authorization = token is null ? null : new AuthenticationHeaderValue("Bearer", token);
         request.Content = method is "GET" ? null : JsonContent.Create(new { });
-        using var response = await client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, Cancel);
+        using var response = await client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, Cancellation);
         return response.Headers.CacheControl is { NoStore: true };
     }
 }

@@ -4,16 +4,16 @@ namespace Actors.Api.Tests.Hosting;
 
 public sealed class HttpPipelineTests(SharedApiFactory api)
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData("/healthz")]
     [InlineData("/no/such/route")]
     [InlineData("/docs/index.html")]
-    public async Task Get_Anything_CarriesTheSecurityHeaders(string path)
+    public async Task Get_AnyPath_ReturnsTheSecurityHeaders(string path)
     {
         using var client = api.CreateClient();
-        using var response = await client.GetAsync(path.ToUri(), Cancel);
+        using var response = await client.GetAsync(path.ToUri(), Cancellation);
 
         var policy = Assert.Single(response.Headers.GetValues("Content-Security-Policy"));
         Assert.Contains("default-src 'self'", policy, StringComparison.Ordinal);
@@ -38,7 +38,10 @@ public sealed class HttpPipelineTests(SharedApiFactory api)
     public async Task Head_OnAGetRoute_ReturnsOk(string path)
     {
         using var client = api.CreateClient();
-        using var response = await client.SendAsync(new HttpRequestMessage(HttpMethod.Head, path.ToUri()), Cancel);
+        using var response = await client.SendAsync(
+            new HttpRequestMessage(HttpMethod.Head, path.ToUri()),
+            Cancellation
+        );
 
         Assert.Equal(HttpStatusCode.OK, response.StatusCode);
     }
@@ -47,7 +50,7 @@ public sealed class HttpPipelineTests(SharedApiFactory api)
     public async Task Get_OverHttps_SendsHsts()
     {
         using var client = api.CreateClient();
-        using var response = await client.GetAsync("https://counter.example.org/healthz".ToUri(), Cancel);
+        using var response = await client.GetAsync("https://counter.example.org/healthz".ToUri(), Cancellation);
 
         Assert.Contains(
             "max-age=31536000",
@@ -60,7 +63,7 @@ public sealed class HttpPipelineTests(SharedApiFactory api)
     public async Task ReadinessCheck_OnARunningServer_ReportsReady()
     {
         using var client = api.CreateClient();
-        using var response = await client.GetAsync("/readyz".ToUri(), Cancel);
+        using var response = await client.GetAsync("/readyz".ToUri(), Cancellation);
 
         Assert.Equal(HttpStatusCode.OK, response.StatusCode);
         var body = await response.ReadJsonAsync();
@@ -69,10 +72,10 @@ public sealed class HttpPipelineTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task Get_OpenApi_DescribesTokensAndTheirScheme()
+    public async Task OpenApiDocument_DescribesBearerAuthenticationAndScopes()
     {
         using var client = api.CreateClient();
-        using var response = await client.GetAsync("/openapi/v1.json".ToUri(), Cancel);
+        using var response = await client.GetAsync("/openapi/v1.json".ToUri(), Cancellation);
 
         var document = await response.ReadJsonAsync();
         Assert.Equal("bearer", (string?)document["components"]!["securitySchemes"]!["Bearer"]!["scheme"]);
@@ -83,10 +86,10 @@ public sealed class HttpPipelineTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task Get_OpenApi_DocumentsEachRoutesErrorsWithItsMediaType()
+    public async Task OpenApiDocument_ListsTheErrorResponsesOfEveryRoute()
     {
         using var client = api.CreateClient();
-        using var response = await client.GetAsync("/openapi/v1.json".ToUri(), Cancel);
+        using var response = await client.GetAsync("/openapi/v1.json".ToUri(), Cancellation);
 
         var paths = (await response.ReadJsonAsync())["paths"]!.AsObject();
         foreach (var (path, operations) in paths.Where(path => path.Key is not ("/healthz" or "/readyz")))
@@ -135,14 +138,14 @@ public sealed class HttpPipelineTests(SharedApiFactory api)
     [Theory]
     [InlineData("https", "https://a.example:8443")]
     [InlineData("javascript", "http://a.example:8443")]
-    public void PublicAddress_WithoutAConfiguredUrl_UsesHttpOrHttps(string scheme, string expected)
+    public void PublicAddress_WithoutAConfiguredUrl_IsBuiltFromTheRequest(string scheme, string expected)
     {
         var request = new DefaultHttpContext
         {
             Request = { Scheme = scheme, Host = new HostString("a.example", 8443) },
         }.Request;
 
-        Assert.Equal(expected, new Api.Hosting.PublicAddress(new PublicOptions()).GetBaseUrl(request));
+        Assert.Equal(expected, new Api.Hosting.PublicUrlProvider(new PublicOptions()).GetBaseUrl(request));
     }
 
     [Fact]
@@ -152,7 +155,7 @@ public sealed class HttpPipelineTests(SharedApiFactory api)
         using var request = new HttpRequestMessage(HttpMethod.Options, "/api/tokens".ToUri());
         request.Headers.Add("Origin", "https://portal.example.org");
         request.Headers.Add("Access-Control-Request-Method", "GET");
-        using var response = await client.SendAsync(request, Cancel);
+        using var response = await client.SendAsync(request, Cancellation);
 
         Assert.False(response.Headers.Contains("Access-Control-Allow-Origin"));
     }
@@ -187,7 +190,7 @@ public sealed class HttpPipelineTests(SharedApiFactory api)
         "POST /file/{pin} failed for printfile/print-file:…"
     )]
     [InlineData("/healthz", "/healthz")]
-    public void Path_ContainingASecret_IsMasked(string path, string expected) =>
+    public void MaskSecrets_HidesSecretsInUrlPaths(string path, string expected) =>
         Assert.Equal(expected, Silo.Telemetry.Masking.MaskSecrets(path));
 
     [Fact]
@@ -199,14 +202,14 @@ public sealed class HttpPipelineTests(SharedApiFactory api)
                 ["/demo/device/x", "/demo/bbb/room/x", "/demo/bbb/api/join?meetingID=1&fullName=a&checksum=00"]
         )
         {
-            using var page = await staff.GetAsync(path.ToUri(), Cancel);
+            using var page = await staff.GetAsync(path.ToUri(), Cancellation);
             Assert.Equal(HttpStatusCode.NotFound, page.StatusCode);
         }
 
         using var meeting = await staff.PostAsync(
             "/bbb/demo/meeting/".ToUri(),
             new StringContent("""{"name":"a","idempotent_id":"1"}""", null, "application/json"),
-            Cancel
+            Cancellation
         );
         Assert.Equal(HttpStatusCode.NotFound, meeting.StatusCode);
     }
@@ -219,7 +222,7 @@ public sealed class HttpPipelineTests(SharedApiFactory api)
         using var response = await client.PostAsync(
             "/api/tokens".ToUri(),
             new StringContent(new string(' ', 5000), null, "application/json"),
-            Cancel
+            Cancellation
         );
 
         await response.ShouldBeProblemAsync(HttpStatusCode.RequestEntityTooLarge, "too_large");
@@ -229,7 +232,7 @@ public sealed class HttpPipelineTests(SharedApiFactory api)
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, "/healthz".ToUri());
         request.Headers.Add("Origin", origin);
-        using var response = await client.SendAsync(request, Cancel);
+        using var response = await client.SendAsync(request, Cancellation);
         return response.Headers.TryGetValues("Access-Control-Allow-Origin", out var values) ? values.Single() : null;
     }
 }

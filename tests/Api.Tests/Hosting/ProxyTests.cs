@@ -7,16 +7,16 @@ public sealed class ProxyTests(SharedApiFactory withoutProxies)
     public async Task Get_ForwardedHeaders_AreTrustedOnlyFromKnownProxies()
     {
         await using var api = await ApiServer.StartAsync("--Proxy:Known=192.0.2.7,10.0.0.0/8");
-        using var knownAddress = api.CreateClientFrom("192.0.2.7");
-        using var knownNetwork = api.CreateClientFrom("10.1.2.3");
-        using var stranger = api.CreateClientFrom("192.0.2.8");
+        using var knownAddress = api.CreateClientFromIpAddress("192.0.2.7");
+        using var knownNetwork = api.CreateClientFromIpAddress("10.1.2.3");
+        using var stranger = api.CreateClientFromIpAddress("192.0.2.8");
         using var loopback = api.CreateClient(admin: false);
 
-        Assert.True(await IsForwardedAsync(knownAddress));
-        Assert.True(await IsForwardedAsync(knownNetwork));
-        Assert.False(await IsForwardedAsync(stranger));
+        Assert.True(await AreForwardedHeadersTrustedAsync(knownAddress));
+        Assert.True(await AreForwardedHeadersTrustedAsync(knownNetwork));
+        Assert.False(await AreForwardedHeadersTrustedAsync(stranger));
         // ASP.NET Core trusts the loopback address by default, but the API must not.
-        Assert.False(await IsForwardedAsync(loopback));
+        Assert.False(await AreForwardedHeadersTrustedAsync(loopback));
     }
 
     [Fact]
@@ -24,10 +24,10 @@ public sealed class ProxyTests(SharedApiFactory withoutProxies)
     {
         using var client = withoutProxies.CreateClient();
 
-        Assert.False(await IsForwardedAsync(client));
+        Assert.False(await AreForwardedHeadersTrustedAsync(client));
     }
 
-    private static async Task<bool> IsForwardedAsync(HttpClient client)
+    private static async Task<bool> AreForwardedHeadersTrustedAsync(HttpClient client)
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, "/healthz".ToUri());
         request.Headers.Add("X-Forwarded-For", "192.0.2.1");

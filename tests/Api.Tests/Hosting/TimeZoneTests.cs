@@ -2,7 +2,7 @@ namespace Actors.Api.Tests.Hosting;
 
 public sealed class TimeZoneTests
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Timestamp_WithoutAnOffset_UsesTheConfiguredZoneAndMustBeIso8601()
@@ -52,8 +52,8 @@ public sealed class TimeZoneTests
         {
             using var request = new HttpRequestMessage(HttpMethod.Parse(route.Split(' ')[0]), route.Split(' ')[1]);
             request.Content = body is null ? null : new StringContent(body, Encoding.UTF8, type);
-            using var response = await staff.SendAsync(request, Cancel);
-            return await response.Content.ReadAsStringAsync(Cancel);
+            using var response = await staff.SendAsync(request, Cancellation);
+            return await response.Content.ReadAsStringAsync(Cancellation);
         }
     }
 }

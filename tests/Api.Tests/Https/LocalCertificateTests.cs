@@ -6,13 +6,13 @@ namespace Actors.Api.Tests.Https;
 
 public sealed class LocalCertificateTests : IDisposable
 {
-    private static readonly MachineNames s_names = new(
+    private static readonly MachineNames s_initialMachineNames = new(
         ["localhost", "counter"],
         [IPAddress.Loopback, IPAddress.Parse("192.168.1.7"), IPAddress.Parse("203.0.113.9")]
     );
     private readonly string _folder = Directory.CreateTempSubdirectory("actors-https-").FullName;
     private readonly FakeTimeProvider _time = new(TimeProvider.System.GetUtcNow());
-    private MachineNames _currentMachineNames = s_names;
+    private MachineNames _currentMachineNames = s_initialMachineNames;
 
     [Fact]
     public void Certificate_OnFirstUse_IsSignedByTheStoredAuthority()
@@ -49,7 +49,7 @@ public sealed class LocalCertificateTests : IDisposable
         using var certificate = CreateCertificate();
         var before = certificate.Current;
         var authority = File.ReadAllText(certificate.AuthorityPath);
-        _currentMachineNames = s_names with { Addresses = [IPAddress.Parse("10.3.4.5")] };
+        _currentMachineNames = s_initialMachineNames with { Addresses = [IPAddress.Parse("10.3.4.5")] };
         _time.Advance(TimeSpan.FromMinutes(1));
 
         Assert.NotEqual(before.Thumbprint, certificate.Current.Thumbprint);
@@ -58,12 +58,12 @@ public sealed class LocalCertificateTests : IDisposable
     }
 
     [Fact]
-    public void Certificate_ForANameOutsideTheConstraints_GetsANewAuthority()
+    public void Certificate_ForAHostOutsideTheNameConstraints_IsSignedByANewAuthority()
     {
         using var certificate = CreateCertificate();
         Assert.NotNull(certificate.Current);
         var authority = File.ReadAllText(certificate.AuthorityPath);
-        _currentMachineNames = s_names with { Dns = ["elsewhere.example.org"] };
+        _currentMachineNames = s_initialMachineNames with { DnsNames = ["elsewhere.example.org"] };
         _time.Advance(TimeSpan.FromMinutes(1));
 
         Assert.True(certificate.Current.MatchesHostname("elsewhere.example.org"));
@@ -94,11 +94,11 @@ public sealed class LocalCertificateTests : IDisposable
     }
 
     [Fact]
-    public void Issue_NameOutsideTheConstraints_IsNotTrusted()
+    public void Certificate_IssuedOutsideTheAuthoritysNameConstraints_IsNotTrusted()
     {
         var authority = new LocalAuthority(_folder, _time);
-        using var root = authority.OpenOrCreate(s_names);
-        using var stranger = authority.Issue(root, new MachineNames(["bank.example.org"], []));
+        using var root = authority.OpenOrCreate(s_initialMachineNames);
+        using var stranger = authority.IssueCertificate(root, new MachineNames(["bank.example.org"], []));
         using var chain = new X509Chain
         {
             ChainPolicy =

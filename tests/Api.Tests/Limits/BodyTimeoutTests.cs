@@ -10,14 +10,14 @@ public sealed class BodyTimeoutTests
 {
     private readonly FakeTimeProvider _clock = new();
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData(null, 30)]
     [InlineData(0L, 30)]
     [InlineData(1L << 20, 94)]
     [InlineData(256L << 20, 900)]
-    public void Timeout_ForABodyLength_GrowsUpToTheMaximum(long? length, int seconds) =>
+    public void GetTimeout_GrowsWithTheBodyLengthUpToAMaximum(long? length, int seconds) =>
         Assert.Equal(seconds, BodyTimeouts.GetTimeout(length).TotalSeconds);
 
     [Theory]
@@ -26,25 +26,25 @@ public sealed class BodyTimeoutTests
     public async Task Post_BodyThatNeverEnds_Returns408AndClosesTheConnection(string rest)
     {
         var timeoutStarted = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        await using var app = await StartAsync(timeoutStarted);
+        await using var app = await StartAppAsync(timeoutStarted);
         using var client = new TcpClient();
-        await client.ConnectAsync(IPAddress.Loopback, new Uri(app.Urls.Single()).Port, Cancel);
+        await client.ConnectAsync(IPAddress.Loopback, new Uri(app.Urls.Single()).Port, Cancellation);
         await client
             .GetStream()
             .WriteAsync(
                 Encoding.ASCII.GetBytes(
                     $"POST /things HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n{rest}"
                 ),
-                Cancel
+                Cancellation
             );
-        await timeoutStarted.Task.WaitAsync(Cancel);
+        await timeoutStarted.Task.WaitAsync(Cancellation);
 
         _clock.Advance(BodyTimeouts.GetTimeout(100));
 
         using var reader = new StreamReader(client.GetStream());
-        Assert.StartsWith("HTTP/1.1 408", await reader.ReadLineAsync(Cancel), StringComparison.Ordinal);
+        Assert.StartsWith("HTTP/1.1 408", await reader.ReadLineAsync(Cancellation), StringComparison.Ordinal);
         var headers = new List<string>();
-        while (await reader.ReadLineAsync(Cancel) is { Length: > 0 } header)
+        while (await reader.ReadLineAsync(Cancellation) is { Length: > 0 } header)
         {
             headers.Add(header);
         }
@@ -54,23 +54,23 @@ public sealed class BodyTimeoutTests
     }
 
     [Fact]
-    public async Task Post_AfterThePreviousRequestsDeadline_Succeeds()
+    public async Task Post_OnAReusedConnection_IsNotAffectedByTheEarlierRequestsTimeout()
     {
-        await using var app = await StartAsync();
+        await using var app = await StartAppAsync();
         using var client = new HttpClient { BaseAddress = new Uri(app.Urls.Single()) };
         for (var i = 0; i < 3; i++)
         {
             using var response = await client.PostAsync(
                 new Uri("/things", UriKind.Relative),
                 new StringContent("{\"a\":1}", Encoding.UTF8, "application/json"),
-                Cancel
+                Cancellation
             );
             Assert.Equal(HttpStatusCode.OK, response.StatusCode);
             _clock.Advance(BodyTimeouts.MaxTimeout);
         }
     }
 
-    private async Task<WebApplication> StartAsync(TaskCompletionSource? timeoutStarted = null)
+    private async Task<WebApplication> StartAppAsync(TaskCompletionSource? timeoutStarted = null)
     {
         var builder = WebApplication.CreateSlimBuilder([
             "--urls=http://127.0.0.1:0",
@@ -91,7 +91,7 @@ public sealed class BodyTimeoutTests
             }
         );
         app.MapPost("/things", (Dictionary<string, int> body) => Results.Ok(body));
-        await app.StartAsync(Cancel);
+        await app.StartAsync(Cancellation);
         return app;
     }
 }

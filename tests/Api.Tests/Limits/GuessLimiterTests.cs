@@ -8,45 +8,45 @@ namespace Actors.Api.Tests.Limits;
 
 public sealed class GuessLimiterTests
 {
-    private static readonly GuessKind s_kind = new("codes", Scopes.TallyRead);
+    private static readonly GuessKind s_guessKind = new("codes", Scopes.TallyRead);
 
     private readonly FakeTimeProvider _time = new();
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task RateLimit_AfterManyFailedAttempts_BlocksTheAddressUntilTheyExpire()
     {
         using var limiter = CreateLimiter(new LimitsOptions { Misses = 3 });
-        await FailAttemptAsync(limiter, CreateRequestFrom("192.0.2.1"), 3);
+        await RecordFailedAttemptsAsync(limiter, CreateRequestFrom("192.0.2.1"), 3);
 
         var wait = await limiter.GetRetryAfterAsync(
-            s_kind,
-            limiter.GetRequester(CreateRequestFrom("192.0.2.1"), s_kind),
-            Cancel
+            s_guessKind,
+            limiter.GetRequester(CreateRequestFrom("192.0.2.1"), s_guessKind),
+            Cancellation
         );
         Assert.NotNull(wait);
         Assert.Null(
             await limiter.GetRetryAfterAsync(
-                s_kind,
-                limiter.GetRequester(CreateRequestFrom("192.0.2.2"), s_kind),
-                Cancel
+                s_guessKind,
+                limiter.GetRequester(CreateRequestFrom("192.0.2.2"), s_guessKind),
+                Cancellation
             )
         );
         Assert.Null(
             await limiter.GetRetryAfterAsync(
                 GuessKind.Pins,
-                limiter.GetRequester(CreateRequestFrom("192.0.2.1"), s_kind),
-                Cancel
+                limiter.GetRequester(CreateRequestFrom("192.0.2.1"), s_guessKind),
+                Cancellation
             )
         );
 
         _time.Advance(wait.Value);
         Assert.Null(
             await limiter.GetRetryAfterAsync(
-                s_kind,
-                limiter.GetRequester(CreateRequestFrom("192.0.2.1"), s_kind),
-                Cancel
+                s_guessKind,
+                limiter.GetRequester(CreateRequestFrom("192.0.2.1"), s_guessKind),
+                Cancellation
             )
         );
     }
@@ -55,21 +55,21 @@ public sealed class GuessLimiterTests
     public async Task RateLimit_AddressesOfOneIPv6Network_CountAsOne()
     {
         using var limiter = CreateLimiter(new LimitsOptions { Misses = 2 });
-        await FailAttemptAsync(limiter, CreateRequestFrom("2001:db8:1:2::1"), 1);
-        await FailAttemptAsync(limiter, CreateRequestFrom("2001:db8:1:2:ffff::9"), 1);
+        await RecordFailedAttemptsAsync(limiter, CreateRequestFrom("2001:db8:1:2::1"), 1);
+        await RecordFailedAttemptsAsync(limiter, CreateRequestFrom("2001:db8:1:2:ffff::9"), 1);
 
         Assert.NotNull(
             await limiter.GetRetryAfterAsync(
-                s_kind,
-                limiter.GetRequester(CreateRequestFrom("2001:db8:1:2::77"), s_kind),
-                Cancel
+                s_guessKind,
+                limiter.GetRequester(CreateRequestFrom("2001:db8:1:2::77"), s_guessKind),
+                Cancellation
             )
         );
         Assert.Null(
             await limiter.GetRetryAfterAsync(
-                s_kind,
-                limiter.GetRequester(CreateRequestFrom("2001:db8:1:3::1"), s_kind),
-                Cancel
+                s_guessKind,
+                limiter.GetRequester(CreateRequestFrom("2001:db8:1:3::1"), s_guessKind),
+                Cancellation
             )
         );
     }
@@ -78,38 +78,38 @@ public sealed class GuessLimiterTests
     public async Task RateLimit_ExemptsTokensWithTheScope_AndCountsOtherTokensSeparately()
     {
         using var limiter = CreateLimiter(new LimitsOptions { Misses = 2 });
-        await FailAttemptAsync(limiter, CreateRequestFrom("192.0.2.1", "staff", Scopes.TallyRead), 10);
-        await FailAttemptAsync(limiter, CreateRequestFrom("192.0.2.1", "printer", Scopes.PrintFileSend), 1);
-        await FailAttemptAsync(limiter, CreateRequestFrom("192.0.2.9", "printer", Scopes.PrintFileSend), 1);
+        await RecordFailedAttemptsAsync(limiter, CreateRequestFrom("192.0.2.1", "staff", Scopes.TallyRead), 10);
+        await RecordFailedAttemptsAsync(limiter, CreateRequestFrom("192.0.2.1", "printer", Scopes.PrintFileSend), 1);
+        await RecordFailedAttemptsAsync(limiter, CreateRequestFrom("192.0.2.9", "printer", Scopes.PrintFileSend), 1);
 
         Assert.Null(
             await limiter.GetRetryAfterAsync(
-                s_kind,
-                limiter.GetRequester(CreateRequestFrom("192.0.2.1", "staff", Scopes.TallyRead), s_kind),
-                Cancel
+                s_guessKind,
+                limiter.GetRequester(CreateRequestFrom("192.0.2.1", "staff", Scopes.TallyRead), s_guessKind),
+                Cancellation
             )
         );
         Assert.NotNull(
             await limiter.GetRetryAfterAsync(
-                s_kind,
-                limiter.GetRequester(CreateRequestFrom("192.0.2.5", "printer", Scopes.PrintFileSend), s_kind),
-                Cancel
+                s_guessKind,
+                limiter.GetRequester(CreateRequestFrom("192.0.2.5", "printer", Scopes.PrintFileSend), s_guessKind),
+                Cancellation
             )
         );
         Assert.Null(
             await limiter.GetRetryAfterAsync(
-                s_kind,
-                limiter.GetRequester(CreateRequestFrom("192.0.2.1"), s_kind),
-                Cancel
+                s_guessKind,
+                limiter.GetRequester(CreateRequestFrom("192.0.2.1"), s_guessKind),
+                Cancellation
             )
         );
     }
 
     [Fact]
-    public async Task Attempt_ConcurrentFloodFromOneCaller_IsLimitedWhileInFlight()
+    public async Task Attempts_MadeConcurrentlyByOneCaller_CannotBypassTheLimit()
     {
         using var limiter = CreateLimiter(new LimitsOptions { Misses = 10 });
-        var caller = limiter.GetRequester(CreateRequestFrom("192.0.2.1"), s_kind);
+        var caller = limiter.GetRequester(CreateRequestFrom("192.0.2.1"), s_guessKind);
         var evaluated = 0;
 
         await Task.WhenAll(
@@ -117,7 +117,7 @@ public sealed class GuessLimiterTests
                 .Range(0, 500)
                 .Select(_ =>
                     limiter.EvaluateAsync(
-                        s_kind,
+                        s_guessKind,
                         caller,
                         target: null,
                         async () =>
@@ -127,7 +127,7 @@ public sealed class GuessLimiterTests
                             return false;
                         },
                         static found => !found,
-                        Cancel
+                        Cancellation
                     )
                 )
         );
@@ -136,44 +136,44 @@ public sealed class GuessLimiterTests
     }
 
     [Fact]
-    public async Task Attempt_OnATargetGuessedFromManyIpAddresses_IsDelayedByAtMostTwoSeconds()
+    public async Task Attempt_OnASecretUnderAttackFromManyAddresses_IsDelayedByAtMostTwoSeconds()
     {
         using var limiter = CreateLimiter(new LimitsOptions());
         for (var i = 0; i < 5; i++)
         {
-            await AttemptAsync(limiter, $"198.51.100.{i}");
+            await MakeWrongGuessAsync(limiter, $"198.51.100.{i}");
         }
 
         for (var i = 0; i < 50; i++)
         {
-            var slow = AttemptAsync(limiter, $"203.0.113.{i}");
+            var slow = MakeWrongGuessAsync(limiter, $"203.0.113.{i}");
             _time.Advance(TimeSpan.FromSeconds(2));
             await slow;
         }
 
-        var holder = AttemptAsync(limiter, "192.0.2.1");
+        var holder = MakeWrongGuessAsync(limiter, "192.0.2.1");
         Assert.False(holder.IsCompleted);
         _time.Advance(TimeSpan.FromSeconds(2));
-        Assert.Null((await holder).Wait);
+        Assert.Null((await holder).RetryAfter);
     }
 
     private GuessLimiter CreateLimiter(LimitsOptions limits) => new(new AttemptCounter(_time), limits, _time);
 
-    private static Task<GuessResult<bool>> AttemptAsync(GuessLimiter limiter, string address) =>
+    private static Task<GuessResult<bool>> MakeWrongGuessAsync(GuessLimiter limiter, string address) =>
         limiter.EvaluateAsync(
-            s_kind,
-            limiter.GetRequester(CreateRequestFrom(address), s_kind),
+            s_guessKind,
+            limiter.GetRequester(CreateRequestFrom(address), s_guessKind),
             target: "4711",
             () => Task.FromResult(false),
             static found => !found,
-            Cancel
+            Cancellation
         );
 
-    private static async Task FailAttemptAsync(GuessLimiter limiter, HttpContext context, int times)
+    private static async Task RecordFailedAttemptsAsync(GuessLimiter limiter, HttpContext context, int times)
     {
         for (var i = 0; i < times; i++)
         {
-            await limiter.RecordFailureAsync(s_kind, limiter.GetRequester(context, s_kind), Cancel);
+            await limiter.RecordFailureAsync(s_guessKind, limiter.GetRequester(context, s_guessKind), Cancellation);
         }
     }
 

@@ -6,8 +6,8 @@ namespace Actors.Api.Tests.Limits;
 /// <summary>
 /// Tests that request bodies and hub messages that never end cannot exhaust the API process's memory.
 /// </summary>
-[Collection(BudgetCollection.Name)]
-public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
+[Collection(BodyBudgetCollection.Name)]
+public sealed class UnfinishedBodyTests(BodyBudgetFixture server) : IAsyncLifetime
 {
     private const int MiB = 1 << 20;
 
@@ -16,7 +16,7 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
     private readonly List<UnfinishedRequest> _requests = [];
     private readonly List<ClientWebSocket> _sockets = [];
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
@@ -70,7 +70,7 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
             await StartUnfinishedRequestAsync($"/pointage/?uuid={greedy}", declaredBytes, sentBytes);
         }
 
-        AssertUnavailable(await WaitForStatusesAsync(3));
+        AssertAllServiceUnavailable(await WaitForStatusesAsync(3));
         Assert.Equal(HttpStatusCode.OK, await SyncAsync(honest, 7 * MiB));
 
         await CloseConnectionsAsync();
@@ -78,7 +78,7 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Post_ManyCallersOverTheBudget_AreRefusedWhileScansAreServed()
+    public async Task LargeRequests_OverTheTotalMemoryBudget_AreRefusedWhileScansStillWork()
     {
         var honest = await server.CreateReaderAsync();
 
@@ -98,7 +98,7 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
             await StartUnfinishedRequestAsync("/api/notifications", 8 * MiB, 32 << 10, ApiFactory.AdminToken);
         }
 
-        AssertUnavailable(await WaitForStatusesAsync(8));
+        AssertAllServiceUnavailable(await WaitForStatusesAsync(8));
         Assert.Equal(HttpStatusCode.OK, await SyncAsync(honest, padding: 0));
 
         await CloseConnectionsAsync();
@@ -114,12 +114,12 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
         for (var i = 0; i < 80; i++)
         {
             var socket = await ConnectAsync($"/hubs/readers?reader={reader}");
-            await SendAsync(socket, """{"protocol":"json","version":1}""" + '\u001e');
+            await SendTextAsync(socket, """{"protocol":"json","version":1}""" + '\u001e');
             closings.Add(ReadErrorAsync(socket));
-            await SendAsync(socket, new string(' ', 1_000_000));
+            await SendTextAsync(socket, new string(' ', 1_000_000));
         }
 
-        var first = await Task.WhenAny(closings).WaitAsync(s_timeout, Cancel);
+        var first = await Task.WhenAny(closings).WaitAsync(s_timeout, Cancellation);
         Assert.Contains("unavailable: ", await first, StringComparison.Ordinal);
     }
 
@@ -128,7 +128,7 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
     {
         var reader = await server.CreateReaderAsync();
         var socket = await ConnectAsync($"/hubs/readers?reader={reader}");
-        await SendAsync(socket, """{"protocol":"json","version":1}""" + '\u001e');
+        await SendTextAsync(socket, """{"protocol":"json","version":1}""" + '\u001e');
         for (var i = 0; i < 10; i++)
         {
             await StartUnfinishedRequestAsync($"/pointage/?uuid={reader}", 7 * MiB, 32 << 10);
@@ -136,27 +136,27 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
 
         // Nine requests hold 63 MiB of the reader's 64 MiB limit, and the tenth is rejected. The remaining 1 MiB is
         // enough to receive the hub message, but not to parse it.
-        AssertUnavailable(await WaitForStatusesAsync(1));
+        AssertAllServiceUnavailable(await WaitForStatusesAsync(1));
         var padding = new string('x', 300_000);
         var call = $$"""{"type":1,"invocationId":"1","target":"Sync","arguments":[{"events":7,"x":"{{padding}}"}]}""";
 
-        await SendAsync(socket, call + '\u001e');
+        await SendTextAsync(socket, call + '\u001e');
 
         Assert.Contains("unavailable: ", await ReadErrorAsync(socket), StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Hub_NegotiationsThatNeverConnect_AreLimited()
+    public async Task Hub_NegotiateRequestsWithoutAConnection_AreRateLimited()
     {
         var route = "/hubs/meetings/negotiate".ToUri();
         using var client = server.Api.CreateClient(admin: false);
         for (var i = 0; i < 1_000; i++)
         {
-            using var response = await client.PostAsync(route, null, Cancel);
+            using var response = await client.PostAsync(route, null, Cancellation);
             Assert.Equal(HttpStatusCode.OK, response.StatusCode);
         }
 
-        using var excess = await client.PostAsync(route, null, Cancel);
+        using var excess = await client.PostAsync(route, null, Cancellation);
 
         Assert.Equal(HttpStatusCode.ServiceUnavailable, excess.StatusCode);
     }
@@ -167,7 +167,7 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
         var socket = await ConnectAsync("/hubs/meetings");
         var closing = ReadErrorAsync(socket);
 
-        await SendAsync(socket, new string(' ', 300 << 10));
+        await SendTextAsync(socket, new string(' ', 300 << 10));
 
         Assert.Contains("too_large: ", await closing, StringComparison.Ordinal);
     }
@@ -175,7 +175,7 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
     [Theory]
     [InlineData("application/json", "[{},{\"data\":[", "0,")]
     [InlineData("text/csv", "data.name\nAda\n", ",,")]
-    public async Task Batch_RowThatNeverEnds_EndsTheBatchAtThatRow(string type, string start, string filler)
+    public async Task SaveCertificateBatch_WithAnOverlongRow_StopsAtThatRow(string type, string start, string filler)
     {
         using var staff = server.Api.CreateClient();
         using var body = TallyCampaign.CreateJsonContent(
@@ -183,21 +183,26 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
             type
         );
 
-        using var response = await staff.PostAsync("/api/campaigns/fair/certificates".ToUri(), body, Cancel);
+        using var response = await staff.PostAsync("/api/campaigns/fair/certificates".ToUri(), body, Cancellation);
 
         var report = await response.ReadJsonAsync();
         Assert.False((bool)report["complete"]!);
         Assert.Contains("longer than", (string?)report["refused"]!.AsArray()[^1]!["reason"], StringComparison.Ordinal);
     }
 
-    private static void AssertUnavailable(List<HttpStatusCode> statuses) =>
+    private static void AssertAllServiceUnavailable(List<HttpStatusCode> statuses) =>
         Assert.All(statuses, status => Assert.Equal(HttpStatusCode.ServiceUnavailable, status));
 
-    private static async Task SendAsync(ClientWebSocket socket, string text)
+    private static async Task SendTextAsync(ClientWebSocket socket, string text)
     {
         try
         {
-            await socket.SendAsync(Encoding.UTF8.GetBytes(text), WebSocketMessageType.Text, endOfMessage: true, Cancel);
+            await socket.SendAsync(
+                Encoding.UTF8.GetBytes(text),
+                WebSocketMessageType.Text,
+                endOfMessage: true,
+                Cancellation
+            );
         }
         catch (WebSocketException)
         {
@@ -211,7 +216,7 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
         var buffer = new byte[4_096];
         while (true)
         {
-            var received = await socket.ReceiveAsync(buffer, Cancel);
+            var received = await socket.ReceiveAsync(buffer, Cancellation);
             var text = Encoding.UTF8.GetString(buffer, 0, received.Count);
             if (
                 received.MessageType == WebSocketMessageType.Close
@@ -227,14 +232,14 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
     {
         _requests.ForEach(request => request.Dispose());
         _sockets.ForEach(socket => socket.Dispose());
-        return server.WaitForUnusedBudgetAsync();
+        return server.WaitUntilBudgetIsFreeAsync();
     }
 
     private async Task<ClientWebSocket> ConnectAsync(string path)
     {
         var socket = new ClientWebSocket();
         _sockets.Add(socket);
-        await socket.ConnectAsync(new Uri($"ws://{server.Api.BaseAddress.Authority}{path}"), Cancel);
+        await socket.ConnectAsync(new Uri($"ws://{server.Api.BaseAddress.Authority}{path}"), Cancellation);
         return socket;
     }
 
@@ -249,18 +254,18 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
         );
 
     private async Task<List<HttpStatusCode>> WaitForStatusesAsync(int count) =>
-        await Task.WhenEach(_requests.Select(request => request.Status))
+        await Task.WhenEach(_requests.Select(request => request.ResponseStatus))
             .Take(count)
             .Select((Task<HttpStatusCode> response, CancellationToken _) => new ValueTask<HttpStatusCode>(response))
-            .ToListAsync(Cancel)
+            .ToListAsync(Cancellation)
             .AsTask()
-            .WaitAsync(s_timeout, Cancel);
+            .WaitAsync(s_timeout, Cancellation);
 
     private async Task<HttpStatusCode> SyncAsync(string reader, int padding)
     {
         using var page = server.Api.CreateClient(admin: false);
         using var body = TallyCampaign.CreateJsonContent(new string(' ', padding) + """{"events":[]}""");
-        using var response = await page.PostAsync($"/pointage/?uuid={reader}".ToUri(), body, Cancel);
+        using var response = await page.PostAsync($"/pointage/?uuid={reader}".ToUri(), body, Cancellation);
         return response.StatusCode;
     }
 }

@@ -3,11 +3,12 @@ namespace Actors.Api.Tests.Limits;
 /// <summary>
 /// Tests that requests for IDs that do not exist do not fill the silo's memory with grain activations.
 /// </summary>
-public sealed class UnknownKeyTests(UnknownKeyTests.UnlimitedApi api) : IClassFixture<UnknownKeyTests.UnlimitedApi>
+public sealed class UnknownKeyTests(UnknownKeyTests.ApiWithoutRateLimit api)
+    : IClassFixture<UnknownKeyTests.ApiWithoutRateLimit>
 {
     private const int RequestCount = 400;
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     /// <summary>
     /// Requests each path with many made-up IDs. In a path, {0} stands for a random UUID, {1} for a random PIN, and {2}
@@ -28,22 +29,22 @@ public sealed class UnknownKeyTests(UnknownKeyTests.UnlimitedApi api) : IClassFi
     {
         using var client = needsToken ? api.CreateClientWithToken() : api.CreateClient();
         var management = api.Services.GetRequiredService<IGrainFactory>().GetGrain<IManagementGrain>(0);
-        var before = await management.GetTotalActivationCount(Cancel);
+        var before = await management.GetTotalActivationCount(Cancellation);
 
         for (var i = 1; i <= RequestCount; i++)
         {
             var code = new string(Random.Shared.GetItems("ACDEFHJKMNPRTVWXY".AsSpan(), 6));
             var address = string.Format(CultureInfo.InvariantCulture, path, Guid.NewGuid(), code, i);
-            using var response = await client.GetAsync(address.ToUri(), Cancel);
+            using var response = await client.GetAsync(address.ToUri(), Cancellation);
             Assert.Contains((int)response.StatusCode, (int[])[401, 404]);
         }
 
-        Assert.InRange(await management.GetTotalActivationCount(Cancel) - before, int.MinValue, RequestCount / 2);
+        Assert.InRange(await management.GetTotalActivationCount(Cancellation) - before, int.MinValue, RequestCount / 2);
     }
 
     /// <summary>An API without the failed-attempt limit, which simulates an attacker with many IP addresses.</summary>
-    public sealed class UnlimitedApi : ApiFactory
+    public sealed class ApiWithoutRateLimit : ApiFactory
     {
-        public UnlimitedApi() => Settings["Limits:Misses"] = "1000000";
+        public ApiWithoutRateLimit() => Settings["Limits:Misses"] = "1000000";
     }
 }

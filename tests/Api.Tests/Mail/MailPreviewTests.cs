@@ -2,18 +2,18 @@ namespace Actors.Api.Tests.Mail;
 
 public sealed class MailPreviewTests(SharedApiFactory api)
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData("", "text/html", "<p>Votre autorisation provisoire de travail nº 567890")]
     [InlineData("?format=text", "text/plain", "Subject: Erreur sur votre APT Work In France nº 567890")]
-    public async Task Get_Template_IsFilledInWithAnExample(string query, string type, string expected)
+    public async Task Preview_FillsTheTemplateWithExampleData(string query, string type, string expected)
     {
         using var client = api.CreateClientWithToken(await CreateTokenAsync("permits.read"));
-        using var response = await client.GetAsync($"/api/mails/alert-103/preview{query}".ToUri(), Cancel);
+        using var response = await client.GetAsync($"/api/mails/alert-103/preview{query}".ToUri(), Cancellation);
 
         Assert.Equal((HttpStatusCode.OK, type), (response.StatusCode, response.Content.Headers.ContentType?.MediaType));
-        Assert.Contains(expected, await response.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
+        Assert.Contains(expected, await response.Content.ReadAsStringAsync(Cancellation), StringComparison.Ordinal);
         Assert.Contains(
             "sandbox",
             Assert.Single(response.Headers.GetValues("Content-Security-Policy")),
@@ -32,17 +32,17 @@ public sealed class MailPreviewTests(SharedApiFactory api)
     )
     {
         using var client = api.CreateClientWithToken();
-        using var response = await client.GetAsync($"/api/mails/{path}".ToUri(), Cancel);
+        using var response = await client.GetAsync($"/api/mails/{path}".ToUri(), Cancellation);
 
         Assert.Equal(status, response.StatusCode);
-        Assert.Contains(expected, await response.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
+        Assert.Contains(expected, await response.Content.ReadAsStringAsync(Cancellation), StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task Get_TokenWithoutTheScope_IsForbidden()
     {
         using var client = api.CreateClientWithToken(await CreateTokenAsync("tally.read"));
-        using var response = await client.GetAsync("/api/mails/alert-103/preview".ToUri(), Cancel);
+        using var response = await client.GetAsync("/api/mails/alert-103/preview".ToUri(), Cancellation);
 
         Assert.Equal(HttpStatusCode.Forbidden, response.StatusCode);
     }
@@ -53,8 +53,8 @@ public sealed class MailPreviewTests(SharedApiFactory api)
         using var response = await admin.PostAsJsonAsync(
             "/api/tokens".ToUri(),
             new { name = scope, scopes = new[] { scope } },
-            Cancel
+            Cancellation
         );
-        return (string)(await response.Content.ReadFromJsonAsync<JsonNode>(Cancel))!["token"]!;
+        return (string)(await response.Content.ReadFromJsonAsync<JsonNode>(Cancellation))!["token"]!;
     }
 }

@@ -4,12 +4,13 @@ using Actors.Api.Tests.Tallying;
 namespace Actors.Api.Tests.Mail;
 
 /// <summary>Tests ticket emails end to end, from importing the attendees to delivery at a real SMTP server.</summary>
-public sealed class TicketMailTests(TicketMailTests.Servers shared) : IClassFixture<TicketMailTests.Servers>
+public sealed class TicketMailTests(TicketMailTests.Fixture shared) : IClassFixture<TicketMailTests.Fixture>
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public Task Mailing_WithAnAccentedDomain_DeliversAllEmails() => DeliverAccentedDomainAsync(shared.Api, shared.Smtp);
+    public Task Mailing_WithAnAccentedDomain_DeliversAllEmails() =>
+        AssertDeliversToAccentedDomainAsync(shared.Api, shared.Smtp);
 
     [Fact]
     public async Task Mailing_WithAnAccentedDomainWithoutSmtpUtf8_DeliversAllEmails()
@@ -17,11 +18,11 @@ public sealed class TicketMailTests(TicketMailTests.Servers shared) : IClassFixt
         await using var smtp = await MailServer.StartAsync(settings: new { hideSMTPUTF8 = true });
         await using var api = CreateApi(smtp.Port);
 
-        await DeliverAccentedDomainAsync(api, smtp);
+        await AssertDeliversToAccentedDomainAsync(api, smtp);
     }
 
     [Fact]
-    public async Task Mailing_WithUnusualAddressesAndNames_DeliversOrFailsEachIndependently()
+    public async Task Mailing_WithUnusualAddresses_DeliversTheValidOnesAndReportsTheRest()
     {
         string[] deliverable =
         [
@@ -52,7 +53,7 @@ public sealed class TicketMailTests(TicketMailTests.Servers shared) : IClassFixt
             await campaign.NewCertificateAsync(new { data, metadata = new { email } });
         }
 
-        Assert.Equal((deliverable.Length, invalid.Length), await SendAsync(campaign));
+        Assert.Equal((deliverable.Length, invalid.Length), await RunMailingAsync(campaign));
 
         Assert.Equal(
             ["a@müller.example", "b@müller.example", "c@пример.example", "d@example.org", "e'e@example.org"],
@@ -60,43 +61,43 @@ public sealed class TicketMailTests(TicketMailTests.Servers shared) : IClassFixt
         );
         var failures = await campaign.StaffClient.GetFromJsonAsync<JsonNode>(
             GetCampaignPath(campaign, "mails?failed=true"),
-            Cancel
+            Cancellation
         );
         Assert.Equal(invalid.Length, (int)failures!["total"]!);
     }
 
     [Fact]
-    public async Task Mailing_WhenOneEmailCannotBeQueued_FailsItWithAReason()
+    public async Task Mailing_WhenOneEmailCannotBeQueued_ReportsItAndSendsTheOthers()
     {
         var api = shared.Api;
         using var campaign = await api.NewCampaignAsync();
         await AddAttendeesAsync(campaign, "bad@example.org", "good@example.org");
-        await api.RejectRowsAsync("mail", "NEW.id LIKE '%>bad@example.org'");
+        await api.RejectInsertsAsync("mail", "NEW.id LIKE '%>bad@example.org'");
 
-        Assert.Equal((1, 1), await SendAsync(campaign));
+        Assert.Equal((1, 1), await RunMailingAsync(campaign));
 
         Assert.Equal(["good@example.org"], await ReadRecipientsAsync(shared.Smtp, 1));
         var failures = await campaign.StaffClient.GetFromJsonAsync<JsonNode>(
             GetCampaignPath(campaign, "mails?failed=true"),
-            Cancel
+            Cancellation
         );
         Assert.Equal("bad@example.org", (string?)Assert.Single(failures!["items"]!.AsArray())!["email"]);
-        await campaign.StaffClient.WaitForFindingAsync("CodeMailer");
+        await campaign.StaffClient.WaitForStatusProblemAsync("CodeMailer");
     }
 
     [Fact]
-    public async Task Mailing_BehindAnUnreadableQueueEntry_IsDelivered()
+    public async Task Mailing_IsNotBlockedByACorruptEntryInTheMailQueue()
     {
         var api = shared.Api;
         using var campaign = await api.NewCampaignAsync();
         await AddAttendeesAsync(campaign, "good@example.org");
         var queue = api.Services.GetRequiredService<MailStore>();
-        await queue.EnqueueAsync("bad", "{}"u8.ToArray(), DateTimeOffset.UnixEpoch, Cancel);
+        await queue.EnqueueAsync("bad", "{}"u8.ToArray(), DateTimeOffset.UnixEpoch, Cancellation);
 
-        Assert.Equal((1, 0), await SendAsync(campaign));
+        Assert.Equal((1, 0), await RunMailingAsync(campaign));
 
         Assert.Equal(["good@example.org"], await ReadRecipientsAsync(shared.Smtp, 1));
-        Assert.Equal(MailState.Failed, (await queue.ReadAsync("bad", Cancel))!.State);
+        Assert.Equal(MailState.Failed, (await queue.ReadAsync("bad", Cancellation))!.State);
     }
 
     [Fact]
@@ -113,21 +114,21 @@ public sealed class TicketMailTests(TicketMailTests.Servers shared) : IClassFixt
         Assert.Equal(0, (int?)status["stored"]!["ticketMails"]?["overdue"]);
 
         await api.ExecuteSqlAsync($"UPDATE tally_letter SET revised_at = revised_at - {TimeSpan.TicksPerHour}");
-        await campaign.StaffClient.WaitForFindingAsync("Ticket emails");
+        await campaign.StaffClient.WaitForStatusProblemAsync("Ticket emails");
     }
 
-    private static async Task DeliverAccentedDomainAsync(TallyApi api, MailServer smtp)
+    private static async Task AssertDeliversToAccentedDomainAsync(TallyApi api, MailServer smtp)
     {
         using var campaign = await api.NewCampaignAsync();
-        using var file = new ByteArrayContent(Samples.Read("import/mail-idn.csv"));
+        using var file = new ByteArrayContent(SampleFiles.Read("import/mail-idn.csv"));
         using var imported = await campaign.StaffClient.PostAsync(
             GetCampaignPath(campaign, "import").ToUri(),
             file,
-            Cancel
+            Cancellation
         );
         imported.EnsureSuccessStatusCode();
 
-        Assert.Equal((30, 0), await SendAsync(campaign));
+        Assert.Equal((30, 0), await RunMailingAsync(campaign));
 
         // The recipient appears in Unicode, because the test mail server decodes punycode domains.
         Assert.Contains("jo@müller.example", await ReadRecipientsAsync(smtp, 30));
@@ -162,12 +163,12 @@ public sealed class TicketMailTests(TicketMailTests.Servers shared) : IClassFixt
         using var ordered = await campaign.StaffClient.PostAsJsonAsync(
             GetCampaignPath(campaign, "mailing"),
             letter,
-            Cancel
+            Cancellation
         );
         ordered.EnsureSuccessStatusCode();
     }
 
-    private static async Task<(int Sent, int Failed)> SendAsync(TallyCampaign campaign)
+    private static async Task<(int Sent, int Failed)> RunMailingAsync(TallyCampaign campaign)
     {
         await StartMailingAsync(campaign);
         var mailing = await campaign.StaffClient.GetUntilAsync(GetCampaignPath(campaign, "mailing"), response =>
@@ -181,7 +182,7 @@ public sealed class TicketMailTests(TicketMailTests.Servers shared) : IClassFixt
         var recipients = new List<string>();
         while (recipients.Count < count)
         {
-            var mail = await smtp.NextMailAsync();
+            var mail = await smtp.WaitForNextMailAsync();
             recipients.Add((string)Assert.Single(mail["to"]!.AsArray())!);
         }
 
@@ -193,7 +194,7 @@ public sealed class TicketMailTests(TicketMailTests.Servers shared) : IClassFixt
     /// The API and SMTP server that these tests share. Each test must read all the emails that it sends, or the next
     /// test would receive them.
     /// </summary>
-    public sealed class Servers : IAsyncLifetime
+    public sealed class Fixture : IAsyncLifetime
     {
         public MailServer Smtp { get; private set; } = null!;
 

@@ -4,10 +4,10 @@ namespace Actors.Api.Tests.Meetings;
 [Collection(MeetingCollection.Name)]
 public sealed class ClientLibraryTests(MeetingApi api)
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task JoinUrls_MatchThoseOfTheLibrary_AndBigBlueButtonAcceptsBoth()
+    public async Task JoinUrls_MatchThoseOfAThirdPartyClient_AndBigBlueButtonAcceptsBoth()
     {
         var bbb = api.StandaloneBbb;
         var visitor = api.AnonymousClient;
@@ -16,14 +16,14 @@ public sealed class ClientLibraryTests(MeetingApi api)
             new
             {
                 name = "Rendez-vous d'été",
-                idempotent_id = MeetingApi.NewId(),
+                idempotent_id = MeetingApi.NewIdempotentId(),
                 join_user_parameters = new Dictionary<string, string>
                 {
                     ["userdata-bbb_custom_style_url"] = "https://example.org/a?b=c&d=é",
                     ["avatarURL"] = "x y",
                 },
             },
-            Cancel
+            Cancellation
         );
         var meeting = (await created.ReadJsonAsync())["data"]!;
         var actorsUrls = new List<string>();
@@ -35,11 +35,11 @@ public sealed class ClientLibraryTests(MeetingApi api)
                 ]
         )
         {
-            using var redirect = await visitor.GetAsync(link, Cancel);
+            using var redirect = await visitor.GetAsync(link, Cancellation);
             actorsUrls.Add(redirect.Headers.Location!.AbsoluteUri);
         }
 
-        var libraryUrls = await RunLibraryAsync(
+        var libraryUrls = await RunThirdPartyClientAsync(
             new
             {
                 host = bbb.Address,
@@ -52,27 +52,35 @@ public sealed class ClientLibraryTests(MeetingApi api)
         {
             Assert.Equal(GetChecksum(actorsUrls[i]), GetChecksum((string)libraryUrls[i]!["same"]!));
             Assert.Equal(new Uri(actorsUrls[i]), new Uri((string)libraryUrls[i]!["same"]!));
-            using var page = await visitor.GetAsync((string)libraryUrls[i]!["own"]!, Cancel);
-            Assert.Contains("id=\"person\"", await page.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
-            using var own = await visitor.GetAsync(actorsUrls[i], Cancel);
-            Assert.Contains("id=\"person\"", await own.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
+            using var page = await visitor.GetAsync((string)libraryUrls[i]!["own"]!, Cancellation);
+            Assert.Contains(
+                "id=\"person\"",
+                await page.Content.ReadAsStringAsync(Cancellation),
+                StringComparison.Ordinal
+            );
+            using var own = await visitor.GetAsync(actorsUrls[i], Cancellation);
+            Assert.Contains(
+                "id=\"person\"",
+                await own.Content.ReadAsStringAsync(Cancellation),
+                StringComparison.Ordinal
+            );
         }
 
         Assert.Equal(
             ["Agent", "Agent", "Zoé & <b> + 100%", "Zoé & <b> + 100%"],
-            bbb.Conferences[(string)meeting["guid"]!].People.Select(person => person.Name)
+            bbb.Conferences[(string)meeting["guid"]!].Participants.Select(person => person.Name)
         );
     }
 
     private static string GetChecksum(string url) =>
         System.Web.HttpUtility.ParseQueryString(new Uri(url).Query)["checksum"]!;
 
-    private static async Task<JsonArray> RunLibraryAsync(object input)
+    private static async Task<JsonArray> RunThirdPartyClientAsync(object input)
     {
         var (code, output) = await Node.RunAsync(
             "tests/node/bbb-client.mjs",
             [JsonSerializer.Serialize(input)],
-            Cancel
+            Cancellation
         );
         Assert.True(code == 0, output);
         return JsonNode.Parse(output)!.AsArray();

@@ -1,12 +1,12 @@
 namespace Actors.Api.Tests.Meetings;
 
 /// <summary>Tests the simulated BigBlueButton server of the demo, from join links to the conference room.</summary>
-public sealed class DemoConferenceTests(DemoConferenceTests.Server server) : IClassFixture<DemoConferenceTests.Server>
+public sealed class DemoConferenceTests(DemoConferenceTests.Fixture server) : IClassFixture<DemoConferenceTests.Fixture>
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Room_IsJoinedThroughTheLinks_AndEndedByTheAgent()
+    public async Task DemoConference_CanBeJoinedByLink_AndOnlyTheAgentCanEndIt()
     {
         using var admin = server.Api.CreateClient();
         using var visitor = new HttpClient { BaseAddress = server.Api.BaseAddress };
@@ -14,27 +14,35 @@ public sealed class DemoConferenceTests(DemoConferenceTests.Server server) : ICl
         using var created = await admin.PostAsJsonAsync(
             "/bbb/demo/meeting/".ToUri(),
             new { name = "Demo", idempotent_id = "1" },
-            Cancel
+            Cancellation
         );
         var meeting = (await created.ReadJsonAsync())["data"]!;
 
-        var agent = await OpenAsync(visitor, (string)meeting["join_agent_url"]!);
-        var user = await OpenAsync(visitor, (string)meeting["join_user_url"]! + "?fullName=Ada%20%3Cb%3E");
+        var agent = await OpenJoinLinkAsync(visitor, (string)meeting["join_agent_url"]!);
+        var user = await OpenJoinLinkAsync(visitor, (string)meeting["join_user_url"]! + "?fullName=Ada%20%3Cb%3E");
 
         Assert.Contains("Ada &lt;b&gt;", user.Page, StringComparison.Ordinal);
         Assert.Contains("<li>Agent <small>(host)", user.Page, StringComparison.Ordinal);
         Assert.Contains("End for all", agent.Page, StringComparison.Ordinal);
         Assert.DoesNotContain("End for all", user.Page, StringComparison.Ordinal);
-        await WaitForRunningAsync(visitor, meeting, running: true);
+        await WaitForRunningStateAsync(visitor, meeting, running: true);
 
         // An ordinary participant cannot end the conference.
-        using var refused = await visitor.PostAsync(user.Address.AbsolutePath + "/end", content: null, Cancel);
-        Assert.Contains("You have left", await refused.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
-        Assert.Contains("Ada", await visitor.GetStringAsync(user.Address, Cancel), StringComparison.Ordinal);
+        using var refused = await visitor.PostAsync(user.Address.AbsolutePath + "/end", content: null, Cancellation);
+        Assert.Contains(
+            "You have left",
+            await refused.Content.ReadAsStringAsync(Cancellation),
+            StringComparison.Ordinal
+        );
+        Assert.Contains("Ada", await visitor.GetStringAsync(user.Address, Cancellation), StringComparison.Ordinal);
 
-        using var ended = await visitor.PostAsync(agent.Address.AbsolutePath + "/end", content: null, Cancel);
-        Assert.Contains("You have left", await visitor.GetStringAsync(user.Address, Cancel), StringComparison.Ordinal);
-        await WaitForRunningAsync(visitor, meeting, running: false);
+        using var ended = await visitor.PostAsync(agent.Address.AbsolutePath + "/end", content: null, Cancellation);
+        Assert.Contains(
+            "You have left",
+            await visitor.GetStringAsync(user.Address, Cancellation),
+            StringComparison.Ordinal
+        );
+        await WaitForRunningStateAsync(visitor, meeting, running: false);
     }
 
     [Theory]
@@ -46,7 +54,7 @@ public sealed class DemoConferenceTests(DemoConferenceTests.Server server) : ICl
         using var visitor = new HttpClient { BaseAddress = server.Api.BaseAddress };
         visitor.DefaultRequestHeaders.AcceptLanguage.ParseAdd("en");
 
-        Assert.Contains("You have left", await visitor.GetStringAsync(path, Cancel), StringComparison.Ordinal);
+        Assert.Contains("You have left", await visitor.GetStringAsync(path, Cancellation), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -58,25 +66,25 @@ public sealed class DemoConferenceTests(DemoConferenceTests.Server server) : ICl
         using var created = await admin.PostAsJsonAsync(
             "/bbb/demo/meeting/".ToUri(),
             new { name = "Demo", idempotent_id = "1" },
-            Cancel
+            Cancellation
         );
-        using var room = await admin.GetAsync("/demo/bbb/room/x".ToUri(), Cancel);
+        using var room = await admin.GetAsync("/demo/bbb/room/x".ToUri(), Cancellation);
 
         Assert.Equal((HttpStatusCode.NotFound, HttpStatusCode.NotFound), (created.StatusCode, room.StatusCode));
     }
 
-    private static async Task<(Uri Address, string Page)> OpenAsync(HttpClient visitor, string link)
+    private static async Task<(Uri Address, string Page)> OpenJoinLinkAsync(HttpClient visitor, string link)
     {
-        using var page = await visitor.GetAsync(link, Cancel);
+        using var page = await visitor.GetAsync(link, Cancellation);
         Assert.Equal(HttpStatusCode.OK, page.StatusCode);
-        return (page.RequestMessage!.RequestUri!, await page.Content.ReadAsStringAsync(Cancel));
+        return (page.RequestMessage!.RequestUri!, await page.Content.ReadAsStringAsync(Cancellation));
     }
 
-    private static Task<JsonNode> WaitForRunningAsync(HttpClient visitor, JsonNode meeting, bool running) =>
+    private static Task<JsonNode> WaitForRunningStateAsync(HttpClient visitor, JsonNode meeting, bool running) =>
         visitor.GetUntilAsync((string)meeting["is_running_url"]!, response => (bool)response["data"]! == running);
 
     /// <summary>The API that the tests of this class share.</summary>
-    public sealed class Server : IAsyncLifetime
+    public sealed class Fixture : IAsyncLifetime
     {
         public ApiServer Api { get; private set; } = null!;
 

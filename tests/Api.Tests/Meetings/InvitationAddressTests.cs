@@ -3,12 +3,12 @@ namespace Actors.Api.Tests.Meetings;
 [Collection(MeetingCollection.Name)]
 public sealed class InvitationAddressTests(MeetingApi api)
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData("jo@xn--mller-kva.example")]
     [InlineData("Jo <jo@example.org>")]
-    public async Task Invite_WithAnAddressThatPassesValidation_IsQueued(string email)
+    public async Task Invitation_ToAnyValidEmailAddress_IsQueued(string email)
     {
         var meeting = await api.CreateMeetingAsync();
 
@@ -19,10 +19,10 @@ public sealed class InvitationAddressTests(MeetingApi api)
             email,
             invite = true,
         };
-        using var response = await api.AdminClient.PostAsJsonAsync($"{meeting["url"]}links", link, Cancel);
+        using var response = await api.AdminClient.PostAsJsonAsync($"{meeting["url"]}links", link, Cancellation);
 
         Assert.Equal(HttpStatusCode.OK, response.StatusCode);
-        var attendance = await api.AdminClient.GetFromJsonAsync<JsonNode>($"{meeting["url"]}attendance", Cancel);
+        var attendance = await api.AdminClient.GetFromJsonAsync<JsonNode>($"{meeting["url"]}attendance", Cancellation);
         Assert.Single(attendance!["data"]!["invitations"]!.AsArray());
     }
 }

@@ -4,7 +4,7 @@ namespace Actors.Api.Tests.Meetings;
 [Collection(MeetingCollection.Name)]
 public sealed class JoinTests(MeetingApi api)
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Join_WithoutNames_UsesTheDefaultNames()
@@ -24,7 +24,7 @@ public sealed class JoinTests(MeetingApi api)
             new
             {
                 name = "RDV",
-                idempotent_id = MeetingApi.NewId(),
+                idempotent_id = MeetingApi.NewIdempotentId(),
                 user_full_name = "Zoé",
                 agent_full_name = "Guichet 4",
             }
@@ -36,24 +36,24 @@ public sealed class JoinTests(MeetingApi api)
     }
 
     [Fact]
-    public async Task IsRunning_IsTrueWhileOccupied_AndAllowsAnyOrigin()
+    public async Task IsRunningRoute_ReturnsTrueWhileAParticipantIsPresent_AndAllowsAnyOrigin()
     {
         var meeting = await api.CreateMeetingAsync();
-        Assert.False((bool)await api.ReadAsync(meeting["is_running_url"]!));
+        Assert.False((bool)await api.GetDataAsync(meeting["is_running_url"]!));
         await api.JoinConferenceAsync(meeting["join_agent_url"]!);
 
-        await api.WaitForRunningAsync(meeting, running: true);
+        await api.WaitForRunningStateAsync(meeting, running: true);
         using var request = new HttpRequestMessage(HttpMethod.Get, (string)meeting["is_running_url"]!)
         {
             Headers = { { "Origin", "https://portal.example.org" } },
         };
-        using var response = await api.AnonymousClient.SendAsync(request, Cancel);
+        using var response = await api.AnonymousClient.SendAsync(request, Cancellation);
         Assert.Equal("*", response.Headers.GetValues("Access-Control-Allow-Origin").Single());
-        Assert.NotNull((string?)(await api.ReadAsync(meeting["url"]!))["last_time_running"]);
+        Assert.NotNull((string?)(await api.GetDataAsync(meeting["url"]!))["last_time_running"]);
 
         await api.StandaloneBbb.EndAsync((string)meeting["guid"]!);
-        await api.WaitForRunningAsync(meeting, running: false);
-        Assert.NotNull((string?)(await api.ReadAsync(meeting["url"]!))["last_time_running"]);
+        await api.WaitForRunningStateAsync(meeting, running: false);
+        Assert.NotNull((string?)(await api.GetDataAsync(meeting["url"]!))["last_time_running"]);
     }
 
     [Fact]
@@ -66,10 +66,10 @@ public sealed class JoinTests(MeetingApi api)
         var second = await api.JoinConferenceAsync(meeting["join_user_url"]!);
 
         Assert.NotEqual(GetCreateTime(first), GetCreateTime(second));
-        using var old = await api.AnonymousClient.GetAsync(first, Cancel);
+        using var old = await api.AnonymousClient.GetAsync(first, Cancellation);
         Assert.Contains(
             "mismatchCreateTimeParam",
-            await old.Content.ReadAsStringAsync(Cancel),
+            await old.Content.ReadAsStringAsync(Cancellation),
             StringComparison.Ordinal
         );
     }
@@ -77,11 +77,11 @@ public sealed class JoinTests(MeetingApi api)
     [Fact]
     public async Task Join_TooEarly_ShowsTheOpeningTimeInTheOrganisationsTimeZone()
     {
-        using var ambiguousDate = await api.PostAsync(
+        using var ambiguousDate = await api.PostMeetingAsync(
             new
             {
                 name = "RDV",
-                idempotent_id = MeetingApi.NewId(),
+                idempotent_id = MeetingApi.NewIdempotentId(),
                 not_before = "01/07/2127 10:00",
             }
         );
@@ -89,7 +89,7 @@ public sealed class JoinTests(MeetingApi api)
             new
             {
                 name = "RDV",
-                idempotent_id = MeetingApi.NewId(),
+                idempotent_id = MeetingApi.NewIdempotentId(),
                 not_before = "2127-07-01T10:00",
             }
         );
@@ -99,17 +99,17 @@ public sealed class JoinTests(MeetingApi api)
 
         Assert.Contains(
             "not_before. A time is ISO 8601",
-            await ambiguousDate.Content.ReadAsStringAsync(Cancel),
+            await ambiguousDate.Content.ReadAsStringAsync(Cancellation),
             StringComparison.Ordinal
         );
         Assert.Contains(
             "2127-07-01T08:00:00Z",
-            await jsonResponse.Content.ReadAsStringAsync(Cancel),
+            await jsonResponse.Content.ReadAsStringAsync(Cancellation),
             StringComparison.Ordinal
         );
         Assert.Contains(
             "1 juillet 2127 à 10:00 (Europe/Paris)",
-            WebUtility.HtmlDecode(await browser.Content.ReadAsStringAsync(Cancel)),
+            WebUtility.HtmlDecode(await browser.Content.ReadAsStringAsync(Cancellation)),
             StringComparison.Ordinal
         );
     }
@@ -128,9 +128,9 @@ public sealed class JoinTests(MeetingApi api)
             new
             {
                 name = "RDV",
-                idempotent_id = MeetingApi.NewId(),
-                not_before = HoursFromNow(opens),
-                not_after = HoursFromNow(closes),
+                idempotent_id = MeetingApi.NewIdempotentId(),
+                not_before = FormatTimeHoursFromNow(opens),
+                not_after = FormatTimeHoursFromNow(closes),
             }
         );
 
@@ -142,31 +142,31 @@ public sealed class JoinTests(MeetingApi api)
     }
 
     [Theory]
-    [InlineData(BbbFault.Silent)]
-    [InlineData(BbbFault.Html)]
-    [InlineData(BbbFault.Garbage)]
-    [InlineData(BbbFault.Empty)]
+    [InlineData(BbbFault.NoResponse)]
+    [InlineData(BbbFault.HtmlErrorPage)]
+    [InlineData(BbbFault.RandomBytes)]
+    [InlineData(BbbFault.EmptyBody)]
     [InlineData(BbbFault.Status500)]
-    [InlineData(BbbFault.Abort)]
-    [InlineData(BbbFault.Endless)]
+    [InlineData(BbbFault.AbortConnection)]
+    [InlineData(BbbFault.EndlessResponse)]
     public async Task CreateAndJoin_WhileBigBlueButtonFails_ReturnUnavailableAndThenRecover(BbbFault fault)
     {
         var meeting = await api.CreateMeetingAsync();
-        var id = MeetingApi.NewId();
+        var id = MeetingApi.NewIdempotentId();
         await api.StandaloneBbb.EndAsync((string)meeting["guid"]!);
         api.StandaloneBbb.Fault = fault;
         try
         {
-            var creating = api.PostAsync(new { name = "RDV", idempotent_id = id });
+            var creating = api.PostMeetingAsync(new { name = "RDV", idempotent_id = id });
             var opening = api.RequestJoinLinkAsync(meeting["join_user_url"]!);
-            if (fault is BbbFault.Silent)
+            if (fault is BbbFault.NoResponse)
             {
-                await api.Timeouts.ExpireUntilAsync(() => creating.IsCompleted && opening.IsCompleted);
+                await api.BbbTimeouts.TimeOutCallsUntilAsync(() => creating.IsCompleted && opening.IsCompleted);
             }
 
             using var created = await creating;
             using var browser = await opening;
-            using var running = await api.AnonymousClient.GetAsync((string)meeting["is_running_url"]!, Cancel);
+            using var running = await api.AnonymousClient.GetAsync((string)meeting["is_running_url"]!, Cancellation);
 
             await MeetingApi.AssertErrorAsync(created, HttpStatusCode.ServiceUnavailable, "Unavailable");
             Assert.NotNull(created.Headers.RetryAfter);
@@ -176,7 +176,7 @@ public sealed class JoinTests(MeetingApi api)
             );
             Assert.Contains(
                 "http-equiv=\"refresh\"",
-                await browser.Content.ReadAsStringAsync(Cancel),
+                await browser.Content.ReadAsStringAsync(Cancellation),
                 StringComparison.Ordinal
             );
             Assert.False((bool)(await running.ReadJsonAsync())["data"]!);
@@ -185,7 +185,7 @@ public sealed class JoinTests(MeetingApi api)
         {
             api.StandaloneBbb.Fault = BbbFault.None;
             // Time out any background poll that is still waiting for the unresponsive BigBlueButton server.
-            api.Timeouts.Expire();
+            api.BbbTimeouts.TimeOutPendingCalls();
         }
 
         await RetryCreateAsync(new { name = "RDV", idempotent_id = id });
@@ -197,8 +197,8 @@ public sealed class JoinTests(MeetingApi api)
     {
         var meeting = await api.CreateMeetingAsync("pool");
         var first = await api.JoinConferenceAsync(meeting["join_agent_url"]!);
-        await api.WaitForRunningAsync(meeting, running: true);
-        var dead = api.Pool.Single(server => server.Address.Port == first.Port);
+        await api.WaitForRunningStateAsync(meeting, running: true);
+        var dead = api.BbbPool.Single(server => server.Address.Port == first.Port);
         await dead.KillAsync();
         try
         {
@@ -207,12 +207,12 @@ public sealed class JoinTests(MeetingApi api)
 
             Assert.NotEqual(first.Port, agent.Port);
             Assert.Equal(agent.Port, user.Port);
-            var other = api.Pool.Single(server => server != dead);
+            var other = api.BbbPool.Single(server => server != dead);
             Assert.Equal(
                 ["MODERATOR", "VIEWER"],
-                other.Conferences[(string)meeting["guid"]!].People.Select(person => person.Role)
+                other.Conferences[(string)meeting["guid"]!].Participants.Select(person => person.Role)
             );
-            await api.WaitForRunningAsync(meeting, running: true);
+            await api.WaitForRunningStateAsync(meeting, running: true);
         }
         finally
         {
@@ -220,7 +220,7 @@ public sealed class JoinTests(MeetingApi api)
         }
     }
 
-    private static string HoursFromNow(string hours) =>
+    private static string FormatTimeHoursFromNow(string hours) =>
         TimeProvider
             .System.GetUtcNow()
             .AddHours(int.Parse(hours, System.Globalization.CultureInfo.InvariantCulture))
@@ -230,7 +230,7 @@ public sealed class JoinTests(MeetingApi api)
         joined.Query.Split('&').Single(part => part.StartsWith("createTime=", StringComparison.Ordinal));
 
     private (string Name, string Role)[] GetParticipants(JsonNode meeting) =>
-        [.. api.StandaloneBbb.Conferences[(string)meeting["guid"]!].People];
+        [.. api.StandaloneBbb.Conferences[(string)meeting["guid"]!].Participants];
 
     /// <summary>
     /// Retries until the meeting is created. After a BigBlueButton call has failed, the API keeps returning 503 for
@@ -239,7 +239,7 @@ public sealed class JoinTests(MeetingApi api)
     private Task RetryCreateAsync(object body) =>
         Eventually.TrueAsync(async () =>
         {
-            using var response = await api.PostAsync(body);
+            using var response = await api.PostMeetingAsync(body);
             if (response.StatusCode is HttpStatusCode.ServiceUnavailable)
             {
                 return false;
@@ -272,7 +272,7 @@ public sealed class JoinTests(MeetingApi api)
 
         Assert.Contains(
             "id=\"person\"",
-            await api.AnonymousClient.GetStringAsync(conference, Cancel),
+            await api.AnonymousClient.GetStringAsync(conference, Cancellation),
             StringComparison.Ordinal
         );
         return conference!;

@@ -4,7 +4,7 @@ namespace Actors.Api.Tests.Meetings;
 [Collection(MeetingCollection.Name)]
 public sealed class LinkTests(MeetingApi api) : IDisposable
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     /// <summary>
     /// Removes this test's empty conferences from the fake BigBlueButton server. Otherwise, they would slow down the
@@ -19,7 +19,7 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
             new
             {
                 name = "RDV",
-                idempotent_id = MeetingApi.NewId(),
+                idempotent_id = MeetingApi.NewIdempotentId(),
                 user_full_name = "Usager n° 7",
             }
         );
@@ -41,7 +41,7 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     [Theory]
     [InlineData(null, "fr")]
     [InlineData("de", "de")]
-    public async Task Add_WithAnOfferedLocaleOrNone_UsesItOrTheDefault(string? locale, string expected)
+    public async Task AddLink_UsesTheGivenLocaleOrTheDefault(string? locale, string expected)
     {
         var meeting = await api.CreateMeetingAsync();
 
@@ -82,7 +82,7 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     }
 
     [Fact]
-    public async Task SingleUseLink_WhenOnlyOpened_IsNotConsumed()
+    public async Task SingleUseLink_OpenedButNotConfirmed_IsNotUsedUp()
     {
         var meeting = await api.CreateMeetingAsync();
         var link = await AddLinkAsync(
@@ -102,7 +102,7 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
             (HttpStatusCode.OK, "text/html"),
             (opened.StatusCode, opened.Content.Headers.ContentType!.MediaType)
         );
-        Assert.Contains("Marie", await opened.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
+        Assert.Contains("Marie", await opened.Content.ReadAsStringAsync(Cancellation), StringComparison.Ordinal);
         await MeetingApi.AssertErrorAsync(jsonResponse, HttpStatusCode.Conflict, "NeedsConfirmation");
         Assert.Empty(GetParticipants(meeting));
         Assert.Null((string?)Assert.Single(await ListLinksAsync(meeting))!["first_used"]);
@@ -168,7 +168,11 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
             );
             Assert.True(response.Headers.CacheControl!.NoStore);
         });
-        Assert.Contains("Marie &lt;script&gt;", await page.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
+        Assert.Contains(
+            "Marie &lt;script&gt;",
+            await page.Content.ReadAsStringAsync(Cancellation),
+            StringComparison.Ordinal
+        );
         Assert.StartsWith(
             $"0;url={api.StandaloneBbb.Address}api/join?",
             pressed.Headers.GetValues("Refresh").Single(),
@@ -187,8 +191,8 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
             new
             {
                 name = "RDV",
-                idempotent_id = MeetingApi.NewId(),
-                not_before = HoursFromNow("1"),
+                idempotent_id = MeetingApi.NewIdempotentId(),
+                not_before = FormatTimeHoursFromNow("1"),
             }
         );
         var (agent, user) = (
@@ -219,11 +223,11 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
             new
             {
                 name = "RDV",
-                idempotent_id = MeetingApi.NewId(),
-                metadata = new { start = HoursFromNow("5") },
+                idempotent_id = MeetingApi.NewIdempotentId(),
+                metadata = new { start = FormatTimeHoursFromNow("5") },
             }
         );
-        var own = HoursFromNow("1");
+        var own = FormatTimeHoursFromNow("1");
 
         var lobby = await GetLobbyAsync(
             meeting,
@@ -275,8 +279,8 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     {
         var meeting = await api.CreateMeetingAsync();
         var first = await AddLinkAsync(meeting, new { id = "m", name = "Marie" });
-        using var gone = await api.AdminClient.DeleteAsync($"{meeting["url"]}links/m/".ToUri(), Cancel);
-        using var goneAgain = await api.AdminClient.DeleteAsync($"{meeting["url"]}links/m/".ToUri(), Cancel);
+        using var gone = await api.AdminClient.DeleteAsync($"{meeting["url"]}links/m/".ToUri(), Cancellation);
+        using var goneAgain = await api.AdminClient.DeleteAsync($"{meeting["url"]}links/m/".ToUri(), Cancellation);
         var second = await AddLinkAsync(meeting, new { id = "m", name = "Marie" });
 
         Assert.Equal((HttpStatusCode.OK, HttpStatusCode.OK), (gone.StatusCode, goneAgain.StatusCode));
@@ -291,7 +295,7 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     }
 
     [Fact]
-    public async Task Add_Repeated_IsIdempotent_AndRejectsDifferentContent()
+    public async Task AddLink_WithTheSameId_IsIdempotent_AndRejectsDifferentContent()
     {
         var meeting = await api.CreateMeetingAsync();
         var links = await Task.WhenAll(
@@ -311,7 +315,7 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
         );
 
         Assert.Single(links.Select(link => (string)link["url"]!).Distinct());
-        using var other = await PostAsync(meeting, new { id = "m", name = "Nora" });
+        using var other = await PostLinkAsync(meeting, new { id = "m", name = "Nora" });
         await MeetingApi.AssertErrorAsync(other, HttpStatusCode.OK, "IdNotUnique");
     }
 
@@ -324,9 +328,9 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
             await AddLinkAsync(meeting, new { id = $"p{i}", name = "P" });
         }
 
-        using var full = await PostAsync(meeting, new { id = "more", name = "P" });
+        using var full = await PostLinkAsync(meeting, new { id = "more", name = "P" });
         await MeetingApi.AssertErrorAsync(full, HttpStatusCode.OK, "TooManyLinks");
-        using var gone = await api.AdminClient.DeleteAsync($"{meeting["url"]}links/p0/".ToUri(), Cancel);
+        using var gone = await api.AdminClient.DeleteAsync($"{meeting["url"]}links/p0/".ToUri(), Cancellation);
         await AddLinkAsync(meeting, new { id = "more", name = "P" });
         Assert.Equal(MeetingApi.MaxLinks, (await ListLinksAsync(meeting)).Count);
     }
@@ -352,12 +356,12 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     [InlineData("""{"id":"a","name":"b","user":{"a":{"b":{"c":{"d":1}}}}}""")]
     [InlineData("""{"id":"a","id":"b","name":"c"}""")]
     [InlineData("""{"id":"a","name":"b"}{"id":"c","name":"d"}""")]
-    public async Task Add_WithAnInvalidBody_IsRejected(string body)
+    public async Task AddLink_WithAnInvalidBody_IsRejected(string body)
     {
         var meeting = await api.CreateMeetingAsync();
         using var content = new StringContent(body, System.Text.Encoding.UTF8, "application/json");
 
-        using var response = await api.AdminClient.PostAsync($"{meeting["url"]}links/".ToUri(), content, Cancel);
+        using var response = await api.AdminClient.PostAsync($"{meeting["url"]}links/".ToUri(), content, Cancellation);
 
         await MeetingApi.AssertErrorAsync(response, HttpStatusCode.OK, "Invalid");
         Assert.Empty(await ListLinksAsync(meeting));
@@ -367,8 +371,8 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     public async Task AddLink_WithAnOverlongNameOrBody_IsRefused()
     {
         var meeting = await api.CreateMeetingAsync();
-        using var longName = await PostAsync(meeting, new { id = "a", name = new string('x', 251) });
-        using var longBody = await PostAsync(
+        using var longName = await PostLinkAsync(meeting, new { id = "a", name = new string('x', 251) });
+        using var longBody = await PostLinkAsync(
             meeting,
             new
             {
@@ -395,8 +399,8 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
                 id = "m",
                 name = "Marie",
                 role = "agent",
-                not_before = HoursFromNow(opens),
-                not_after = HoursFromNow(closes),
+                not_before = FormatTimeHoursFromNow(opens),
+                not_after = FormatTimeHoursFromNow(closes),
             }
         );
 
@@ -427,18 +431,18 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     {
         var meeting = await api.CreateMeetingAsync();
         var link = await AddLinkAsync(meeting, new { id = "m", name = "Marie" });
-        var anonymous = (await api.ReadAsync(meeting["url"]!)).ToJsonString();
-        using var list = await api.AnonymousClient.GetAsync($"{meeting["url"]}links/", Cancel);
+        var anonymous = (await api.GetDataAsync(meeting["url"]!)).ToJsonString();
+        using var list = await api.AnonymousClient.GetAsync($"{meeting["url"]}links/", Cancellation);
         using var add = await api.AnonymousClient.PostAsJsonAsync(
             $"{meeting["url"]}links/",
             new { id = "n", name = "n" },
-            Cancel
+            Cancellation
         );
-        using var revoke = await api.AnonymousClient.DeleteAsync($"{meeting["url"]}links/m/", Cancel);
+        using var revoke = await api.AnonymousClient.DeleteAsync($"{meeting["url"]}links/m/", Cancellation);
         using var invite = await api.AnonymousClient.PostAsync(
             $"{meeting["url"]}links/m/invitation/",
             content: null,
-            Cancel
+            Cancellation
         );
 
         Assert.DoesNotContain((string)link["url"]!, anonymous, StringComparison.Ordinal);
@@ -476,14 +480,14 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
         using var add = await api.AdminClient.PostAsJsonAsync(
             $"{unknownMeetingUrl}links/".ToUri(),
             new { id = "m", name = "M" },
-            Cancel
+            Cancellation
         );
-        using var list = await api.AdminClient.GetAsync($"{unknownMeetingUrl}links/".ToUri(), Cancel);
-        using var revoke = await api.AdminClient.DeleteAsync($"{meeting["url"]}links/m/".ToUri(), Cancel);
+        using var list = await api.AdminClient.GetAsync($"{unknownMeetingUrl}links/".ToUri(), Cancellation);
+        using var revoke = await api.AdminClient.DeleteAsync($"{meeting["url"]}links/m/".ToUri(), Cancellation);
         using var invite = await api.AdminClient.PostAsync(
             $"{meeting["url"]}links/m/invitation/".ToUri(),
             content: null,
-            Cancel
+            Cancellation
         );
 
         await MeetingApi.AssertErrorAsync(add, HttpStatusCode.NotFound, "UnknownMeeting");
@@ -494,18 +498,18 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
 
     private async Task<JsonNode> AddLinkAsync(JsonNode meeting, object body)
     {
-        using var response = await PostAsync(meeting, body);
+        using var response = await PostLinkAsync(meeting, body);
         var json = await response.ReadJsonAsync();
         Assert.Equal((HttpStatusCode.OK, 0), (response.StatusCode, (int)json["err"]!));
         return json["data"]!;
     }
 
-    private Task<HttpResponseMessage> PostAsync(JsonNode meeting, object body) =>
-        api.AdminClient.PostAsJsonAsync($"{meeting["url"]}links/".ToUri(), body, Cancel);
+    private Task<HttpResponseMessage> PostLinkAsync(JsonNode meeting, object body) =>
+        api.AdminClient.PostAsJsonAsync($"{meeting["url"]}links/".ToUri(), body, Cancellation);
 
     private async Task<JsonArray> ListLinksAsync(JsonNode meeting)
     {
-        using var response = await api.AdminClient.GetAsync($"{meeting["url"]}links/".ToUri(), Cancel);
+        using var response = await api.AdminClient.GetAsync($"{meeting["url"]}links/".ToUri(), Cancellation);
         return (await response.ReadJsonAsync())["data"]!.AsArray();
     }
 
@@ -514,7 +518,7 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, $"/api/meetings/{meeting["guid"]}");
         request.Headers.Add("X-Meeting-Link", new Uri((string)link["url"]!).Segments[^1].TrimEnd('/'));
-        using var response = await api.AnonymousClient.SendAsync(request, Cancel);
+        using var response = await api.AnonymousClient.SendAsync(request, Cancellation);
         Assert.Equal(HttpStatusCode.OK, response.StatusCode);
         return await response.ReadJsonAsync();
     }
@@ -529,15 +533,15 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
             request.Headers.Add("Cookie", cookie);
         }
 
-        return api.AnonymousClient.SendAsync(request, Cancel);
+        return api.AnonymousClient.SendAsync(request, Cancellation);
     }
 
     private (string, string)[] GetParticipants(JsonNode meeting) =>
-        [.. api.StandaloneBbb.Conferences[(string)meeting["guid"]!].People];
+        [.. api.StandaloneBbb.Conferences[(string)meeting["guid"]!].Participants];
 
     private static string GetUserId(Uri join) => System.Web.HttpUtility.ParseQueryString(join.Query)["userID"]!;
 
-    private static string? HoursFromNow(string? hours) =>
+    private static string? FormatTimeHoursFromNow(string? hours) =>
         hours is null
             ? null
             : TimeProvider

@@ -6,7 +6,7 @@ public sealed class LobbyTests(MeetingApi api) : IDisposable
 {
     private static readonly TimeSpan s_eventTimeout = TimeSpan.FromMinutes(2);
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     /// <summary>
     /// Removes this test's empty conferences from the fake BigBlueButton server. Otherwise, they would slow down the
@@ -23,7 +23,7 @@ public sealed class LobbyTests(MeetingApi api) : IDisposable
             new
             {
                 name = "RDV",
-                idempotent_id = MeetingApi.NewId(),
+                idempotent_id = MeetingApi.NewIdempotentId(),
                 metadata = new
                 {
                     start,
@@ -64,7 +64,7 @@ public sealed class LobbyTests(MeetingApi api) : IDisposable
             new
             {
                 name = "RDV",
-                idempotent_id = MeetingApi.NewId(),
+                idempotent_id = MeetingApi.NewIdempotentId(),
                 metadata = JsonNode.Parse(metadata),
             }
         );
@@ -82,7 +82,7 @@ public sealed class LobbyTests(MeetingApi api) : IDisposable
     [InlineData("3f2504e0-4f89-11d3-9a0c-0305e82c3301")]
     public async Task Lobby_ForAnUnknownMeeting_ReturnsNotFound(string id)
     {
-        using var response = await api.AnonymousClient.GetAsync($"/api/meetings/{id}".ToUri(), Cancel);
+        using var response = await api.AnonymousClient.GetAsync($"/api/meetings/{id}".ToUri(), Cancellation);
         await response.ShouldBeProblemAsync(HttpStatusCode.NotFound, "meeting_unknown");
     }
 
@@ -92,7 +92,7 @@ public sealed class LobbyTests(MeetingApi api) : IDisposable
         var meeting = await api.CreateMeetingAsync();
         await using var page = await HubClient.ConnectAsync(
             new Uri(api.Server.BaseAddress, $"/hubs/meetings?guid={meeting["guid"]}"),
-            Cancel
+            Cancellation
         );
         Assert.False((await WaitForStateAsync(page, _ => true)).GetProperty("running").GetBoolean());
 
@@ -108,7 +108,7 @@ public sealed class LobbyTests(MeetingApi api) : IDisposable
     }
 
     [Fact]
-    public async Task Join_BeforeTheTimeWindow_SucceedsOnceTheAgentHasJoined()
+    public async Task User_CanJoinBeforeTheOpeningTime_OnceTheAgentHasJoined()
     {
         var opens = TimeProvider
             .System.GetUtcNow()
@@ -118,7 +118,7 @@ public sealed class LobbyTests(MeetingApi api) : IDisposable
             new
             {
                 name = "RDV",
-                idempotent_id = MeetingApi.NewId(),
+                idempotent_id = MeetingApi.NewIdempotentId(),
                 not_before = opens,
             }
         );
@@ -126,21 +126,24 @@ public sealed class LobbyTests(MeetingApi api) : IDisposable
         await MeetingApi.AssertErrorAsync(early, HttpStatusCode.Forbidden, "TooEarly");
 
         await api.JoinConferenceAsync(meeting["join_agent_url"]!);
-        await api.WaitForRunningAsync(meeting, running: true);
+        await api.WaitForRunningStateAsync(meeting, running: true);
 
         await api.JoinConferenceAsync(meeting["join_user_url"]!);
     }
 
     private async Task<JsonNode> GetLobbyAsync(JsonNode meeting)
     {
-        using var response = await api.AnonymousClient.GetAsync($"/api/meetings/{meeting["guid"]}".ToUri(), Cancel);
+        using var response = await api.AnonymousClient.GetAsync(
+            $"/api/meetings/{meeting["guid"]}".ToUri(),
+            Cancellation
+        );
         Assert.Equal(HttpStatusCode.OK, response.StatusCode);
         return await response.ReadJsonAsync();
     }
 
     private static async Task<JsonElement> WaitForStateAsync(HubClient page, Func<JsonElement, bool> predicate)
     {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
         timeout.CancelAfter(s_eventTimeout);
         while (true)
         {

@@ -11,15 +11,15 @@ public sealed class MeetingApi : IAsyncLifetime
 
     private static int s_lastId;
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public ApiServer Server { get; private set; } = null!;
 
-    public BbbTimeouts Timeouts { get; } = new();
+    public ManualBbbTimeouts BbbTimeouts { get; } = new();
 
     public BbbDouble StandaloneBbb { get; private set; } = null!;
 
-    public IReadOnlyList<BbbDouble> Pool { get; private set; } = [];
+    public IReadOnlyList<BbbDouble> BbbPool { get; private set; } = [];
 
     /// <summary>A client that has no token and does not follow redirects.</summary>
     public HttpClient AnonymousClient { get; private set; } = null!;
@@ -29,8 +29,8 @@ public sealed class MeetingApi : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         StandaloneBbb = await BbbDouble.StartAsync();
-        Pool = [await BbbDouble.StartAsync(), await BbbDouble.StartAsync()];
-        Server = await ApiServer.StartAsync(Timeouts.Configure, [.. Settings()]);
+        BbbPool = [await BbbDouble.StartAsync(), await BbbDouble.StartAsync()];
+        Server = await ApiServer.StartAsync(BbbTimeouts.RegisterServices, [.. GetCommandLineSettings()]);
         AnonymousClient = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false })
         {
             BaseAddress = Server.BaseAddress,
@@ -44,35 +44,35 @@ public sealed class MeetingApi : IAsyncLifetime
         AdminClient.Dispose();
         await Server.DisposeAsync();
         await StandaloneBbb.DisposeAsync();
-        foreach (var server in Pool)
+        foreach (var server in BbbPool)
         {
             await server.DisposeAsync();
         }
     }
 
-    public static string NewId() => $"form-{Interlocked.Increment(ref s_lastId)}";
+    public static string NewIdempotentId() => $"form-{Interlocked.Increment(ref s_lastId)}";
 
-    public Task<HttpResponseMessage> PostAsync(object body, string slug = "sha256") =>
-        AdminClient.PostAsJsonAsync($"/bbb/{slug}/meeting/".ToUri(), body, Cancel);
+    public Task<HttpResponseMessage> PostMeetingAsync(object body, string slug = "sha256") =>
+        AdminClient.PostAsJsonAsync($"/bbb/{slug}/meeting/".ToUri(), body, Cancellation);
 
     /// <summary>Creates a meeting and returns the <c>data</c> property of the response.</summary>
     public async Task<JsonNode> CreateMeetingAsync(object body, string slug = "sha256")
     {
-        using var response = await PostAsync(body, slug);
+        using var response = await PostMeetingAsync(body, slug);
         var json = await response.ReadJsonAsync();
         Assert.Equal((HttpStatusCode.OK, 0), (response.StatusCode, (int)json["err"]!));
         return json["data"]!;
     }
 
     public Task<JsonNode> CreateMeetingAsync(string slug = "sha256") =>
-        CreateMeetingAsync(new { name = "Rendez-vous", idempotent_id = NewId() }, slug);
+        CreateMeetingAsync(new { name = "Rendez-vous", idempotent_id = NewIdempotentId() }, slug);
 
     /// <summary>Sends a GET request to a join link. By default, it asks for HTML, as a browser does.</summary>
     public Task<HttpResponseMessage> RequestJoinLinkAsync(JsonNode link, string accept = "text/html", string query = "")
     {
         var request = new HttpRequestMessage(HttpMethod.Get, (string)link! + query);
         request.Headers.Add("Accept", accept);
-        return AnonymousClient.SendAsync(request, Cancel);
+        return AnonymousClient.SendAsync(request, Cancellation);
     }
 
     /// <summary>Follows a link into the conference and returns the BigBlueButton join URL.</summary>
@@ -80,18 +80,18 @@ public sealed class MeetingApi : IAsyncLifetime
     {
         using var redirect = await RequestJoinLinkAsync(link, query: query);
         Assert.Equal(HttpStatusCode.Redirect, redirect.StatusCode);
-        using var page = await AnonymousClient.GetAsync(redirect.Headers.Location, Cancel);
-        Assert.Contains("id=\"person\"", await page.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
+        using var page = await AnonymousClient.GetAsync(redirect.Headers.Location, Cancellation);
+        Assert.Contains("id=\"person\"", await page.Content.ReadAsStringAsync(Cancellation), StringComparison.Ordinal);
         return redirect.Headers.Location!;
     }
 
-    public async Task<JsonNode> ReadAsync(JsonNode url)
+    public async Task<JsonNode> GetDataAsync(JsonNode url)
     {
-        using var response = await AnonymousClient.GetAsync((string)url!, Cancel);
+        using var response = await AnonymousClient.GetAsync((string)url!, Cancellation);
         return (await response.ReadJsonAsync())["data"]!;
     }
 
-    public Task WaitForRunningAsync(JsonNode meeting, bool running) =>
+    public Task WaitForRunningStateAsync(JsonNode meeting, bool running) =>
         AnonymousClient.GetUntilAsync((string)meeting["is_running_url"]!, response =>
             (bool)response["data"]! == running
         );
@@ -106,7 +106,7 @@ public sealed class MeetingApi : IAsyncLifetime
         Assert.NotEqual("", (string)json["err_desc"]!);
     }
 
-    private IEnumerable<string> Settings()
+    private IEnumerable<string> GetCommandLineSettings()
     {
         foreach (var algorithm in (string[])["sha1", "sha256", "sha384", "sha512"])
         {
@@ -115,10 +115,10 @@ public sealed class MeetingApi : IAsyncLifetime
             yield return $"--Bbb:Servers:{algorithm}:Algorithm={algorithm}";
         }
 
-        for (var i = 0; i < Pool.Count; i++)
+        for (var i = 0; i < BbbPool.Count; i++)
         {
-            yield return $"--Bbb:Servers:p{i}:Url={Pool[i].Address}";
-            yield return $"--Bbb:Servers:p{i}:Secret={Pool[i].Secret}";
+            yield return $"--Bbb:Servers:p{i}:Url={BbbPool[i].Address}";
+            yield return $"--Bbb:Servers:p{i}:Secret={BbbPool[i].Secret}";
         }
 
         yield return "--Bbb:Pools:pool=p0,p1";

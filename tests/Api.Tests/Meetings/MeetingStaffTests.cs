@@ -4,16 +4,16 @@ namespace Actors.Api.Tests.Meetings;
 [Collection(MeetingCollection.Name)]
 public sealed class MeetingStaffTests(MeetingApi api)
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task EndConference_KeepsJoinLinksValidUntilTheMeetingIsClosed()
     {
         var meeting = await api.CreateMeetingAsync(
-            new { name = "Réunion de clôture", idempotent_id = MeetingApi.NewId() }
+            new { name = "Réunion de clôture", idempotent_id = MeetingApi.NewIdempotentId() }
         );
         await api.JoinConferenceAsync(meeting["join_user_url"]!, "?fullName=Ada");
-        await api.WaitForRunningAsync(meeting, running: true);
+        await api.WaitForRunningStateAsync(meeting, running: true);
         Assert.Equal(
             1,
             (int)(await GetAsync("/api/meetings?search=cloture&running=true"))["items"]![0]!["participants"]!
@@ -23,27 +23,30 @@ public sealed class MeetingStaffTests(MeetingApi api)
             (string?)(await GetAsync($"{meeting["url"]}attendance"))["data"]!["attendees"]![0]!["name"]
         );
 
-        Assert.Equal(200, await SendAsync("POST", $"{meeting["url"]}end"));
+        Assert.Equal(200, await SendAndGetStatusAsync("POST", $"{meeting["url"]}end"));
         Assert.False(api.StandaloneBbb.Conferences.ContainsKey((string)meeting["guid"]!));
         await api.JoinConferenceAsync(meeting["join_user_url"]!);
-        Assert.Equal(200, await SendAsync("POST", $"{meeting["url"]}end?close=true"));
-        Assert.Equal(200, await SendAsync("POST", $"{meeting["url"]}end?close=true"));
+        Assert.Equal(200, await SendAndGetStatusAsync("POST", $"{meeting["url"]}end?close=true"));
+        Assert.Equal(200, await SendAndGetStatusAsync("POST", $"{meeting["url"]}end?close=true"));
 
         using var join = await api.RequestJoinLinkAsync(meeting["join_agent_url"]!, "application/json");
         await MeetingApi.AssertErrorAsync(join, HttpStatusCode.Forbidden, "TooLate");
         using var link = await api.AdminClient.PostAsJsonAsync(
             $"{meeting["url"]}links",
             new { id = "late", name = "Late" },
-            Cancel
+            Cancellation
         );
         await MeetingApi.AssertErrorAsync(link, HttpStatusCode.OK, "Closed");
-        Assert.Equal("400", (string?)(await api.AdminClient.WaitForAuditAsync("links+late"))["items"]![0]!["outcome"]);
+        Assert.Equal(
+            "400",
+            (string?)(await api.AdminClient.WaitForAuditRecordAsync("links+late"))["items"]![0]!["outcome"]
+        );
         Assert.True((bool)(await GetAsync($"/api/meetings/{meeting["guid"]}"))["over"]!);
         Assert.NotNull((await GetAsync("/api/meetings?search=cloture"))["items"]![0]!["closed"]);
     }
 
     [Fact]
-    public async Task AddedServer_IsDrainedAndRemoved_AndItsMeetingsMoveWithinThePool()
+    public async Task BbbServer_WhenDrainedAndRemoved_ItsMeetingsMoveToAnotherServerOfThePool()
     {
         const string Old = "/api/meetings/servers/old",
             Next = "/api/meetings/servers/next";
@@ -52,7 +55,7 @@ public sealed class MeetingStaffTests(MeetingApi api)
         old.Secret = "never-shown-again";
         Assert.Equal(
             204,
-            await SendAsync(
+            await SendAndGetStatusAsync(
                 "PUT",
                 Old,
                 new
@@ -65,11 +68,11 @@ public sealed class MeetingStaffTests(MeetingApi api)
         );
         var meeting = await api.CreateMeetingAsync("added");
         Assert.Equal(old.Address.Port, (await api.JoinConferenceAsync(meeting["join_user_url"]!)).Port);
-        await api.WaitForRunningAsync(meeting, running: true);
+        await api.WaitForRunningStateAsync(meeting, running: true);
 
         Assert.Equal(
             204,
-            await SendAsync(
+            await SendAndGetStatusAsync(
                 "PUT",
                 Next,
                 new
@@ -81,7 +84,7 @@ public sealed class MeetingStaffTests(MeetingApi api)
                 }
             )
         );
-        Assert.Equal(204, await SendAsync("PATCH", Old, new { weight = 0 }));
+        Assert.Equal(204, await SendAndGetStatusAsync("PATCH", Old, new { weight = 0 }));
         Assert.True(next.Conferences.ContainsKey((string)(await api.CreateMeetingAsync("added"))["guid"]!));
         foreach (var path in (string[])["/api/meetings/servers", "/api/meetings/servers/status", "/api/audit/search"])
         {
@@ -90,9 +93,9 @@ public sealed class MeetingStaffTests(MeetingApi api)
             Assert.DoesNotContain(old.Secret, text, StringComparison.Ordinal);
         }
 
-        Assert.Equal(409, await SendAsync("DELETE", Old));
-        Assert.Equal(200, await SendAsync("POST", $"{meeting["url"]}end"));
-        Assert.Equal(204, await SendAsync("DELETE", Old));
+        Assert.Equal(409, await SendAndGetStatusAsync("DELETE", Old));
+        Assert.Equal(200, await SendAndGetStatusAsync("POST", $"{meeting["url"]}end"));
+        Assert.Equal(204, await SendAndGetStatusAsync("DELETE", Old));
         Assert.Equal(next.Address.Port, (await api.JoinConferenceAsync(meeting["join_user_url"]!)).Port);
     }
 
@@ -106,19 +109,23 @@ public sealed class MeetingStaffTests(MeetingApi api)
     [InlineData(409, "DELETE", "/servers/p0", "null")]
     [InlineData(404, "POST", "/servers/none/test", "null")]
     [InlineData(400, "GET", "?sort=guid", "null")]
-    public async Task BadRequest_IsRefused(int status, string method, string path, string body) =>
-        Assert.Equal(status, await SendAsync(method, $"/api/meetings{path}", JsonNode.Parse(body)));
+    public async Task InvalidRequest_ReturnsTheExpectedErrorStatus(
+        int status,
+        string method,
+        string path,
+        string body
+    ) => Assert.Equal(status, await SendAndGetStatusAsync(method, $"/api/meetings{path}", JsonNode.Parse(body)));
 
     private async Task<JsonNode> GetAsync(string path) =>
-        (await api.AdminClient.GetFromJsonAsync<JsonNode>(path, Cancel))!;
+        (await api.AdminClient.GetFromJsonAsync<JsonNode>(path, Cancellation))!;
 
-    private async Task<int> SendAsync(string method, string path, object? body = null)
+    private async Task<int> SendAndGetStatusAsync(string method, string path, object? body = null)
     {
         using var request = new HttpRequestMessage(new HttpMethod(method), path)
         {
             Content = body is null ? null : JsonContent.Create(body),
         };
-        using var response = await api.AdminClient.SendAsync(request, Cancel);
+        using var response = await api.AdminClient.SendAsync(request, Cancellation);
         return (int)response.StatusCode;
     }
 }

@@ -6,7 +6,7 @@ namespace Actors.Api.Tests.Meetings;
 [Collection(MeetingCollection.Name)]
 public sealed partial class MeetingTests(MeetingApi api) : IDisposable
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     /// <summary>
     /// Removes this test's empty conferences from the fake BigBlueButton server. Otherwise, they would slow down the
@@ -17,7 +17,7 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     [Fact]
     public async Task Create_ReturnsTheSpecifiedResponseBody()
     {
-        var id = MeetingApi.NewId();
+        var id = MeetingApi.NewIdempotentId();
         var data = await api.CreateMeetingAsync(
             new
             {
@@ -87,9 +87,9 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     }
 
     [Fact]
-    public async Task Create_RepeatedWithFlattenedKeys_ReturnsTheSameMeetingWithoutCallingBigBlueButton()
+    public async Task Create_RepeatedWithSlashSeparatedKeys_ReturnsTheSameMeetingWithoutCallingBbb()
     {
-        var id = MeetingApi.NewId();
+        var id = MeetingApi.NewIdempotentId();
         var first = await api.CreateMeetingAsync(
             new
             {
@@ -119,11 +119,11 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     [Fact]
     public async Task Create_WithTheSameIdAndDifferentContent_IsRejected()
     {
-        var id = MeetingApi.NewId();
+        var id = MeetingApi.NewIdempotentId();
         await api.CreateMeetingAsync(new { name = "RDV", idempotent_id = id });
 
-        using var name = await api.PostAsync(new { name = "Autre", idempotent_id = id });
-        using var parameters = await api.PostAsync(
+        using var name = await api.PostMeetingAsync(new { name = "Autre", idempotent_id = id });
+        using var parameters = await api.PostMeetingAsync(
             new
             {
                 name = "RDV",
@@ -139,7 +139,7 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     [Fact]
     public async Task Create_FiftyTimesConcurrently_CreatesOneMeeting()
     {
-        var id = MeetingApi.NewId();
+        var id = MeetingApi.NewIdempotentId();
         var calls = api.StandaloneBbb.GetCallCount("create");
 
         var meetings = await Task.WhenAll(
@@ -157,7 +157,7 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
             new
             {
                 name = "RDV",
-                idempotent_id = MeetingApi.NewId(),
+                idempotent_id = MeetingApi.NewIdempotentId(),
                 create_parameters = new
                 {
                     meetingID = "mine",
@@ -188,7 +188,10 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     [Fact]
     public async Task Create_WithAWrongSecret_ReturnsChecksumError()
     {
-        using var response = await api.PostAsync(new { name = "RDV", idempotent_id = MeetingApi.NewId() }, "wrong");
+        using var response = await api.PostMeetingAsync(
+            new { name = "RDV", idempotent_id = MeetingApi.NewIdempotentId() },
+            "wrong"
+        );
 
         await MeetingApi.AssertErrorAsync(response, HttpStatusCode.OK, "ChecksumError");
     }
@@ -196,16 +199,18 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     [Theory]
     [InlineData(BbbFault.RedirectToHttps, "Redirected")]
     [InlineData(BbbFault.Status414, "RequestTooLong")]
-    public async Task Create_WhenAProxyRejectsItPermanently_ReturnsAPermanentError(BbbFault fault, string kind)
+    public async Task Create_WhenAProxyBlocksTheBbbCall_ReturnsAPermanentError(BbbFault fault, string kind)
     {
         api.StandaloneBbb.Fault = fault;
         try
         {
-            using var response = await api.PostAsync(new { name = "RDV", idempotent_id = MeetingApi.NewId() });
+            using var response = await api.PostMeetingAsync(
+                new { name = "RDV", idempotent_id = MeetingApi.NewIdempotentId() }
+            );
 
             Assert.DoesNotContain(
                 "checksum",
-                await response.Content.ReadAsStringAsync(Cancel),
+                await response.Content.ReadAsStringAsync(Cancellation),
                 StringComparison.Ordinal
             );
             await MeetingApi.AssertErrorAsync(response, HttpStatusCode.OK, kind);
@@ -245,7 +250,7 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     public async Task Create_WithAnInvalidBody_ReturnsAnErrorWithStatus200(string body)
     {
         using var content = new StringContent(body, Encoding.UTF8, "application/json");
-        using var response = await api.AdminClient.PostAsync("/bbb/sha256/meeting/".ToUri(), content, Cancel);
+        using var response = await api.AdminClient.PostAsync("/bbb/sha256/meeting/".ToUri(), content, Cancellation);
 
         await MeetingApi.AssertErrorAsync(response, HttpStatusCode.OK, "Invalid");
     }
@@ -261,7 +266,7 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
             new
             {
                 name = new string('会', 64),
-                idempotent_id = MeetingApi.NewId(),
+                idempotent_id = MeetingApi.NewIdempotentId(),
                 create_parameters = new { welcome },
                 join_user_parameters = new { welcome },
             },
@@ -279,14 +284,14 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     [InlineData("create_parameters/meta/a", 'a', 1, "create_parameters.meta must be a string")]
     [InlineData("create_parameters/", 'a', 1, "a name that is empty")]
     [InlineData("idempotent_id", '\n', 1, "on a single line")]
-    public async Task Create_WithAnInvalidProperty_NamesItAndTheReason(
+    public async Task Create_WithAnInvalidProperty_ReportsThePropertyAndTheReason(
         string member,
         char character,
         int times,
         string reason
     )
     {
-        using var response = await api.PostAsync(
+        using var response = await api.PostMeetingAsync(
             new JsonObject
             {
                 ["name"] = "RDV",
@@ -295,7 +300,7 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
             }
         );
 
-        Assert.Contains(reason, await response.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
+        Assert.Contains(reason, await response.Content.ReadAsStringAsync(Cancellation), StringComparison.Ordinal);
         await MeetingApi.AssertErrorAsync(response, HttpStatusCode.OK, "Invalid");
     }
 
@@ -305,7 +310,7 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
         var body = new Dictionary<string, object>
         {
             ["name"] = "RDV",
-            ["idempotent_id"] = MeetingApi.NewId(),
+            ["idempotent_id"] = MeetingApi.NewIdempotentId(),
             ["metadata/" + string.Join('/', Enumerable.Repeat("a", 61))] = 1,
         };
 
@@ -315,16 +320,16 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     }
 
     [Fact]
-    public async Task Create_WithALongNameOrMarkup_StoresTheNameButShortensItForBigBlueButton()
+    public async Task Create_KeepsMarkupInTheName_AndShortensALongNameOnlyForBigBlueButton()
     {
         var markup = await api.CreateMeetingAsync(
-            new { name = "<b>RDV</b> & \"co\"", idempotent_id = MeetingApi.NewId() }
+            new { name = "<b>RDV</b> & \"co\"", idempotent_id = MeetingApi.NewIdempotentId() }
         );
         var @long = await api.CreateMeetingAsync(
-            new { name = new string('é', 250), idempotent_id = MeetingApi.NewId() }
+            new { name = new string('é', 250), idempotent_id = MeetingApi.NewIdempotentId() }
         );
-        using var tooLong = await api.PostAsync(
-            new { name = new string('é', 300), idempotent_id = MeetingApi.NewId() }
+        using var tooLong = await api.PostMeetingAsync(
+            new { name = new string('é', 300), idempotent_id = MeetingApi.NewIdempotentId() }
         );
 
         Assert.Equal("<b>RDV</b> & \"co\"", api.StandaloneBbb.Conferences[(string)markup["guid"]!].Name);
@@ -339,7 +344,7 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     public async Task Create_WithoutAToken_ReturnsUnauthorizedInTheErrorEnvelope()
     {
         using var body = new StringContent("{}", Encoding.UTF8, "application/json");
-        using var response = await api.AnonymousClient.PostAsync("/bbb/sha256/meeting/".ToUri(), body, Cancel);
+        using var response = await api.AnonymousClient.PostAsync("/bbb/sha256/meeting/".ToUri(), body, Cancellation);
 
         await MeetingApi.AssertErrorAsync(response, HttpStatusCode.Unauthorized, "Unauthenticated");
     }
@@ -349,7 +354,7 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     {
         var meeting = await api.CreateMeetingAsync();
         var url = (string)meeting["url"]!;
-        using var slug = await api.PostAsync(new { name = "RDV", idempotent_id = "1" }, "nowhere");
+        using var slug = await api.PostMeetingAsync(new { name = "RDV", idempotent_id = "1" }, "nowhere");
         await MeetingApi.AssertErrorAsync(slug, HttpStatusCode.NotFound, "UnknownServer");
         foreach (
             var path in (string[])
@@ -365,7 +370,7 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
                 ]
         )
         {
-            using var response = await api.AnonymousClient.GetAsync(path.ToUri(), Cancel);
+            using var response = await api.AnonymousClient.GetAsync(path.ToUri(), Cancellation);
             await MeetingApi.AssertErrorAsync(response, HttpStatusCode.NotFound, "UnknownMeeting");
         }
     }
@@ -377,15 +382,15 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
             new
             {
                 name = "RDV",
-                idempotent_id = MeetingApi.NewId(),
+                idempotent_id = MeetingApi.NewIdempotentId(),
                 create_parameters = new { logoutURL = "https://portal/secret" },
             }
         );
         var conference = api.StandaloneBbb.Conferences[(string)meeting["guid"]!];
 
-        using var anonymous = await api.AnonymousClient.GetAsync((string)meeting["url"]!, Cancel);
-        var body = await anonymous.Content.ReadAsStringAsync(Cancel);
-        using var admin = await api.AdminClient.GetAsync((string)meeting["url"]!, Cancel);
+        using var anonymous = await api.AnonymousClient.GetAsync((string)meeting["url"]!, Cancellation);
+        var body = await anonymous.Content.ReadAsStringAsync(Cancellation);
+        using var admin = await api.AdminClient.GetAsync((string)meeting["url"]!, Cancellation);
 
         Assert.Equal(meeting.ToJsonString(), (await admin.ReadJsonAsync())["data"]!.ToJsonString());
         Assert.Contains((string)meeting["join_user_url"]!, body, StringComparison.Ordinal);

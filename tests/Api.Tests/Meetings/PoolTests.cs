@@ -3,7 +3,7 @@ namespace Actors.Api.Tests.Meetings;
 /// <summary>Tests pools, in which several BigBlueButton servers are configured under one name (slug).</summary>
 public sealed class PoolTests
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Server_ThatIsDrained_KeepsItsConferences_AndGetsNoNewOnes()
@@ -11,11 +11,11 @@ public sealed class PoolTests
         await using var one = await BbbDouble.StartAsync();
         await using var other = await BbbDouble.StartAsync();
         await using var api = await ApiServer.StartAsync(
-            new BbbTimeouts().Configure,
+            new ManualBbbTimeouts().RegisterServices,
             [.. BuildPoolSettings(one, other, weightOfOne: 1, weightOfOther: 0)]
         );
         using var visitor = new HttpClient();
-        var old = await CreateAsync(api, "old");
+        var old = await CreateMeetingAsync(api, "old");
         await JoinConferenceAsync(visitor, old);
         Assert.Contains((string)old["guid"]!, one.Conferences.Keys);
 
@@ -23,28 +23,28 @@ public sealed class PoolTests
 
         for (var i = 0; i < 5; i++)
         {
-            var meeting = await CreateAsync(api, $"new-{i}");
+            var meeting = await CreateMeetingAsync(api, $"new-{i}");
             Assert.Contains((string)meeting["guid"]!, other.Conferences.Keys);
         }
 
-        await JoinConferenceAsync(visitor, await ReadAsync(api, old));
-        Assert.Equal(2, one.Conferences[(string)old["guid"]!].People.Count);
+        await JoinConferenceAsync(visitor, await GetMeetingAsync(api, old));
+        Assert.Equal(2, one.Conferences[(string)old["guid"]!].Participants.Count);
         Assert.Single(one.Conferences);
         Assert.Equal(5, other.Conferences.Count);
 
         await one.EndAsync((string)old["guid"]!);
         await JoinConferenceAsync(visitor, old);
         Assert.Empty(one.Conferences);
-        Assert.Single(other.Conferences[(string)old["guid"]!].People);
+        Assert.Single(other.Conferences[(string)old["guid"]!].Participants);
 
         using var admin = api.CreateClient();
         using var drained = await admin.PostAsJsonAsync(
             "/bbb/one/meeting/".ToUri(),
             new { name = "RDV", idempotent_id = "1" },
-            Cancel
+            Cancellation
         );
         Assert.Equal(HttpStatusCode.ServiceUnavailable, drained.StatusCode);
-        Assert.Contains("weight 0", await drained.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
+        Assert.Contains("weight 0", await drained.Content.ReadAsStringAsync(Cancellation), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -53,13 +53,13 @@ public sealed class PoolTests
         await using var one = await BbbDouble.StartAsync();
         await using var other = await BbbDouble.StartAsync();
         await using var api = await ApiServer.StartAsync(
-            new BbbTimeouts().Configure,
+            new ManualBbbTimeouts().RegisterServices,
             [.. BuildPoolSettings(one, other, weightOfOne: 1, weightOfOther: 3)]
         );
 
         for (var i = 0; i < 12; i++)
         {
-            await CreateAsync(api, $"m-{i}");
+            await CreateMeetingAsync(api, $"m-{i}");
         }
 
         Assert.Equal((3, 9), (one.Conferences.Count, other.Conferences.Count));
@@ -67,7 +67,7 @@ public sealed class PoolTests
         // The 13th meeting is placed on the first server. After its conference has ended, the next join selects a
         // server again. This time, it selects the second server.
         using var visitor = new HttpClient();
-        var meeting = await CreateAsync(api, "again");
+        var meeting = await CreateMeetingAsync(api, "again");
         Assert.Contains((string)meeting["guid"]!, one.Conferences.Keys);
         await one.EndAsync((string)meeting["guid"]!);
         await JoinConferenceAsync(visitor, meeting);
@@ -90,28 +90,28 @@ public sealed class PoolTests
             "--Bbb:Pools:pool=one,other",
         ];
 
-    private static async Task<JsonNode> CreateAsync(ApiServer api, string id)
+    private static async Task<JsonNode> CreateMeetingAsync(ApiServer api, string id)
     {
         using var admin = api.CreateClient();
         using var created = await admin.PostAsJsonAsync(
             "/bbb/pool/meeting/".ToUri(),
             new { name = "RDV", idempotent_id = id },
-            Cancel
+            Cancellation
         );
         return (await created.ReadJsonAsync())["data"]!;
     }
 
-    private static async Task<JsonNode> ReadAsync(ApiServer api, JsonNode meeting)
+    private static async Task<JsonNode> GetMeetingAsync(ApiServer api, JsonNode meeting)
     {
         using var admin = api.CreateClient();
-        using var response = await admin.GetAsync($"/bbb/pool/meeting/{meeting["guid"]}/".ToUri(), Cancel);
+        using var response = await admin.GetAsync($"/bbb/pool/meeting/{meeting["guid"]}/".ToUri(), Cancellation);
         return (await response.ReadJsonAsync())["data"]!;
     }
 
     private static async Task JoinConferenceAsync(HttpClient visitor, JsonNode meeting)
     {
-        using var page = await visitor.GetAsync((string)meeting["join_agent_url"]!, Cancel);
+        using var page = await visitor.GetAsync((string)meeting["join_agent_url"]!, Cancellation);
         Assert.Equal(HttpStatusCode.OK, page.StatusCode);
-        Assert.Contains("id=\"person\"", await page.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
+        Assert.Contains("id=\"person\"", await page.Content.ReadAsStringAsync(Cancellation), StringComparison.Ordinal);
     }
 }

@@ -12,9 +12,9 @@ public sealed class DeliveryTests(PushApi api)
         await using var service = await PushServiceDouble.StartAsync();
         var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
-        var device = await api.SubscribeAsync(page, service);
+        var device = await api.SubscribeDeviceAsync(page, service);
 
-        var id = await api.SendAsync(
+        var id = await api.SendNotificationAsync(
             new
             {
                 user,
@@ -34,7 +34,7 @@ public sealed class DeliveryTests(PushApi api)
         var expected =
             $$"""{"id":"{{id}}","tag":"{{id}}","origin":"permits","summary":"Ready","body":"Bring your passport.","url":"https://portal.example.org/4711","icon":"/icon.png","locale":"en","actions":[{"action":"ack","title":"OK"}]}""";
         Assert.True(JsonNode.DeepEquals(JsonNode.Parse(expected), message.Json), message.Text);
-        Assert.Equal((device.Device.Endpoint.AbsolutePath, "high"), (message.Endpoint, message.Headers["urgency"]));
+        Assert.Equal((device.Browser.Endpoint.AbsolutePath, "high"), (message.Endpoint, message.Headers["urgency"]));
         Assert.InRange(int.Parse(message.Headers["ttl"], CultureInfo.InvariantCulture), 3_500, 3_600);
         Assert.Equal(32, message.Headers["topic"].Length);
         var delivery = await api.WaitForDeliveryAsync(id, "sent");
@@ -42,7 +42,7 @@ public sealed class DeliveryTests(PushApi api)
             (device.Id, 1, 201),
             ((string?)delivery["device"], (int)delivery["attempts"]!, (int)delivery["lastStatus"]!)
         );
-        Assert.Empty(service.Rejections);
+        Assert.Empty(service.RejectionReasons);
     }
 
     [Fact]
@@ -51,12 +51,12 @@ public sealed class DeliveryTests(PushApi api)
         await using var service = await PushServiceDouble.StartAsync();
         var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
-        await api.SubscribeAsync(page, service);
+        await api.SubscribeDeviceAsync(page, service);
         var sent = new List<string>();
 
         foreach (var topic in (string[])["dossier-12345", "dossier-12345", "a", "ab"])
         {
-            await api.SendAsync(
+            await api.SendNotificationAsync(
                 new
                 {
                     user,
@@ -90,9 +90,9 @@ public sealed class DeliveryTests(PushApi api)
         };
         var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
-        await api.SubscribeAsync(page, service);
+        await api.SubscribeDeviceAsync(page, service);
 
-        var id = await api.SendAsync(user);
+        var id = await api.SendNotificationAsync(user);
 
         await api.WaitForPushedMessageAsync(service);
         Assert.Equal(3, (int)(await api.WaitForDeliveryAsync(id, "sent"))["attempts"]!);
@@ -111,13 +111,13 @@ public sealed class DeliveryTests(PushApi api)
         };
         var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
-        await api.SubscribeAsync(page, service);
+        await api.SubscribeDeviceAsync(page, service);
 
-        var id = await api.SendAsync(user);
+        var id = await api.SendNotificationAsync(user);
 
         Assert.Equal(status, (int)(await api.WaitForDeliveryAsync(id, "gone"))["lastStatus"]!);
         await api.WaitUntilAsync(page, "/push/subscriptions", body => body["items"]!.AsArray().Count == 0);
-        var later = await api.WaitUntilAsync(await api.SendAsync(user), body => (bool)body["done"]!);
+        var later = await api.WaitUntilAsync(await api.SendNotificationAsync(user), body => (bool)body["done"]!);
         Assert.Empty(later["deliveries"]!.AsArray());
         Assert.Equal(1, service.RequestCount);
     }
@@ -135,9 +135,9 @@ public sealed class DeliveryTests(PushApi api)
         };
         var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
-        await api.SubscribeAsync(page, service);
+        await api.SubscribeDeviceAsync(page, service);
 
-        var id = await api.SendAsync(user);
+        var id = await api.SendNotificationAsync(user);
 
         Assert.Equal(status, (int)(await api.WaitForDeliveryAsync(id, "retrying"))["lastStatus"]!);
         var devices = await api.WaitUntilAsync(page, "/push/subscriptions", body =>
@@ -159,16 +159,16 @@ public sealed class DeliveryTests(PushApi api)
         };
         var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
-        await api.SubscribeAsync(page, service);
+        await api.SubscribeDeviceAsync(page, service);
 
-        var id = await api.SendAsync(user);
+        var id = await api.SendNotificationAsync(user);
 
         Assert.Equal(1, (int)(await api.WaitForDeliveryAsync(id, "failed"))["attempts"]!);
-        Assert.Single((await api.GetAsync(page, "/push/subscriptions"))["items"]!.AsArray());
+        Assert.Single((await api.GetJsonAsync(page, "/push/subscriptions"))["items"]!.AsArray());
     }
 
     [Fact]
-    public async Task Redirect_IsNotFollowed()
+    public async Task Delivery_WhenThePushServiceRedirects_DoesNotFollowTheRedirect()
     {
         await using var service = await PushServiceDouble.StartAsync();
         await using var inside = await PushServiceDouble.StartAsync();
@@ -181,9 +181,9 @@ public sealed class DeliveryTests(PushApi api)
         };
         var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
-        await api.SubscribeAsync(page, service);
+        await api.SubscribeDeviceAsync(page, service);
 
-        var id = await api.SendAsync(user);
+        var id = await api.SendNotificationAsync(user);
 
         Assert.Equal(307, (int)(await api.WaitForDeliveryAsync(id, "failed"))["lastStatus"]!);
         Assert.Equal(0, inside.RequestCount);
@@ -205,9 +205,9 @@ public sealed class DeliveryTests(PushApi api)
         };
         var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
-        await api.SubscribeAsync(page, service);
+        await api.SubscribeDeviceAsync(page, service);
 
-        var id = await api.SendAsync(user);
+        var id = await api.SendNotificationAsync(user);
 
         Assert.Equal(3, (int)(await api.WaitForDeliveryAsync(id, "sent"))["attempts"]!);
     }
@@ -220,11 +220,11 @@ public sealed class DeliveryTests(PushApi api)
         foreach (var user in users)
         {
             using var page = await api.CreateUserClientAsync(user);
-            await api.SubscribeAsync(page, service);
+            await api.SubscribeDeviceAsync(page, service);
         }
 
         await service.KillAsync();
-        var id = await api.SendAsync(
+        var id = await api.SendNotificationAsync(
             new
             {
                 users,
@@ -243,7 +243,7 @@ public sealed class DeliveryTests(PushApi api)
     }
 
     [Fact]
-    public async Task RetryAfter_IsHonoured()
+    public async Task Delivery_AfterARetryAfterHeader_PausesOnlyThatPushService()
     {
         await using var service = await PushServiceDouble.StartAsync();
         service.OnRequest = (_, response) =>
@@ -254,19 +254,19 @@ public sealed class DeliveryTests(PushApi api)
         };
         var (one, other) = (PushApi.NewUserId(), PushApi.NewUserId());
         using var page = await api.CreateUserClientAsync(one);
-        await api.SubscribeAsync(page, service);
+        await api.SubscribeDeviceAsync(page, service);
         using var otherPage = await api.CreateUserClientAsync(other);
-        await api.SubscribeAsync(otherPage, service);
-        var id = await api.SendAsync(one);
+        await api.SubscribeDeviceAsync(otherPage, service);
+        var id = await api.SendNotificationAsync(one);
         await api.WaitForDeliveryAsync(id, "retrying");
 
         // The Retry-After header also delays other messages to the same push service.
         var before = service.RequestCount;
-        var second = await api.SendAsync(one);
+        var second = await api.SendNotificationAsync(one);
         await api.WaitUntilAsync(second, body => (bool)body["done"]!);
         await using var quick = await PushServiceDouble.StartAsync();
-        await api.SubscribeAsync(page, quick);
-        var third = await api.SendAsync(one);
+        await api.SubscribeDeviceAsync(page, quick);
+        var third = await api.SendNotificationAsync(one);
         await api.WaitForPushedMessageAsync(quick);
         await api.WaitUntilAsync(third, body =>
             body["deliveries"]!.AsArray().Any(delivery => (string?)delivery!["state"] == "sent")
@@ -286,10 +286,10 @@ public sealed class DeliveryTests(PushApi api)
         };
         var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
-        await api.SubscribeAsync(page, service);
-        await api.WaitForDeliveryAsync(await api.SendAsync(user), "sent");
+        await api.SubscribeDeviceAsync(page, service);
+        await api.WaitForDeliveryAsync(await api.SendNotificationAsync(user), "sent");
 
-        var services = await api.WaitUntilAsync(api.Portal, "/api/push/services?hours=1", body =>
+        var services = await api.WaitUntilAsync(api.PortalClient, "/api/push/services?hours=1", body =>
             (long?)Find(body)?["sent"] == 1 && (long?)Find(body)?["waiting"] == 0
         );
 
@@ -302,7 +302,7 @@ public sealed class DeliveryTests(PushApi api)
         Assert.All(found["answers"]!.AsArray(), response =>
             Assert.True((double)response!["average"]! <= (double)response["longest"]!)
         );
-        using var refused = await api.Portal.GetAsync(
+        using var refused = await api.PortalClient.GetAsync(
             "/api/push/services?hours=25".ToUri(),
             TestContext.Current.CancellationToken
         );

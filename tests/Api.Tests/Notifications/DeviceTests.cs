@@ -7,7 +7,7 @@ public sealed class DeviceTests(PushApi api)
     private const string PublicKey =
         "BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4";
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Subscribe_Twice_CreatesOneDevice()
@@ -16,30 +16,34 @@ public sealed class DeviceTests(PushApi api)
         page.DefaultRequestHeaders.UserAgent.ParseAdd(
             "Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0"
         );
-        var device = await api.SubscribeAsync(page);
+        var device = await api.SubscribeDeviceAsync(page);
 
-        using var again = await page.PostAsJsonAsync("/push/subscriptions".ToUri(), device.Device.ToJson(), Cancel);
+        using var again = await page.PostAsJsonAsync(
+            "/push/subscriptions".ToUri(),
+            device.Browser.ToJson(),
+            Cancellation
+        );
 
         Assert.Equal(device.Id, (string?)(await again.ReadJsonAsync())["device"]!["id"]);
-        var listed = Assert.Single((await api.GetAsync(page, "/push/subscriptions"))["items"]!.AsArray())!;
+        var listed = Assert.Single((await api.GetJsonAsync(page, "/push/subscriptions"))["items"]!.AsArray())!;
         Assert.Equal(
-            ("Firefox, Linux", api.Service.Origin, true),
+            ("Firefox, Linux", api.PushService.Origin, true),
             ((string?)listed["label"], (string?)listed["origin"], (bool)listed["on"]!)
         );
         Assert.Null(listed["endpoint"]);
     }
 
     [Fact]
-    public async Task Subscribe_WithAnotherUsersEndpoint_TakesItOverOnlyWithItsSecret()
+    public async Task Subscribe_WithAnotherUsersEndpoint_RequiresThatEndpointsAuthSecret()
     {
         using var ann = await api.CreateUserClientAsync(PushApi.NewUserId());
         using var bob = await api.CreateUserClientAsync(PushApi.NewUserId());
-        var browser = await api.SubscribeAsync(ann);
+        var browser = await api.SubscribeDeviceAsync(ann);
         using var worker = api.CreateClient(browser.Token);
 
-        var forged = JsonSerializer.SerializeToNode(browser.Device.ToJson())!;
+        var forged = JsonSerializer.SerializeToNode(browser.Browser.ToJson())!;
         forged["keys"]!["auth"] = "BTBZMqHH6r4Tts7J_aSIgg";
-        using var refused = await bob.PostAsJsonAsync("/push/subscriptions".ToUri(), forged, Cancel);
+        using var refused = await bob.PostAsJsonAsync("/push/subscriptions".ToUri(), forged, Cancellation);
         await refused.ShouldBeProblemAsync(HttpStatusCode.Conflict, "endpoint_taken");
         Assert.Equal((1, 0), (await CountAsync(ann), await CountAsync(bob)));
 
@@ -50,30 +54,30 @@ public sealed class DeviceTests(PushApi api)
         Assert.Equal((1, 0), (await CountAsync(ann), await CountAsync(bob)));
 
         async Task<int> CountAsync(HttpClient page) =>
-            (await api.GetAsync(page, "/push/subscriptions"))["items"]!.AsArray().Count;
+            (await api.GetJsonAsync(page, "/push/subscriptions"))["items"]!.AsArray().Count;
 
         async Task<HttpStatusCode> SubscribeAsync(HttpClient page)
         {
             using var response = await page.PostAsJsonAsync(
                 "/push/subscriptions".ToUri(),
-                browser.Device.ToJson(),
-                Cancel
+                browser.Browser.ToJson(),
+                Cancellation
             );
             return response.StatusCode;
         }
     }
 
     [Fact]
-    public async Task Subscribe_BeyondTheLimit_RemovesTheOldest()
+    public async Task Subscribe_BeyondTheDeviceLimit_RemovesTheOldestDevices()
     {
         using var page = await api.CreateUserClientAsync(PushApi.NewUserId());
         var devices = new List<string>();
         for (var i = 0; i < 12; i++)
         {
-            devices.Add((await api.SubscribeAsync(page)).Id);
+            devices.Add((await api.SubscribeDeviceAsync(page)).Id);
         }
 
-        var listed = (await api.GetAsync(page, "/push/subscriptions"))["items"]!
+        var listed = (await api.GetJsonAsync(page, "/push/subscriptions"))["items"]!
             .AsArray()
             .Select(device => (string)device!["id"]!);
         Assert.Equal(devices.Skip(2), listed);
@@ -85,32 +89,34 @@ public sealed class DeviceTests(PushApi api)
         await using var service = await PushServiceDouble.StartAsync();
         var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
-        var device = await api.SubscribeAsync(page, service);
+        var device = await api.SubscribeDeviceAsync(page, service);
         using var worker = api.CreateClient(device.Token);
         var renewed = service.Subscribe();
 
-        using (var response = await worker.PostAsJsonAsync("/push/subscriptions".ToUri(), renewed.ToJson(), Cancel))
+        using (
+            var response = await worker.PostAsJsonAsync("/push/subscriptions".ToUri(), renewed.ToJson(), Cancellation)
+        )
         {
             Assert.Equal(device.Id, (string?)(await response.ReadJsonAsync())["device"]!["id"]);
         }
 
-        await api.SendAsync(user);
+        await api.SendNotificationAsync(user);
         Assert.Equal(renewed.Endpoint.AbsolutePath, (await api.WaitForPushedMessageAsync(service)).Endpoint);
         foreach (
             var path in (string[])
                 ["/push/subscriptions", "/push/notifications", "/push/preferences", "/hubs/notifications"]
         )
         {
-            using var refused = await worker.GetAsync(path.ToUri(), Cancel);
+            using var refused = await worker.GetAsync(path.ToUri(), Cancellation);
             await refused.ShouldBeProblemAsync(HttpStatusCode.Forbidden, "device_token_only");
         }
 
-        using (var removed = await page.DeleteAsync($"/push/subscriptions/{device.Id}".ToUri(), Cancel))
+        using (var removed = await page.DeleteAsync($"/push/subscriptions/{device.Id}".ToUri(), Cancellation))
         {
             Assert.Equal(HttpStatusCode.NoContent, removed.StatusCode);
         }
 
-        using var late = await worker.PostAsJsonAsync("/push/subscriptions".ToUri(), renewed.ToJson(), Cancel);
+        using var late = await worker.PostAsJsonAsync("/push/subscriptions".ToUri(), renewed.ToJson(), Cancellation);
         await late.ShouldBeProblemAsync(HttpStatusCode.Unauthorized, "user_token_expired");
     }
 
@@ -120,12 +126,15 @@ public sealed class DeviceTests(PushApi api)
         await using var service = await PushServiceDouble.StartAsync();
         var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
-        var (muted, off) = (await api.SubscribeAsync(page, service), await api.SubscribeAsync(page, service));
+        var (muted, off) = (
+            await api.SubscribeDeviceAsync(page, service),
+            await api.SubscribeDeviceAsync(page, service)
+        );
         await PatchDeviceAsync(page, muted.Id, """{"name":"Phone","mutedOrigins":["library"]}""");
         var changed = await PatchDeviceAsync(page, off.Id, """{"on":false}""");
         Assert.False((bool)changed["on"]!);
 
-        var quiet = await api.SendAsync(
+        var quiet = await api.SendNotificationAsync(
             new
             {
                 user,
@@ -133,7 +142,7 @@ public sealed class DeviceTests(PushApi api)
                 summary = "New books",
             }
         );
-        var urgent = await api.SendAsync(
+        var urgent = await api.SendNotificationAsync(
             new
             {
                 user,
@@ -145,14 +154,14 @@ public sealed class DeviceTests(PushApi api)
 
         Assert.Equal(urgent, (string?)(await api.WaitForPushedMessageAsync(service)).Json["id"]);
         Assert.Empty((await api.WaitUntilAsync(quiet, body => (bool)body["done"]!))["deliveries"]!.AsArray());
-        Assert.Equal(2, (int)(await api.GetAsync(page, "/push/notifications"))["unread"]!);
+        Assert.Equal(2, (int)(await api.GetJsonAsync(page, "/push/notifications"))["unread"]!);
     }
 
     [Fact]
     public async Task Update_OfOnePreference_KeepsTheOtherPreferences()
     {
         using var page = await api.CreateUserClientAsync(PushApi.NewUserId());
-        var device = await api.SubscribeAsync(page);
+        var device = await api.SubscribeDeviceAsync(page);
         await PatchDeviceAsync(
             page,
             device.Id,
@@ -180,7 +189,7 @@ public sealed class DeviceTests(PushApi api)
         await using var service = await PushServiceDouble.StartAsync();
         var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
-        await api.SubscribeAsync(page, service);
+        await api.SubscribeDeviceAsync(page, service);
         var now = TimeProvider.System.GetUtcNow();
         var hours = new
         {
@@ -192,15 +201,15 @@ public sealed class DeviceTests(PushApi api)
             var set = await page.PutAsJsonAsync(
                 "/push/preferences".ToUri(),
                 new { mutedOrigins = Array.Empty<string>(), quiet = hours },
-                Cancel
+                Cancellation
             )
         )
         {
             Assert.Equal(HttpStatusCode.OK, set.StatusCode);
         }
 
-        var deferred = await api.SendAsync(user);
-        var urgent = await api.SendAsync(
+        var deferred = await api.SendNotificationAsync(user);
+        var urgent = await api.SendNotificationAsync(
             new
             {
                 user,
@@ -212,7 +221,7 @@ public sealed class DeviceTests(PushApi api)
 
         Assert.Equal(urgent, (string?)(await api.WaitForPushedMessageAsync(service)).Json["id"]);
         Assert.Equal(0, (int)(await api.WaitForDeliveryAsync(deferred, "pending"))["attempts"]!);
-        Assert.Equal(hours.to, (string?)(await api.GetAsync(page, "/push/preferences"))["quiet"]!["to"]);
+        Assert.Equal(hours.to, (string?)(await api.GetJsonAsync(page, "/push/preferences"))["quiet"]!["to"]);
     }
 
     [Fact]
@@ -221,25 +230,32 @@ public sealed class DeviceTests(PushApi api)
         await using var service = await PushServiceDouble.StartAsync();
         using var page = await api.CreateUserClientAsync(PushApi.NewUserId());
         page.DefaultRequestHeaders.AcceptLanguage.Add(new StringWithQualityHeaderValue("fr"));
-        var (one, other) = (await api.SubscribeAsync(page, service), await api.SubscribeAsync(page, service));
+        var (one, other) = (
+            await api.SubscribeDeviceAsync(page, service),
+            await api.SubscribeDeviceAsync(page, service)
+        );
         for (var i = 0; i < 5; i++)
         {
             using var response = await page.PostAsync(
                 $"/push/subscriptions/{one.Id}/test".ToUri(),
                 content: null,
-                Cancel
+                Cancellation
             );
             Assert.Equal(HttpStatusCode.Accepted, response.StatusCode);
             var message = await api.WaitForPushedMessageAsync(service);
             Assert.Equal(
-                (one.Device.Endpoint.AbsolutePath, "Notification d’essai"),
+                (one.Browser.Endpoint.AbsolutePath, "Notification d’essai"),
                 (message.Endpoint, (string?)message.Json["summary"])
             );
             var path = response.Headers.Location!.OriginalString;
             await api.WaitUntilAsync(page, path, body => (string?)body["items"]?[0]?["state"] == "sent");
         }
 
-        using var tooMany = await page.PostAsync($"/push/subscriptions/{other.Id}/test".ToUri(), content: null, Cancel);
+        using var tooMany = await page.PostAsync(
+            $"/push/subscriptions/{other.Id}/test".ToUri(),
+            content: null,
+            Cancellation
+        );
         await tooMany.ShouldBeProblemAsync(HttpStatusCode.TooManyRequests, "too_often");
     }
 
@@ -248,13 +264,13 @@ public sealed class DeviceTests(PushApi api)
     {
         var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
-        await api.SubscribeAsync(page);
-        await api.SubscribeAsync(page);
+        await api.SubscribeDeviceAsync(page);
+        await api.SubscribeDeviceAsync(page);
 
-        using var response = await page.DeleteAsync("/push/subscriptions".ToUri(), Cancel);
+        using var response = await page.DeleteAsync("/push/subscriptions".ToUri(), Cancellation);
 
         Assert.Equal(2, (int)(await response.ReadJsonAsync())["removed"]!);
-        var id = await api.SendAsync(user);
+        var id = await api.SendNotificationAsync(user);
         Assert.Empty((await api.WaitUntilAsync(id, body => (bool)body["done"]!))["deliveries"]!.AsArray());
     }
 
@@ -291,7 +307,7 @@ public sealed class DeviceTests(PushApi api)
                 Encoding.UTF8,
                 "application/json"
             ),
-            Cancel
+            Cancellation
         );
 
         await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
@@ -307,15 +323,15 @@ public sealed class DeviceTests(PushApi api)
     [InlineData("""{"quiet":{"from":"","to":"07:00","timeZone":"Europe/Paris"}}""")]
     [InlineData("""{"quiet":{"from":"22:00","to":"24:00","timeZone":"Europe/Paris"}}""")]
     [InlineData("""{"quiet":{"from":"22:00","to":"07:00","timeZone":"Europe/Atlantis"}}""")]
-    public async Task Change_WithAnInvalidBody_IsRejected(string body)
+    public async Task UpdateDevice_WithAnInvalidBody_IsRejected(string body)
     {
         using var page = await api.CreateUserClientAsync(PushApi.NewUserId());
-        var device = await api.SubscribeAsync(page);
+        var device = await api.SubscribeDeviceAsync(page);
 
         using var response = await page.PatchAsync(
             $"/push/subscriptions/{device.Id}".ToUri(),
             new StringContent(body, Encoding.UTF8, "application/json"),
-            Cancel
+            Cancellation
         );
 
         await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
@@ -325,20 +341,20 @@ public sealed class DeviceTests(PushApi api)
     public async Task Device_OfAnotherUser_ReturnsNotFound()
     {
         using var page = await api.CreateUserClientAsync(PushApi.NewUserId());
-        var device = await api.SubscribeAsync(page);
+        var device = await api.SubscribeDeviceAsync(page);
         using var stranger = await api.CreateUserClientAsync(PushApi.NewUserId());
 
         using var changed = await stranger.PatchAsJsonAsync(
             $"/push/subscriptions/{device.Id}".ToUri(),
             new { on = false },
-            Cancel
+            Cancellation
         );
         using var tested = await stranger.PostAsync(
             $"/push/subscriptions/{device.Id}/test".ToUri(),
             content: null,
-            Cancel
+            Cancellation
         );
-        using var removed = await stranger.DeleteAsync($"/push/subscriptions/{device.Id}".ToUri(), Cancel);
+        using var removed = await stranger.DeleteAsync($"/push/subscriptions/{device.Id}".ToUri(), Cancellation);
 
         await changed.ShouldBeProblemAsync(HttpStatusCode.NotFound, "device_unknown");
         await tested.ShouldBeProblemAsync(HttpStatusCode.NotFound, "device_unknown");
@@ -354,7 +370,7 @@ public sealed class DeviceTests(PushApi api)
         using var response = await page.PatchAsync(
             $"/push/subscriptions/{device}".ToUri(),
             new StringContent(change, Encoding.UTF8, "application/json"),
-            Cancel
+            Cancellation
         );
         Assert.Equal(HttpStatusCode.OK, response.StatusCode);
         return await response.ReadJsonAsync();

@@ -4,7 +4,7 @@ namespace Actors.Api.Tests.Notifications;
 [Collection(PushCollection.Name)]
 public sealed class PortalTests(PushApi api)
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Send_Repeated_IsIdempotent_AndRejectsDifferentContent()
@@ -19,12 +19,12 @@ public sealed class PortalTests(PushApi api)
             summary = "Ready",
         };
 
-        var ids = await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => api.SendAsync(message)));
+        var ids = await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => api.SendNotificationAsync(message)));
 
         Assert.Equal([message.id], ids.Distinct());
         await api.WaitUntilAsync(page, "/push/notifications", body => (int)body["unread"]! == 1);
-        Assert.Single((await api.GetAsync(page, "/push/notifications"))["items"]!.AsArray());
-        using var other = await api.Portal.PostAsJsonAsync(
+        Assert.Single((await api.GetJsonAsync(page, "/push/notifications"))["items"]!.AsArray());
+        using var other = await api.PortalClient.PostAsJsonAsync(
             "/api/notifications".ToUri(),
             new
             {
@@ -33,7 +33,7 @@ public sealed class PortalTests(PushApi api)
                 origin = "permits",
                 summary = "Other",
             },
-            Cancel
+            Cancellation
         );
         await other.ShouldBeProblemAsync(HttpStatusCode.Conflict, "not_unique");
     }
@@ -57,7 +57,7 @@ public sealed class PortalTests(PushApi api)
                 ),
             };
             request.Headers.Add("Idempotency-Key", $"{user}-{key}");
-            using var response = await api.Portal.SendAsync(request, Cancel);
+            using var response = await api.PortalClient.SendAsync(request, Cancellation);
             Assert.Equal(HttpStatusCode.Accepted, response.StatusCode);
             ids.Add((string)(await response.ReadJsonAsync())["id"]!);
         }
@@ -70,7 +70,7 @@ public sealed class PortalTests(PushApi api)
     public async Task Send_ToAListOfUsers_ReturnsAnIdForEach()
     {
         string[] users = [PushApi.NewUserId(), PushApi.NewUserId(), "Žofie / 漢字"];
-        using var response = await api.Portal.PostAsJsonAsync(
+        using var response = await api.PortalClient.PostAsJsonAsync(
             "/api/notifications".ToUri(),
             new
             {
@@ -78,7 +78,7 @@ public sealed class PortalTests(PushApi api)
                 origin = "permits",
                 summary = "Ready",
             },
-            Cancel
+            Cancellation
         );
 
         var body = await response.ReadJsonAsync();
@@ -91,7 +91,7 @@ public sealed class PortalTests(PushApi api)
         for (var i = 0; i < users.Length; i++)
         {
             using var page = await api.CreateUserClientAsync(users[i]);
-            Assert.Equal(ids[i], (string?)(await api.GetAsync(page, "/push/notifications"))["items"]![0]!["id"]);
+            Assert.Equal(ids[i], (string?)(await api.GetJsonAsync(page, "/push/notifications"))["items"]![0]!["id"]);
         }
     }
 
@@ -100,15 +100,15 @@ public sealed class PortalTests(PushApi api)
     {
         string[] users = [PushApi.NewUserId(), PushApi.NewUserId(), PushApi.NewUserId()];
         var group = $"/api/groups/staff-{users[0]}/members".ToUri();
-        await api.Portal.PutAsJsonAsync(group, new { users = users.Take(2) }, Cancel);
+        await api.PortalClient.PutAsJsonAsync(group, new { users = users.Take(2) }, Cancellation);
         // A DELETE without a body empties the group, but a JSON null body is rejected.
         using (
-            var nothing = await api.Portal.SendAsync(
+            var nothing = await api.PortalClient.SendAsync(
                 new HttpRequestMessage(HttpMethod.Delete, group)
                 {
                     Content = new StringContent("null", Encoding.UTF8, "application/json"),
                 },
-                Cancel
+                Cancellation
             )
         )
         {
@@ -116,19 +116,19 @@ public sealed class PortalTests(PushApi api)
         }
 
         using (
-            var removed = await api.Portal.SendAsync(
+            var removed = await api.PortalClient.SendAsync(
                 new HttpRequestMessage(HttpMethod.Delete, group)
                 {
                     Content = JsonContent.Create(new { users = new[] { users[1] } }),
                 },
-                Cancel
+                Cancellation
             )
         )
         {
             Assert.Equal(1, (int)(await removed.ReadJsonAsync())["count"]!);
         }
 
-        var id = await api.SendAsync(
+        var id = await api.SendNotificationAsync(
             new
             {
                 group = $"staff-{users[0]}",
@@ -137,17 +137,17 @@ public sealed class PortalTests(PushApi api)
             }
         );
         await api.WaitUntilAsync(id, message => (bool)message["done"]!);
-        await api.Portal.PostAsJsonAsync(group, new { users = new[] { users[2] } }, Cancel);
+        await api.PortalClient.PostAsJsonAsync(group, new { users = new[] { users[2] } }, Cancellation);
 
         var unreadCounts = new List<int>();
         foreach (var user in users)
         {
             using var page = await api.CreateUserClientAsync(user);
-            unreadCounts.Add((int)(await api.GetAsync(page, "/push/notifications"))["unread"]!);
+            unreadCounts.Add((int)(await api.GetJsonAsync(page, "/push/notifications"))["unread"]!);
         }
 
         Assert.Equal([1, 0, 0], unreadCounts);
-        var listed = await api.GetAsync(api.Portal, group.OriginalString);
+        var listed = await api.GetJsonAsync(api.PortalClient, group.OriginalString);
         Assert.Equal(
             users.Where((_, i) => i != 1).Order(StringComparer.Ordinal),
             listed["users"]!.AsArray().Select(user => (string)user!)
@@ -156,15 +156,15 @@ public sealed class PortalTests(PushApi api)
     }
 
     [Fact]
-    public async Task Send_WithValidFrom_IsDeliveredAtThatTime()
+    public async Task Send_ScheduledForLater_IsDeliveredAtTheScheduledTime()
     {
         await using var service = await PushServiceDouble.StartAsync();
         var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
-        await api.SubscribeAsync(page, service);
+        await api.SubscribeDeviceAsync(page, service);
         var from = TimeProvider.System.GetUtcNow().AddSeconds(0.5);
 
-        await api.SendAsync(
+        await api.SendNotificationAsync(
             new
             {
                 user,
@@ -173,7 +173,7 @@ public sealed class PortalTests(PushApi api)
                 validFrom = from.AddDays(1),
             }
         );
-        await api.SendAsync(
+        await api.SendNotificationAsync(
             new
             {
                 user,
@@ -185,19 +185,19 @@ public sealed class PortalTests(PushApi api)
 
         Assert.Equal("Soon", (string?)(await api.WaitForPushedMessageAsync(service)).Json["summary"]);
         Assert.True(TimeProvider.System.GetUtcNow() >= from);
-        Assert.Equal(1, (int)(await api.GetAsync(page, "/push/notifications"))["unread"]!);
+        Assert.Equal(1, (int)(await api.GetJsonAsync(page, "/push/notifications"))["unread"]!);
     }
 
     [Fact]
-    public async Task Send_LongText_IsTruncatedInThePush_ButCompleteInTheList()
+    public async Task Send_LongText_IsTruncatedInThePushPayload_ButCompleteInTheUsersList()
     {
         await using var service = await PushServiceDouble.StartAsync();
         var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
-        await api.SubscribeAsync(page, service);
+        await api.SubscribeDeviceAsync(page, service);
         var body = string.Concat(Enumerable.Repeat("😀 Привет\n", 180));
 
-        await api.SendAsync(
+        await api.SendNotificationAsync(
             new
             {
                 user,
@@ -217,8 +217,8 @@ public sealed class PortalTests(PushApi api)
         var text = (string)message.Json["body"]!;
         Assert.EndsWith("…", text, StringComparison.Ordinal);
         Assert.StartsWith(text[..^1], body, StringComparison.Ordinal);
-        Assert.Equal(body, (string?)(await api.GetAsync(page, "/push/notifications"))["items"]![0]!["body"]);
-        Assert.Empty(service.Rejections);
+        Assert.Equal(body, (string?)(await api.GetJsonAsync(page, "/push/notifications"))["items"]![0]!["body"]);
+        Assert.Empty(service.RejectionReasons);
     }
 
     [Theory]
@@ -247,10 +247,10 @@ public sealed class PortalTests(PushApi api)
     [InlineData("7")]
     public async Task Send_WithAnInvalidBody_IsRejected(string body)
     {
-        using var response = await api.Portal.PostAsync(
+        using var response = await api.PortalClient.PostAsync(
             "/api/notifications".ToUri(),
             new StringContent(body, Encoding.UTF8, "application/json"),
-            Cancel
+            Cancellation
         );
 
         var problem = await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
@@ -265,13 +265,16 @@ public sealed class PortalTests(PushApi api)
     public async Task UserRoutes_WithoutAToken_ReturnUnauthorized(string method, string path)
     {
         using var anonymous = new HttpClient { BaseAddress = api.BaseAddress };
-        using var response = await anonymous.SendAsync(new HttpRequestMessage(new HttpMethod(method), path), Cancel);
+        using var response = await anonymous.SendAsync(
+            new HttpRequestMessage(new HttpMethod(method), path),
+            Cancellation
+        );
 
         await response.ShouldBeProblemAsync(HttpStatusCode.Unauthorized, "user_token_needed");
     }
 
     [Fact]
-    public async Task UserToken_OnAPortalRouteOrForged_IsRejected()
+    public async Task UserToken_ThatIsForgedOrUsedOnAPortalRoute_IsRejected()
     {
         var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
@@ -283,20 +286,20 @@ public sealed class PortalTests(PushApi api)
                 origin = "o",
                 summary = "s",
             },
-            Cancel
+            Cancellation
         );
         await refused.ShouldBeProblemAsync(HttpStatusCode.Unauthorized, "unauthenticated");
 
         var token = page.DefaultRequestHeaders.Authorization!.Parameter!;
         using var forged = api.CreateClient(token[..^2] + (token[^2] == 'A' ? 'B' : 'A') + token[^1]);
-        using var response = await forged.GetAsync("/push/notifications".ToUri(), Cancel);
+        using var response = await forged.GetAsync("/push/notifications".ToUri(), Cancellation);
         await response.ShouldBeProblemAsync(HttpStatusCode.Unauthorized, "user_token_needed");
     }
 
     [Fact]
     public async Task Get_UnknownNotification_ReturnsNotFound()
     {
-        using var response = await api.Portal.GetAsync("/api/notifications/nothing".ToUri(), Cancel);
+        using var response = await api.PortalClient.GetAsync("/api/notifications/nothing".ToUri(), Cancellation);
 
         await response.ShouldBeProblemAsync(HttpStatusCode.NotFound, "notification_unknown");
     }

@@ -7,7 +7,7 @@ public sealed class PushApi : PushFixture
 
     protected override async Task<Uri> StartApiAsync()
     {
-        _server = await ApiServer.StartAsync(Settings);
+        _server = await ApiServer.StartAsync(CommandLineSettings);
         return _server.BaseAddress;
     }
 

@@ -8,30 +8,30 @@ public abstract class PushFixture : IAsyncLifetime
 {
     private static int s_lastUserNumber;
 
-    public PushServiceDouble Service { get; private set; } = null!;
+    public PushServiceDouble PushService { get; private set; } = null!;
 
     /// <summary>A client with the admin token, which acts as the portal's back end.</summary>
-    public HttpClient Portal { get; private set; } = null!;
+    public HttpClient PortalClient { get; private set; } = null!;
 
     public Uri BaseAddress { get; private set; } = null!;
 
-    protected static string[] Settings =>
+    protected static string[] CommandLineSettings =>
         ["--Push:AllowPrivateEndpoints=true", "--Push:RetryDelay=00:00:00.05", "--Push:SweepInterval=00:00:00.5"];
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public async ValueTask InitializeAsync()
     {
         BaseAddress = await StartApiAsync();
-        Portal = CreateClient(ApiFactory.AdminToken);
-        Service = await PushServiceDouble.StartAsync();
+        PortalClient = CreateClient(ApiFactory.AdminToken);
+        PushService = await PushServiceDouble.StartAsync();
     }
 
     public async ValueTask DisposeAsync()
     {
-        Portal.Dispose();
+        PortalClient.Dispose();
         await StopApiAsync();
-        await Service.DisposeAsync();
+        await PushService.DisposeAsync();
         GC.SuppressFinalize(this);
     }
 
@@ -40,10 +40,10 @@ public abstract class PushFixture : IAsyncLifetime
     /// <summary>Creates an HTTP client that is authenticated with a user token for the given user.</summary>
     public async Task<HttpClient> CreateUserClientAsync(string user)
     {
-        using var response = await Portal.PostAsync(
+        using var response = await PortalClient.PostAsync(
             $"/api/users/{Uri.EscapeDataString(user)}/tokens".ToUri(),
             content: null,
-            Cancel
+            Cancellation
         );
         Assert.Equal(HttpStatusCode.OK, response.StatusCode);
         return CreateClient((string)(await response.ReadJsonAsync())["token"]!);
@@ -59,25 +59,25 @@ public abstract class PushFixture : IAsyncLifetime
     /// <summary>
     /// Subscribes a new simulated browser to push notifications, as the user that the client acts for.
     /// </summary>
-    public async Task<SubscribedDevice> SubscribeAsync(HttpClient page, PushServiceDouble? service = null)
+    public async Task<SubscribedDevice> SubscribeDeviceAsync(HttpClient page, PushServiceDouble? service = null)
     {
-        var device = (service ?? Service).Subscribe();
-        using var response = await page.PostAsJsonAsync("/push/subscriptions".ToUri(), device.ToJson(), Cancel);
+        var device = (service ?? PushService).Subscribe();
+        using var response = await page.PostAsJsonAsync("/push/subscriptions".ToUri(), device.ToJson(), Cancellation);
         Assert.Equal(HttpStatusCode.Created, response.StatusCode);
         var body = await response.ReadJsonAsync();
         return new SubscribedDevice((string)body["device"]!["id"]!, (string)body["token"]!, device);
     }
 
     /// <summary>Sends a notification and returns its ID.</summary>
-    public async Task<string> SendAsync(object message)
+    public async Task<string> SendNotificationAsync(object message)
     {
-        using var response = await Portal.PostAsJsonAsync("/api/notifications".ToUri(), message, Cancel);
+        using var response = await PortalClient.PostAsJsonAsync("/api/notifications".ToUri(), message, Cancellation);
         Assert.Equal(HttpStatusCode.Accepted, response.StatusCode);
         return (string)(await response.ReadJsonAsync())["id"]!;
     }
 
-    public Task<string> SendAsync(string user) =>
-        SendAsync(
+    public Task<string> SendNotificationAsync(string user) =>
+        SendNotificationAsync(
             new
             {
                 user,
@@ -86,16 +86,16 @@ public abstract class PushFixture : IAsyncLifetime
             }
         );
 
-    public async Task<JsonNode> GetAsync(HttpClient client, string path)
+    public async Task<JsonNode> GetJsonAsync(HttpClient client, string path)
     {
-        using var response = await client.GetAsync(path.ToUri(), Cancel);
+        using var response = await client.GetAsync(path.ToUri(), Cancellation);
         Assert.Equal(HttpStatusCode.OK, response.StatusCode);
         return await response.ReadJsonAsync();
     }
 
     /// <summary>Polls the status of a notification, and returns the first status that meets the condition.</summary>
     public Task<JsonNode> WaitUntilAsync(string notification, Func<JsonNode, bool> condition) =>
-        WaitUntilAsync(Portal, $"/api/notifications/{notification}", condition);
+        WaitUntilAsync(PortalClient, $"/api/notifications/{notification}", condition);
 
     public Task<JsonNode> WaitUntilAsync(HttpClient client, string path, Func<JsonNode, bool> condition) =>
         client.GetUntilAsync(path, condition);
@@ -113,12 +113,12 @@ public abstract class PushFixture : IAsyncLifetime
 
     public async Task<PushedMessage> WaitForPushedMessageAsync(PushServiceDouble? service = null)
     {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
         timeout.CancelAfter(Poll.Timeout);
-        return await (service ?? Service).NextAsync(timeout.Token);
+        return await (service ?? PushService).WaitForNextMessageAsync(timeout.Token);
     }
 
-    /// <summary>Starts the API with <see cref="Settings"/> and returns its address.</summary>
+    /// <summary>Starts the API with <see cref="CommandLineSettings"/> and returns its address.</summary>
     protected abstract Task<Uri> StartApiAsync();
 
     protected abstract ValueTask StopApiAsync();
@@ -127,5 +127,5 @@ public abstract class PushFixture : IAsyncLifetime
 /// <summary>A simulated browser that has subscribed to push notifications.</summary>
 /// <param name="Id">The device ID that the API assigned.</param>
 /// <param name="Token">The device token, with which the browser's service worker calls the API.</param>
-/// <param name="Device">The browser's subscription at the fake push service.</param>
-public sealed record SubscribedDevice(string Id, string Token, PushDevice Device);
+/// <param name="Browser">The browser's subscription at the fake push service.</param>
+public sealed record SubscribedDevice(string Id, string Token, PushDevice Browser);

@@ -7,7 +7,7 @@ public sealed class PushHistoryTests(PushApi api)
     [Fact]
     public async Task History_ShowsAMessagesOutcome_ButHidesItsIdAndUrl()
     {
-        await api.SendAsync(
+        await api.SendNotificationAsync(
             new
             {
                 id = "hidden-id",
@@ -18,7 +18,7 @@ public sealed class PushHistoryTests(PushApi api)
             }
         );
 
-        var received = await api.WaitUntilAsync(api.Portal, "/api/push/users/town%2Fzoe/messages", page =>
+        var received = await api.WaitUntilAsync(api.PortalClient, "/api/push/users/town%2Fzoe/messages", page =>
             (int)page["total"]! == 1
         );
 
@@ -29,7 +29,7 @@ public sealed class PushHistoryTests(PushApi api)
                 ["messages?search=mediation+ZOE", $"messages/{reference}", $"messages/{reference}/recipients"]
         )
         {
-            var text = (await api.GetAsync(api.Portal, $"/api/push/{path}")).ToJsonString();
+            var text = (await api.GetJsonAsync(api.PortalClient, $"/api/push/{path}")).ToJsonString();
             Assert.Contains(reference, text, StringComparison.Ordinal);
             Assert.DoesNotContain("hidden", text, StringComparison.Ordinal);
         }
@@ -41,9 +41,9 @@ public sealed class PushHistoryTests(PushApi api)
     [InlineData(400, "messages/none/recipients?undelivered=perhaps")]
     [InlineData(400, "users/a%01b")]
     [InlineData(400, "groups/a?sort=none")]
-    public async Task BadRequest_IsRefused(int status, string path)
+    public async Task InvalidRequest_ReturnsTheExpectedErrorStatus(int status, string path)
     {
-        using var response = await api.Portal.GetAsync(
+        using var response = await api.PortalClient.GetAsync(
             $"/api/push/{path}".ToUri(),
             TestContext.Current.CancellationToken
         );

@@ -12,7 +12,7 @@ namespace Actors.Api.Tests.Notifications;
 [Collection(PushCollection.Name)]
 public sealed partial class RequestTargetTests(PushApi api)
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData("/api/users/ada/tokens", "ada")]
@@ -20,10 +20,10 @@ public sealed partial class RequestTargetTests(PushApi api)
     [InlineData("/api/users/a%252Fb/tokens", "a%2Fb")]
     [InlineData("http://portal/api/users/ada/tokens", "ada")]
     [InlineData("http://users/api/users/a%252Fb/tokens", "a%2Fb")]
-    public async Task Token_ForAnyFormOfRequestTarget_BelongsToTheUserInThePath(string target, string user)
+    public async Task CreateUserToken_WithAnEscapedOrAbsoluteUrl_IssuesItForTheUserInThePath(string target, string user)
     {
-        var response = await SendAsync(target);
-        Assert.Equal(user, ParseUser(response));
+        var response = await SendRawRequestAsync(target);
+        Assert.Equal(user, ParseUserIdFromToken(response));
     }
 
     [Theory]
@@ -32,16 +32,16 @@ public sealed partial class RequestTargetTests(PushApi api)
     [InlineData("/api/users/eve/.%2E/ada/tokens")]
     [InlineData("/api/users/./ada/tokens")]
     [InlineData("http://portal/api/users/eve/../ada/tokens")]
-    public async Task Token_ForAPathWithDotSegments_IsRejected(string target) =>
-        Assert.StartsWith("HTTP/1.1 400 ", await SendAsync(target), StringComparison.Ordinal);
+    public async Task CreateUserToken_WithDotSegmentsInThePath_IsRejected(string target) =>
+        Assert.StartsWith("HTTP/1.1 400 ", await SendRawRequestAsync(target), StringComparison.Ordinal);
 
     /// <summary>
     /// Sends the request over a raw socket, because <see cref="HttpClient"/> would normalise the URL.
     /// </summary>
-    private async Task<string> SendAsync(string target)
+    private async Task<string> SendRawRequestAsync(string target)
     {
         using var connection = new TcpClient();
-        await connection.ConnectAsync(api.BaseAddress.Host, api.BaseAddress.Port, Cancel);
+        await connection.ConnectAsync(api.BaseAddress.Host, api.BaseAddress.Port, Cancellation);
         await using var stream = connection.GetStream();
         var host = target.StartsWith("http://", StringComparison.Ordinal)
             ? target.Split('/')[2]
@@ -51,13 +51,13 @@ public sealed partial class RequestTargetTests(PushApi api)
                 $"POST {target} HTTP/1.1\r\nHost: {host}\r\nAuthorization: Bearer {ApiFactory.AdminToken}\r\n"
                     + "Content-Length: 0\r\nConnection: close\r\n\r\n"
             ),
-            Cancel
+            Cancellation
         );
         using var reader = new StreamReader(stream);
-        return await reader.ReadToEndAsync(Cancel);
+        return await reader.ReadToEndAsync(Cancellation);
     }
 
-    private static string ParseUser(string response)
+    private static string ParseUserIdFromToken(string response)
     {
         var claims = TokenClaimsPattern().Match(response);
         Assert.True(claims.Success, response);

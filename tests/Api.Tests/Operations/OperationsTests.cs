@@ -50,7 +50,7 @@ public sealed class OperationsTests
             "Cors:Origins:0",
         ];
         var services = new ServiceCollection();
-        KnownSettings.Catalog.Read(
+        KnownSettings.Catalog.BindAndValidate(
             new ConfigurationBuilder()
                 .AddCommandLine([
                     "--ConnectionStrings:Actors=Host=db;Password=hush",
@@ -61,7 +61,7 @@ public sealed class OperationsTests
             services
         );
 
-        var shown = services.Find<EffectiveSettings>().All.ToList();
+        var shown = services.GetSettings<EffectiveSettings>().All.ToList();
 
         Assert.DoesNotContain("hush", JsonSerializer.Serialize(shown), StringComparison.Ordinal);
         Assert.Equal(
@@ -131,7 +131,7 @@ public sealed class OperationsTests
     }
 
     [Fact]
-    public void Finding_HasEveryLanguage_ButOnlyEnglishAndFrenchInJson()
+    public void StatusFinding_IsTranslatedToAnyLanguage_ButSerializesOnlyEnglishAndFrench()
     {
         var message = Findings.Create("", FindingLevel.Ok, Translatable("Trust this server")).Message;
 
@@ -146,11 +146,11 @@ public sealed class OperationsTests
     [InlineData("en", "English")]
     [InlineData("fr", "French")]
     [InlineData("de", "English")]
-    public void Finding_FromAnOlderSilo_IsShownInEnglishOrFrench(string language, string expected) =>
+    public void StatusFinding_FromAnOlderSilo_IsShownInEnglishOrFrench(string language, string expected) =>
         Assert.Equal(expected, new TranslatedText("English", "French").GetText(Languages.Find(language)!));
 
     [Fact]
-    public void RestartedProcess_ReplacesOnlyAnEarlierProcessWithTheSameDataFolder()
+    public void IsRestartOf_IsTrueOnlyForAnEarlierProcessWithTheSameDataFolder()
     {
         var before = s_process with { Name = "a-0", SeenAt = s_now.AddMinutes(-1) };
 

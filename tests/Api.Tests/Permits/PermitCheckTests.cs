@@ -10,7 +10,7 @@ public sealed class PermitCheckTests(PermitApi api)
     public async Task Check_ValidPermit_ReturnsTheSpecifiedResponseBody()
     {
         var (first, last) = (api.Today.AddDays(-10), api.Today.AddDays(20));
-        await api.PutAsync(
+        await api.PutDossierAsync(
             new SampleDossier().WithNumber(200_001).WithState("closed", s_decisionTime).WithDates(first, last)
         );
 
@@ -28,7 +28,7 @@ public sealed class PermitCheckTests(PermitApi api)
     public async Task Check_FutureOrExpiredPermit_IsInvalid(int first, int last)
     {
         var number = 200_100 + last;
-        await api.PutAsync(
+        await api.PutDossierAsync(
             new SampleDossier()
                 .WithNumber(number)
                 .WithState("closed", s_decisionTime)
@@ -51,12 +51,12 @@ public sealed class PermitCheckTests(PermitApi api)
     [Fact]
     public async Task Check_IsRecorded()
     {
-        await api.PutAsync(
+        await api.PutDossierAsync(
             new SampleDossier().WithNumber(200_300).WithState("closed", s_decisionTime).WithDates(api.Today, api.Today)
         );
         await CheckPermitAsync("200300", "1990-12-10");
 
-        var recorded = (await api.GetAsync("/api/permits/checks?number=200300"))["items"]!.AsArray();
+        var recorded = (await api.GetJsonAsync("/api/permits/checks?number=200300"))["items"]!.AsArray();
 
         Assert.True((bool)Assert.Single(recorded)!["isValid"]!);
     }
@@ -75,7 +75,7 @@ public sealed class PermitCheckTests(PermitApi api)
 
     private async Task<string> CheckPermitAsync(string number, string birthDate)
     {
-        using var response = await api.Staff.GetAsync(
+        using var response = await api.StaffClient.GetAsync(
             $"/api/v1/apt_validity_check/{number}/{birthDate}".ToUri(),
             TestContext.Current.CancellationToken
         );

@@ -6,12 +6,12 @@ namespace Actors.Api.Tests.Printing;
 [Collection(PrintCollection.Name)]
 public sealed partial class FileRouteTests(PrintApi api)
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task File_RegisteredAndUploaded_IsDownloadedUnchanged()
     {
-        var pin = await api.RegisterAsync(
+        var pin = await api.RegisterFileAsync(
             new
             {
                 pages = " 2, 1 ",
@@ -19,7 +19,7 @@ public sealed partial class FileRouteTests(PrintApi api)
                 two_sided = true,
             }
         );
-        using (var early = await api.AnonymousClient.GetAsync($"/print/file/{pin}".ToUri(), Cancel))
+        using (var early = await api.AnonymousClient.GetAsync($"/print/file/{pin}".ToUri(), Cancellation))
         {
             await PrintApi.AssertErrorAsync(
                 early,
@@ -28,31 +28,31 @@ public sealed partial class FileRouteTests(PrintApi api)
             );
         }
 
-        var content = PdfBuilder.Pages(2);
+        var content = PdfBuilder.WithPageCount(2);
         using var uploaded = await api.UploadAsync(pin.ToLowerInvariant(), content);
         Assert.Equal(
             $$$"""{"pin":"{{{pin}}}","options":{"pages":"2,1","copies":2,"two_sided":true}}""",
-            await uploaded.Content.ReadAsStringAsync(Cancel)
+            await uploaded.Content.ReadAsStringAsync(Cancellation)
         );
 
-        var file = (await api.AnonymousClient.GetFromJsonAsync<JsonNode>($"/print/file/{pin}".ToUri(), Cancel))!;
+        var file = (await api.AnonymousClient.GetFromJsonAsync<JsonNode>($"/print/file/{pin}".ToUri(), Cancellation))!;
         var name = (string)file["filename"]!;
         Assert.Matches(StoredNamePattern(), name);
-        using var stored = await api.AnonymousClient.GetAsync($"/print/static/{name}".ToUri(), Cancel);
+        using var stored = await api.AnonymousClient.GetAsync($"/print/static/{name}".ToUri(), Cancellation);
         Assert.Equal("no-store", stored.Headers.CacheControl?.ToString());
         Assert.Equal("application/pdf", stored.Content.Headers.ContentType!.ToString());
         Assert.Equal("nosniff", stored.Headers.GetValues("X-Content-Type-Options").Single());
         Assert.NotNull(stored.Content.Headers.ContentDisposition);
-        Assert.Equal(content, await stored.Content.ReadAsByteArrayAsync(Cancel));
+        Assert.Equal(content, await stored.Content.ReadAsByteArrayAsync(Cancellation));
         using var again = await api.UploadAsync(pin, content);
         await PrintApi.AssertErrorAsync(again, HttpStatusCode.UnsupportedMediaType, "File has been already uploaded");
     }
 
     [Theory]
     [InlineData("x", "1")]
-    [InlineData(PrintClient.Surname, "1")]
+    [InlineData(PrintFixture.Surname, "1")]
     [InlineData("Student", "S-2")]
-    [InlineData(null, PrintClient.Number)]
+    [InlineData(null, PrintFixture.UnionNumber)]
     public async Task Register_ForANonMember_IsForbidden(string? surname, string? number)
     {
         using var response = await api.AnonymousClient.PostAsJsonAsync(
@@ -63,19 +63,19 @@ public sealed partial class FileRouteTests(PrintApi api)
                 number,
                 filename = "a.pdf",
             },
-            Cancel
+            Cancellation
         );
 
         await PrintApi.AssertErrorAsync(response, HttpStatusCode.Forbidden, "User is not found in trade union list");
     }
 
     [Fact]
-    public async Task Register_WithTheScopeAndNoOwner_Succeeds()
+    public async Task Register_WithAnAdminToken_NeedsNoMemberDetails()
     {
         using var response = await api.AdminClient.PostAsJsonAsync(
             "/print/file".ToUri(),
             new { filename = "a.pdf" },
-            Cancel
+            Cancellation
         );
 
         Assert.Equal(HttpStatusCode.OK, response.StatusCode);
@@ -89,10 +89,10 @@ public sealed partial class FileRouteTests(PrintApi api)
     [InlineData("отчёт.пдф", "pdf")]
     public async Task Register_AnyFileName_IsStoredUnderASafeName(string filename, string extension)
     {
-        var pin = await api.RegisterAsync(filename: filename);
-        using var uploaded = await api.UploadAsync(pin, PdfBuilder.Pages(1));
+        var pin = await api.RegisterFileAsync(filename: filename);
+        using var uploaded = await api.UploadAsync(pin, PdfBuilder.WithPageCount(1));
 
-        var file = (await api.AnonymousClient.GetFromJsonAsync<JsonNode>($"/print/file/{pin}".ToUri(), Cancel))!;
+        var file = (await api.AnonymousClient.GetFromJsonAsync<JsonNode>($"/print/file/{pin}".ToUri(), Cancellation))!;
         Assert.EndsWith($".{extension}", (string)file["filename"]!, StringComparison.Ordinal);
     }
 
@@ -106,11 +106,11 @@ public sealed partial class FileRouteTests(PrintApi api)
             "/print/file".ToUri(),
             new
             {
-                surname = PrintClient.Surname,
-                number = PrintClient.Number,
+                surname = PrintFixture.Surname,
+                number = PrintFixture.UnionNumber,
                 filename,
             },
-            Cancel
+            Cancellation
         );
 
         await PrintApi.AssertErrorAsync(response, HttpStatusCode.UnprocessableEntity, "Unprocessable file instance");
@@ -118,7 +118,7 @@ public sealed partial class FileRouteTests(PrintApi api)
 
     [Fact]
     public async Task Register_WithAVeryLongUnicodeName_Succeeds() =>
-        await api.RegisterAsync(filename: string.Concat(Enumerable.Repeat("😀", 1_100)) + ".pdf");
+        await api.RegisterFileAsync(filename: string.Concat(Enumerable.Repeat("😀", 1_100)) + ".pdf");
 
     [Theory]
     [InlineData("""{"filename":1}""", "body.filename")]
@@ -137,7 +137,7 @@ public sealed partial class FileRouteTests(PrintApi api)
     public async Task Register_WithAnInvalidBody_ReportsTheErrorLocation(string body, string at)
     {
         using var content = new StringContent(body, Encoding.UTF8, "application/json");
-        using var response = await api.AdminClient.PostAsync("/print/file".ToUri(), content, Cancel);
+        using var response = await api.AdminClient.PostAsync("/print/file".ToUri(), content, Cancellation);
 
         await PrintApi.AssertValidationErrorAsync(response, at);
     }
@@ -185,17 +185,17 @@ public sealed partial class FileRouteTests(PrintApi api)
     [Fact]
     public async Task UpdateOptions_BeforeTheUpload_IsValidatedOnUpload()
     {
-        var pin = await api.RegisterAsync();
+        var pin = await api.RegisterFileAsync();
         await AssertPatchedOptionsAsync(
             pin,
             new { pages = "9-10" },
             """{"pages":"9-10","copies":1,"two_sided":false}"""
         );
 
-        using var refused = await api.UploadAsync(pin, PdfBuilder.Pages(2));
+        using var refused = await api.UploadAsync(pin, PdfBuilder.WithPageCount(2));
         await PrintApi.AssertErrorAsync(refused, HttpStatusCode.RequestedRangeNotSatisfiable);
         await AssertPatchedOptionsAsync(pin, new { pages = "" }, """{"pages":"","copies":1,"two_sided":false}""");
-        using var accepted = await api.UploadAsync(pin, PdfBuilder.Pages(2));
+        using var accepted = await api.UploadAsync(pin, PdfBuilder.WithPageCount(2));
         Assert.Equal(HttpStatusCode.OK, accepted.StatusCode);
     }
 
@@ -204,33 +204,38 @@ public sealed partial class FileRouteTests(PrintApi api)
     {
         var pin = await api.NewFileAsync();
         var name = (string)
-            (await api.AnonymousClient.GetFromJsonAsync<JsonNode>($"/print/file/{pin}".ToUri(), Cancel))!["filename"]!;
+            (await api.AnonymousClient.GetFromJsonAsync<JsonNode>($"/print/file/{pin}".ToUri(), Cancellation))![
+                "filename"
+            ]!;
 
-        using var stranger = await api.AnonymousClient.DeleteAsync($"/print/file/{pin}".ToUri(), Cancel);
+        using var stranger = await api.AnonymousClient.DeleteAsync($"/print/file/{pin}".ToUri(), Cancellation);
         await PrintApi.AssertErrorAsync(stranger, HttpStatusCode.Forbidden);
         using var owner = await api.AnonymousClient.DeleteAsync(
-            $"/print/file/{pin}?surname={PrintClient.Surname}&number={PrintClient.Number}".ToUri(),
-            Cancel
+            $"/print/file/{pin}?surname={PrintFixture.Surname}&number={PrintFixture.UnionNumber}".ToUri(),
+            Cancellation
         );
-        Assert.Equal("""{"status":"ok"}""", await owner.Content.ReadAsStringAsync(Cancel));
+        Assert.Equal("""{"status":"ok"}""", await owner.Content.ReadAsStringAsync(Cancellation));
 
-        using var gone = await api.AnonymousClient.GetAsync($"/print/file/{pin}".ToUri(), Cancel);
-        using var content = await api.AnonymousClient.GetAsync($"/print/static/{name}".ToUri(), Cancel);
-        using var again = await api.AnonymousClient.DeleteAsync($"/print/file/{pin}".ToUri(), Cancel);
+        using var gone = await api.AnonymousClient.GetAsync($"/print/file/{pin}".ToUri(), Cancellation);
+        using var content = await api.AnonymousClient.GetAsync($"/print/static/{name}".ToUri(), Cancellation);
+        using var again = await api.AnonymousClient.DeleteAsync($"/print/file/{pin}".ToUri(), Cancellation);
         await PrintApi.AssertErrorAsync(gone, HttpStatusCode.NotFound, "1 file(s) not found");
         await PrintApi.AssertErrorAsync(content, HttpStatusCode.NotFound);
         await PrintApi.AssertErrorAsync(again, HttpStatusCode.NotFound, $"Pin {pin} not found");
     }
 
     [Fact]
-    public async Task LegacyError_RequestedInFrench_IsInEnglishAndRussian()
+    public async Task LegacyRouteError_IsInEnglishAndRussian_EvenIfFrenchIsRequested()
     {
         var pin = await api.NewFileAsync();
-        var owner = $"surname={PrintClient.Surname}&number={PrintClient.Number}";
+        var owner = $"surname={PrintFixture.Surname}&number={PrintFixture.UnionNumber}";
 
-        using var stranger = await api.AnonymousClient.DeleteAsync($"/print/file/{pin}?language=fr".ToUri(), Cancel);
-        using var deleted = await api.AnonymousClient.DeleteAsync($"/print/file/{pin}?{owner}".ToUri(), Cancel);
-        using var gone = await api.AnonymousClient.GetAsync($"/print/file/{pin}?language=fr".ToUri(), Cancel);
+        using var stranger = await api.AnonymousClient.DeleteAsync(
+            $"/print/file/{pin}?language=fr".ToUri(),
+            Cancellation
+        );
+        using var deleted = await api.AnonymousClient.DeleteAsync($"/print/file/{pin}?{owner}".ToUri(), Cancellation);
+        using var gone = await api.AnonymousClient.GetAsync($"/print/file/{pin}?language=fr".ToUri(), Cancellation);
 
         deleted.EnsureSuccessStatusCode();
         Assert.Equal("Удалить файл может только его владелец", (string?)(await stranger.ReadJsonAsync())["ru"]);
@@ -245,9 +250,9 @@ public sealed partial class FileRouteTests(PrintApi api)
     [InlineData("..%5cactors.db")]
     [InlineData("%2e%2e%2f.spool")]
     [InlineData(".spool")]
-    public async Task Content_WithPathTraversal_ReturnsNotFound(string name)
+    public async Task DownloadContent_WithPathTraversal_ReturnsNotFound(string name)
     {
-        using var response = await api.AnonymousClient.GetAsync($"/print/static/{name}".ToUri(), Cancel);
+        using var response = await api.AnonymousClient.GetAsync($"/print/static/{name}".ToUri(), Cancellation);
 
         Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);
     }
@@ -258,7 +263,7 @@ public sealed partial class FileRouteTests(PrintApi api)
     [InlineData("..%2f..")]
     public async Task File_WithAMalformedPin_ReturnsNotFound(string pin)
     {
-        using var fetched = await api.AnonymousClient.GetAsync($"/print/file/{pin}".ToUri(), Cancel);
+        using var fetched = await api.AnonymousClient.GetAsync($"/print/file/{pin}".ToUri(), Cancellation);
         using var changed = await PatchOptionsAsync(pin, new { copies = 1 });
 
         await PrintApi.AssertErrorAsync(fetched, HttpStatusCode.NotFound);
@@ -266,10 +271,10 @@ public sealed partial class FileRouteTests(PrintApi api)
     }
 
     [Fact]
-    public async Task MeRoute_WithAToken_ReturnsAnIdAndOnlyStringProperties()
+    public async Task GetAuthMe_WithAToken_ReturnsAnIdAndOnlyStringProperties()
     {
-        using var mine = await api.AdminClient.GetAsync("/auth/me".ToUri(), Cancel);
-        using var anonymous = await api.AnonymousClient.GetAsync("/auth/me".ToUri(), Cancel);
+        using var mine = await api.AdminClient.GetAsync("/auth/me".ToUri(), Cancellation);
+        using var anonymous = await api.AnonymousClient.GetAsync("/auth/me".ToUri(), Cancellation);
 
         var me = (await mine.ReadJsonAsync()).AsObject();
         Assert.NotEqual("", (string)me["id"]!);
@@ -285,7 +290,7 @@ public sealed partial class FileRouteTests(PrintApi api)
         request.Headers.Add("Access-Control-Request-Method", "PATCH");
         request.Headers.Add("Access-Control-Request-Headers", "content-type");
 
-        using var response = await api.AnonymousClient.SendAsync(request, Cancel);
+        using var response = await api.AnonymousClient.SendAsync(request, Cancellation);
 
         Assert.Equal("*", response.Headers.GetValues("Access-Control-Allow-Origin").Single());
         Assert.Contains(
@@ -296,14 +301,14 @@ public sealed partial class FileRouteTests(PrintApi api)
     }
 
     private Task<HttpResponseMessage> PatchOptionsAsync(string pin, object options) =>
-        api.AnonymousClient.PatchAsJsonAsync($"/print/file/{pin}".ToUri(), new { options }, Cancel);
+        api.AnonymousClient.PatchAsJsonAsync($"/print/file/{pin}".ToUri(), new { options }, Cancellation);
 
     private async Task AssertPatchedOptionsAsync(string pin, object options, string expected)
     {
         using var response = await PatchOptionsAsync(pin, options);
         Assert.Equal(
             $$"""{"pin":"{{pin}}","options":{{expected}}}""",
-            await response.Content.ReadAsStringAsync(Cancel)
+            await response.Content.ReadAsStringAsync(Cancellation)
         );
     }
 

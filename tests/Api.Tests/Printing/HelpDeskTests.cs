@@ -7,54 +7,54 @@ namespace Actors.Api.Tests.Printing;
 [Collection(PrintCollection.Name)]
 public sealed class HelpDeskTests(PrintApi api)
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task QuotaRefundsAndGrants_AreIdempotent_AndSurviveAMemberImport()
     {
         var (member, file, pin) = await NewMemberWithFileAsync("Refunded");
-        await SendAsync(Conflict, "POST", $"{member}/grants", new { sheets = 1 });
-        await SendAsync(NoContent, "PUT", $"{member}/limit", new { monthlySheets = 3 });
+        await SendExpectingStatusAsync(Conflict, "POST", $"{member}/grants", new { sheets = 1 });
+        await SendExpectingStatusAsync(NoContent, "PUT", $"{member}/limit", new { monthlySheets = 3 });
         await using var terminal = await WindowsTerminal.ConnectAsync(
             api.BaseAddress,
             (await api.NewTerminalAsync()).Token,
-            Cancel
+            Cancellation
         );
-        using var taken = await terminal.SubmitPinAsync(pin, Cancel);
-        var print = (await FindAsync("desk/files?stage=printed&search=refunded"))["charges"]![0]!["id"];
+        using var taken = await terminal.SubmitPinAsync(pin, Cancellation);
+        var print = (await GetSingleItemAsync("desk/files?stage=printed&search=refunded"))["charges"]![0]!["id"];
         var grant = new { sheets = -2, id = Guid.NewGuid() };
-        await SendAsync(Conflict, "POST", $"{member}/grants", grant);
+        await SendExpectingStatusAsync(Conflict, "POST", $"{member}/grants", grant);
 
         for (var i = 0; i < 2; i++)
         {
-            await SendAsync(NoContent, "PUT", $"{file}/refunds/{print}");
-            await SendAsync(NoContent, "POST", $"{member}/grants", grant);
+            await SendExpectingStatusAsync(NoContent, "PUT", $"{file}/refunds/{print}");
+            await SendExpectingStatusAsync(NoContent, "POST", $"{member}/grants", grant);
         }
 
-        await SendAsync(
+        await SendExpectingStatusAsync(
             OK,
             "POST",
             "/print/is_union_member",
             new { users = new[] { new { username = "Married", union_number = "Refunded-1" } } }
         );
-        Assert.Equal(1, (int)(await FindAsync("members/search?search=married"))["left"]!);
+        Assert.Equal(1, (int)(await GetSingleItemAsync("members/search?search=married"))["left"]!);
         await using var other = await WindowsTerminal.ConnectAsync(
             api.BaseAddress,
             (await api.NewTerminalAsync()).Token,
-            Cancel
+            Cancellation
         );
-        using var refused = await other.SubmitPinAsync(pin, Cancel);
+        using var refused = await other.SubmitPinAsync(pin, Cancellation);
         await PrintApi.AssertErrorAsync(refused, Forbidden, "3 sheets a month are allowed");
-        await SendAsync(NoContent, "PUT", $"{member}/limit", new { monthlySheets = (int?)null });
-        using var allowed = await other.SubmitPinAsync(pin, Cancel);
+        await SendExpectingStatusAsync(NoContent, "PUT", $"{member}/limit", new { monthlySheets = (int?)null });
+        using var allowed = await other.SubmitPinAsync(pin, Cancellation);
         Assert.Equal(OK, allowed.StatusCode);
     }
 
     [Fact]
-    public async Task Job_CancelledWhileStoppedOrByRemovingItsTerminal_FreesItsReservedQuota()
+    public async Task CancellingAStuckJobOrRemovingItsTerminal_FreesTheReservedQuota()
     {
         var (member, file, pin) = await NewMemberWithFileAsync("Stuck");
-        await SendAsync(NoContent, "PUT", $"{member}/limit", new { monthlySheets = 2 });
+        await SendExpectingStatusAsync(NoContent, "PUT", $"{member}/limit", new { monthlySheets = 2 });
         var (id, token) = await api.NewTerminalAsync();
         await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, token);
         var job = (string)(await kiosk.PrintAsync(pin))["id"]!;
@@ -62,23 +62,23 @@ public sealed class HelpDeskTests(PrintApi api)
         await kiosk.ReportProgressAsync(job, "stopped", reason: "paper-out");
         await Assert.ThrowsAsync<HubException>(() => kiosk.PrintAsync(pin));
 
-        await SendAsync(NoContent, "DELETE", $"{file}/job");
+        await SendExpectingStatusAsync(NoContent, "DELETE", $"{file}/job");
         Assert.Equal("paper-out", (string?)(await api.GetTerminalAsync(id))["printer"]!["problem"]);
         await kiosk.ReportProgressAsync(job, "done");
         Assert.Null((await api.GetTerminalAsync(id))["printer"]!["problem"]);
         await kiosk.PrintAsync(pin);
-        Assert.Equal(0, (int)(await FindAsync("members/search?search=stuck"))["left"]!);
-        await SendAsync(NoContent, "DELETE", $"terminals/{id}");
+        Assert.Equal(0, (int)(await GetSingleItemAsync("members/search?search=stuck"))["left"]!);
+        await SendExpectingStatusAsync(NoContent, "DELETE", $"terminals/{id}");
 
-        Assert.Equal(2, (int)(await FindAsync("members/search?search=stuck"))["left"]!);
-        Assert.Equal("cancelled", (string?)(await FindAsync("desk/files?search=stuck"))["state"]);
+        Assert.Equal(2, (int)(await GetSingleItemAsync("members/search?search=stuck"))["left"]!);
+        Assert.Equal("cancelled", (string?)(await GetSingleItemAsync("desk/files?search=stuck"))["state"]);
     }
 
     [Fact]
-    public async Task Job_LeftAtAJammedTerminal_IsCancelledAfterItsFileWasPrintedElsewhere()
+    public async Task Staff_CanCancelAJammedJob_AfterItsFileWasPrintedAtAnotherTerminal()
     {
         var (member, _, pin) = await NewMemberWithFileAsync("Moved");
-        await SendAsync(NoContent, "PUT", $"{member}/limit", new { monthlySheets = 4 });
+        await SendExpectingStatusAsync(NoContent, "PUT", $"{member}/limit", new { monthlySheets = 4 });
         var (id, token) = await api.NewTerminalAsync();
         await using var jammed = await KioskPage.OpenAsync(api.BaseAddress, token);
         var job = (string)(await jammed.PrintAsync(pin))["id"]!;
@@ -86,17 +86,17 @@ public sealed class HelpDeskTests(PrintApi api)
         await using var other = await WindowsTerminal.ConnectAsync(
             api.BaseAddress,
             (await api.NewTerminalAsync()).Token,
-            Cancel
+            Cancellation
         );
-        using var taken = await other.SubmitPinAsync(pin, Cancel);
-        Assert.True((bool)(await SendAsync(OK, "GET", $"terminals/{id}"))["jobs"]![0]!["isOpen"]!);
+        using var taken = await other.SubmitPinAsync(pin, Cancellation);
+        Assert.True((bool)(await SendExpectingStatusAsync(OK, "GET", $"terminals/{id}"))["jobs"]![0]!["isOpen"]!);
 
-        await SendAsync(NoContent, "DELETE", $"terminals/{id}/jobs/{job}");
+        await SendExpectingStatusAsync(NoContent, "DELETE", $"terminals/{id}/jobs/{job}");
         await jammed.ReportProgressAsync(job, "done");
 
-        Assert.Equal(2, (int)(await FindAsync("members/search?search=moved"))["left"]!);
-        await SendAsync(NotFound, "DELETE", $"terminals/{id}/jobs/{Guid.NewGuid()}");
-        await SendAsync(NotFound, "DELETE", $"terminals/unknown/jobs/{job}");
+        Assert.Equal(2, (int)(await GetSingleItemAsync("members/search?search=moved"))["left"]!);
+        await SendExpectingStatusAsync(NotFound, "DELETE", $"terminals/{id}/jobs/{Guid.NewGuid()}");
+        await SendExpectingStatusAsync(NotFound, "DELETE", $"terminals/unknown/jobs/{job}");
     }
 
     [Fact]
@@ -104,25 +104,25 @@ public sealed class HelpDeskTests(PrintApi api)
     {
         var (_, file, pin) = await NewMemberWithFileAsync("Forgetful");
 
-        Assert.Equal(pin, (string?)(await SendAsync(OK, "POST", $"{file}/pin"))["pin"]);
+        Assert.Equal(pin, (string?)(await SendExpectingStatusAsync(OK, "POST", $"{file}/pin"))["pin"]);
 
-        var audit = await api.AdminClient.WaitForAuditAsync("forgetful+/pin");
-        var listed = await FindAsync("desk/files?search=forgetful");
+        var audit = await api.AdminClient.WaitForAuditRecordAsync("forgetful+/pin");
+        var listed = await GetSingleItemAsync("desk/files?search=forgetful");
         Assert.DoesNotMatch($"{pin}|FORGETFUL-1", $"{audit} {listed}");
-        await SendAsync(NoContent, "DELETE", file);
-        await SendAsync(NotFound, "POST", $"{file}/pin");
+        await SendExpectingStatusAsync(NoContent, "DELETE", file);
+        await SendExpectingStatusAsync(NotFound, "POST", $"{file}/pin");
     }
 
     [Fact]
     public async Task DeleteTerminal_WhoseTokenHasOtherScopes_IsForbiddenForTerminalStaff()
     {
-        var staff = await SendAsync(
+        var staff = await SendExpectingStatusAsync(
             Created,
             "POST",
             "/api/tokens",
             new { name = "staff", scopes = new[] { "print.terminal.service" } }
         );
-        var mixed = await SendAsync(
+        var mixed = await SendExpectingStatusAsync(
             Created,
             "POST",
             "/api/tokens",
@@ -131,8 +131,8 @@ public sealed class HelpDeskTests(PrintApi api)
         using var client = api.Server.CreateClient(admin: false);
         client.DefaultRequestHeaders.Authorization = new("Bearer", (string)staff["token"]!);
 
-        await SendAsync(Forbidden, "DELETE", $"terminals/{mixed["id"]}", client: client);
-        await SendAsync(NotFound, "DELETE", $"terminals/{staff["id"]}", client: client);
+        await SendExpectingStatusAsync(Forbidden, "DELETE", $"terminals/{mixed["id"]}", client: client);
+        await SendExpectingStatusAsync(NotFound, "DELETE", $"terminals/{staff["id"]}", client: client);
     }
 
     [Fact]
@@ -140,19 +140,34 @@ public sealed class HelpDeskTests(PrintApi api)
     {
         var (member, file, _) = await NewMemberWithFileAsync("Careless");
 
-        await SendAsync(BadRequest, "GET", "desk/files?stage=lost");
-        await SendAsync(BadRequest, "GET", "desk/files?sort=pin");
-        await SendAsync(NotFound, "DELETE", $"{file}/job");
-        await SendAsync(NotFound, "PUT", $"{file}/refunds/{Guid.NewGuid()}");
-        await SendAsync(BadRequest, "POST", "members", new { surname = "Nobody", unionNumber = " " });
-        await SendAsync(BadRequest, "POST", "members", new { surname = new string('a', 251), unionNumber = "1" });
-        await SendAsync(Conflict, "POST", "members", new { surname = "Other", unionNumber = "careless-1" });
-        await SendAsync(BadRequest, "PUT", $"{member}/limit", new { monthlySheets = -1 });
-        await SendAsync(BadRequest, "POST", $"{member}/grants", new { sheets = int.MinValue });
-        await SendAsync(NotFound, "DELETE", "members/by-id/0");
-        await SendAsync(BadRequest, "POST", "members", new { surname = (string?)null, unionNumber = "1" });
-        await SendAsync(BadRequest, "PATCH", "terminals/unknown", new { name = (string?)null });
-        await SendAsync(
+        await SendExpectingStatusAsync(BadRequest, "GET", "desk/files?stage=lost");
+        await SendExpectingStatusAsync(BadRequest, "GET", "desk/files?sort=pin");
+        await SendExpectingStatusAsync(NotFound, "DELETE", $"{file}/job");
+        await SendExpectingStatusAsync(NotFound, "PUT", $"{file}/refunds/{Guid.NewGuid()}");
+        await SendExpectingStatusAsync(BadRequest, "POST", "members", new { surname = "Nobody", unionNumber = " " });
+        await SendExpectingStatusAsync(
+            BadRequest,
+            "POST",
+            "members",
+            new { surname = new string('a', 251), unionNumber = "1" }
+        );
+        await SendExpectingStatusAsync(
+            Conflict,
+            "POST",
+            "members",
+            new { surname = "Other", unionNumber = "careless-1" }
+        );
+        await SendExpectingStatusAsync(BadRequest, "PUT", $"{member}/limit", new { monthlySheets = -1 });
+        await SendExpectingStatusAsync(BadRequest, "POST", $"{member}/grants", new { sheets = int.MinValue });
+        await SendExpectingStatusAsync(NotFound, "DELETE", "members/by-id/0");
+        await SendExpectingStatusAsync(
+            BadRequest,
+            "POST",
+            "members",
+            new { surname = (string?)null, unionNumber = "1" }
+        );
+        await SendExpectingStatusAsync(BadRequest, "PATCH", "terminals/unknown", new { name = (string?)null });
+        await SendExpectingStatusAsync(
             BadRequest,
             "PATCH",
             $"terminals/{(await api.NewTerminalAsync()).Id}",
@@ -165,20 +180,25 @@ public sealed class HelpDeskTests(PrintApi api)
     /// </summary>
     private async Task<(string Member, string File, string Pin)> NewMemberWithFileAsync(string surname)
     {
-        var member = await SendAsync(Created, "POST", "members", new { surname, unionNumber = $"{surname}-1" });
-        var pin = await api.RegisterAsync(surname: surname, number: $"{surname}-1");
-        using var uploaded = await api.UploadAsync(pin, PdfBuilder.Pages(2));
+        var member = await SendExpectingStatusAsync(
+            Created,
+            "POST",
+            "members",
+            new { surname, unionNumber = $"{surname}-1" }
+        );
+        var pin = await api.RegisterFileAsync(surname: surname, number: $"{surname}-1");
+        using var uploaded = await api.UploadAsync(pin, PdfBuilder.WithPageCount(2));
         return (
             $"members/by-id/{member["id"]}",
-            $"desk/files/{(await FindAsync($"desk/files?search={surname}"))["id"]}",
+            $"desk/files/{(await GetSingleItemAsync($"desk/files?search={surname}"))["id"]}",
             pin
         );
     }
 
-    private async Task<JsonNode> FindAsync(string path) =>
-        Assert.Single((await SendAsync(OK, "GET", path))["items"]!.AsArray())!;
+    private async Task<JsonNode> GetSingleItemAsync(string path) =>
+        Assert.Single((await SendExpectingStatusAsync(OK, "GET", path))["items"]!.AsArray())!;
 
-    private async Task<JsonNode> SendAsync(
+    private async Task<JsonNode> SendExpectingStatusAsync(
         HttpStatusCode status,
         string method,
         string path,
@@ -191,7 +211,7 @@ public sealed class HelpDeskTests(PrintApi api)
             path.StartsWith('/') ? path : $"/api/print/{path}"
         );
         request.Content = body is null ? null : JsonContent.Create(body);
-        using var response = await (client ?? api.AdminClient).SendAsync(request, Cancel);
+        using var response = await (client ?? api.AdminClient).SendAsync(request, Cancellation);
         Assert.Equal(status, response.StatusCode);
         return status is NoContent ? new JsonObject() : await response.ReadJsonAsync();
     }

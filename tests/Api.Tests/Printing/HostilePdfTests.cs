@@ -6,7 +6,7 @@ namespace Actors.Api.Tests.Printing;
 [Collection(PrintCollection.Name)]
 public sealed class HostilePdfTests(PrintApi api)
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData(60, 1, 60)]
@@ -17,8 +17,8 @@ public sealed class HostilePdfTests(PrintApi api)
     {
         var checkers = api.Server.Services.GetRequiredService<PdfCheckerPool>();
         var path = Path.GetTempFileName();
-        await File.WriteAllBytesAsync(path, PdfBuilder.RepeatedPageTree(times, levels, declared: 1), Cancel);
-        Assert.Equal(pages, (await checkers.CountPagesAsync(path, "ada", Cancel)).Pages);
+        await File.WriteAllBytesAsync(path, PdfBuilder.RepeatedPageTree(times, levels, declared: 1), Cancellation);
+        Assert.Equal(pages, (await checkers.CountPagesAsync(path, "ada", Cancellation)).Pages);
         File.Delete(path);
     }
 }

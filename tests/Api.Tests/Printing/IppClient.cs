@@ -3,20 +3,24 @@ using Actors.Api.Printing;
 namespace Actors.Api.Tests.Printing;
 
 /// <summary>Creates personal printers and sends IPP requests to them.</summary>
-internal sealed class IppClient(PrintClient api)
+internal sealed class IppClient(PrintFixture api)
 {
     /// <summary>The surname of the members that this client adds.</summary>
     public const string Surname = "Ann";
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    public static byte[] BuildRequest(TestPrinter printer, IppPrinter.Operation operation, IppValues[] attributes)
+    public static byte[] BuildRequest(
+        TestPrinter printer,
+        IppPrinter.Operation operation,
+        IppAttributeValues[] attributes
+    )
     {
-        List<IppValues> all =
+        List<IppAttributeValues> all =
         [
             new(IppTag.Charset, "attributes-charset", "utf-8"),
             new(IppTag.Language, "attributes-natural-language", "en"),
-            new(IppTag.Uri, "printer-uri", printer.Address),
+            new(IppTag.Uri, "printer-uri", printer.IppUrl),
             .. attributes,
         ];
         return [.. new IppMessage(0x0200, (ushort)operation, 1, [(IppTag.Operation, all)]).Write()];
@@ -31,7 +35,7 @@ internal sealed class IppClient(PrintClient api)
             using var added = await api.AdminClient.PostAsJsonAsync(
                 "/api/print/members",
                 new { surname = Surname, unionNumber = number },
-                Cancel
+                Cancellation
             );
             member = ((long)(await added.ReadJsonAsync())["id"]!, number);
         }
@@ -44,20 +48,24 @@ internal sealed class IppClient(PrintClient api)
                 number = member.Value.Number,
                 language,
             },
-            Cancel
+            Cancellation
         );
         var page = $"/api/print/printers/{(await created.ReadJsonAsync())["secret"]}";
         return new(
             page,
-            (string)(await api.AnonymousClient.GetFromJsonAsync<JsonNode>(page, Cancel))!["address"]!,
+            (string)(await api.AnonymousClient.GetFromJsonAsync<JsonNode>(page, Cancellation))!["address"]!,
             member.Value
         );
     }
 
     public async Task<JsonArray> ListJobsAsync(TestPrinter printer) =>
-        (await api.AnonymousClient.GetFromJsonAsync<JsonNode>(printer.Page, Cancel))!["jobs"]!.AsArray();
+        (await api.AnonymousClient.GetFromJsonAsync<JsonNode>(printer.PagePath, Cancellation))!["jobs"]!.AsArray();
 
-    public async Task<IppMessage> PrintAsync(TestPrinter printer, byte[] document, params IppValues[] attributes)
+    public async Task<IppMessage> PrintAsync(
+        TestPrinter printer,
+        byte[] document,
+        params IppAttributeValues[] attributes
+    )
     {
         var response = await SendAsync(printer, IppPrinter.Operation.PrintJob, document, attributes);
         Assert.Equal(0, response.Code);
@@ -68,18 +76,18 @@ internal sealed class IppClient(PrintClient api)
         TestPrinter printer,
         IppPrinter.Operation operation,
         byte[] document,
-        params IppValues[] attributes
+        params IppAttributeValues[] attributes
     )
     {
         using var request = new ByteArrayContent([.. BuildRequest(printer, operation, attributes), .. document]);
         using var response = await api.AnonymousClient.PostAsync(
-            new Uri(printer.Address).AbsolutePath.ToUri(),
+            new Uri(printer.IppUrl).AbsolutePath.ToUri(),
             request,
-            Cancel
+            Cancellation
         );
         return await IppMessage.ReadAsync(
-            await response.EnsureSuccessStatusCode().Content.ReadAsStreamAsync(Cancel),
-            Cancel
+            await response.EnsureSuccessStatusCode().Content.ReadAsStreamAsync(Cancellation),
+            Cancellation
         );
     }
 }

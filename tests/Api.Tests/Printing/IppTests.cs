@@ -17,16 +17,16 @@ public sealed class IppTests(PrintApi api)
 
     private readonly IppClient _ipp = new(api);
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Job_WithRangesBeyondTheLastPage_ClampsThem_AndNotifiesTheMemberOfThePin()
+    public async Task Job_IgnoresPagesBeyondTheLast_AndSendsThePinInANotification()
     {
         var printer = await _ipp.NewPrinterAsync("fr");
 
         var response = await _ipp.PrintAsync(
             printer,
-            PdfBuilder.Pages(5),
+            PdfBuilder.WithPageCount(5),
             new(IppTag.Name, "job-name", "Bail"),
             new(IppTag.Range, "page-ranges", (1, 1), (4, int.MaxValue))
         );
@@ -34,17 +34,21 @@ public sealed class IppTests(PrintApi api)
         var pin = (string)Assert.Single(await _ipp.ListJobsAsync(printer))!["pin"]!;
         Assert.Equal("1,4-5", (string?)(await api.DownloadFileAsync(pin)).File["options"]!["pages"]);
         Assert.DoesNotContain(pin, Encoding.UTF8.GetString(response.Write()), StringComparison.Ordinal);
-        using var minted = await api.AnonymousClient.PostAsync($"{printer.Page}/tokens".ToUri(), content: null, Cancel);
+        using var minted = await api.AnonymousClient.PostAsync(
+            $"{printer.PagePath}/tokens".ToUri(),
+            content: null,
+            Cancellation
+        );
         using var member = api.Server.CreateClient(admin: false);
         member.DefaultRequestHeaders.Authorization = new("Bearer", (string?)(await minted.ReadJsonAsync())["token"]);
         var inbox = await member.GetUntilAsync("/push/notifications", page => page["items"]!.AsArray().Count > 0);
         Assert.Equal($"PIN {pin}\u00a0: Bail", (string?)inbox["items"]![0]!["body"]);
-        var history = await api.AdminClient.GetStringAsync("/api/push/messages", Cancel);
+        var history = await api.AdminClient.GetStringAsync("/api/push/messages", Cancellation);
         Assert.DoesNotContain(pin, history, StringComparison.Ordinal);
         using var impersonation = await api.AdminClient.PostAsync(
             $"/api/users/{JsonNode.Parse(history)!["items"]![0]!["user"]}/tokens".ToUri(),
             content: null,
-            Cancel
+            Cancellation
         );
         Assert.Contains(
             "personal printers",
@@ -57,12 +61,12 @@ public sealed class IppTests(PrintApi api)
     public async Task Job_CannotBeReadCancelledOrCompletedThroughAnotherPrinter()
     {
         var ann = await _ipp.NewPrinterAsync();
-        var waiting = new IppValues(
+        var waiting = new IppAttributeValues(
             IppTag.Integer,
             "job-id",
             (await _ipp.SendAsync(ann, IppPrinter.Operation.CreateJob, [])).GetNumber("job-id")!.Value
         );
-        await _ipp.PrintAsync(ann, PdfBuilder.Pages(1));
+        await _ipp.PrintAsync(ann, PdfBuilder.WithPageCount(1));
 
         // Try through another member's printer, and through one that an attacker created with Ann's surname and number.
         foreach (
@@ -82,7 +86,7 @@ public sealed class IppTests(PrintApi api)
                 var result = await _ipp.SendAsync(
                     other,
                     operation,
-                    PdfBuilder.Pages(1),
+                    PdfBuilder.WithPageCount(1),
                     waiting,
                     new(IppTag.Boolean, "last-document", true)
                 );
@@ -94,7 +98,7 @@ public sealed class IppTests(PrintApi api)
                 other,
                 IppPrinter.Operation.GetJobs,
                 [],
-                new IppValues(IppTag.Keyword, "which-jobs", "all")
+                new IppAttributeValues(IppTag.Keyword, "which-jobs", "all")
             );
             Assert.Null(jobs.GetNumber("job-id"));
             Assert.Empty(await _ipp.ListJobsAsync(other));
@@ -108,38 +112,38 @@ public sealed class IppTests(PrintApi api)
         var sentAfterCancel = await _ipp.SendAsync(
             ann,
             IppPrinter.Operation.SendDocument,
-            PdfBuilder.Pages(1),
+            PdfBuilder.WithPageCount(1),
             waiting,
             new(IppTag.Boolean, "last-document", true)
         );
         Assert.Equal(ClientErrorNotPossible, sentAfterCancel.Code);
         using var byKey = await api.AnonymousClient.GetAsync(
-            $"/api/print/printers/{ann.Address.Split('/')[^1]}".ToUri(),
-            Cancel
+            $"/api/print/printers/{ann.IppUrl.Split('/')[^1]}".ToUri(),
+            Cancellation
         );
         await byKey.ShouldBeProblemAsync(HttpStatusCode.NotFound, "printer_unknown");
     }
 
     [Fact]
-    public async Task Job_ThatCannotBePrinted_IsAborted_AndThePageSaysWhy()
+    public async Task Job_ThatCannotBePrinted_IsAborted_AndThePrintersWebPageShowsWhy()
     {
         var printer = await _ipp.NewPrinterAsync();
         using var bomb = new MemoryStream();
         await using (var gzip = new GZipStream(bomb, CompressionLevel.Optimal, leaveOpen: true))
         {
-            await gzip.WriteAsync(new byte[50_000_000], Cancel);
+            await gzip.WriteAsync(new byte[50_000_000], Cancellation);
         }
 
-        var packed = new IppValues(IppTag.Keyword, "compression", "gzip");
+        var packed = new IppAttributeValues(IppTag.Keyword, "compression", "gzip");
         foreach (
-            var (document, attribute, problem) in ((byte[], IppValues, string)[])
+            var (document, attribute, problem) in ((byte[], IppAttributeValues, string)[])
                 [
                     (bomb.ToArray(), packed, "file_too_large"),
                     ("no gzip"u8.ToArray(), packed, "file_corrupted"),
                     ("%!PS"u8.ToArray(), new(IppTag.Name, "job-name", new string('é', 500)), "file_format"),
                     (PdfBuilder.Encrypted(), new(IppTag.Keyword, "print-color-mode", "monochrome"), "file_corrupted"),
-                    (PdfBuilder.Pages(2), new(IppTag.Integer, "copies", 26), "file_too_long"),
-                    (PdfBuilder.Pages(2), new(IppTag.Range, "page-ranges", (3, 4)), "page_unknown"),
+                    (PdfBuilder.WithPageCount(2), new(IppTag.Integer, "copies", 26), "file_too_long"),
+                    (PdfBuilder.WithPageCount(2), new(IppTag.Range, "page-ranges", (3, 4)), "page_unknown"),
                 ]
         )
         {
@@ -151,7 +155,7 @@ public sealed class IppTests(PrintApi api)
             printer,
             IppPrinter.Operation.PrintJob,
             [],
-            new IppValues(IppTag.Range, "page-ranges", (-1, 0))
+            new IppAttributeValues(IppTag.Range, "page-ranges", (-1, 0))
         );
         Assert.Equal(ClientErrorAttributesNotSupported, invalidRange.Code);
         foreach (
@@ -164,9 +168,9 @@ public sealed class IppTests(PrintApi api)
         )
         {
             using var response = await api.AnonymousClient.PostAsync(
-                new Uri(printer.Address).AbsolutePath.ToUri(),
+                new Uri(printer.IppUrl).AbsolutePath.ToUri(),
                 new ByteArrayContent(garbage),
-                Cancel
+                Cancellation
             );
             Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
         }
@@ -176,18 +180,18 @@ public sealed class IppTests(PrintApi api)
     public async Task PrinterPage_AfterAFileIsDeleted_NoLongerShowsItsPin()
     {
         var printer = await _ipp.NewPrinterAsync();
-        await _ipp.PrintAsync(printer, PdfBuilder.Pages(1));
+        await _ipp.PrintAsync(printer, PdfBuilder.WithPageCount(1));
 
         using var deleted = await api.AdminClient.DeleteAsync(
             $"/print/file/{(await _ipp.ListJobsAsync(printer))[0]!["pin"]}".ToUri(),
-            Cancel
+            Cancellation
         );
 
         Assert.Empty(await _ipp.ListJobsAsync(printer));
     }
 
     [Fact]
-    public async Task Printer_RevokedOrWithAReassignedMemberNumber_ReturnsNotFound()
+    public async Task Printer_AfterRevocationOrReuseOfItsMembersNumber_ReturnsNotFound()
     {
         TestPrinter[] printers =
         [
@@ -196,34 +200,36 @@ public sealed class IppTests(PrintApi api)
             await _ipp.NewPrinterAsync(),
         ];
         Assert.Contains(
-            new Uri(printers[0].Address).AbsolutePath,
-            await api.AnonymousClient.GetStringAsync($"{printers[0].Page}/printer.mobileconfig", Cancel),
+            new Uri(printers[0].IppUrl).AbsolutePath,
+            await api.AnonymousClient.GetStringAsync($"{printers[0].PagePath}/printer.mobileconfig", Cancellation),
             StringComparison.Ordinal
         );
 
-        (await api.AnonymousClient.DeleteAsync(printers[0].Page.ToUri(), Cancel)).EnsureSuccessStatusCode();
+        (await api.AnonymousClient.DeleteAsync(printers[0].PagePath.ToUri(), Cancellation)).EnsureSuccessStatusCode();
         (
             await api.AdminClient.DeleteAsync(
                 $"/api/print/members/by-id/{printers[1].Member.Id}/printers".ToUri(),
-                Cancel
+                Cancellation
             )
         ).EnsureSuccessStatusCode();
         var successor = new { users = new[] { new { username = "Other", union_number = printers[2].Member.Number } } };
-        (await api.AdminClient.PostAsJsonAsync("/print/is_union_member", successor, Cancel)).EnsureSuccessStatusCode();
+        (
+            await api.AdminClient.PostAsJsonAsync("/print/is_union_member", successor, Cancellation)
+        ).EnsureSuccessStatusCode();
 
         foreach (var printer in printers)
         {
             Assert.Equal(
                 HttpStatusCode.NotFound,
-                (await api.AnonymousClient.GetAsync(printer.Page.ToUri(), Cancel)).StatusCode
+                (await api.AnonymousClient.GetAsync(printer.PagePath.ToUri(), Cancellation)).StatusCode
             );
             Assert.Equal(
                 HttpStatusCode.NotFound,
                 (
                     await api.AnonymousClient.PostAsync(
-                        new Uri(printer.Address).AbsolutePath.ToUri(),
+                        new Uri(printer.IppUrl).AbsolutePath.ToUri(),
                         content: null,
-                        Cancel
+                        Cancellation
                     )
                 ).StatusCode
             );
@@ -241,23 +247,23 @@ public sealed class IppTests(PrintApi api)
             await _ipp.NewPrinterAsync(member: unused.Member);
         }
 
-        using var excess = await api.AnonymousClient.PostAsJsonAsync("/api/print/printers", owner, Cancel);
+        using var excess = await api.AnonymousClient.PostAsJsonAsync("/api/print/printers", owner, Cancellation);
 
-        await _ipp.PrintAsync(unused, PdfBuilder.Pages(1));
+        await _ipp.PrintAsync(unused, PdfBuilder.WithPageCount(1));
         await excess.ShouldBeProblemAsync(HttpStatusCode.Conflict, "printers_too_many");
         using var stranger = await api.AnonymousClient.PostAsJsonAsync(
             "/api/print/printers",
             new { surname = IppClient.Surname, number = "0" },
-            Cancel
+            Cancellation
         );
         await stranger.ShouldBeProblemAsync(HttpStatusCode.Forbidden, "member_none");
     }
 
     [Fact]
-    public async Task Uploads_StalledOnOnePrinter_AreLimitedToTwo()
+    public async Task Printer_AllowsOnlyTwoUnfinishedUploadsAtATime()
     {
         var printer = await _ipp.NewPrinterAsync();
-        var address = new Uri(printer.Address);
+        var address = new Uri(printer.IppUrl);
         using System.Net.Sockets.TcpClient one = new(address.Host, address.Port),
             two = new(address.Host, address.Port),
             three = new(address.Host, address.Port);
@@ -273,13 +279,13 @@ public sealed class IppTests(PrintApi api)
         await await Task.WhenAny(
             ((System.Net.Sockets.TcpClient[])[one, two, three]).Select(async client =>
             {
-                await client.GetStream().WriteAsync(partialRequest, Cancel);
-                await client.GetStream().ReadExactlyAsync(new byte[1], Cancel);
+                await client.GetStream().WriteAsync(partialRequest, Cancellation);
+                await client.GetStream().ReadExactlyAsync(new byte[1], Cancellation);
             })
         );
 
-        var third = await _ipp.SendAsync(printer, IppPrinter.Operation.PrintJob, PdfBuilder.Pages(1));
+        var third = await _ipp.SendAsync(printer, IppPrinter.Operation.PrintJob, PdfBuilder.WithPageCount(1));
         Assert.Equal(ServerErrorBusy, third.Code);
-        await _ipp.PrintAsync(await _ipp.NewPrinterAsync(), PdfBuilder.Pages(1));
+        await _ipp.PrintAsync(await _ipp.NewPrinterAsync(), PdfBuilder.WithPageCount(1));
     }
 }

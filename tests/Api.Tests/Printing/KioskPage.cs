@@ -7,15 +7,15 @@ internal sealed class KioskPage : IAsyncDisposable
 
     private KioskPage(HubClient hub) => _hub = hub;
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public static async Task<KioskPage> OpenAsync(Uri server, string token) =>
-        new(await HubClient.ConnectAsync(new Uri(server, $"/hubs/terminals?access_token={token}"), Cancel));
+        new(await HubClient.ConnectAsync(new Uri(server, $"/hubs/terminals?access_token={token}"), Cancellation));
 
     /// <summary>Returns the next message of the given kind and discards other messages.</summary>
     public async Task<JsonNode> WaitForMessageAsync(string kind)
     {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
         timeout.CancelAfter(Poll.Timeout);
         while (true)
         {
@@ -30,7 +30,7 @@ internal sealed class KioskPage : IAsyncDisposable
     /// <summary>Waits until the API closes the connection, and returns the reason.</summary>
     public async Task<string?> WaitForCloseAsync()
     {
-        while (await _hub.Events.WaitToReadAsync(Cancel).AsTask().WaitAsync(Poll.Timeout, Cancel))
+        while (await _hub.Events.WaitToReadAsync(Cancellation).AsTask().WaitAsync(Poll.Timeout, Cancellation))
         {
             _hub.Events.TryRead(out _);
         }
@@ -39,7 +39,7 @@ internal sealed class KioskPage : IAsyncDisposable
     }
 
     public async Task<bool> AcknowledgeAsync(string id) =>
-        (await _hub.InvokeAsync("Acknowledge", Cancel, id)).GetBoolean();
+        (await _hub.InvokeAsync("Acknowledge", Cancellation, id)).GetBoolean();
 
     public Task ReportProgressAsync(
         string id,
@@ -50,7 +50,7 @@ internal sealed class KioskPage : IAsyncDisposable
     ) =>
         _hub.InvokeAsync(
             "Progress",
-            Cancel,
+            Cancellation,
             new
             {
                 id,
@@ -62,9 +62,9 @@ internal sealed class KioskPage : IAsyncDisposable
         );
 
     public async Task<JsonNode> PrintAsync(string pin) =>
-        JsonNode.Parse((await _hub.InvokeAsync("Print", Cancel, pin)).GetRawText())!;
+        JsonNode.Parse((await _hub.InvokeAsync("Print", Cancellation, pin)).GetRawText())!;
 
-    public Task SendGarbageAsync() => _hub.InvokeAsync("Progress", Cancel, new { state = "on fire" });
+    public Task SendInvalidProgressAsync() => _hub.InvokeAsync("Progress", Cancellation, new { state = "on fire" });
 
     public ValueTask DisposeAsync() => _hub.DisposeAsync();
 }

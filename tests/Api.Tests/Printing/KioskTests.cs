@@ -8,10 +8,10 @@ namespace Actors.Api.Tests.Printing;
 [Collection(PrintCollection.Name)]
 public sealed class KioskTests(PrintApi api)
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Job_ByQrToken_IsAcknowledgedReportedAndCountedOnce()
+    public async Task Job_StartedWithAQrToken_ReportsItsProgress_AndCountsOnceInTheStatistics()
     {
         var (id, token) = await api.NewTerminalAsync();
         await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, token);
@@ -56,7 +56,7 @@ public sealed class KioskTests(PrintApi api)
         var row = sums["rows"]!.AsArray().Single(part => (string)part!["key"]! == id)!;
         Assert.Equal(("Corridor", 1, 4), ((string)row["label"]!, (int)row["prints"]!, (int)row["sheets"]!));
         Assert.Contains(
-            $"{PrintClient.Surname.ToUpperInvariant()} …00",
+            $"{PrintFixture.Surname.ToUpperInvariant()} …00",
             (await GetStatisticsAsync("member"))["rows"]!.AsArray().Select(part => (string)part!["label"]!)
         );
     }
@@ -74,11 +74,13 @@ public sealed class KioskTests(PrintApi api)
         Assert.Equal((string)job["id"]!, (string)(await kiosk.WaitForMessageAsync("Job"))["id"]!);
         var problem = await Assert.ThrowsAsync<HubException>(() => kiosk.PrintAsync("NOSUCH"));
         Assert.StartsWith("files_unknown: ", problem.Message, StringComparison.Ordinal);
-        problem = await Assert.ThrowsAsync<HubException>(async () => await kiosk.PrintAsync(await api.RegisterAsync()));
+        problem = await Assert.ThrowsAsync<HubException>(async () =>
+            await kiosk.PrintAsync(await api.RegisterFileAsync())
+        );
         Assert.StartsWith("file_absent: ", problem.Message, StringComparison.Ordinal);
         problem = await Assert.ThrowsAsync<HubException>(() => kiosk.PrintAsync("../etc"));
         Assert.StartsWith("files_unknown: ", problem.Message, StringComparison.Ordinal);
-        problem = await Assert.ThrowsAsync<HubException>(() => kiosk.SendGarbageAsync());
+        problem = await Assert.ThrowsAsync<HubException>(() => kiosk.SendInvalidProgressAsync());
         Assert.StartsWith("invalid", problem.Message, StringComparison.Ordinal);
     }
 
@@ -106,19 +108,22 @@ public sealed class KioskTests(PrintApi api)
     }
 
     [Fact]
-    public async Task Cancel_NotifiesTheKioskBeforeAcknowledgement_AndIsRejectedAfterIt()
+    public async Task CancelJob_SucceedsOnlyUntilTheKioskAcknowledgesTheJob()
     {
         var (_, token) = await api.NewTerminalAsync();
         await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, token);
         var pin = await api.NewFileAsync();
-        using var nothing = await api.AnonymousClient.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
+        using var nothing = await api.AnonymousClient.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancellation);
         Assert.Equal("job_unknown", (string)(await nothing.ReadJsonAsync())["code"]!);
         var job = (string)(await kiosk.PrintAsync(pin))["id"]!;
         // Wait until the kiosk has received the job. A kiosk is notified of a cancellation only for jobs that it has
         // received.
         await kiosk.WaitForMessageAsync("Job");
 
-        using var cancelled = await api.AnonymousClient.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
+        using var cancelled = await api.AnonymousClient.DeleteAsync(
+            $"/api/print/files/{pin}/job".ToUri(),
+            Cancellation
+        );
         Assert.Equal(HttpStatusCode.NoContent, cancelled.StatusCode);
         Assert.Equal(job, (string)(await kiosk.WaitForMessageAsync("Cancelled"))!);
         Assert.False(await kiosk.AcknowledgeAsync(job));
@@ -126,7 +131,7 @@ public sealed class KioskTests(PrintApi api)
 
         var next = (string)(await kiosk.PrintAsync(pin))["id"]!;
         Assert.True(await kiosk.AcknowledgeAsync(next));
-        using var late = await api.AnonymousClient.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
+        using var late = await api.AnonymousClient.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancellation);
         Assert.Equal(
             (HttpStatusCode.Conflict, "job_taken"),
             (late.StatusCode, (string)(await late.ReadJsonAsync())["code"]!)
@@ -145,8 +150,8 @@ public sealed class KioskTests(PrintApi api)
         await kiosk.WaitForMessageAsync("Job");
 
         using var deleted = await api.AnonymousClient.DeleteAsync(
-            $"/print/file/{pin}?surname={PrintClient.Surname}&number={PrintClient.Number}".ToUri(),
-            Cancel
+            $"/print/file/{pin}?surname={PrintFixture.Surname}&number={PrintFixture.UnionNumber}".ToUri(),
+            Cancellation
         );
 
         Assert.Equal(HttpStatusCode.OK, deleted.StatusCode);
@@ -161,7 +166,7 @@ public sealed class KioskTests(PrintApi api)
         using var sent = await api.AdminClient.PostAsJsonAsync(
             $"/api/print/terminals/{id}/commands".ToUri(),
             new { command = "reboot" },
-            Cancel
+            Cancellation
         );
         Assert.Equal(HttpStatusCode.Accepted, sent.StatusCode);
 
@@ -185,7 +190,7 @@ public sealed class KioskTests(PrintApi api)
 
         await using var other = await KioskPage.OpenAsync(api.BaseAddress, token);
         await api.WaitForPingResponseAsync(id);
-        await api.TimeOutProbeAsync();
+        await api.TimeOutPingAsync();
 
         Assert.StartsWith("token_used: ", await other.WaitForCloseAsync(), StringComparison.Ordinal);
         await api.RotateQrTokensAsync();
@@ -199,7 +204,7 @@ public sealed class KioskTests(PrintApi api)
     {
         using var response = await api.AnonymousClient.GetAsync(
             $"/hubs/terminals?access_token={token}".ToUri(),
-            Cancel
+            Cancellation
         );
         Assert.Equal(expected, response.StatusCode);
     }
@@ -207,36 +212,40 @@ public sealed class KioskTests(PrintApi api)
     [Fact]
     public async Task Pairing_ConfirmedByStaff_ReturnsTheTerminalTokenOnlyOnce()
     {
-        using var opened = await api.AnonymousClient.PostAsync("/api/print/pairings".ToUri(), content: null, Cancel);
+        using var opened = await api.AnonymousClient.PostAsync(
+            "/api/print/pairings".ToUri(),
+            content: null,
+            Cancellation
+        );
         var pairing = await opened.ReadJsonAsync();
         var claim = $"/api/print/pairings/{(string)pairing["id"]!}".ToUri();
         Assert.Equal(
             "waiting",
-            (string)(await api.AnonymousClient.GetFromJsonAsync<JsonNode>(claim, Cancel))!["state"]!
+            (string)(await api.AnonymousClient.GetFromJsonAsync<JsonNode>(claim, Cancellation))!["state"]!
         );
 
         using var anonymous = await api.AnonymousClient.PostAsJsonAsync(
             "/api/print/terminals/pair".ToUri(),
             new { code = pairing["code"], name = "Hall" },
-            Cancel
+            Cancellation
         );
         Assert.Equal(HttpStatusCode.Unauthorized, anonymous.StatusCode);
         using var confirmed = await api.AdminClient.PostAsJsonAsync(
             "/api/print/terminals/pair".ToUri(),
             new { code = ((string)pairing["code"]!).ToLowerInvariant(), name = "Hall" },
-            Cancel
+            Cancellation
         );
         Assert.Equal(HttpStatusCode.Accepted, confirmed.StatusCode);
-        var given = await api.AnonymousClient.GetFromJsonAsync<JsonNode>(claim, Cancel);
+        var given = await api.AnonymousClient.GetFromJsonAsync<JsonNode>(claim, Cancellation);
 
         Assert.Equal("Hall", (string)given!["name"]!);
         using var me = new HttpRequestMessage(HttpMethod.Get, "/auth/me".ToUri())
         {
             Headers = { Authorization = new AuthenticationHeaderValue("Bearer", (string)given["token"]!) },
         };
-        using var known = await api.AnonymousClient.SendAsync(me, Cancel);
+        using var known = await api.AnonymousClient.SendAsync(me, Cancellation);
         Assert.Equal((string)given["terminal"]!, (string)(await known.ReadJsonAsync())["id"]!);
-        using var again = await api.AnonymousClient.GetAsync(claim, Cancel);
+        using var again = await api.AnonymousClient.GetAsync(claim, Cancellation);
         Assert.Equal(HttpStatusCode.NotFound, again.StatusCode);
     }
 
@@ -250,23 +259,33 @@ public sealed class KioskTests(PrintApi api)
     public async Task Pairing_WithAnUnknownCodeOrInvalidBody_IsRejected(string body, HttpStatusCode expected)
     {
         using var content = new StringContent(body, MediaTypeHeaderValue.Parse("application/json"));
-        using var response = await api.AdminClient.PostAsync("/api/print/terminals/pair".ToUri(), content, Cancel);
+        using var response = await api.AdminClient.PostAsync(
+            "/api/print/terminals/pair".ToUri(),
+            content,
+            Cancellation
+        );
         Assert.Equal(expected, response.StatusCode);
-        using var claim = await api.AnonymousClient.GetAsync("/api/print/pairings/AAAAAAAAnonsense".ToUri(), Cancel);
+        using var claim = await api.AnonymousClient.GetAsync(
+            "/api/print/pairings/AAAAAAAAnonsense".ToUri(),
+            Cancellation
+        );
         Assert.Equal(HttpStatusCode.NotFound, claim.StatusCode);
     }
 
     [Fact]
     public async Task Statistics_AsCsv_HasAHeaderRow_AndRequiresAToken()
     {
-        using var csv = await api.AdminClient.GetAsync("/api/print/statistics?by=member&format=csv".ToUri(), Cancel);
+        using var csv = await api.AdminClient.GetAsync(
+            "/api/print/statistics?by=member&format=csv".ToUri(),
+            Cancellation
+        );
         Assert.Equal("text/csv", csv.Content.Headers.ContentType!.MediaType);
         Assert.StartsWith(
             "key,label,prints,sheets\r\n",
-            await csv.Content.ReadAsStringAsync(Cancel),
+            await csv.Content.ReadAsStringAsync(Cancellation),
             StringComparison.Ordinal
         );
-        using var stranger = await api.AnonymousClient.GetAsync("/api/print/statistics".ToUri(), Cancel);
+        using var stranger = await api.AnonymousClient.GetAsync("/api/print/statistics".ToUri(), Cancellation);
         Assert.Equal(HttpStatusCode.Unauthorized, stranger.StatusCode);
     }
 
@@ -279,14 +298,14 @@ public sealed class KioskTests(PrintApi api)
     [InlineData("format=xlsx", "format")]
     public async Task Statistics_WithAnInvalidQuery_NamesTheParameter(string query, string at)
     {
-        using var response = await api.AdminClient.GetAsync($"/api/print/statistics?{query}".ToUri(), Cancel);
+        using var response = await api.AdminClient.GetAsync($"/api/print/statistics?{query}".ToUri(), Cancellation);
         Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
         Assert.NotNull((await response.ReadJsonAsync())["errors"]![at]);
     }
 
     private async Task<JsonNode> GetFileAsync(string pin) =>
-        (await api.AnonymousClient.GetFromJsonAsync<JsonNode>($"/api/print/files/{pin}".ToUri(), Cancel))!;
+        (await api.AnonymousClient.GetFromJsonAsync<JsonNode>($"/api/print/files/{pin}".ToUri(), Cancellation))!;
 
     private async Task<JsonNode> GetStatisticsAsync(string by) =>
-        (await api.AdminClient.GetFromJsonAsync<JsonNode>($"/api/print/statistics?by={by}".ToUri(), Cancel))!;
+        (await api.AdminClient.GetFromJsonAsync<JsonNode>($"/api/print/statistics?by={by}".ToUri(), Cancellation))!;
 }

@@ -10,33 +10,36 @@ namespace Actors.Api.Tests.Printing;
 internal sealed class ManualConverter : IAsyncDisposable
 {
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
-    private readonly Channel<TcpClient> _conversions = Channel.CreateUnbounded<TcpClient>();
-    private readonly CancellationTokenSource _stop = new();
-    private readonly Task _listening;
+    private readonly Channel<TcpClient> _pendingConversions = Channel.CreateUnbounded<TcpClient>();
+    private readonly CancellationTokenSource _stopSource = new();
+    private readonly Task _listenTask;
 
     public ManualConverter()
     {
         _listener.Start();
-        _listening = ListenAsync(_stop.Token);
+        _listenTask = ListenAsync(_stopSource.Token);
     }
 
     /// <summary>The command-line argument that makes an API process use this converter.</summary>
-    public string Setting => $"--Print:Converter={_listener.LocalEndpoint}";
+    public string CommandLineArgument => $"--Print:Converter={_listener.LocalEndpoint}";
 
     /// <summary>Returns the connection of the next conversion request.</summary>
     public Task<TcpClient> AcceptConversionAsync()
     {
         var cancellationToken = TestContext.Current.CancellationToken;
-        return _conversions.Reader.ReadAsync(cancellationToken).AsTask().WaitAsync(Poll.Timeout, cancellationToken);
+        return _pendingConversions
+            .Reader.ReadAsync(cancellationToken)
+            .AsTask()
+            .WaitAsync(Poll.Timeout, cancellationToken);
     }
 
     public async ValueTask DisposeAsync()
     {
-        await _stop.CancelAsync();
-        await _listening.WaitAsync(CancellationToken.None);
+        await _stopSource.CancelAsync();
+        await _listenTask.WaitAsync(CancellationToken.None);
         _listener.Dispose();
-        _stop.Dispose();
-        while (_conversions.Reader.TryRead(out var connection))
+        _stopSource.Dispose();
+        while (_pendingConversions.Reader.TryRead(out var connection))
         {
             connection.Dispose();
         }
@@ -57,7 +60,7 @@ internal sealed class ManualConverter : IAsyncDisposable
                 }
                 else
                 {
-                    await _conversions.Writer.WriteAsync(connection, cancellationToken);
+                    await _pendingConversions.Writer.WriteAsync(connection, cancellationToken);
                 }
             }
         }

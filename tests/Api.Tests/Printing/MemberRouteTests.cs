@@ -4,12 +4,12 @@ namespace Actors.Api.Tests.Printing;
 [Collection(PrintCollection.Name)]
 public sealed class MemberRouteTests(PrintApi api)
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Put_Member_IsFoundByEitherNumberIgnoringCase()
+    public async Task Member_IsFoundByUnionOrStudentNumber_IgnoringCase()
     {
-        using var put = await PutAsync(
+        using var put = await SaveMembersAsync(
             new
             {
                 users = new[]
@@ -28,18 +28,18 @@ public sealed class MemberRouteTests(PrintApi api)
 
         using var found = await api.AnonymousClient.GetAsync(
             "/print/is_union_member?surname=сидоРОВ&number=U-9".ToUri(),
-            Cancel
+            Cancellation
         );
         Assert.Equal(HttpStatusCode.Accepted, found.StatusCode);
         Assert.Equal(
             """{"surname":"СИДОРОВ","number":"U-9","student_number":"ST-9","union_number":"U-9"}""",
-            await found.Content.ReadAsStringAsync(Cancel)
+            await found.Content.ReadAsStringAsync(Cancellation)
         );
         Assert.Equal(
             "true",
             await api.AnonymousClient.GetStringAsync(
                 "/print/is_union_member?surname=СИДОРОВ&number=st-9&v=1".ToUri(),
-                Cancel
+                Cancellation
             )
         );
     }
@@ -49,22 +49,25 @@ public sealed class MemberRouteTests(PrintApi api)
     {
         using var nobody = await api.AnonymousClient.GetAsync(
             "/print/is_union_member?surname=Nobody&number=1".ToUri(),
-            Cancel
+            Cancellation
         );
         await PrintApi.AssertErrorAsync(nobody, HttpStatusCode.NotFound, "User not found");
         Assert.Equal(
             "false",
             await api.AnonymousClient.GetStringAsync(
                 "/print/is_union_member?surname=Student&number=S-2&v=1".ToUri(),
-                Cancel
+                Cancellation
             )
         );
         using var nul = await api.AnonymousClient.GetAsync(
             "/print/is_union_member?surname=%00x&number=%00".ToUri(),
-            Cancel
+            Cancellation
         );
         Assert.Equal(HttpStatusCode.NotFound, nul.StatusCode);
-        using var without = await api.AnonymousClient.GetAsync("/print/is_union_member?surname=Nobody".ToUri(), Cancel);
+        using var without = await api.AnonymousClient.GetAsync(
+            "/print/is_union_member?surname=Nobody".ToUri(),
+            Cancellation
+        );
         await PrintApi.AssertValidationErrorAsync(without, "query.number");
     }
 
@@ -80,21 +83,21 @@ public sealed class MemberRouteTests(PrintApi api)
         string typedNumber
     )
     {
-        using var put = await PutAsync(new { users = new[] { new { username, union_number = number } } });
+        using var put = await SaveMembersAsync(new { users = new[] { new { username, union_number = number } } });
 
         Assert.Equal(
             "true",
             await api.AnonymousClient.GetStringAsync(
                 $"/print/is_union_member?surname={typedName}&number={typedNumber}&v=1".ToUri(),
-                Cancel
+                Cancellation
             )
         );
     }
 
     [Fact]
-    public async Task Delete_WithASpellingVariant_RequiresExactlyOneMatch()
+    public async Task Delete_ByADifferentlyFormattedNumber_RequiresExactlyOneMatchingMember()
     {
-        using var put = await PutTextAsync(
+        using var put = await SaveMembersFromJsonAsync(
             """{"users":[{"username":"A","union_number":"05301"},{"username":"B","union_number":"0053-01"}]}"""
         );
 
@@ -102,29 +105,32 @@ public sealed class MemberRouteTests(PrintApi api)
             var (number, status) in ((string, int)[])[("5301", 404), ("05301", 204), ("53 01", 204), ("0053-01", 404)]
         )
         {
-            using var response = await api.AdminClient.DeleteAsync($"/api/print/members/{number}".ToUri(), Cancel);
+            using var response = await api.AdminClient.DeleteAsync(
+                $"/api/print/members/{number}".ToUri(),
+                Cancellation
+            );
             Assert.Equal((number, status), (number, (int)response.StatusCode));
         }
     }
 
     [Fact]
-    public async Task Put_AgainWithoutLeadingZeros_ReplacesOnlyTheMemberWithTheSameSurname()
+    public async Task Save_SameNumberWithoutLeadingZeros_ReplacesOnlyTheMemberWithTheSameSurname()
     {
-        using var first = await PutTextAsync(
+        using var first = await SaveMembersFromJsonAsync(
             """{"users":[{"username":"Ёлкин","union_number":"05201"},{"username":"Other","union_number":"005201","student_number":"5201"}]}"""
         );
-        using var again = await PutTextAsync("""{"users":[{"username":"Елкин","union_number":"5201"}]}""");
+        using var again = await SaveMembersFromJsonAsync("""{"users":[{"username":"Елкин","union_number":"5201"}]}""");
 
         var found = await api.AnonymousClient.GetFromJsonAsync<JsonNode>(
             "/print/is_union_member?surname=Ёлкин&number=05201".ToUri(),
-            Cancel
+            Cancellation
         );
         Assert.Equal("5201", (string?)found!["union_number"]);
         Assert.Equal(
             "true",
             await api.AnonymousClient.GetStringAsync(
                 "/print/is_union_member?surname=Other&number=005201&v=1".ToUri(),
-                Cancel
+                Cancellation
             )
         );
     }
@@ -136,9 +142,9 @@ public sealed class MemberRouteTests(PrintApi api)
     [InlineData(
         """{"users":[{"username":"A","union_number":"77","student_number":"x"},{"username":"B","union_number":"78","student_number":"X"}]}"""
     )]
-    public async Task Put_WithDuplicateNumbers_ChangesNothing(string body)
+    public async Task Save_WithDuplicateNumbers_ChangesNothing(string body)
     {
-        using var put = await PutTextAsync(body);
+        using var put = await SaveMembersFromJsonAsync(body);
 
         await PrintApi.AssertErrorAsync(
             put,
@@ -147,7 +153,10 @@ public sealed class MemberRouteTests(PrintApi api)
         );
         Assert.Equal(
             "false",
-            await api.AnonymousClient.GetStringAsync("/print/is_union_member?surname=A&number=77&v=1".ToUri(), Cancel)
+            await api.AnonymousClient.GetStringAsync(
+                "/print/is_union_member?surname=A&number=77&v=1".ToUri(),
+                Cancellation
+            )
         );
     }
 
@@ -163,20 +172,20 @@ public sealed class MemberRouteTests(PrintApi api)
     [InlineData("""{"users":[{"username":"  ","union_number":"1"}]}""", "body.users.0.username")]
     [InlineData("""{"users":[{"username":"A","union_number":7}]}""", "body.users.0.union_number")]
     [InlineData("""{"users":[{"username":"A","student_number":""}]}""", "body.users.0.student_number")]
-    public async Task Put_WithAnInvalidBody_ReportsTheErrorLocation(string body, string at)
+    public async Task Save_WithAnInvalidBody_ReportsTheErrorLocation(string body, string at)
     {
-        using var put = await PutTextAsync(body);
+        using var put = await SaveMembersFromJsonAsync(body);
 
         await PrintApi.AssertValidationErrorAsync(put, at);
     }
 
     [Fact]
-    public async Task Put_WithoutItsScopes_IsRefused()
+    public async Task Save_WithoutTheRequiredScopes_IsRefused()
     {
         using var created = await api.AdminClient.PostAsJsonAsync(
             "/api/tokens".ToUri(),
             new { name = "half", scopes = new[] { "print.user.create", "print.user.update" } },
-            Cancel
+            Cancellation
         );
         using var half = new HttpClient { BaseAddress = api.BaseAddress };
         half.DefaultRequestHeaders.TryAddWithoutValidation(
@@ -187,12 +196,12 @@ public sealed class MemberRouteTests(PrintApi api)
         using var refused = await half.PostAsJsonAsync(
             "/print/is_union_member".ToUri(),
             new { users = Array.Empty<object>() },
-            Cancel
+            Cancellation
         );
         using var nobody = await api.AnonymousClient.PostAsJsonAsync(
             "/print/is_union_member".ToUri(),
             new { users = Array.Empty<object>() },
-            Cancel
+            Cancellation
         );
 
         await PrintApi.AssertErrorAsync(refused, HttpStatusCode.Forbidden);
@@ -202,7 +211,7 @@ public sealed class MemberRouteTests(PrintApi api)
     [Fact]
     public async Task Members_CanBePagedAndDeleted()
     {
-        using var put = await PutAsync(
+        using var put = await SaveMembersAsync(
             new
             {
                 users = Enumerable
@@ -222,7 +231,7 @@ public sealed class MemberRouteTests(PrintApi api)
             var page = (
                 await api.AdminClient.GetFromJsonAsync<JsonNode>(
                     $"/api/print/members?after={after}&limit=2".ToUri(),
-                    Cancel
+                    Cancellation
                 )
             )!;
             numbers.AddRange(page["members"]!.AsArray().Select(member => (string?)member!["unionNumber"] ?? ""));
@@ -230,18 +239,18 @@ public sealed class MemberRouteTests(PrintApi api)
         } while (after > 0);
 
         Assert.Equal(5, numbers.Count(number => number.StartsWith("PAGE-", StringComparison.Ordinal)));
-        using var deleted = await api.AdminClient.DeleteAsync("/api/print/members/page-3".ToUri(), Cancel);
-        using var again = await api.AdminClient.DeleteAsync("/api/print/members/page-3".ToUri(), Cancel);
+        using var deleted = await api.AdminClient.DeleteAsync("/api/print/members/page-3".ToUri(), Cancellation);
+        using var again = await api.AdminClient.DeleteAsync("/api/print/members/page-3".ToUri(), Cancellation);
         Assert.Equal(HttpStatusCode.NoContent, deleted.StatusCode);
         await again.ShouldBeProblemAsync(HttpStatusCode.NotFound, "not_found");
     }
 
-    private Task<HttpResponseMessage> PutAsync(object list) =>
-        api.AdminClient.PostAsJsonAsync("/print/is_union_member".ToUri(), list, Cancel);
+    private Task<HttpResponseMessage> SaveMembersAsync(object list) =>
+        api.AdminClient.PostAsJsonAsync("/print/is_union_member".ToUri(), list, Cancellation);
 
-    private async Task<HttpResponseMessage> PutTextAsync(string body)
+    private async Task<HttpResponseMessage> SaveMembersFromJsonAsync(string body)
     {
         using var content = new StringContent(body, Encoding.UTF8, "application/json");
-        return await api.AdminClient.PostAsync("/print/is_union_member".ToUri(), content, Cancel);
+        return await api.AdminClient.PostAsync("/print/is_union_member".ToUri(), content, Cancellation);
     }
 }

@@ -20,7 +20,7 @@ public sealed class PdfCheckerTests : IDisposable
     [Fact]
     public async Task CountPages_OnABusyMachine_DoesNotTimeOut()
     {
-        await File.WriteAllBytesAsync(_path, PdfBuilder.Pages(3), TestContext.Current.CancellationToken);
+        await File.WriteAllBytesAsync(_path, PdfBuilder.WithPageCount(3), TestContext.Current.CancellationToken);
 
         var counting = _checker.CountPagesAsync(_path, s_timeLimit, _clock, TestContext.Current.CancellationToken);
         _clock.Advance(2 * s_timeLimit);

@@ -15,10 +15,10 @@ public sealed class PinLimiterTests
 
     public PinLimiterTests() => _counter = new AttemptCounter(_clock);
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public void Defaults_HaveNoLookAlikeSymbols_AndOneClientCannotReachTheGlobalLimit()
+    public void DefaultOptions_AvoidLookAlikeSymbols_AndKeepClientLimitsBelowTheGlobalLimits()
     {
         Assert.Equal("ABCDEFGHJKLMNPQRSTUVWXYZ23456789", _options.PinSymbols);
         Assert.Equal(_options.PinSymbols, _options.QrTokenSymbols);
@@ -31,7 +31,7 @@ public sealed class PinLimiterTests
     [InlineData(2, 365)]
     [InlineData(12, 365)]
     [InlineData(25, 225)]
-    public async Task BruteForce_FromManyAddressesAndTerminals_TakesTheExpectedDaysToFindAPin(int terminals, int days)
+    public async Task BruteForce_FromManyAddressesAndTerminals_NeedsMonthsToFindAPin(int terminals, int days)
     {
         using var guesses = NewGuessLimiter();
         var limiter = NewPinLimiter(guesses);
@@ -42,15 +42,15 @@ public sealed class PinLimiterTests
             // Guess more often than the limits allow, from a new address each time and from every terminal.
             for (var i = 0; i < 20; i++)
             {
-                allowedGuesses += await GuessAsync(
+                allowedGuesses += await MakeWrongGuessAsync(
                     limiter,
-                    AnonymousClient(Guid.NewGuid().ToString(), _options.PinMisses)
+                    CreateAnonymousRequester(Guid.NewGuid().ToString(), _options.PinMisses)
                 );
             }
 
             for (var i = 0; i < terminals; i++)
             {
-                allowedGuesses += await GuessAsync(limiter, limiter.GetTerminalClient($"t{i}"));
+                allowedGuesses += await MakeWrongGuessAsync(limiter, limiter.GetTerminalRateLimitKey($"t{i}"));
             }
 
             _clock.Advance(TimeSpan.FromSeconds(30));
@@ -71,27 +71,27 @@ public sealed class PinLimiterTests
     {
         using var guesses = NewGuessLimiter();
         var limiter = NewPinLimiter(guesses);
-        var client = AnonymousClient("1.2.3.4", 3);
+        var client = CreateAnonymousRequester("1.2.3.4", 3);
         for (var i = 0; i < 3; i++)
         {
-            Assert.Equal(1, await GuessAsync(limiter, client));
+            Assert.Equal(1, await MakeWrongGuessAsync(limiter, client));
         }
 
-        var right = await limiter.AttemptAsync(
+        var right = await limiter.RunRateLimitedLookupAsync(
             client,
             surname: null,
             _ => Task.FromResult(true),
             static found => !found,
-            Cancel
+            Cancellation
         );
-        Assert.InRange(right.Wait!.Value, TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(20));
-        _clock.Advance(right.Wait.Value);
-        var afterWaiting = await limiter.AttemptAsync(
+        Assert.InRange(right.RetryAfter!.Value, TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(20));
+        _clock.Advance(right.RetryAfter.Value);
+        var afterWaiting = await limiter.RunRateLimitedLookupAsync(
             client,
             surname: null,
             _ => Task.FromResult(true),
             static found => !found,
-            Cancel
+            Cancellation
         );
         Assert.True(afterWaiting.Value);
     }
@@ -118,44 +118,47 @@ public sealed class PinLimiterTests
         var limiter = NewPinLimiter(guesses);
         for (var i = 0; i < _options.TotalPinMisses; i++)
         {
-            Assert.Equal(1, await GuessAsync(limiter, AnonymousClient($"stranger {i}", _options.PinMisses)));
+            Assert.Equal(
+                1,
+                await MakeWrongGuessAsync(limiter, CreateAnonymousRequester($"stranger {i}", _options.PinMisses))
+            );
         }
 
-        var owner = AnonymousClient("owner", _options.PinMisses);
-        Assert.Equal(0, await GuessAsync(limiter, owner));
-        var rightSurname = await limiter.AttemptAsync(
+        var owner = CreateAnonymousRequester("owner", _options.PinMisses);
+        Assert.Equal(0, await MakeWrongGuessAsync(limiter, owner));
+        var rightSurname = await limiter.RunRateLimitedLookupAsync(
             owner,
             " lovelace ",
             surname => Task.FromResult(surname == "LOVELACE"),
             static found => !found,
-            Cancel
+            Cancellation
         );
         Assert.True(rightSurname.Value);
-        var wrongSurname = await limiter.AttemptAsync(
+        var wrongSurname = await limiter.RunRateLimitedLookupAsync(
             owner,
             "byron",
             surname => Task.FromResult(surname == "LOVELACE"),
             static found => !found,
-            Cancel
+            Cancellation
         );
-        Assert.NotNull(wrongSurname.Wait);
-        Assert.Equal(1, await GuessAsync(limiter, limiter.GetTerminalClient("hall")));
+        Assert.NotNull(wrongSurname.RetryAfter);
+        Assert.Equal(1, await MakeWrongGuessAsync(limiter, limiter.GetTerminalRateLimitKey("hall")));
     }
 
-    private static (GuessKind, Requester) AnonymousClient(string address, int limit) =>
+    private static (GuessKind, Requester) CreateAnonymousRequester(string address, int limit) =>
         (GuessKind.Pins, new Requester(address, limit));
 
     /// <summary>Makes a wrong guess. Returns 1 if it was allowed and 0 if it was throttled.</summary>
-    private static async Task<long> GuessAsync(PinLimiter limiter, (GuessKind, Requester) client)
+    private static async Task<long> MakeWrongGuessAsync(PinLimiter limiter, (GuessKind, Requester) client)
     {
-        var result = await limiter.AttemptAsync(
+        var result = await limiter.RunRateLimitedLookupAsync(
             client,
             surname: null,
             _ => Task.FromResult(false),
             static found => !found,
-            Cancel
+            Cancellation
         );
-        return result.Wait is null ? 1 : 0;
+        return result.RetryAfter is null ? 1 : 0;
     }
 
     private GuessLimiter NewGuessLimiter() => new(_counter, new LimitsOptions(), _clock);

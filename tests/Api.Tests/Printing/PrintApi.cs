@@ -6,14 +6,14 @@ namespace Actors.Api.Tests.Printing;
 /// The in-process API for printing tests. Two timers fire only when a test triggers them. One rotates QR tokens. The
 /// other is the timeout of the ping that checks whether a terminal's old connection is still alive.
 /// </summary>
-public class PrintApi : PrintClient, IAsyncLifetime
+public class PrintApi : PrintFixture, IAsyncLifetime
 {
     // No other timer may have these durations, because TriggerClock identifies a timer by its duration.
     private static readonly TimeSpan s_qrTokenLifetime = TimeSpan.FromSeconds(3_607);
-    private static readonly TimeSpan s_probeTimeout = TimeSpan.FromSeconds(59);
+    private static readonly TimeSpan s_pingTimeout = TimeSpan.FromSeconds(59);
 
     private readonly TriggerClock _clock = new();
-    private readonly TerminalCalls _calls = new();
+    private readonly TerminalCallRecorder _terminalCalls = new();
     private readonly string[] _settings;
 
     public PrintApi()
@@ -24,11 +24,11 @@ public class PrintApi : PrintClient, IAsyncLifetime
     public ApiServer Server { get; private set; } = null!;
 
     /// <summary>The folder of unfinished uploads.</summary>
-    public string SpoolPath => Path.Combine(Server.DataPath, "files", ".spool");
+    public string SpoolFolderPath => Path.Combine(Server.DataPath, "files", ".spool");
 
     internal ManualConverter Converter { get; } = new();
 
-    internal GrainFaults Faults { get; } = new();
+    internal GrainFaults GrainFaults { get; } = new();
 
     /// <summary>Whether the API runs convert.sh instead of using <see cref="Converter"/>.</summary>
     protected virtual bool UsesRealConverter => false;
@@ -79,17 +79,17 @@ public class PrintApi : PrintClient, IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        string[] converter = UsesRealConverter ? [] : [Converter.Setting];
+        string[] converter = UsesRealConverter ? [] : [Converter.CommandLineArgument];
         Server = await ApiServer.StartAsync(
             services =>
                 services
                     .AddSingleton<TimeProvider>(_clock)
-                    .AddSingleton<IIncomingGrainCallFilter>(_calls)
-                    .AddSingleton<IIncomingGrainCallFilter>(Faults),
+                    .AddSingleton<IIncomingGrainCallFilter>(_terminalCalls)
+                    .AddSingleton<IIncomingGrainCallFilter>(GrainFaults),
             [
                 $"--Print:QR_TOKEN_TTL={s_qrTokenLifetime.TotalSeconds}",
                 "--QR_TOKEN_DELAY=300",
-                $"--Print:ProbeTime={s_probeTimeout}",
+                $"--Print:ProbeTime={s_pingTimeout}",
                 // Raise the rate limits, because all tests come from one IP address and their wrong PINs add up.
                 "--Limits:Misses=100000",
                 "--Print:PinMisses=100000",
@@ -116,29 +116,32 @@ public class PrintApi : PrintClient, IAsyncLifetime
     }
 
     /// <summary>Makes every connected terminal rotate its QR token now.</summary>
-    public Task RotateQrTokensAsync() => _clock.FireAsync(s_qrTokenLifetime);
+    public Task RotateQrTokensAsync() => _clock.FireTimersAsync(s_qrTokenLifetime);
 
     /// <summary>
     /// Makes the ping to a terminal's old connection time out now, so that the terminal's new connection takes over.
     /// </summary>
-    public Task TimeOutProbeAsync() => _clock.FireAsync(s_probeTimeout);
+    public Task TimeOutPingAsync() => _clock.FireTimersAsync(s_pingTimeout);
 
     /// <summary>
     /// Waits until the terminal's old connection has answered the ping that checks whether it is alive.
     /// </summary>
     public Task WaitForPingResponseAsync(string terminal) =>
-        WaitForCallAsync(terminal, nameof(ITerminalGrain.MarkProbeAnsweredAsync));
+        WaitForGrainCallAsync(terminal, nameof(ITerminalGrain.MarkPingAnsweredAsync));
 
-    public Task WaitForHelloAsync(string terminal) =>
-        WaitForCallAsync(terminal, nameof(ITerminalGrain.SetAbilitiesAsync));
+    public Task WaitForHelloMessageAsync(string terminal) =>
+        WaitForGrainCallAsync(terminal, nameof(ITerminalGrain.SetAbilitiesAsync));
 
     /// <summary>
     /// Waits until the API has noticed that a terminal disconnected. After that, the terminal can reconnect without
     /// waiting for a ping to its old connection.
     /// </summary>
     public Task WaitForDisconnectAsync(string terminal) =>
-        WaitForCallAsync(terminal, nameof(ITerminalGrain.DisconnectAsync));
+        WaitForGrainCallAsync(terminal, nameof(ITerminalGrain.DisconnectAsync));
 
-    private Task WaitForCallAsync(string terminal, string method) =>
-        _calls.WaitAsync(Server.Services.GetRequiredService<IGrainFactory>().GetTerminalGrain(terminal), method);
+    private Task WaitForGrainCallAsync(string terminal, string method) =>
+        _terminalCalls.WaitForCallAsync(
+            Server.Services.GetRequiredService<IGrainFactory>().GetTerminalGrain(terminal),
+            method
+        );
 }

@@ -8,7 +8,7 @@ namespace Actors.Api.Tests.Printing;
 [Collection(PrintCollection.Name)]
 public sealed class PrintServiceTests(PrintApi api)
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     private IGrainFactory Grains => api.Server.Services.GetRequiredService<IGrainFactory>();
 
@@ -26,12 +26,12 @@ public sealed class PrintServiceTests(PrintApi api)
         var first = await PrintAsync(terminal, token, pin);
         var second = await PrintAsync(terminal, token, pin);
 
-        Assert.Equal(PrintProblems.UnknownQr, second.Problem);
+        Assert.Equal(PrintProblems.UnknownQrToken, second.Problem);
         await AssertVisibleAndCancellableAsync(pin, first.Job!.Id);
     }
 
     [Fact]
-    public async Task Print_AtAFullTerminal_KeepsTheEarlierJobVisibleAndCancellable()
+    public async Task Print_WhenTheTerminalsQueueIsFull_KeepsTheEarlierJobVisibleAndCancellable()
     {
         var (terminal, _) = await api.NewTerminalAsync();
         var pin = await api.NewFileAsync(number: await api.NewMemberAsync());
@@ -43,7 +43,7 @@ public sealed class PrintServiceTests(PrintApi api)
 
         var second = await PrintAsync(terminal, token: null, pin);
 
-        Assert.Equal(PrintProblems.TerminalFull, second.Problem);
+        Assert.Equal(PrintProblems.TerminalQueueFull, second.Problem);
         await AssertVisibleAndCancellableAsync(pin, first.Job!.Id);
     }
 
@@ -55,7 +55,7 @@ public sealed class PrintServiceTests(PrintApi api)
         var file = await Grains.GetPrintFileGrain(pin).GetAsync();
         var quota = Grains.GetPrintQuotaGrain(file!.Owner!.Id);
         await quota.SetLimitAsync(5);
-        api.Faults.FailNext(Grains.GetTerminalGrain(terminal), nameof(ITerminalGrain.PrintAsync));
+        api.GrainFaults.FailNextCall(Grains.GetTerminalGrain(terminal), nameof(ITerminalGrain.QueueJobAsync));
 
         await Assert.ThrowsAsync<InvalidOperationException>(() => PrintAsync(terminal, token: null, pin));
 
@@ -65,13 +65,16 @@ public sealed class PrintServiceTests(PrintApi api)
     private Task<PrintResult> PrintAsync(string terminal, string? token, string pin) =>
         api
             .Server.Services.GetRequiredService<PrintService>()
-            .PrintAsync(terminal, token, [pin], surname: null, Cancel);
+            .PrintAsync(terminal, token, [pin], surname: null, Cancellation);
 
     private async Task AssertVisibleAndCancellableAsync(string pin, Guid job)
     {
         var (file, _) = await api.DownloadFileAsync(pin);
         Assert.Equal(job.ToString(), (string?)file["job"]?["id"]);
-        using var cancelled = await api.AnonymousClient.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
+        using var cancelled = await api.AnonymousClient.DeleteAsync(
+            $"/api/print/files/{pin}/job".ToUri(),
+            Cancellation
+        );
         Assert.Equal(HttpStatusCode.NoContent, cancelled.StatusCode);
     }
 }

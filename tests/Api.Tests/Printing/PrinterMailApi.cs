@@ -12,7 +12,7 @@ internal partial class PrinterMailApi : IAsyncDisposable
 
     public HttpClient Client { get; private set; } = null!;
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [GeneratedRegex("[0-9]{8}", RegexOptions.NonBacktracking)]
     private static partial Regex ConfirmationCodePattern { get; }
@@ -43,7 +43,7 @@ internal partial class PrinterMailApi : IAsyncDisposable
         );
         Client = _server.CreateClient();
         var member = new { surname = "Ann", unionNumber = "7" };
-        using var added = await Client.PostAsJsonAsync("/api/print/members", member, Cancel);
+        using var added = await Client.PostAsJsonAsync("/api/print/members", member, Cancellation);
         added.EnsureSuccessStatusCode();
     }
 
@@ -56,38 +56,41 @@ internal partial class PrinterMailApi : IAsyncDisposable
             number,
             language,
         };
-        using var created = await Client.PostAsJsonAsync("/api/print/printers", owner, Cancel);
+        using var created = await Client.PostAsJsonAsync("/api/print/printers", owner, Cancellation);
         return $"/api/print/printers/{(await created.ReadJsonAsync())["secret"]}";
     }
 
-    public async Task<JsonNode> GetAsync(string path) => (await Client.GetFromJsonAsync<JsonNode>(path, Cancel))!;
+    public async Task<JsonNode> GetAsync(string path) => (await Client.GetFromJsonAsync<JsonNode>(path, Cancellation))!;
 
-    public async Task<string?> GetBoundAddressAsync(string printer) =>
+    public async Task<string?> GetBoundEmailAddressAsync(string printer) =>
         (string?)(await GetAsync(printer))["mail"]!["from"];
 
-    public Task<HttpResponseMessage> RequestCodeAsync(string printer, string address) =>
-        Client.PostAsJsonAsync($"{printer}/mail/codes", new { address }, Cancel);
+    public Task<HttpResponseMessage> RequestConfirmationCodeAsync(string printer, string address) =>
+        Client.PostAsJsonAsync($"{printer}/mail/codes", new { address }, Cancellation);
 
     /// <summary>
     /// Requests a confirmation code for an email address, and returns the code from the resulting email.
     /// </summary>
-    public async Task<string> ReceiveCodeAsync(string printer, string address)
+    public async Task<string> ReceiveConfirmationCodeAsync(string printer, string address)
     {
-        using var requested = await RequestCodeAsync(printer, address);
+        using var requested = await RequestConfirmationCodeAsync(printer, address);
         Assert.Equal(HttpStatusCode.Accepted, requested.StatusCode);
-        return ConfirmationCodePattern.Match((string)(await NextMailAsync())["text"]!).Value;
+        return ConfirmationCodePattern.Match((string)(await WaitForNextMailAsync())["text"]!).Value;
     }
 
-    public Task<HttpResponseMessage> ConfirmAsync(string printer, string code) =>
-        Client.PutAsJsonAsync($"{printer}/mail", new { code }, Cancel);
+    public Task<HttpResponseMessage> SubmitConfirmationCodeAsync(string printer, string code) =>
+        Client.PutAsJsonAsync($"{printer}/mail", new { code }, Cancellation);
 
     public async Task BindEmailAddressAsync(string printer, string address)
     {
-        using var confirmed = await ConfirmAsync(printer, await ReceiveCodeAsync(printer, address));
+        using var confirmed = await SubmitConfirmationCodeAsync(
+            printer,
+            await ReceiveConfirmationCodeAsync(printer, address)
+        );
         Assert.Equal(HttpStatusCode.NoContent, confirmed.StatusCode);
     }
 
-    public Task<JsonNode> NextMailAsync() => _smtp!.NextMailAsync().WaitAsync(Poll.Timeout, Cancel);
+    public Task<JsonNode> WaitForNextMailAsync() => _smtp!.WaitForNextMailAsync().WaitAsync(Poll.Timeout, Cancellation);
 
     public virtual async ValueTask DisposeAsync()
     {

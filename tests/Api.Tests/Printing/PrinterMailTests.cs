@@ -12,9 +12,9 @@ public sealed class PrinterMailTests
         await api.StartApiAsync(TimeProvider.System);
         var printer = await api.CreatePrinterAsync(language: "de");
 
-        using var requested = await api.RequestCodeAsync(printer, "ann@example.org");
+        using var requested = await api.RequestConfirmationCodeAsync(printer, "ann@example.org");
 
-        var mail = await api.NextMailAsync();
+        var mail = await api.WaitForNextMailAsync();
         Assert.StartsWith("Ihr Bestätigungscode: ", (string?)mail["text"], StringComparison.Ordinal);
     }
 
@@ -27,26 +27,26 @@ public sealed class PrinterMailTests
         var strangers = await api.CreatePrinterAsync();
         await api.BindEmailAddressAsync(own, "ann@example.org");
 
-        var code = await api.ReceiveCodeAsync(strangers, "ann@example.org");
+        var code = await api.ReceiveConfirmationCodeAsync(strangers, "ann@example.org");
         foreach (var guess in Enumerable.Repeat("0", MailCodeStore.MaxAttempts).Append(code))
         {
-            using var refused = await api.ConfirmAsync(strangers, guess);
+            using var refused = await api.SubmitConfirmationCodeAsync(strangers, guess);
             await refused.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "mail_code_invalid");
         }
 
-        for (var sent = 2; sent < MailCodeStore.MaxPerRecipient; sent++)
+        for (var sent = 2; sent < MailCodeStore.MaxCodesPerRecipient; sent++)
         {
-            await api.ReceiveCodeAsync(strangers, $"ANN+{sent}@example.org");
+            await api.ReceiveConfirmationCodeAsync(strangers, $"ANN+{sent}@example.org");
         }
 
-        using var excess = await api.RequestCodeAsync(strangers, "ann@example.org");
+        using var excess = await api.RequestConfirmationCodeAsync(strangers, "ann@example.org");
         await excess.ShouldBeProblemAsync(HttpStatusCode.TooManyRequests, "mail_codes_too_many");
-        Assert.Equal("ann@example.org", await api.GetBoundAddressAsync(own));
-        Assert.Null(await api.GetBoundAddressAsync(strangers));
+        Assert.Equal("ann@example.org", await api.GetBoundEmailAddressAsync(own));
+        Assert.Null(await api.GetBoundEmailAddressAsync(strangers));
         string[] invalid = ["ann", "a@b.org, c@d.org", "a@b.org\r\nBcc: c@d.org", "é@b.org", "a@\0"];
         foreach (var address in invalid)
         {
-            using var refused = await api.RequestCodeAsync(strangers, address);
+            using var refused = await api.RequestConfirmationCodeAsync(strangers, address);
             await refused.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "mail_address_invalid");
         }
     }
@@ -57,5 +57,5 @@ public sealed class PrinterMailTests
     [InlineData("ann@xn--universit-j4a.example")]
     [InlineData(" ann@XN--UNIVERSIT-J4A.example ")]
     public void Normalize_AnyFormOfAnAccentedDomain_ReturnsTheSameAddress(string address) =>
-        Assert.Equal("ann@université.example", PrinterMailService.Normalize(address));
+        Assert.Equal("ann@université.example", PrinterMailService.NormalizeAddress(address));
 }

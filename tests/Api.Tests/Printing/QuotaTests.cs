@@ -8,7 +8,7 @@ namespace Actors.Api.Tests.Printing;
 /// </summary>
 public sealed class QuotaTests(QuotaTests.QuotaApi api) : IClassFixture<QuotaTests.QuotaApi>
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Jobs_BeyondTheMonthlyQuota_AreRejectedUntilQuotaIsFreed()
@@ -28,7 +28,10 @@ public sealed class QuotaTests(QuotaTests.QuotaApi api) : IClassFixture<QuotaTes
         var second = (string)(await kiosk.PrintAsync(pin))["id"]!;
 
         // A cancelled job gives its reserved quota back.
-        using var cancelled = await api.AnonymousClient.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
+        using var cancelled = await api.AnonymousClient.DeleteAsync(
+            $"/api/print/files/{pin}/job".ToUri(),
+            Cancellation
+        );
         Assert.Equal(HttpStatusCode.NoContent, cancelled.StatusCode);
         Assert.False(await kiosk.AcknowledgeAsync(second));
         var third = (string)(await kiosk.PrintAsync(pin))["id"]!;
@@ -36,12 +39,12 @@ public sealed class QuotaTests(QuotaTests.QuotaApi api) : IClassFixture<QuotaTes
         // A printed job is charged to the quota.
         Assert.True(await kiosk.AcknowledgeAsync(third));
         await kiosk.ReportProgressAsync(third, "done", 4, 4);
-        using var again = await api.TypePinAsync(token, pin);
+        using var again = await api.EnterPinAtTerminalAsync(token, pin);
         await PrintApi.AssertErrorAsync(again, HttpStatusCode.Forbidden, "5 sheets a month are allowed");
 
-        using var one = await api.TypePinAsync(token, await api.NewFileAsync(pages: 1, number: number));
+        using var one = await api.EnterPinAtTerminalAsync(token, await api.NewFileAsync(pages: 1, number: number));
         Assert.Equal(HttpStatusCode.OK, one.StatusCode);
-        using var more = await api.TypePinAsync(token, await api.NewFileAsync(pages: 1, number: number));
+        using var more = await api.EnterPinAtTerminalAsync(token, await api.NewFileAsync(pages: 1, number: number));
         Assert.Equal(HttpStatusCode.Forbidden, more.StatusCode);
     }
 
@@ -57,11 +60,11 @@ public sealed class QuotaTests(QuotaTests.QuotaApi api) : IClassFixture<QuotaTes
 
         var file = new
         {
-            surname = PrintClient.Surname,
+            surname = PrintFixture.Surname,
             number,
             filename = "a.pdf",
         };
-        using var refused = await api.AnonymousClient.PostAsJsonAsync("/print/file", file, Cancel);
+        using var refused = await api.AnonymousClient.PostAsJsonAsync("/print/file", file, Cancellation);
         Assert.Equal(HttpStatusCode.RequestEntityTooLarge, refused.StatusCode);
         Assert.StartsWith(
             "You have too many files",
@@ -70,13 +73,13 @@ public sealed class QuotaTests(QuotaTests.QuotaApi api) : IClassFixture<QuotaTes
         );
 
         using var deleted = await api.AnonymousClient.DeleteAsync(
-            $"/print/file/{pins[0]}?surname={PrintClient.Surname}&number={number}".ToUri(),
-            Cancel
+            $"/print/file/{pins[0]}?surname={PrintFixture.Surname}&number={number}".ToUri(),
+            Cancellation
         );
         deleted.EnsureSuccessStatusCode();
-        var pin = await api.RegisterAsync(number: number);
+        var pin = await api.RegisterFileAsync(number: number);
 
-        using var large = await api.UploadAsync(pin, [.. PdfBuilder.Pages(1), .. new byte[40_000]]);
+        using var large = await api.UploadAsync(pin, [.. PdfBuilder.WithPageCount(1), .. new byte[40_000]]);
         Assert.Equal(HttpStatusCode.RequestEntityTooLarge, large.StatusCode);
     }
 

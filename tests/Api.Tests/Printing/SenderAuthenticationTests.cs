@@ -17,10 +17,10 @@ public sealed class SenderAuthenticationTests
     [InlineData(ReceivedHeader + DmarcPassHeader + FromAnnHeader, false)]
     [InlineData(ReceivedHeader + DmarcPassHeader + ReceivedHeader + FromAnnHeader, false)]
     [InlineData(DmarcPassHeader + FromAnnHeader, false)]
-    public void Sender_WithTrustAboveReceived_RequiresTheResultsAboveTheFirstReceivedHeader(
+    public void AboveReceivedMode_TrustsAuthenticationResultsOnlyAboveTheFirstReceivedHeader(
         string headers,
         bool isAccepted
-    ) => Assert.Equal(isAccepted, GetSender(headers, MailboxTrust.AboveReceived) is not null);
+    ) => Assert.Equal(isAccepted, GetAuthenticatedSender(headers, MailboxTrust.AboveReceived) is not null);
 
     [Theory]
     [InlineData(ReceivedHeader + DmarcPassHeader + FromAnnHeader)]
@@ -28,7 +28,7 @@ public sealed class SenderAuthenticationTests
     [InlineData(DmarcPassHeader + "From: \"eve@evil.org\" <ann@example.org> (eve@evil.org)\n")]
     [InlineData(DmarcPassHeader + "From: Martin, Ann <ann@example.org>\n")]
     public void Sender_ThatPassedDmarc_IsAccepted(string headers) =>
-        Assert.Equal("ann@example.org", GetSender(headers));
+        Assert.Equal("ann@example.org", GetAuthenticatedSender(headers));
 
     [Theory]
     [InlineData(FromAnnHeader)]
@@ -69,16 +69,17 @@ public sealed class SenderAuthenticationTests
     [InlineData(DmarcPassHeader + FromAnnHeader + "Precedence: bulk\n")]
     [InlineData(DmarcPassHeader + FromAnnHeader + "List-Id: <all.example.org>\n")]
     [InlineData("Return-Path: <>\n" + DmarcPassHeader + FromAnnHeader)]
-    public void Sender_ThatIsForgedAmbiguousOrAutomatic_IsRejected(string headers) => Assert.Null(GetSender(headers));
+    public void Sender_OfAForgedAmbiguousOrAutomatedEmail_IsRejected(string headers) =>
+        Assert.Null(GetAuthenticatedSender(headers));
 
     [Theory]
     [InlineData("xn--universit-j4a.example", "xn--universit-j4a.example")]
     [InlineData("xn--universit-j4a.example", "Université.example")]
     [InlineData("université.example", "xn--universit-j4a.example")]
-    public void Sender_WithAnAccentedDomain_MatchesInBothForms(string passed, string from) =>
+    public void Sender_WithAnAccentedDomain_IsAcceptedInUnicodeOrPunycode(string passed, string from) =>
         Assert.Equal(
             "ann@université.example",
-            GetSender($"{ResultsHeaderPrefix}dmarc=pass header.from={passed}\nFrom: ann@{from}\n")
+            GetAuthenticatedSender($"{ResultsHeaderPrefix}dmarc=pass header.from={passed}\nFrom: ann@{from}\n")
         );
 
     [Fact]
@@ -95,7 +96,7 @@ public sealed class SenderAuthenticationTests
         Assert.Contains("set Mailbox:Trust", Assert.Single(mailbox.Validate()), StringComparison.Ordinal);
     }
 
-    private static string? GetSender(string text, MailboxTrust trust = MailboxTrust.AlwaysAdded)
+    private static string? GetAuthenticatedSender(string text, MailboxTrust trust = MailboxTrust.AlwaysAdded)
     {
         using var stream = new MemoryStream(Encoding.UTF8.GetBytes(text + "\n"));
         var headers = HeaderList.Load(stream, TestContext.Current.CancellationToken);

@@ -14,31 +14,31 @@ internal sealed class StalledUploads(Uri server, string dataPath, int sentBytes)
     /// <summary>
     /// The minimum number of bytes of each upload that reach the disk. The API may keep the rest in a memory buffer.
     /// </summary>
-    public int StoredBytes => sentBytes - (128 << 10);
+    public int MinBytesOnDisk => sentBytes - (128 << 10);
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     /// <summary>Creates a valid PDF that is padded to exactly this length.</summary>
     public static byte[] CreatePaddedPdf(int length)
     {
-        var pdf = PdfBuilder.Pages(1);
+        var pdf = PdfBuilder.WithPageCount(1);
         Array.Resize(ref pdf, length);
         return pdf;
     }
 
-    public Task BeginDocumentAsync(string pin, string? token = null) =>
-        BeginAsync($"PUT /api/print/files/{pin}/document", [], token: token);
+    public Task BeginDocumentUploadAsync(string pin, string? token = null) =>
+        BeginUploadAsync($"PUT /api/print/files/{pin}/document", [], token: token);
 
-    public Task BeginMultipartAsync(string pin) =>
-        BeginAsync(
+    public Task BeginMultipartUploadAsync(string pin) =>
+        BeginUploadAsync(
             $"POST /print/file/{pin}",
             [.. "--x\r\nContent-Disposition: form-data; name=\"file\"\r\nContent-Type: application/pdf\r\n\r\n"u8],
             "multipart/form-data; boundary=x"
         );
 
     public Task BeginPrintJobAsync(TestPrinter printer) =>
-        BeginAsync(
-            $"POST {new Uri(printer.Address).AbsolutePath}",
+        BeginUploadAsync(
+            $"POST {new Uri(printer.IppUrl).AbsolutePath}",
             IppClient.BuildRequest(printer, IppPrinter.Operation.PrintJob, [])
         );
 
@@ -64,8 +64,8 @@ internal sealed class StalledUploads(Uri server, string dataPath, int sentBytes)
     {
         try
         {
-            await stream.WriteAsync(request, Cancel);
-            await stream.ReadExactlyAsync(new byte[1], Cancel);
+            await stream.WriteAsync(request, Cancellation);
+            await stream.ReadExactlyAsync(new byte[1], Cancellation);
         }
         catch (IOException)
         {
@@ -77,7 +77,7 @@ internal sealed class StalledUploads(Uri server, string dataPath, int sentBytes)
     /// Starts an upload without finishing it. Then waits until each upload so far is either rejected or in a spool
     /// file.
     /// </summary>
-    private async Task BeginAsync(
+    private async Task BeginUploadAsync(
         string route,
         byte[] prefix,
         string type = "application/octet-stream",
@@ -86,7 +86,7 @@ internal sealed class StalledUploads(Uri server, string dataPath, int sentBytes)
     {
         var connection = new TcpClient();
         _connections.Add(connection);
-        await connection.ConnectAsync(server.Host, server.Port, Cancel);
+        await connection.ConnectAsync(server.Host, server.Port, Cancellation);
         var head =
             $"{route} HTTP/1.1\r\nHost: localhost\r\nContent-Type: {type}\r\nTransfer-Encoding: chunked\r\n"
             + (token is null ? "\r\n" : $"Authorization: Bearer {token}\r\n\r\n")
@@ -97,7 +97,7 @@ internal sealed class StalledUploads(Uri server, string dataPath, int sentBytes)
         {
             var open = _requests.Count(sent => !sent.IsCompleted);
             var sizes = GetSpoolFileSizes();
-            return open > 0 && sizes.Count == open && sizes.TrueForAll(size => size >= StoredBytes);
+            return open > 0 && sizes.Count == open && sizes.TrueForAll(size => size >= MinBytesOnDisk);
         });
     }
 }

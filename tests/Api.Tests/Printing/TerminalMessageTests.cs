@@ -6,7 +6,7 @@ namespace Actors.Api.Tests.Printing;
 public sealed class TerminalMessageTests
 {
     private const int FuzzInputCount = 200_000;
-    private static readonly Guid s_id = Guid.Parse("0a1b2c3d-0000-4000-8000-00000000000f");
+    private static readonly Guid s_jobId = Guid.Parse("0a1b2c3d-0000-4000-8000-00000000000f");
 
     [Fact]
     public void Parse_KnownMessages_ReturnsTheirFields()
@@ -15,28 +15,28 @@ public sealed class TerminalMessageTests
             new TerminalAbilities(Acknowledges: true, Reports: false),
             Parse("""{"hello":{"ack":true,"more":1}}""")!.Abilities
         );
-        Assert.Equal(s_id, Parse($$"""{"ack":"{{s_id:N}}"}""")!.AcknowledgedId);
-        var report = Parse($$"""{"id":"{{s_id}}","state":"stopped","sheet":7,"of":12,"reason":"paper-out"}""")!;
+        Assert.Equal(s_jobId, Parse($$"""{"ack":"{{s_jobId:N}}"}""")!.AcknowledgedId);
+        var report = Parse($$"""{"id":"{{s_jobId}}","state":"stopped","sheet":7,"of":12,"reason":"paper-out"}""")!;
         Assert.Equal(
-            (s_id, new PrintProgress(PrintState.Stopped, 7, 12, "paper-out")),
+            (s_jobId, new PrintProgress(PrintState.Stopped, 7, 12, "paper-out")),
             (report.ReportedJobId, report.Progress)
         );
         Assert.Equal(
             new PrintProgress(PrintState.Done, null, null, null),
-            Parse($$"""{"id":"{{s_id}}","state":"done","sheet":-1,"of":null}""")!.Progress
+            Parse($$"""{"id":"{{s_jobId}}","state":"done","sheet":-1,"of":null}""")!.Progress
         );
-        Assert.Null(Parse($$"""{"id":"{{s_id}}","state":"queued"}""")!.ReportedJobId);
-        Assert.Null(Parse($$"""{"id":"{{s_id}}","state":"done","of":[]}"""));
+        Assert.Null(Parse($$"""{"id":"{{s_jobId}}","state":"queued"}""")!.ReportedJobId);
+        Assert.Null(Parse($$"""{"id":"{{s_jobId}}","state":"done","of":[]}"""));
     }
 
     [Fact]
-    public void Parse_ManyInputs_NeverThrows()
+    public void Parse_FuzzedInput_NeverThrows()
     {
         string[] seeds =
         [
             """{"hello":{"ack":true,"progress":true}}""",
-            $$"""{"ack":"{{s_id:N}}"}""",
-            $$"""{"id":"{{s_id:N}}","state":"printing","sheet":1,"of":2,"reason":"x"}""",
+            $$"""{"ack":"{{s_jobId:N}}"}""",
+            $$"""{"id":"{{s_jobId:N}}","state":"printing","sheet":1,"of":2,"reason":"x"}""",
         ];
         var random = new Random(7);
         var read = 0;

@@ -8,16 +8,16 @@ public sealed class TerminalSocketTests
 {
     private const int FuzzConnectionCount = 20_000;
     private const int FramesPerConnection = 10;
-    private const string Hello = """{"hello":{"ack":true}}""";
+    private const string HelloMessage = """{"hello":{"ack":true}}""";
 
     [Fact]
     public async Task Receive_FragmentsWithAPingBetween_ReassemblesTheMessage()
     {
         var (taken, _) = await ReceiveAsync([
-            .. BuildFrame(0x01, Hello[..9]),
+            .. BuildFrame(0x01, HelloMessage[..9]),
             .. BuildFrame(0x89, ""),
-            .. BuildFrame(0x80, Hello[9..]),
-            .. BuildFrame(0x81, Hello),
+            .. BuildFrame(0x80, HelloMessage[9..]),
+            .. BuildFrame(0x81, HelloMessage),
         ]);
 
         Assert.Equal(2, taken);
@@ -28,12 +28,12 @@ public sealed class TerminalSocketTests
     {
         byte[][] seeds =
         [
-            BuildFrame(0x81, Hello),
-            BuildFrame(0x81, Hello),
-            BuildFrame(0x81, new string(' ', 200) + Hello),
+            BuildFrame(0x81, HelloMessage),
+            BuildFrame(0x81, HelloMessage),
+            BuildFrame(0x81, new string(' ', 200) + HelloMessage),
             BuildFrame(0x8A, "pong"),
             BuildFrame(0x89, ""),
-            [.. BuildFrame(0x01, Hello[..9]), .. BuildFrame(0x80, Hello[9..])],
+            [.. BuildFrame(0x01, HelloMessage[..9]), .. BuildFrame(0x80, HelloMessage[9..])],
             BuildFrame(0x82, "binary"),
             BuildFrame(0x88, ""),
         ];
@@ -74,14 +74,14 @@ public sealed class TerminalSocketTests
         using var socket = new TerminalSocket(
             "hall",
             grain: null!,
-            new LastSeenStream(new ReplayStream(bytes), TimeProvider.System),
+            new PingableStream(new ReplayStream(bytes), TimeProvider.System),
             prefix: "",
             TimeProvider.System
         );
         var taken = 0;
         try
         {
-            await socket.ReceiveAsync(_ =>
+            await socket.RunReceiveLoopAsync(_ =>
             {
                 taken++;
                 return Task.CompletedTask;

@@ -4,7 +4,7 @@ namespace Actors.Api.Tests.Printing;
 [Collection(PrintCollection.Name)]
 public sealed class TerminalTests(PrintApi api)
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData("")]
@@ -20,17 +20,20 @@ public sealed class TerminalTests(PrintApi api)
             shown = await ReadQrTokenAsync(terminal);
             using (var printed = await api.PrintAsync(shown, pins[0], pins[1].ToLowerInvariant(), pins[0]))
             {
-                Assert.Equal("""{"status":"ok"}""", await printed.Content.ReadAsStringAsync(Cancel));
+                Assert.Equal("""{"status":"ok"}""", await printed.Content.ReadAsStringAsync(Cancellation));
             }
 
-            var job = await terminal.ReadUntilAsync("files", Cancel);
+            var job = await terminal.ReadUntilMessageWithAsync("files", Cancellation);
             Assert.NotEqual(shown, (string)job["qr_token"]!);
             Assert.Null(job["id"]);
             Assert.Equal(
                 """{"pages":"1-2","copies":2,"two_sided":false}""",
                 job["files"]![0]!["options"]!.ToJsonString()
             );
-            Assert.Equal([PdfBuilder.Pages(2), PdfBuilder.Pages(3)], await terminal.DownloadFilesAsync(job, Cancel));
+            Assert.Equal(
+                [PdfBuilder.WithPageCount(2), PdfBuilder.WithPageCount(3)],
+                await terminal.DownloadFilesAsync(job, Cancellation)
+            );
             using var again = await api.PrintAsync(shown, pins[0]);
             await PrintApi.AssertErrorAsync(again, HttpStatusCode.BadRequest, "Terminal not found by QR");
         }
@@ -65,7 +68,7 @@ public sealed class TerminalTests(PrintApi api)
             JsonNode frame;
             do
             {
-                frame = (await terminal.ReadAsync(Cancel))!;
+                frame = (await terminal.ReadAsync(Cancellation))!;
                 codes.Add((string)frame["qr_token"]!);
             } while (frame[member] is null);
         }
@@ -79,35 +82,36 @@ public sealed class TerminalTests(PrintApi api)
         await using (var terminal = await ConnectAsync(token))
         {
             using var printed = await api.PrintAsync(await ReadQrTokenAsync(terminal), first, second);
-            var job = await terminal.ReadUntilAsync("files", Cancel);
+            var job = await terminal.ReadUntilMessageWithAsync("files", Cancellation);
             job["files"]!.AsArray().RemoveAt(1);
-            await terminal.DownloadFilesAsync(job, Cancel);
+            await terminal.DownloadFilesAsync(job, Cancellation);
             terminal.Abort();
         }
 
         await api.WaitForDisconnectAsync(id);
         await using var later = await ConnectAsync(token);
-        var rest = await later.ReadUntilAsync("files", Cancel);
+        var rest = await later.ReadUntilMessageWithAsync("files", Cancellation);
         Assert.Single(rest["files"]!.AsArray());
-        Assert.Equal([PdfBuilder.Pages(4)], await later.DownloadFilesAsync(rest, Cancel));
+        Assert.Equal([PdfBuilder.WithPageCount(4)], await later.DownloadFilesAsync(rest, Cancellation));
     }
 
     [Fact]
-    public async Task Job_AfterOnlyAHeadRequest_IsRedelivered()
+    public async Task Job_WhoseFileWasOnlyRequestedWithHead_IsRedelivered()
     {
         var (id, token) = await api.NewTerminalAsync();
         var pin = await api.NewFileAsync();
         await using (var terminal = await ConnectAsync(token))
         {
             using var printed = await api.PrintAsync(await ReadQrTokenAsync(terminal), pin);
-            var name = (string)(await terminal.ReadUntilAsync("files", Cancel))["files"]![0]!["filename"]!;
+            var name = (string)
+                (await terminal.ReadUntilMessageWithAsync("files", Cancellation))["files"]![0]!["filename"]!;
             using var headRequest = new HttpRequestMessage(HttpMethod.Head, $"/print/static/{name}".ToUri())
             {
                 Headers = { Authorization = new AuthenticationHeaderValue("Bearer", token) },
             };
-            using var headers = await api.AnonymousClient.SendAsync(headRequest, Cancel);
+            using var headers = await api.AnonymousClient.SendAsync(headRequest, Cancellation);
             Assert.Equal(
-                (HttpStatusCode.OK, PdfBuilder.Pages(2).Length),
+                (HttpStatusCode.OK, PdfBuilder.WithPageCount(2).Length),
                 (headers.StatusCode, (int)headers.Content.Headers.ContentLength!)
             );
             terminal.Abort();
@@ -115,8 +119,8 @@ public sealed class TerminalTests(PrintApi api)
 
         await api.WaitForDisconnectAsync(id);
         await using var later = await ConnectAsync(token);
-        var job = await later.ReadUntilAsync("files", Cancel);
-        Assert.Equal([PdfBuilder.Pages(2)], await later.DownloadFilesAsync(job, Cancel));
+        var job = await later.ReadUntilMessageWithAsync("files", Cancellation);
+        Assert.Equal([PdfBuilder.WithPageCount(2)], await later.DownloadFilesAsync(job, Cancellation));
     }
 
     [Fact]
@@ -133,17 +137,17 @@ public sealed class TerminalTests(PrintApi api)
         Assert.NotEqual(before, current);
 
         // The print job came with a new QR token. Rotate once more, and check that this token is still accepted.
-        var next = (string)(await terminal.ReadUntilAsync("files", Cancel))["qr_token"]!;
+        var next = (string)(await terminal.ReadUntilMessageWithAsync("files", Cancellation))["qr_token"]!;
         var after = await RotateQrTokenAsync(terminal);
         using var one = await api.PrintAsync(next, pin);
         using var other = await api.PrintAsync(after, pin);
         Assert.Equal([HttpStatusCode.OK, HttpStatusCode.OK], new[] { one.StatusCode, other.StatusCode });
-        await terminal.ReadUntilAsync("files", Cancel);
-        await terminal.ReadUntilAsync("files", Cancel);
+        await terminal.ReadUntilMessageWithAsync("files", Cancellation);
+        await terminal.ReadUntilMessageWithAsync("files", Cancellation);
     }
 
     [Fact]
-    public async Task Print_AcceptsAQrTokenAloneInAUrlOrExchangedForAClaim()
+    public async Task Print_AcceptsABareQrToken_AQrUrl_OrAClaimToken()
     {
         var (_, token) = await api.NewTerminalAsync();
         var pin = await api.NewFileAsync();
@@ -154,13 +158,13 @@ public sealed class TerminalTests(PrintApi api)
         {
             using var printed = await api.PrintAsync(prefix + shown[^6..], pin);
             Assert.Equal(HttpStatusCode.OK, printed.StatusCode);
-            shown = (string)(await terminal.ReadUntilAsync("files", Cancel))["qr_token"]!;
+            shown = (string)(await terminal.ReadUntilMessageWithAsync("files", Cancellation))["qr_token"]!;
         }
 
         using var claimed = await api.AnonymousClient.PostAsJsonAsync(
             "/api/print/claims".ToUri(),
             new { qrToken = shown },
-            Cancel
+            Cancellation
         );
         var claim = await claimed.ReadJsonAsync();
         Assert.Equal(("Corridor", 600), ((string)claim["terminal"]!, (int)claim["expiresIn"]!));
@@ -173,7 +177,7 @@ public sealed class TerminalTests(PrintApi api)
     public async Task Print_InvalidRequest_IsRejectedWithoutConsumingTheQrToken()
     {
         var (_, token) = await api.NewTerminalAsync();
-        var (pin, empty) = (await api.NewFileAsync(), await api.RegisterAsync());
+        var (pin, empty) = (await api.NewFileAsync(), await api.RegisterFileAsync());
         await using var terminal = await ConnectAsync(token);
         var shown = await ReadQrTokenAsync(terminal);
 
@@ -198,7 +202,7 @@ public sealed class TerminalTests(PrintApi api)
         using var created = await api.AdminClient.PostAsJsonAsync(
             "/api/tokens".ToUri(),
             new { name = "other", scopes = new[] { "print.file.send" } },
-            Cancel
+            Cancellation
         );
         foreach (
             var (token, error) in ((string?, string)[])
@@ -210,8 +214,8 @@ public sealed class TerminalTests(PrintApi api)
         )
         {
             await using var terminal = await ConnectAsync(token);
-            Assert.Equal($$"""{"error":"{{error}}"}""", (await terminal.ReadAsync(Cancel))!.ToJsonString());
-            Assert.Null(await terminal.ReadAsync(Cancel));
+            Assert.Equal($$"""{"error":"{{error}}"}""", (await terminal.ReadAsync(Cancellation))!.ToJsonString());
+            Assert.Null(await terminal.ReadAsync(Cancellation));
             Assert.True(terminal.IsClosedNormally);
         }
     }
@@ -222,19 +226,19 @@ public sealed class TerminalTests(PrintApi api)
         var (id, token) = await api.NewTerminalAsync();
         await using var first = await ConnectAsync(token);
         await ReadQrTokenAsync(first);
-        var reading = first.ReadUntilAsync("reboot", Cancel);
+        var reading = first.ReadUntilMessageWithAsync("reboot", Cancellation);
 
         await using var second = await ConnectAsync(token);
         await api.WaitForPingResponseAsync(id);
-        await api.TimeOutProbeAsync();
+        await api.TimeOutPingAsync();
 
-        Assert.Equal("""{"error":"Token already used"}""", (await second.ReadAsync(Cancel))!.ToJsonString());
-        Assert.Null(await second.ReadAsync(Cancel));
+        Assert.Equal("""{"error":"Token already used"}""", (await second.ReadAsync(Cancellation))!.ToJsonString());
+        Assert.Null(await second.ReadAsync(Cancellation));
 
         using var rebooted = await api.AdminClient.PostAsJsonAsync(
             $"/api/print/terminals/{id}/commands".ToUri(),
             new { command = "reboot" },
-            Cancel
+            Cancellation
         );
         Assert.True((bool)(await reading)["reboot"]!);
         Assert.True((bool)(await api.GetTerminalAsync(id))["connected"]!);
@@ -250,10 +254,10 @@ public sealed class TerminalTests(PrintApi api)
 
         // The test has stopped reading from the first connection, so that connection does not answer pings.
         await using var next = await ConnectAsync(token);
-        await api.TimeOutProbeAsync();
+        await api.TimeOutPingAsync();
 
-        var job = await next.ReadUntilAsync("files", Cancel);
-        Assert.Single(await next.DownloadFilesAsync(job, Cancel));
+        var job = await next.ReadUntilMessageWithAsync("files", Cancellation);
+        Assert.Single(await next.DownloadFilesAsync(job, Cancellation));
     }
 
     [Fact]
@@ -264,8 +268,10 @@ public sealed class TerminalTests(PrintApi api)
         await SendCommandAsync("reboot", token);
         await using (var terminal = await ConnectAsync(token))
         {
-            Assert.True((bool)(await terminal.ReadUntilAsync("manual_update", Cancel))["manual_update"]!);
-            var reboot = await terminal.ReadUntilAsync("reboot", Cancel);
+            Assert.True(
+                (bool)(await terminal.ReadUntilMessageWithAsync("manual_update", Cancellation))["manual_update"]!
+            );
+            var reboot = await terminal.ReadUntilMessageWithAsync("reboot", Cancellation);
             Assert.NotNull(reboot["qr_token"]);
             await RotateQrTokenAsync(terminal);
         }
@@ -274,19 +280,19 @@ public sealed class TerminalTests(PrintApi api)
         using var unknown = await api.AdminClient.PostAsJsonAsync(
             "/admin/reboot".ToUri(),
             new { terminal_token = "act_nobody" },
-            Cancel
+            Cancellation
         );
         await PrintApi.AssertErrorAsync(unknown, HttpStatusCode.BadRequest, "Terminal not found by token");
         using var stranger = await api.AnonymousClient.PostAsJsonAsync(
             "/print/admin/update".ToUri(),
             new { terminal_token = token },
-            Cancel
+            Cancellation
         );
         await PrintApi.AssertErrorAsync(stranger, HttpStatusCode.Unauthorized);
     }
 
     [Fact]
-    public async Task Terminal_ThatAcknowledges_PrintsAtMostOnce()
+    public async Task AcknowledgedJob_IsNotSentAgainAfterAReconnect()
     {
         var (id, token) = await api.NewTerminalAsync();
         var (first, second) = (await api.NewFileAsync(), await api.NewFileAsync());
@@ -294,17 +300,17 @@ public sealed class TerminalTests(PrintApi api)
             other;
         await using (var terminal = await ConnectAsync(token))
         {
-            await terminal.SendAsync("""{"hello":{"ack":true,"progress":true}}""", Cancel);
-            await api.WaitForHelloAsync(id);
+            await terminal.SendAsync("""{"hello":{"ack":true,"progress":true}}""", Cancellation);
+            await api.WaitForHelloMessageAsync(id);
             using var one = await api.PrintAsync(await ReadQrTokenAsync(terminal), first);
-            var job = await terminal.ReadUntilAsync("files", Cancel);
+            var job = await terminal.ReadUntilMessageWithAsync("files", Cancellation);
             taken = (string)job["id"]!;
             using var two = await api.PrintAsync((string)job["qr_token"]!, second);
-            other = GetFileName(await terminal.ReadUntilAsync("id", Cancel));
-            await terminal.SendAsync($$"""{"ack":"{{taken}}"}""", Cancel);
+            other = GetFileName(await terminal.ReadUntilMessageWithAsync("id", Cancellation));
+            await terminal.SendAsync($$"""{"ack":"{{taken}}"}""", Cancellation);
             await terminal.SendAsync(
                 $$"""{"id":"{{taken}}","state":"stopped","sheet":1,"of":2,"reason":"paper-out"}""",
-                Cancel
+                Cancellation
             );
             await Eventually.TrueAsync(async () => (string?)(await FindJobAsync(id, taken))?["reason"] == "paper-out");
             terminal.Abort();
@@ -313,11 +319,11 @@ public sealed class TerminalTests(PrintApi api)
         await api.WaitForDisconnectAsync(id);
         Assert.Equal("unknown", (string?)(await FindJobAsync(id, taken))?["state"]);
         await using var later = await ConnectAsync(token);
-        await later.SendAsync("""{"hello":{"ack":true}}""", Cancel);
-        Assert.Equal(other, GetFileName(await later.ReadUntilAsync("files", Cancel)));
+        await later.SendAsync("""{"hello":{"ack":true}}""", Cancellation);
+        Assert.Equal(other, GetFileName(await later.ReadUntilMessageWithAsync("files", Cancellation)));
 
         // The terminal reports that it printed the first job while it was disconnected.
-        await later.SendAsync($$"""{"id":"{{taken}}","state":"done"}""", Cancel);
+        await later.SendAsync($$"""{"id":"{{taken}}","state":"done"}""", Cancellation);
         await Eventually.TrueAsync(async () => (string?)(await FindJobAsync(id, taken))?["state"] == "done");
     }
 
@@ -328,15 +334,15 @@ public sealed class TerminalTests(PrintApi api)
         await using (var terminal = await ConnectAsync(token))
         {
             using var early = await api.PrintAsync(await ReadQrTokenAsync(terminal), await api.NewFileAsync());
-            var plain = await terminal.ReadUntilAsync("files", Cancel);
+            var plain = await terminal.ReadUntilMessageWithAsync("files", Cancellation);
             var earlyId = (string)(await api.GetTerminalAsync(id))["jobs"]![0]!["id"]!;
-            await terminal.SendAsync("""{"hello":{"ack":true}}""", Cancel);
+            await terminal.SendAsync("""{"hello":{"ack":true}}""", Cancellation);
             using var late = await api.PrintAsync((string)plain["qr_token"]!, await api.NewFileAsync());
             var lateId = (string)(await api.GetTerminalAsync(id))["jobs"]![0]!["id"]!;
-            await terminal.SendAsync($$"""{"ack":"{{lateId}}"}""", Cancel);
+            await terminal.SendAsync($$"""{"ack":"{{lateId}}"}""", Cancellation);
             await Eventually.TrueAsync(async () => (string?)(await FindJobAsync(id, lateId))?["state"] == "taken");
 
-            await terminal.DownloadFilesAsync(plain, Cancel);
+            await terminal.DownloadFilesAsync(plain, Cancellation);
 
             await Eventually.TrueAsync(async () => (string?)(await FindJobAsync(id, earlyId))?["state"] == "taken");
         }
@@ -356,11 +362,11 @@ public sealed class TerminalTests(PrintApi api)
         await using var terminal = await ConnectAsync(token);
         await ReadQrTokenAsync(terminal);
 
-        await terminal.SendAsync(text, Cancel);
+        await terminal.SendAsync(text, Cancellation);
 
         // Messages are handled in order. Once the API has handled this hello, it has also handled the unknown message.
-        await terminal.SendAsync("""{"hello":{"ack":true}}""", Cancel);
-        await api.WaitForHelloAsync(id);
+        await terminal.SendAsync("""{"hello":{"ack":true}}""", Cancellation);
+        await api.WaitForHelloMessageAsync(id);
         await RotateQrTokenAsync(terminal);
     }
 
@@ -371,13 +377,13 @@ public sealed class TerminalTests(PrintApi api)
         await using var terminal = await ConnectAsync(token);
         await ReadQrTokenAsync(terminal);
 
-        await terminal.SendAsync(new string('x', 100_000), Cancel);
+        await terminal.SendAsync(new string('x', 100_000), Cancellation);
 
         await Eventually.TrueAsync(async () =>
         {
             try
             {
-                return await terminal.ReadAsync(Cancel) is null;
+                return await terminal.ReadAsync(Cancellation) is null;
             }
             catch (System.Net.WebSockets.WebSocketException)
             {
@@ -387,45 +393,45 @@ public sealed class TerminalTests(PrintApi api)
     }
 
     [Fact]
-    public async Task Pin_TypedTwiceAtATerminal_CountsOnePrint_AndAnonymousLookupsCountNone()
+    public async Task PinLookup_CountsAsAPrintOnlyAtATerminal_AndOnlyOnce()
     {
         var (id, token) = await api.NewTerminalAsync();
         var pin = await api.NewFileAsync();
         await using var terminal = await ConnectAsync(token);
-        using var bot = await api.AnonymousClient.GetAsync($"/print/file/{pin}".ToUri(), Cancel);
-        using var typed = await terminal.SubmitPinAsync(pin.ToLowerInvariant(), Cancel);
-        using var retried = await terminal.SubmitPinAsync(pin, Cancel);
+        using var bot = await api.AnonymousClient.GetAsync($"/print/file/{pin}".ToUri(), Cancellation);
+        using var typed = await terminal.SubmitPinAsync(pin.ToLowerInvariant(), Cancellation);
+        using var retried = await terminal.SubmitPinAsync(pin, Cancellation);
 
         // A terminal receives an explicit page range, so that it cannot print more pages than the member is charged
         // for.
-        var expected = (await bot.Content.ReadAsStringAsync(Cancel)).Replace(
+        var expected = (await bot.Content.ReadAsStringAsync(Cancellation)).Replace(
             "\"pages\":\"\"",
             "\"pages\":\"1-2\"",
             StringComparison.Ordinal
         );
-        Assert.Equal(expected, await typed.Content.ReadAsStringAsync(Cancel));
-        Assert.Equal(expected, await retried.Content.ReadAsStringAsync(Cancel));
+        Assert.Equal(expected, await typed.Content.ReadAsStringAsync(Cancellation));
+        Assert.Equal(expected, await retried.Content.ReadAsStringAsync(Cancellation));
         var statistics = (
-            await api.AdminClient.GetFromJsonAsync<JsonNode>("/api/print/statistics?by=terminal", Cancel)
+            await api.AdminClient.GetFromJsonAsync<JsonNode>("/api/print/statistics?by=terminal", Cancellation)
         )!;
         var row = Assert.Single(statistics["rows"]!.AsArray(), part => (string?)part!["key"] == id)!;
         Assert.Equal((1, 2), ((int)row["prints"]!, (int)row["sheets"]!));
     }
 
     [Fact]
-    public async Task Qr_WithoutAWebSocket_ReturnsUpgradeRequired()
+    public async Task TerminalSocketRoute_OverPlainHttp_ReturnsUpgradeRequired()
     {
-        using var response = await api.AnonymousClient.GetAsync("/print/qr".ToUri(), Cancel);
+        using var response = await api.AnonymousClient.GetAsync("/print/qr".ToUri(), Cancellation);
 
         await PrintApi.AssertErrorAsync(response, HttpStatusCode.UpgradeRequired);
     }
 
     private static async Task<string> ReadQrTokenAsync(WindowsTerminal terminal) =>
-        (string)(await terminal.ReadUntilAsync("qr_token", Cancel))["qr_token"]!;
+        (string)(await terminal.ReadUntilMessageWithAsync("qr_token", Cancellation))["qr_token"]!;
 
-    private static async Task<string> ReadQrTokenOnlyAsync(WindowsTerminal terminal)
+    private static async Task<string> ReadFrameWithOnlyAQrTokenAsync(WindowsTerminal terminal)
     {
-        var frame = (await terminal.ReadAsync(Cancel))!.AsObject();
+        var frame = (await terminal.ReadAsync(Cancellation))!.AsObject();
         Assert.Equal(["qr_token"], frame.Select(member => member.Key));
         return (string)frame["qr_token"]!;
     }
@@ -436,7 +442,7 @@ public sealed class TerminalTests(PrintApi api)
     private async Task<string> RotateQrTokenAsync(WindowsTerminal terminal)
     {
         await api.RotateQrTokensAsync();
-        return await ReadQrTokenOnlyAsync(terminal);
+        return await ReadFrameWithOnlyAQrTokenAsync(terminal);
     }
 
     /// <summary>Reconnects a terminal and asserts that it receives only QR tokens, and no job or command.</summary>
@@ -444,21 +450,21 @@ public sealed class TerminalTests(PrintApi api)
     {
         await api.WaitForDisconnectAsync(id);
         await using var terminal = await ConnectAsync(token);
-        await ReadQrTokenOnlyAsync(terminal);
+        await ReadFrameWithOnlyAQrTokenAsync(terminal);
         await RotateQrTokenAsync(terminal);
     }
 
     private Task<WindowsTerminal> ConnectAsync(string? token) =>
-        WindowsTerminal.ConnectAsync(api.BaseAddress, token, Cancel);
+        WindowsTerminal.ConnectAsync(api.BaseAddress, token, Cancellation);
 
     private async Task SendCommandAsync(string command, string token)
     {
         using var response = await api.AdminClient.PostAsJsonAsync(
             $"/admin/{command}".ToUri(),
             new { terminal_token = token },
-            Cancel
+            Cancellation
         );
-        Assert.Equal("""{"status":"ok"}""", await response.Content.ReadAsStringAsync(Cancel));
+        Assert.Equal("""{"status":"ok"}""", await response.Content.ReadAsStringAsync(Cancellation));
     }
 
     private async Task<JsonNode?> FindJobAsync(string terminal, string job) =>

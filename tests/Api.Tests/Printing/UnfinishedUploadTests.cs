@@ -10,7 +10,7 @@ public sealed class UnfinishedUploadTests(UnfinishedUploadTests.MemberQuotaApi a
     private const int QuotaBytes = 3_000_000;
     private const int SentBytes = 2_000_000;
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData("one PIN")]
@@ -31,21 +31,21 @@ public sealed class UnfinishedUploadTests(UnfinishedUploadTests.MemberQuotaApi a
     }
 
     [Fact]
-    public async Task Uploads_FromOneAddress_LeaveRoomInTheSpoolForOthers()
+    public async Task UnfinishedUploads_FromOneIpAddress_CannotFillTheSpoolFolder()
     {
         await using var limited = await PrintApi.StartAsync($"--Print:SpoolBytes={4 * QuotaBytes}");
         using var uploads = CreateStalledUploads(limited);
         for (var i = 0; i < 7; i++)
         {
-            await uploads.BeginDocumentAsync(await limited.RegisterAsync());
+            await uploads.BeginDocumentUploadAsync(await limited.RegisterFileAsync());
         }
 
-        using var other = limited.Server.CreateClientFrom("192.0.2.2");
+        using var other = limited.Server.CreateClientFromIpAddress("192.0.2.2");
         using var document = new ByteArrayContent(StalledUploads.CreatePaddedPdf(SentBytes));
         using var response = await other.PutAsync(
-            $"/api/print/files/{await limited.RegisterAsync()}/document",
+            $"/api/print/files/{await limited.RegisterFileAsync()}/document",
             document,
-            Cancel
+            Cancellation
         );
 
         Assert.Equal(HttpStatusCode.NoContent, response.StatusCode);
@@ -55,20 +55,20 @@ public sealed class UnfinishedUploadTests(UnfinishedUploadTests.MemberQuotaApi a
     public async Task Upload_RetriedWhileTheFirstAttemptStillHoldsTheQuota_IsAccepted()
     {
         var number = await api.NewMemberAsync();
-        var pin = await api.RegisterAsync(number: number);
+        var pin = await api.RegisterFileAsync(number: number);
         using var uploads = CreateStalledUploads(api);
-        await uploads.BeginMultipartAsync(pin);
+        await uploads.BeginMultipartUploadAsync(pin);
 
-        using var retried = await api.PutDocumentAsync(pin, StalledUploads.CreatePaddedPdf(SentBytes), Cancel);
+        using var retried = await api.PutDocumentAsync(pin, StalledUploads.CreatePaddedPdf(SentBytes), Cancellation);
         using var filled = await api.PutDocumentAsync(
-            await api.RegisterAsync(number: number),
+            await api.RegisterFileAsync(number: number),
             StalledUploads.CreatePaddedPdf(QuotaBytes - SentBytes),
-            Cancel
+            Cancellation
         );
         using var excess = await api.PutDocumentAsync(
-            await api.RegisterAsync(number: number),
-            PdfBuilder.Pages(1),
-            Cancel
+            await api.RegisterFileAsync(number: number),
+            PdfBuilder.WithPageCount(1),
+            Cancellation
         );
 
         Assert.Equal(HttpStatusCode.NoContent, retried.StatusCode);
@@ -87,41 +87,41 @@ public sealed class UnfinishedUploadTests(UnfinishedUploadTests.MemberQuotaApi a
         Assert.Equal(2, uploads.GetSpoolFileSizes().Count);
         var own = await ipp.NewPrinterAsync(member: strangers.Member);
 
-        var response = await ipp.PrintAsync(own, PdfBuilder.Pages(1));
+        var response = await ipp.PrintAsync(own, PdfBuilder.WithPageCount(1));
 
         Assert.Equal((int)PrinterJobState.Completed, response.GetNumber("job-state"));
         await uploads.AbortAsync();
     }
 
     [Fact]
-    public async Task Conversion_WhenTheClientLeaves_IsCancelledAndItsFileRemoved()
+    public async Task Conversion_WhenTheClientDisconnects_IsCancelledAndItsFileRemoved()
     {
         using var leaving = new CancellationTokenSource();
-        var upload = api.PutDocumentAsync(await api.RegisterAsync(), Samples.Read("photo.jpg"), leaving.Token);
+        var upload = api.PutDocumentAsync(await api.RegisterFileAsync(), SampleFiles.Read("photo.jpg"), leaving.Token);
         using var conversion = await api.Converter.AcceptConversionAsync();
 
         await leaving.CancelAsync();
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => upload);
         // Wait until the API closes its connection to the converter.
-        await conversion.GetStream().CopyToAsync(Stream.Null, Cancel).WaitAsync(Poll.Timeout, Cancel);
-        await Eventually.TrueAsync(() => Directory.GetFiles(api.SpoolPath).Length == 0);
+        await conversion.GetStream().CopyToAsync(Stream.Null, Cancellation).WaitAsync(Poll.Timeout, Cancellation);
+        await Eventually.TrueAsync(() => Directory.GetFiles(api.SpoolFolderPath).Length == 0);
     }
 
     [Fact]
-    public async Task Conversion_WhoseResultExceedsTheQuota_IsRefusedBeforeTheResultEnds()
+    public async Task Conversion_IsRejectedAsSoonAsItsOutputExceedsTheQuota()
     {
         const int ReadBufferBytes = 64 << 10;
-        var pin = await api.RegisterAsync(number: await api.NewMemberAsync());
-        var upload = api.PutDocumentAsync(pin, [0xFF, 0xD8, 0xFF, 0], Cancel);
+        var pin = await api.RegisterFileAsync(number: await api.NewMemberAsync());
+        var upload = api.PutDocumentAsync(pin, [0xFF, 0xD8, 0xFF, 0], Cancellation);
         using var conversion = await api.Converter.AcceptConversionAsync();
 
         // Exceed the quota by less than one read buffer, so that the API reads all this data before it rejects it. With
         // unread data left, the API would reset the connection, and this write could fail.
         byte[] unfinished = [.. "9000000\n"u8, .. new byte[((QuotaBytes / ReadBufferBytes) + 1) * ReadBufferBytes]];
-        await conversion.GetStream().WriteAsync(unfinished, Cancel);
+        await conversion.GetStream().WriteAsync(unfinished, Cancellation);
 
-        using var refused = await upload.WaitAsync(Poll.Timeout, Cancel);
+        using var refused = await upload.WaitAsync(Poll.Timeout, Cancellation);
         await refused.ShouldBeProblemAsync(HttpStatusCode.RequestEntityTooLarge, "files_too_many");
     }
 
@@ -132,27 +132,27 @@ public sealed class UnfinishedUploadTests(UnfinishedUploadTests.MemberQuotaApi a
     {
         var ipp = new IppClient(server);
         var member = (await ipp.NewPrinterAsync()).Member;
-        var firstPin = await server.RegisterAsync(surname: IppClient.Surname, number: member.Number);
+        var firstPin = await server.RegisterFileAsync(surname: IppClient.Surname, number: member.Number);
         using var uploads = CreateStalledUploads(server);
 
         for (var i = 0; i < 6; i++)
         {
-            var pin = await server.RegisterAsync(surname: IppClient.Surname, number: member.Number);
+            var pin = await server.RegisterFileAsync(surname: IppClient.Surname, number: member.Number);
             var stalled = target switch
             {
-                "one PIN" => uploads.BeginMultipartAsync(firstPin),
+                "one PIN" => uploads.BeginMultipartUploadAsync(firstPin),
                 "printers" => uploads.BeginPrintJobAsync(await ipp.NewPrinterAsync(member: member)),
-                "a program" => uploads.BeginDocumentAsync(pin, ApiFactory.AdminToken),
-                _ => uploads.BeginDocumentAsync(pin),
+                "a program" => uploads.BeginDocumentUploadAsync(pin, ApiFactory.AdminToken),
+                _ => uploads.BeginDocumentUploadAsync(pin),
             };
             await stalled;
 
-            Assert.InRange(uploads.GetSpoolFileSizes().Sum(), uploads.StoredBytes, QuotaBytes);
+            Assert.InRange(uploads.GetSpoolFileSizes().Sum(), uploads.MinBytesOnDisk, QuotaBytes);
             if (target is "deleted PINs")
             {
                 using var deleted = await server.AnonymousClient.DeleteAsync(
                     $"/print/file/{pin}?surname={IppClient.Surname}&number={member.Number}",
-                    Cancel
+                    Cancellation
                 );
                 deleted.EnsureSuccessStatusCode();
             }

@@ -16,7 +16,7 @@ public sealed class UploadTests(PrintApi api)
         ["no PDF"] = () => Encoding.UTF8.GetBytes("Hello, printer!"),
         ["needs a password"] = () => PdfBuilder.Encrypted(),
         ["read as text"] = PdfBuilder.CorruptedByUtf8,
-        ["only its empty page is readable"] = PdfBuilder.EmptyAndDamaged,
+        ["only its empty page is readable"] = PdfBuilder.WithEmptyAndDamagedPages,
         ["declares no pages"] = () => PdfBuilder.RepeatedPageTree(1, 1, declared: 0),
         ["declares more pages than objects"] = () => PdfBuilder.RepeatedPageTree(60, 1),
         ["a loop"] = PdfBuilder.CyclicPageTree,
@@ -24,43 +24,47 @@ public sealed class UploadTests(PrintApi api)
         ["a bomb"] = () => PdfBuilder.DecompressionBomb(800L << 20),
     };
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public static TheoryData<string> InvalidFileNames => new(s_invalidFiles.Keys);
 
     public static TheoryData<string, byte[], int> PrintableFiles =>
         new()
         {
-            { "an unused unreadable object", PdfBuilder.UnreadableObject(), 1 },
-            { "unreadable metadata", PdfBuilder.UnreadableObject(trailer: "/Info 6 0 R"), 1 },
+            { "an unused unreadable object", PdfBuilder.WithUnreadableObject(), 1 },
+            { "unreadable metadata", PdfBuilder.WithUnreadableObject(trailer: "/Info 6 0 R"), 1 },
             {
                 "unreadable link targets",
-                PdfBuilder.UnreadableObject(catalog: "/Names << /Dests << /Names [(a)] >> >>"),
+                PdfBuilder.WithUnreadableObject(catalog: "/Names << /Dests << /Names [(a)] >> >>"),
                 1
             },
-            { "an empty first page", PdfBuilder.FirstPageEmpty(), 2 },
-            { "a damaged first page", PdfBuilder.FirstPageDamaged(), 2 },
-            { "a wrong checksum", PdfBuilder.WrongChecksum(), 1 },
+            { "an empty first page", PdfBuilder.WithEmptyFirstPage(), 2 },
+            { "a damaged first page", PdfBuilder.WithDamagedFirstPage(), 2 },
+            { "a wrong checksum", PdfBuilder.WithWrongChecksum(), 1 },
             { "encrypted without a password", PdfBuilder.Encrypted(password: ""), 1 },
             { "updated", PdfBuilder.IncrementallyUpdated(), 1 },
-            { "no end-of-file marker", PdfBuilder.Pages(2)[..^6], 2 },
-            { "padded", [.. PdfBuilder.Pages(2), .. new byte[5_000], .. "<p>1 0 objects</p>"u8], 2 },
+            { "no end-of-file marker", PdfBuilder.WithPageCount(2)[..^6], 2 },
+            { "padded", [.. PdfBuilder.WithPageCount(2), .. new byte[5_000], .. "<p>1 0 objects</p>"u8], 2 },
         };
 
     public static TheoryData<byte[]> TruncatedFiles =>
         new(
-            PdfBuilder.Pages(3)[..200],
-            PdfBuilder.OfLength(5_000)[..2_500],
+            PdfBuilder.WithPageCount(3)[..200],
+            PdfBuilder.LargerThan(5_000)[..2_500],
             PdfBuilder.IncrementallyUpdated()[..^2_000],
             [.. PdfBuilder.IncrementallyUpdated()[..^2_000], .. new byte[2_000]]
         );
 
     [Theory]
     [MemberData(nameof(PrintableFiles))]
-    public async Task Upload_PdfThatViewersOpen_IsAcceptedWithItsPageCount(string what, byte[] content, int pages)
+    public async Task Upload_UnusualButReadablePdf_IsAcceptedWithTheCorrectPageCount(
+        string what,
+        byte[] content,
+        int pages
+    )
     {
-        using var last = await api.UploadAsync(await api.RegisterAsync(new { pages = $"{pages}" }), content);
-        using var beyond = await api.UploadAsync(await api.RegisterAsync(new { pages = $"{pages + 1}" }), content);
+        using var last = await api.UploadAsync(await api.RegisterFileAsync(new { pages = $"{pages}" }), content);
+        using var beyond = await api.UploadAsync(await api.RegisterFileAsync(new { pages = $"{pages + 1}" }), content);
 
         Assert.True(last.IsSuccessStatusCode, what);
         Assert.Equal(HttpStatusCode.RequestedRangeNotSatisfiable, beyond.StatusCode);
@@ -70,7 +74,7 @@ public sealed class UploadTests(PrintApi api)
     [MemberData(nameof(TruncatedFiles))]
     public async Task Upload_TruncatedPdf_IsRejectedAsTruncated(byte[] content)
     {
-        using var refused = await api.UploadAsync(await api.RegisterAsync(), content);
+        using var refused = await api.UploadAsync(await api.RegisterFileAsync(), content);
 
         await PrintApi.AssertErrorAsync(
             refused,
@@ -85,24 +89,24 @@ public sealed class UploadTests(PrintApi api)
     {
         var content = s_invalidFiles[what]();
         Assert.True(content.Length < 1_000_000, what);
-        var pin = await api.RegisterAsync();
+        var pin = await api.RegisterFileAsync();
 
         using var refused = await api.UploadAsync(pin, content);
         await PrintApi.AssertErrorAsync(refused, HttpStatusCode.UnsupportedMediaType, "File is corrupted");
 
-        using var accepted = await api.UploadAsync(pin, PdfBuilder.Pages(1));
+        using var accepted = await api.UploadAsync(pin, PdfBuilder.WithPageCount(1));
         Assert.Equal(HttpStatusCode.OK, accepted.StatusCode);
     }
 
     [Fact]
-    public async Task Upload_TooManyPagesOrBytesOrAnotherType_IsRefused()
+    public async Task Upload_TooLargeOrWithTheWrongContentType_IsRefused()
     {
-        var pin = await api.RegisterAsync();
+        var pin = await api.RegisterFileAsync();
 
-        using var pages = await api.UploadAsync(pin, PdfBuilder.Pages(2_000));
-        using var bytes = await api.UploadAsync(pin, PdfBuilder.OfLength(1_000_001));
-        using var manyBytes = await api.UploadAsync(pin, PdfBuilder.OfLength(20_000_000));
-        using var type = await api.UploadAsync(pin, PdfBuilder.Pages(1), "image/png");
+        using var pages = await api.UploadAsync(pin, PdfBuilder.WithPageCount(2_000));
+        using var bytes = await api.UploadAsync(pin, PdfBuilder.LargerThan(1_000_001));
+        using var manyBytes = await api.UploadAsync(pin, PdfBuilder.LargerThan(20_000_000));
+        using var type = await api.UploadAsync(pin, PdfBuilder.WithPageCount(1), "image/png");
 
         await PrintApi.AssertErrorAsync(
             pages,
@@ -124,14 +128,14 @@ public sealed class UploadTests(PrintApi api)
             HttpStatusCode.UnsupportedMediaType,
             "Only application/pdf files allowed, but image/png was recieved"
         );
-        using var accepted = await api.UploadAsync(pin, PdfBuilder.Pages(1), "Application/PDF; name=x");
+        using var accepted = await api.UploadAsync(pin, PdfBuilder.WithPageCount(1), "Application/PDF; name=x");
         Assert.Equal(HttpStatusCode.OK, accepted.StatusCode);
     }
 
     [Fact]
     public async Task Upload_PhotoOnThePdfOnlyRoute_IsRejected()
     {
-        using var response = await api.UploadAsync(await api.RegisterAsync(), Samples.Read("photo.jpg"));
+        using var response = await api.UploadAsync(await api.RegisterFileAsync(), SampleFiles.Read("photo.jpg"));
 
         await PrintApi.AssertErrorAsync(response, HttpStatusCode.UnsupportedMediaType, "File is corrupted");
     }
@@ -139,7 +143,7 @@ public sealed class UploadTests(PrintApi api)
     [Fact]
     public async Task Upload_AnUnknownPin_IsNotFound()
     {
-        using var response = await api.UploadAsync("NOSUCH", PdfBuilder.Pages(1));
+        using var response = await api.UploadAsync("NOSUCH", PdfBuilder.WithPageCount(1));
 
         await PrintApi.AssertErrorAsync(response, HttpStatusCode.NotFound, "Pin NOSUCH not found");
     }
@@ -162,13 +166,13 @@ public sealed class UploadTests(PrintApi api)
     [InlineData("application/pdf", "%PDF-1.4")]
     public async Task Upload_WithoutACompleteFile_ReportsNoFileReceived(string type, string body)
     {
-        var pin = await api.RegisterAsync();
+        var pin = await api.RegisterFileAsync();
         using var content = new ByteArrayContent(Encoding.Latin1.GetBytes(body))
         {
             Headers = { ContentType = MediaTypeHeaderValue.Parse(type) },
         };
 
-        using var response = await api.AnonymousClient.PostAsync($"/print/file/{pin}".ToUri(), content, Cancel);
+        using var response = await api.AnonymousClient.PostAsync($"/print/file/{pin}".ToUri(), content, Cancellation);
 
         await PrintApi.AssertErrorAsync(response, HttpStatusCode.BadRequest, "No file was recieved");
     }
@@ -176,18 +180,18 @@ public sealed class UploadTests(PrintApi api)
     [Fact]
     public async Task Upload_TwoFiles_IsRefused()
     {
-        var pin = await api.RegisterAsync();
-        using var first = new ByteArrayContent(PdfBuilder.Pages(1))
+        var pin = await api.RegisterFileAsync();
+        using var first = new ByteArrayContent(PdfBuilder.WithPageCount(1))
         {
             Headers = { ContentType = new("application/pdf") },
         };
-        using var second = new ByteArrayContent(PdfBuilder.Pages(2))
+        using var second = new ByteArrayContent(PdfBuilder.WithPageCount(2))
         {
             Headers = { ContentType = new("application/pdf") },
         };
         using var body = new MultipartFormDataContent { { first, "file", "1.pdf" }, { second, "file", "2.pdf" } };
 
-        using var response = await api.AnonymousClient.PostAsync($"/print/file/{pin}".ToUri(), body, Cancel);
+        using var response = await api.AnonymousClient.PostAsync($"/print/file/{pin}".ToUri(), body, Cancellation);
 
         await PrintApi.AssertErrorAsync(response, HttpStatusCode.BadRequest, "Send one file.");
     }
@@ -195,10 +199,10 @@ public sealed class UploadTests(PrintApi api)
     [Fact]
     public async Task Upload_Concurrently_AcceptsOnlyOne()
     {
-        var pin = await api.RegisterAsync();
+        var pin = await api.RegisterFileAsync();
 
         var responses = await Task.WhenAll(
-            Enumerable.Range(1, 4).Select(pages => api.UploadAsync(pin, PdfBuilder.Pages(pages)))
+            Enumerable.Range(1, 4).Select(pages => api.UploadAsync(pin, PdfBuilder.WithPageCount(pages)))
         );
 
         Assert.Single(responses, response => response.StatusCode == HttpStatusCode.OK);
@@ -209,24 +213,24 @@ public sealed class UploadTests(PrintApi api)
     }
 
     [Fact]
-    public async Task Upload_CutOffInTheMiddle_LeavesNothingBehind()
+    public async Task Upload_Interrupted_LeavesNoTemporaryFile()
     {
-        var pin = await api.RegisterAsync();
+        var pin = await api.RegisterFileAsync();
         using (var socket = new TcpClient())
         {
-            await socket.ConnectAsync(api.BaseAddress.Host, api.BaseAddress.Port, Cancel);
+            await socket.ConnectAsync(api.BaseAddress.Host, api.BaseAddress.Port, Cancellation);
             var head =
                 $"POST /print/file/{pin} HTTP/1.1\r\nHost: x\r\n"
                 + "Content-Type: multipart/form-data; boundary=x\r\nContent-Length: 900000\r\n\r\n"
                 + "--x\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.pdf\"\r\n"
                 + "Content-Type: application/pdf\r\n\r\n%PDF-1.4";
-            await socket.GetStream().WriteAsync(Encoding.Latin1.GetBytes(head), Cancel);
-            await socket.GetStream().WriteAsync(new byte[200_000], Cancel);
-            await Eventually.TrueAsync(() => Directory.GetFiles(api.SpoolPath).Length == 1);
+            await socket.GetStream().WriteAsync(Encoding.Latin1.GetBytes(head), Cancellation);
+            await socket.GetStream().WriteAsync(new byte[200_000], Cancellation);
+            await Eventually.TrueAsync(() => Directory.GetFiles(api.SpoolFolderPath).Length == 1);
         }
 
-        await Eventually.TrueAsync(() => Directory.GetFiles(api.SpoolPath).Length == 0);
-        using var accepted = await api.UploadAsync(pin, PdfBuilder.Pages(1));
+        await Eventually.TrueAsync(() => Directory.GetFiles(api.SpoolFolderPath).Length == 0);
+        using var accepted = await api.UploadAsync(pin, PdfBuilder.WithPageCount(1));
         Assert.Equal(HttpStatusCode.OK, accepted.StatusCode);
     }
 }

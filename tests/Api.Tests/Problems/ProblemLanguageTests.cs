@@ -8,7 +8,7 @@ namespace Actors.Api.Tests.Problems;
 
 public sealed class ProblemLanguageTests(SharedApiFactory api)
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData("", "", null, "home", "fr")]
@@ -24,7 +24,7 @@ public sealed class ProblemLanguageTests(SharedApiFactory api)
     [InlineData("", "de", "fr", "console", "fr")]
     [InlineData("en", "de", "fr", "home", "en")]
     [InlineData("../x", "", "fr", "home", "fr")]
-    public void GetLanguage_UsesTheFirstPreferenceThatIsOffered(
+    public void GetLanguage_UsesTheFirstRequestedLanguageThatIsSupported(
         string parameter,
         string cookie,
         string? header,
@@ -47,9 +47,16 @@ public sealed class ProblemLanguageTests(SharedApiFactory api)
     [InlineData("de", "There is no scope 'x'.")]
     public async Task Problem_IsTranslated_WithEnglishAsTheFallback(string language, string expected)
     {
-        var problem = await PostAsync("/api/tokens", new { name = "a", scopes = new[] { "x" } }, language);
+        var problem = await PostAndReadProblemAsync(
+            "/api/tokens",
+            new { name = "a", scopes = new[] { "x" } },
+            language
+        );
 
-        Assert.Equal(["code", "detail", "errors", "status", "title", "traceId", "type"], GetMemberNames(problem));
+        Assert.Equal(
+            ["code", "detail", "errors", "status", "title", "traceId", "type"],
+            GetSortedPropertyNames(problem)
+        );
         Assert.Equal("invalid", (string?)problem["code"]);
         Assert.Equal(expected, (string?)problem["detail"]);
         Assert.Equal(expected, (string?)problem["errors"]!["scopes"]![0]);
@@ -65,7 +72,7 @@ public sealed class ProblemLanguageTests(SharedApiFactory api)
             summary = "Two\nlines",
         };
 
-        var problem = await PostAsync("/api/notifications", body, "fr");
+        var problem = await PostAndReadProblemAsync("/api/notifications", body, "fr");
 
         Assert.Equal("La requête contient des valeurs non autorisées.", (string?)problem["title"]);
         Assert.Equal("Summary ne doit pas contenir de caractères de contrôle.", (string?)problem["detail"]);
@@ -87,21 +94,21 @@ public sealed class ProblemLanguageTests(SharedApiFactory api)
         Assert.NotEmpty(messages);
         Assert.All(messages, message =>
         {
-            var text = ValidationMessages.Recognize(message);
+            var text = ValidationMessages.ToLocalizableText(message);
             Assert.Equal(message, text.ToString());
             Assert.NotEqual(message, Languages.Find("fr")!.Translate(text));
         });
     }
 
-    private static IEnumerable<string> GetMemberNames(JsonObject problem) =>
+    private static IEnumerable<string> GetSortedPropertyNames(JsonObject problem) =>
         problem.Select(member => member.Key).Order(StringComparer.Ordinal);
 
-    private async Task<JsonObject> PostAsync(string path, object body, string language)
+    private async Task<JsonObject> PostAndReadProblemAsync(string path, object body, string language)
     {
         using var client = api.CreateClientWithToken();
         client.DefaultRequestHeaders.AcceptLanguage.ParseAdd(language);
-        using var response = await client.PostAsJsonAsync(path, body, Cancel);
+        using var response = await client.PostAsJsonAsync(path, body, Cancellation);
         Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
-        return (await response.Content.ReadFromJsonAsync<JsonObject>(Cancel))!;
+        return (await response.Content.ReadFromJsonAsync<JsonObject>(Cancellation))!;
     }
 }

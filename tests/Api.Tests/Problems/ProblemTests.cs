@@ -6,7 +6,7 @@ namespace Actors.Api.Tests.Problems;
 
 public sealed class ProblemTests(SharedApiFactory api)
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData("application/json")]
@@ -16,7 +16,7 @@ public sealed class ProblemTests(SharedApiFactory api)
     {
         using var client = api.CreateClient();
         client.DefaultRequestHeaders.Accept.ParseAdd(accept);
-        using var response = await client.GetAsync("/no/such/route".ToUri(), Cancel);
+        using var response = await client.GetAsync("/no/such/route".ToUri(), Cancellation);
 
         await response.ShouldBeProblemAsync(HttpStatusCode.NotFound, "not_found");
     }
@@ -25,7 +25,7 @@ public sealed class ProblemTests(SharedApiFactory api)
     public async Task Put_GetOnlyRoute_ReturnsMethodNotAllowed()
     {
         using var client = api.CreateClient();
-        using var response = await client.PutAsync("/healthz".ToUri(), null, Cancel);
+        using var response = await client.PutAsync("/healthz".ToUri(), null, Cancellation);
 
         await response.ShouldBeProblemAsync(HttpStatusCode.MethodNotAllowed, "method_not_allowed");
     }
@@ -40,7 +40,7 @@ public sealed class ProblemTests(SharedApiFactory api)
         using var response = await client.PostAsync(
             "/api/tokens".ToUri(),
             new StringContent(body, null, "application/json"),
-            Cancel
+            Cancellation
         );
 
         var problem = await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "malformed");
@@ -60,7 +60,7 @@ public sealed class ProblemTests(SharedApiFactory api)
         using var response = await client.PostAsync(
             "/api/tokens".ToUri(),
             new StringContent(body, null, "application/json"),
-            Cancel
+            Cancellation
         );
 
         await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "malformed");
@@ -72,12 +72,12 @@ public sealed class ProblemTests(SharedApiFactory api)
         using var client = api.CreateClientWithToken();
         using var body = new StringContent("""{"name":"a","scopes":["admin"]}""");
         body.Headers.ContentType = new MediaTypeHeaderValue("application/json", "bogus");
-        using var response = await client.PostAsync("/api/tokens".ToUri(), body, Cancel);
+        using var response = await client.PostAsync("/api/tokens".ToUri(), body, Cancellation);
 
         await response.ShouldBeProblemAsync(HttpStatusCode.UnsupportedMediaType, "unsupported_type");
     }
 
-    public static TheoryData<Exception, int> Failures =>
+    public static TheoryData<Exception, int> ExceptionsAndStatusCodes =>
         new()
         {
             { new DependencyUnavailableException("Nothing was written."), 503 },
@@ -96,26 +96,31 @@ public sealed class ProblemTests(SharedApiFactory api)
         };
 
     [Theory]
-    [MemberData(nameof(Failures))]
-    public void Status_ForAnException_ReturnsTheMatchingStatusCode(Exception exception, int status) =>
+    [MemberData(nameof(ExceptionsAndStatusCodes))]
+    public void GetStatusCode_MapsEachExceptionToItsStatusCode(Exception exception, int status) =>
         Assert.Equal(status, Api.Problems.ProblemServices.GetStatusCode(exception));
 
     [Fact]
-    public void Status_ForAMissingOrTruncatedFile_IsAnInternalError()
+    public void GetStatusCode_ForAMissingOrTruncatedFile_Returns500()
     {
         Assert.Equal(500, Api.Problems.ProblemServices.GetStatusCode(new FileNotFoundException()));
         Assert.Equal(500, Api.Problems.ProblemServices.GetStatusCode(new EndOfStreamException()));
     }
 
     [Fact]
-    public async Task Status_ForABrokenRequestBody_IsBadRequest()
+    public async Task GetStatusCode_ForAnInterruptedRequestBody_Returns400()
     {
         var pipe = new Pipe();
         await pipe.Writer.CompleteAsync(new IOException("The client reset the request stream."));
-        await using var body = new TimedBody(pipe.Reader, new DefaultHttpContext(), isBuffered: false, Cancel);
+        await using var body = new TimedBodyStream(
+            pipe.Reader,
+            new DefaultHttpContext(),
+            isBuffered: false,
+            Cancellation
+        );
 
         var exception = await Assert.ThrowsAnyAsync<IOException>(() =>
-            body.ReadExactlyAsync(new byte[1], Cancel).AsTask()
+            body.ReadExactlyAsync(new byte[1], Cancellation).AsTask()
         );
 
         Assert.Equal(400, Api.Problems.ProblemServices.GetStatusCode(exception));
@@ -128,7 +133,7 @@ public sealed class ProblemTests(SharedApiFactory api)
         using var response = await client.PostAsync(
             "/api/tokens".ToUri(),
             new StringContent("a=b", null, "text/plain"),
-            Cancel
+            Cancellation
         );
 
         await response.ShouldBeProblemAsync(HttpStatusCode.UnsupportedMediaType, "unsupported_type");

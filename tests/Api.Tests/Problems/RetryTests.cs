@@ -3,39 +3,42 @@ namespace Actors.Api.Tests.Problems;
 public sealed class RetryTests
 {
     private readonly FakeTimeProvider _time = new();
-    private int _calls;
+    private int _callCount;
 
     [Fact]
     public async Task Retry_AfterTransientFailures_ReturnsTheResult() =>
-        Assert.Equal(3, await RunAsync(() => ++_calls < 3 ? throw new SiloUnavailableException() : _calls));
+        Assert.Equal(
+            3,
+            await RunWithRetriesAsync(() => ++_callCount < 3 ? throw new SiloUnavailableException() : _callCount)
+        );
 
     [Fact]
     public async Task Retry_WhenTheTimeoutElapses_ThrowsTheLastException()
     {
         await Assert.ThrowsAsync<TimeoutException>(() =>
-            RunAsync(() =>
+            RunWithRetriesAsync(() =>
             {
-                _calls++;
+                _callCount++;
                 throw new TimeoutException();
             })
         );
-        Assert.True(_calls > 3);
+        Assert.True(_callCount > 3);
     }
 
     [Fact]
     public async Task Retry_AfterANonTransientFailure_DoesNotRetry()
     {
         await Assert.ThrowsAsync<InvalidOperationException>(() =>
-            RunAsync(() =>
+            RunWithRetriesAsync(() =>
             {
-                _calls++;
+                _callCount++;
                 throw new InvalidOperationException();
             })
         );
-        Assert.Equal(1, _calls);
+        Assert.Equal(1, _callCount);
     }
 
-    private async Task<int> RunAsync(Func<int> command)
+    private async Task<int> RunWithRetriesAsync(Func<int> command)
     {
         var result = Retry.ExecuteAsync(
             _ => Task.FromResult(command()),

@@ -8,18 +8,18 @@ namespace Actors.Api.Tests.Pushes;
 /// <summary>Tests that the queue of messages for a connected page is bounded.</summary>
 public sealed class PushConnectionTests
 {
-    private static readonly SerializedHubMessage s_missedMessage = CreateMessage(-1);
+    private static readonly SerializedHubMessage s_messagesDroppedNotice = CreateMessage(-1);
 
-    private readonly Channel<SerializedHubMessage> _sent = Channel.CreateUnbounded<SerializedHubMessage>();
+    private readonly Channel<SerializedHubMessage> _sentMessages = Channel.CreateUnbounded<SerializedHubMessage>();
     private readonly TaskCompletionSource _sendGate = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Notify_WhenTheQueueOverflows_EndsWithANoticeThatMessagesWereDropped()
+    public async Task Enqueue_WhenTheQueueOverflows_SendsANoticeThatMessagesWereDropped()
     {
         var messages = Enumerable.Range(0, 1_000).Select(CreateMessage).ToList();
-        var page = CreateConnection(s_missedMessage);
+        var page = CreateConnection(s_messagesDroppedNotice);
         page.Enqueue(messages[0]);
         Assert.Same(messages[0], await WaitForSentMessageAsync());
         messages.Skip(1).ToList().ForEach(page.Enqueue);
@@ -27,7 +27,7 @@ public sealed class PushConnectionTests
         _sendGate.SetResult();
 
         var sent = new List<SerializedHubMessage>();
-        while (sent is not [.., var last] || last != s_missedMessage)
+        while (sent is not [.., var last] || last != s_messagesDroppedNotice)
         {
             sent.Add(await WaitForSentMessageAsync());
         }
@@ -39,7 +39,7 @@ public sealed class PushConnectionTests
     }
 
     [Fact]
-    public async Task Notify_ManyStatesToASlowPage_DropsSomeAndSendsTheNewestLast()
+    public async Task Enqueue_ManyStateUpdatesForASlowPage_DropsSomeButAlwaysSendsTheNewest()
     {
         var states = Enumerable.Range(0, 1_000).Select(CreateMessage).ToList();
         var page = CreateConnection(missed: null);
@@ -61,7 +61,10 @@ public sealed class PushConnectionTests
         HubMessages.CreateInvocation("Told", json => json.WriteNumberValue(number));
 
     private async Task<SerializedHubMessage> WaitForSentMessageAsync() =>
-        await _sent.Reader.ReadAsync(Cancel).AsTask().WaitAsync(Poll.Timeout, TimeProvider.System, Cancel);
+        await _sentMessages
+            .Reader.ReadAsync(Cancellation)
+            .AsTask()
+            .WaitAsync(Poll.Timeout, TimeProvider.System, Cancellation);
 
     private PushConnection CreateConnection(SerializedHubMessage? missed)
     {
@@ -69,12 +72,12 @@ public sealed class PushConnectionTests
             "page",
             async (message, _) =>
             {
-                await _sent.Writer.WriteAsync(message, Cancel);
+                await _sentMessages.Writer.WriteAsync(message, Cancellation);
                 await _sendGate.Task;
             },
             missed
         );
-        _ = page.SendQueuedMessagesAsync(Cancel);
+        _ = page.SendQueuedMessagesAsync(Cancellation);
         return page;
     }
 }

@@ -11,15 +11,15 @@ namespace Actors.Api.Tests.Support;
 /// <remarks>
 /// The type argument only identifies the API assembly. <c>Program</c> would be ambiguous because the silo has one too.
 /// </remarks>
-public class ApiFactory : WebApplicationFactory<NewToken>
+public class ApiFactory : WebApplicationFactory<CreateTokenRequest>
 {
     public const string AdminToken = "act_test-admin-token-for-loopback-only";
 
-    private readonly bool _ownsData;
+    private readonly bool _ownsDataFolder;
     private Task _hostDisposed = Task.CompletedTask;
 
     public ApiFactory()
-        : this(Directory.CreateTempSubdirectory("actors-api-").FullName) => _ownsData = true;
+        : this(Directory.CreateTempSubdirectory("actors-api-").FullName) => _ownsDataFolder = true;
 
     /// <param name="dataPath">A data folder that the caller deletes.</param>
     private protected ApiFactory(string dataPath) => DataPath = dataPath;
@@ -94,7 +94,7 @@ public class ApiFactory : WebApplicationFactory<NewToken>
         // Wait for the database to close before deleting the data folder. The API's Main method disposes the host on
         // its own thread, and may still be doing so.
         await _hostDisposed;
-        if (_ownsData && Directory.Exists(DataPath))
+        if (_ownsDataFolder && Directory.Exists(DataPath))
         {
             Directory.Delete(DataPath, recursive: true);
         }

@@ -16,15 +16,15 @@ public sealed class ApiServer : IAsyncDisposable
     private const string ClientAddressHeader = "X-Test-Client-Address";
 
     private readonly ConcurrentQueue<string> _log = new();
-    private readonly Action<IServiceCollection> _configure;
+    private readonly Action<IServiceCollection> _configureServices;
     private Factory? _factory;
 
-    private ApiServer(Action<IServiceCollection> configure) => _configure = configure;
+    private ApiServer(Action<IServiceCollection> configure) => _configureServices = configure;
 
     /// <summary>The data folder, which a restart keeps.</summary>
     public string DataPath { get; } = Directory.CreateTempSubdirectory("actors-api-").FullName;
 
-    public Uri BaseAddress { get; } = new($"http://127.0.0.1:{LoopbackPorts.Next()}");
+    public Uri BaseAddress { get; } = new($"http://127.0.0.1:{LoopbackPorts.Allocate()}");
 
     public IServiceProvider Services => _factory!.Services;
 
@@ -82,7 +82,7 @@ public sealed class ApiServer : IAsyncDisposable
     }
 
     /// <summary>Creates a client without a token whose requests appear to come from this IP address.</summary>
-    public HttpClient CreateClientFrom(string address)
+    public HttpClient CreateClientFromIpAddress(string address)
     {
         // Send the address in a test-only header. Connecting from another loopback address, such as 127.0.0.2, does not
         // work on macOS.
@@ -107,7 +107,7 @@ public sealed class ApiServer : IAsyncDisposable
             {
                 services.AddSingleton<ILoggerProvider>(new LogRecorder(server._log));
                 services.AddSingleton<IStartupFilter, ClientAddressFilter>();
-                server._configure(services);
+                server._configureServices(services);
             });
         }
     }

@@ -9,7 +9,7 @@ internal static class DatabaseFaults
             .WriteAsync(sql, parameters: null, TestContext.Current.CancellationToken);
 
     /// <summary>Makes SQLite reject the new rows of a table that meet a condition.</summary>
-    public static Task RejectRowsAsync(this ApiFactory api, string table, string condition = "true") =>
+    public static Task RejectInsertsAsync(this ApiFactory api, string table, string condition = "true") =>
         api.ExecuteSqlAsync(
             $"""
             CREATE TRIGGER reject_{table} BEFORE INSERT ON {table} WHEN {condition}
@@ -17,6 +17,6 @@ internal static class DatabaseFaults
             """
         );
 
-    public static Task StopRejectingRowsAsync(this ApiFactory api, string table) =>
+    public static Task StopRejectingInsertsAsync(this ApiFactory api, string table) =>
         api.ExecuteSqlAsync($"DROP TRIGGER reject_{table}");
 }

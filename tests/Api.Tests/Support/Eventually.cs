@@ -39,7 +39,7 @@ internal static class Eventually
     }
 
     /// <summary>Waits until the status page reports a problem that contains the text.</summary>
-    public static Task<JsonNode> WaitForFindingAsync(this HttpClient client, string text) =>
+    public static Task<JsonNode> WaitForStatusProblemAsync(this HttpClient client, string text) =>
         client.GetUntilAsync("/api/status", status =>
             status["findings"]!.ToJsonString().Contains(text, StringComparison.Ordinal)
         );
@@ -48,6 +48,6 @@ internal static class Eventually
     /// Polls the audit log until a record matches the search. A record may be written after its request has completed,
     /// because the request waits at most two seconds for the write.
     /// </summary>
-    public static Task<JsonNode> WaitForAuditAsync(this HttpClient client, string search) =>
+    public static Task<JsonNode> WaitForAuditRecordAsync(this HttpClient client, string search) =>
         client.GetUntilAsync($"/api/audit/search?search={search}", page => (int)page["total"]! > 0);
 }

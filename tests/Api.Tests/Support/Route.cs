@@ -6,11 +6,11 @@ namespace Actors.Api.Tests.Support;
 internal sealed record Route(string Method, string Pattern)
 {
     /// <summary>The names of the route parameters, without their constraints.</summary>
-    public IEnumerable<string> Parameters => Pattern.Split('{').Skip(1).Select(part => part.Split('}', ':')[0]);
+    public IEnumerable<string> ParameterNames => Pattern.Split('{').Skip(1).Select(part => part.Split('}', ':')[0]);
 
     /// <summary>Returns the path with each parameter replaced by a value.</summary>
-    public string Fill(Func<string, string> value) =>
-        Parameters.Aggregate(Pattern, (path, name) =>
+    public string FillParameters(Func<string, string> value) =>
+        ParameterNames.Aggregate(Pattern, (path, name) =>
             path.Replace($"{{{name}}}", value(name), StringComparison.Ordinal)
                 .Replace($"{{{name}:int}}", value(name), StringComparison.Ordinal)
         );

@@ -20,10 +20,10 @@ internal sealed class TriggerClock : TimeProvider
     /// <summary>
     /// Waits until a timer with exactly this delay exists, and then fires every timer with that delay once.
     /// </summary>
-    public Task FireAsync(TimeSpan dueTime) => FireAsync(due => due == dueTime);
+    public Task FireTimersAsync(TimeSpan dueTime) => FireTimersAsync(due => due == dueTime);
 
     /// <summary>Waits until a timer's delay matches the predicate, and then fires every matching timer once.</summary>
-    public async Task FireAsync(Predicate<TimeSpan> matches)
+    public async Task FireTimersAsync(Predicate<TimeSpan> matches)
     {
         List<Timer> timers = [];
         await Eventually.TrueAsync(() =>

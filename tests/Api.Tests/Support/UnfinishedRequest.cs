@@ -10,7 +10,7 @@ internal sealed class UnfinishedRequest : IDisposable
     private UnfinishedRequest() { }
 
     /// <summary>Completes with the status code when the API responds.</summary>
-    public Task<HttpStatusCode> Status { get; private set; } = null!;
+    public Task<HttpStatusCode> ResponseStatus { get; private set; } = null!;
 
     /// <summary>Sends the headers and the first <paramref name="sentBytes"/> bytes of the body.</summary>
     /// <param name="declaredBytes">The Content-Length, or null for a chunked body.</param>
@@ -35,7 +35,7 @@ internal sealed class UnfinishedRequest : IDisposable
         var request = new UnfinishedRequest();
         await request._client.ConnectAsync(address.Host, address.Port, cancellationToken);
         await request._client.GetStream().WriteAsync(Encoding.ASCII.GetBytes(head.ToString()), cancellationToken);
-        request.Status = request.ReadStatusAsync(cancellationToken);
+        request.ResponseStatus = request.ReadStatusAsync(cancellationToken);
         return request;
     }
 

@@ -2,40 +2,40 @@ namespace Actors.Api.Tests.Tallying;
 
 public sealed class AttendeeBacklogTests
 {
-    private const int Backlog = AttendanceIndex.MaxCatchUpBacklog + 1;
+    private const int BacklogSize = AttendanceIndex.MaxCatchUpBacklog + 1;
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task ListsAndExports_FarBehind_AreRefusedOrWaitForTheBackgroundJob()
+    public async Task AttendeeListsAndExports_WithALargeIndexBacklog_WaitForTheIndexerOrReturn503()
     {
         await using var api = new TallyApi { Settings = { ["Tally:AttendeeListTimeout"] = "00:00:00" } };
         using var campaign = await api.NewCampaignAsync();
         var path = $"/api/campaigns/{campaign.Slug}";
         // Keep the background job from reducing the backlog.
-        await api.RejectRowsAsync("tally_person");
+        await api.RejectInsertsAsync("tally_person");
         await api.ExecuteSqlAsync(
             $"""
-            WITH RECURSIVE numbers (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM numbers WHERE n < {Backlog})
+            WITH RECURSIVE numbers (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM numbers WHERE n < {BacklogSize})
             INSERT INTO tally_certificate
               (certificate, campaign, change, code, version, revoked, data, metadata, qr_text)
             SELECT randomblob(16), '{campaign.Slug}', n, '', 1, false, '[]', '[]', '' FROM numbers;
-            UPDATE log_head SET place = {Backlog} WHERE name = 'certificates'
+            UPDATE log_head SET place = {BacklogSize} WHERE name = 'certificates'
             """
         );
 
         string[] routes = ["certificates", "attendance", "conflicts/open", "attendance.csv", "attendance.xlsx"];
         foreach (var route in routes)
         {
-            using var refused = await campaign.StaffClient.GetAsync($"{path}/{route}".ToUri(), Cancel);
+            using var refused = await campaign.StaffClient.GetAsync($"{path}/{route}".ToUri(), Cancellation);
             Assert.Equal(HttpStatusCode.ServiceUnavailable, refused.StatusCode);
             Assert.Equal("attendee_list_updating", (string?)(await refused.ReadJsonAsync())["code"]);
         }
 
         api.Services.GetRequiredService<IOptions<TallyingOptions>>().Value.AttendeeListTimeout = Poll.Timeout;
-        await api.StopRejectingRowsAsync("tally_person");
+        await api.StopRejectingInsertsAsync("tally_person");
 
-        var list = await campaign.StaffClient.GetFromJsonAsync<JsonNode>($"{path}/certificates", Cancel);
-        Assert.Equal(Backlog, (int)list!["total"]!);
+        var list = await campaign.StaffClient.GetFromJsonAsync<JsonNode>($"{path}/certificates", Cancellation);
+        Assert.Equal(BacklogSize, (int)list!["total"]!);
     }
 }

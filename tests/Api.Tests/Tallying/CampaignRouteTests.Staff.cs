@@ -3,21 +3,28 @@ namespace Actors.Api.Tests.Tallying;
 /// <summary>Tests the campaign routes that the console's pages use.</summary>
 public sealed partial class CampaignRouteTests
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Create_ByName_IsListed_AndNeverOverwritesAnotherCampaign()
     {
         using var staff = api.CreateClientWithToken();
-        using var created = await staff.PostAsJsonAsync("/api/campaigns", new { name = "Noël à l’école" }, Cancel);
-        using var again = await staff.PostAsJsonAsync("/api/campaigns", new { name = "NOEL a l'ecole" }, Cancel);
-        using var nameless = await staff.PostAsJsonAsync("/api/campaigns", new { name = (string?)null }, Cancel);
+        using var created = await staff.PostAsJsonAsync(
+            "/api/campaigns",
+            new { name = "Noël à l’école" },
+            Cancellation
+        );
+        using var again = await staff.PostAsJsonAsync("/api/campaigns", new { name = "NOEL a l'ecole" }, Cancellation);
+        using var nameless = await staff.PostAsJsonAsync("/api/campaigns", new { name = (string?)null }, Cancellation);
 
         Assert.Equal(HttpStatusCode.BadRequest, nameless.StatusCode);
         await again.ShouldBeProblemAsync(HttpStatusCode.Conflict, "campaign_exists");
         Assert.Equal(
             ["noel-a-l-ecole"],
-            GetColumn((await staff.GetFromJsonAsync<JsonNode>("/api/campaigns?search=ecole", Cancel))!, "slug")
+            GetPropertyOfEachItem(
+                (await staff.GetFromJsonAsync<JsonNode>("/api/campaigns?search=ecole", Cancellation))!,
+                "slug"
+            )
         );
     }
 
@@ -45,18 +52,18 @@ public sealed partial class CampaignRouteTests
         {
             Content = TallyCampaign.CreateJsonContent(body),
         };
-        using var response = await campaign.StaffClient.SendAsync(request, Cancel);
+        using var response = await campaign.StaffClient.SendAsync(request, Cancellation);
 
         await response.ShouldBeProblemAsync((HttpStatusCode)status, code);
     }
 
     [Fact]
-    public async Task CampaignSettings_RestrictAllReaders_ButDoNotExtendExplicitReaderPermissions()
+    public async Task CampaignSettings_CanRestrictAReadersOwnPermissions_ButNotExtendThem()
     {
         using var campaign = await api.NewCampaignAsync();
         var ada = await campaign.NewCertificateAsync();
         var own = await campaign.NewReaderAsync(new { readable_metadatas = "seat", offline_roster = true });
-        var following = GetReaderKey(await PostAsync(campaign, "readers", new { name = "Marie" }));
+        var following = GetReaderUuid(await PostAsync(campaign, "readers", new { name = "Marie" }));
         var before = await AsReaderAsync($"/pointage/certificates?uuid={following}");
         Assert.Null(before["certificates"]![0]!["data"]);
 
@@ -76,13 +83,13 @@ public sealed partial class CampaignRouteTests
         );
 
         async Task<JsonNode> AsReaderAsync(string path) =>
-            await TallyCampaign.ReadDataAsync(await campaign.AnonymousClient.GetAsync(path.ToUri(), Cancel));
+            await TallyCampaign.ReadDataAsync(await campaign.AnonymousClient.GetAsync(path.ToUri(), Cancellation));
         async Task SetAsync(string json) =>
             (
                 await campaign.StaffClient.PutAsync(
                     $"/api/campaigns/{campaign.Slug}".ToUri(),
                     TallyCampaign.CreateJsonContent(json),
-                    Cancel
+                    Cancellation
                 )
             ).Dispose();
     }
@@ -93,7 +100,7 @@ public sealed partial class CampaignRouteTests
         using var campaign = await api.NewCampaignAsync();
         var (lost, reader) = (await campaign.NewCertificateAsync(), await campaign.NewReaderAsync());
         await campaign.SyncAsync(reader, new { events = new[] { TallyCampaign.CreateScan(lost) } });
-        var entered = GetColumn(await GetAsync(campaign, "certificates"), "firstEntry");
+        var entered = GetPropertyOfEachItem(await GetAsync(campaign, "certificates"), "firstEntry");
 
         var second = (
             await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => PostAsync(campaign, $"certificates/{lost}/replace")))
@@ -102,11 +109,11 @@ public sealed partial class CampaignRouteTests
         var third = await PostAsync(campaign, $"certificates/{second["uuid"]}/replace");
 
         Assert.Equal("12", (string?)third["metadata"]!["seat"]);
-        Assert.Equal(entered, GetColumn(await GetAsync(campaign, "certificates"), "firstEntry"));
+        Assert.Equal(entered, GetPropertyOfEachItem(await GetAsync(campaign, "certificates"), "firstEntry"));
         var (code, _) = await campaign.GetShortCodeAndQrUrlAsync(lost);
         Assert.Equal(
             [$"{third["uuid"]}"],
-            GetColumn(await GetAsync(campaign, $"certificates?status=inside&search={code}"), "uuid")
+            GetPropertyOfEachItem(await GetAsync(campaign, $"certificates?status=inside&search={code}"), "uuid")
         );
         var counts = await GetAsync(campaign, "statistics");
         JsonNode?[] figures =
@@ -120,18 +127,18 @@ public sealed partial class CampaignRouteTests
         Assert.All(figures.Append(counts["quarters"]![0]!["seen"]), figure => Assert.Equal(1, (int)figure!));
         Assert.Equal(
             ["moved", "revoked", "moved", "revoked", "seen"],
-            GetColumn(await GetAsync(campaign, $"certificates/{lost}/scans"), "type")
+            GetPropertyOfEachItem(await GetAsync(campaign, $"certificates/{lost}/scans"), "type")
         );
         using var readOnlyClient = await api.CreateClientWithScopesAsync("tally.read");
         var found = await readOnlyClient.GetFromJsonAsync<JsonNode>(
             $"/api/campaigns/{campaign.Slug}/certificates?search={code}",
-            Cancel
+            Cancellation
         );
-        Assert.Empty(GetColumn(found!, "uuid"));
+        Assert.Empty(GetPropertyOfEachItem(found!, "uuid"));
     }
 
     [Fact]
-    public async Task UndoScan_WorksNewestFirst_AndIsSubtractedFromTheGateCounts()
+    public async Task UndoScan_IsAllowedOnlyForTheLatestScan_AndReducesTheGateCounts()
     {
         using var campaign = await api.NewCampaignAsync();
         var certificate = await campaign.NewCertificateAsync();
@@ -162,14 +169,14 @@ public sealed partial class CampaignRouteTests
             using var response = await campaign.StaffClient.PostAsync(
                 $"/api/campaigns/{campaign.Slug}/certificates/{certificate}/scans/{scan}/undo".ToUri(),
                 content: null,
-                Cancel
+                Cancellation
             );
             Assert.Equal(status, (int)response.StatusCode);
         }
 
         Assert.Equal(
             ["undone", "reinstated", "left", "first"],
-            GetColumn(await GetAsync(campaign, $"certificates/{certificate}/scans"), "outcome")
+            GetPropertyOfEachItem(await GetAsync(campaign, $"certificates/{certificate}/scans"), "outcome")
         );
         Assert.Equal(
             """[{"gate":"North","entries":0,"exits":0}]""",
@@ -200,44 +207,44 @@ public sealed partial class CampaignRouteTests
         using var response = await campaign.StaffClient.PostAsync(
             $"/api/campaigns/{campaign.Slug}/certificates/{replacement}/scans/{exit}/undo".ToUri(),
             content: null,
-            Cancel
+            Cancellation
         );
         await campaign.SyncAsync(reader, new { events = new[] { TallyCampaign.CreateScan(replacement) } });
 
         Assert.Equal(
             "duplicate",
-            GetColumn(await GetAsync(campaign, $"certificates/{replacement}/scans"), "outcome")[0]
+            GetPropertyOfEachItem(await GetAsync(campaign, $"certificates/{replacement}/scans"), "outcome")[0]
         );
         Assert.Equal(1, (int)(await GetAsync(campaign, "statistics"))["inside"]!);
     }
 
     [Fact]
-    public async Task ReplaceReader_Twice_CreatesOneReplacement_AndTheOldReaderWorksOnlyWhenReopened()
+    public async Task ReplaceReader_IsIdempotent_AndDisablesTheOldReaderUntilItIsReopened()
     {
         using var campaign = await api.NewCampaignAsync();
         var lost = await PostAsync(campaign, "readers", new { name = "Marie" });
 
-        var replacement = GetReaderKey(await PostAsync(campaign, $"readers/{lost["readerId"]}/replace"));
+        var replacement = GetReaderUuid(await PostAsync(campaign, $"readers/{lost["readerId"]}/replace"));
 
-        Assert.Equal(replacement, GetReaderKey(await PostAsync(campaign, $"readers/{lost["readerId"]}/replace")));
+        Assert.Equal(replacement, GetReaderUuid(await PostAsync(campaign, $"readers/{lost["readerId"]}/replace")));
         var listed = await GetAsync(campaign, "readers");
-        Assert.Equal(["unused", "ended"], GetColumn(listed, "status"));
+        Assert.Equal(["unused", "ended"], GetPropertyOfEachItem(listed, "status"));
         Assert.DoesNotContain(replacement, listed.ToJsonString(), StringComparison.Ordinal);
         await TallyCampaign.AssertErrorAsync(
-            await campaign.PostSyncAsync(GetReaderKey(lost), "{}"),
+            await campaign.PostSyncAsync(GetReaderUuid(lost), "{}"),
             HttpStatusCode.Forbidden,
             "reader_expired"
         );
-        await PostAsync(campaign, $"readers/{GetReaderKey(lost)}/reopen");
-        await campaign.SyncAsync(GetReaderKey(lost), new { unsent = "many" });
+        await PostAsync(campaign, $"readers/{GetReaderUuid(lost)}/reopen");
+        await campaign.SyncAsync(GetReaderUuid(lost), new { unsent = "many" });
         using var admin = api.CreateClientWithToken();
-        var log = (await admin.WaitForAuditAsync("reopen")).ToJsonString();
+        var log = (await admin.WaitForAuditRecordAsync("reopen")).ToJsonString();
         Assert.Contains("Marie", log, StringComparison.Ordinal);
-        Assert.DoesNotContain(GetReaderKey(lost), log, StringComparison.Ordinal);
+        Assert.DoesNotContain(GetReaderUuid(lost), log, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Attendance_AsFrenchCsv_HasABomAndSemicolons_AndNoFormula()
+    public async Task AttendanceExport_AsFrenchCsv_HasABomAndSemicolons_AndEscapesFormulas()
     {
         using var campaign = await api.NewCampaignAsync();
         var metadata = new Dictionary<string, string> { ["@note"] = " +1;\"é\"" };
@@ -250,7 +257,7 @@ public sealed partial class CampaignRouteTests
         var csv = Encoding.UTF8.GetString(
             await campaign.StaffClient.GetByteArrayAsync(
                 $"/api/campaigns/{campaign.Slug}/attendance.csv?language=fr".ToUri(),
-                Cancel
+                Cancellation
             )
         );
 
@@ -268,26 +275,31 @@ public sealed partial class CampaignRouteTests
 
         var csv = await campaign.StaffClient.GetByteArrayAsync(
             $"/api/campaigns/{campaign.Slug}/attendance.csv{query}".ToUri(),
-            Cancel
+            Cancellation
         );
 
         Assert.StartsWith(start, Encoding.UTF8.GetString(csv), StringComparison.Ordinal);
     }
 
-    private static string GetReaderKey(JsonNode link) => ((string)link["url"]!).Split('/')[^1];
+    private static string GetReaderUuid(JsonNode link) => ((string)link["url"]!).Split('/')[^1];
 
-    private static string[] GetColumn(JsonNode page, string name) =>
+    private static string[] GetPropertyOfEachItem(JsonNode page, string name) =>
         [.. page["items"]!.AsArray().Select(item => (string)item![name]!)];
 
     private static async Task<JsonNode> GetAsync(TallyCampaign campaign, string path) =>
-        (await campaign.StaffClient.GetFromJsonAsync<JsonNode>($"/api/campaigns/{campaign.Slug}/{path}", Cancel))!;
+        (
+            await campaign.StaffClient.GetFromJsonAsync<JsonNode>(
+                $"/api/campaigns/{campaign.Slug}/{path}",
+                Cancellation
+            )
+        )!;
 
     private static async Task<JsonNode> PostAsync(TallyCampaign campaign, string path, object? body = null)
     {
         using var response = await campaign.StaffClient.PostAsJsonAsync(
             $"/api/campaigns/{campaign.Slug}/{path}",
             body,
-            Cancel
+            Cancellation
         );
         return await response.EnsureSuccessStatusCode().ReadJsonAsync();
     }

@@ -9,7 +9,7 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
         using var campaign = await api.NewCampaignAsync();
         var uuid = Guid.NewGuid().ToString();
 
-        var saved = await SaveAsync(
+        var saved = await SaveCertificateAsync(
             campaign,
             uuid,
             """{"data":{"name":"Ada","seats":2,"vip":true},"metadata":{"note":"a\nb"},"validity_start":"2024-01-25T10:00:00+01:00","validity_end":null}"""
@@ -27,7 +27,7 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
         );
         var version = (long)read["version"]!;
 
-        await SaveAsync(
+        await SaveCertificateAsync(
             campaign,
             uuid.Replace("-", "", StringComparison.Ordinal),
             """{"data":{"name":"Grace"},"validity_start":"","validity_end":"2200-01-01"}"""
@@ -115,7 +115,7 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task GetQrCode_WithTheKeyAndNoToken_ReturnsAnImage()
+    public async Task GetQrCode_WithTheKeyInTheUrl_ReturnsAnImageWithoutAToken()
     {
         using var campaign = await api.NewCampaignAsync();
         var (_, address) = await campaign.GetShortCodeAndQrUrlAsync(await campaign.NewCertificateAsync());
@@ -244,7 +244,7 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task Keys_OfACampaign_VerifyItsCertificates()
+    public async Task CampaignKeys_AfterRotation_StillVerifyEarlierCertificates()
     {
         using var campaign = await api.NewCampaignAsync();
         var uuid = await campaign.NewCertificateAsync();
@@ -273,7 +273,7 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
             ];
         var grains = (Orleans.IGrainFactory)api.Services.GetService(typeof(Orleans.IGrainFactory))!;
         var certificate = (await grains.GetCertificateGrain(Guid.Parse(uuid)).GetAsync())!;
-        Assert.NotNull(QrText.Read(certificate.QrText, known));
+        Assert.NotNull(QrText.VerifyAndReadClaims(certificate.QrText, known));
     }
 
     private static async Task<JsonNode> GetAsync(TallyCampaign campaign, string uuid) =>
@@ -284,7 +284,7 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
             )
         );
 
-    private static async Task<JsonNode> SaveAsync(TallyCampaign campaign, string uuid, string body) =>
+    private static async Task<JsonNode> SaveCertificateAsync(TallyCampaign campaign, string uuid, string body) =>
         await TallyCampaign.ReadDataAsync(await PostAsync(campaign, $"save-certificate/{uuid}", body));
 
     private static Task<HttpResponseMessage> PostAsync(TallyCampaign campaign, string route, string body) =>

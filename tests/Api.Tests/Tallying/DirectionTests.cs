@@ -8,7 +8,7 @@ namespace Actors.Api.Tests.Tallying;
 /// </summary>
 public sealed class DirectionTests(SharedApiFactory api)
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData("/pointage/?uuid=READER")]
@@ -18,13 +18,13 @@ public sealed class DirectionTests(SharedApiFactory api)
         using var campaign = await api.NewCampaignAsync();
         var reader = await NewReaderAsync(campaign, "entry");
         var ticket = await campaign.NewCertificateAsync();
-        var entry = CreateEvent(ticket);
-        var exit = CreateEvent(ticket, "exit");
+        var entry = CreateScanEvent(ticket);
+        var exit = CreateScanEvent(ticket, "exit");
         var path = new StringBuilder(route).Replace("READER", reader).Replace("CAMPAIGN", campaign.Slug).ToString();
-        ScanEvent[] events = [entry, exit, CreateEvent(ticket) with { Timestamp = exit.Timestamp + 1 }];
+        ScanEvent[] events = [entry, exit, CreateScanEvent(ticket) with { Timestamp = exit.Timestamp + 1 }];
 
         var response = await TallyCampaign.ReadDataAsync(
-            await campaign.AnonymousClient.PostAsJsonAsync(path.ToUri(), new { events }, Cancel)
+            await campaign.AnonymousClient.PostAsJsonAsync(path.ToUri(), new { events }, Cancellation)
         );
 
         Assert.Equal(["first", "absent", "duplicate"], events.Select(scan => GetOutcome(response, scan)));
@@ -33,7 +33,7 @@ public sealed class DirectionTests(SharedApiFactory api)
         Assert.Equal(("refused", "direction"), ((string?)logged["type"], (string?)logged["reason"]));
         var statistics = await campaign.StaffClient.GetFromJsonAsync<JsonNode>(
             $"/api/campaigns/{campaign.Slug}/statistics",
-            Cancel
+            Cancellation
         );
         Assert.Equal(1, (int)statistics!["inside"]!);
         Assert.Equal(1, statistics["quarters"]!.AsArray().Sum(quarter => (int)quarter!["refused"]!));
@@ -46,7 +46,7 @@ public sealed class DirectionTests(SharedApiFactory api)
         var reader = await NewReaderAsync(campaign, "entry");
         var ticket = await campaign.NewCertificateAsync();
         await using var page = await ReaderPage.ConnectAsync(api, reader);
-        await SendAsync(campaign, reader, CreateEvent(ticket));
+        await SyncScanAndGetOutcomeAsync(campaign, reader, CreateScanEvent(ticket));
         var exit = new
         {
             certificate = ticket,
@@ -55,10 +55,10 @@ public sealed class DirectionTests(SharedApiFactory api)
             type = "exit",
         };
 
-        var (result, _) = await page.CallAsync("Scan", exit);
+        var (result, _) = await page.CallHubMethodAsync("Scan", exit);
 
         Assert.Equal("direction", (string?)result!["reason"]);
-        Assert.Equal("duplicate", await SendAsync(campaign, reader, CreateEvent(ticket)));
+        Assert.Equal("duplicate", await SyncScanAndGetOutcomeAsync(campaign, reader, CreateScanEvent(ticket)));
     }
 
     [Fact]
@@ -67,8 +67,14 @@ public sealed class DirectionTests(SharedApiFactory api)
         using var campaign = await api.NewCampaignAsync();
         var ticket = await campaign.NewCertificateAsync();
 
-        Assert.Equal("absent", await SendAsync(campaign, await NewReaderAsync(campaign, "exit"), CreateEvent(ticket)));
-        Assert.Equal("first", await SendAsync(campaign, await NewReaderAsync(campaign, "entry"), CreateEvent(ticket)));
+        Assert.Equal(
+            "absent",
+            await SyncScanAndGetOutcomeAsync(campaign, await NewReaderAsync(campaign, "exit"), CreateScanEvent(ticket))
+        );
+        Assert.Equal(
+            "first",
+            await SyncScanAndGetOutcomeAsync(campaign, await NewReaderAsync(campaign, "entry"), CreateScanEvent(ticket))
+        );
     }
 
     [Theory]
@@ -84,10 +90,10 @@ public sealed class DirectionTests(SharedApiFactory api)
         using var campaign = await api.NewCampaignAsync();
         var reader = await NewReaderAsync(campaign, before);
         var (ada, grace) = (await campaign.NewCertificateAsync(), await campaign.NewCertificateAsync());
-        await campaign.SyncAsync(reader, new { events = new[] { CreateEvent(ada), CreateEvent(grace) } });
-        var earlier = CreateEvent(ada, "exit");
+        await campaign.SyncAsync(reader, new { events = new[] { CreateScanEvent(ada), CreateScanEvent(grace) } });
+        var earlier = CreateScanEvent(ada, "exit");
         await SetDirectionAsync(campaign, reader, after);
-        var later = CreateEvent(grace, "exit");
+        var later = CreateScanEvent(grace, "exit");
 
         var response = await campaign.SyncAsync(reader, new { events = new[] { earlier, later } });
         var retried = await campaign.SyncAsync(reader, new { events = new[] { earlier, later } });
@@ -97,36 +103,36 @@ public sealed class DirectionTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task Sync_EntryAndExitBackdatedToBeforeADirectionChange_KeepALaterCheckIn()
+    public async Task Sync_BackdatedEntryAndExit_CannotCancelALaterCheckInAtAnotherReader()
     {
         using var campaign = await api.NewCampaignAsync();
         var (attacker, door) = (await NewReaderAsync(campaign, "both"), await NewReaderAsync(campaign, "entry"));
         var ticket = await campaign.NewCertificateAsync();
-        ScanEvent[] backdated = [CreateEvent(ticket), CreateEvent(ticket, "exit")];
+        ScanEvent[] backdated = [CreateScanEvent(ticket), CreateScanEvent(ticket, "exit")];
         await SetDirectionAsync(campaign, attacker, "entry");
-        await SendAsync(campaign, door, CreateEvent(ticket));
+        await SyncScanAndGetOutcomeAsync(campaign, door, CreateScanEvent(ticket));
 
         await campaign.SyncAsync(attacker, new { events = backdated });
 
-        Assert.Equal("duplicate", await SendAsync(campaign, door, CreateEvent(ticket)));
+        Assert.Equal("duplicate", await SyncScanAndGetOutcomeAsync(campaign, door, CreateScanEvent(ticket)));
     }
 
     [Fact]
-    public async Task Sync_UndoOfTwoBackdatedEntries_KeepsACheckInFromAnotherReader()
+    public async Task Sync_UndoingTwoBackdatedEntries_CannotCancelACheckInAtAnotherReader()
     {
         using var campaign = await api.NewCampaignAsync();
         var (attacker, door) = (await NewReaderAsync(campaign, "entry"), await NewReaderAsync(campaign, "entry"));
         var earliestTime = TallyCampaign.UnixSecondsNow;
         var ticket = await campaign.NewCertificateAsync();
-        var (earlier, earliest) = (CreateEvent(ticket), CreateEvent(ticket) with { Timestamp = earliestTime });
-        await SendAsync(campaign, door, CreateEvent(ticket));
+        var (earlier, earliest) = (CreateScanEvent(ticket), CreateScanEvent(ticket) with { Timestamp = earliestTime });
+        await SyncScanAndGetOutcomeAsync(campaign, door, CreateScanEvent(ticket));
 
         foreach (var scan in new[] { earlier, earliest, CreateUndoEvent(earlier), CreateUndoEvent(earliest) })
         {
             await campaign.SyncAsync(attacker, new { events = new[] { scan }, more = true });
         }
 
-        Assert.Equal("duplicate", await SendAsync(campaign, door, CreateEvent(ticket)));
+        Assert.Equal("duplicate", await SyncScanAndGetOutcomeAsync(campaign, door, CreateScanEvent(ticket)));
     }
 
     [Theory]
@@ -141,21 +147,21 @@ public sealed class DirectionTests(SharedApiFactory api)
 
         for (var i = 0; i < 3; i++)
         {
-            var entry = CreateEvent(ticket);
-            await SendAsync(campaign, reader, entry);
-            outcomes.Add(await SendAsync(campaign, reader, CreateUndoEvent(entry)));
+            var entry = CreateScanEvent(ticket);
+            await SyncScanAndGetOutcomeAsync(campaign, reader, entry);
+            outcomes.Add(await SyncScanAndGetOutcomeAsync(campaign, reader, CreateUndoEvent(entry)));
         }
 
         Assert.Equal(["undone", "undone", undo], outcomes);
-        Assert.Equal(next, await SendAsync(campaign, reader, CreateEvent(ticket)));
+        Assert.Equal(next, await SyncScanAndGetOutcomeAsync(campaign, reader, CreateScanEvent(ticket)));
     }
 
     [Fact]
-    public async Task Upgrade_MakesEntryReadersThatScannedExitsBidirectional_OnlyOnce()
+    public async Task Migration_ChangesEntryReadersWithPastExitsToBothDirections_AndRunsOnlyOnce()
     {
         await using var server = await ApiServer.StartAsync();
         using var staff = server.CreateClient();
-        using var created = await staff.PutAsJsonAsync("/api/campaigns/fair", new { name = "Fair" }, Cancel);
+        using var created = await staff.PutAsJsonAsync("/api/campaigns/fair", new { name = "Fair" }, Cancellation);
         var withExits = await SaveAsync(
             "save-reader",
             new
@@ -189,7 +195,7 @@ public sealed class DirectionTests(SharedApiFactory api)
         using var saved = await staff.PutAsJsonAsync(
             $"/api/campaigns/fair/readers/{withExits}",
             new { name = "A", direction = "entry" },
-            Cancel
+            Cancellation
         );
         await server.RestartAsync();
 
@@ -198,19 +204,19 @@ public sealed class DirectionTests(SharedApiFactory api)
         Assert.Equal("absent", await ScanAsync(withExits, "exit"));
 
         async Task<JsonNode> PostAsync(string route, object body) =>
-            await TallyCampaign.ReadDataAsync(await staff.PostAsJsonAsync($"/qrcode/fair/{route}", body, Cancel));
+            await TallyCampaign.ReadDataAsync(await staff.PostAsJsonAsync($"/qrcode/fair/{route}", body, Cancellation));
 
         async Task<string> SaveAsync(string route, object body) => (string)(await PostAsync(route, body))["uuid"]!;
 
         async Task<string?> ScanAsync(string reader, string type)
         {
-            var scan = CreateEvent(ticket, type);
+            var scan = CreateScanEvent(ticket, type);
             return GetOutcome(await PostAsync($"tally/{reader}", new { events = new[] { scan } }), scan);
         }
 
         async Task<IEnumerable<string?>> ListDirectionsAsync()
         {
-            var list = await staff.GetFromJsonAsync<JsonNode>("/api/campaigns/fair/readers", Cancel);
+            var list = await staff.GetFromJsonAsync<JsonNode>("/api/campaigns/fair/readers", Cancellation);
             return list!["items"]!.AsArray().Select(reader => (string?)reader!["direction"]);
         }
     }
@@ -249,15 +255,15 @@ public sealed class DirectionTests(SharedApiFactory api)
             await campaign.StaffClient.PostAsJsonAsync(
                 $"/qrcode/{campaign.Slug}/save-reader/{reader}",
                 new { enable_tallying = true, direction },
-                Cancel
+                Cancellation
             )
         );
 
-    private static ScanEvent CreateEvent(string ticket, string type = "seen") =>
+    private static ScanEvent CreateScanEvent(string ticket, string type = "seen") =>
         new(ticket, Guid.NewGuid().ToString(), TallyCampaign.UnixSecondsNow, type);
 
     private static ScanEvent CreateUndoEvent(ScanEvent scan) =>
-        CreateEvent(scan.Certificate, "undo") with
+        CreateScanEvent(scan.Certificate, "undo") with
         {
             Related = scan.Event,
         };
@@ -265,8 +271,11 @@ public sealed class DirectionTests(SharedApiFactory api)
     private static string? GetOutcome(JsonNode response, ScanEvent scan) =>
         (string?)response["outcomes"]![scan.Event]!["outcome"];
 
-    private static async Task<string?> SendAsync(TallyCampaign campaign, string reader, ScanEvent scan) =>
-        GetOutcome(await campaign.SyncAsync(reader, new { events = new[] { scan } }), scan);
+    private static async Task<string?> SyncScanAndGetOutcomeAsync(
+        TallyCampaign campaign,
+        string reader,
+        ScanEvent scan
+    ) => GetOutcome(await campaign.SyncAsync(reader, new { events = new[] { scan } }), scan);
 
     private sealed record ScanEvent(
         string Certificate,

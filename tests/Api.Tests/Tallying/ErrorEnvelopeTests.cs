@@ -6,7 +6,7 @@ namespace Actors.Api.Tests.Tallying;
 /// </summary>
 public sealed class ErrorEnvelopeTests(SharedApiFactory api)
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData("DELETE", "/pointage/", HttpStatusCode.MethodNotAllowed, "method_not_allowed")]
@@ -23,7 +23,7 @@ public sealed class ErrorEnvelopeTests(SharedApiFactory api)
     {
         using var client = api.CreateClient();
         await TallyCampaign.AssertErrorAsync(
-            await client.SendAsync(new HttpRequestMessage(new HttpMethod(method), path.ToUri()), Cancel),
+            await client.SendAsync(new HttpRequestMessage(new HttpMethod(method), path.ToUri()), Cancellation),
             status,
             code
         );
@@ -32,21 +32,21 @@ public sealed class ErrorEnvelopeTests(SharedApiFactory api)
     [Theory]
     [InlineData("/pointage/?uuid=0f8fad5b-d9cb-469f-a165-70867728950e")]
     [InlineData("/qrcode/fair/save-reader/")]
-    public async Task Post_CompressedBody_ReturnsUnsupportedInTheSpecifiedErrorFormat(string path)
+    public async Task Post_CompressedBody_Returns415InTheErrorEnvelope(string path)
     {
         using var client = api.CreateClientWithToken();
         await TallyCampaign.AssertErrorAsync(
-            await client.PostAsync(path.ToUri(), CreateCompressedBody(), Cancel),
+            await client.PostAsync(path.ToUri(), CreateCompressedBody(), Cancellation),
             HttpStatusCode.UnsupportedMediaType,
             "unsupported_type"
         );
     }
 
     [Fact]
-    public async Task Post_CompressedBodyToAnotherRoute_ReturnsUnsupportedAsProblemDetails()
+    public async Task Post_CompressedBodyToARouteWithoutTheEnvelope_Returns415AsProblemDetails()
     {
         using var client = api.CreateClientWithToken();
-        using var response = await client.PostAsync("/api/tokens".ToUri(), CreateCompressedBody(), Cancel);
+        using var response = await client.PostAsync("/api/tokens".ToUri(), CreateCompressedBody(), Cancellation);
         await response.ShouldBeProblemAsync(HttpStatusCode.UnsupportedMediaType, "unsupported_type");
         Assert.Equal(["identity"], response.Headers.GetValues("Accept-Encoding"));
     }

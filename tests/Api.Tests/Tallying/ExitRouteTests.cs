@@ -20,7 +20,7 @@ public sealed class ExitRouteTests(SharedApiFactory api)
 
         Assert.Equal(
             "first",
-            await SendAsync(
+            await SyncScanAndGetOutcomeAsync(
                 campaign,
                 door,
                 new
@@ -33,7 +33,7 @@ public sealed class ExitRouteTests(SharedApiFactory api)
         );
         Assert.Equal(
             "undone",
-            await SendAsync(
+            await SyncScanAndGetOutcomeAsync(
                 campaign,
                 door,
                 new
@@ -48,7 +48,7 @@ public sealed class ExitRouteTests(SharedApiFactory api)
         );
         Assert.Equal(
             "first",
-            await SendAsync(
+            await SyncScanAndGetOutcomeAsync(
                 campaign,
                 door,
                 new
@@ -61,7 +61,7 @@ public sealed class ExitRouteTests(SharedApiFactory api)
         );
         Assert.Equal(
             "left",
-            await SendAsync(
+            await SyncScanAndGetOutcomeAsync(
                 campaign,
                 door,
                 new
@@ -75,7 +75,7 @@ public sealed class ExitRouteTests(SharedApiFactory api)
         );
         Assert.Equal(
             "absent",
-            await SendAsync(
+            await SyncScanAndGetOutcomeAsync(
                 campaign,
                 door,
                 new
@@ -89,7 +89,7 @@ public sealed class ExitRouteTests(SharedApiFactory api)
         );
         Assert.Equal(
             "forged",
-            await SendAsync(
+            await SyncScanAndGetOutcomeAsync(
                 campaign,
                 door,
                 new
@@ -131,7 +131,7 @@ public sealed class ExitRouteTests(SharedApiFactory api)
 
         Assert.Equal(
             "first",
-            await SendAsync(
+            await SyncScanAndGetOutcomeAsync(
                 campaign,
                 door,
                 new
@@ -191,8 +191,8 @@ public sealed class ExitRouteTests(SharedApiFactory api)
         using var other = await api.NewCampaignAsync();
         var (certificate, door) = (await campaign.NewCertificateAsync(), await campaign.NewReaderAsync());
         var (later, earlier) = (Guid.NewGuid().ToString(), Guid.NewGuid().ToString());
-        await SendAsync(campaign, door, TallyCampaign.CreateScan(certificate, later));
-        await SendAsync(
+        await SyncScanAndGetOutcomeAsync(campaign, door, TallyCampaign.CreateScan(certificate, later));
+        await SyncScanAndGetOutcomeAsync(
             campaign,
             await campaign.NewLegacyReaderAsync(),
             TallyCampaign.CreateScan(certificate, earlier, TallyCampaign.UnixSecondsNow - 600)
@@ -206,7 +206,7 @@ public sealed class ExitRouteTests(SharedApiFactory api)
             type = "resolve",
             related = later,
         };
-        Assert.Equal("foreign", await SendAsync(other, await other.NewReaderAsync(), resolve));
+        Assert.Equal("foreign", await SyncScanAndGetOutcomeAsync(other, await other.NewReaderAsync(), resolve));
         Assert.Equal(HttpStatusCode.NotFound, await ResolveAsync(other, later));
         Assert.Equal(HttpStatusCode.NotFound, await ResolveAsync(campaign, earlier));
         var open = await ConflictAsync();
@@ -272,7 +272,7 @@ public sealed class ExitRouteTests(SharedApiFactory api)
         Assert.Contains($"'{member}'", (string)(await response.ReadJsonAsync())["err_desc"]!, StringComparison.Ordinal);
     }
 
-    private static async Task<string> SendAsync(TallyCampaign campaign, string reader, object scan)
+    private static async Task<string> SyncScanAndGetOutcomeAsync(TallyCampaign campaign, string reader, object scan)
     {
         var outcomes = (await campaign.SyncAsync(reader, new { events = new[] { scan } }))["outcomes"]!.AsObject();
         return (string)Assert.Single(outcomes).Value!["outcome"]!;

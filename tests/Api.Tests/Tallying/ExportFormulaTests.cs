@@ -5,7 +5,7 @@ namespace Actors.Api.Tests.Tallying;
 /// </summary>
 public sealed class ExportFormulaTests(SharedApiFactory api)
 {
-    private static readonly string[] s_attacks =
+    private static readonly string[] s_formulaInjections =
     [
         "=1+1",
         " =1+1",
@@ -25,17 +25,17 @@ public sealed class ExportFormulaTests(SharedApiFactory api)
         "a;@SUM(1)",
     ];
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Export_SplitAtAnySeparator_HasNoFormula()
+    public async Task CsvExport_HasNoCellThatStartsWithAFormula_WhateverTheSeparator()
     {
         using var campaign = await api.NewCampaignAsync();
         await CheckInWithFormulasAsync(campaign);
 
         var text = await campaign.StaffClient.GetStringAsync(
             $"/api/campaigns/{campaign.Slug}/attendance.csv".ToUri(),
-            Cancel
+            Cancellation
         );
 
         // Check more strictly than LibreOffice needs. Other spreadsheet programs start formulas with more characters,
@@ -57,19 +57,19 @@ public sealed class ExportFormulaTests(SharedApiFactory api)
         await CheckInAsync(source, new { data = new { name } });
         var csv = await source.StaffClient.GetByteArrayAsync(
             $"/api/campaigns/{source.Slug}/attendance.csv".ToUri(),
-            Cancel
+            Cancellation
         );
 
         using var file = new ByteArrayContent(csv);
         using var imported = await target.StaffClient.PostAsync(
             $"/api/campaigns/{target.Slug}/import".ToUri(),
             file,
-            Cancel
+            Cancellation
         );
 
         var list = await target.StaffClient.GetFromJsonAsync<JsonNode>(
             $"/api/campaigns/{target.Slug}/certificates",
-            Cancel
+            Cancellation
         );
         Assert.Equal(name, (string?)Assert.Single(list!["items"]!.AsArray())!["name"]);
     }
@@ -77,7 +77,9 @@ public sealed class ExportFormulaTests(SharedApiFactory api)
     /// <summary>Checks in an attendee whose metadata has spreadsheet formulas in its keys and values.</summary>
     internal static Task CheckInWithFormulasAsync(TallyCampaign campaign)
     {
-        var metadata = s_attacks.Index().ToDictionary(attack => $"h;=2+2;,=2+2,{attack.Index}", attack => attack.Item);
+        var metadata = s_formulaInjections
+            .Index()
+            .ToDictionary(attack => $"h;=2+2;,=2+2,{attack.Index}", attack => attack.Item);
         return CheckInAsync(campaign, new { data = new { name = "Ada" }, metadata });
     }
 

@@ -22,7 +22,7 @@ public sealed class HubTests(SharedApiFactory api)
         await using var pageSouth = await ReaderPage.ConnectAsync(api, south);
         var (first, second) = (Guid.NewGuid().ToString(), Guid.NewGuid().ToString());
 
-        var (seen, _) = await pageNorth.CallAsync(
+        var (seen, _) = await pageNorth.CallHubMethodAsync(
             "Scan",
             new
             {
@@ -39,7 +39,7 @@ public sealed class HubTests(SharedApiFactory api)
             ((string)pushed["events"]![0]!["event"]!, (string)pushed["events"]![0]!["reader_name"]!)
         );
 
-        var (again, _) = await pageSouth.CallAsync(
+        var (again, _) = await pageSouth.CallHubMethodAsync(
             "Scan",
             new
             {
@@ -70,7 +70,7 @@ public sealed class HubTests(SharedApiFactory api)
         await campaign.SyncAsync(other, new { events = new[] { TallyCampaign.CreateScan(certificate, id) } });
         await using var page = await ReaderPage.ConnectAsync(api, reader);
 
-        var (response, _) = await page.CallAsync(
+        var (response, _) = await page.CallHubMethodAsync(
             "Sync",
             new
             {
@@ -80,7 +80,7 @@ public sealed class HubTests(SharedApiFactory api)
             }
         );
         Assert.Equal(id, (string?)Assert.Single(response!["events"]!.AsArray())!["event"]);
-        var (empty, _) = await page.CallAsync("Sync", new { cursor = (string)response["cursor"]! });
+        var (empty, _) = await page.CallHubMethodAsync("Sync", new { cursor = (string)response["cursor"]! });
         Assert.Empty(empty!["events"]!.AsArray());
         Assert.Equal(JsonValueKind.Object, empty["outcomes"]!.GetValueKind());
     }
@@ -97,7 +97,7 @@ public sealed class HubTests(SharedApiFactory api)
         await using var pageOnline = await ReaderPage.ConnectAsync(api, online);
         await using var pageOffline = await ReaderPage.ConnectAsync(api, offline);
         var (late, early) = (Guid.NewGuid().ToString(), Guid.NewGuid().ToString());
-        await pageOnline.CallAsync(
+        await pageOnline.CallHubMethodAsync(
             "Scan",
             new
             {
@@ -115,7 +115,7 @@ public sealed class HubTests(SharedApiFactory api)
         // Check in a second ticket now. The test later scans it again with the offline flag set.
         var again = await campaign.NewCertificateAsync();
         var offlineEventId = Guid.NewGuid().ToString();
-        await pageOnline.CallAsync(
+        await pageOnline.CallHubMethodAsync(
             "Scan",
             new
             {
@@ -169,7 +169,7 @@ public sealed class HubTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task Configuration_Changed_IsPushed()
+    public async Task ReaderConfiguration_WhenChanged_IsPushedToTheReaderPage()
     {
         using var campaign = await api.NewCampaignAsync();
         var reader = await campaign.NewReaderAsync();
@@ -188,7 +188,7 @@ public sealed class HubTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task Call_Invalid_FailsWithAnErrorCode()
+    public async Task InvalidHubCall_FailsWithAnErrorCode()
     {
         using var campaign = await api.NewCampaignAsync();
         await using var nonTallying = await ReaderPage.ConnectAsync(
@@ -199,27 +199,35 @@ public sealed class HubTests(SharedApiFactory api)
 
         Assert.StartsWith(
             "reader_not_tallying: ",
-            (await nonTallying.CallAsync("Sync", new { })).Error,
+            (await nonTallying.CallHubMethodAsync("Sync", new { })).Error,
             StringComparison.Ordinal
         );
         Assert.StartsWith(
             "reader_not_tallying: ",
-            (await nonTallying.CallAsync("Scan", Scan())).Error,
+            (await nonTallying.CallHubMethodAsync("Scan", Scan())).Error,
             StringComparison.Ordinal
         );
         Assert.StartsWith(
             "invalid: ",
-            (await page.CallAsync("Sync", new { events = 5 })).Error,
+            (await page.CallHubMethodAsync("Sync", new { events = 5 })).Error,
             StringComparison.Ordinal
         );
         Assert.StartsWith(
             "invalid: ",
-            (await page.CallAsync("Scan", new { certificate = "x" })).Error,
+            (await page.CallHubMethodAsync("Scan", new { certificate = "x" })).Error,
             StringComparison.Ordinal
         );
-        Assert.StartsWith("invalid: ", (await page.CallAsync("Scan", "x")).Error, StringComparison.Ordinal);
-        Assert.StartsWith("invalid: ", (await page.CallAsync("Scan", Scan(now: "x"))).Error, StringComparison.Ordinal);
-        Assert.StartsWith("invalid: ", (await page.CallAsync("NoSuchMethod", new { })).Error, StringComparison.Ordinal);
+        Assert.StartsWith("invalid: ", (await page.CallHubMethodAsync("Scan", "x")).Error, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "invalid: ",
+            (await page.CallHubMethodAsync("Scan", Scan(now: "x"))).Error,
+            StringComparison.Ordinal
+        );
+        Assert.StartsWith(
+            "invalid: ",
+            (await page.CallHubMethodAsync("NoSuchMethod", new { })).Error,
+            StringComparison.Ordinal
+        );
 
         static object Scan(object? now = null) =>
             new
@@ -244,7 +252,7 @@ public sealed class HubTests(SharedApiFactory api)
         );
         Assert.StartsWith("malformed: ", await SendUntilClosedAsync("nonsense"), StringComparison.Ordinal);
 
-        var (response, _) = await other.CallAsync(
+        var (response, _) = await other.CallHubMethodAsync(
             "Sync",
             new { events = Array.Empty<object>(), padding = new string('x', (1 << 20) - 1_000) }
         );
@@ -285,7 +293,7 @@ public sealed class HubTests(SharedApiFactory api)
     [Theory]
     [InlineData(true, -600)]
     [InlineData(false, 0)]
-    public async Task Scan_WithTheMoreFlag_PreservesTheTimesOfOlderScansSentLater(bool more, int expected)
+    public async Task Scan_FlaggedAsHavingMoreToFollow_LetsOlderScansKeepTheirTimestamps(bool more, int expected)
     {
         using var campaign = await api.NewCampaignAsync();
         var (certificate, reader) = (await campaign.NewCertificateAsync(), await campaign.NewLegacyReaderAsync());
@@ -293,7 +301,7 @@ public sealed class HubTests(SharedApiFactory api)
         var now = TallyCampaign.UnixSecondsNow;
         var older = Guid.NewGuid().ToString();
 
-        await page.CallAsync(
+        await page.CallHubMethodAsync(
             "Scan",
             new
             {
@@ -304,7 +312,7 @@ public sealed class HubTests(SharedApiFactory api)
                 more,
             }
         );
-        var (response, _) = await page.CallAsync(
+        var (response, _) = await page.CallHubMethodAsync(
             "Sync",
             new
             {

@@ -27,17 +27,17 @@ public sealed partial class ImportTests
     [InlineData("since=2200-01-01&skip=1", HttpStatusCode.NotFound, "no_codes")]
     [InlineData("part=2", HttpStatusCode.NotFound, "no_codes")]
     [InlineData("certificate=6f9619ff-8b86-d011-b42d-00c04fc964ff", HttpStatusCode.NotFound, "certificate_unknown")]
-    public async Task PrintCodes_BadQuery_IsRefused(string query, HttpStatusCode status, string code)
+    public async Task PrintQrCodes_WithAnInvalidQuery_IsRefused(string query, HttpStatusCode status, string code)
     {
         await _campaign.NewCertificateAsync();
-        using var response = await _campaign.StaffClient.GetAsync(GetCampaignUri($"codes.pdf?{query}"), Cancel);
+        using var response = await _campaign.StaffClient.GetAsync(GetCampaignUri($"codes.pdf?{query}"), Cancellation);
         await response.ShouldBeProblemAsync(status, code);
     }
 
     [Theory]
     [InlineData("Your code", HttpStatusCode.Conflict, "no_mail_server")]
     [InlineData("Your code\r\nBcc: eve@example.org", HttpStatusCode.BadRequest, "invalid")]
-    public async Task SendCodes_WithoutMailServerOrWithABadSubject_QueuesNothing(
+    public async Task EmailTickets_WithoutAMailServerOrWithABadSubject_QueuesNothing(
         string subject,
         HttpStatusCode status,
         string code
@@ -47,20 +47,23 @@ public sealed partial class ImportTests
         using var response = await _campaign.StaffClient.PostAsJsonAsync(
             GetCampaignUri("mailing"),
             new { subject, text = "Hello" },
-            Cancel
+            Cancellation
         );
 
         await response.ShouldBeProblemAsync(status, code);
         Assert.Equal(
             1,
             (int)
-                (await _campaign.StaffClient.GetFromJsonAsync<JsonNode>(GetCampaignUri("mailing"), Cancel))!["counts"]![
-                    "unsent"
-                ]!
+                (await _campaign.StaffClient.GetFromJsonAsync<JsonNode>(GetCampaignUri("mailing"), Cancellation))![
+                    "counts"
+                ]!["unsent"]!
         );
         Assert.Equal(
             0,
-            (int)(await _campaign.StaffClient.GetFromJsonAsync<JsonNode>(GetCampaignUri("mails"), Cancel))!["total"]!
+            (int)
+                (await _campaign.StaffClient.GetFromJsonAsync<JsonNode>(GetCampaignUri("mails"), Cancellation))![
+                    "total"
+                ]!
         );
     }
 
@@ -69,12 +72,12 @@ public sealed partial class ImportTests
     {
         var leases = Enumerable
             .Range(0, 13)
-            .Select(_ => api.Services.GetRequiredService<BulkLimiter>().AcquireAsync(rows: 0, Cancel))
+            .Select(_ => api.Services.GetRequiredService<BulkLimiter>().AcquireAsync(rows: 0, Cancellation))
             .ToList();
         var responses = await Task.WhenAll(
-            PostAsync(new StringContent("Name\nAda"), ""),
-            PostAsync(new StringContent("Name\nAda"), "preview=true"),
-            _campaign.StaffClient.GetAsync(GetCampaignUri("codes.pdf"), Cancel)
+            PostImportFileAsync(new StringContent("Name\nAda"), ""),
+            PostImportFileAsync(new StringContent("Name\nAda"), "preview=true"),
+            _campaign.StaffClient.GetAsync(GetCampaignUri("codes.pdf"), Cancellation)
         );
         foreach (var lease in leases)
         {

@@ -8,39 +8,45 @@ namespace Actors.Api.Tests.Tallying;
 /// <summary>Tests importing files that are small, but would take a lot of time or memory to parse.</summary>
 public sealed partial class ImportTests
 {
-    private const string SheetPart = "xl/worksheets/sheet1.xml";
-    private const string Namespace = "xmlns=\"http://schemas.openxmlformats.org/spreadsheetml/2006/main\"";
+    private const string SheetZipEntryName = "xl/worksheets/sheet1.xml";
+    private const string XmlNamespaceAttribute = "xmlns=\"http://schemas.openxmlformats.org/spreadsheetml/2006/main\"";
     private const string HeaderRow = """<row><c t="inlineStr"><is><t>Name</t></is></c></row>""";
     private const string AdaRow = """<row><c t="inlineStr"><is><t>Ada</t></is></c></row>""";
 
     [Fact]
-    public async Task Import_WithAValueInTheLastRow_IsRefusedWithTheCellPosition()
+    public async Task Import_WithAValueInExcelsLastRow_IsRefusedWithTheCellPosition()
     {
-        using var response = await PostAsync(new ByteArrayContent(Samples.Read("import/far-cell.xlsx")), "");
+        using var response = await PostImportFileAsync(
+            new ByteArrayContent(SampleFiles.Read("import/far-cell.xlsx")),
+            ""
+        );
 
         var problem = await response.ShouldBeProblemAsync(HttpStatusCode.RequestEntityTooLarge, "too_large");
         Assert.Contains("row 1048576 and column AMJ", (string?)problem["detail"], StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Import_WithFormattingUpToTheLastColumn_Succeeds()
+    public async Task Import_WithFormattingUpToExcelsLastColumn_Succeeds()
     {
-        using var response = await PostAsync(new ByteArrayContent(Samples.Read("import/format-to-xfd.xlsx")), "");
-
-        Assert.Equal("1 new", await ReadSummaryAsync(response));
-    }
-
-    [Fact]
-    public async Task Import_WithFormattingInTheLastCell_Succeeds()
-    {
-        const string LastRow = """<row r="1048576"><c r="XFD1048576" s="0"/></row>""";
-
-        using var response = await PostAsync(
-            await BuildWorkbookAsync(SheetPart, BuildSheet(HeaderRow + AdaRow + LastRow)),
+        using var response = await PostImportFileAsync(
+            new ByteArrayContent(SampleFiles.Read("import/format-to-xfd.xlsx")),
             ""
         );
 
-        Assert.Equal("1 new", await ReadSummaryAsync(response));
+        Assert.Equal("1 new", await ReadImportSummaryAsync(response));
+    }
+
+    [Fact]
+    public async Task Import_WithFormattingInExcelsLastCell_Succeeds()
+    {
+        const string LastRow = """<row r="1048576"><c r="XFD1048576" s="0"/></row>""";
+
+        using var response = await PostImportFileAsync(
+            await BuildWorkbookAsync(SheetZipEntryName, BuildSheet(HeaderRow + AdaRow + LastRow)),
+            ""
+        );
+
+        Assert.Equal("1 new", await ReadImportSummaryAsync(response));
     }
 
     [Theory]
@@ -52,7 +58,12 @@ public sealed partial class ImportTests
     [InlineData("<row>", """<c r="A1"/>""", 100_000, "</row>")]
     [InlineData("""<row><c t="inlineStr"><is>""", "<r><t>a</t></r>", 30_000, "</is></c></row>")]
     [InlineData("<row><x a='", "a", 3_000_000, "'/></row>")]
-    public async Task Import_SmallWorkbookWithAHugeSheet_IsTooLarge(string start, string part, int times, string end)
+    public async Task Import_SmallFileThatExpandsToAHugeSheet_IsRejectedAsTooLarge(
+        string start,
+        string part,
+        int times,
+        string end
+    )
     {
         const int PartsPerChunk = 10_000;
         var chunk = string.Concat(Enumerable.Repeat(part, PartsPerChunk));
@@ -66,18 +77,21 @@ public sealed partial class ImportTests
             end,
         ];
 
-        using var response = await PostAsync(await BuildWorkbookAsync(SheetPart, BuildSheet(rows)), "");
+        using var response = await PostImportFileAsync(
+            await BuildWorkbookAsync(SheetZipEntryName, BuildSheet(rows)),
+            ""
+        );
 
         await response.ShouldBeProblemAsync(HttpStatusCode.RequestEntityTooLarge, "too_large");
     }
 
     [Fact]
-    public async Task Import_SmallWorkbookWithMillionsOfStyles_IsTooLarge()
+    public async Task Import_SmallFileWithMillionsOfStyles_IsRejectedAsTooLarge()
     {
         var formats = new StringBuilder().Insert(0, "<xf/>", 2_000_000);
-        var styles = $"<styleSheet {Namespace}><cellXfs>{formats}</cellXfs></styleSheet>";
+        var styles = $"<styleSheet {XmlNamespaceAttribute}><cellXfs>{formats}</cellXfs></styleSheet>";
 
-        using var response = await PostAsync(await BuildWorkbookAsync("xl/styles.xml", styles), "");
+        using var response = await PostImportFileAsync(await BuildWorkbookAsync("xl/styles.xml", styles), "");
 
         await response.ShouldBeProblemAsync(HttpStatusCode.RequestEntityTooLarge, "too_large");
     }
@@ -86,9 +100,9 @@ public sealed partial class ImportTests
     public async Task Import_HugeSharedStringHiddenInNestedElements_IsTooLarge()
     {
         var runs = new StringBuilder().Insert(0, $"<t>{new string('x', 60)}</t><si/>", 5_000);
-        var strings = $"<sst {Namespace}><si><t>Name</t></si><si><t>Ada</t></si><si>{runs}</si></sst>";
+        var strings = $"<sst {XmlNamespaceAttribute}><si><t>Name</t></si><si><t>Ada</t></si><si>{runs}</si></sst>";
 
-        using var response = await PostAsync(await BuildWorkbookAsync("xl/sharedStrings.xml", strings), "");
+        using var response = await PostImportFileAsync(await BuildWorkbookAsync("xl/sharedStrings.xml", strings), "");
 
         await response.ShouldBeProblemAsync(HttpStatusCode.RequestEntityTooLarge, "too_large");
     }
@@ -104,9 +118,9 @@ public sealed partial class ImportTests
         using var file = new MemoryStream();
         book.SaveAs(file);
 
-        using var response = await PostAsync(new ByteArrayContent(file.ToArray()), "");
+        using var response = await PostImportFileAsync(new ByteArrayContent(file.ToArray()), "");
 
-        Assert.Equal("1 new", await ReadSummaryAsync(response));
+        Assert.Equal("1 new", await ReadImportSummaryAsync(response));
     }
 
     [Fact]
@@ -121,7 +135,7 @@ public sealed partial class ImportTests
     }
 
     private static string[] BuildSheet(params string[] rows) =>
-        [$"<worksheet {Namespace}><sheetData>", .. rows, "</sheetData></worksheet>"];
+        [$"<worksheet {XmlNamespaceAttribute}><sheetData>", .. rows, "</sheetData></worksheet>"];
 
     /// <summary>
     /// Builds an XLSX file with one attendee, and replaces one of its ZIP entries with the given XML chunks.
@@ -140,15 +154,15 @@ public sealed partial class ImportTests
         {
             foreach (var entry in source.Entries.Where(entry => entry.FullName != part))
             {
-                await using var original = await entry.OpenAsync(Cancel);
-                await using var copy = await zip.CreateEntry(entry.FullName).OpenAsync(Cancel);
-                await original.CopyToAsync(copy, Cancel);
+                await using var original = await entry.OpenAsync(Cancellation);
+                await using var copy = await zip.CreateEntry(entry.FullName).OpenAsync(Cancellation);
+                await original.CopyToAsync(copy, Cancellation);
             }
 
-            await using var replaced = await zip.CreateEntry(part).OpenAsync(Cancel);
+            await using var replaced = await zip.CreateEntry(part).OpenAsync(Cancellation);
             foreach (var chunk in xmlChunks)
             {
-                await replaced.WriteAsync(Encoding.UTF8.GetBytes(chunk), Cancel);
+                await replaced.WriteAsync(Encoding.UTF8.GetBytes(chunk), Cancellation);
             }
         }
 

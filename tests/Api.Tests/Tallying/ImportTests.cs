@@ -44,7 +44,7 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
 
     private TallyCampaign _campaign = null!;
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public async ValueTask InitializeAsync() => _campaign = await api.NewCampaignAsync();
 
@@ -68,7 +68,7 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
         Assert.Equal("2 unchanged, 1 cancelled", await ImportAsync(file, charset: charset));
         Assert.Equal(
             ["Léo Müller|Plein|zoe@example.org|12", "Zoé Müller|Plein|zoe@example.org|11"],
-            (await ListAttendeesAsync()).Select(JoinFields)
+            (await ListAttendeesAsync()).Select(JoinFieldValues)
         );
     }
 
@@ -83,10 +83,10 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
     )]
     [InlineData("Nom adhérent;Prénom adhérent;Nom payeur;Prénom payeur\nRoy;Ada;Li;Bob", "Ada Roy")]
     [InlineData("Nom participant;Supprimé;Statut du billet\nAda;Non;Payé\nBob;Oui;Payé", "Ada")]
-    public async Task Import_ColumnsOfOtherShops_CreatesTicketsOnlyForValidOrders(string file, string person)
+    public async Task Import_OfOtherTicketShopFormats_CreatesTicketsOnlyForValidOrders(string file, string person)
     {
         await ImportAsync(file);
-        Assert.Equal([person], (await ListAttendeesAsync()).Select(JoinFields));
+        Assert.Equal([person], (await ListAttendeesAsync()).Select(JoinFieldValues));
     }
 
     [Fact]
@@ -118,14 +118,14 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
         using var file = new MemoryStream();
         book.SaveAs(file);
 
-        using var response = await PostAsync(new ByteArrayContent(file.ToArray()), "keep=5&format=xlsx");
+        using var response = await PostImportFileAsync(new ByteArrayContent(file.ToArray()), "keep=5&format=xlsx");
 
         var ada = Assert.Single(await ListAttendeesAsync());
         Assert.Equal(
             ("Ada|123456789012345|007", "2036-04-04 00:00"),
-            (JoinFields(ada), FormatLocalTime(ada.ValidityEnd))
+            (JoinFieldValues(ada), FormatLocalTime(ada.ValidityEnd))
         );
-        using var refused = new XLWorkbook(await response.Content.ReadAsStreamAsync(Cancel));
+        using var refused = new XLWorkbook(await response.Content.ReadAsStreamAsync(Cancellation));
         Assert.Equal(
             "5|The name is missing.|||2||=1+1",
             string.Join('|', refused.Worksheet(1).Row(2).Cells(1, 7).Select(cell => cell.GetString()))
@@ -159,7 +159,7 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
         );
 
     [Fact]
-    public async Task Import_AgainWithOtherColumns_KeepsTheCertificateAndOmittedFields()
+    public async Task Reimport_WithOtherColumns_UpdatesTheSameCertificateAndKeepsItsOtherFields()
     {
         await Task.WhenAll(Enumerable.Range(0, 3).Select(_ => ImportAsync("Zoé Roy;12", "columns=name:1&keep=2")));
         var id = Assert.Single(await ListAttendeesAsync()).Id;
@@ -174,7 +174,7 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
 
         Assert.Equal(
             "Ada Roy|12|zoe@example.org|7",
-            JoinFields((await ListAttendeesAsync()).Single(person => person.Id == id))
+            JoinFieldValues((await ListAttendeesAsync()).Single(person => person.Id == id))
         );
     }
 
@@ -183,14 +183,14 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
     [InlineData("Ada", "Ada;a@example.org\nAda;b@example.org", "2 refused, line 2 ambiguous, line 3 ambiguous")]
     [InlineData("Ada;;1\nAda;;2", "Ada;;;refunded", "1 refused, line 2 ambiguous")]
     [InlineData("Ada", "Ada;a@example.org\nAda", "1 new, 1 unchanged")]
-    public async Task Import_PeopleWithTheSameName_AreNotMatchedByGuessing(string first, string second, string summary)
+    public async Task Import_WithAnAmbiguousMatchByName_RefusesTheRow(string first, string second, string summary)
     {
         await ImportAsync($"Name;Email;Ticket #;Status\n{first}");
         Assert.Equal(summary, await ImportAsync($"Name;Email;Ticket #;Status\n{second}", "revoke=true"));
     }
 
     [Fact]
-    public async Task Import_AfterRevocations_UpdatesTheReplacementAndKeepsRevokedTicketsRevoked()
+    public async Task Reimport_UpdatesReplacementTickets_AndDoesNotRestoreRevokedOnes()
     {
         await ImportAsync("Name;Ticket #\nAda;1\nBob;2\nCy;");
         var people = await ListAttendeesAsync();
@@ -198,7 +198,7 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
         using var replaced = await _campaign.StaffClient.PostAsync(
             GetCampaignUri($"certificates/{people[0].Id}/replace"),
             content: null,
-            Cancel
+            Cancellation
         );
         var replacement = (await replaced.ReadJsonAsync())["uuid"];
 
@@ -235,7 +235,7 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
     [InlineData("Name\nAda", "dates=7", "invalid")]
     public async Task Import_BadFileOrQuery_IsRefused(string file, string query, string code)
     {
-        using var response = await PostAsync(
+        using var response = await PostImportFileAsync(
             HttpTestExtensions.CreateEncodedContent(file, "text/csv", "windows-1251"),
             query
         );
@@ -250,11 +250,15 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
             "text/csv",
             "windows-1252"
         );
-        using var response = await _campaign.StaffClient.PostAsync("/api/print/members/import".ToUri(), file, Cancel);
+        using var response = await _campaign.StaffClient.PostAsync(
+            "/api/print/members/import".ToUri(),
+            file,
+            Cancellation
+        );
 
         Assert.Equal(
             "2 accepted, 2 refused, line 3 duplicate, line 4 number_missing",
-            await ReadSummaryAsync(response)
+            await ReadImportSummaryAsync(response)
         );
 
         // The union number is kept, and a row-number column is not mistaken for it.
@@ -265,23 +269,23 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
             using var again = await _campaign.StaffClient.PostAsync(
                 "/api/print/members/import".ToUri(),
                 new StringContent(text),
-                Cancel
+                Cancellation
             );
-            Assert.Equal("1 accepted", await ReadSummaryAsync(again));
+            Assert.Equal("1 accepted", await ReadImportSummaryAsync(again));
         }
 
         Assert.True(
             await _campaign.AnonymousClient.GetFromJsonAsync<bool>(
                 "/print/is_union_member?surname=lefevre&number=1001&v=1",
-                Cancel
+                Cancellation
             )
         );
     }
 
-    private static string JoinFields(Holder person) =>
+    private static string JoinFieldValues(Holder person) =>
         string.Join('|', person.Data.Concat(person.Metadata).Select(entry => entry.Value));
 
-    private static async Task<string> ReadSummaryAsync(HttpResponseMessage response)
+    private static async Task<string> ReadImportSummaryAsync(HttpResponseMessage response)
     {
         var report = await response.ReadJsonAsync();
         Assert.True(response.IsSuccessStatusCode, report.ToJsonString());
@@ -300,18 +304,25 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
 
     private Uri GetCampaignUri(string path) => $"/api/campaigns/{_campaign.Slug}/{path}".ToUri();
 
-    private Task<HttpResponseMessage> PostAsync(HttpContent file, string query) =>
-        _campaign.StaffClient.PostAsync(GetCampaignUri($"import?{query}"), file, Cancel);
+    private Task<HttpResponseMessage> PostImportFileAsync(HttpContent file, string query) =>
+        _campaign.StaffClient.PostAsync(GetCampaignUri($"import?{query}"), file, Cancellation);
 
     private async Task<string> ImportAsync(string file, string query = "", string charset = "utf-8")
     {
-        using var response = await PostAsync(HttpTestExtensions.CreateEncodedContent(file, "text/csv", charset), query);
-        return await ReadSummaryAsync(response);
+        using var response = await PostImportFileAsync(
+            HttpTestExtensions.CreateEncodedContent(file, "text/csv", charset),
+            query
+        );
+        return await ReadImportSummaryAsync(response);
     }
 
     private async Task<Holder[]> ListAttendeesAsync() =>
         [
-            .. (await api.Services.GetRequiredService<HolderStore>().ListAsync(_campaign.Slug, since: null, Cancel))
+            .. (
+                await api
+                    .Services.GetRequiredService<HolderStore>()
+                    .ListAsync(_campaign.Slug, since: null, Cancellation)
+            )
                 .Where(person => !person.Revoked)
                 .OrderBy(person => person.Name, StringComparer.Ordinal),
         ];

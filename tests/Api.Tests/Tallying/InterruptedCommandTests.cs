@@ -8,7 +8,7 @@ namespace Actors.Api.Tests.Tallying;
 public sealed class InterruptedCommandTests(InterruptedCommandTests.InterceptedApi api)
     : IClassFixture<InterruptedCommandTests.InterceptedApi>
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task RenameReader_WhileItIsBeingEnded_DoesNotReopenIt()
@@ -16,9 +16,9 @@ public sealed class InterruptedCommandTests(InterruptedCommandTests.InterceptedA
         using var campaign = await api.NewCampaignAsync();
         var readers = $"/api/campaigns/{campaign.Slug}/readers";
         var reader = $"{readers}/{await campaign.NewReaderAsync()}";
-        api.Commands.RunBeforeNext(() => PostAsync(campaign, $"{reader}/end"));
+        api.CommandInterceptor.RunBeforeNextCommand(() => PostAsync(campaign, $"{reader}/end"));
 
-        using var renamed = await campaign.StaffClient.PutAsJsonAsync(reader, new { name = "North" }, Cancel);
+        using var renamed = await campaign.StaffClient.PutAsJsonAsync(reader, new { name = "North" }, Cancellation);
 
         var line = (await GetAsync(campaign, readers))["items"]![0]!;
         Assert.Equal("North", (string?)line["name"]);
@@ -29,16 +29,20 @@ public sealed class InterruptedCommandTests(InterruptedCommandTests.InterceptedA
     public async Task CreateCampaign_WhenAnotherRequestCreatesItFirst_IsRefused()
     {
         using var campaign = await api.NewCampaignAsync();
-        api.Commands.RunBeforeNext(() => PostAsync(campaign, "/api/campaigns", new { name = "Gala" }));
+        api.CommandInterceptor.RunBeforeNextCommand(() => PostAsync(campaign, "/api/campaigns", new { name = "Gala" }));
 
-        using var second = await campaign.StaffClient.PostAsJsonAsync("/api/campaigns", new { name = "GALA" }, Cancel);
+        using var second = await campaign.StaffClient.PostAsJsonAsync(
+            "/api/campaigns",
+            new { name = "GALA" },
+            Cancellation
+        );
 
         Assert.Equal(HttpStatusCode.Conflict, second.StatusCode);
         Assert.Equal("Gala", (string?)(await GetAsync(campaign, "/api/campaigns/gala"))["name"]);
     }
 
     [Fact]
-    public async Task SaveCampaign_ApiFailsAfterOneCommand_SavesEverything()
+    public async Task SaveCampaign_WhenTheApiFailsAfterItsFirstGrainCall_StillSavesAllSettings()
     {
         using var campaign = await api.NewCampaignAsync();
         var body = new
@@ -48,12 +52,12 @@ public sealed class InterruptedCommandTests(InterruptedCommandTests.InterceptedA
             offlineRoster = true,
         };
 
-        await api.Commands.AllowOnlyOneAsync(async () =>
+        await api.CommandInterceptor.FailAfterFirstCommandAsync(async () =>
         {
             using var response = await campaign.StaffClient.PutAsJsonAsync(
                 $"/api/campaigns/{campaign.Slug}",
                 body,
-                Cancel
+                Cancellation
             );
         });
 
@@ -64,13 +68,15 @@ public sealed class InterruptedCommandTests(InterruptedCommandTests.InterceptedA
     }
 
     [Fact]
-    public async Task ReplaceCertificate_ApiFailsAfterOneCommand_LeavesTheAttendeeATicket()
+    public async Task ReplaceCertificate_WhenTheApiFailsAfterItsFirstGrainCall_StillIssuesTheNewTicket()
     {
         using var campaign = await api.NewCampaignAsync();
         var certificates = $"/api/campaigns/{campaign.Slug}/certificates";
         var lost = await campaign.NewCertificateAsync();
 
-        await api.Commands.AllowOnlyOneAsync(() => PostAsync(campaign, $"{certificates}/{lost}/replace"));
+        await api.CommandInterceptor.FailAfterFirstCommandAsync(() =>
+            PostAsync(campaign, $"{certificates}/{lost}/replace")
+        );
 
         var attendee = Assert.Single((await GetAsync(campaign, certificates))["items"]!.AsArray())!;
         Assert.Equal("expected", (string?)attendee["status"]);
@@ -83,13 +89,15 @@ public sealed class InterruptedCommandTests(InterruptedCommandTests.InterceptedA
         using var campaign = await api.NewCampaignAsync();
         var ada = await campaign.NewCertificateAsync();
         var edit = new { data = new { name = "Ada" }, metadata = new { seat = "14" } };
-        api.Commands.RunBeforeNext(() => PostAsync(campaign, $"/qrcode/{campaign.Slug}/save-certificate/{ada}", edit));
+        api.CommandInterceptor.RunBeforeNextCommand(() =>
+            PostAsync(campaign, $"/qrcode/{campaign.Slug}/save-certificate/{ada}", edit)
+        );
         using var file = TallyCampaign.CreateJsonContent("Name;E-mail\nAda;ada@example.org\n", "text/csv");
 
         using var imported = await campaign.StaffClient.PostAsync(
             $"/api/campaigns/{campaign.Slug}/import".ToUri(),
             file,
-            Cancel
+            Cancellation
         );
 
         var certificate = await GetAsync(campaign, $"/api/campaigns/{campaign.Slug}/certificates/{ada}");
@@ -97,20 +105,20 @@ public sealed class InterruptedCommandTests(InterruptedCommandTests.InterceptedA
     }
 
     private static async Task<JsonNode> GetAsync(TallyCampaign campaign, string path) =>
-        (await campaign.StaffClient.GetFromJsonAsync<JsonNode>(path, Cancel))!;
+        (await campaign.StaffClient.GetFromJsonAsync<JsonNode>(path, Cancellation))!;
 
     private static async Task PostAsync(TallyCampaign campaign, string path, object? body = null)
     {
-        using var response = await campaign.StaffClient.PostAsJsonAsync(path, body, Cancel);
+        using var response = await campaign.StaffClient.PostAsJsonAsync(path, body, Cancellation);
     }
 
     /// <summary>An API fixture in which a test can delay or fail the grain calls that change data.</summary>
     public sealed class InterceptedApi : TallyApi
     {
         public InterceptedApi() =>
-            ConfigureServices = services => services.AddSingleton<IOutgoingGrainCallFilter>(Commands);
+            ConfigureServices = services => services.AddSingleton<IOutgoingGrainCallFilter>(CommandInterceptor);
 
-        internal CommandFilter Commands { get; } = new();
+        internal CommandFilter CommandInterceptor { get; } = new();
     }
 
     /// <summary>
@@ -133,7 +141,7 @@ public sealed class InterruptedCommandTests(InterruptedCommandTests.InterceptedA
         }
 
         /// <summary>Delays the next command until another operation has completed.</summary>
-        public void RunBeforeNext(Func<Task> operation) =>
+        public void RunBeforeNextCommand(Func<Task> operation) =>
             _beforeCommand = () =>
             {
                 _beforeCommand = null;
@@ -141,7 +149,7 @@ public sealed class InterruptedCommandTests(InterruptedCommandTests.InterceptedA
             };
 
         /// <summary>Runs an operation, lets its first command through, and makes every later command fail.</summary>
-        public async Task AllowOnlyOneAsync(Func<Task> operation)
+        public async Task FailAfterFirstCommandAsync(Func<Task> operation)
         {
             var count = 0;
             _beforeCommand = () =>

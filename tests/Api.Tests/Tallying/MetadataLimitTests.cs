@@ -3,7 +3,7 @@ namespace Actors.Api.Tests.Tallying;
 /// <summary>Tests the rate limit on a reader's requests for ticket metadata, which prevents bulk extraction.</summary>
 public sealed class MetadataLimitTests(SharedApiFactory api)
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task ReadMetadata_MoreTicketsThanTheLimit_IsRefusedAndAudited()
@@ -25,14 +25,14 @@ public sealed class MetadataLimitTests(SharedApiFactory api)
         Assert.InRange(refused.Headers.RetryAfter!.Delta!.Value.TotalSeconds, 1, 60);
         await TallyCampaign.AssertErrorAsync(refused, HttpStatusCode.TooManyRequests, "too_many_reads");
         await TallyCampaign.ReadDataAsync(await ReadAsync(otherReader, excess));
-        var audit = (await campaign.StaffClient.WaitForAuditAsync("metadata")).ToJsonString();
+        var audit = (await campaign.StaffClient.WaitForAuditRecordAsync("metadata")).ToJsonString();
         Assert.Contains(await campaign.GetPublicIdAsync(reader), audit, StringComparison.Ordinal);
         Assert.DoesNotContain(reader, audit, StringComparison.Ordinal);
 
         Task<HttpResponseMessage> ReadAsync(string by, string ticket) =>
             campaign.AnonymousClient.GetAsync(
                 $"/qrcode/{campaign.Slug}/read-metadata/{by}?certificate={ticket}".ToUri(),
-                Cancel
+                Cancellation
             );
     }
 }

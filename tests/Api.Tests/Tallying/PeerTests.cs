@@ -4,15 +4,15 @@ namespace Actors.Api.Tests.Tallying;
 
 public sealed class PeerTests(SharedApiFactory api)
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task PeerPass_IsSigned_LastsTwelveHours_AndOmitsTheReaderSecret()
     {
         using var campaign = await api.NewCampaignAsync();
-        using var phone = await Peer.OpenAsync(campaign, "Nord");
+        using var phone = await SimulatedPhone.CreateAsync(campaign, "Nord");
 
-        var report = await phone.ReportAsync();
+        var report = await phone.SendHeartbeatAsync();
 
         using var key = ECDsa.Create();
         key.ImportSubjectPublicKeyInfo(Convert.FromBase64String((string)report["passKey"]!), out _);
@@ -33,10 +33,10 @@ public sealed class PeerTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task PeerPass_ForAnotherPhonesKey_HasADifferentPhoneIdAndExpiresWithItsReader()
+    public async Task PeerPass_RequestedWithAnotherPhonesKey_GetsANewPhoneId_AndExpiresWithItsReader()
     {
         using var campaign = await api.NewCampaignAsync();
-        using var phone = await Peer.OpenAsync(campaign, "Nord");
+        using var phone = await SimulatedPhone.CreateAsync(campaign, "Nord");
         var end = (long)TallyCampaign.UnixSecondsNow + 600;
         var thief = await campaign.NewReaderAsync(
             new { enable_tallying = true, validity_end = DateTimeOffset.FromUnixTimeSeconds(end) }
@@ -56,12 +56,14 @@ public sealed class PeerTests(SharedApiFactory api)
     {
         using var campaign = await api.NewCampaignAsync();
         using var other = await api.NewCampaignAsync();
-        using var north = await Peer.OpenAsync(campaign, "Nord");
-        using var south = await Peer.OpenAsync(campaign, "Sud");
-        using var stranger = await Peer.OpenAsync(other, "Ailleurs");
+        using var north = await SimulatedPhone.CreateAsync(campaign, "Nord");
+        using var south = await SimulatedPhone.CreateAsync(campaign, "Sud");
+        using var stranger = await SimulatedPhone.CreateAsync(other, "Ailleurs");
 
-        Assert.Empty((await stranger.ReportAsync(new { phone = south.Id, code = "strange" }))["phones"]!.AsArray());
-        var report = await north.ReportAsync(
+        Assert.Empty(
+            (await stranger.SendHeartbeatAsync(new { phone = south.Id, code = "strange" }))["phones"]!.AsArray()
+        );
+        var report = await north.SendHeartbeatAsync(
             new
             {
                 phone = south.Id,
@@ -74,30 +76,30 @@ public sealed class PeerTests(SharedApiFactory api)
         var reader = await campaign.GetPublicIdAsync(north.Reader);
         Assert.Equal(
             $$"""[{"phone":"{{north.Id}}","code":"mine","answers":"yours","reader":"{{reader}}"}]""",
-            (await south.ReportAsync())["calls"]!.ToJsonString()
+            (await south.SendHeartbeatAsync())["calls"]!.ToJsonString()
         );
-        Assert.Empty((await south.ReportAsync())["calls"]!.AsArray());
+        Assert.Empty((await south.SendHeartbeatAsync())["calls"]!.AsArray());
     }
 
     [Fact]
     public async Task PeerDirectory_FloodedByOneReader_StillServesOtherPhones()
     {
         using var campaign = await api.NewCampaignAsync();
-        var doors = new List<Peer>();
+        var doors = new List<SimulatedPhone>();
         for (var i = 0; i < 8; i++)
         {
-            doors.Add(await Peer.OpenAsync(campaign, $"Door {i}"));
+            doors.Add(await SimulatedPhone.CreateAsync(campaign, $"Door {i}"));
         }
 
         var attacker = await campaign.NewReaderAsync();
         for (var i = 0; i < 60; i++)
         {
-            using var invented = new Peer(campaign, attacker);
-            await invented.ReportAsync(new { phone = doors[0].Id, code = "noise" });
+            using var invented = new SimulatedPhone(campaign, attacker);
+            await invented.SendHeartbeatAsync(new { phone = doors[0].Id, code = "noise" });
         }
 
-        var report = await doors[1].ReportAsync(new { phone = doors[0].Id, code = "honest" });
-        var calls = (await doors[0].ReportAsync())["calls"]!.AsArray();
+        var report = await doors[1].SendHeartbeatAsync(new { phone = doors[0].Id, code = "honest" });
+        var calls = (await doors[0].SendHeartbeatAsync())["calls"]!.AsArray();
 
         var proposed = report["phones"]!.AsArray().Select(phone => (string?)phone).ToList();
         Assert.Multiple(
@@ -134,27 +136,30 @@ public sealed class PeerTests(SharedApiFactory api)
         var response = await campaign.AnonymousClient.PostAsync(
             $"/pointage/{route}?uuid={await campaign.NewReaderAsync()}".ToUri(),
             TallyCampaign.CreateJsonContent(json.ToString()),
-            Cancel
+            Cancellation
         );
 
         await TallyCampaign.AssertErrorAsync(response, HttpStatusCode.BadRequest, "invalid");
     }
 
     [Fact]
-    public async Task Relay_ScansOfTwoReaders_CountOnceInTimeOrderUnderTheOriginalReaders()
+    public async Task RelayedScans_AreAppliedOnceInTimeOrder_AndAttributedToTheirOriginalReaders()
     {
         using var campaign = await api.NewCampaignAsync();
-        using var north = await Peer.OpenLegacyAsync(campaign, "Nord", ReaderDirection.Entry);
-        using var south = await Peer.OpenLegacyAsync(campaign, "Sud", ReaderDirection.Exit);
-        using var carrier = await Peer.OpenAsync(campaign, "Est");
+        using var north = await SimulatedPhone.CreateWithLegacyReaderAsync(campaign, "Nord", ReaderDirection.Entry);
+        using var south = await SimulatedPhone.CreateWithLegacyReaderAsync(campaign, "Sud", ReaderDirection.Exit);
+        using var carrier = await SimulatedPhone.CreateAsync(campaign, "Est");
         var ada = await campaign.NewCertificateAsync();
         var now = TallyCampaign.UnixSecondsNow;
         JsonNode[] scans = [north.Sign(ada, now - 10), south.Sign(ada, now - 20, "exit"), north.Sign(ada, now - 30)];
 
-        var outcomes = await carrier.RelayAsync([south.Pass, north.Pass], scans);
+        var outcomes = await carrier.RelayAsync([south.PeerPass, north.PeerPass], scans);
 
         Assert.Equal(["first", "left", "first"], scans.Select(scan => (string?)outcomes[GetEventId(scan)]));
-        Assert.Equal(outcomes.ToJsonString(), (await south.RelayAsync([south.Pass, north.Pass], scans)).ToJsonString());
+        Assert.Equal(
+            outcomes.ToJsonString(),
+            (await south.RelayAsync([south.PeerPass, north.PeerPass], scans)).ToJsonString()
+        );
         var log = (
             await campaign.SyncAsync(
                 north.Reader,
@@ -170,7 +175,7 @@ public sealed class PeerTests(SharedApiFactory api)
                 (
                     await campaign.AnonymousClient.GetFromJsonAsync<JsonNode>(
                         $"/pointage/readers?uuid={north.Reader}",
-                        Cancel
+                        Cancellation
                     )
                 )!.ToJsonString(),
             "Nord"
@@ -182,16 +187,16 @@ public sealed class PeerTests(SharedApiFactory api)
     public async Task Relay_ExitFromAnEntryReader_IsRefusedWhicheverReaderRelaysIt()
     {
         using var campaign = await api.NewCampaignAsync();
-        using var north = await Peer.OpenAsync(campaign, "Nord");
-        using var carrier = await Peer.OpenAsync(campaign, "Est", "both");
+        using var north = await SimulatedPhone.CreateAsync(campaign, "Nord");
+        using var carrier = await SimulatedPhone.CreateAsync(campaign, "Est", "both");
         var ada = await campaign.NewCertificateAsync();
         var now = TallyCampaign.UnixSecondsNow;
         JsonNode[] scans = [north.Sign(ada, now), north.Sign(ada, now + 1, "exit")];
 
-        var outcomes = await carrier.RelayAsync([north.Pass], scans);
+        var outcomes = await carrier.RelayAsync([north.PeerPass], scans);
 
         Assert.Equal(["first", "absent"], scans.Select(scan => (string?)outcomes[GetEventId(scan)]));
-        Assert.Equal("entry", (string?)ParsePayload(north.Pass)["direction"]);
+        Assert.Equal("entry", (string?)ParsePayload(north.PeerPass)["direction"]);
     }
 
     [Fact]
@@ -199,14 +204,14 @@ public sealed class PeerTests(SharedApiFactory api)
     {
         using var campaign = await api.NewCampaignAsync();
         using var other = await api.NewCampaignAsync();
-        using var north = await Peer.OpenAsync(campaign, "Nord");
-        using var forger = await Peer.OpenAsync(campaign, "Faux");
-        using var stranger = await Peer.OpenAsync(other, "Ailleurs");
+        using var north = await SimulatedPhone.CreateAsync(campaign, "Nord");
+        using var forger = await SimulatedPhone.CreateAsync(campaign, "Faux");
+        using var stranger = await SimulatedPhone.CreateAsync(other, "Ailleurs");
         var ada = await campaign.NewCertificateAsync();
         var now = TallyCampaign.UnixSecondsNow;
         var genuine = north.Sign(ada, now - 5);
         var changed = north.Sign(ada, now - 9);
-        var ownPass = ParsePayload(north.Pass);
+        var ownPass = ParsePayload(north.PeerPass);
         changed["text"] = ((string)changed["text"]!).Replace("seen", "exit", StringComparison.Ordinal);
         ownPass["key"] = forger.PublicKey;
         ownPass["expires"] = now + 1e6;
@@ -214,10 +219,10 @@ public sealed class PeerTests(SharedApiFactory api)
         var outcomes = await forger.RelayAsync(
             [
                 forger.Sign(ownPass),
-                north.Pass,
-                forger.Pass,
-                stranger.Pass,
-                (await forger.ReportAsync())["revocations"],
+                north.PeerPass,
+                forger.PeerPass,
+                stranger.PeerPass,
+                (await forger.SendHeartbeatAsync())["revocations"],
                 null,
             ],
             [
@@ -242,28 +247,28 @@ public sealed class PeerTests(SharedApiFactory api)
     {
         using var campaign = await api.NewCampaignAsync();
         var before = TallyCampaign.UnixSecondsNow;
-        using var north = await Peer.OpenAsync(campaign, "Nord");
+        using var north = await SimulatedPhone.CreateAsync(campaign, "Nord");
 
-        await north.RelayAsync([north.Pass], [north.Sign(await campaign.NewCertificateAsync(), 1e9)]);
+        await north.RelayAsync([north.PeerPass], [north.Sign(await campaign.NewCertificateAsync(), 1e9)]);
 
         var logged = Assert.Single((await campaign.SyncAsync(north.Reader, new { }))["events"]!.AsArray())!;
         Assert.InRange((double)logged["timestamp"]!, before, TallyCampaign.UnixSecondsNow);
-        Assert.Equal((decimal)logged["timestamp"]!, (decimal?)ParsePayload(north.Pass)["notBefore"]);
+        Assert.Equal((decimal)logged["timestamp"]!, (decimal?)ParsePayload(north.PeerPass)["notBefore"]);
     }
 
     [Fact]
-    public async Task Reader_WhenEnded_IsExcludedFromPeerPassesAndRelayingUntilReopened()
+    public async Task EndedReader_GetsNoPeerPass_AndItsRelayedScansAreRefusedUntilItIsReopened()
     {
         using var campaign = await api.NewCampaignAsync();
-        using var lost = await Peer.OpenAsync(campaign, "Perdu");
-        using var carrier = await Peer.OpenAsync(campaign, "Nord");
+        using var lost = await SimulatedPhone.CreateAsync(campaign, "Perdu");
+        using var carrier = await SimulatedPhone.CreateAsync(campaign, "Nord");
         var id = await campaign.GetPublicIdAsync(lost.Reader);
         var scan = lost.Sign(await campaign.NewCertificateAsync(), TallyCampaign.UnixSecondsNow);
 
         using var ended = await campaign.StaffClient.PostAsync(
             $"/api/campaigns/{campaign.Slug}/readers/{id}/end".ToUri(),
             content: null,
-            Cancel
+            Cancellation
         );
         ended.EnsureSuccessStatusCode();
 
@@ -272,11 +277,12 @@ public sealed class PeerTests(SharedApiFactory api)
             HttpStatusCode.Forbidden,
             "reader_expired"
         );
-        Assert.Equal("reader_ended", (string?)(await carrier.RelayAsync([lost.Pass], [scan]))[GetEventId(scan)]);
+        Assert.Equal("reader_ended", (string?)(await carrier.RelayAsync([lost.PeerPass], [scan]))[GetEventId(scan)]);
         Assert.Equal(
             $"[\"{id}\"]",
             await WaitForTextAsync(
-                async () => ParsePayload((await carrier.ReportAsync())["revocations"]!)["readers"]!.ToJsonString(),
+                async () =>
+                    ParsePayload((await carrier.SendHeartbeatAsync())["revocations"]!)["readers"]!.ToJsonString(),
                 id
             )
         );
@@ -284,10 +290,10 @@ public sealed class PeerTests(SharedApiFactory api)
         using var reopened = await campaign.StaffClient.PostAsync(
             $"/api/campaigns/{campaign.Slug}/readers/{id}/reopen".ToUri(),
             content: null,
-            Cancel
+            Cancellation
         );
         reopened.EnsureSuccessStatusCode();
-        Assert.Equal("first", (string?)(await carrier.RelayAsync([lost.Pass], [scan]))[GetEventId(scan)]);
+        Assert.Equal("first", (string?)(await carrier.RelayAsync([lost.PeerPass], [scan]))[GetEventId(scan)]);
     }
 
     [Theory]
@@ -328,13 +334,13 @@ public sealed class PeerTests(SharedApiFactory api)
         string route,
         string reader,
         object body
-    ) => campaign.AnonymousClient.PostAsJsonAsync($"/pointage/{route}?uuid={reader}".ToUri(), body, Cancel);
+    ) => campaign.AnonymousClient.PostAsJsonAsync($"/pointage/{route}?uuid={reader}".ToUri(), body, Cancellation);
 
     /// <summary>
     /// A simulated phone with its own reader, a signing key and a peer pass (the credential that phones show each
     /// other).
     /// </summary>
-    private sealed class Peer(TallyCampaign campaign, string reader) : IDisposable
+    private sealed class SimulatedPhone(TallyCampaign campaign, string reader) : IDisposable
     {
         private readonly ECDsa _key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
 
@@ -342,11 +348,15 @@ public sealed class PeerTests(SharedApiFactory api)
 
         public string PublicKey => Convert.ToBase64String(_key.ExportSubjectPublicKeyInfo());
 
-        public JsonNode Pass { get; private set; } = null!;
+        public JsonNode PeerPass { get; private set; } = null!;
 
-        public string Id => (string)ParsePayload(Pass)["phone"]!;
+        public string Id => (string)ParsePayload(PeerPass)["phone"]!;
 
-        public static async Task<Peer> OpenAsync(TallyCampaign campaign, string name, string direction = "entry")
+        public static async Task<SimulatedPhone> CreateAsync(
+            TallyCampaign campaign,
+            string name,
+            string direction = "entry"
+        )
         {
             var reader = await campaign.NewReaderAsync(
                 new
@@ -356,8 +366,8 @@ public sealed class PeerTests(SharedApiFactory api)
                     direction,
                 }
             );
-            var peer = new Peer(campaign, reader);
-            peer.Pass = (await peer.ReportAsync())["pass"]!;
+            var peer = new SimulatedPhone(campaign, reader);
+            peer.PeerPass = (await peer.SendHeartbeatAsync())["pass"]!;
             return peer;
         }
 
@@ -365,14 +375,18 @@ public sealed class PeerTests(SharedApiFactory api)
         /// Creates a phone whose reader has no creation time. Use it to backdate scans: a normal reader's scans cannot
         /// be dated before its creation, but this reader has no such limit.
         /// </summary>
-        public static async Task<Peer> OpenLegacyAsync(TallyCampaign campaign, string name, ReaderDirection direction)
+        public static async Task<SimulatedPhone> CreateWithLegacyReaderAsync(
+            TallyCampaign campaign,
+            string name,
+            ReaderDirection direction
+        )
         {
-            var peer = new Peer(campaign, await campaign.NewLegacyReaderAsync(name, direction));
-            peer.Pass = (await peer.ReportAsync())["pass"]!;
+            var peer = new SimulatedPhone(campaign, await campaign.NewLegacyReaderAsync(name, direction));
+            peer.PeerPass = (await peer.SendHeartbeatAsync())["pass"]!;
             return peer;
         }
 
-        public async Task<JsonNode> ReportAsync(params object[] calls) =>
+        public async Task<JsonNode> SendHeartbeatAsync(params object[] calls) =>
             await TallyCampaign.ReadDataAsync(
                 await PostAsync(campaign, "peers", reader, new { key = PublicKey, calls })
             );

@@ -5,7 +5,7 @@ public sealed class ReaderCreationTests(SharedApiFactory api)
 {
     private const double UnixTimeIn2001 = 1e9;
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData(false)]
@@ -39,18 +39,18 @@ public sealed class ReaderCreationTests(SharedApiFactory api)
 
         await SaveReaderAgainAsync(campaign, reader);
 
-        Assert.InRange(await TimeOfBackdatedScanAsync(campaign, reader), before, after);
+        Assert.InRange(await BackdateScanAndGetLoggedTimeAsync(campaign, reader), before, after);
     }
 
     [Fact]
-    public async Task SaveReader_WithoutACreationTime_CanStillBackdateScans()
+    public async Task LegacyReader_AfterBeingSavedAgain_CanStillBackdateScans()
     {
         using var campaign = await api.NewCampaignAsync();
         var reader = await campaign.NewLegacyReaderAsync();
 
         await SaveReaderAgainAsync(campaign, reader);
 
-        Assert.Equal(UnixTimeIn2001, await TimeOfBackdatedScanAsync(campaign, reader));
+        Assert.Equal(UnixTimeIn2001, await BackdateScanAndGetLoggedTimeAsync(campaign, reader));
     }
 
     [Fact]
@@ -63,11 +63,11 @@ public sealed class ReaderCreationTests(SharedApiFactory api)
         using var replaced = await campaign.StaffClient.PostAsync(
             $"/api/campaigns/{campaign.Slug}/readers/{lost}/replace".ToUri(),
             content: null,
-            Cancel
+            Cancellation
         );
 
         var reader = new Uri((string)(await replaced.ReadJsonAsync())["url"]!).Segments[^1];
-        Assert.InRange(await TimeOfBackdatedScanAsync(campaign, reader), before, TallyCampaign.UnixSecondsNow);
+        Assert.InRange(await BackdateScanAndGetLoggedTimeAsync(campaign, reader), before, TallyCampaign.UnixSecondsNow);
     }
 
     private static async Task SaveReaderAgainAsync(TallyCampaign campaign, string reader) =>
@@ -75,11 +75,11 @@ public sealed class ReaderCreationTests(SharedApiFactory api)
             await campaign.StaffClient.PostAsJsonAsync(
                 $"/qrcode/{campaign.Slug}/save-reader/{reader}",
                 new { enable_tallying = true },
-                Cancel
+                Cancellation
             )
         );
 
-    private static async Task<double> TimeOfBackdatedScanAsync(TallyCampaign campaign, string reader)
+    private static async Task<double> BackdateScanAndGetLoggedTimeAsync(TallyCampaign campaign, string reader)
     {
         var scan = TallyCampaign.CreateScan(await campaign.NewCertificateAsync(), at: UnixTimeIn2001);
         var response = await campaign.SyncAsync(reader, new { events = new[] { scan } });

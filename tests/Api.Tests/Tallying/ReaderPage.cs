@@ -6,11 +6,11 @@ namespace Actors.Api.Tests.Tallying;
 internal sealed class ReaderPage : IAsyncDisposable
 {
     private readonly HubClient _hub;
-    private readonly List<HubEvent> _buffered = [];
+    private readonly List<HubEvent> _bufferedPushes = [];
 
     private ReaderPage(HubClient hub) => _hub = hub;
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     /// <summary>Connects to the readers' hub and waits until the connection is subscribed to live updates.</summary>
     public static async Task<ReaderPage> ConnectAsync(TallyApi api, string reader)
@@ -18,23 +18,23 @@ internal sealed class ReaderPage : IAsyncDisposable
         var page = new ReaderPage(
             await HubClient.ConnectAsync(
                 new Uri($"http://localhost/hubs/readers?reader={reader}"),
-                Cancel,
+                Cancellation,
                 api.Server.CreateWebSocketClient().ConnectAsync
             )
         );
 
         // OnConnectedAsync subscribes the page to live updates. SignalR handles calls only after that method has
         // finished, so a dummy call waits for the subscription.
-        await page.CallAsync("NoSuchMethod", new { });
+        await page.CallHubMethodAsync("NoSuchMethod", new { });
         return page;
     }
 
     /// <summary>Invokes a hub method and returns its result or its error message.</summary>
-    public async Task<(JsonNode? Result, string? Error)> CallAsync(string method, object argument)
+    public async Task<(JsonNode? Result, string? Error)> CallHubMethodAsync(string method, object argument)
     {
         try
         {
-            return (ToNode(await _hub.InvokeAsync(method, Cancel, argument)), null);
+            return (ToJsonNode(await _hub.InvokeAsync(method, Cancellation, argument)), null);
         }
         catch (HubException exception)
         {
@@ -45,26 +45,26 @@ internal sealed class ReaderPage : IAsyncDisposable
     /// <summary>Returns the next push for the given method. Other pushes are buffered for later calls.</summary>
     public async Task<JsonNode> WaitForPushAsync(string method)
     {
-        if (_buffered.Find(push => push.Method == method) is { } buffered)
+        if (_bufferedPushes.Find(push => push.Method == method) is { } buffered)
         {
-            _buffered.Remove(buffered);
-            return ToNode(buffered.Argument)!;
+            _bufferedPushes.Remove(buffered);
+            return ToJsonNode(buffered.Argument)!;
         }
 
         while (true)
         {
-            var push = await _hub.Events.ReadAsync(Cancel).AsTask().WaitAsync(Poll.Timeout, Cancel);
+            var push = await _hub.Events.ReadAsync(Cancellation).AsTask().WaitAsync(Poll.Timeout, Cancellation);
             if (push.Method == method)
             {
-                return ToNode(push.Argument)!;
+                return ToJsonNode(push.Argument)!;
             }
 
-            _buffered.Add(push);
+            _bufferedPushes.Add(push);
         }
     }
 
     public ValueTask DisposeAsync() => _hub.DisposeAsync();
 
-    private static JsonNode? ToNode(JsonElement value) =>
+    private static JsonNode? ToJsonNode(JsonElement value) =>
         value.ValueKind is JsonValueKind.Undefined ? null : JsonNode.Parse(value.GetRawText());
 }

@@ -20,7 +20,7 @@ public sealed class RequestBodyLimitTests
     [Fact]
     public async Task Read_BodyThatNeverEnds_TimesOut()
     {
-        var reading = ReadAsync();
+        var reading = ReadRequestBodyAsync();
         await _pipe.Writer.WriteAsync("{\"events\":["u8.ToArray(), TestContext.Current.CancellationToken);
 
         _clock.Advance(BodyTimeouts.MinTimeout);
@@ -31,7 +31,7 @@ public sealed class RequestBodyLimitTests
     [Fact]
     public async Task Read_BodyBeyondTheSizeLimit_IsRejected()
     {
-        var reading = ReadAsync();
+        var reading = ReadRequestBodyAsync();
         for (var i = 0; i < 100 && !reading.IsCompleted; i++)
         {
             await _pipe.Writer.WriteAsync(new byte[500], TestContext.Current.CancellationToken);
@@ -47,18 +47,18 @@ public sealed class RequestBodyLimitTests
 
         Assert.Equal(
             StatusCodes.Status400BadRequest,
-            ProblemServices.GetStatusCode(await Assert.ThrowsAsync<BadHttpRequestException>(ReadAsync))
+            ProblemServices.GetStatusCode(await Assert.ThrowsAsync<BadHttpRequestException>(ReadRequestBodyAsync))
         );
     }
 
-    private Task<string> ReadAsync()
+    private Task<string> ReadRequestBodyAsync()
     {
         _http.RequestServices = new ServiceCollection().AddSingleton<TimeProvider>(_clock).BuildServiceProvider();
-        _http.Features.Set<IRequestBodyPipeFeature>(new Body(_pipe.Reader));
+        _http.Features.Set<IRequestBodyPipeFeature>(new BodyPipeFeature(_pipe.Reader));
         return RequestBodies.ReadAsync(_http, maxBytes: 10_000, _ => "read");
     }
 
-    private sealed class Body(PipeReader reader) : IRequestBodyPipeFeature
+    private sealed class BodyPipeFeature(PipeReader reader) : IRequestBodyPipeFeature
     {
         public PipeReader Reader => reader;
     }

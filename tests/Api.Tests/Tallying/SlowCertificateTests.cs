@@ -4,13 +4,13 @@ namespace Actors.Api.Tests.Tallying;
 
 public sealed class SlowCertificateTests
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     /// <summary>
     /// Simulates a slow certificate grain, such as one on a silo that has just started, by locking the database.
     /// </summary>
     [Fact]
-    public async Task Scan_DecidedAfterTheReaderGrainTimesOut_StillReturnsItsOutcome()
+    public async Task Scan_WhenTheCertificateGrainRespondsAfterTheTimeout_StillReturnsItsOutcome()
     {
         var clock = new TriggerClock();
         await using var server = await ApiServer.StartAsync(
@@ -20,7 +20,7 @@ public sealed class SlowCertificateTests
         );
         using var client = server.CreateClient();
         var (reader, certificate) = (Guid.NewGuid(), Guid.NewGuid().ToString());
-        (await client.PutAsJsonAsync("/api/campaigns/fair", new { name = "Fair" }, Cancel))
+        (await client.PutAsJsonAsync("/api/campaigns/fair", new { name = "Fair" }, Cancellation))
             .EnsureSuccessStatusCode()
             .Dispose();
         await PostAsync($"/qrcode/fair/save-reader/{reader}", new { enable_tallying = true });
@@ -35,15 +35,15 @@ public sealed class SlowCertificateTests
             )
         )
         {
-            await database.OpenAsync(Cancel);
-            await using var writing = await database.BeginTransactionAsync(Cancel);
+            await database.OpenAsync(Cancellation);
+            await using var writing = await database.BeginTransactionAsync(Cancellation);
 
             // Ignore the timers that already exist. One of them could match the range below and be fired by mistake.
             clock.IgnoreExistingTimers();
             scanning = ScanAsync();
             // Make the 44-second Tally:CallTimeout expire now. Match a range, because part of the timeout has already
             // elapsed when its timer is created.
-            await clock.FireAsync(due => due.TotalSeconds is > 35 and <= 44);
+            await clock.FireTimersAsync(due => due.TotalSeconds is > 35 and <= 44);
             await Eventually.TrueAsync(() =>
                 server.Log[logLength..].Contains("did not decide", StringComparison.Ordinal)
             );
@@ -52,7 +52,7 @@ public sealed class SlowCertificateTests
         Assert.Equal("duplicate", await scanning);
 
         async Task<JsonNode> PostAsync(string path, object body) =>
-            await TallyCampaign.ReadDataAsync(await client.PostAsJsonAsync(path, body, Cancel));
+            await TallyCampaign.ReadDataAsync(await client.PostAsJsonAsync(path, body, Cancellation));
 
         async Task<string?> ScanAsync()
         {

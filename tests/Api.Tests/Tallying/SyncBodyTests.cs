@@ -18,10 +18,13 @@ public sealed class SyncBodyTests
     [Fact]
     public void TryParse_CurrentAndLegacyFieldNames_AreRead()
     {
-        Assert.True(SyncBody.TryParse(ToSequence(Encoding.UTF8.GetBytes(ValidBody)), out var request, out _));
-        Assert.Equal([1706137620.5m, 1_000_000_000m], request.Scans.Select(scan => Times.ToSeconds(scan.ReaderTime)));
-        Assert.Equal((100, true, false), (request.Limit, request.More, request.NumericCursor));
-        Assert.Equal(1706137621.25m, Times.ToSeconds(request.ReaderNow!.Value));
+        Assert.True(SyncRequestParser.TryParse(ToSequence(Encoding.UTF8.GetBytes(ValidBody)), out var request, out _));
+        Assert.Equal(
+            [1706137620.5m, 1_000_000_000m],
+            request.Scans.Select(scan => Times.ToUnixSeconds(scan.ReaderTime))
+        );
+        Assert.Equal((100, true, false), (request.PageSize, request.HasMoreScans, request.UsesNumericCursor));
+        Assert.Equal(1706137621.25m, Times.ToUnixSeconds(request.ReaderNow!.Value));
     }
 
     [Fact]
@@ -32,12 +35,12 @@ public sealed class SyncBodyTests
         var read = 0;
         for (var i = 0; i < 200_000; i++)
         {
-            var body = Corrupt(random, good);
-            if (SyncBody.TryParse(ToSequence(body), out var request, out var error))
+            var body = CorruptRandomly(random, good);
+            if (SyncRequestParser.TryParse(ToSequence(body), out var request, out var error))
             {
                 read++;
-                Assert.InRange(request.Limit, 1, SyncRequest.MaxLimit);
-                Assert.True(request.After >= 0);
+                Assert.InRange(request.PageSize, 1, SyncRequest.MaxPageSize);
+                Assert.True(request.AfterPosition >= 0);
             }
             else
             {
@@ -57,7 +60,7 @@ public sealed class SyncBodyTests
     [InlineData("1e300", long.MaxValue)]
     [InlineData("p0", 0)]
     [InlineData("pZ", 35)]
-    public void TryParse_CursorsOfAllClients_AreRead(string text, long position)
+    public void TryParse_CurrentAndLegacyCursorFormats_AreRead(string text, long position)
     {
         Assert.True(Cursors.TryParse(text, out var read));
         Assert.Equal(position, read);
@@ -117,7 +120,7 @@ public sealed class SyncBodyTests
     public void TryParse_InvalidTimes_AreRejected(string text) =>
         Assert.False(Times.TryParse(text, TimeZoneInfo.Utc, out _));
 
-    private static byte[] Corrupt(Random random, byte[] good)
+    private static byte[] CorruptRandomly(Random random, byte[] good)
     {
         const string Pieces = "{}[]\":,\\0123456789.eE+-unltrfasd \u00e9\ud83d\ude00\0";
         var pieces = Encoding.UTF8.GetBytes(Pieces);

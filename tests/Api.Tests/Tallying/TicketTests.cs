@@ -9,7 +9,7 @@ namespace Actors.Api.Tests.Tallying;
 /// </summary>
 public sealed class TicketTests(SharedApiFactory api)
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Reader_ThatKnowsACertificatesUuid_CannotFetchTheTicket()
@@ -18,7 +18,7 @@ public sealed class TicketTests(SharedApiFactory api)
         var certificate = await campaign.NewCertificateAsync();
         var reader = await campaign.NewReaderAsync(new { enable_tallying = true, offline_roster = true });
         var listed = await TallyCampaign.ReadDataAsync(
-            await campaign.AnonymousClient.GetAsync($"/pointage/certificates?uuid={reader}".ToUri(), Cancel)
+            await campaign.AnonymousClient.GetAsync($"/pointage/certificates?uuid={reader}".ToUri(), Cancellation)
         );
         var uuid = (string)listed["certificates"]!.AsArray().Single()!["certificate"]!;
         Assert.Equal(certificate, uuid);
@@ -39,7 +39,7 @@ public sealed class TicketTests(SharedApiFactory api)
             await TallyCampaign.AssertErrorAsync(
                 await campaign.AnonymousClient.GetAsync(
                     $"/qrcode/{campaign.Slug}/get-qrcode/{uuid}{query}".ToUri(),
-                    Cancel
+                    Cancellation
                 ),
                 HttpStatusCode.Unauthorized,
                 "unauthenticated"
@@ -50,7 +50,7 @@ public sealed class TicketTests(SharedApiFactory api)
         await TallyCampaign.AssertErrorAsync(
             await campaign.AnonymousClient.GetAsync(
                 $"/pointage/code/{ComputeLegacyShortCode(Guid.Parse(uuid))}?uuid={reader}".ToUri(),
-                Cancel
+                Cancellation
             ),
             HttpStatusCode.NotFound,
             "code_unknown"
@@ -58,7 +58,7 @@ public sealed class TicketTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task ReaderLink_NeverReceivesAnotherReadersSecret()
+    public async Task Reader_NeverReceivesTheSecretUuidOfAnotherReader()
     {
         using var campaign = await api.NewCampaignAsync();
         var (certificate, reader, other) = (
@@ -80,12 +80,12 @@ public sealed class TicketTests(SharedApiFactory api)
             ).ToJsonString()
         );
         received.AppendLine(
-            (await page.CallAsync("Scan", TallyCampaign.CreateScan(certificate))).Result!.ToJsonString()
+            (await page.CallHubMethodAsync("Scan", TallyCampaign.CreateScan(certificate))).Result!.ToJsonString()
         );
         foreach (var path in (string[])["readers", "certificates", "configuration"])
         {
             received.AppendLine(
-                await campaign.AnonymousClient.GetStringAsync($"/pointage/{path}?uuid={reader}".ToUri(), Cancel)
+                await campaign.AnonymousClient.GetStringAsync($"/pointage/{path}?uuid={reader}".ToUri(), Cancellation)
             );
         }
 
@@ -98,7 +98,7 @@ public sealed class TicketTests(SharedApiFactory api)
         {
             Assert.DoesNotContain(
                 other,
-                await watcher.GetStringAsync($"/api/campaigns/{campaign.Slug}/{path}".ToUri(), Cancel),
+                await watcher.GetStringAsync($"/api/campaigns/{campaign.Slug}/{path}".ToUri(), Cancellation),
                 StringComparison.OrdinalIgnoreCase
             );
         }
@@ -109,12 +109,12 @@ public sealed class TicketTests(SharedApiFactory api)
     {
         using var campaign = await api.NewCampaignAsync();
         using var other = await api.NewCampaignAsync();
-        var saved = await SaveAsync(campaign, Guid.NewGuid(), "Ada");
-        var again = await SaveAsync(campaign, Guid.Parse((string)saved["uuid"]!), "Grace");
+        var saved = await SaveCertificateAsync(campaign, Guid.NewGuid(), "Ada");
+        var again = await SaveCertificateAsync(campaign, Guid.Parse((string)saved["uuid"]!), "Grace");
         var address = (string)saved["qrcode_url"]!;
         Assert.Equal(address, (string)again["qrcode_url"]!);
 
-        using var picture = await campaign.AnonymousClient.GetAsync(address.ToUri(), Cancel);
+        using var picture = await campaign.AnonymousClient.GetAsync(address.ToUri(), Cancellation);
         Assert.Equal(
             (HttpStatusCode.OK, "image/png"),
             (picture.StatusCode, picture.Content.Headers.ContentType?.MediaType)
@@ -131,40 +131,40 @@ public sealed class TicketTests(SharedApiFactory api)
                 ]
         )
         {
-            using var refused = await campaign.AnonymousClient.GetAsync(path.ToUri(), Cancel);
+            using var refused = await campaign.AnonymousClient.GetAsync(path.ToUri(), Cancellation);
             Assert.Equal(HttpStatusCode.Unauthorized, refused.StatusCode);
         }
     }
 
     [Fact]
-    public async Task Ticket_WithAReadOnlyToken_IsForbidden()
+    public async Task GetQrCode_WithAReadOnlyToken_IsForbidden()
     {
         using var campaign = await api.NewCampaignAsync();
         var certificate = await campaign.NewCertificateAsync();
         var path = $"/qrcode/{campaign.Slug}/get-qrcode/{certificate}".ToUri();
         using var writer = await api.CreateClientWithScopesAsync("tally.write");
         using var watcher = await api.CreateClientWithScopesAsync("tally.read");
-        using var seen = await writer.GetAsync(path, Cancel);
+        using var seen = await writer.GetAsync(path, Cancellation);
         Assert.Equal(HttpStatusCode.OK, seen.StatusCode);
-        using var refused = await watcher.GetAsync(path, Cancel);
+        using var refused = await watcher.GetAsync(path, Cancellation);
         Assert.Equal(HttpStatusCode.Forbidden, refused.StatusCode);
 
         var shown = (
             await watcher.GetFromJsonAsync<JsonObject>(
                 $"/api/campaigns/{campaign.Slug}/certificates/{certificate}".ToUri(),
-                Cancel
+                Cancellation
             )
         )!;
         Assert.Equal((null, null), ((string?)shown["code"], (string?)shown["qrcodeUrl"]));
     }
 
-    private static async Task<JsonObject> SaveAsync(TallyCampaign campaign, Guid uuid, string name) =>
+    private static async Task<JsonObject> SaveCertificateAsync(TallyCampaign campaign, Guid uuid, string name) =>
         (JsonObject)
             await TallyCampaign.ReadDataAsync(
                 await campaign.StaffClient.PostAsync(
                     $"/qrcode/{campaign.Slug}/save-certificate/{uuid}".ToUri(),
                     TallyCampaign.CreateJsonContent($$$"""{"data":{"name":"{{{name}}}"}}"""),
-                    Cancel
+                    Cancellation
                 )
             );
 

@@ -36,7 +36,7 @@ public sealed class LogMaskingTests(SharedApiFactory api)
     [Theory]
     [InlineData(LogLevel.Warning, false)]
     [InlineData(LogLevel.Error, true)]
-    public void Write_WithAnException_IncludesItsMessagesAndTheStackTraceOnlyForErrors(LogLevel level, bool hasStack)
+    public void Write_IncludesExceptionMessages_ButTheStackTraceOnlyAtErrorLevel(LogLevel level, bool hasStack)
     {
         var formatter = api.Services.GetServices<ConsoleFormatter>().Single(candidate => candidate.Name == "line");
         var exception = Assert.Throws<InvalidOperationException>(

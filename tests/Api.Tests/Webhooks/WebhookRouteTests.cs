@@ -10,14 +10,14 @@ namespace Actors.Api.Tests.Webhooks;
 [Collection(PushCollection.Name)]
 public sealed class WebhookRouteTests(PushApi api)
 {
-    private static readonly WebhookBody s_body = new(
+    private static readonly WebhookBody s_validWebhook = new(
         "CRM",
         "https://crm.invalid/receivers-key",
         ["alert.opened"],
         "it@example.org"
     );
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData("http://example.org/")]
@@ -28,35 +28,35 @@ public sealed class WebhookRouteTests(PushApi api)
     [InlineData("https://user:password@example.org/")]
     [InlineData("/etc/passwd")]
     [InlineData("example.org")]
-    public Task Create_WithAnAddressThatIsNotPublicHttps_IsRefused(string url) =>
-        AssertCreateRejectedAsync(s_body with { Url = url }, HttpStatusCode.BadRequest, "address_refused");
+    public Task Create_WithAPrivateOrNonHttpsUrl_IsRefused(string url) =>
+        AssertCreateRejectedAsync(s_validWebhook with { Url = url }, HttpStatusCode.BadRequest, "address_refused");
 
     [Fact]
     public async Task Create_WithInvalidValues_IsRefused()
     {
         WebhookBody[] bodies =
         [
-            s_body with
+            s_validWebhook with
             {
                 Name = " ",
             },
-            s_body with
+            s_validWebhook with
             {
                 Name = "a\0",
             },
-            s_body with
+            s_validWebhook with
             {
                 Email = "nobody",
             },
-            s_body with
+            s_validWebhook with
             {
                 Events = [],
             },
-            s_body with
+            s_validWebhook with
             {
                 Events = ["%"],
             },
-            s_body with
+            s_validWebhook with
             {
                 Events = [null!],
             },
@@ -67,9 +67,9 @@ public sealed class WebhookRouteTests(PushApi api)
     [Fact]
     public async Task Webhook_IsManagedOverHttp_AndTheAuditLogHasNoSecret()
     {
-        var created = await SendAsync(HttpMethod.Post, "/api/webhooks", s_body);
+        var created = await SendAsync(HttpMethod.Post, "/api/webhooks", s_validWebhook);
         var path = $"/api/webhooks/{created["id"]}";
-        await AssertCreateRejectedAsync(s_body, HttpStatusCode.Conflict, "webhook_exists");
+        await AssertCreateRejectedAsync(s_validWebhook, HttpStatusCode.Conflict, "webhook_exists");
         Assert.False((bool)(await SendAsync(HttpMethod.Post, $"{path}/disable"))["enabled"]!);
         var delivery = $"{path}/deliveries/{(await SendAsync(HttpMethod.Post, $"{path}/test"))["next"]!["id"]}";
         Assert.Equal(1, (int)(await SendAsync(HttpMethod.Post, $"{delivery}/resend"))["waiting"]!);
@@ -87,12 +87,12 @@ public sealed class WebhookRouteTests(PushApi api)
         );
         Assert.Equal(
             "address_refused",
-            (string?)(await SendAsync(HttpMethod.Put, path, s_body with { Url = "https://10.0.0.1/" }))["code"]
+            (string?)(await SendAsync(HttpMethod.Put, path, s_validWebhook with { Url = "https://10.0.0.1/" }))["code"]
         );
-        await SendAsync(HttpMethod.Put, path, s_body with { Name = "Shop" });
+        await SendAsync(HttpMethod.Put, path, s_validWebhook with { Name = "Shop" });
 
         var list = await SendAsync(HttpMethod.Get, "/api/webhooks");
-        var log = await api.Portal.GetUntilAsync("/api/audit/search?search=webhooks", page =>
+        var log = await api.PortalClient.GetUntilAsync("/api/audit/search?search=webhooks", page =>
             page.ToJsonString().Contains("crm.invalid", StringComparison.Ordinal)
         );
         Assert.Equal("Shop", (string?)list["items"]![0]!["name"]);
@@ -114,7 +114,7 @@ public sealed class WebhookRouteTests(PushApi api)
         {
             Content = body is null ? null : JsonContent.Create(body),
         };
-        using var response = await api.Portal.SendAsync(request, Cancel);
+        using var response = await api.PortalClient.SendAsync(request, Cancellation);
         return response.StatusCode is HttpStatusCode.NoContent ? new JsonObject() : await response.ReadJsonAsync();
     }
 }

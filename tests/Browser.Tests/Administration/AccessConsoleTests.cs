@@ -5,7 +5,7 @@ namespace Actors.Browser.Tests.Administration;
 public sealed class AccessConsoleTests
 {
     [Fact]
-    public async Task Token_IsCreatedAndShowsItsLastUse_AndRevokingItSignsOutItsOpenPage()
+    public async Task Token_CreatedAndThenRevoked_ShowsItsLastUseAndSignsOutItsUser()
     {
         await using var api = await TestApi.StartAsync();
         await using var desk = await ConsoleBrowser.OpenAsync(api.BaseAddress, "/console/tokens");
@@ -23,28 +23,28 @@ public sealed class AccessConsoleTests
         // unchecked.
         await desk.Page.ReloadAsync();
         await Expect(desk.Field("Reads the security log")).ToBeCheckedAsync();
-        await desk.Page.CheckAppearanceAsync("console-token-new");
-        await desk.SubmitAsync();
-        var token = await desk.Main.Locator("code").InnerTextAsync();
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-token-new");
+        await desk.SubmitDialogAsync();
+        var token = await desk.MainContent.Locator("code").InnerTextAsync();
 
         await using var colleague = await ConsoleBrowser.OpenAsync(api.BaseAddress, "/console/audit", token);
         await Expect(colleague.Page.Locator("#menu a")).ToHaveTextAsync(["Start", "Security log"]);
         await colleague.Page.EvaluateAsync("Blazor.navigateTo('/console/tokens')");
-        await Expect(colleague.Main.Locator("h1")).ToHaveTextAsync("This page is restricted");
+        await Expect(colleague.MainContent.Locator("h1")).ToHaveTextAsync("This page is restricted");
         await desk.Field("Search").FillAsync("auditor zoe");
         await Expect(desk.Row("Revoke")).ToContainTextAsync(["POST /console/sign-in"]);
         await Expect(desk.Row("Revoke")).ToContainTextAsync(["31 Jan 2999 00:00"]);
         await Expect(desk.Row("Revoke")).ToContainTextAsync(["admin ("]);
-        await desk.Page.CheckAppearanceAsync("console-tokens");
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-tokens");
 
         await desk.ClickAsync("Revoke", desk.Row("Zoé"));
-        await desk.SubmitAsync();
+        await desk.SubmitDialogAsync();
 
-        await Expect(desk.Notice).ToContainTextAsync("The token is revoked.");
+        await Expect(desk.StatusNotice).ToContainTextAsync("The token is revoked.");
         await Expect(desk.Row("Zoé")).ToHaveCountAsync(0);
-        await Expect(colleague.Main.Locator("h1")).ToHaveTextAsync("Sign in to the console");
+        await Expect(colleague.MainContent.Locator("h1")).ToHaveTextAsync("Sign in to the console");
         await desk.ClickMenuAsync("Security log");
-        await Expect(desk.Main.Locator("h1")).ToHaveTextAsync("Security log");
+        await Expect(desk.MainContent.Locator("h1")).ToHaveTextAsync("Security log");
         await desk.Field("Search").FillAsync("create Zoé");
         await Expect(desk.Row("Create /console/tokens")).ToContainTextAsync("admin");
     }
@@ -65,14 +65,14 @@ public sealed class AccessConsoleTests
         await using var desk = await ConsoleBrowser.OpenAsync(api.BaseAddress, "/console/audit", locale: "fr-FR");
         await desk.Field("Rechercher").FillAsync("delete LOST-");
         await desk.Field("Seulement les refus").CheckAsync();
-        await Expect(desk.Main).ToContainTextAsync("1–20 sur 25");
+        await Expect(desk.MainContent).ToContainTextAsync("1–20 sur 25");
         await Expect(desk.Row().First).ToContainTextAsync("lost-34");
-        await desk.Page.CheckAppearanceAsync("console-audit");
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-audit");
         await desk.ClickAsync("Suivant");
         await Expect(desk.Row()).ToHaveCountAsync(5);
         await desk.ClickAsync("Quand");
         await Expect(desk.Row().First).ToContainTextAsync("lost-10");
         await desk.Field("Au").FillAsync("2020-01-01");
-        await Expect(desk.Main).ToContainTextAsync("Aucun résultat");
+        await Expect(desk.MainContent).ToContainTextAsync("Aucun résultat");
     }
 }

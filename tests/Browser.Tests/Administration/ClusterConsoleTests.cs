@@ -27,18 +27,18 @@ public sealed class ClusterConsoleTests
         var sockets = 0;
         desk.Page.WebSocket += (_, _) => sockets++;
         await desk.Page.GotoAsync("/console");
-        await Expect(desk.Main.Locator("a.card")).ToHaveCountAsync(12);
+        await Expect(desk.MainContent.Locator("a.card")).ToHaveCountAsync(12);
         Assert.Equal(1, sockets);
 
-        foreach (var place in await desk.Main.Locator("a.card strong").AllTextContentsAsync())
+        foreach (var place in await desk.MainContent.Locator("a.card strong").AllTextContentsAsync())
         {
             await desk.ClickMenuAsync(place);
-            await Expect(desk.Main.Locator("h1")).ToContainTextAsync(place, new() { IgnoreCase = true });
-            await Expect(desk.Main.Locator(".empty, tbody tr, .card, form").First).ToBeVisibleAsync();
-            await Expect(desk.Main.Locator("[aria-busy], [role=alert]")).ToHaveCountAsync(0);
+            await Expect(desk.MainContent.Locator("h1")).ToContainTextAsync(place, new() { IgnoreCase = true });
+            await Expect(desk.MainContent.Locator(".empty, tbody tr, .card, form").First).ToBeVisibleAsync();
+            await Expect(desk.MainContent.Locator("[aria-busy], [role=alert]")).ToHaveCountAsync(0);
         }
 
         await desk.Page.APIRequest.PostAsync($"{other}console/sign-out");
-        await Expect(desk.Main).ToContainTextAsync("Sign in to the console");
+        await Expect(desk.MainContent).ToContainTextAsync("Sign in to the console");
     }
 }

@@ -4,12 +4,12 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Actors.Browser.Tests.Administration;
 
-public sealed class OperationsConsoleTests(OperationsConsoleTests.Site site)
-    : IClassFixture<OperationsConsoleTests.Site>
+public sealed class OperationsConsoleTests(OperationsConsoleTests.Servers site)
+    : IClassFixture<OperationsConsoleTests.Servers>
 {
     private const string Password = "planted-password";
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Settings_ShowSourcesButNoSecrets_AndConnectionTestsReportTheirResults()
@@ -20,51 +20,51 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Site site)
             .ToContainTextAsync(["Mail:Host", "127.0.0.1", "command line --MAIL_HOST"]);
         await Expect(desk.Row("Mail:Timeout").Locator("td")).ToContainTextAsync(["00:00:30", "default"]);
         await Expect(desk.Row("Mail:Password")).ToContainTextAsync(EffectiveSettings.Mask);
-        await desk.Page.CheckAppearanceAsync("console-settings");
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-settings");
         await desk.Field("Search").FillAsync(Password);
-        await Expect(desk.Main).ToContainTextAsync("Nothing matches");
+        await Expect(desk.MainContent).ToContainTextAsync("Nothing matches");
 
         await desk.ClickAsync("Test the connections");
         await desk.Field("To").FillAsync("nobody@example.org");
-        await PressAsync("Send a test mail", "no such user");
+        await ClickAndExpectAsync("Send a test mail", "no such user");
         await desk.Field("To").FillAsync("ada@example.org");
-        await PressAsync("Send a test mail", "The mail server accepted the email.");
-        Assert.Equal("ada@example.org", (string?)(await site.Mail.NextMailAsync())["to"]![0]);
+        await ClickAndExpectAsync("Send a test mail", "The mail server accepted the email.");
+        Assert.Equal("ada@example.org", (string?)(await site.Mail.WaitForNextMailAsync())["to"]![0]);
 
-        await PressAsync("Ask the servers", "visio is reachable and accepts the secret.");
+        await ClickAndExpectAsync("Ask the servers", "visio is reachable and accepts the secret.");
         site.Bbb.Secret = "changed";
-        await PressAsync("Ask the servers", "The secret is wrong.");
+        await ClickAndExpectAsync("Ask the servers", "The secret is wrong.");
 
-        await PressAsync("Send a test notification", "this user has no enabled device");
+        await ClickAndExpectAsync("Send a test notification", "this user has no enabled device");
         await desk.ClickAsync("Subscribe a test device");
         await using var push = await PushServiceDouble.StartAsync();
         var device = push.Subscribe();
         using var browser = site.Api.CreateClient(admin: false);
         browser.DefaultRequestHeaders.Authorization = new(
             "Bearer",
-            (await desk.Main.GetByText("Open this page").GetAttributeAsync("href"))!.Split("#token=")[1]
+            (await desk.MainContent.GetByText("Open this page").GetAttributeAsync("href"))!.Split("#token=")[1]
         );
-        using var subscribed = await browser.PostAsJsonAsync("/push/subscriptions", device.ToJson(), Cancel);
+        using var subscribed = await browser.PostAsJsonAsync("/push/subscriptions", device.ToJson(), Cancellation);
         subscribed.EnsureSuccessStatusCode();
-        await PressAsync("Send a test notification", "The push service accepted the notification.");
+        await ClickAndExpectAsync("Send a test notification", "The push service accepted the notification.");
         Assert.Contains(
             "Les notifications fonctionnent",
-            (await push.NextAsync(Cancel)).Text,
+            (await push.WaitForNextMessageAsync(Cancellation)).Text,
             StringComparison.Ordinal
         );
         push.Unsubscribe(device);
-        await PressAsync("Send a test notification", "The subscription has ended");
-        await desk.Page.CheckAppearanceAsync("console-settings-tests");
+        await ClickAndExpectAsync("Send a test notification", "The subscription has ended");
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-settings-tests");
 
-        async Task PressAsync(string button, string outcome)
+        async Task ClickAndExpectAsync(string button, string outcome)
         {
             await desk.ClickAsync(button);
-            await Expect(desk.Main).ToContainTextAsync(outcome);
+            await Expect(desk.MainContent).ToContainTextAsync(outcome);
         }
     }
 
     [Fact]
-    public async Task Status_ShowsRemedies_UntilAllProblemsAreResolved()
+    public async Task StatusPage_WithProblems_ShowsHowToFixThemUntilTheyAreResolved()
     {
         // Insert the database rows that a crashed silo and a rejected email would leave behind.
         await using var storage = new ServiceCollection()
@@ -85,42 +85,42 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Site site)
             null,
             SendsMail: true
         );
-        await storage.GetRequiredService<ProcessStore>().WriteAsync(lost, [], Cancel);
-        await mails.EnqueueAsync("late", [1], now.AddHours(1), Cancel);
-        await mails.MarkFailedAsync("late", "451", now.AddHours(1), Cancel);
+        await storage.GetRequiredService<ProcessStore>().WriteAsync(lost, [], Cancellation);
+        await mails.EnqueueAsync("late", [1], now.AddHours(1), Cancellation);
+        await mails.MarkFailedAsync("late", "451", now.AddHours(1), Cancellation);
 
         await using var desk = await ConsoleBrowser.OpenAsync(site.Api.BaseAddress, "/console/status", locale: "fr-FR");
-        await Expect(desk.Main.Locator(".note"))
+        await Expect(desk.MainContent.Locator(".note"))
             .ToContainTextAsync(["relancez-le", "Envoyez un courriel d’essai", "Aucune sauvegarde"]);
-        await Expect(desk.Value("Courriels")).ToHaveTextAsync("1 en attente, 1 à réessayer");
-        await Expect(desk.Value("Espace libre")).ToContainTextAsync("Go");
-        await desk.Main.Locator("summary").ClickAsync();
-        await desk.Page.CheckAppearanceAsync("console-status");
+        await Expect(desk.DetailValue("Courriels")).ToHaveTextAsync("1 en attente, 1 à réessayer");
+        await Expect(desk.DetailValue("Espace libre")).ToContainTextAsync("Go");
+        await desk.MainContent.Locator("summary").ClickAsync();
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-status");
 
         using var script = Process.Start(
             "dotnet",
             [
-                Programs.PathOf(Programs.Api),
+                Programs.GetAssemblyPath(Programs.Api),
                 "backup",
                 Path.Combine(site.Api.DataPath, "nightly.backup"),
                 $"--Data:Path={site.Api.DataPath}",
             ]
         );
-        await script.WaitForExitAsync(Cancel);
+        await script.WaitForExitAsync(Cancellation);
         Assert.Equal(0, script.ExitCode);
-        await mails.MarkSentAsync("late", Cancel);
+        await mails.MarkSentAsync("late", Cancellation);
         await desk.ClickAsync("Oublier");
-        await desk.SubmitAsync();
-        await Expect(desk.Main).ToContainTextAsync("Tout va bien.");
+        await desk.SubmitDialogAsync();
+        await Expect(desk.MainContent).ToContainTextAsync("Tout va bien.");
         await desk.ClickAsync("Déclarer une sauvegarde");
-        await desk.SubmitAsync();
-        await Expect(desk.Value("Par")).ToHaveTextAsync("admin");
+        await desk.SubmitDialogAsync();
+        await Expect(desk.DetailValue("Par")).ToHaveTextAsync("admin");
     }
 
     /// <summary>A fixture that runs the API, a mail server and a fake BigBlueButton server.</summary>
-    public sealed class Site : IAsyncLifetime
+    public sealed class Servers : IAsyncLifetime
     {
-        private readonly string _authority = Path.GetTempFileName();
+        private readonly string _caCertificatePath = Path.GetTempFileName();
 
         internal ApiServer Api { get; private set; } = null!;
 
@@ -130,12 +130,12 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Site site)
 
         public async ValueTask InitializeAsync()
         {
-            Mail = await MailServer.StartAsync(_authority, new { user = "counter", password = Password });
+            Mail = await MailServer.StartAsync(_caCertificatePath, new { user = "counter", password = Password });
             Bbb = await BbbDouble.StartAsync();
             Api = await TestApi.StartAsync(
                 "--MAIL_HOST=127.0.0.1",
                 $"--Mail:Port={Mail.Port}",
-                $"--Mail:Authority={_authority}",
+                $"--Mail:Authority={_caCertificatePath}",
                 "--Mail:From=counter@example.org",
                 "--Mail:User=counter",
                 $"--Mail:Password={Password}",
@@ -150,7 +150,7 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Site site)
             await Api.DisposeAsync();
             await Bbb.DisposeAsync();
             await Mail.DisposeAsync();
-            File.Delete(_authority);
+            File.Delete(_caCertificatePath);
         }
     }
 }

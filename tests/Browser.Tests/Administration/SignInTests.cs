@@ -6,7 +6,7 @@ public sealed class SignInTests
 {
     private const string OidcSignInLabel = "Sign in with your work account";
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task SignIn_WithOidc_GrantsTheScopesOfTheMappedRoles()
@@ -22,22 +22,22 @@ public sealed class SignInTests
         );
         await using var desk = await ConsoleBrowser.OpenAsync(api.BaseAddress, "/console/audit", token: null);
         await desk.ClickAsync(OidcSignInLabel);
-        await Expect(desk.Main).ToContainTextAsync("Signing in with your account failed");
-        await desk.Page.CheckAppearanceAsync("console-sign-in");
+        await Expect(desk.MainContent).ToContainTextAsync("Signing in with your account failed");
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-sign-in");
 
         await provider.StartAsync(api.BaseAddress);
         await SignInAsync("Mallory", "admin");
-        await Expect(desk.Main).ToContainTextAsync("Your account has no role here");
+        await Expect(desk.MainContent).ToContainTextAsync("Your account has no role here");
         await desk.Page.GotoAsync("/console/oidc/callback?code=forged&state=forged");
-        await Expect(desk.Main).ToContainTextAsync("Signing in with your account failed");
+        await Expect(desk.MainContent).ToContainTextAsync("Signing in with your account failed");
         await SignInAsync("Ada", "events security");
 
         await Expect(desk.Page.Locator("#menu a")).ToHaveTextAsync(["Start", "Campaigns", "Security log"]);
         await Expect(desk.Row("Mallory (oidc:id-Mallory)")).ToContainTextAsync("refused");
         await using var admin = await ConsoleBrowser.OpenAsync(api.BaseAddress, "/console/tokens");
         await admin.ClickAsync("End session", admin.Row("oidc:id-Ada"));
-        await admin.SubmitAsync();
-        await Expect(desk.Main).ToContainTextAsync("Sign in to the console");
+        await admin.SubmitDialogAsync();
+        await Expect(desk.MainContent).ToContainTextAsync("Sign in to the console");
 
         async Task SignInAsync(string name, string roles)
         {
@@ -73,7 +73,7 @@ public sealed class SignInTests
         var providerTab = await desk.Page.Context.NewPageAsync();
         await providerTab.GotoAsync($"{provider.Issuer}/session/end");
         await providerTab.GetByRole(AriaRole.Button).ClickAsync();
-        await Expect(desk.Main).ToContainTextAsync("Sign in to the console");
+        await Expect(desk.MainContent).ToContainTextAsync("Sign in to the console");
 
         async Task SignInAsync(string name)
         {
@@ -98,17 +98,17 @@ public sealed class SignInTests
             await desk.Field("Search").FillAsync($"{Guid.NewGuid()}");
         }
 
-        await Expect(desk.Main).ToContainTextAsync("Sign in to the console");
+        await Expect(desk.MainContent).ToContainTextAsync("Sign in to the console");
 
         async Task<DateTimeOffset> ReadIdleDeadlineAsync()
         {
-            var sessions = await admin.GetFromJsonAsync<JsonNode>("/api/sessions", Cancel);
+            var sessions = await admin.GetFromJsonAsync<JsonNode>("/api/sessions", Cancellation);
             return (DateTimeOffset)Assert.Single(sessions!["items"]!.AsArray())!["idleExpiresAt"]!;
         }
     }
 
     [Fact]
-    public async Task StartPage_OnAPhone_LeadsStaffToTheConsole()
+    public async Task StartPage_OnAPhone_LetsStaffSignInToTheConsole()
     {
         await using var api = await TestApi.StartAsync();
         await using var desk = await ConsoleBrowser.OpenAsync(api.BaseAddress, "/", token: null);
@@ -116,28 +116,28 @@ public sealed class SignInTests
         await desk.ClickAsync("Open the console");
         await desk.Field("Token").FillAsync("act_wrong");
         await desk.Page.Keyboard.PressAsync("Enter");
-        await Expect(desk.Main).ToContainTextAsync("This token is unknown");
+        await Expect(desk.MainContent).ToContainTextAsync("This token is unknown");
         await desk.Field("Token").FillAsync($" {ApiFactory.AdminToken} ");
         await desk.Page.Keyboard.PressAsync("Enter");
-        await Expect(desk.Main.Locator("h1")).ToHaveTextAsync("What would you like to do?");
-        await desk.Page.CheckAppearanceAsync("console-start");
+        await Expect(desk.MainContent.Locator("h1")).ToHaveTextAsync("What would you like to do?");
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-start");
 
         await desk.ClickAsync("Français", desk.Page.Locator("header"));
-        await Expect(desk.Main.Locator("h1")).ToHaveTextAsync("Que voulez-vous faire ?");
+        await Expect(desk.MainContent.Locator("h1")).ToHaveTextAsync("Que voulez-vous faire ?");
         await desk.ClickAsync("Menu", desk.Page.Locator("header"));
         await desk.ClickMenuAsync("Se déconnecter");
-        await Expect(desk.Main.Locator("h1")).ToHaveTextAsync("Connexion à la console");
+        await Expect(desk.MainContent.Locator("h1")).ToHaveTextAsync("Connexion à la console");
     }
 
     [Fact]
     public async Task Form_PartlyFilledByKeyboard_SurvivesANetworkOutageAndAnApiCrash()
     {
-        await using var api = await ApiProcess.StartAsync(Cancel);
+        await using var api = await ApiProcess.StartAsync(Cancellation);
         using var network = TcpRelay.Start(new IPEndPoint(IPAddress.Loopback, api.BaseAddress.Port));
         await using var desk = await ConsoleBrowser.OpenAsync(new Uri($"http://{network.Endpoint}"), "/console/tokens");
         var keyboard = desk.Page.Keyboard;
         var banner = desk.Page.Locator("#connection");
-        await Expect(desk.Main).ToBeFocusedAsync();
+        await Expect(desk.MainContent).ToBeFocusedAsync();
         await keyboard.PressAsync("Tab");
 
         foreach (var fault in (string[])["network", "server"])
@@ -146,7 +146,7 @@ public sealed class SignInTests
             await Expect(desk.Field("Name")).ToBeFocusedAsync();
             await Expect(desk.Field("Name")).ToHaveValueAsync("");
             await keyboard.TypeAsync("Before ");
-            network.Refuse();
+            network.RefuseConnections();
             await Expect(banner).ToBeVisibleAsync();
             await keyboard.TypeAsync($"and without {fault}");
             await keyboard.PressAsync("Tab");
@@ -154,22 +154,22 @@ public sealed class SignInTests
             if (fault == "server")
             {
                 await api.KillAsync();
-                await api.RestartAsync(Cancel);
+                await api.RestartAsync(Cancellation);
             }
 
-            network.Heal();
+            network.RestoreTraffic();
             await Expect(desk.Page.Locator("html:not(.offline) dialog[open]")).ToBeVisibleAsync();
-            await desk.SubmitAsync();
+            await desk.SubmitDialogAsync();
             await Expect(desk.Row($"Before and without {fault}")).ToContainTextAsync("tally.admin");
         }
 
         // If a different user signs in while the page is disconnected, the page must not keep the first user's access.
         var organiser = desk
             .Page.APIRequest.CreateFormData()
-            .Set("token", await desk.Main.Locator("code").InnerTextAsync());
-        network.Refuse();
+            .Set("token", await desk.MainContent.Locator("code").InnerTextAsync());
+        network.RefuseConnections();
         await desk.Page.APIRequest.PostAsync($"{api.BaseAddress}console/sign-in", new() { Form = organiser });
-        network.Heal();
-        await Expect(desk.Main).ToContainTextAsync("Ask the person who gave you this address for access.");
+        network.RestoreTraffic();
+        await Expect(desk.MainContent).ToContainTextAsync("Ask the person who gave you this address for access.");
     }
 }

@@ -6,10 +6,10 @@ namespace Actors.Browser.Tests.Meetings;
 /// <summary>Joins the demo meeting from two phones.</summary>
 public sealed class DemoMeetingTests
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Demo_UserFromTheLobbyAndAgent_MeetInTheSimulatedRoom()
+    public async Task DemoMeeting_JoinedByUserAndAgent_ShowsBothInTheSimulatedRoom()
     {
         await using var api = await TestApi.StartAsync();
         var links = await RunDemoCommandAsync(api);
@@ -48,14 +48,17 @@ public sealed class DemoMeetingTests
 
     private static async Task<IReadOnlyList<string>> RunDemoCommandAsync(ApiServer api)
     {
-        var start = new ProcessStartInfo("dotnet", [Programs.PathOf(Programs.Api), "demo", "--Data:Path", api.DataPath])
+        var start = new ProcessStartInfo(
+            "dotnet",
+            [Programs.GetAssemblyPath(Programs.Api), "demo", "--Data:Path", api.DataPath]
+        )
         {
             UseShellExecute = false,
             RedirectStandardOutput = true,
         };
         using var demo = Process.Start(start)!;
-        var output = await demo.StandardOutput.ReadToEndAsync(Cancel);
-        await demo.WaitForExitAsync(Cancel);
+        var output = await demo.StandardOutput.ReadToEndAsync(Cancellation);
+        await demo.WaitForExitAsync(Cancellation);
         Assert.Equal(0, demo.ExitCode);
         return
         [

@@ -5,7 +5,7 @@ namespace Actors.Browser.Tests.Meetings;
 /// <summary>Tests the meeting lobby on a phone, and joining the conference from it.</summary>
 public sealed class LobbyPageTests
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task User_WaitsInTheLobby_AndJoinsOnceTheAgentStartsTheMeeting()
@@ -16,7 +16,7 @@ public sealed class LobbyPageTests
             $"--Bbb:Servers:visio:Secret={bbb.Secret}",
             "--Bbb:PollInterval=00:00:00.3"
         );
-        var meeting = await CreateMeetingAsync(api, hours: 48);
+        var meeting = await CreateMeetingAsync(api, startsInHours: 48);
         await using var user = await Phone.CreateAsync();
         await user.BlockSiteDataAsync();
         await user.OpenAsync("fr-FR", cameras: 0);
@@ -37,7 +37,7 @@ public sealed class LobbyPageTests
         await Expect(agent.Page.Locator("#person")).ToHaveTextAsync("Agent");
 
         await Expect(user.Page.Locator("#words")).ToHaveTextAsync("Le rendez-vous a commencé");
-        await user.Page.CheckAppearanceAsync("lobby-running");
+        await user.Page.AssertAccessibleAndResponsiveAsync("lobby-running");
         await user.Page.Locator("#language select").SelectOptionAsync("en");
         await Expect(user.Page.Locator("#words")).ToHaveTextAsync("The meeting has started");
         await user.Page.Locator("#full-name").FillAsync("Zoé & <i>");
@@ -45,7 +45,7 @@ public sealed class LobbyPageTests
         await Expect(user.Page.Locator("#person")).ToHaveTextAsync("Zoé & <i>");
 
         var conference = bbb.Conferences[meeting.GetProperty("guid").GetString()!];
-        Assert.Equal([("Agent", "MODERATOR"), ("Zoé & <i>", "VIEWER")], conference.People);
+        Assert.Equal([("Agent", "MODERATOR"), ("Zoé & <i>", "VIEWER")], conference.Participants);
     }
 
     [Fact]
@@ -56,7 +56,7 @@ public sealed class LobbyPageTests
             $"--Bbb:Servers:visio:Url={bbb.Address}",
             $"--Bbb:Servers:visio:Secret={bbb.Secret}"
         );
-        var over = await CreateMeetingAsync(api, hours: -5, closed: true);
+        var over = await CreateMeetingAsync(api, startsInHours: -5, closed: true);
         await using var user = await Phone.CreateAsync();
         await user.OpenAsync("en-GB", cameras: 0);
 
@@ -83,7 +83,7 @@ public sealed class LobbyPageTests
             $"--Bbb:Servers:visio:Secret={bbb.Secret}",
             "--Bbb:PollInterval=00:00:00.3"
         );
-        var meeting = await CreateMeetingAsync(api, hours: 0);
+        var meeting = await CreateMeetingAsync(api, startsInHours: 0);
         var link = await AddLinkAsync(
             api,
             meeting,
@@ -110,11 +110,14 @@ public sealed class LobbyPageTests
         await other.Page.GotoAsync(link);
         await Expect(other.Page.Locator("h1")).ToHaveTextAsync("This link has already been used");
         await other.SaveScreenshotAsync("link-used");
-        Assert.Equal([("Marie Dupont", "VIEWER")], bbb.Conferences[meeting.GetProperty("guid").GetString()!].People);
+        Assert.Equal(
+            [("Marie Dupont", "VIEWER")],
+            bbb.Conferences[meeting.GetProperty("guid").GetString()!].Participants
+        );
     }
 
     [Fact]
-    public async Task PersonalLink_OpenedEarly_WaitsInTheLobbyAndJoinsUnderItsName()
+    public async Task PersonalLink_OpenedEarly_ShowsACountdownThenJoinsWithTheInviteesName()
     {
         await using var bbb = await BbbDouble.StartAsync();
         var clock = new ServerClock();
@@ -124,7 +127,7 @@ public sealed class LobbyPageTests
             $"--Bbb:Servers:visio:Url={bbb.Address}",
             $"--Bbb:Servers:visio:Secret={bbb.Secret}"
         );
-        var meeting = await CreateMeetingAsync(api, hours: 0);
+        var meeting = await CreateMeetingAsync(api, startsInHours: 0);
         var opens = clock.GetUtcNow() + wait;
         var link = await AddLinkAsync(
             api,
@@ -133,7 +136,7 @@ public sealed class LobbyPageTests
             {
                 id = "marie",
                 name = "Marie Dupont",
-                not_before = Format(opens),
+                not_before = FormatTime(opens),
             }
         );
         await using var marie = await Phone.CreateAsync();
@@ -160,38 +163,38 @@ public sealed class LobbyPageTests
         using var made = await admin.PostAsJsonAsync(
             new Uri(meeting.GetProperty("url").GetString() + "links/"),
             body,
-            Cancel
+            Cancellation
         );
-        return (await made.Content.ReadFromJsonAsync<JsonElement>(Cancel))
+        return (await made.Content.ReadFromJsonAsync<JsonElement>(Cancellation))
             .GetProperty("data")
             .GetProperty("url")
             .GetString()!;
     }
 
-    private static async Task<JsonElement> CreateMeetingAsync(ApiServer api, double hours, bool closed = false)
+    private static async Task<JsonElement> CreateMeetingAsync(ApiServer api, double startsInHours, bool closed = false)
     {
         using var admin = api.CreateClient();
-        var start = TimeProvider.System.GetUtcNow().AddHours(hours);
+        var start = TimeProvider.System.GetUtcNow().AddHours(startsInHours);
         using var made = await admin.PostAsJsonAsync(
             "/bbb/visio/meeting/",
             new
             {
                 name = "Rendez-vous <b>état civil</b>",
                 idempotent_id = "1",
-                not_after = closed ? Format(start.AddHours(1)) : null,
+                not_after = closed ? FormatTime(start.AddHours(1)) : null,
                 metadata = new
                 {
-                    start = Format(start),
+                    start = FormatTime(start),
                     duration = "30",
                     place = "Mairie, bureau 4",
                     prepare = (string[])["Une pièce d'identité", "Un justificatif"],
                 },
             },
-            Cancel
+            Cancellation
         );
         made.EnsureSuccessStatusCode();
-        return (await made.Content.ReadFromJsonAsync<JsonElement>(Cancel)).GetProperty("data").Clone();
+        return (await made.Content.ReadFromJsonAsync<JsonElement>(Cancellation)).GetProperty("data").Clone();
     }
 
-    private static string Format(DateTimeOffset time) => time.ToString("O", CultureInfo.InvariantCulture);
+    private static string FormatTime(DateTimeOffset time) => time.ToString("O", CultureInfo.InvariantCulture);
 }

@@ -4,7 +4,7 @@ namespace Actors.Browser.Tests.Meetings;
 
 public sealed class MeetingConsoleTests
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Meeting_AfterAddingAServer_IsCreatedJoinedAndEnded()
@@ -21,7 +21,7 @@ public sealed class MeetingConsoleTests
         await using var desk = await ConsoleBrowser.OpenAsync(api.BaseAddress, "/console/meetings");
         await AddServerAsync(desk, bbb);
         await InviteAsync(desk);
-        var mail = await smtp.NextMailAsync();
+        var mail = await smtp.WaitForNextMailAsync();
         Assert.Equal(
             ("marie@example.org", "2099-05-06T08:00:00.000Z"),
             ((string)mail["to"]![0]!, (string)mail["appointments"]![0]!["start"]!)
@@ -32,57 +32,57 @@ public sealed class MeetingConsoleTests
         await desk.ClickAsync("Close");
 
         using var browser = new HttpClient();
-        await browser.GetStringAsync(link, Cancel);
+        await browser.GetStringAsync(link, Cancellation);
         await desk.ClickAsync("Join as host");
         await desk.ClickAsync("Enter the conference");
-        await Expect(desk.Main.GetByLabel("Who is in").Locator("p:visible"))
+        await Expect(desk.MainContent.GetByLabel("Who is in").Locator("p:visible"))
             .ToHaveTextAsync(["Marie Dupont participant", "admin host"]);
-        await desk.Page.CheckAppearanceAsync("console-meeting");
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-meeting");
         await desk.ClickAsync("All meetings");
         await desk.Field("Show").SelectOptionAsync("In progress");
         await Expect(desk.Row("Permit")).ToContainTextAsync("in progress · 2 people");
-        await desk.Page.CheckAppearanceAsync("console-meetings");
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-meetings");
 
         await desk.ClickAsync("Permit interview");
         await desk.ClickAsync("End conference");
-        await desk.SubmitAsync();
-        await Expect(desk.Value("State")).ToHaveTextAsync("nobody in");
+        await desk.SubmitDialogAsync();
+        await Expect(desk.DetailValue("State")).ToHaveTextAsync("nobody in");
         Assert.Empty(bbb.Conferences);
         await desk.ClickAsync("Close for good");
-        await desk.SubmitAsync();
-        await Expect(desk.Value("State")).ToHaveTextAsync("closed");
-        Assert.Equal("CANCEL", (string?)(await smtp.NextMailAsync())["appointments"]![0]!["method"]);
+        await desk.SubmitDialogAsync();
+        await Expect(desk.DetailValue("State")).ToHaveTextAsync("closed");
+        Assert.Equal("CANCEL", (string?)(await smtp.WaitForNextMailAsync())["appointments"]![0]!["method"]);
 
         await desk.ClickAsync("All meetings");
         await desk.ClickAsync("Servers");
         await desk.ClickAsync("Drain");
         await Expect(desk.Row("bbb-1")).ToContainTextAsync("drained");
         await desk.ClickAsync("Remove");
-        await desk.SubmitAsync();
-        await Expect(desk.Main).ToContainTextAsync("No server yet.");
+        await desk.SubmitDialogAsync();
+        await Expect(desk.MainContent).ToContainTextAsync("No server yet.");
         await desk.ClickMenuAsync("Security log");
         await Expect(desk.Row("host admin")).ToContainTextAsync("AddLink /console/meetings/1");
     }
 
     private static async Task AddServerAsync(ConsoleBrowser desk, BbbDouble bbb)
     {
-        await Expect(desk.Main).ToContainTextAsync("No BigBlueButton server takes new meetings.");
+        await Expect(desk.MainContent).ToContainTextAsync("No BigBlueButton server takes new meetings.");
         await desk.ClickAsync("Servers");
         await desk.ClickAsync("Add server");
         await desk.Field("Name").FillAsync("bbb-1");
         await desk.Field("Address").FillAsync(bbb.Address.AbsoluteUri);
         await desk.Field("Secret").FillAsync("a typo");
-        await desk.SubmitAsync();
-        await Expect(desk.Main).ToContainTextAsync("The secret is wrong.");
+        await desk.SubmitDialogAsync();
+        await Expect(desk.MainContent).ToContainTextAsync("The secret is wrong.");
         await desk.ClickAsync("Change");
         await Expect(desk.Field("Secret")).ToHaveValueAsync("");
         await desk.Field("Secret").FillAsync(bbb.Secret);
         await desk.Field("Weight").FillAsync("2.5");
-        await desk.SubmitAsync();
-        await Expect(desk.Main).ToContainTextAsync("It works: BigBlueButton 3.0.4");
+        await desk.SubmitDialogAsync();
+        await Expect(desk.MainContent).ToContainTextAsync("It works: BigBlueButton 3.0.4");
         Assert.Equal("in service", await desk.Row("bbb-1").Locator(".tag").InnerTextAsync());
         await Expect(desk.Row("bbb-1")).ToContainTextAsync("weight 2.5");
-        await desk.Page.CheckAppearanceAsync("console-meeting-servers");
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-meeting-servers");
     }
 
     private static async Task InviteAsync(ConsoleBrowser desk)
@@ -92,13 +92,13 @@ public sealed class MeetingConsoleTests
         await desk.Field("Subject").FillAsync("Permit interview");
         await desk.Field("Start").FillAsync("2099-05-06T10:00");
         await desk.Field("To have at hand").FillAsync("Passport\nContract");
-        await desk.SubmitAsync();
+        await desk.SubmitDialogAsync();
         await desk.ClickAsync("Invite people");
         await desk.Field("People").FillAsync("Marie Dupont <marie@example.org>\nOmar omar@");
         await desk.ClickAsync("Invite");
         await Expect(desk.Dialog).ToContainTextAsync("Correct the line “Omar omar@”");
         await desk.Field("People").FillAsync("Marie Dupont <marie@example.org>\nOmar Haddad\nnobody@example.org");
-        await desk.SubmitAsync();
+        await desk.SubmitDialogAsync();
         await Expect(desk.Row().Locator(".tag")).ToHaveTextAsync(["sent", "link only", "failed: check the address"]);
     }
 }

@@ -40,7 +40,7 @@ internal sealed class BrowserPush
 
     private readonly IPage _page;
     private readonly ICDPSession _devTools;
-    private readonly TaskCompletionSource<string> _registration = new();
+    private readonly TaskCompletionSource<string> _registrationId = new();
     private readonly Channel<string> _completedEvents = Channel.CreateUnbounded<string>();
     private readonly string _origin;
 
@@ -55,7 +55,7 @@ internal sealed class BrowserPush
             {
                 if (registration.GetProperty("scopeURL").GetString() == _origin + "/")
                 {
-                    _registration.TrySetResult(registration.GetProperty("registrationId").GetString()!);
+                    _registrationId.TrySetResult(registration.GetProperty("registrationId").GetString()!);
                 }
             }
         };
@@ -100,7 +100,7 @@ internal sealed class BrowserPush
             new Dictionary<string, object>
             {
                 ["origin"] = _origin,
-                ["registrationId"] = await _registration.Task,
+                ["registrationId"] = await _registrationId.Task,
                 ["data"] = message.Text,
             }
         );
@@ -116,7 +116,7 @@ internal sealed class BrowserPush
     }
 
     /// <summary>Returns the displayed notifications as "title|body|tag".</summary>
-    public static Task<string[]> GetShownAsync(Phone phone) =>
+    public static Task<string[]> GetShownNotificationsAsync(Phone phone) =>
         phone.Page.EvaluateAsync<string[]>(
             "async () => (await (await navigator.serviceWorker.ready).getNotifications()).map((shown) => `${shown.title}|${shown.body}|${shown.tag}`)"
         );

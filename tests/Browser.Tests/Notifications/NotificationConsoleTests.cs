@@ -7,7 +7,7 @@ public sealed class NotificationConsoleTests(NotificationConsoleTests.Server ser
 {
     private readonly Portal _portal = server.Portal;
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Notification_IsPreviewedAndSentToAGroupAndAPerson_AndShowsItsDelivery()
@@ -17,26 +17,30 @@ public sealed class NotificationConsoleTests(NotificationConsoleTests.Server ser
         await desk.ClickAsync("New group");
         await desk.Field("Name").FillAsync("Parents 6/B");
         await desk.Field("People").FillAsync("ada\ngrace\nomar");
-        await desk.SubmitAsync();
-        await desk.Page.CheckAppearanceAsync("console-push-groups");
+        await desk.SubmitDialogAsync();
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-push-groups");
         await desk.ClickAsync("Parents 6/B");
         await desk.ClickAsync("Remove", desk.Row("omar"));
-        await desk.SubmitAsync();
-        await desk.Page.CheckAppearanceAsync("console-push-group");
+        await desk.SubmitDialogAsync();
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-push-group");
 
         await desk.ClickAsync("Write a notification");
         await desk.Field("Title").FillAsync("School closed");
         await desk.Field("Title").PressAsync("Enter");
         await Expect(desk.Field("Send it to everybody in Parents 6/B")).ToBeFocusedAsync();
         await desk.Field("Text").FillAsync("Snow: no classes on Monday.");
-        await Expect(desk.Main.GetByLabel("Preview").Locator("p"))
+        await Expect(desk.MainContent.GetByLabel("Preview").Locator("p"))
             .ToHaveTextAsync(["Snow: no classes on Monday.", "People in this group: 2."]);
         await desk.Field("Send it to everybody in Parents 6/B").CheckAsync();
-        await desk.Page.CheckAppearanceAsync("console-push-write");
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-push-write");
         await desk.ClickAsync("Send");
         await Expect(desk.Row()).ToContainTextAsync(["handed over", "no device"]);
-        Assert.Contains("School closed", (await _portal.Service.NextAsync(Cancel)).Text, StringComparison.Ordinal);
-        await desk.Page.CheckAppearanceAsync("console-push-message");
+        Assert.Contains(
+            "School closed",
+            (await _portal.PushService.WaitForNextMessageAsync(Cancellation)).Text,
+            StringComparison.Ordinal
+        );
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-push-message");
         await desk.Field("Only people not reached").CheckAsync();
         await Expect(desk.Row().Locator("a")).ToHaveTextAsync(["grace"]);
 
@@ -44,11 +48,15 @@ public sealed class NotificationConsoleTests(NotificationConsoleTests.Server ser
         await desk.Field("Person’s id").FillAsync("ada");
         await desk.Field("Title").FillAsync("Your card is ready");
         await desk.ClickAsync("Send");
-        await Expect(desk.Main.Locator("h1")).ToHaveTextAsync("Your card is ready");
-        Assert.Contains("Your card", (await _portal.Service.NextAsync(Cancel)).Text, StringComparison.Ordinal);
+        await Expect(desk.MainContent.Locator("h1")).ToHaveTextAsync("Your card is ready");
+        Assert.Contains(
+            "Your card",
+            (await _portal.PushService.WaitForNextMessageAsync(Cancellation)).Text,
+            StringComparison.Ordinal
+        );
         await desk.ClickAsync("Messages");
         await Expect(desk.Row("School closed")).ToContainTextAsync("sent · 2 people");
-        await desk.Page.CheckAppearanceAsync("console-push-messages");
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-push-messages");
         await desk.ClickMenuAsync("Security log");
         await Expect(desk.Row("Send /console/notifications/write"))
             .ToContainTextAsync(["user ada", "group Parents 6/B"]);
@@ -82,7 +90,7 @@ public sealed class NotificationConsoleTests(NotificationConsoleTests.Server ser
             locale: "fr-FR"
         );
         await desk.Field("Identifiant de la personne").FillAsync("lina");
-        await desk.Page.CheckAppearanceAsync("console-push-people");
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-push-people");
         await desk.ClickAsync("Consulter");
 
         await Expect(desk.Row())
@@ -93,24 +101,24 @@ public sealed class NotificationConsoleTests(NotificationConsoleTests.Server ser
                 "l’a refusé (code 400)",
                 "Aucun appareil n’était inscrit",
             ]);
-        await Expect(desk.Value("Heures calmes").First).ToContainTextAsync($"{quiet.from}–{quiet.to}");
-        await desk.Page.CheckAppearanceAsync("console-push-person");
+        await Expect(desk.DetailValue("Heures calmes").First).ToContainTextAsync($"{quiet.from}–{quiet.to}");
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-push-person");
 
         async Task SendAsync(string summary, string origin, int? ttl = null) =>
-            await _portal.UntilAsync(
-                $"/api/notifications/{await _portal.SendAsync(new { user = "lina", origin, summary, ttl })}",
+            await _portal.PollUntilAsync(
+                $"/api/notifications/{await _portal.SendNotificationAsync(new { user = "lina", origin, summary, ttl })}",
                 message => (bool)message["done"]!
             );
     }
 
     [Fact]
-    public async Task PushServices_AtTheLegacyUrl_ShowTheQueueAndTheLastResponse()
+    public async Task PushServicesPage_OpenedByItsOldUrl_ShowsTheQueueAndTheLastResponse()
     {
         await using var service = await PushServiceDouble.StartAsync();
         service.OnRequest = static (_, response) => Task.FromResult(response.StatusCode = 503);
         using var device = service.Subscribe();
         await _portal.SubscribeAsync("tom", device.ToJson());
-        await _portal.SendAsync(
+        await _portal.SendNotificationAsync(
             new
             {
                 user = "tom",
@@ -121,9 +129,10 @@ public sealed class NotificationConsoleTests(NotificationConsoleTests.Server ser
 
         await using var desk = await ConsoleBrowser.OpenAsync(_portal.Api.BaseAddress, "/push-services");
 
-        await Expect(desk.Main.GetByLabel(service.Origin)).ToContainTextAsync("1 waiting, the oldest for");
-        await Expect(desk.Main.GetByLabel(service.Origin)).ToContainTextAsync("503 · out of order: we try again");
-        await desk.Page.CheckAppearanceAsync("console-push-services");
+        await Expect(desk.MainContent.GetByLabel(service.Origin)).ToContainTextAsync("1 waiting, the oldest for");
+        await Expect(desk.MainContent.GetByLabel(service.Origin))
+            .ToContainTextAsync("503 · out of order: we try again");
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-push-services");
     }
 
     /// <summary>The API that the tests of this class share.</summary>

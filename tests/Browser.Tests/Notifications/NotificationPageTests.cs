@@ -6,18 +6,18 @@ namespace Actors.Browser.Tests.Notifications;
 public sealed class NotificationPageTests
 {
     private static readonly TimeSpan s_waitTimeout = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(100);
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Push_AfterSubscribing_IsShownAndDisappearsOnceRead()
+    public async Task Notification_AfterSubscribing_IsShownAndDisappearsOnceRead()
     {
         await using var portal = await Portal.StartAsync();
         await using var phone = await Phone.CreateAsync();
         phone.UsesFullBrowser = true;
         await phone.OpenAsync("fr-FR", cameras: 0);
-        using var device = portal.Service.Subscribe();
+        using var device = portal.PushService.Subscribe();
         var push = await BrowserPush.AttachAsync(phone, portal.Api.BaseAddress, device);
         var page = phone.Page;
         await page.GotoAsync(await portal.GetPageUrlAsync("ada"));
@@ -29,7 +29,7 @@ public sealed class NotificationPageTests
         await Expect(page.Locator("#push-words")).ToHaveTextAsync("Les notifications sont activées sur cet appareil.");
         await Expect(page.Locator("#device-items h3")).ToContainTextAsync(["(cet appareil)"]);
 
-        var id = await portal.SendAsync(
+        var id = await portal.SendNotificationAsync(
             new
             {
                 user = "ada",
@@ -40,21 +40,25 @@ public sealed class NotificationPageTests
                 locale = "fr",
             }
         );
-        await DeliverAsync(phone, push, await portal.Service.NextAsync(Cancel), shown => shown.Length > 0);
+        await DeliverAsync(phone, push, await portal.PushService.WaitForNextMessageAsync(Cancellation), shown =>
+            shown.Length > 0
+        );
         Assert.Equal(
             [$"Votre permis est prêt|Apportez une pièce d’identité.|{id}"],
-            await BrowserPush.GetShownAsync(phone)
+            await BrowserPush.GetShownNotificationsAsync(phone)
         );
         await Expect(page.Locator("#list-title")).ToHaveTextAsync("1 nouvelle notification");
         await Expect(page.Locator("#items h3")).ToHaveTextAsync(["Votre permis est prêt"]);
         Assert.Equal("(1) Notifications", await page.TitleAsync());
         await page.Locator("#device-items").GetByRole(AriaRole.Button, new() { Name = "Envoyer un test" }).ClickAsync();
-        await DeliverAsync(phone, push, await portal.Service.NextAsync(Cancel), shown => shown.Length == 2);
+        await DeliverAsync(phone, push, await portal.PushService.WaitForNextMessageAsync(Cancellation), shown =>
+            shown.Length == 2
+        );
         await Expect(page.Locator("#device-items .help")).ToHaveTextAsync(["L’appareil a bien reçu le test."]);
-        await page.CheckAppearanceAsync("notifications-list");
+        await page.AssertAccessibleAndResponsiveAsync("notifications-list");
 
         await page.GetByRole(AriaRole.Button, new() { Name = "Marquer comme lue: Votre permis est prêt" }).ClickAsync();
-        await DeliverAsync(phone, push, await portal.Service.NextAsync(Cancel), shown =>
+        await DeliverAsync(phone, push, await portal.PushService.WaitForNextMessageAsync(Cancellation), shown =>
             !shown.Any(text => text.EndsWith(id, StringComparison.Ordinal))
         );
         await Expect(page.Locator("#items h3")).ToHaveTextAsync(["Notification d’essai"]);
@@ -75,17 +79,17 @@ public sealed class NotificationPageTests
         await using var phone = await Phone.CreateAsync();
         phone.UsesFullBrowser = true;
         await phone.OpenAsync("en-GB", cameras: 0);
-        using var device = portal.Service.Subscribe();
+        using var device = portal.PushService.Subscribe();
         await BrowserPush.AttachAsync(phone, portal.Api.BaseAddress, device);
         var page = phone.Page;
         await page.GotoAsync(await portal.GetPageUrlAsync("ann"));
         await page.Locator("#push-on").ClickAsync();
-        await ExpectAsync("#push-off", ann: 1, bob: 0);
+        await ExpectButtonAndDeviceCountsAsync("#push-off", ann: 1, bob: 0);
 
         await page.EvaluateAsync("(url) => location.assign(url)", await portal.GetPageUrlAsync("bob"));
-        await ExpectAsync("#push-on", ann: 1, bob: 0);
+        await ExpectButtonAndDeviceCountsAsync("#push-on", ann: 1, bob: 0);
         await page.Locator("#push-on").ClickAsync();
-        await ExpectAsync("#push-off", ann: 0, bob: 1);
+        await ExpectButtonAndDeviceCountsAsync("#push-off", ann: 0, bob: 1);
 
         // A subscription that expired in both the browser and the API is renewed without a prompt.
         await page.EvaluateAsync(
@@ -93,11 +97,11 @@ public sealed class NotificationPageTests
         );
         await portal.RemoveDevicesAsync("bob");
         await page.ReloadAsync();
-        await ExpectAsync("#push-off", ann: 0, bob: 1);
+        await ExpectButtonAndDeviceCountsAsync("#push-off", ann: 0, bob: 1);
 
         // A subscription is also renewed if the push service dropped it without the browser noticing.
-        portal.Service.Unsubscribe(device);
-        await portal.SendAsync(
+        portal.PushService.Unsubscribe(device);
+        await portal.SendNotificationAsync(
             new
             {
                 user = "bob",
@@ -105,38 +109,38 @@ public sealed class NotificationPageTests
                 summary = "Ready",
             }
         );
-        await portal.UntilAsync("bob", "/push/subscriptions", body => body["items"]!.AsArray().Count == 0);
+        await portal.PollUntilAsync("bob", "/push/subscriptions", body => body["items"]!.AsArray().Count == 0);
         await page.ReloadAsync();
-        await ExpectAsync("#push-off", ann: 0, bob: 1);
+        await ExpectButtonAndDeviceCountsAsync("#push-off", ann: 0, bob: 1);
 
         // A subscription that the user removed on another device is not renewed.
         await portal.RemoveDevicesAsync("bob");
         await page.ReloadAsync();
-        await ExpectAsync("#push-on", ann: 0, bob: 0);
+        await ExpectButtonAndDeviceCountsAsync("#push-on", ann: 0, bob: 0);
 
-        async Task ExpectAsync(string button, int ann, int bob)
+        async Task ExpectButtonAndDeviceCountsAsync(string button, int ann, int bob)
         {
             await Expect(page.Locator(button)).ToBeVisibleAsync();
             Assert.Equal((ann, bob), (await CountAsync("ann"), await CountAsync("bob")));
         }
 
         async Task<int> CountAsync(string user) =>
-            (await portal.GetAsync(user, "/push/subscriptions"))["items"]!.AsArray().Count;
+            (await portal.GetAsUserAsync(user, "/push/subscriptions"))["items"]!.AsArray().Count;
     }
 
     [Fact]
-    public async Task Push_ShownWhileTheApiIsDown_IsReportedToTheApiLater()
+    public async Task Notification_ShownWhileTheApiIsDown_IsReportedAsShownLater()
     {
         await using var portal = await Portal.StartAsync();
         await using var phone = await Phone.CreateAsync();
         phone.UsesFullBrowser = true;
         await phone.OpenAsync("en-GB", cameras: 0);
-        using var device = portal.Service.Subscribe();
+        using var device = portal.PushService.Subscribe();
         var push = await BrowserPush.AttachAsync(phone, portal.Api.BaseAddress, device);
         await phone.Page.GotoAsync(await portal.GetPageUrlAsync("ada"));
         await phone.Page.Locator("#push-on").ClickAsync();
         await Expect(phone.Page.Locator("#device-items h3")).ToHaveCountAsync(1);
-        var id = await portal.SendAsync(
+        var id = await portal.SendNotificationAsync(
             new
             {
                 user = "ada",
@@ -144,13 +148,13 @@ public sealed class NotificationPageTests
                 summary = "Ready",
             }
         );
-        var message = await portal.Service.NextAsync(Cancel);
+        var message = await portal.PushService.WaitForNextMessageAsync(Cancellation);
         await Expect(phone.Page.Locator("#items h3")).ToHaveTextAsync(["Ready"]);
 
         // Stop the API before the push message arrives, so that the service worker must queue its "shown" report.
         await portal.Api.StopAsync();
         await DeliverAsync(phone, push, message, shown => shown.Length == 1);
-        await UntilAsync(async () =>
+        await WaitUntilAsync(async () =>
             await phone.Page.EvaluateAsync<int>(
                 "() => new Promise((resolve) => { indexedDB.open('actors-push').onsuccess = ({ target }) => { target.result.transaction('outbox').objectStore('outbox').count().onsuccess = (event) => resolve(event.target.result); }; })"
             ) > 0
@@ -159,8 +163,8 @@ public sealed class NotificationPageTests
         await phone.Page.ReloadAsync();
 
         using var http = portal.Api.CreateClient();
-        await UntilAsync(async () =>
-            (await http.GetStringAsync(new Uri($"/api/notifications/{id}", UriKind.Relative), Cancel)).Contains(
+        await WaitUntilAsync(async () =>
+            (await http.GetStringAsync(new Uri($"/api/notifications/{id}", UriKind.Relative), Cancellation)).Contains(
                 "\"shown\":\"",
                 StringComparison.Ordinal
             )
@@ -178,7 +182,7 @@ public sealed class NotificationPageTests
         await phone.Page.GotoAsync(await portal.GetPageUrlAsync("ada"));
         await Expect(phone.Page.Locator("#push-words")).ToContainTextAsync("blocks the site data");
         await Expect(phone.Page.Locator("#no-devices")).ToBeVisibleAsync();
-        await portal.SendAsync(
+        await portal.SendNotificationAsync(
             new
             {
                 user = "ada",
@@ -191,7 +195,7 @@ public sealed class NotificationPageTests
             await phone.Page.Locator("#items .meta").InnerTextAsync()
         );
         await phone.Page.Locator("#quiet-on").CheckAsync();
-        await phone.Page.CheckAppearanceAsync("notifications-blocked");
+        await phone.Page.AssertAccessibleAndResponsiveAsync("notifications-blocked");
 
         await phone.Page.GotoAsync(new Uri(portal.Api.BaseAddress, "/notifications").AbsoluteUri);
         await Expect(phone.Page.Locator("#problem")).ToContainTextAsync("open this page from your portal");
@@ -212,16 +216,16 @@ public sealed class NotificationPageTests
     )
     {
         await push.DeliverAsync(message);
-        await UntilAsync(async () => condition(await BrowserPush.GetShownAsync(phone)));
+        await WaitUntilAsync(async () => condition(await BrowserPush.GetShownNotificationsAsync(phone)));
     }
 
-    private static async Task UntilAsync(Func<Task<bool>> condition)
+    private static async Task WaitUntilAsync(Func<Task<bool>> condition)
     {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
         timeout.CancelAfter(s_waitTimeout);
         while (!await condition())
         {
-            await Task.Delay(s_pause, TimeProvider.System, timeout.Token);
+            await Task.Delay(s_pollInterval, TimeProvider.System, timeout.Token);
         }
     }
 }

@@ -8,22 +8,22 @@ namespace Actors.Browser.Tests.Notifications;
 internal sealed class Portal : IAsyncDisposable
 {
     private static readonly TimeSpan s_waitTimeout = TimeSpan.FromMinutes(2);
-    private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(50);
 
     private readonly HttpClient _http;
 
     private Portal(ApiServer api, PushServiceDouble service)
     {
         Api = api;
-        Service = service;
+        PushService = service;
         _http = api.CreateClient();
     }
 
     public ApiServer Api { get; }
 
-    public PushServiceDouble Service { get; }
+    public PushServiceDouble PushService { get; }
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public static async Task<Portal> StartAsync(params string[] settings)
     {
@@ -37,9 +37,9 @@ internal sealed class Portal : IAsyncDisposable
         using var response = await _http.PostAsync(
             new Uri($"/api/users/{user}/tokens", UriKind.Relative),
             content: null,
-            Cancel
+            Cancellation
         );
-        return (await response.Content.ReadFromJsonAsync<JsonElement>(Cancel)).GetProperty("token").GetString()!;
+        return (await response.Content.ReadFromJsonAsync<JsonElement>(Cancellation)).GetProperty("token").GetString()!;
     }
 
     /// <summary>Returns the URL of a user's notification page, with a new token.</summary>
@@ -47,21 +47,21 @@ internal sealed class Portal : IAsyncDisposable
         new Uri(Api.BaseAddress, $"/notifications#token={await CreateTokenAsync(user)}").AbsoluteUri;
 
     /// <summary>Sends a notification and returns its ID.</summary>
-    public async Task<string> SendAsync(object message)
+    public async Task<string> SendNotificationAsync(object message)
     {
         using var response = await _http.PostAsJsonAsync(
             new Uri("/api/notifications", UriKind.Relative),
             message,
-            Cancel
+            Cancellation
         );
         response.EnsureSuccessStatusCode();
-        return (await response.Content.ReadFromJsonAsync<JsonElement>(Cancel)).GetProperty("id").GetString()!;
+        return (await response.Content.ReadFromJsonAsync<JsonElement>(Cancellation)).GetProperty("id").GetString()!;
     }
 
     /// <summary>Creates a device on the fake push service and registers it for a user.</summary>
     public async Task<PushDevice> SubscribeAsync(string user)
     {
-        var device = Service.Subscribe();
+        var device = PushService.Subscribe();
         await SubscribeAsync(user, device.ToJson());
         return device;
     }
@@ -113,21 +113,21 @@ internal sealed class Portal : IAsyncDisposable
     }
 
     /// <summary>Sends a GET request as a user and returns the response body.</summary>
-    public async Task<JsonNode> GetAsync(string user, string path)
+    public async Task<JsonNode> GetAsUserAsync(string user, string path)
     {
         using var response = await SendAsUserAsync(HttpMethod.Get, path, user, content: null);
         response.EnsureSuccessStatusCode();
-        return (await response.Content.ReadFromJsonAsync<JsonNode>(Cancel))!;
+        return (await response.Content.ReadFromJsonAsync<JsonNode>(Cancellation))!;
     }
 
     /// <summary>Repeats a GET request with a user's token until the response meets the condition.</summary>
-    public Task UntilAsync(string user, string path, Predicate<JsonNode> condition) =>
-        UntilAsync(() => GetAsync(user, path), condition);
+    public Task PollUntilAsync(string user, string path, Predicate<JsonNode> condition) =>
+        PollUntilAsync(() => GetAsUserAsync(user, path), condition);
 
     /// <summary>Repeats a GET request with the admin token until the response meets the condition.</summary>
-    public Task UntilAsync(string path, Predicate<JsonNode> condition) =>
-        UntilAsync(
-            async () => (await _http.GetFromJsonAsync<JsonNode>(new Uri(path, UriKind.Relative), Cancel))!,
+    public Task PollUntilAsync(string path, Predicate<JsonNode> condition) =>
+        PollUntilAsync(
+            async () => (await _http.GetFromJsonAsync<JsonNode>(new Uri(path, UriKind.Relative), Cancellation))!,
             condition
         );
 
@@ -135,17 +135,17 @@ internal sealed class Portal : IAsyncDisposable
     {
         _http.Dispose();
         await Api.DisposeAsync();
-        await Service.DisposeAsync();
+        await PushService.DisposeAsync();
     }
 
-    private static async Task UntilAsync(Func<Task<JsonNode>> fetch, Predicate<JsonNode> condition)
+    private static async Task PollUntilAsync(Func<Task<JsonNode>> fetch, Predicate<JsonNode> condition)
     {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
         timeout.CancelAfter(s_waitTimeout);
         while (await fetch() is var response && !condition(response))
         {
             Assert.False(timeout.IsCancellationRequested, response.ToJsonString());
-            await Task.Delay(s_pause, TimeProvider.System, Cancel);
+            await Task.Delay(s_pollInterval, TimeProvider.System, Cancellation);
         }
     }
 
@@ -158,6 +158,6 @@ internal sealed class Portal : IAsyncDisposable
     {
         using var request = new HttpRequestMessage(method, new Uri(path, UriKind.Relative)) { Content = content };
         request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", await CreateTokenAsync(user));
-        return await _http.SendAsync(request, Cancel);
+        return await _http.SendAsync(request, Cancellation);
     }
 }

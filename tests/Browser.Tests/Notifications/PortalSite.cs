@@ -10,7 +10,7 @@ namespace Actors.Browser.Tests.Notifications;
 /// </summary>
 internal sealed class PortalSite : IAsyncDisposable
 {
-    private readonly int _port = LoopbackPorts.Next();
+    private readonly int _port = LoopbackPorts.Allocate();
     private WebApplication? _app;
 
     public string Origin => $"http://localhost:{_port}";

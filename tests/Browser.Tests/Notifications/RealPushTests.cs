@@ -7,14 +7,14 @@ namespace Actors.Browser.Tests.Notifications;
 public sealed class RealPushTests
 {
     private static readonly TimeSpan s_waitTimeout = TimeSpan.FromMinutes(2);
-    private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(50);
     private static readonly object[] s_actions =
     [
         new { action = "ack", title = "OK" },
         new { action = "forget", title = "No more" },
     ];
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Notification_IsShown_AndUserActionsReachTheApiAndOtherDevices()
@@ -24,7 +24,7 @@ public sealed class RealPushTests
         await using var firefox = await StartSubscribedFirefoxAsync(portal, service);
         using var desk = await portal.SubscribeAsync("ada");
 
-        var ready = await portal.SendAsync(
+        var ready = await portal.SendNotificationAsync(
             new
             {
                 user = "ada",
@@ -34,21 +34,21 @@ public sealed class RealPushTests
                 actions = s_actions,
             }
         );
-        await UntilShownAsync(firefox, "Ready|Bring your passport.");
-        await portal.UntilAsync($"/api/notifications/{ready}", body =>
+        await WaitForNotificationsAsync(firefox, "Ready|Bring your passport.");
+        await portal.PollUntilAsync($"/api/notifications/{ready}", body =>
             body["deliveries"]!.AsArray().Count(delivery => delivery!["shown"] is not null) == 1
         );
-        Assert.Equal(ready, (string?)(await portal.Service.NextAsync(Cancel)).Json["id"]);
+        Assert.Equal(ready, (string?)(await portal.PushService.WaitForNextMessageAsync(Cancellation)).Json["id"]);
 
         // The action button marks the notification as read, and removes it from the user's other device.
         await firefox.ClickNotificationAsync("Ready", "ack");
-        var removal = (await portal.Service.NextAsync(Cancel)).Json;
+        var removal = (await portal.PushService.WaitForNextMessageAsync(Cancellation)).Json;
         Assert.Equal((ready, true), ((string?)removal["id"], (bool)removal["remove"]!));
-        await UntilShownAsync(firefox);
+        await WaitForNotificationsAsync(firefox);
 
         // Clicking the notification opens its URL and marks it as read.
-        var page = GetOrigin(portal) + "/print";
-        var open = await portal.SendAsync(
+        var page = GetApiOrigin(portal) + "/print";
+        var open = await portal.SendNotificationAsync(
             new
             {
                 user = "ada",
@@ -57,16 +57,16 @@ public sealed class RealPushTests
                 url = page,
             }
         );
-        await UntilShownAsync(firefox, "Print it|");
+        await WaitForNotificationsAsync(firefox, "Print it|");
         await firefox.ClickNotificationAsync("Print it");
-        await UntilAsync(async () => (await firefox.GetTabUrlsAsync()).Contains(page));
-        await portal.UntilAsync("ada", "/push/notifications", body =>
+        await WaitUntilAsync(async () => (await firefox.GetTabUrlsAsync()).Contains(page));
+        await portal.PollUntilAsync("ada", "/push/notifications", body =>
             (bool)body["items"]!.AsArray().Single(item => (string?)item!["id"] == open)!["acked"]!
         );
 
         // When a notification is read on another device, the open notification page closes it in this browser. The API
         // sends no push message to Firefox for that.
-        var elsewhere = await portal.SendAsync(
+        var elsewhere = await portal.SendNotificationAsync(
             new
             {
                 user = "ada",
@@ -74,10 +74,10 @@ public sealed class RealPushTests
                 summary = "Elsewhere",
             }
         );
-        await UntilShownAsync(firefox, "Elsewhere|");
+        await WaitForNotificationsAsync(firefox, "Elsewhere|");
         await portal.MarkNotificationAsync("ada", elsewhere, "ack");
-        await UntilShownAsync(firefox);
-        var last = await portal.SendAsync(
+        await WaitForNotificationsAsync(firefox);
+        var last = await portal.SendNotificationAsync(
             new
             {
                 user = "ada",
@@ -86,8 +86,8 @@ public sealed class RealPushTests
                 topic = "dossier-12345",
             }
         );
-        await UntilShownAsync(firefox, "Last|");
-        await portal.UntilAsync($"/api/notifications/{last}", body => (int?)body["counts"]!["sent"] == 2);
+        await WaitForNotificationsAsync(firefox, "Last|");
+        await portal.PollUntilAsync($"/api/notifications/{last}", body => (int?)body["counts"]!["sent"] == 2);
         Assert.Equal(4, service.AcceptedCount);
 
         // Normally, the API sends Firefox no push message to remove a notification, because Firefox must display
@@ -99,7 +99,7 @@ public sealed class RealPushTests
         await firefox.GoToAsync("about:blank");
         await portal.SubscribeAsync("ada", JsonNode.Parse(subscription!)!);
         await portal.MarkNotificationAsync("ada", last, "ack");
-        await UntilShownAsync(firefox, "Notification read|");
+        await WaitForNotificationsAsync(firefox, "Notification read|");
         Assert.Empty(service.Errors);
     }
 
@@ -113,7 +113,7 @@ public sealed class RealPushTests
         // No page is open, and the browser is disconnected when the notification is sent.
         await firefox.GoToAsync("about:blank");
         service.BlockConnections();
-        var late = await portal.SendAsync(
+        var late = await portal.SendNotificationAsync(
             new
             {
                 user = "ada",
@@ -122,20 +122,20 @@ public sealed class RealPushTests
                 actions = s_actions,
             }
         );
-        await UntilAsync(() => Task.FromResult(service.AcceptedCount == 1));
+        await WaitUntilAsync(() => Task.FromResult(service.AcceptedCount == 1));
         Assert.Empty(await firefox.GetNotificationsAsync());
         service.AllowConnections();
-        await UntilShownAsync(firefox, "Late|");
+        await WaitForNotificationsAsync(firefox, "Late|");
 
         // The user dismisses the notification while the API is down.
         await portal.Api.StopAsync();
         await firefox.ClickNotificationAsync("Late", "forget");
-        await UntilShownAsync(firefox);
+        await WaitForNotificationsAsync(firefox);
         await portal.Api.RestartAsync("--Push:AllowPrivateEndpoints=true");
-        Assert.Equal(1, (int)(await portal.GetAsync("ada", "/push/notifications"))["unread"]!);
+        Assert.Equal(1, (int)(await portal.GetAsUserAsync("ada", "/push/notifications"))["unread"]!);
 
         // The next push message wakes the service worker, which then sends the queued dismissal to the API.
-        await portal.SendAsync(
+        await portal.SendNotificationAsync(
             new
             {
                 user = "ada",
@@ -143,8 +143,8 @@ public sealed class RealPushTests
                 summary = "Next",
             }
         );
-        await UntilShownAsync(firefox, "Next|");
-        await portal.UntilAsync("ada", "/push/notifications", body =>
+        await WaitForNotificationsAsync(firefox, "Next|");
+        await portal.PollUntilAsync("ada", "/push/notifications", body =>
             body["items"]!.AsArray().All(item => (string?)item!["id"] != late)
         );
         Assert.Empty(service.Errors);
@@ -156,17 +156,17 @@ public sealed class RealPushTests
         await using var portal = await Portal.StartAsync();
         await using var service = await BrowserPushService.StartAsync();
         await using var firefox = await StartSubscribedFirefoxAsync(portal, service);
-        var before = (await portal.GetAsync("ada", "/push/subscriptions"))["items"]![0]!;
+        var before = (await portal.GetAsUserAsync("ada", "/push/subscriptions"))["items"]![0]!;
         await firefox.GoToAsync("about:blank");
 
         service.DropSubscriptions();
-        await portal.UntilAsync("ada", "/push/subscriptions", body =>
+        await portal.PollUntilAsync("ada", "/push/subscriptions", body =>
             (string?)body["items"]![0]!["endpointHash"] != (string?)before["endpointHash"]
         );
 
-        var after = Assert.Single((await portal.GetAsync("ada", "/push/subscriptions"))["items"]!.AsArray())!;
+        var after = Assert.Single((await portal.GetAsUserAsync("ada", "/push/subscriptions"))["items"]!.AsArray())!;
         Assert.Equal((string?)before["id"], (string?)after["id"]);
-        await portal.SendAsync(
+        await portal.SendNotificationAsync(
             new
             {
                 user = "ada",
@@ -174,7 +174,7 @@ public sealed class RealPushTests
                 summary = "Still here",
             }
         );
-        await UntilShownAsync(firefox, "Still here|");
+        await WaitForNotificationsAsync(firefox, "Still here|");
         Assert.Empty(service.Errors);
     }
 
@@ -184,15 +184,15 @@ public sealed class RealPushTests
         await using var site = new PortalSite();
         await using var portal = await Portal.StartAsync($"--Cors:Origins:0={site.Origin}");
         await using var service = await BrowserPushService.StartAsync();
-        await using var firefox = await Firefox.StartAsync(service.Port, Cancel);
-        await site.StartAsync(GetOrigin(portal), await portal.CreateTokenAsync("ada"));
+        await using var firefox = await Firefox.StartAsync(service.Port, Cancellation);
+        await site.StartAsync(GetApiOrigin(portal), await portal.CreateTokenAsync("ada"));
         await firefox.AllowNotificationsAsync(site.Origin);
         await firefox.GoToAsync(site.Origin + "/");
-        await firefox.UntilAsync("document.querySelector('#state').textContent", "off");
+        await firefox.WaitForValueAsync("document.querySelector('#state').textContent", "off");
 
         await firefox.ClickAsync("#on");
-        await firefox.UntilAsync("document.querySelector('#state').textContent", "on");
-        await portal.SendAsync(
+        await firefox.WaitForValueAsync("document.querySelector('#state').textContent", "on");
+        await portal.SendNotificationAsync(
             new
             {
                 user = "ada",
@@ -202,7 +202,7 @@ public sealed class RealPushTests
                 actions = s_actions,
             }
         );
-        await UntilShownAsync(firefox, "Ready|");
+        await WaitForNotificationsAsync(firefox, "Ready|");
         Assert.Equal(
             "the portal's own",
             await firefox.EvaluateAsync(
@@ -210,10 +210,10 @@ public sealed class RealPushTests
             )
         );
         await firefox.ClickNotificationAsync("Ready", "ack");
-        await portal.UntilAsync("ada", "/push/notifications", body => (int)body["unread"]! == 0);
+        await portal.PollUntilAsync("ada", "/push/notifications", body => (int)body["unread"]! == 0);
 
         // A relative URL is resolved against the portal's origin.
-        await portal.SendAsync(
+        await portal.SendNotificationAsync(
             new
             {
                 user = "ada",
@@ -222,29 +222,31 @@ public sealed class RealPushTests
                 url = "/permits/4711",
             }
         );
-        await UntilShownAsync(firefox, "Again|");
+        await WaitForNotificationsAsync(firefox, "Again|");
         await firefox.ClickNotificationAsync("Again");
-        await UntilAsync(async () => (await firefox.GetTabUrlsAsync()).Contains(site.Origin + "/permits/4711"));
+        await WaitUntilAsync(async () => (await firefox.GetTabUrlsAsync()).Contains(site.Origin + "/permits/4711"));
 
         await firefox.ClickAsync("#off");
-        await firefox.UntilAsync("document.querySelector('#state').textContent", "off");
-        await portal.UntilAsync("ada", "/push/subscriptions", body => body["items"]!.AsArray().Count == 0);
+        await firefox.WaitForValueAsync("document.querySelector('#state').textContent", "off");
+        await portal.PollUntilAsync("ada", "/push/subscriptions", body => body["items"]!.AsArray().Count == 0);
         Assert.Empty(service.Errors);
     }
 
     /// <summary>Returns the API's origin on localhost, where service workers are allowed without HTTPS.</summary>
-    private static string GetOrigin(Portal portal) => $"http://localhost:{portal.Api.BaseAddress.Port}";
+    private static string GetApiOrigin(Portal portal) => $"http://localhost:{portal.Api.BaseAddress.Port}";
 
     /// <summary>Starts a Firefox in which the user "ada" has subscribed on the notification page.</summary>
     private static async Task<Firefox> StartSubscribedFirefoxAsync(Portal portal, BrowserPushService service)
     {
-        var firefox = await Firefox.StartAsync(service.Port, Cancel);
+        var firefox = await Firefox.StartAsync(service.Port, Cancellation);
         try
         {
-            await firefox.AllowNotificationsAsync(GetOrigin(portal));
-            await firefox.GoToAsync($"{GetOrigin(portal)}/notifications#token={await portal.CreateTokenAsync("ada")}");
+            await firefox.AllowNotificationsAsync(GetApiOrigin(portal));
+            await firefox.GoToAsync(
+                $"{GetApiOrigin(portal)}/notifications#token={await portal.CreateTokenAsync("ada")}"
+            );
             await firefox.ClickAsync("#push-on");
-            await firefox.UntilAsync("String(document.querySelectorAll('#device-items h3').length)", "1");
+            await firefox.WaitForValueAsync("String(document.querySelectorAll('#device-items h3').length)", "1");
             return firefox;
         }
         catch
@@ -254,15 +256,15 @@ public sealed class RealPushTests
         }
     }
 
-    private static Task UntilShownAsync(Firefox firefox, params string[] expected) =>
-        UntilAsync(
+    private static Task WaitForNotificationsAsync(Firefox firefox, params string[] expected) =>
+        WaitUntilAsync(
             async () => (await firefox.GetNotificationsAsync()).SequenceEqual(expected, StringComparer.Ordinal),
             async () => string.Join("; ", await firefox.GetNotificationsAsync())
         );
 
-    private static async Task UntilAsync(Func<Task<bool>> condition, Func<Task<string>>? describe = null)
+    private static async Task WaitUntilAsync(Func<Task<bool>> condition, Func<Task<string>>? describe = null)
     {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
         timeout.CancelAfter(s_waitTimeout);
         while (!await condition())
         {
@@ -272,7 +274,7 @@ public sealed class RealPushTests
                 throw new TimeoutException($"The condition was not met in time. {state}");
             }
 
-            await Task.Delay(s_pause, TimeProvider.System, Cancel);
+            await Task.Delay(s_pollInterval, TimeProvider.System, Cancellation);
         }
     }
 }

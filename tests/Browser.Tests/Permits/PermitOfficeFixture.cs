@@ -19,7 +19,7 @@ internal sealed class PermitOfficeFixture : IAsyncDisposable
     public DateOnly Today =>
         DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(_clock.GetUtcNow(), TimeZones.Find("Europe/Paris")).DateTime);
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public static async Task<PermitOfficeFixture> OpenAsync(params string[] settings)
     {
@@ -35,19 +35,19 @@ internal sealed class PermitOfficeFixture : IAsyncDisposable
     /// <param name="starts">The permit's first day, or null to omit the field.</param>
     /// <param name="ends">The permit's last day.</param>
     /// <param name="processedAt">When the dossier was accepted. The default is now.</param>
-    /// <param name="born">The date of birth as entered, which may be invalid.</param>
+    /// <param name="birthDate">The date of birth as entered, which may be invalid.</param>
     public async Task AddAcceptedDossierAsync(
         int number,
         (string Id, string Label) group,
         DateOnly? starts,
         DateOnly ends,
         DateTimeOffset? processedAt = null,
-        string born = "1990-12-10"
+        string birthDate = "1990-12-10"
     )
     {
         var now = _clock.GetUtcNow().ToUnixTimeMilliseconds();
         var processed = processedAt?.ToUnixTimeMilliseconds() ?? now;
-        object[] days = starts is { } first ? [Field("Date de début APT", $"{first:yyyy-MM-dd}")] : [];
+        object[] days = starts is { } first ? [CreateFormField("Date de début APT", $"{first:yyyy-MM-dd}")] : [];
         var dossier = new
         {
             ds_key = $"123-{number}",
@@ -74,29 +74,29 @@ internal sealed class PermitOfficeFixture : IAsyncDisposable
                 etablissement = new { siret = "12345678900011" },
                 champs = new[]
                 {
-                    Field("Prénom", "Ada"),
-                    Field("Nom", "Lovelace"),
-                    Field("Date de naissance", born),
-                    Field("Nationalité", "Britannique"),
-                    Field("Emploi occupé", "Mathématicienne"),
+                    CreateFormField("Prénom", "Ada"),
+                    CreateFormField("Nom", "Lovelace"),
+                    CreateFormField("Date de naissance", birthDate),
+                    CreateFormField("Nationalité", "Britannique"),
+                    CreateFormField("Emploi occupé", "Mathématicienne"),
                 },
-                champs_private = (object[])[.. days, Field("Date de fin APT", $"{ends:yyyy-MM-dd}")],
+                champs_private = (object[])[.. days, CreateFormField("Date de fin APT", $"{ends:yyyy-MM-dd}")],
                 commentaires = Array.Empty<object>(),
                 instructeurs = new[] { "agent@direccte.gouv.fr" },
                 email = "ada@example.org",
                 archived = false,
             },
         };
-        using var response = await _http.PutAsJsonAsync($"/api/dossiers/123-{number}", dossier, Cancel);
-        Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync(Cancel));
+        using var response = await _http.PutAsJsonAsync($"/api/dossiers/123-{number}", dossier, Cancellation);
+        Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync(Cancellation));
     }
 
     /// <summary>Creates a token with only these scopes.</summary>
     public async Task<string> CreateTokenAsync(params string[] scopes)
     {
-        using var response = await _http.PostAsJsonAsync("/api/tokens", new { name = "Guichet", scopes }, Cancel);
+        using var response = await _http.PostAsJsonAsync("/api/tokens", new { name = "Guichet", scopes }, Cancellation);
         response.EnsureSuccessStatusCode();
-        return (await response.Content.ReadFromJsonAsync<JsonElement>(Cancel)).GetProperty("token").GetString()!;
+        return (await response.Content.ReadFromJsonAsync<JsonElement>(Cancellation)).GetProperty("token").GetString()!;
     }
 
     public ValueTask DisposeAsync()
@@ -105,5 +105,6 @@ internal sealed class PermitOfficeFixture : IAsyncDisposable
         return Api.DisposeAsync();
     }
 
-    private static object Field(string label, string value) => new { value, type_de_champ = new { libelle = label } };
+    private static object CreateFormField(string label, string value) =>
+        new { value, type_de_champ = new { libelle = label } };
 }

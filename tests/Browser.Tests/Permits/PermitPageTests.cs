@@ -9,7 +9,7 @@ public sealed class PermitPageTests
     private static readonly (string, string) s_paris = ("75", "Paris");
 
     [Fact]
-    public async Task Employer_TypesNumberAndDate_LearnsWhetherThePermitIsValid_AndSharesIt()
+    public async Task Check_WithDossierNumberAndBirthDate_ShowsValidityAndCanBeSharedAsALink()
     {
         await using var office = await PermitOfficeFixture.OpenAsync();
         await office.AddAcceptedDossierAsync(
@@ -33,17 +33,17 @@ public sealed class PermitPageTests
         await page.GotoAsync(office.GetUrl("/permit"));
         await phone.SaveScreenshotAsync("permit-empty");
 
-        await CheckAsync(page, "12345", "31/02/1990");
+        await SubmitPermitCheckAsync(page, "12345", "31/02/1990");
         await Expect(page.Locator("#number")).ToBeFocusedAsync();
         await Expect(page.Locator("#number-problem")).ToContainTextAsync("six chiffres");
         await Expect(page.Locator("#born-problem")).ToContainTextAsync("une date valide");
 
-        await CheckAsync(page, $"n° {DossierNumber}", "10 12 1990");
+        await SubmitPermitCheckAsync(page, $"n° {DossierNumber}", "10 12 1990");
         await Expect(page.Locator("#verdict")).ToHaveTextAsync("Valable");
         await Expect(page.Locator("#verdict")).ToBeFocusedAsync();
         await Expect(page.Locator("#facts dd").First).ToHaveTextAsync("*d* *o******");
         await Expect(page.Locator("#facts")).ToContainTextAsync("Mathématicienne");
-        await page.CheckAppearanceAsync("permit-valid");
+        await page.AssertAccessibleAndResponsiveAsync("permit-valid");
 
         await page.Locator("#language select").SelectOptionAsync("en");
         await Expect(page.Locator("#verdict")).ToHaveTextAsync("Valid");
@@ -57,10 +57,10 @@ public sealed class PermitPageTests
         Assert.Equal(office.GetUrl($"/permit#{DossierNumber}/1990-12-10"), link);
 
         // The page must say "Not valid" both for an expired permit and for a wrong date of birth.
-        await CheckAsync(page, $"{DossierNumber + 1}", "10/12/1990");
+        await SubmitPermitCheckAsync(page, $"{DossierNumber + 1}", "10/12/1990");
         await Expect(page.Locator("#verdict")).ToHaveTextAsync("Not valid");
         await phone.SaveScreenshotAsync("permit-invalid");
-        await CheckAsync(page, $"{DossierNumber}", "11/12/1990");
+        await SubmitPermitCheckAsync(page, $"{DossierNumber}", "11/12/1990");
         await Expect(page.Locator("#meaning")).ToContainTextAsync("date of birth 11 December 1990");
         await Expect(page.Locator("#verdict")).ToHaveTextAsync("Not valid");
 
@@ -91,11 +91,11 @@ public sealed class PermitPageTests
 
         foreach (var guess in new[] { "01/01/1980", "02/01/1980" })
         {
-            await CheckAsync(page, $"{DossierNumber}", guess);
+            await SubmitPermitCheckAsync(page, $"{DossierNumber}", guess);
             await Expect(page.Locator("#verdict")).ToHaveTextAsync("Not valid");
         }
 
-        await CheckAsync(page, $"{DossierNumber}", "10/12/1990");
+        await SubmitPermitCheckAsync(page, $"{DossierNumber}", "10/12/1990");
         await Expect(page.Locator("#verdict")).ToHaveTextAsync("Too many attempts");
         await Expect(page.Locator("#meaning")).ToContainTextAsync("it may or may not be valid");
         await Expect(page.Locator("#steps")).ToContainTextAsync("Try again at");
@@ -107,7 +107,7 @@ public sealed class PermitPageTests
         await phone.SaveScreenshotAsync("permit-offline");
     }
 
-    private static async Task CheckAsync(IPage page, string number, string born)
+    private static async Task SubmitPermitCheckAsync(IPage page, string number, string born)
     {
         await page.Locator("#number").FillAsync(number);
         await page.Locator("#born").FillAsync(born);

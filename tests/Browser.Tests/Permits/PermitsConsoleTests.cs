@@ -12,7 +12,7 @@ public sealed class PermitsConsoleTests
     {
         await using var office = await PermitOfficeFixture.OpenAsync();
         await using var desk = await ConsoleBrowser.OpenAsync(office.Api.BaseAddress, "/permits", locale: "fr-FR");
-        await Expect(desk.Main).ToContainTextAsync("Aucun dossier pour l’instant");
+        await Expect(desk.MainContent).ToContainTextAsync("Aucun dossier pour l’instant");
         var lastMonth = new DateOnly(office.Today.Year, office.Today.Month, 1).AddDays(-5);
         var decided = new DateTimeOffset(lastMonth, new TimeOnly(10, 0), TimeSpan.Zero);
         await office.AddAcceptedDossierAsync(
@@ -21,7 +21,7 @@ public sealed class PermitsConsoleTests
             starts: null,
             office.Today.AddDays(60),
             decided,
-            born: "1990-02-31"
+            birthDate: "1990-02-31"
         );
         await office.AddAcceptedDossierAsync(378401, s_nord, starts: null, office.Today.AddDays(60));
         await office.AddAcceptedDossierAsync(378402, s_nord, office.Today, office.Today.AddDays(700));
@@ -29,7 +29,7 @@ public sealed class PermitsConsoleTests
 
         await desk.ClickAsync("Problèmes d’import");
         await Expect(desk.Row("123-378400")).ToContainTextAsync("Date de naissance");
-        await desk.Page.CheckAppearanceAsync("console-permits-problems");
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-permits-problems");
         await ReadReportsAsync(desk, lastMonth);
         await HandleAlertsAsync(desk, office);
         await desk.ClickMenuAsync("Journal de sécurité");
@@ -43,31 +43,32 @@ public sealed class PermitsConsoleTests
         await Expect(reader.Row()).ToContainTextAsync(["permit start date missing", "more than 12 months"]);
         await Expect(reader.Row().Locator("button")).ToHaveCountAsync(0);
         await reader.ClickAsync("Schedules");
-        await Expect(reader.Main).ToContainTextAsync("Monthly reports");
-        await Expect(reader.Main.Locator("button")).ToHaveCountAsync(0);
+        await Expect(reader.MainContent).ToContainTextAsync("Monthly reports");
+        await Expect(reader.MainContent.Locator("button")).ToHaveCountAsync(0);
     }
 
     private static async Task ReadReportsAsync(ConsoleBrowser desk, DateOnly lastMonth)
     {
         await desk.ClickAsync("Tâches planifiées");
-        var schedule = desk.Main.GetByLabel("Rapports mensuels");
+        var schedule = desk.MainContent.GetByLabel("Rapports mensuels");
         await desk.ClickAsync("Exécuter maintenant", schedule);
-        await desk.SubmitAsync();
+        await desk.SubmitDialogAsync();
         await schedule.GetByText("Dernières exécutions").ClickAsync();
         await Expect(schedule).ToContainTextAsync("réussie en");
-        await desk.Page.CheckAppearanceAsync("console-permits-schedules");
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-permits-schedules");
 
         await desk.ClickAsync("Rapports");
         await Expect(desk.Row("Paris").Locator(".number")).ToHaveTextAsync(["1", "1", "0", "0"]);
-        await Expect(desk.Main.GetByLabel($"Acceptés, plus de 3 mois: {lastMonth:MM/yyyy}: 1")).ToBeVisibleAsync();
-        await desk.Page.CheckAppearanceAsync("console-permits-reports");
+        await Expect(desk.MainContent.GetByLabel($"Acceptés, plus de 3 mois: {lastMonth:MM/yyyy}: 1"))
+            .ToBeVisibleAsync();
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-permits-reports");
         await desk.Field("Département").SelectOptionAsync("Paris");
         await Expect(desk.Row()).ToHaveCountAsync(1);
         Assert.Equal("PK"u8.ToArray(), (await desk.DownloadAsync("Télécharger"))[..2]);
 
         await desk.ClickAsync("Départements");
-        await Expect(desk.Value("Alertes ouvertes")).ToHaveTextAsync("3");
-        await desk.Page.CheckAppearanceAsync("console-permits-departments");
+        await Expect(desk.DetailValue("Alertes ouvertes")).ToHaveTextAsync("3");
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-permits-departments");
     }
 
     private static async Task HandleAlertsAsync(ConsoleBrowser desk, PermitOfficeFixture office)
@@ -83,14 +84,14 @@ public sealed class PermitsConsoleTests
         await desk.Page.Keyboard.PressAsync("Tab");
         await desk.Page.Keyboard.PressAsync("Enter");
         await desk.Field("Commentaire, pour vos collègues").FillAsync("Vu avec l’agent <b>lundi</b>");
-        await desk.SubmitAsync();
+        await desk.SubmitDialogAsync();
         await Expect(alert).ToContainTextAsync("Vu avec l’agent <b>lundi</b>");
-        await desk.Page.CheckAppearanceAsync("console-permits-alerts");
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-permits-alerts");
 
         await desk.Field("Cause").SelectOptionAsync(nameof(AlertCode.StartMissing));
         await Expect(desk.Row()).ToHaveCountAsync(1);
         await desk.ClickAsync("Reporter");
-        await desk.SubmitAsync();
+        await desk.SubmitDialogAsync();
         await Expect(desk.Row()).ToHaveCountAsync(0);
         await desk.Field("Montrer aussi celles reportées (1)").CheckAsync();
         await desk.ClickAsync("Reprendre");

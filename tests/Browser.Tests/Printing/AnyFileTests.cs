@@ -15,23 +15,23 @@ public sealed class AnyFileTests
         }).join()
         """;
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task RotatedPhotoAndSpreadsheet_ArePreviewedBeforeTheyGetAPin()
     {
         Prerequisites.Require(Prerequisite.Converter, Prerequisite.LibreOffice);
-        await using var api = await PrintTestSetup.StartAsync();
+        await using var api = await PrintTestSetup.StartApiAsync();
         await PrintTestSetup.CreateMemberAndTerminalAsync(api);
         await using var phone = await Phone.CreateAsync();
         var page = await PrintPage.OpenAsync(phone, api);
         var proof = phone.Page.Locator(".is-proof canvas");
-        await page.FillOwnerAsync("Ivanov", "1015000");
+        await page.FillMemberDetailsAsync("Ivanov", "1015000");
 
-        await page.ChooseFilesAsync(Sample("photo.jpg"));
+        await page.ChooseFilesAsync(ReadSampleFile("photo.jpg"));
         Assert.Equal("white,sky,grass", await proof.EvaluateAsync<string>(SampleColoursScript));
         await Expect(page.Pins).ToHaveCountAsync(0);
-        await phone.Page.CheckAppearanceAsync("print-photo");
+        await phone.Page.AssertAccessibleAndResponsiveAsync("print-photo");
         await phone.Page.GetByRole(AriaRole.Button, new() { Name = "Fill page" }).ClickAsync();
         await phone.Page.GetByRole(AriaRole.Button, new() { Name = "Fit to page" }).WaitForAsync();
         await phone.Page.WaitForFunctionAsync(
@@ -40,23 +40,26 @@ public sealed class AnyFileTests
         await phone.Page.GetByRole(AriaRole.Button, new() { Name = "Get PIN" }).ClickAsync();
         await Expect(page.Pins).ToHaveCountAsync(1);
 
-        await page.ChooseFilesAsync(Sample("table.xlsx"));
+        await page.ChooseFilesAsync(ReadSampleFile("table.xlsx"));
         await proof.WaitForAsync();
-        await phone.Page.CheckAppearanceAsync("print-table");
+        await phone.Page.AssertAccessibleAndResponsiveAsync("print-table");
         await phone.Page.GetByRole(AriaRole.Button, new() { Name = "Get PIN" }).ClickAsync();
         await page.ExpectTextAsync("#selection-words", "2 files");
 
         await page.ChooseFilesAsync(("broken.jpg", [0xFF, 0xD8, 0xFF, 0]));
-        await page.ExpectNewestFileAsync(".problem", "Save it as a PDF");
+        await page.ExpectTextInNewestFileAsync(".problem", "Save it as a PDF");
         using var staff = api.CreateClient();
-        Assert.Equal(2, (int)(await staff.GetFromJsonAsync<JsonNode>("/api/print/desk/files", Cancel))!["total"]!);
+        Assert.Equal(
+            2,
+            (int)(await staff.GetFromJsonAsync<JsonNode>("/api/print/desk/files", Cancellation))!["total"]!
+        );
     }
 
     [Fact]
     public async Task Printer_AddedByUrl_ShowsThePinOnThePageAndOnALinkedPhone()
     {
         Prerequisites.Require(Prerequisite.Converter, Prerequisite.Cups);
-        await using var api = await PrintTestSetup.StartAsync();
+        await using var api = await PrintTestSetup.StartApiAsync();
         await PrintTestSetup.CreateMemberAndTerminalAsync(api);
         await using var phone = await Phone.CreateAsync();
         var page = await PrintPage.OpenAsync(phone, api);
@@ -64,13 +67,13 @@ public sealed class AnyFileTests
         await phone.Page.GetByText("Print from any app").ClickAsync();
         await phone.Page.Locator("#printer-create").ClickAsync();
         await page.ExpectTextAsync("#owner-problem", "first");
-        await page.FillOwnerAsync("Ivanov", "1015000");
+        await page.FillMemberDetailsAsync("Ivanov", "1015000");
         await phone.Page.Locator("#printer-create").ClickAsync();
         await page.ExpectTextAsync("#printer-owner", "IVANOV");
         var address = await phone.Page.Locator("#printer-address").InnerTextAsync();
         var secret = (await phone.Page.Locator("#printer-code").GetAttributeAsync("src"))!.Split('/')[^2];
         await phone.Page.Locator("#printer").EvaluateAsync("panel => panel.scrollIntoView()");
-        await phone.Page.CheckAppearanceAsync("print-printer");
+        await phone.Page.AssertAccessibleAndResponsiveAsync("print-printer");
 
         await PrintAsync("photo.jpg");
         await Expect(page.Pins).ToHaveCountAsync(1);
@@ -94,14 +97,14 @@ public sealed class AnyFileTests
         Task PrintAsync(string sample) =>
             new Shell().RunAsync(
                 $"ipptool -f tests/samples/{sample} -d filetype=application/octet-stream {address} print-job.test",
-                Cancel
+                Cancellation
             );
     }
 
     [Fact]
     public async Task PrinterLink_OnADeviceThatHasAPrinter_DoesNotReplaceIt()
     {
-        await using var api = await PrintTestSetup.StartAsync();
+        await using var api = await PrintTestSetup.StartApiAsync();
         await PrintTestSetup.CreateMemberAndTerminalAsync(api);
         await using var phone = await Phone.CreateAsync();
         var page = await PrintPage.OpenAsync(phone, api);
@@ -110,9 +113,9 @@ public sealed class AnyFileTests
         var address = await phone.Page.Locator("#printer-address").InnerTextAsync();
         using var stranger = api.CreateClient(admin: false);
         var owner = new { surname = "Ivanov", number = "1015000" };
-        using var created = await stranger.PostAsJsonAsync("/api/print/printers", owner, Cancel);
+        using var created = await stranger.PostAsJsonAsync("/api/print/printers", owner, Cancellation);
         created.EnsureSuccessStatusCode();
-        var secret = (await created.Content.ReadFromJsonAsync<JsonNode>(Cancel))!["secret"];
+        var secret = (await created.Content.ReadFromJsonAsync<JsonNode>(Cancellation))!["secret"];
 
         await phone.Page.GotoAsync(new Uri(api.BaseAddress, $"/print#printer={secret}").ToString());
 
@@ -121,10 +124,10 @@ public sealed class AnyFileTests
     }
 
     [Fact]
-    public async Task MailAddress_IsBoundByConfirmationCode_ButNotToAnAttackersPrinter()
+    public async Task EmailAddress_WithAConfirmationCode_IsLinkedToOwnPrinterButNotToAnAttackers()
     {
         await using var smtp = await MailServer.StartAsync();
-        await using var api = await PrintTestSetup.StartAsync(
+        await using var api = await PrintTestSetup.StartApiAsync(
             "--Mailbox:Host=127.0.0.1",
             "--Mailbox:Address=print@counter.test",
             "--Mailbox:Password=unused",
@@ -143,32 +146,32 @@ public sealed class AnyFileTests
 
         await phone.Page.GetByLabel("Your email address").FillAsync("Ivanov@example.org");
         await phone.Page.GetByRole(AriaRole.Button, new() { Name = "Send code" }).ClickAsync();
-        var code = ((string)(await smtp.NextMailAsync())["text"]!).Split("code: ")[1][..8];
+        var code = ((string)(await smtp.WaitForNextMailAsync())["text"]!).Split("code: ")[1][..8];
         var field = phone.Page.GetByLabel("Enter the code sent to ivanov@example.org");
         await field.FillAsync("1");
         await field.PressAsync("Enter");
         await page.ExpectTextAsync("#mail-problem", "The code is wrong");
         await phone.Page.Locator("#printer-mail").EvaluateAsync("section => section.scrollIntoView()");
-        await phone.Page.CheckAppearanceAsync("print-mail-code");
+        await phone.Page.AssertAccessibleAndResponsiveAsync("print-mail-code");
         await field.FillAsync(code);
         await field.PressAsync("Enter");
 
         await page.ExpectTextAsync("#printer-mail-help", "from ivanov@example.org to print@counter.test");
         await Expect(phone.Page.Locator("#mail-confirm")).ToBeHiddenAsync();
-        await phone.Page.CheckAppearanceAsync("print-mail-bound");
+        await phone.Page.AssertAccessibleAndResponsiveAsync("print-mail-bound");
 
         // An attacker creates a printer, requests a confirmation code for the victim's email address, and sends the
         // victim a link to that printer.
         using var stranger = api.CreateClient(admin: false);
         var owner = new { surname = "Ivanov", number = "1015000" };
-        using var created = await stranger.PostAsJsonAsync("/api/print/printers", owner, Cancel);
+        using var created = await stranger.PostAsJsonAsync("/api/print/printers", owner, Cancellation);
         created.EnsureSuccessStatusCode();
-        var secret = (await created.Content.ReadFromJsonAsync<JsonNode>(Cancel))!["secret"];
+        var secret = (await created.Content.ReadFromJsonAsync<JsonNode>(Cancellation))!["secret"];
         var address = new { address = "ivanov@example.org" };
         using var requested = await stranger.PostAsJsonAsync(
             $"/api/print/printers/{secret}/mail/codes",
             address,
-            Cancel
+            Cancellation
         );
         requested.EnsureSuccessStatusCode();
         phone.Page.Dialog += (_, dialog) => _ = dialog.AcceptAsync();
@@ -183,12 +186,12 @@ public sealed class AnyFileTests
 
     private static async Task CreatePrinterAsync(Phone phone, PrintPage page)
     {
-        await page.FillOwnerAsync("Ivanov", "1015000");
+        await page.FillMemberDetailsAsync("Ivanov", "1015000");
         await phone.Page.Locator("#printer summary").ClickAsync();
         await phone.Page.Locator("#printer-create").ClickAsync();
         await page.ExpectTextAsync("#printer-owner", "IVANOV");
     }
 
-    private static (string Name, byte[] Content) Sample(string name) =>
+    private static (string Name, byte[] Content) ReadSampleFile(string name) =>
         (name, File.ReadAllBytes(Path.Combine(Repository.Root, "tests/samples", name)));
 }

@@ -8,37 +8,37 @@ public sealed partial class KioskPageTests
 {
     private static readonly TimeSpan s_waitTimeout = TimeSpan.FromMinutes(4);
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Kiosk_PairedByStaff_PrintsByPinOrShowsTheError()
     {
-        await using var api = await PrintTestSetup.StartAsync(
+        await using var api = await PrintTestSetup.StartApiAsync(
             "--Print:MonthlySheets",
             "3",
             "--Print:TerminalPinMisses",
             "3"
         );
         using var admin = api.CreateClient();
-        var tooLong = await NewFileAsync(admin, pages: 2, options: new { pages = "2,1,1,2" });
+        var tooLong = await UploadFileAsync(admin, pages: 2, options: new { pages = "2,1,1,2" });
         await using var kiosk = await Phone.CreateAsync();
         await kiosk.BlockSiteDataAsync();
         await kiosk.OpenAsync("en-GB", cameras: 0);
         await kiosk.Page.SetViewportSizeAsync(1280, 800);
         await kiosk.Page.GotoAsync(new Uri(api.BaseAddress, "/terminal#simulate").ToString());
-        await Expect(kiosk.Page.Locator("#pairing-code")).ToHaveTextAsync(CodePattern());
-        await kiosk.Page.CheckAppearanceAsync("kiosk-pairing");
+        await Expect(kiosk.Page.Locator("#pairing-code")).ToHaveTextAsync(PairingCodePattern());
+        await kiosk.Page.AssertAccessibleAndResponsiveAsync("kiosk-pairing");
         using var confirmed = await admin.PostAsJsonAsync(
             "/api/print/terminals/pair",
             new { code = await kiosk.Page.Locator("#pairing-code").InnerTextAsync(), name = "Hall" },
-            Cancel
+            Cancellation
         );
         confirmed.EnsureSuccessStatusCode();
 
         await Expect(kiosk.Page.Locator("#name")).ToHaveTextAsync("Hall");
         await kiosk.Page.ReloadAsync();
         await Expect(kiosk.Page.Locator("#connection")).ToHaveAttributeAsync("data-state", "connected");
-        await Expect(kiosk.Page.Locator("#qr")).ToHaveAttributeAsync("data-token", LinkPattern());
+        await Expect(kiosk.Page.Locator("#qr")).ToHaveAttributeAsync("data-token", QrLinkPattern());
         await Expect(kiosk.Page.Locator("#keys")).ToHaveTextAsync("23456789ABCDEFGHJKLMNPQRSTUVWXYZ");
 
         // Type on Russian, Greek, AZERTY and QWERTZ keyboard layouts. Also type "0": new PINs never contain it, but
@@ -67,7 +67,7 @@ public sealed partial class KioskPageTests
         await kiosk.Page.Locator("#print").ClickAsync();
         var answer = kiosk.Page.Locator("#pin-answer");
         await Expect(answer).ToContainTextAsync("PIN not found");
-        await kiosk.Page.CheckAppearanceAsync("kiosk-refused");
+        await kiosk.Page.AssertAccessibleAndResponsiveAsync("kiosk-refused");
         await EnterPinAsync(kiosk.Page, tooLong);
         await Expect(answer).ToContainTextAsync("not have enough sheets left this month");
         await EnterPinAsync(kiosk.Page, await RegisterFileAsync(admin, options: new { }));
@@ -75,8 +75,8 @@ public sealed partial class KioskPageTests
 
         await using var phone = await Phone.CreateAsync();
         var page = await PrintPage.OpenAsync(phone, api);
-        await page.FillOwnerAsync("Ada", "1815");
-        await page.ChooseFilesAsync(("essay.pdf", PdfBuilder.Pages(3)));
+        await page.FillMemberDetailsAsync("Ada", "1815");
+        await page.ChooseFilesAsync(("essay.pdf", PdfBuilder.WithPageCount(3)));
         await page.ExpectTextAsync("#selection-words", "3 sheets");
         var print = kiosk.Page.Locator("#print");
         var idle = await print.BoundingBoxAsync();
@@ -94,7 +94,7 @@ public sealed partial class KioskPageTests
             await Expect(print).ToBeInViewportAsync(new() { Ratio = 1 });
         }
 
-        await kiosk.Page.CheckAppearanceAsync("kiosk-printing");
+        await kiosk.Page.AssertAccessibleAndResponsiveAsync("kiosk-printing");
         await Expect(kiosk.Page.Locator("#tray-sheets > li")).ToHaveCountAsync(3);
         await page.ExpectTextAsync(".job", "Hall · Your printout is ready");
         await Expect(phone.Page.Locator("#selection")).ToBeHiddenAsync();
@@ -120,27 +120,30 @@ public sealed partial class KioskPageTests
     public async Task Kiosk_StartedByTheLauncher_PrintsWithoutADialogAndExecutesCommands()
     {
         Prerequisites.Require(Prerequisite.Browser, Prerequisite.Display, Prerequisite.Shell);
-        await using var api = await PrintTestSetup.StartAsync();
+        await using var api = await PrintTestSetup.StartApiAsync();
         using var admin = api.CreateClient();
-        var pin = await NewFileAsync(admin, pages: 4, options: new { pages = "4,2", copies = 2 });
-        using var made = await admin.PostAsJsonAsync("/api/print/terminals", new { name = "Hall" }, Cancel);
-        var terminal = await made.Content.ReadFromJsonAsync<JsonElement>(Cancel);
+        var pin = await UploadFileAsync(admin, pages: 4, options: new { pages = "4,2", copies = 2 });
+        using var made = await admin.PostAsJsonAsync("/api/print/terminals", new { name = "Hall" }, Cancellation);
+        var terminal = await made.Content.ReadFromJsonAsync<JsonElement>(Cancellation);
         var token = terminal.GetProperty("token").GetString()!;
         await QueueJobAsync(api, admin, token, pin);
 
         await using var kiosk = new KioskProcess(api.BaseAddress, token);
         await WaitForPrintStateAsync(admin, pin, "done", () => kiosk.Output);
-        await UntilAsync(() => Task.FromResult(kiosk.PrintedFiles.Count == 1), () => "nothing came out of the printer");
-        var paper = Encoding.Latin1.GetString(await File.ReadAllBytesAsync(kiosk.PrintedFiles[0], Cancel));
+        await WaitUntilAsync(
+            () => Task.FromResult(kiosk.PrintedFiles.Count == 1),
+            () => "nothing came out of the printer"
+        );
+        var paper = Encoding.Latin1.GetString(await File.ReadAllBytesAsync(kiosk.PrintedFiles[0], Cancellation));
         Assert.Equal(4, PdfPagePattern().Count(paper));
 
         using var sent = await admin.PostAsJsonAsync(
             $"/api/print/terminals/{terminal.GetProperty("id").GetString()}/commands",
             new { command = "reboot" },
-            Cancel
+            Cancellation
         );
         sent.EnsureSuccessStatusCode();
-        await UntilAsync(
+        await WaitUntilAsync(
             () => Task.FromResult(File.Exists(kiosk.RebootMarkerPath)),
             () => $"the machine was not restarted: {kiosk.Output}"
         );
@@ -150,16 +153,18 @@ public sealed partial class KioskPageTests
     public async Task Kiosk_OutOfPaper_IsShownAsStoppedOnThePhone()
     {
         Prerequisites.Require(Prerequisite.Browser, Prerequisite.Display, Prerequisite.Shell);
-        await using var api = await PrintTestSetup.StartAsync();
+        await using var api = await PrintTestSetup.StartApiAsync();
         var token = await PrintTestSetup.CreateMemberAndTerminalAsync(api);
         await using var phone = await Phone.CreateAsync();
         var page = await PrintPage.OpenAsync(phone, api);
-        await page.FillOwnerAsync("Ivanov", "1015000");
-        await page.ChooseFilesAsync(("essay.pdf", PdfBuilder.Pages(2)));
+        await page.FillMemberDetailsAsync("Ivanov", "1015000");
+        await page.ChooseFilesAsync(("essay.pdf", PdfBuilder.WithPageCount(2)));
         await page.ExpectTextAsync("#selection-words", "2 sheets");
-        await using (var before = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Cancel))
+        await using (var before = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Cancellation))
         {
-            await page.PrintAsync((string)(await before.ReadUntilAsync("qr_token", Cancel))["qr_token"]!);
+            await page.PrintAsync(
+                (string)(await before.ReadUntilMessageWithAsync("qr_token", Cancellation))["qr_token"]!
+            );
             await page.ExpectTextAsync(".job", "Hall · Waiting to print");
         }
 
@@ -176,12 +181,12 @@ public sealed partial class KioskPageTests
     /// </summary>
     private static async Task QueueJobAsync(ApiServer api, HttpClient client, string token, string pin)
     {
-        await using var before = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Cancel);
-        var code = (string)(await before.ReadUntilAsync("qr_token", Cancel))["qr_token"]!;
+        await using var before = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Cancellation);
+        var code = (string)(await before.ReadUntilMessageWithAsync("qr_token", Cancellation))["qr_token"]!;
         using var printed = await client.PostAsJsonAsync(
             "/print/qr",
             new { qr_token = code, files = new[] { pin } },
-            Cancel
+            Cancellation
         );
         printed.EnsureSuccessStatusCode();
     }
@@ -204,12 +209,12 @@ public sealed partial class KioskPageTests
                 filename = "a.pdf",
                 options,
             },
-            Cancel
+            Cancellation
         );
-        return (await registered.Content.ReadFromJsonAsync<JsonElement>(Cancel)).GetProperty("pin").GetString()!;
+        return (await registered.Content.ReadFromJsonAsync<JsonElement>(Cancellation)).GetProperty("pin").GetString()!;
     }
 
-    private static async Task<string> NewFileAsync(HttpClient admin, int pages, object options)
+    private static async Task<string> UploadFileAsync(HttpClient admin, int pages, object options)
     {
         using var put = await admin.PostAsJsonAsync(
             "/print/is_union_member",
@@ -225,16 +230,16 @@ public sealed partial class KioskPageTests
                     },
                 },
             },
-            Cancel
+            Cancellation
         );
         put.EnsureSuccessStatusCode();
         var pin = await RegisterFileAsync(admin, options);
-        using var part = new ByteArrayContent(PdfBuilder.Pages(pages))
+        using var part = new ByteArrayContent(PdfBuilder.WithPageCount(pages))
         {
             Headers = { ContentType = MediaTypeHeaderValue.Parse("application/pdf") },
         };
         using var body = new MultipartFormDataContent { { part, "file", "a.pdf" } };
-        using var uploaded = await admin.PostAsync($"/print/file/{pin}", body, Cancel);
+        using var uploaded = await admin.PostAsync($"/print/file/{pin}", body, Cancellation);
         uploaded.EnsureSuccessStatusCode();
         return pin;
     }
@@ -243,38 +248,38 @@ public sealed partial class KioskPageTests
         HttpClient client,
         string pin,
         string state,
-        Func<string>? more = null
+        Func<string>? getDiagnostics = null
     )
     {
         var job = default(JsonElement);
-        await UntilAsync(
+        await WaitUntilAsync(
             async () =>
             {
-                var file = await client.GetFromJsonAsync<JsonElement>($"/api/print/files/{pin}", Cancel);
+                var file = await client.GetFromJsonAsync<JsonElement>($"/api/print/files/{pin}", Cancellation);
                 job = file.GetProperty("job").Clone();
                 return job.ValueKind is JsonValueKind.Object && job.GetProperty("state").GetString() == state;
             },
-            () => $"the job is not {state} but {job}\n{more?.Invoke()}"
+            () => $"the job is not {state} but {job}\n{getDiagnostics?.Invoke()}"
         );
     }
 
-    private static async Task UntilAsync(Func<Task<bool>> condition, Func<string> describeFailure)
+    private static async Task WaitUntilAsync(Func<Task<bool>> condition, Func<string> describeFailure)
     {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
         timeout.CancelAfter(s_waitTimeout);
         while (!await condition())
         {
             Assert.False(timeout.IsCancellationRequested, timeout.IsCancellationRequested ? describeFailure() : "");
-            await Task.Delay(TimeSpan.FromMilliseconds(200), TimeProvider.System, Cancel);
+            await Task.Delay(TimeSpan.FromMilliseconds(200), TimeProvider.System, Cancellation);
         }
     }
 
     // The browser evaluates these patterns, so they must also be valid in JavaScript.
     [GeneratedRegex("^[0-9A-Z]{4}-[0-9A-Z]{4}$", RegexOptions.None, 1_000)]
-    private static partial Regex CodePattern();
+    private static partial Regex PairingCodePattern();
 
     [GeneratedRegex("^http://[^/]+/print#qr=[A-Z2-9]{6}$", RegexOptions.None, 1_000)]
-    private static partial Regex LinkPattern();
+    private static partial Regex QrLinkPattern();
 
     [GeneratedRegex(@"/Type\s*/Page[^s]", RegexOptions.NonBacktracking)]
     private static partial Regex PdfPagePattern();

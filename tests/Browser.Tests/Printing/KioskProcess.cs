@@ -8,10 +8,10 @@ namespace Actors.Browser.Tests.Printing;
 /// </summary>
 internal sealed class KioskProcess : IAsyncDisposable
 {
-    private const string Launcher = "deploy/kiosk/actors-kiosk";
+    private const string LauncherPath = "deploy/kiosk/actors-kiosk";
 
     // Chromium preferences that preselect "Save as PDF" as the printer.
-    private const string Preferences = """
+    private const string ChromiumPreferences = """
         {"printing":{"print_preview_sticky_settings":{"appState":"{\"recentDestinations\":[{\"id\":\"Save as PDF\",\"origin\":\"local\",\"account\":\"\"}],\"selectedDestinationId\":\"Save as PDF\",\"version\":2}"}},"savefile":{"default_directory":"FOLDER"}}
         """;
 
@@ -37,9 +37,9 @@ internal sealed class KioskProcess : IAsyncDisposable
         var profile = _folder.CreateSubdirectory("profile").CreateSubdirectory("Default");
         File.WriteAllText(
             Path.Combine(profile.FullName, "Preferences"),
-            Preferences.Replace("FOLDER", PrintedFolder, StringComparison.Ordinal)
+            ChromiumPreferences.Replace("FOLDER", PrintOutputFolder, StringComparison.Ordinal)
         );
-        Directory.CreateDirectory(PrintedFolder);
+        Directory.CreateDirectory(PrintOutputFolder);
         File.WriteAllText(Path.Combine(_folder.FullName, "lpstat"), FakeLpstatScript);
         if (!OperatingSystem.IsWindows())
         {
@@ -51,7 +51,7 @@ internal sealed class KioskProcess : IAsyncDisposable
 
         SetPrinterStatus("none", jobs: 0);
         _process = Process.Start(
-            new ProcessStartInfo("xvfb-run", ["-a", "-s", "-screen 0 1080x1920x24", Repository.PathOf(Launcher)])
+            new ProcessStartInfo("xvfb-run", ["-a", "-s", "-screen 0 1080x1920x24", Repository.PathOf(LauncherPath)])
             {
                 // Redirect the streams so that the kiosk does not keep the test runner's output pipe open.
                 UseShellExecute = false,
@@ -81,10 +81,10 @@ internal sealed class KioskProcess : IAsyncDisposable
     /// <summary>The output of the launcher and the browser.</summary>
     public string Output => string.Join('\n', _output);
 
-    private string PrintedFolder => Path.Combine(_folder.FullName, "paper");
+    private string PrintOutputFolder => Path.Combine(_folder.FullName, "paper");
 
     /// <summary>The paths of the files printed so far.</summary>
-    public IReadOnlyList<string> PrintedFiles => Directory.GetFiles(PrintedFolder, "*.pdf");
+    public IReadOnlyList<string> PrintedFiles => Directory.GetFiles(PrintOutputFolder, "*.pdf");
 
     /// <summary>Sets the alerts and the number of pending jobs that the printer reports.</summary>
     public void SetPrinterStatus(string alerts, int jobs)

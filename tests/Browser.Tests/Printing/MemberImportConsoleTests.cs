@@ -17,13 +17,13 @@ public sealed class MemberImportConsoleTests
             "members.csv",
             CodePagesEncodingProvider.Instance.GetEncoding(1251)!.GetBytes("Фамилия;Номер\nЧайковский;7730001\nГлинка;")
         );
-        await Expect(desk.Main).ToContainTextAsync("n’a pas été reconnu");
+        await Expect(desk.MainContent).ToContainTextAsync("n’a pas été reconnu");
         await desk.Field("Jeu de caractères").SelectOptionAsync("Cyrillique");
         await Expect(desk.Row("ГЛИНКА")).ToContainTextAsync("Il faut un numéro");
         await desk.ClickAsync("Importer");
 
-        await Expect(desk.Main).ToContainTextAsync("L’import est terminé.");
-        await desk.Page.CheckAppearanceAsync("console-member-import");
+        await Expect(desk.MainContent).ToContainTextAsync("L’import est terminé.");
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-member-import");
         using var client = api.CreateClient(admin: false);
         Assert.True(
             await client.GetFromJsonAsync<bool>(

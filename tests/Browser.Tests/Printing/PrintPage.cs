@@ -27,7 +27,7 @@ internal sealed class PrintPage(Phone phone)
     }
 
     /// <summary>Enters the member's surname and number, and moves the focus out of the form.</summary>
-    public async Task FillOwnerAsync(string surname, string number)
+    public async Task FillMemberDetailsAsync(string surname, string number)
     {
         await Page.Locator("#surname").FillAsync(surname);
         await Page.Locator("#number").FillAsync(number);
@@ -49,7 +49,7 @@ internal sealed class PrintPage(Phone phone)
             );
 
     /// <summary>Drops a file onto the page.</summary>
-    public Task DropAsync(string name, byte[] content) =>
+    public Task DropFileAsync(string name, byte[] content) =>
         Page.EvaluateAsync(
             """
             ([name, content]) => {
@@ -66,9 +66,9 @@ internal sealed class PrintPage(Phone phone)
     public Task OpenOptionsAsync() => Page.Locator(".file summary").First.ClickAsync();
 
     /// <summary>Retries the upload of the newest file.</summary>
-    public Task TryAgainAsync() => Page.Locator(".file:first-child").GetByText("Try again").ClickAsync();
+    public Task RetryUploadAsync() => Page.Locator(".file:first-child").GetByText("Try again").ClickAsync();
 
-    public async Task SetPagesAsync(string pages)
+    public async Task SetPageRangeAsync(string pages)
     {
         var field = Page.GetByLabel("Pages", new() { Exact = true }).First;
         await field.FillAsync(pages);
@@ -103,7 +103,7 @@ internal sealed class PrintPage(Phone phone)
     }
 
     /// <summary>Waits for text in the entry of the newest file.</summary>
-    public Task ExpectNewestFileAsync(string selector, string text) =>
+    public Task ExpectTextInNewestFileAsync(string selector, string text) =>
         ExpectTextAsync($".file:first-child {selector}", text);
 
     /// <summary>Saves a screenshot in the folder named by ACTORS_PICTURES, if that variable is set.</summary>

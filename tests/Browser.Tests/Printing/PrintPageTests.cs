@@ -4,18 +4,18 @@ namespace Actors.Browser.Tests.Printing;
 
 public sealed class PrintPageTests
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task File_UploadedAndPrintedWithATypedCode_ShowsProgressUntilPrinted()
     {
-        await using var api = await PrintTestSetup.StartAsync();
+        await using var api = await PrintTestSetup.StartApiAsync();
         var token = await PrintTestSetup.CreateMemberAndTerminalAsync(api);
         await using var phone = await Phone.CreateAsync();
         var page = await PrintPage.OpenAsync(phone, api, cameras: 2);
-        await phone.Page.CheckAppearanceAsync("print-empty");
-        await page.FillOwnerAsync("ivanov", "1015000");
-        await page.ChooseFilesAsync(("essay.pdf", PdfBuilder.Pages(12)));
+        await phone.Page.AssertAccessibleAndResponsiveAsync("print-empty");
+        await page.FillMemberDetailsAsync("ivanov", "1015000");
+        await page.ChooseFilesAsync(("essay.pdf", PdfBuilder.WithPageCount(12)));
         await Expect(page.Pins).ToHaveCountAsync(1);
         Assert.Equal(6, (await page.Pins.InnerTextAsync()).Length);
         await page.ExpectTextAsync("#known-owner", "ivanov · 1015000");
@@ -24,23 +24,23 @@ public sealed class PrintPageTests
         await page.ExpectTextAsync("#selection-words", "12 sheets");
 
         await page.OpenOptionsAsync();
-        await page.SetPagesAsync("5-1");
+        await page.SetPageRangeAsync("5-1");
         await page.ExpectTextAsync(".file .problem", "such as 1-5, 8");
-        await page.SetPagesAsync("1-4,2,13");
+        await page.SetPageRangeAsync("1-4,2,13");
         await page.ExpectTextAsync(".file .problem", "only 12 pages");
-        await page.SetPagesAsync("1-4, 2, 12");
+        await page.SetPageRangeAsync("1-4, 2, 12");
         await phone.Page.GetByLabel("Double-sided").CheckAsync();
         await page.ExpectTextAsync("#selection-words", "3 sheets");
         await page.SaveScreenshotAsync("print-options");
 
-        await using var terminal = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Cancel);
-        await terminal.SendAsync("""{"hello":{"ack":true,"progress":true}}""", Cancel);
-        var code = (string)(await terminal.ReadUntilAsync("qr_token", Cancel))["qr_token"]!;
+        await using var terminal = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Cancellation);
+        await terminal.SendAsync("""{"hello":{"ack":true,"progress":true}}""", Cancellation);
+        var code = (string)(await terminal.ReadUntilMessageWithAsync("qr_token", Cancellation))["qr_token"]!;
         await page.PrintAsync("NOCODE");
         await page.ExpectTextAsync("#print-problem", "code is wrong or has expired");
-        await phone.Page.CheckAppearanceAsync("print-dialog");
+        await phone.Page.AssertAccessibleAndResponsiveAsync("print-dialog");
         await page.EnterTerminalCodeAsync($" {code[^6..^3].ToLowerInvariant()}-{code[^3..]}");
-        var job = await terminal.ReadUntilAsync("files", Cancel);
+        var job = await terminal.ReadUntilMessageWithAsync("files", Cancellation);
         Assert.Equal(
             """{"pages":"1-4,2,12","copies":1,"two_sided":true}""",
             job["files"]![0]!["options"]!.ToJsonString()
@@ -49,7 +49,7 @@ public sealed class PrintPageTests
         await page.SaveScreenshotAsync("print-queued");
 
         var id = (string)job["id"]!;
-        await terminal.SendAsync(ToJson(new { ack = id }), Cancel);
+        await terminal.SendAsync(ToJson(new { ack = id }), Cancellation);
         await terminal.SendAsync(
             ToJson(
                 new
@@ -60,7 +60,7 @@ public sealed class PrintPageTests
                     of = 3,
                 }
             ),
-            Cancel
+            Cancellation
         );
         await page.ExpectTextAsync(".job", "Hall · Printing sheet 2 of 3");
         await terminal.SendAsync(
@@ -72,11 +72,11 @@ public sealed class PrintPageTests
                     reason = "paper-out",
                 }
             ),
-            Cancel
+            Cancellation
         );
         await page.ExpectTextAsync(".job", "Hall · Printing is paused. The printer is out of paper");
-        await phone.Page.CheckAppearanceAsync("print-stopped");
-        await terminal.SendAsync(ToJson(new { id, state = "done" }), Cancel);
+        await phone.Page.AssertAccessibleAndResponsiveAsync("print-stopped");
+        await terminal.SendAsync(ToJson(new { id, state = "done" }), Cancellation);
         await page.ExpectTextAsync(".job", "Hall · Your printout is ready");
 
         await phone.Page.ReloadAsync();
@@ -85,51 +85,54 @@ public sealed class PrintPageTests
     }
 
     [Fact]
-    public async Task File_ThatCannotBePrinted_ShowsTheRemedy()
+    public async Task File_ThatCannotBePrinted_ShowsHowToFixIt()
     {
         Prerequisites.Require(Prerequisite.Converter);
-        await using var api = await PrintTestSetup.StartAsync("--Print:MAX_PAGE_COUNT", "5");
+        await using var api = await PrintTestSetup.StartApiAsync("--Print:MAX_PAGE_COUNT", "5");
         await PrintTestSetup.CreateMemberAndTerminalAsync(api);
         await using var phone = await Phone.CreateAsync();
         var page = await PrintPage.OpenAsync(phone, api);
 
-        await page.ChooseFilesAsync(("a.pdf", PdfBuilder.Pages(1)));
+        await page.ChooseFilesAsync(("a.pdf", PdfBuilder.WithPageCount(1)));
         await page.ExpectTextAsync("#owner-problem", "Enter your surname");
-        await page.FillOwnerAsync("Petrov", "1");
+        await page.FillMemberDetailsAsync("Petrov", "1");
         await page.ExpectTextAsync(".file .problem", "No union member matches this surname");
-        await page.TryAgainAsync();
-        await page.FillOwnerAsync("Ivanov", "1015000");
+        await page.RetryUploadAsync();
+        await page.FillMemberDetailsAsync("Ivanov", "1015000");
         await Expect(page.Pins).ToHaveCountAsync(1);
         await Expect(page.Pins.First).Not.ToBeEmptyAsync();
 
         await page.ChooseFilesAsync(("letter.doc", "PK"u8.ToArray()));
-        await page.ExpectNewestFileAsync(".problem", "Only PDF, JPEG, PNG");
+        await page.ExpectTextInNewestFileAsync(".problem", "Only PDF, JPEG, PNG");
         await page.ChooseFilesAsync(("locked.pdf", PdfBuilder.Encrypted()));
-        await page.ExpectNewestFileAsync(".problem", "damaged or password-protected");
+        await page.ExpectTextInNewestFileAsync(".problem", "damaged or password-protected");
         await page.ChooseFilesAsync(("broken.pdf", "%PDF-1.4 no"u8.ToArray()));
-        await page.ExpectNewestFileAsync(".problem", "damaged or password-protected");
-        await phone.Page.CheckAppearanceAsync("print-refused");
-        await page.ChooseFilesAsync(("long.pdf", PdfBuilder.Pages(12)));
-        await page.ExpectNewestFileAsync(".problem", "more than 5 sheets");
+        await page.ExpectTextInNewestFileAsync(".problem", "damaged or password-protected");
+        await phone.Page.AssertAccessibleAndResponsiveAsync("print-refused");
+        await page.ChooseFilesAsync(("long.pdf", PdfBuilder.WithPageCount(12)));
+        await page.ExpectTextInNewestFileAsync(".problem", "more than 5 sheets");
         await page.OpenOptionsAsync();
-        await page.SetPagesAsync("1-3");
-        await page.ExpectNewestFileAsync("summary", "3 sheets");
+        await page.SetPageRangeAsync("1-3");
+        await page.ExpectTextInNewestFileAsync("summary", "3 sheets");
     }
 
     [Fact]
     public async Task Files_PrintedByScanningTheCode_CanBeCancelledAndDeleted()
     {
-        await using var api = await PrintTestSetup.StartAsync();
+        await using var api = await PrintTestSetup.StartApiAsync();
         var token = await PrintTestSetup.CreateMemberAndTerminalAsync(api);
-        await using var terminal = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Cancel);
-        await terminal.SendAsync("""{"hello":{"ack":true,"progress":true}}""", Cancel);
-        var code = (string)(await terminal.ReadUntilAsync("qr_token", Cancel))["qr_token"]!;
+        await using var terminal = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Cancellation);
+        await terminal.SendAsync("""{"hello":{"ack":true,"progress":true}}""", Cancellation);
+        var code = (string)(await terminal.ReadUntilMessageWithAsync("qr_token", Cancellation))["qr_token"]!;
         await using var phone = await Phone.CreateAsync();
         CameraVideo.Write(phone.VideoPath, new CameraScene(code, 3));
         var page = await PrintPage.OpenAsync(phone, api, "ru-RU", cameras: 1);
         phone.Page.Dialog += (_, dialog) => _ = dialog.AcceptAsync();
-        await page.FillOwnerAsync("Ivanov", "1015000");
-        await page.ChooseFilesAsync(("реферат.pdf", PdfBuilder.Pages(14)), ("план.pdf", PdfBuilder.Pages(1)));
+        await page.FillMemberDetailsAsync("Ivanov", "1015000");
+        await page.ChooseFilesAsync(
+            ("реферат.pdf", PdfBuilder.WithPageCount(14)),
+            ("план.pdf", PdfBuilder.WithPageCount(1))
+        );
         await page.ExpectTextAsync("#selection-words", "15 листов");
         await page.SaveScreenshotAsync("print-russian");
 
@@ -145,11 +148,11 @@ public sealed class PrintPageTests
         await phone.Page.Locator(".file:last-child").GetByText("Предыдущие страницы").ClickAsync();
         await Expect(pages.Last.Locator("canvas")).ToBeVisibleAsync();
         await pages.First.ScrollIntoViewIfNeededAsync();
-        await phone.Page.CheckAppearanceAsync("print-preview");
+        await phone.Page.AssertAccessibleAndResponsiveAsync("print-preview");
 
         await phone.Page.Locator("#print-now").ClickAsync();
         await page.SaveScreenshotAsync("print-scan");
-        var job = await terminal.ReadUntilAsync("files", Cancel);
+        var job = await terminal.ReadUntilMessageWithAsync("files", Cancellation);
         Assert.Equal(
             ["1", "1,3-13"],
             job["files"]!.AsArray().Select(file => (string)file!["options"]!["pages"]!).Order()
@@ -166,30 +169,33 @@ public sealed class PrintPageTests
     }
 
     [Fact]
-    public async Task File_DroppedOnAPageOpenedFromATerminalLink_IsPrintedThereWithOneTap()
+    public async Task Page_OpenedFromATerminalsQrCode_PrintsOnThatTerminalWithOneTap()
     {
-        await using var api = await PrintTestSetup.StartAsync();
+        await using var api = await PrintTestSetup.StartApiAsync();
         var token = await PrintTestSetup.CreateMemberAndTerminalAsync(api);
-        await using var terminal = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Cancel);
-        var code = (string)(await terminal.ReadUntilAsync("qr_token", Cancel))["qr_token"]!;
+        await using var terminal = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Cancellation);
+        var code = (string)(await terminal.ReadUntilMessageWithAsync("qr_token", Cancellation))["qr_token"]!;
         await using var phone = await Phone.CreateAsync();
         await phone.BlockSiteDataAsync();
         var page = await PrintPage.OpenAsync(phone, api, "fr-FR", path: code);
         await page.ExpectTextAsync("#linked", "Borne sélectionnée\u00a0: Hall");
-        Assert.NotEqual(code, (string)(await terminal.ReadUntilAsync("qr_token", Cancel))["qr_token"]!);
+        Assert.NotEqual(
+            code,
+            (string)(await terminal.ReadUntilMessageWithAsync("qr_token", Cancellation))["qr_token"]!
+        );
         await phone.Page.ReloadAsync();
         await Expect(phone.Page.Locator("#picker")).ToBeEnabledAsync();
         await page.ExpectTextAsync("#linked", "Hall");
-        await page.FillOwnerAsync("Ivanov", "1015000");
-        await page.DropAsync("mémoire.pdf", PdfBuilder.Pages(2));
+        await page.FillMemberDetailsAsync("Ivanov", "1015000");
+        await page.DropFileAsync("mémoire.pdf", PdfBuilder.WithPageCount(2));
         await page.ExpectTextAsync("#selection-words", "2 feuilles");
         await Expect(phone.Page.Locator("#no-storage")).ToBeVisibleAsync();
         Assert.DoesNotContain(phone.BrowserLog, line => line.StartsWith("error:", StringComparison.Ordinal));
-        await phone.Page.CheckAppearanceAsync("print-french");
+        await phone.Page.AssertAccessibleAndResponsiveAsync("print-french");
 
         await phone.Page.Locator("#print-now").ClickAsync();
-        var job = await terminal.ReadUntilAsync("files", Cancel);
-        Assert.Single(await terminal.DownloadFilesAsync(job, Cancel));
+        var job = await terminal.ReadUntilMessageWithAsync("files", Cancellation);
+        Assert.Single(await terminal.DownloadFilesAsync(job, Cancellation));
         await Expect(phone.Page.Locator("#linked")).ToBeHiddenAsync();
         await page.ExpectTextAsync(".job", "Hall");
 
@@ -212,11 +218,11 @@ public sealed class PrintPageTests
         await phone.Page.ReloadAsync();
         await page.ExpectTextAsync("#page-problem", "Scannez le code actuellement affiché");
 
-        await page.FillOwnerAsync("Ivanov", "1015000");
-        await page.DropAsync("lettre.pdf", PdfBuilder.Pages(1));
+        await page.FillMemberDetailsAsync("Ivanov", "1015000");
+        await page.DropFileAsync("lettre.pdf", PdfBuilder.WithPageCount(1));
         await page.ExpectTextAsync("#selection-words", "1 feuille");
-        using var typed = await terminal.SubmitPinAsync(await page.Pins.First.InnerTextAsync(), Cancel);
-        await page.ExpectNewestFileAsync(".job", "Hall · Envoyé à l’imprimante");
+        using var typed = await terminal.SubmitPinAsync(await page.Pins.First.InnerTextAsync(), Cancellation);
+        await page.ExpectTextInNewestFileAsync(".job", "Hall · Envoyé à l’imprimante");
     }
 
     private static string ToJson(object message) => JsonSerializer.Serialize(message);

@@ -8,7 +8,7 @@ public sealed class PrintShareTests
     [Fact]
     public async Task File_SharedByAnotherApp_IsUploadedOnceTheMemberDetailsAreEntered()
     {
-        await using var api = await PrintTestSetup.StartAsync();
+        await using var api = await PrintTestSetup.StartApiAsync();
         await PrintTestSetup.CreateMemberAndTerminalAsync(api);
         await using var phone = await Phone.CreateAsync();
         var page = await PrintPage.OpenAsync(phone, api, "ru-RU");
@@ -16,12 +16,12 @@ public sealed class PrintShareTests
         Assert.Equal("Печать", target.GetProperty("name").GetString());
         await phone.Page.EvaluateAsync("() => navigator.serviceWorker.ready.then(() => true)");
 
-        await ShareAsync(phone.Page, target.GetProperty("share_target"), "письмо.pdf", PdfBuilder.Pages(3));
+        await ShareAsync(phone.Page, target.GetProperty("share_target"), "письмо.pdf", PdfBuilder.WithPageCount(3));
         await phone.Page.WaitForURLAsync("**/print");
         await page.ExpectTextAsync(".name", "письмо.pdf");
         await page.ExpectTextAsync("#owner-problem", "Укажите фамилию и номер");
         await page.SaveScreenshotAsync("print-shared");
-        await page.FillOwnerAsync("Ivanov", "1015000");
+        await page.FillMemberDetailsAsync("Ivanov", "1015000");
         await page.ExpectTextAsync("#selection-words", "3 листа");
 
         // A reload does not add the shared file again.
@@ -33,20 +33,20 @@ public sealed class PrintShareTests
     [Fact]
     public async Task File_SharedWithoutAServiceWorker_PromptsToChooseItAgain()
     {
-        await using var api = await PrintTestSetup.StartAsync();
+        await using var api = await PrintTestSetup.StartApiAsync();
         await using var phone = await Phone.CreateAsync();
         var page = await PrintPage.OpenAsync(phone, api);
         var target = await GetManifestAsync(phone.Page);
         await phone.Page.EvaluateAsync("() => navigator.serviceWorker.ready.then((worker) => worker.unregister())");
 
-        await ShareAsync(phone.Page, target.GetProperty("share_target"), "letter.pdf", PdfBuilder.Pages(3));
+        await ShareAsync(phone.Page, target.GetProperty("share_target"), "letter.pdf", PdfBuilder.WithPageCount(3));
         await page.ExpectTextAsync("#page-problem", "The shared file could not be received. Choose it here instead.");
     }
 
     [Fact]
-    public async Task Pin_OfAFile_IsCopiedAndSharedWithItsName()
+    public async Task Pin_CanBeCopied_OrSharedWithTheFileName()
     {
-        await using var api = await PrintTestSetup.StartAsync();
+        await using var api = await PrintTestSetup.StartApiAsync();
         await PrintTestSetup.CreateMemberAndTerminalAsync(api);
         await using var phone = await Phone.CreateAsync();
         // Use a dedicated browser, so that no other test overwrites the clipboard.
@@ -60,8 +60,8 @@ public sealed class PrintShareTests
         await phone.Page.GotoAsync(new Uri(api.BaseAddress, "/print").ToString());
         await Expect(phone.Page.Locator("#picker")).ToBeEnabledAsync();
         var page = new PrintPage(phone);
-        await page.FillOwnerAsync("Ivanov", "1015000");
-        await page.ChooseFilesAsync(("essay.pdf", PdfBuilder.Pages(1)));
+        await page.FillMemberDetailsAsync("Ivanov", "1015000");
+        await page.ChooseFilesAsync(("essay.pdf", PdfBuilder.WithPageCount(1)));
         await Expect(page.Pins).ToHaveCountAsync(1);
         var pin = await page.Pins.InnerTextAsync();
 

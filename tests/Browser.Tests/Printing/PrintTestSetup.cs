@@ -3,12 +3,13 @@ namespace Actors.Browser.Tests.Printing;
 /// <summary>Common setup for the printing tests.</summary>
 internal static class PrintTestSetup
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    public static Task<ApiServer> StartAsync(params string[] settings) => StartAsync(TimeProvider.System, settings);
+    public static Task<ApiServer> StartApiAsync(params string[] settings) =>
+        StartApiAsync(TimeProvider.System, settings);
 
     /// <summary>Starts the API with a QR token lifetime that is long enough for slow tests.</summary>
-    public static Task<ApiServer> StartAsync(TimeProvider clock, params string[] settings) =>
+    public static Task<ApiServer> StartApiAsync(TimeProvider clock, params string[] settings) =>
         TestApi.StartAsync(clock, ["--Print:QR_TOKEN_TTL", "300", .. settings]);
 
     /// <summary>
@@ -31,11 +32,11 @@ internal static class PrintTestSetup
                     },
                 },
             },
-            Cancel
+            Cancellation
         );
         members.EnsureSuccessStatusCode();
-        using var terminal = await client.PostAsJsonAsync("/api/print/terminals", new { name = "Hall" }, Cancel);
+        using var terminal = await client.PostAsJsonAsync("/api/print/terminals", new { name = "Hall" }, Cancellation);
         terminal.EnsureSuccessStatusCode();
-        return (await terminal.Content.ReadFromJsonAsync<JsonElement>(Cancel)).GetProperty("token").GetString()!;
+        return (await terminal.Content.ReadFromJsonAsync<JsonElement>(Cancellation)).GetProperty("token").GetString()!;
     }
 }

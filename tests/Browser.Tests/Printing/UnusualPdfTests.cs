@@ -20,14 +20,14 @@ public sealed class UnusualPdfTests
     [Fact]
     public async Task Files_EncryptedOrPartlyDamaged_ArePreviewedAndPrintedUnlessTruncated()
     {
-        await using var api = await PrintTestSetup.StartAsync();
+        await using var api = await PrintTestSetup.StartApiAsync();
         var token = await PrintTestSetup.CreateMemberAndTerminalAsync(api);
         await using var phone = await Phone.CreateAsync();
         var page = await PrintPage.OpenAsync(phone, api);
-        await page.FillOwnerAsync("Ivanov", "1015000");
+        await page.FillMemberDetailsAsync("Ivanov", "1015000");
         await page.ChooseFilesAsync(("cut.pdf", PdfBuilder.IncrementallyUpdated()[..^2_000]));
-        await page.ExpectNewestFileAsync(".problem", "download was interrupted");
-        await page.ChooseFilesAsync(("damaged.pdf", PdfBuilder.FirstPageDamaged()));
+        await page.ExpectTextInNewestFileAsync(".problem", "download was interrupted");
+        await page.ChooseFilesAsync(("damaged.pdf", PdfBuilder.WithDamagedFirstPage()));
         await Expect(page.Pins).ToHaveCountAsync(1);
         await page.ChooseFilesAsync(("encrypted.pdf", PdfBuilder.Encrypted(password: "")));
         await Expect(page.Pins).ToHaveCountAsync(2);

@@ -2,19 +2,19 @@ namespace Actors.Browser.Tests.Tallying;
 
 public sealed class BackgroundSyncTests
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task OfflineScan_WhenThePageClosesBeforeReconnecting_IsSentByTheServiceWorker()
     {
         await using var api = await TestApi.StartAsync();
         using var door = await api.CreateCampaignAsync("concert");
-        var (certificate, code) = await door.AddCertificateAsync("Ada Lovelace", Cancel);
+        var (certificate, code) = await door.AddCertificateAsync("Ada Lovelace", Cancellation);
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync(cameras: 0);
         var page = new ReaderPage(phone);
-        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Cancel));
-        await page.WaitUntilInstalledAsync();
+        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Cancellation));
+        await page.WaitForServiceWorkerAsync();
         await page.WaitUntilSynchronisedAsync();
         await api.StopAsync();
         await page.ScanWithHandScannerAsync(code);
@@ -34,7 +34,7 @@ public sealed class BackgroundSyncTests
 
     private static async Task<JsonElement> WaitForEventAsync(CampaignClient door)
     {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
         timeout.CancelAfter(TimeSpan.FromMinutes(4));
         while (true)
         {

@@ -4,7 +4,7 @@ namespace Actors.Browser.Tests.Tallying;
 
 public sealed class CodesConsoleTests
 {
-    private const string People = """
+    private const string AttendeesCsv = """
         Gala 2027
 
         Invité;Prénom;Courriel;N° de billet;Statut;Valable jusqu’au;Place
@@ -14,7 +14,7 @@ public sealed class CodesConsoleTests
         Roy;Max;max@example.org;4;Annulé;03/04/2036;B 2
         """;
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task ImportPeople_MapsColumns_ShowsAPreview_ReturnsRejectedRows_AndUpdatesPeople()
@@ -24,7 +24,7 @@ public sealed class CodesConsoleTests
         using var door = await api.CreateCampaignAsync(slug);
         await using var desk = await ConsoleBrowser.OpenAsync(api.BaseAddress, $"/console/campaigns/{slug}/codes");
         await desk.ClickAsync("Import people first.");
-        var file = CodePagesEncodingProvider.Instance.GetEncoding(1252)!.GetBytes(People);
+        var file = CodePagesEncodingProvider.Instance.GetEncoding(1252)!.GetBytes(AttendeesCsv);
         await ChooseAndMapAsync("gala.csv", file);
         await Expect(desk.Row("Inès Lefèvre")).ToContainTextAsync("The email address is not valid");
 
@@ -32,29 +32,29 @@ public sealed class CodesConsoleTests
         await desk.Page.ReloadAsync();
         await desk.ChooseFileAsync("gala.csv", file);
         await Expect(desk.Row("Zoé Müller")).ToContainTextAsync("2036-04-04 00:00");
-        await desk.Page.CheckAppearanceAsync("console-import");
-        await desk.ClickAsync("Import", desk.Main.Locator("form"));
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-import");
+        await desk.ClickAsync("Import", desk.MainContent.Locator("form"));
         var refused = await desk.DownloadAsync("Download refused rows");
-        await Expect(desk.Value("New")).ToHaveTextAsync("2");
+        await Expect(desk.DetailValue("New")).ToHaveTextAsync("2");
 
         await desk.ClickAsync("Import another file");
         await ChooseAndMapAsync("refused-rows.xlsx", refused, "C – Invité");
         await desk.Field("Email").SelectOptionAsync("(none)");
         await Expect(desk.Row()).ToContainTextAsync("New");
-        await desk.ClickAsync("Import", desk.Main.Locator("form"));
+        await desk.ClickAsync("Import", desk.MainContent.Locator("form"));
 
         await desk.ClickAsync("Import another file");
         await ChooseAndMapAsync(
             "later.csv",
             Encoding.UTF8.GetBytes(
-                new StringBuilder(People).Replace("Müller;Zoé", "Roy;Zoé").Replace("Payé", "Remboursé").ToString()
+                new StringBuilder(AttendeesCsv).Replace("Müller;Zoé", "Roy;Zoé").Replace("Payé", "Remboursé").ToString()
             )
         );
         await Expect(desk.Row("Zoé Roy")).ToContainTextAsync("Takes over the ticket of Zoé Müller");
         await desk.Field("Revoke the codes of cancelled tickets").CheckAsync();
         await desk.ClickAsync("Import, and revoke 1");
         await desk.ClickAsync("Print or send the codes");
-        await Expect(desk.Main).ToContainTextAsync("No mail server is set");
+        await Expect(desk.MainContent).ToContainTextAsync("No mail server is set");
         var printed = await new Printout(await desk.DownloadAsync("Download PDF")).ReadPageTextsAsync();
         Assert.Matches(@"^Concert Inès Lefèvre \S+ Concert Zoé Roy \S+ $", Assert.Single(printed));
 
@@ -67,7 +67,7 @@ public sealed class CodesConsoleTests
     }
 
     [Fact]
-    public async Task Codes_ArePrintedAndMailedOnce_DespiteAnApiCrash()
+    public async Task QrCodes_ArePrintedAndEmailedOnce_DespiteAnApiCrash()
     {
         await using var smtp = await MailServer.StartAsync();
         string[] settings =
@@ -77,58 +77,61 @@ public sealed class CodesConsoleTests
             "--Mail:Security=none",
             "--Mail:From=desk@example.org",
         ];
-        await using var api = await ApiProcess.StartAsync(Cancel, [.. settings, "--Mail:Enabled=false"]);
-        using var door = await CampaignClient.OpenAsync(api, "gala", Cancel);
-        var (_, withoutAddress) = await door.AddCertificateAsync("Ada Lovelace", Cancel);
+        await using var api = await ApiProcess.StartAsync(Cancellation, [.. settings, "--Mail:Enabled=false"]);
+        using var door = await CampaignClient.CreateAsync(api, "gala", Cancellation);
+        var (_, withoutAddress) = await door.AddCertificateAsync("Ada Lovelace", Cancellation);
         using var client = api.CreateClient();
         await ImportAsync("Zoé Müller;Zoe@example.org\nMax Roy;nobody@example.org\nLéo Petit;nobody.else@example.org");
         await using var desk = await ConsoleBrowser.OpenAsync(api.BaseAddress, "/console/campaigns/gala/codes");
         await desk.Field("Format").SelectOptionAsync("Label printer, 100 × 62 mm");
-        await Expect(desk.Value("Pages")).ToHaveTextAsync("4");
+        await Expect(desk.DetailValue("Pages")).ToHaveTextAsync("4");
         Assert.Equal(
             [withoutAddress],
             await new Printout(await desk.DownloadAsync("Download PDF")).ReadQrCodesAsync("console-label")
         );
 
         await desk.ClickAsync("Write the mail");
-        await desk.SubmitAsync();
+        await desk.SubmitDialogAsync();
         await desk.ClickAsync("Stop sending");
-        await Expect(desk.Value("Not sent yet")).ToHaveTextAsync("3");
+        await Expect(desk.DetailValue("Not sent yet")).ToHaveTextAsync("3");
         await desk.ClickAsync("Write the mail");
         await desk.Dialog.GetByText("Send 3 mails").DblClickAsync();
-        await Expect(desk.Main.GetByRole(AriaRole.Progressbar)).ToHaveAttributeAsync("max", "3");
+        await Expect(desk.MainContent.GetByRole(AriaRole.Progressbar)).ToHaveAttributeAsync("max", "3");
         await desk.Page.GotoAsync("about:blank");
         await api.KillAsync();
-        await api.RestartAsync(Cancel, settings);
+        await api.RestartAsync(Cancellation, settings);
 
-        var mail = await smtp.NextMailAsync();
+        var mail = await smtp.WaitForNextMailAsync();
         Assert.Equal("Concert: entry code for Zoé Müller", (string?)mail["subject"]);
         using var guest = api.CreateClient(admin: false);
-        var picture = await guest.GetByteArrayAsync(new Uri(((string)mail["text"]!).Trim().Split('\n')[^1]), Cancel);
+        var picture = await guest.GetByteArrayAsync(
+            new Uri(((string)mail["text"]!).Trim().Split('\n')[^1]),
+            Cancellation
+        );
         Assert.Equal(picture.Length, (int)mail["attachments"]![0]!["size"]!);
         await desk.Page.GotoAsync("/console/campaigns/gala/codes");
-        await Expect(desk.Value("Failed")).ToHaveTextAsync("2");
-        await desk.Page.CheckAppearanceAsync("console-codes");
+        await Expect(desk.DetailValue("Failed")).ToHaveTextAsync("2");
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-codes");
         await desk.Field("Only failures").CheckAsync();
         await Expect(desk.Row()).ToHaveCountAsync(2);
         await desk.ClickAsync("Send again", desk.Row("no such user nobody@example.org"));
         await desk.Field("Email").FillAsync("max@example.org");
         await ImportAsync("Inès Lefèvre;ines@example.org");
-        await desk.SubmitAsync();
-        Assert.Equal("max@example.org", (string?)(await smtp.NextMailAsync())["to"]![0]);
+        await desk.SubmitDialogAsync();
+        Assert.Equal("max@example.org", (string?)(await smtp.WaitForNextMailAsync())["to"]![0]);
 
-        await Expect(desk.Value("Not sent yet")).ToHaveTextAsync("1");
+        await Expect(desk.DetailValue("Not sent yet")).ToHaveTextAsync("1");
         await desk.ClickAsync("Write the mail");
         await desk.ClickAsync("Send 1 mail");
-        Assert.Equal("ines@example.org", (string?)(await smtp.NextMailAsync())["to"]![0]);
-        await Expect(desk.Value("Sent")).ToHaveTextAsync("3");
+        Assert.Equal("ines@example.org", (string?)(await smtp.WaitForNextMailAsync())["to"]![0]);
+        await Expect(desk.DetailValue("Sent")).ToHaveTextAsync("3");
 
         async Task ImportAsync(string rows)
         {
             using var response = await client.PostAsync(
                 new Uri("/api/campaigns/gala/import", UriKind.Relative),
                 new StringContent($"Name;Email\n{rows}"),
-                Cancel
+                Cancellation
             );
             response.EnsureSuccessStatusCode();
         }

@@ -4,7 +4,7 @@ namespace Actors.Browser.Tests.Tallying;
 
 public sealed class DevicesTests
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task OneCameraWithoutATorch_HidesTheSwitchAndTorchButtons()
@@ -56,7 +56,7 @@ public sealed class DevicesTests
     {
         using var door = await api.CreateCampaignAsync();
         var page = new ReaderPage(phone);
-        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Cancel));
+        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Cancellation));
         return page;
     }
 

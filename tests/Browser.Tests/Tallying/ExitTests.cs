@@ -4,22 +4,22 @@ namespace Actors.Browser.Tests.Tallying;
 
 public sealed class ExitTests
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task EntriesAndExits_UpdateTheOccupancyOnEveryPage()
     {
         var api = await SharedServer.GetAsync();
         using var door = await api.CreateCampaignAsync();
-        await door.SetCapacityAsync(2, Cancel);
-        var (_, ada) = await door.AddCertificateAsync("Ada Lovelace", Cancel);
-        var (_, grace) = await door.AddCertificateAsync("Grace Hopper", Cancel);
+        await door.SetCapacityAsync(2, Cancellation);
+        var (_, ada) = await door.AddCertificateAsync("Ada Lovelace", Cancellation);
+        var (_, grace) = await door.AddCertificateAsync("Grace Hopper", Cancellation);
         await using var north = await Phone.CreateAsync();
         await using var south = await Phone.CreateAsync();
-        var entrance = await OpenAsync(north, await door.AddReaderAsync("Porte nord", Cancel, gate: "Nord"));
+        var entrance = await OpenAsync(north, await door.AddReaderAsync("Porte nord", Cancellation, gate: "Nord"));
         var exit = await OpenAsync(
             south,
-            await door.AddReaderAsync("Porte sud", Cancel, gate: "Sud", direction: "both")
+            await door.AddReaderAsync("Porte sud", Cancellation, gate: "Sud", direction: "both")
         );
 
         await entrance.ScanAsync(ada, "first");
@@ -54,7 +54,7 @@ public sealed class ExitTests
         await exit.ExpectTextAsync("#counter-readers", "Dernier contact");
         await exit.SaveScreenshotAsync("gates");
 
-        var log = await door.ReadEventsAsync(Cancel);
+        var log = await door.ReadEventsAsync(Cancellation);
         Assert.Equal(
             ["first", "first", "left", "absent", "first", "undone", "first"],
             log.Select(row => row.GetProperty("outcome").GetString())
@@ -66,9 +66,9 @@ public sealed class ExitTests
     {
         var api = await SharedServer.GetAsync();
         using var door = await api.CreateCampaignAsync();
-        var (_, ada) = await door.AddCertificateAsync("Ada Lovelace", Cancel);
+        var (_, ada) = await door.AddCertificateAsync("Ada Lovelace", Cancellation);
         await using var phone = await Phone.CreateAsync();
-        var page = await OpenAsync(phone, await door.AddReaderAsync("Borne", Cancel));
+        var page = await OpenAsync(phone, await door.AddReaderAsync("Borne", Cancellation));
         await phone.Page.Locator("#tab-search").ClickAsync();
         await phone.Page.Locator("#kiosk").ClickAsync();
         await phone.Page.Locator("#kiosk-code").FillAsync("4711");

@@ -5,20 +5,20 @@ namespace Actors.Browser.Tests.Tallying;
 /// <summary>Tests an organiser's complete workflow through the user interface only.</summary>
 public sealed class FirstEventTests
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task EmptyInstallation_FiveHundredPeopleFromAFile_ArePrintedScannedAndListed()
+    public async Task Organiser_OnANewInstallation_ImportsAttendeesPrintsBadgesAndChecksThemIn()
     {
-        await using var api = await ApiProcess.StartWithoutTokenAsync(Cancel);
+        await using var api = await ApiProcess.StartWithoutTokenAsync(Cancellation);
         await using var desk = await ConsoleBrowser.OpenAsync(api.BaseAddress, token: null);
         await desk.Field("Token")
-            .FillAsync((await File.ReadAllTextAsync(Path.Combine(api.DataPath, "admin-token"), Cancel)).Trim());
+            .FillAsync((await File.ReadAllTextAsync(Path.Combine(api.DataPath, "admin-token"), Cancellation)).Trim());
         await desk.ClickAsync("Sign in");
         await desk.ClickMenuAsync("Campaigns");
         await desk.ClickAsync("New campaign");
         await desk.Field("Name").FillAsync("Saturday’s conference");
-        await desk.SubmitAsync();
+        await desk.SubmitDialogAsync();
 
         await desk.ClickAsync("Import");
         var rows = Enumerable
@@ -28,8 +28,8 @@ public sealed class FirstEventTests
             "participants.csv",
             Encoding.Latin1.GetBytes($"Nom;Prénom;E-mail;N° de billet\r\n{string.Concat(rows)}")
         );
-        await Expect(desk.Value("New")).ToHaveTextAsync("500");
-        await desk.ClickAsync("Import", desk.Main.Locator("form"));
+        await Expect(desk.DetailValue("New")).ToHaveTextAsync("500");
+        await desk.ClickAsync("Import", desk.MainContent.Locator("form"));
         await desk.ClickAsync("Print or send the codes");
         var badges = new Printout(await desk.DownloadAsync("Download PDF"));
         Assert.Equal(50, (await badges.ReadPageTextsAsync()).Length);
@@ -37,8 +37,20 @@ public sealed class FirstEventTests
         await desk.ClickAsync("Readers");
         await using var marie = await Phone.CreateAsync("badge.mjpeg");
         await using var paul = await Phone.CreateAsync("badge.mjpeg");
-        await ScanAsync(desk, marie, "Marie", await badges.PhotographAsync(page: 1, x: 39, y: 37), "Zoé Müller 001");
-        await ScanAsync(desk, paul, "Paul", await badges.PhotographAsync(page: 50, x: 129, y: 253), "Zoé Müller 500");
+        await CreateReaderAndScanBadgeAsync(
+            desk,
+            marie,
+            "Marie",
+            await badges.PhotographAsync(page: 1, x: 39, y: 37),
+            "Zoé Müller 001"
+        );
+        await CreateReaderAndScanBadgeAsync(
+            desk,
+            paul,
+            "Paul",
+            await badges.PhotographAsync(page: 50, x: 129, y: 253),
+            "Zoé Müller 500"
+        );
 
         await desk.ClickAsync("People");
         await desk.Field("Status").SelectOptionAsync("came");
@@ -48,15 +60,21 @@ public sealed class FirstEventTests
     }
 
     /// <summary>Creates a reader and opens its link on a phone whose camera sees a printed badge.</summary>
-    private static async Task ScanAsync(ConsoleBrowser desk, Phone phone, string volunteer, byte[] badge, string holder)
+    private static async Task CreateReaderAndScanBadgeAsync(
+        ConsoleBrowser desk,
+        Phone phone,
+        string volunteer,
+        byte[] badge,
+        string holder
+    )
     {
         await desk.ClickAsync("New reader");
         await desk.Field("Name").FillAsync(volunteer);
-        await desk.SubmitAsync();
+        await desk.SubmitDialogAsync();
         var link = new Uri(await desk.Dialog.Locator("code").InnerTextAsync());
         await desk.ClickAsync("Close");
 
-        await File.WriteAllBytesAsync(phone.VideoPath, badge, Cancel);
+        await File.WriteAllBytesAsync(phone.VideoPath, badge, Cancellation);
         await phone.OpenAsync();
         var reader = new ReaderPage(phone);
         await reader.OpenAsync(link);

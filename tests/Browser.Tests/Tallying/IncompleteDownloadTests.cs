@@ -5,18 +5,18 @@ namespace Actors.Browser.Tests.Tallying;
 /// <summary>Tests that a phone warns when it has not downloaded all scans or revocations.</summary>
 public sealed class IncompleteDownloadTests
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Reader_NetworkCutAfterTwoPagesOfTheLog_WarnsUntilItHasEverything()
+    public async Task Reader_WhenTheScanLogDownloadIsInterrupted_WarnsUntilItIsComplete()
     {
         var api = await SharedServer.GetAsync();
         using var door = await api.CreateCampaignAsync();
-        var (usedId, used) = await door.AddCertificateAsync("Ada Lovelace", Cancel);
-        var (_, unused) = await door.AddCertificateAsync("Grace Hopper", Cancel);
-        var otherDoor = await door.AddReaderAsync("Porte sud", Cancel);
-        await FillLogAsync(api, otherDoor, 1_100);
-        await door.ScanAsync(otherDoor, usedId, Cancel);
+        var (usedId, used) = await door.AddCertificateAsync("Ada Lovelace", Cancellation);
+        var (_, unused) = await door.AddCertificateAsync("Grace Hopper", Cancellation);
+        var otherDoor = await door.AddReaderAsync("Porte sud", Cancellation);
+        await AddScansToLogAsync(api, otherDoor, 1_100);
+        await door.ScanAsync(otherDoor, usedId, Cancellation);
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync(cameras: 0);
         var pagesLeft = 2;
@@ -26,8 +26,8 @@ public sealed class IncompleteDownloadTests
         await phone.Browser.RouteWebSocketAsync("**/hubs/**", socket => _ = socket.CloseAsync());
         var page = new ReaderPage(phone);
 
-        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Cancel));
-        await page.WaitUntilInstalledAsync();
+        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Cancellation));
+        await page.WaitForServiceWorkerAsync();
         await page.ExpectTextAsync("#link", "Hors ligne");
         await page.ExpectTextAsync("#last-sync", "incomplètes");
         await phone.Browser.SetOfflineAsync(true);
@@ -39,7 +39,7 @@ public sealed class IncompleteDownloadTests
         await page.ExpectTextAsync("#answer-word", "Vérification incomplète");
         await page.ExpectTextAsync("#answer-reason", "déjà utilisé ou révoqué");
         await page.SaveScreenshotAsync("incomplete-answer");
-        await page.DismissAsync();
+        await page.DismissResultAsync();
 
         Interlocked.Exchange(ref pagesLeft, int.MaxValue);
         await phone.Browser.SetOfflineAsync(false);
@@ -49,7 +49,7 @@ public sealed class IncompleteDownloadTests
         await page.ExpectTextAsync("#answer-word", "Entrée validée sur cet appareil");
 
         // The warning returns if a later download of missed scans is interrupted.
-        await FillLogAsync(api, otherDoor, 600);
+        await AddScansToLogAsync(api, otherDoor, 600);
         Interlocked.Exchange(ref pagesLeft, 1);
         await phone.Browser.SetOfflineAsync(false);
         await page.ExpectTextAsync("#last-sync", "incomplètes");
@@ -61,14 +61,14 @@ public sealed class IncompleteDownloadTests
         var api = await SharedServer.GetAsync();
         var campaign = TestApi.NewCampaignSlug();
         using var door = await api.CreateCampaignAsync(campaign);
-        var (id, code) = await door.AddCertificateAsync("Ada Lovelace", Cancel);
-        await door.RevokeCertificateAsync(id, Cancel);
-        var address = await door.AddReaderAsync("Accueil", Cancel);
+        var (id, code) = await door.AddCertificateAsync("Ada Lovelace", Cancellation);
+        await door.RevokeCertificateAsync(id, Cancellation);
+        var address = await door.AddReaderAsync("Accueil", Cancellation);
         using var staff = api.CreateClient();
         using var saved = await staff.PostAsJsonAsync(
             $"/qrcode/{campaign}/save-reader/{address.Segments[^1]}",
             new { enable_tallying = false },
-            Cancel
+            Cancellation
         );
         saved.EnsureSuccessStatusCode();
         await using var phone = await Phone.CreateAsync();
@@ -81,11 +81,11 @@ public sealed class IncompleteDownloadTests
 
         await page.ExpectTextAsync("#answer-word", "Not fully checked");
         await page.SaveScreenshotAsync("incomplete-verifying");
-        await page.DismissAsync();
+        await page.DismissResultAsync();
         await Expect(phone.Page.Locator("#last-sync")).ToBeVisibleAsync();
     }
 
-    private static async Task FillLogAsync(ApiServer api, Uri reader, int count)
+    private static async Task AddScansToLogAsync(ApiServer api, Uri reader, int count)
     {
         using var client = api.CreateClient();
         var timestamp = TimeProvider.System.GetUtcNow().ToUnixTimeSeconds();
@@ -101,7 +101,7 @@ public sealed class IncompleteDownloadTests
         using var response = await client.PostAsJsonAsync(
             $"/pointage/?uuid={reader.Segments[^1]}",
             new { events },
-            Cancel
+            Cancellation
         );
         response.EnsureSuccessStatusCode();
     }

@@ -4,7 +4,7 @@ namespace Actors.Browser.Tests.Tallying;
 
 public sealed class LanguageTests
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData("fr-FR", "fr", "Lecteur introuvable")]
@@ -28,12 +28,12 @@ public sealed class LanguageTests
     {
         var api = await SharedServer.GetAsync();
         using var door = await api.CreateCampaignAsync();
-        var (_, code) = await door.AddCertificateAsync("Ada Lovelace", Cancel);
+        var (_, code) = await door.AddCertificateAsync("Ada Lovelace", Cancellation);
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync(cameras: 0);
         var page = new ReaderPage(phone);
-        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Cancel));
-        await page.WaitUntilInstalledAsync();
+        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Cancellation));
+        await page.WaitForServiceWorkerAsync();
         await page.WaitUntilSynchronisedAsync();
         await page.ScanAsync(code, "first");
         await phone.Browser.SetOfflineAsync(true);
@@ -64,13 +64,13 @@ public sealed class LanguageTests
     }
 
     [Fact]
-    public async Task StartPage_LinksTheReadersOfThisDevice()
+    public async Task StartPage_AfterAReaderWasOpenedOnThisDevice_ShowsALinkToIt()
     {
         var api = await SharedServer.GetAsync();
         using var door = await api.CreateCampaignAsync();
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync(cameras: 0);
-        var address = await door.AddReaderAsync("Porte nord", Cancel);
+        var address = await door.AddReaderAsync("Porte nord", Cancellation);
         await new ReaderPage(phone).OpenAsync(address);
 
         await phone.Page.GotoAsync(api.BaseAddress.ToString());

@@ -5,12 +5,12 @@ namespace Actors.Browser.Tests.Tallying;
 /// </summary>
 public sealed class LinkedPhonesTests
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task ThreePhones_LinkedInAChain_PreventDoubleEntry_AndOneUploadsAllScans()
     {
-        await using var api = await ApiProcess.StartAsync(Cancel);
+        await using var api = await ApiProcess.StartAsync(Cancellation);
         await using var venue = await Venue.OpenAsync(api.BaseAddress, api.CreateClient());
         var guests = await venue.CreateTicketsAsync(4);
         // Phones A and C cannot reach each other on the Wi-Fi network, so their scans must pass through B.
@@ -47,10 +47,10 @@ public sealed class LinkedPhonesTests
         }
 
         await a.ExpectTextAsync("doors", "Door C: via another phone");
-        await a.Chromium!.Page.CheckAppearanceAsync("links-4-chain");
+        await a.Chromium!.Page.AssertAccessibleAndResponsiveAsync("links-4-chain");
         await a.TapAsync("doors-list");
         await a.ExpectTextAsync("doors-dialog", "arrive through another phone");
-        await a.Chromium.Page.CheckAppearanceAsync("links-5-doors");
+        await a.Chromium.Page.AssertAccessibleAndResponsiveAsync("links-5-doors");
         await a.TapAsync("doors-close");
 
         // A mistaken scan is undone, and the first guest leaves through another door.
@@ -65,7 +65,7 @@ public sealed class LinkedPhonesTests
         // Only C comes back online.
         await a.Chromium.CloseAsync();
         await venue.RemovePhoneAsync(b);
-        await api.RestartAsync(Cancel);
+        await api.RestartAsync(Cancellation);
         await c.TapAsync("sync");
         await c.ExpectTextAsync("pending", "All scans sent");
         await c.ExpectTextAsync("counter", "Inside: 2");
@@ -78,12 +78,12 @@ public sealed class LinkedPhonesTests
             "Door C exit left",
             "Door C seen first",
         ];
-        Assert.Equal(all, await venue.ReadLogAsync());
+        Assert.Equal(all, await venue.ReadScanLogAsync());
 
         await a.RestartAsync();
         await a.ExpectTextAsync("pending", "All scans sent");
         await a.ExpectTextAsync("counter", "Inside: 2");
-        Assert.Equal(all, await venue.ReadLogAsync());
+        Assert.Equal(all, await venue.ReadScanLogAsync());
     }
 
     [Fact]
@@ -93,8 +93,8 @@ public sealed class LinkedPhonesTests
         await using var venue = await Venue.OpenAsync(api.BaseAddress, api.CreateClient());
         var guests = await venue.CreateTicketsAsync(1);
         using var other = await api.CreateCampaignAsync("other");
-        var stranger = await venue.AddPhoneAsync(await other.AddReaderAsync("Stranger", Cancel));
-        var lostAddress = await venue.Door.AddReaderAsync("Lost", Cancel);
+        var stranger = await venue.AddPhoneAsync(await other.AddReaderAsync("Stranger", Cancellation));
+        var lostAddress = await venue.Campaign.AddReaderAsync("Lost", Cancellation);
         var lost = await venue.AddPhoneAsync(lostAddress);
         var a = await venue.AddPhoneAsync("Door A");
         await a.ExpectTextAsync("doors", "Connected to Lost");
@@ -108,8 +108,8 @@ public sealed class LinkedPhonesTests
 
         // Close the lost phone's browser first, so that it is not notified when its reader is revoked.
         await lost.Chromium!.CloseAsync();
-        await venue.Door.RevokeReaderAsync(lostAddress, Cancel);
-        await a.UntilAsync("document.getElementById('doors').hidden");
+        await venue.Campaign.RevokeReaderAsync(lostAddress, Cancellation);
+        await a.WaitUntilAsync("document.getElementById('doors').hidden");
         await api.StopAsync();
         await Task.WhenAll(a.RestartAsync(), lost.RestartAsync());
         Assert.StartsWith("first", await a.ScanAsync(guests[0]), StringComparison.Ordinal);

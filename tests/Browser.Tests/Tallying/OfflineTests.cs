@@ -4,18 +4,18 @@ namespace Actors.Browser.Tests.Tallying;
 
 public sealed class OfflineTests
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task TwoReaders_ScanningTheSameTicketOffline_BothShowTheConflictAfterReconnecting()
     {
         await using var api = await TestApi.StartAsync();
         using var door = await api.CreateCampaignAsync("concert");
-        var (certificate, code) = await door.AddCertificateAsync("Ada Lovelace", Cancel);
+        var (certificate, code) = await door.AddCertificateAsync("Ada Lovelace", Cancellation);
         await using var north = await Phone.CreateAsync();
         await using var south = await Phone.CreateAsync();
-        var northAddress = await door.AddReaderAsync("Porte nord", Cancel);
-        var southAddress = await door.AddReaderAsync("Porte sud", Cancel);
+        var northAddress = await door.AddReaderAsync("Porte nord", Cancellation);
+        var southAddress = await door.AddReaderAsync("Porte sud", Cancellation);
         await InstallForOfflineUseAsync(north, northAddress);
         await InstallForOfflineUseAsync(south, southAddress);
 
@@ -48,7 +48,7 @@ public sealed class OfflineTests
         await Expect(south.Page.Locator("#review-empty")).ToBeVisibleAsync();
         await Expect(northPage.ReviewButton).Not.ToBeVisibleAsync();
 
-        var events = await door.ReadEventsAsync(Cancel);
+        var events = await door.ReadEventsAsync(Cancellation);
         var seen = events.Where(row => row.GetProperty("type").GetString() == "seen").ToList();
         Assert.Equal(2, seen.Count);
         Assert.All(seen, row => Assert.Equal(certificate, row.GetProperty("certificateId").GetString()));
@@ -65,7 +65,7 @@ public sealed class OfflineTests
         // Fail one of the service worker's downloads. The page itself never requests this file.
         await phone.Browser.RouteAsync("**/index.html", route => route.AbortAsync(), new() { Times = 1 });
 
-        await new ReaderPage(phone).OpenAsync(await door.AddReaderAsync("Porte nord", Cancel));
+        await new ReaderPage(phone).OpenAsync(await door.AddReaderAsync("Porte nord", Cancellation));
 
         await phone.Page.WaitForFunctionAsync("() => navigator.serviceWorker.controller !== null");
         Assert.Contains(phone.BrowserLog, line =>
@@ -78,41 +78,41 @@ public sealed class OfflineTests
     {
         await using var api = await TestApi.StartAsync();
         using var door = await api.CreateCampaignAsync("concert");
-        var (certificate, _) = await door.AddCertificateAsync("Ada Lovelace", Cancel);
-        var code = await door.ReadShortCodeAsync(certificate, Cancel);
+        var (certificate, _) = await door.AddCertificateAsync("Ada Lovelace", Cancellation);
+        var code = await door.ReadShortCodeAsync(certificate, Cancellation);
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync(cameras: 0);
         var page = new ReaderPage(phone);
-        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Cancel));
-        await page.TypeCodeAsync(code);
+        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Cancellation));
+        await page.TypeShortCodeAsync(code);
         await page.ExpectResultAsync("first");
-        await page.DismissAsync();
+        await page.DismissResultAsync();
 
         await api.StopAsync();
-        await page.TypeCodeAsync(code);
+        await page.TypeShortCodeAsync(code);
         await page.ExpectTextAsync("#code-error", "nécessite une connexion");
         await page.SaveScreenshotAsync("typed-code-offline");
     }
 
     [Fact]
-    public async Task Server_KilledAfterScan_ScanIsSentAgainAndCountsOnce()
+    public async Task Scan_WhenTheApiIsKilledRightAfterIt_IsCountedOnce()
     {
-        await using var api = await ApiProcess.StartAsync(Cancel);
-        using var door = await CampaignClient.OpenAsync(api, "concert", Cancel);
-        var (_, code) = await door.AddCertificateAsync("Ada Lovelace", Cancel);
+        await using var api = await ApiProcess.StartAsync(Cancellation);
+        using var door = await CampaignClient.CreateAsync(api, "concert", Cancellation);
+        var (_, code) = await door.AddCertificateAsync("Ada Lovelace", Cancellation);
         await using var phone = await Phone.CreateAsync();
         CameraVideo.Write(phone.VideoPath, new(null, 1), new(code, 2));
         await phone.OpenAsync();
         var page = new ReaderPage(phone);
-        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Cancel));
+        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Cancellation));
 
         await page.ScanResult.WaitForAsync();
         await api.KillAsync();
         await page.StopCameraAsync();
-        await api.RestartAsync(Cancel);
+        await api.RestartAsync(Cancellation);
 
-        await Expect(page.PendingStatus).ToContainTextAsync("Tout est envoyé");
-        var events = await door.ReadEventsAsync(Cancel);
+        await Expect(page.UnsentScansStatus).ToContainTextAsync("Tout est envoyé");
+        var events = await door.ReadEventsAsync(Cancellation);
         Assert.Single(events, row => row.GetProperty("outcome").GetString() == "first");
         Assert.Equal(events.Count, events.Select(row => row.GetProperty("eventId").GetString()).Distinct().Count());
     }
@@ -126,7 +126,7 @@ public sealed class OfflineTests
         await phone.OpenAsync();
         var page = new ReaderPage(phone);
         await page.OpenAsync(address);
-        await page.WaitUntilInstalledAsync();
+        await page.WaitForServiceWorkerAsync();
         await phone.CloseAsync();
     }
 

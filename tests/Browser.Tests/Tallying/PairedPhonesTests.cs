@@ -7,7 +7,7 @@ namespace Actors.Browser.Tests.Tallying;
 /// </remarks>
 public abstract class PairedPhonesTests(bool isFirefox)
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task TwoPhones_PairedManually_CatchUpAfterADisconnectionAndARestart()
@@ -36,7 +36,7 @@ public abstract class PairedPhonesTests(bool isFirefox)
             a.ExpectTextAsync("pairing", "Turn on the hotspot"),
             b.ExpectTextAsync("pairing", "Turn on the hotspot")
         );
-        await a.Chromium!.Page.CheckAppearanceAsync("hand-4-isolated");
+        await a.Chromium!.Page.AssertAccessibleAndResponsiveAsync("hand-4-isolated");
 
         // Retry the pairing. This time B scans first. A waits until B's screen asks whether both QR codes were scanned.
         await a.Host.IsolateAsync(isIsolated: false);
@@ -49,7 +49,7 @@ public abstract class PairedPhonesTests(bool isFirefox)
         await ExpectLinkedAsync(a, b, "hand-5-connected");
         await ExpectAlreadyScannedAsync(b, guests[0], "Door A", inside: 1);
 
-        await b.Host.SetOutOfReachAsync(isOut: true);
+        await b.Host.SetOutOfRangeAsync(isOutOfRange: true);
         await Task.WhenAll(
             a.ExpectTextAsync("doors", "Door B: out of range"),
             b.ExpectTextAsync("doors", "Door A: out of range")
@@ -58,19 +58,19 @@ public abstract class PairedPhonesTests(bool isFirefox)
         await a.SaveScreenshotAsync("hand-6-break");
         // Wait in real time for WebRTC to drop the connection (consent timeout, RFC 7675). A fake clock cannot speed
         // this up.
-        await Task.Delay(TimeSpan.FromSeconds(35), TimeProvider.System, Cancel);
+        await Task.Delay(TimeSpan.FromSeconds(35), TimeProvider.System, Cancellation);
         await a.ExpectTextAsync("doors", "Connect to the other door");
         await Task.WhenAll(a.WatchSpareConnectionsAsync(), b.WatchSpareConnectionsAsync());
-        await b.Host.SetOutOfReachAsync(isOut: false);
+        await b.Host.SetOutOfRangeAsync(isOutOfRange: false);
         await ExpectAlreadyScannedAsync(a, guests[1], "Door B", inside: 2);
 
         // After reconnecting, the phones prepare new spare connections. With those, they can reconnect even if one
         // phone's IP address changes.
         await Task.WhenAll(a.WaitForSpareConnectionsAsync(), b.WaitForSpareConnectionsAsync());
-        await a.Host.LeaveAsync();
+        await a.Host.DisconnectAsync();
         await b.ExpectTextAsync("doors", "Door A: out of range");
         Assert.StartsWith("first", await a.ScanAsync(guests[2]), StringComparison.Ordinal);
-        await a.Host.JoinAsync(address: 99);
+        await a.Host.ConnectAsync(address: 99);
         await ExpectAlreadyScannedAsync(b, guests[2], "Door A", inside: 3);
 
         // After a restart, A still has the scans that it received. Both phones admit the same guest, and show the

@@ -14,7 +14,7 @@ public sealed class ReaderPage(Phone phone)
     public ILocator ReviewButton => Page.Locator("#review");
 
     /// <summary>The element that shows whether any scans are still unsent.</summary>
-    public ILocator PendingStatus => Page.Locator("#pending");
+    public ILocator UnsentScansStatus => Page.Locator("#pending");
 
     /// <summary>
     /// Opens the reader and waits until it is ready. The camera starts automatically because permission was granted.
@@ -26,7 +26,7 @@ public sealed class ReaderPage(Phone phone)
     }
 
     /// <summary>Waits until the service worker controls the page, so that it can open offline.</summary>
-    public async Task WaitUntilInstalledAsync()
+    public async Task WaitForServiceWorkerAsync()
     {
         await Page.EvaluateAsync("() => navigator.serviceWorker.ready.then(() => null)");
         await Page.WaitForFunctionAsync("() => navigator.serviceWorker.controller !== null");
@@ -39,16 +39,16 @@ public sealed class ReaderPage(Phone phone)
     /// Scans a QR code with the simulated handheld scanner, waits for a result of the given kind and dismisses it.
     /// <see cref="ExpectResultAsync"/> lists the kinds.
     /// </summary>
-    public async Task ScanAsync(string code, string tone)
+    public async Task ScanAsync(string code, string resultKind)
     {
         await ScanWithHandScannerAsync(code);
-        await ExpectResultAsync(tone);
+        await ExpectResultAsync(resultKind);
         await Page.Keyboard.PressAsync("Escape");
         await Expect(ScanResult).Not.ToBeVisibleAsync();
     }
 
     /// <summary>Enters the short code that is printed under a QR code.</summary>
-    public async Task TypeCodeAsync(string code)
+    public async Task TypeShortCodeAsync(string code)
     {
         await Page.Locator("#tab-code").ClickAsync();
         await Page.Locator("#code").FillAsync(code);
@@ -59,7 +59,7 @@ public sealed class ReaderPage(Phone phone)
     public Task WaitUntilSynchronisedAsync() => Page.Locator(".status[data-stale=false]").WaitForAsync();
 
     /// <summary>Dismisses the scan result.</summary>
-    public async Task DismissAsync()
+    public async Task DismissResultAsync()
     {
         await Page.Locator("#answer-dismiss").ClickAsync();
         await Expect(ScanResult).Not.ToBeVisibleAsync();
@@ -78,21 +78,21 @@ public sealed class ReaderPage(Phone phone)
     public Task OpenReviewAsync() => Page.EvaluateAsync("() => document.getElementById('review').click()");
 
     /// <summary>Waits until the page shows a scan result of the given kind.</summary>
-    /// <param name="tone">
+    /// <param name="resultKind">
     /// The kind of result: first (checked in), seen (already checked in), left (checked out), refused, unconfirmed or
     /// valid.
     /// </param>
-    public async Task ExpectResultAsync(string tone)
+    public async Task ExpectResultAsync(string resultKind)
     {
         try
         {
-            await Page.Locator($"#answer[open][data-tone={tone}]").WaitForAsync();
+            await Page.Locator($"#answer[open][data-tone={resultKind}]").WaitForAsync();
         }
         catch (TimeoutException exception)
         {
-            await SaveScreenshotAsync("missing-" + tone);
+            await SaveScreenshotAsync("missing-" + resultKind);
             throw new TimeoutException(
-                $"No scan result with tone '{tone}'. Browser log:\n{string.Join('\n', phone.BrowserLog)}",
+                $"No scan result with tone '{resultKind}'. Browser log:\n{string.Join('\n', phone.BrowserLog)}",
                 exception
             );
         }

@@ -4,18 +4,18 @@ namespace Actors.Browser.Tests.Tallying;
 
 public sealed class SearchTests
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Search_ListsANewlyScannedCertificate_WhichCanBeSelectedByKeyboard()
     {
         var api = await SharedServer.GetAsync();
         using var door = await api.CreateCampaignAsync();
-        var (_, code) = await door.AddCertificateAsync("Ada Lovelace, Jean-Pierre O’Brien", Cancel);
+        var (_, code) = await door.AddCertificateAsync("Ada Lovelace, Jean-Pierre O’Brien", Cancellation);
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync(cameras: 0);
         var page = new ReaderPage(phone);
-        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Cancel));
+        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Cancellation));
         await phone.Page.Locator("#tab-search").ClickAsync();
         await phone.Page.Locator("#search").FillAsync("love");
         await page.ExpectTextAsync("#search-status", "Aucun billet sur cet appareil");

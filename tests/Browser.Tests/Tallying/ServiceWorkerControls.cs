@@ -4,7 +4,7 @@ namespace Actors.Browser.Tests.Tallying;
 internal sealed class ServiceWorkerControls
 {
     private readonly ICDPSession _session;
-    private readonly TaskCompletionSource<string> _registration = new(
+    private readonly TaskCompletionSource<string> _registrationId = new(
         TaskCreationOptions.RunContinuationsAsynchronously
     );
 
@@ -30,7 +30,7 @@ internal sealed class ServiceWorkerControls
             new()
             {
                 ["origin"] = origin.GetLeftPart(UriPartial.Authority),
-                ["registrationId"] = await _registration.Task.WaitAsync(TimeSpan.FromMinutes(2)),
+                ["registrationId"] = await _registrationId.Task.WaitAsync(TimeSpan.FromMinutes(2)),
                 ["tag"] = tag,
                 ["lastChance"] = false,
             }
@@ -40,7 +40,7 @@ internal sealed class ServiceWorkerControls
     {
         foreach (var registration in message?.GetProperty("registrations").EnumerateArray() ?? [])
         {
-            _registration.TrySetResult(registration.GetProperty("registrationId").GetString()!);
+            _registrationId.TrySetResult(registration.GetProperty("registrationId").GetString()!);
         }
     }
 }

@@ -4,25 +4,25 @@ namespace Actors.Browser.Tests.Tallying;
 
 public sealed class UpdateTests
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task NewVersion_WhileScanning_IsOfferedAndReloadsOnlyWhenAgreed()
+    public async Task ReaderPage_WhenANewVersionIsAvailable_ReloadsOnlyAfterTheUserAgrees()
     {
-        await using var api = await ApiProcess.StartCopyAsync(Cancel);
-        using var door = await CampaignClient.OpenAsync(api, "concert", Cancel);
-        var (_, code) = await door.AddCertificateAsync("Ada Lovelace", Cancel);
+        await using var api = await ApiProcess.StartFromCopiedFilesAsync(Cancellation);
+        using var door = await CampaignClient.CreateAsync(api, "concert", Cancellation);
+        var (_, code) = await door.AddCertificateAsync("Ada Lovelace", Cancellation);
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync(cameras: 0);
         var page = new ReaderPage(phone);
-        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Cancel));
-        await page.WaitUntilInstalledAsync();
+        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Cancellation));
+        await page.WaitForServiceWorkerAsync();
         await phone.Page.EvaluateAsync("() => { globalThis.sameDocument = true; }");
 
         await File.AppendAllTextAsync(
-            Path.Combine(api.ProgramPath, "wwwroot", "sw.js"),
+            Path.Combine(api.ProgramFolder, "wwwroot", "sw.js"),
             "\n// a newer version",
-            Cancel
+            Cancellation
         );
         await phone.Page.EvaluateAsync("async () => { await (await navigator.serviceWorker.ready).update(); }");
         var notice = phone.Page.Locator("[data-notice=update]");
@@ -31,7 +31,7 @@ public sealed class UpdateTests
         await page.ScanWithHandScannerAsync(code);
         await page.ExpectResultAsync("first");
         Assert.True(await phone.Page.EvaluateAsync<bool>("() => globalThis.sameDocument === true"));
-        await page.DismissAsync();
+        await page.DismissResultAsync();
 
         await notice.Locator("button").ClickAsync();
         await phone.Page.WaitForFunctionAsync(

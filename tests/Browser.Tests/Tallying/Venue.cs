@@ -8,17 +8,17 @@ internal sealed class Venue : IAsyncDisposable
 
     private Venue(CampaignClient door, Wifi wifi)
     {
-        Door = door;
+        Campaign = door;
         _wifi = wifi;
     }
 
-    public CampaignClient Door { get; }
+    public CampaignClient Campaign { get; }
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public static async Task<Venue> OpenAsync(Uri server, HttpClient admin)
     {
-        var door = await CampaignClient.OpenAsync(admin, "concert", Cancel);
+        var door = await CampaignClient.CreateAsync(admin, "concert", Cancellation);
         return new Venue(door, await Wifi.OpenAsync(server));
     }
 
@@ -27,9 +27,9 @@ internal sealed class Venue : IAsyncDisposable
         string[] names = ["Ada Lovelace", "Grace Hopper", "Alan Turing", "Edsger Dijkstra"];
         return
         [
-            .. (await Task.WhenAll(names[..count].Select(name => Door.AddCertificateAsync(name, Cancel)))).Select(
-                guest => guest.QrText
-            ),
+            .. (
+                await Task.WhenAll(names[..count].Select(name => Campaign.AddCertificateAsync(name, Cancellation)))
+            ).Select(guest => guest.QrText),
         ];
     }
 
@@ -38,7 +38,12 @@ internal sealed class Venue : IAsyncDisposable
         bool isFirefox = false,
         bool isIsolated = false,
         string direction = "entry"
-    ) => await AddPhoneAsync(await Door.AddReaderAsync(name, Cancel, direction: direction), isFirefox, isIsolated);
+    ) =>
+        await AddPhoneAsync(
+            await Campaign.AddReaderAsync(name, Cancellation, direction: direction),
+            isFirefox,
+            isIsolated
+        );
 
     public async Task<DoorPhone> AddPhoneAsync(Uri address, bool isFirefox = false, bool isIsolated = false)
     {
@@ -48,9 +53,9 @@ internal sealed class Venue : IAsyncDisposable
         return _phones[^1];
     }
 
-    public async Task<string[]> ReadLogAsync() =>
+    public async Task<string[]> ReadScanLogAsync() =>
         [
-            .. (await Door.ReadEventsAsync(Cancel))
+            .. (await Campaign.ReadEventsAsync(Cancellation))
                 .Select(row =>
                     $"{row.GetProperty("readerName")} {row.GetProperty("type")} {row.GetProperty("outcome")}"
                 )
@@ -67,6 +72,6 @@ internal sealed class Venue : IAsyncDisposable
     {
         await Task.WhenAll(_phones.Select(phone => phone.DisposeAsync().AsTask()));
         await _wifi.DisposeAsync();
-        Door.Dispose();
+        Campaign.Dispose();
     }
 }

@@ -7,59 +7,59 @@ public sealed class WebhookConsoleTests
 {
     private const string InternalHostsSetting = "--Webhooks:InternalHosts=127.0.0.1";
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Webhook_IsRegisteredTestedAndRepaired_AndItsEventSurvivesAnApiCrash()
     {
         await using var receiver = await WebhookReceiver.StartAsync();
-        await using var api = await ApiProcess.StartAsync(Cancel, InternalHostsSetting);
+        await using var api = await ApiProcess.StartAsync(Cancellation, InternalHostsSetting);
         var (page, secret) = await RegisterAsync(api, receiver);
 
-        receiver.Status = null;
+        receiver.ResponseStatusCode = null;
         using var client = api.CreateClient();
         var dossier = new SampleDossier().WithDates(new DateOnly(2026, 1, 1), ends: null);
-        using var saved = await client.PutAsJsonAsync($"/api/dossiers/{dossier.Key}", dossier.Json, Cancel);
+        using var saved = await client.PutAsJsonAsync($"/api/dossiers/{dossier.Key}", dossier.Json, Cancellation);
         saved.EnsureSuccessStatusCode();
-        var unanswered = await receiver.NextAsync();
+        var unanswered = await receiver.WaitForNextWebhookAsync();
         await api.KillAsync();
-        receiver.Status = 401;
-        await api.RestartAsync(Cancel, InternalHostsSetting);
+        receiver.ResponseStatusCode = 401;
+        await api.RestartAsync(Cancellation, InternalHostsSetting);
         await using var desk = await ConsoleBrowser.OpenAsync(api.BaseAddress, page, locale: "fr-FR");
-        var repeated = await receiver.NextAsync();
+        var repeated = await receiver.WaitForNextWebhookAsync();
         Assert.Equal((unanswered.Id, unanswered.Body, "alert.opened"), (repeated.Id, repeated.Body, repeated.Type));
 
-        await Expect(desk.Main).ToContainTextAsync("HTTP 401. Vérifiez l’adresse");
+        await Expect(desk.MainContent).ToContainTextAsync("HTTP 401. Vérifiez l’adresse");
         Assert.Matches(
             "A webhook cannot deliver",
-            await client.GetStringAsync(new Uri("/api/status", UriKind.Relative), Cancel)
+            await client.GetStringAsync(new Uri("/api/status", UriKind.Relative), Cancellation)
         );
         await desk.Row("Alerte ouverte").Locator("summary").ClickAsync();
-        await desk.Page.CheckAppearanceAsync("console-webhook");
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-webhook");
         await desk.ClickAsync("Ignorer cet événement");
         await Expect(desk.Row("Alerte ouverte")).ToContainTextAsync("ignoré");
         await desk.ClickAsync("Désactiver");
         await desk.ClickAsync("Renvoyer", desk.Row("Alerte ouverte"));
-        await Expect(desk.Value("En attente")).ToHaveTextAsync("1");
+        await Expect(desk.DetailValue("En attente")).ToHaveTextAsync("1");
         await using var other = await WebhookReceiver.StartAsync();
         await desk.ClickAsync("Modifier");
         await desk.Field("Adresse").FillAsync(other.Url);
-        await desk.SubmitAsync();
+        await desk.SubmitDialogAsync();
         await desk.ClickAsync("Remplacer le secret");
-        await desk.SubmitAsync();
+        await desk.SubmitDialogAsync();
         await desk.ClickAsync("Activer");
 
-        var resent = await other.NextAsync();
+        var resent = await other.WaitForNextWebhookAsync();
         Assert.Equal(unanswered.Id, resent.Id);
         Assert.True(
-            resent.IsSignedWith(await desk.Main.Locator(".copyable code").InnerTextAsync())
+            resent.IsSignedWith(await desk.MainContent.Locator(".copyable code").InnerTextAsync())
                 && !resent.IsSignedWith(secret)
         );
         await desk.ClickMenuAsync("Webhooks");
         await desk.ClickAsync("Supprimer");
-        await desk.SubmitAsync();
-        await Expect(desk.Main).ToContainTextAsync("Aucun webhook.");
-        await Expect(desk.Notice).ToContainTextAsync("Le webhook est supprimé.");
+        await desk.SubmitDialogAsync();
+        await Expect(desk.MainContent).ToContainTextAsync("Aucun webhook.");
+        await Expect(desk.StatusNotice).ToContainTextAsync("Le webhook est supprimé.");
     }
 
     private static async Task<(string Page, string Secret)> RegisterAsync(ApiProcess api, WebhookReceiver receiver)
@@ -73,11 +73,11 @@ public sealed class WebhookConsoleTests
         await desk.Field("Contact mail").FillAsync("it@example.org");
         await desk.ClickAsync("Save");
         await Expect(desk.Dialog).ToContainTextAsync("Webhooks:InternalHosts");
-        await desk.Page.CheckAppearanceAsync("console-webhook-new");
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-webhook-new");
         await desk.Field("Address").FillAsync(receiver.Url);
-        await desk.SubmitAsync();
-        var secret = await desk.Main.Locator("code").InnerTextAsync();
-        await desk.Page.CheckAppearanceAsync("console-webhooks");
+        await desk.SubmitDialogAsync();
+        var secret = await desk.MainContent.Locator("code").InnerTextAsync();
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-webhooks");
 
         // Postpone the webhook's next retry by hours, as after many failures. A test delivery must still be sent at
         // once.
@@ -87,17 +87,17 @@ public sealed class WebhookConsoleTests
             .BuildServiceProvider();
         var hooks = storage.GetRequiredService<WebhookStore>();
         await hooks.SaveRetryStateAsync(
-            (await hooks.ListAsync(Cancel))[0] with
+            (await hooks.ListAsync(Cancellation))[0] with
             {
                 Failures = 11,
                 RetryAt = TimeProvider.System.GetUtcNow().AddHours(7),
             },
-            Cancel
+            Cancellation
         );
         await desk.ClickAsync("Case management");
         await desk.ClickAsync("Send a test");
         await Expect(desk.Row("delivered")).ToContainTextAsync("HTTP 204");
-        Assert.True((await receiver.NextAsync()).IsSignedWith(secret));
+        Assert.True((await receiver.WaitForNextWebhookAsync()).IsSignedWith(secret));
         return (desk.Page.Url, secret);
     }
 }

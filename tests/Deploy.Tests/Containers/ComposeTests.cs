@@ -6,19 +6,21 @@ namespace Actors.Deploy.Tests.Containers;
 /// Follows docs/operate/containers.md to build and start the Docker Compose stack, then tests it through its reverse
 /// proxy.
 /// </summary>
-public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : IClassFixture<Engine>, IDisposable
+public sealed class ComposeTests(ContainerEngine engine, ITestOutputHelper output)
+    : IClassFixture<ContainerEngine>,
+        IDisposable
 {
-    private const string Compose = "docker compose -f deploy/compose.yaml";
-    private const string ActorsContainers = $"$({Compose} ps -aq silo api)";
-    private const string Zone = "Asia/Kathmandu";
-    private static readonly Uri s_site = new("https://localhost");
+    private const string ComposeCommand = "docker compose -f deploy/compose.yaml";
+    private const string ListActorsContainersCommand = $"$({ComposeCommand} ps -aq silo api)";
+    private const string TimeZoneId = "Asia/Kathmandu";
+    private static readonly Uri s_proxyUrl = new("https://localhost");
 
-    private readonly Guid _reader = Guid.NewGuid();
+    private readonly Guid _readerId = Guid.NewGuid();
     private readonly List<Guid> _admittedCertificates = [];
     private HttpClient? _client;
-    private bool _mayProxyFail;
+    private bool _isBadGatewayAllowed;
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     private HttpClient Client => _client!;
 
@@ -28,86 +30,87 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
     [Fact]
     public async Task Stack_BuiltUsedKilledAndRestored_KeepsEveryScan()
     {
-        await using var guide = engine.Open("docs/operate/containers.md");
-        guide.Replacements["$(openssl rand -hex 24)"] = $"""'a;b=c, \$d "e" \'f #é'{"\n"}Public__TimeZone={Zone}""";
-        guide.Replacements["5080"] = $"{LoopbackPorts.Next()}";
+        await using var guide = engine.OpenGuide("docs/operate/containers.md");
+        guide.Replacements["$(openssl rand -hex 24)"] =
+            $"""'a;b=c, \$d "e" \'f #é'{"\n"}Public__TimeZone={TimeZoneId}""";
+        guide.Replacements["5080"] = $"{LoopbackPorts.Allocate()}";
         Assert.Contains(
             "write a password",
-            (await engine.Shell.TryRunAsync($"ACTORS_NAME=localhost {Compose} config", Cancel)).Output,
+            (await engine.Shell.TryRunAsync($"ACTORS_NAME=localhost {ComposeCommand} config", Cancellation)).Output,
             StringComparison.Ordinal
         );
 
-        await RunStepAsync("built and started", async () =>
+        await RunTimedStepAsync("built and started", async () =>
         {
-            var token = (await guide.RunSectionAsync("Start", Cancel))
+            var token = (await guide.RunSectionAsync("Start", Cancellation))
                 .Split('\n')
                 .Single(line => line.StartsWith("act_", StringComparison.Ordinal));
-            _client = new HttpClient(CreateTrustingHandler())
+            _client = new HttpClient(CreateHandlerThatTrustsTheProxy())
             {
-                BaseAddress = s_site,
+                BaseAddress = s_proxyUrl,
                 DefaultRequestHeaders = { Authorization = new("Bearer", token) },
             };
         });
-        await RunStepAsync("confined", CheckContainersAsync);
-        await RunStepAsync("a scan, a print, badges, the console", CheckBasicFeaturesAsync);
-        await RunStepAsync("a table and a photo, converted", CheckConversionAsync);
-        await RunStepAsync("the client's address", CheckClientAddressAsync);
-        await RunStepAsync("a silo killed", () => KillAsync("actors-silo-2"));
-        await RunStepAsync("an API process and Redis killed", async () =>
+        await RunTimedStepAsync("confined", CheckContainersAreHealthyAndLockedDownAsync);
+        await RunTimedStepAsync("a scan, a print, badges, the console", CheckBasicFeaturesAsync);
+        await RunTimedStepAsync("a table and a photo, converted", CheckConversionAsync);
+        await RunTimedStepAsync("the client's address", CheckClientAddressAsync);
+        await RunTimedStepAsync("a silo killed", () => KillContainersAndCheckRecoveryAsync("actors-silo-2"));
+        await RunTimedStepAsync("an API process and Redis killed", async () =>
         {
             // Allow 502 responses during this step, because Debian's Caddy drops the request body when it retries at
             // another upstream: https://github.com/caddyserver/caddy/issues/7546
-            _mayProxyFail = true;
-            await KillAsync("actors-api-1 actors-redis-1");
-            _mayProxyFail = false;
+            _isBadGatewayAllowed = true;
+            await KillContainersAndCheckRecoveryAsync("actors-api-1 actors-redis-1");
+            _isBadGatewayAllowed = false;
         });
-        await RunStepAsync("scaled", async () =>
+        await RunTimedStepAsync("scaled", async () =>
             Assert.EndsWith(
                 "4 active silos",
-                await guide.RunSectionAsync("Inspect and scale", Cancel),
+                await guide.RunSectionAsync("Inspect and scale", Cancellation),
                 StringComparison.Ordinal
             )
         );
-        await RunStepAsync("stopped and started", async () =>
+        await RunTimedStepAsync("stopped and started", async () =>
         {
             await CheckGracefulStopAsync();
-            await engine.RunAsync($"{Compose} up --wait --no-recreate");
+            await engine.RunAsync($"{ComposeCommand} up --wait --no-recreate");
             await CheckScansAsync();
         });
-        await RunStepAsync("backed up and restored", async () =>
+        await RunTimedStepAsync("backed up and restored", async () =>
         {
-            await guide.RunNextAsync("Backup and restore", Cancel);
+            await guide.RunNextBlockAsync("Backup and restore", Cancellation);
             await PostAsync("/api/campaigns", new { name = "Later" });
-            await guide.RunSectionAsync("Backup and restore", Cancel);
+            await guide.RunSectionAsync("Backup and restore", Cancellation);
             await CheckScansAsync();
             Assert.DoesNotContain(
                 "Later",
-                await Client.GetStringAsync("/api/campaigns", Cancel),
+                await Client.GetStringAsync("/api/campaigns", Cancellation),
                 StringComparison.Ordinal
             );
         });
-        await RunStepAsync("all killed and recreated", async () =>
+        await RunTimedStepAsync("all killed and recreated", async () =>
         {
             // After this stop, the membership table still lists the old silos as active, and the new silos get
             // different IP addresses. The cluster must recover anyway.
-            await engine.RunAsync($"docker stop --time 0 $({Compose} ps -q)");
-            await guide.RunSectionAsync("Upgrade or stop", Cancel);
+            await engine.RunAsync($"docker stop --time 0 $({ComposeCommand} ps -q)");
+            await guide.RunSectionAsync("Upgrade or stop", Cancellation);
             await CheckScansAsync();
             await CheckPrintingAsync();
         });
-        await RunStepAsync("the API image alone", async () =>
-            Assert.Contains("act_", await guide.RunToEndAsync(Cancel), StringComparison.Ordinal)
+        await RunTimedStepAsync("the API image alone", async () =>
+            Assert.Contains("act_", await guide.RunToEndAsync(Cancellation), StringComparison.Ordinal)
         );
     }
 
-    private async Task CheckContainersAsync()
+    private async Task CheckContainersAreHealthyAndLockedDownAsync()
     {
         output.WriteLine(
             await engine.RunAsync("docker images --format '{{.Repository}} {{.Size}}' | grep -E 'actors-|/base'")
         );
         Assert.Equal(
             Enumerable.Repeat("healthy", 5),
-            await engine.InspectAsync(ActorsContainers, "{{.State.Health.Status}}")
+            await engine.InspectAsync(ListActorsContainersCommand, "{{.State.Health.Status}}")
         );
         Assert.Equal(
             "actors-proxy-1",
@@ -124,7 +127,11 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
         }
 
         Assert.Equal("a;b=c, $d \"e\" 'f #é", await engine.RunAsync("docker exec actors-silo-1 printenv PGPASSWORD"));
-        Assert.DoesNotContain("libgssapi", await engine.RunAsync($"{Compose} logs silo api"), StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            "libgssapi",
+            await engine.RunAsync($"{ComposeCommand} logs silo api"),
+            StringComparison.Ordinal
+        );
         var connections = await engine.RunAsync(
             "docker exec actors-postgres-1 psql -U actors -Atc 'SHOW max_connections'"
         );
@@ -134,23 +141,23 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
     private async Task CheckBasicFeaturesAsync()
     {
         await PostAsync("/api/campaigns", new { name = "Fair" });
-        await PostAsync($"/qrcode/fair/save-reader/{_reader}", new { name = "Door", tally = true });
+        await PostAsync($"/qrcode/fair/save-reader/{_readerId}", new { name = "Door", tally = true });
         await CheckScansAsync();
         await CheckPrintingAsync();
         await File.WriteAllBytesAsync(
             Path.Combine(engine.RepositoryCopyPath, "badges.pdf"),
-            await Client.GetByteArrayAsync("/api/campaigns/fair/codes.pdf", Cancel),
-            Cancel
+            await Client.GetByteArrayAsync("/api/campaigns/fair/codes.pdf", Cancellation),
+            Cancellation
         );
         Assert.Contains("Zoé", await engine.RunAsync("pdftotext badges.pdf -"), StringComparison.Ordinal);
         // Check that the image has time zone data. Without it, the API would not have started with this setting.
         Assert.Contains(
-            Zone,
-            await Client.GetStringAsync("/api/settings?search=Public", Cancel),
+            TimeZoneId,
+            await Client.GetStringAsync("/api/settings?search=Public", Cancellation),
             StringComparison.Ordinal
         );
         await using var desk = await ConsoleBrowser.OpenAsync(
-            s_site,
+            s_proxyUrl,
             "/console/campaigns",
             Client.DefaultRequestHeaders.Authorization!.Parameter
         );
@@ -163,15 +170,20 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
         {
             var pin = (string?)(await PostAsync("/print/file", new { filename = name }))["pin"];
             using var content = new ByteArrayContent(
-                await File.ReadAllBytesAsync(Path.Combine(engine.RepositoryCopyPath, "tests/samples", name), Cancel)
+                await File.ReadAllBytesAsync(
+                    Path.Combine(engine.RepositoryCopyPath, "tests/samples", name),
+                    Cancellation
+                )
             );
-            using var response = await Client.PutAsync($"/api/print/files/{pin}/document", content, Cancel);
-            Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync(Cancel));
+            using var response = await Client.PutAsync($"/api/print/files/{pin}/document", content, Cancellation);
+            Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync(Cancellation));
         }
 
         var inside = await engine.RunAsync("docker exec actors-converter-1 bash -c 'env; ls /sys/class/net'");
         Assert.DoesNotMatch("PASSWORD|eth0", inside);
-        Assert.Empty((await Client.GetFromJsonAsync<JsonNode>("/readyz", Cancel))!["printing"]!["missing"]!.AsArray());
+        Assert.Empty(
+            (await Client.GetFromJsonAsync<JsonNode>("/readyz", Cancellation))!["printing"]!["missing"]!.AsArray()
+        );
     }
 
     /// <summary>
@@ -188,11 +200,11 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
                 + "-H 'X-Forwarded-For: 203.0.113.7' https://localhost/api/tokens"
         );
 
-        var log = (await Client.GetFromJsonAsync<JsonNode>("/api/audit", Cancel))!["events"]!.AsArray();
+        var log = (await Client.GetFromJsonAsync<JsonNode>("/api/audit", Cancellation))!["events"]!.AsArray();
         Assert.Equal(route, (string?)log.Last(line => (string?)line!["outcome"] == "wrong")!["address"]);
     }
 
-    private async Task KillAsync(string containers)
+    private async Task KillContainersAndCheckRecoveryAsync(string containers)
     {
         // Use kill -9 on the host. After "docker kill", the container engine would not restart the containers.
         var killed = await engine.InspectAsync(containers, "{{.State.Pid}}");
@@ -200,25 +212,28 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
 
         await CheckScansAsync();
         await CheckPrintingAsync();
-        await engine.UntilAsync($"docker exec {containers.Split(' ')[0]} healthcheck");
+        await engine.RetryUntilSuccessAsync($"docker exec {containers.Split(' ')[0]} healthcheck");
         Assert.Empty(killed.Append("0").Intersect(await engine.InspectAsync(containers, "{{.State.Pid}}")));
-        await engine.UntilAsync("docker exec actors-silo-1 silo status | grep -x '3 active silos'");
+        await engine.RetryUntilSuccessAsync("docker exec actors-silo-1 silo status | grep -x '3 active silos'");
     }
 
     private async Task CheckGracefulStopAsync()
     {
-        await engine.RunAsync($"{Compose} stop api silo");
+        await engine.RunAsync($"{ComposeCommand} stop api silo");
 
-        Assert.Equal(Enumerable.Repeat("0", 6), await engine.InspectAsync(ActorsContainers, "{{.State.ExitCode}}"));
+        Assert.Equal(
+            Enumerable.Repeat("0", 6),
+            await engine.InspectAsync(ListActorsContainersCommand, "{{.State.ExitCode}}")
+        );
         Assert.Contains(
             "\n0 active silos",
-            await engine.RunAsync($"{Compose} run --rm -T --no-deps silo status"),
+            await engine.RunAsync($"{ComposeCommand} run --rm -T --no-deps silo status"),
             StringComparison.Ordinal
         );
-        using var unanswered = await Client.GetAsync($"/pointage/configuration?uuid={_reader}", Cancel);
-        var log = await engine.RunAsync($"{Compose} logs proxy");
+        using var unanswered = await Client.GetAsync($"/pointage/configuration?uuid={_readerId}", Cancellation);
+        var log = await engine.RunAsync($"{ComposeCommand} logs proxy");
         Assert.Contains("http.log.error", log, StringComparison.Ordinal);
-        Assert.DoesNotContain($"{_reader}", log, StringComparison.Ordinal);
+        Assert.DoesNotContain($"{_readerId}", log, StringComparison.Ordinal);
     }
 
     /// <summary>
@@ -227,21 +242,21 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
     /// </summary>
     private async Task CheckScansAsync()
     {
-        await engine.UntilAsync($"curl --cacert deploy/root.crt {s_site}healthz");
+        await engine.RetryUntilSuccessAsync($"curl --cacert deploy/root.crt {s_proxyUrl}healthz");
         foreach (var certificate in _admittedCertificates)
         {
-            Assert.Equal("duplicate", await CheckScansAsync(certificate));
+            Assert.Equal("duplicate", await ScanUntilConfirmedAsync(certificate));
         }
 
         foreach (var certificate in Enumerable.Range(0, 10).Select(_ => Guid.NewGuid()))
         {
             await PostAsync($"/qrcode/fair/save-certificate/{certificate}", new { data = new { name = "Zoé" } });
-            Assert.Equal("first", await CheckScansAsync(certificate));
+            Assert.Equal("first", await ScanUntilConfirmedAsync(certificate));
             _admittedCertificates.Add(certificate);
         }
     }
 
-    private async Task<string?> CheckScansAsync(Guid certificate)
+    private async Task<string?> ScanUntilConfirmedAsync(Guid certificate)
     {
         var scan = new
         {
@@ -250,9 +265,9 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
             timestamp = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000.0,
         };
         string? outcome = null;
-        await Engine.UntilAsync("a confirmed scan", async () =>
+        await ContainerEngine.RetryUntilSuccessAsync("a confirmed scan", async () =>
         {
-            var response = await PostAsync($"/pointage/?uuid={_reader}", new { events = new[] { scan }, limit = 1 });
+            var response = await PostAsync($"/pointage/?uuid={_readerId}", new { events = new[] { scan }, limit = 1 });
             outcome = (string?)response["data"]!["outcomes"]![$"{scan.@event}"]!["outcome"];
             return outcome != "unconfirmed";
         });
@@ -261,7 +276,7 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
 
     private async Task CheckPrintingAsync()
     {
-        var content = PdfBuilder.OfLength(5_000_000);
+        var content = PdfBuilder.LargerThan(5_000_000);
         await PostAsync(
             "/print/is_union_member",
             new
@@ -293,15 +308,25 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
         using var form = new MultipartFormDataContent { { part, "file", "a.pdf" } };
         await PostAsync($"/print/file/{pin}", form);
         var token = (string?)(await PostAsync("/api/print/terminals", new { name = "Hall" }))["token"];
-        await using var terminal = await WindowsTerminal.ConnectAsync(s_site, token, Cancel, CreateTrustingHandler());
-        var code = (string?)(await terminal.ReadUntilAsync("qr_token", Cancel))["qr_token"];
-        Assert.StartsWith($"{s_site}print#qr=", code, StringComparison.Ordinal);
+        await using var terminal = await WindowsTerminal.ConnectAsync(
+            s_proxyUrl,
+            token,
+            Cancellation,
+            CreateHandlerThatTrustsTheProxy()
+        );
+        var code = (string?)(await terminal.ReadUntilMessageWithAsync("qr_token", Cancellation))["qr_token"];
+        Assert.StartsWith($"{s_proxyUrl}print#qr=", code, StringComparison.Ordinal);
 
         await PostAsync("/print/qr", new { qr_token = code, files = new[] { pin } });
 
         Assert.Equal(
             content,
-            Assert.Single(await terminal.DownloadFilesAsync(await terminal.ReadUntilAsync("files", Cancel), Cancel))
+            Assert.Single(
+                await terminal.DownloadFilesAsync(
+                    await terminal.ReadUntilMessageWithAsync("files", Cancellation),
+                    Cancellation
+                )
+            )
         );
     }
 
@@ -311,20 +336,24 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
     private async Task<JsonNode> PostAsync(string path, object body)
     {
         var text = "";
-        await Engine.UntilAsync(path, async () =>
+        await ContainerEngine.RetryUntilSuccessAsync(path, async () =>
         {
-            using var response = await Client.PostAsync(path, body as HttpContent ?? JsonContent.Create(body), Cancel);
-            text = await response.Content.ReadAsStringAsync(Cancel);
+            using var response = await Client.PostAsync(
+                path,
+                body as HttpContent ?? JsonContent.Create(body),
+                Cancellation
+            );
+            text = await response.Content.ReadAsStringAsync(Cancellation);
             var mayRetry =
                 response.Headers.RetryAfter is not null
-                || (_mayProxyFail && response.StatusCode is HttpStatusCode.BadGateway);
+                || (_isBadGatewayAllowed && response.StatusCode is HttpStatusCode.BadGateway);
             Assert.True(response.IsSuccessStatusCode || mayRetry, $"{path}: {response.StatusCode} {text}");
             return response.IsSuccessStatusCode;
         });
         return JsonNode.Parse(text)!;
     }
 
-    private SocketsHttpHandler CreateTrustingHandler()
+    private SocketsHttpHandler CreateHandlerThatTrustsTheProxy()
     {
         var policy = new X509ChainPolicy
         {
@@ -339,7 +368,7 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
         };
     }
 
-    private async Task RunStepAsync(string name, Func<Task> step)
+    private async Task RunTimedStepAsync(string name, Func<Task> step)
     {
         var startedAt = TimeProvider.System.GetTimestamp();
         await step();

@@ -7,12 +7,12 @@ namespace Actors.Deploy.Tests.Containers;
 /// Applies deploy/kubernetes to a real Kubernetes control plane. The cluster has no worker node, so the test starts the
 /// pods' containers itself.
 /// </summary>
-public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
+public sealed class KubernetesTests(ContainerEngine engine) : IClassFixture<ContainerEngine>
 {
-    private const string Silos = "-l app.kubernetes.io/name=actors-silo";
-    private const string Apis = "-l app.kubernetes.io/name=actors-api";
+    private const string SiloPodSelector = "-l app.kubernetes.io/name=actors-silo";
+    private const string ApiPodSelector = "-l app.kubernetes.io/name=actors-api";
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Manifests_AppliedAsDocumented_CreateWorkingPods()
@@ -25,34 +25,34 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
             docker run -d --name db --network pods --user postgres -e POSTGRES_USER=actors -e POSTGRES_PASSWORD=secret $POSTGRES_IMAGE postgres
             """
         );
-        await using var guide = engine.Open("docs/operate/kubernetes.md");
+        await using var guide = engine.OpenGuide("docs/operate/kubernetes.md");
         guide.Replacements["docker push"] = "docker image exists";
         await guide.RunCommandsAsync(
             """
             REGISTRY=localhost TAG=test NAME=counter.test INGRESS_NAMESPACE=default INGRESS_NETWORK=10.42.0.0/16
             DATABASE='Host=db;Database=actors;Username=actors;Password=secret'
             """,
-            Cancel
+            Cancellation
         );
 
-        await guide.RunSectionAsync("Install", Cancel);
+        await guide.RunSectionAsync("Install", Cancellation);
 
-        await CheckValidationAsync();
+        await CheckManifestValidationAsync();
         // The pods appear only if the autoscalers find their deployments and Kubernetes accepts the pod specifications.
-        await Engine.UntilAsync("3 silo pods and 2 API pods", async () =>
-            (await GetPodsAsync(Silos)).Count == 3 && (await GetPodsAsync(Apis)).Count == 2
+        await ContainerEngine.RetryUntilSuccessAsync("3 silo pods and 2 API pods", async () =>
+            (await GetPodsAsync(SiloPodSelector)).Count == 3 && (await GetPodsAsync(ApiPodSelector)).Count == 2
         );
-        var silos = await GetPodsAsync(Silos);
-        var api = (await GetPodsAsync(Apis))[0];
+        var silos = await GetPodsAsync(SiloPodSelector);
+        var api = (await GetPodsAsync(ApiPodSelector))[0];
         await CheckReferencesAsync(silos[0], api);
         await CheckSiloPermissionsAsync(silos[0], silos[1]);
         await StartPodAsync(api);
-        var apiAddress = await GetAddressAsync(api.Name());
+        var apiAddress = await GetContainerIpAddressAsync(api.Name());
         Assert.Contains(
             "https://counter.test",
             await guide.RunCommandsAsync(
                 $"curl -H \"Authorization: Bearer $TOKEN\" http://{apiAddress}:8080/api/settings?search=Public",
-                Cancel
+                Cancellation
             ),
             StringComparison.Ordinal
         );
@@ -66,10 +66,10 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
     private static int GetPort(V1Pod pod, string name) =>
         pod.Spec.Containers[0].Ports.Single(port => port.Name == name).ContainerPort;
 
-    private static bool Selects(IDictionary<string, string> selector, V1ObjectMeta labelled) =>
+    private static bool SelectorMatches(IDictionary<string, string> selector, V1ObjectMeta labelled) =>
         !selector.Except(labelled.Labels).Any();
 
-    private async Task CheckValidationAsync()
+    private async Task CheckManifestValidationAsync()
     {
         const string Validate = "kubectl apply --dry-run=server --validate=strict --warnings-as-errors -f -";
         await engine.RunAsync($"kubectl kustomize deploy/kubernetes | {Validate}");
@@ -83,7 +83,7 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
         {
             var (code, output) = await engine.Shell.TryRunAsync(
                 $"kubectl kustomize deploy/kubernetes | sed '{mistake}' | {Validate}",
-                Cancel
+                Cancellation
             );
             Assert.True(code != 0 && output.Contains(expectedError, StringComparison.Ordinal), output);
         }
@@ -95,31 +95,35 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
     /// </summary>
     private async Task CheckReferencesAsync(V1Pod silo, V1Pod api)
     {
-        await engine.UntilAsync("[ \"$(kubectl get pdb api silo -o jsonpath='{..expectedPods}')\" = '2 3' ]");
-        var rule = (await GetAsync<V1Ingress>("ingress api")).Spec.Rules.Single();
+        await engine.RetryUntilSuccessAsync(
+            "[ \"$(kubectl get pdb api silo -o jsonpath='{..expectedPods}')\" = '2 3' ]"
+        );
+        var rule = (await GetResourceAsync<V1Ingress>("ingress api")).Spec.Rules.Single();
         var backend = rule.Http.Paths.Single().Backend.Service;
-        var service = (await GetAsync<V1Service>($"service {backend.Name}")).Spec;
+        var service = (await GetResourceAsync<V1Service>($"service {backend.Name}")).Spec;
         Assert.Equal("counter.test", rule.Host);
-        Assert.True(Selects(service.Selector, api.Metadata) && !Selects(service.Selector, silo.Metadata));
+        Assert.True(
+            SelectorMatches(service.Selector, api.Metadata) && !SelectorMatches(service.Selector, silo.Metadata)
+        );
         var served = GetPort(api, service.Ports.Single(port => port.Name == backend.Port.Name).TargetPort.Value);
 
-        var ingress = (await GetAsync<V1Namespace>("namespace default")).Metadata;
+        var ingress = (await GetResourceAsync<V1Namespace>("namespace default")).Metadata;
         var parties = new Dictionary<string, V1ObjectMeta>
         {
             ["ingress"] = ingress,
             ["api"] = api.Metadata,
             ["silo"] = silo.Metadata,
         };
-        parties["converter"] = (await GetAsync<V1Deployment>("deployment converter")).Spec.Template.Metadata;
+        parties["converter"] = (await GetResourceAsync<V1Deployment>("deployment converter")).Spec.Template.Metadata;
         var admitted =
-            from policy in (await GetAsync<V1NetworkPolicyList>("networkpolicies")).Items
+            from policy in (await GetResourceAsync<V1NetworkPolicyList>("networkpolicies")).Items
             from target in parties
-            where Selects(policy.Spec.PodSelector.MatchLabels, target.Value)
+            where SelectorMatches(policy.Spec.PodSelector.MatchLabels, target.Value)
             from entry in policy.Spec.Ingress
             from source in parties
             where
                 entry.FromProperty.Any(peer =>
-                    Selects((peer.PodSelector ?? peer.NamespaceSelector).MatchLabels, source.Value)
+                    SelectorMatches((peer.PodSelector ?? peer.NamespaceSelector).MatchLabels, source.Value)
                 )
             from port in entry.Ports
             select $"{source.Key} > {target.Key}:{port.Port.Value}";
@@ -144,7 +148,7 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
         await engine.RunAsync($"kubectl delete pod {first.Name()}");
         await StartPodAsync(second);
 
-        await Engine.UntilAsync("the silo without a pod to exit", async () =>
+        await ContainerEngine.RetryUntilSuccessAsync("the silo without a pod to exit", async () =>
             await engine.InspectAsync(first.Name(), "{{.State.Running}}") is ["false"]
         );
         var log = await engine.RunAsync($"docker logs {second.Name()}");
@@ -168,7 +172,7 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
         await File.WriteAllLinesAsync(
             Path.Combine(engine.RepositoryCopyPath, "pod.env"),
             await GetEnvironmentAsync(pod),
-            Cancel
+            Cancellation
         );
         var mounts = container.VolumeMounts.Select(mount =>
             pod.Spec.Volumes.Single(volume => volume.Name == mount.Name).EmptyDir is null
@@ -186,11 +190,11 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
                 --memory {memoryLimit} --env-file ../pod.env {mountOptions} {container.Image}
             """
         );
-        var address = await GetAddressAsync(pod.Name());
+        var address = await GetContainerIpAddressAsync(pod.Name());
         foreach (var probe in new[] { container.StartupProbe, container.LivenessProbe, container.ReadinessProbe })
         {
             var url = $"http://{address}:{GetPort(pod, probe.HttpGet.Port.Value)}{probe.HttpGet.Path}";
-            await engine.UntilAsync($"curl -f -m {probe.TimeoutSeconds} {url}");
+            await engine.RetryUntilSuccessAsync($"curl -f -m {probe.TimeoutSeconds} {url}");
         }
 
         await engine.RunAsync(
@@ -202,7 +206,7 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
     {
         // Even with service links disabled, a kubelet sets the variables for the Kubernetes API server.
         Assert.False(pod.Spec.EnableServiceLinks);
-        var server = await GetAddressAsync("etcd");
+        var server = await GetContainerIpAddressAsync("etcd");
         List<string> lines =
         [
             $"KUBERNETES_SERVICE_HOST={server}",
@@ -213,7 +217,7 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
         {
             var values = source.SecretRef is { } secret
                 ? await GetSecretAsync(secret.Name)
-                : (await GetAsync<V1ConfigMap>($"configmap {source.ConfigMapRef.Name}")).Data;
+                : (await GetResourceAsync<V1ConfigMap>($"configmap {source.ConfigMapRef.Name}")).Data;
             lines.AddRange(values.Select(pair => $"{pair.Key}={pair.Value}"));
         }
 
@@ -234,17 +238,17 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
     }
 
     private async Task<Dictionary<string, string>> GetSecretAsync(string name) =>
-        (await GetAsync<V1Secret>($"secret {name}")).Data.ToDictionary(
+        (await GetResourceAsync<V1Secret>($"secret {name}")).Data.ToDictionary(
             pair => pair.Key,
             pair => Encoding.UTF8.GetString(pair.Value)
         );
 
-    private async Task<string> GetAddressAsync(string container) =>
+    private async Task<string> GetContainerIpAddressAsync(string container) =>
         (await engine.InspectAsync(container, "{{.NetworkSettings.Networks.pods.IPAddress}}"))[0];
 
     private async Task<IList<V1Pod>> GetPodsAsync(string selector) =>
-        (await GetAsync<V1PodList>($"pods {selector}")).Items;
+        (await GetResourceAsync<V1PodList>($"pods {selector}")).Items;
 
-    private async Task<T> GetAsync<T>(string resource) =>
+    private async Task<T> GetResourceAsync<T>(string resource) =>
         KubernetesJson.Deserialize<T>(await engine.RunAsync($"kubectl get {resource} -o json"));
 }

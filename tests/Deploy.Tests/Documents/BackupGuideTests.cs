@@ -2,10 +2,10 @@ namespace Actors.Deploy.Tests.Documents;
 
 public sealed class BackupGuideTests
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Guide_Runs_AndAScanSurvivesTheRestoreAndTheMoveToPostgres()
+    public async Task BackupGuide_WhenFollowed_KeepsAScanAfterRestoreAndMigrationToPostgres()
     {
         Prerequisites.Require(Prerequisite.Gpg, Prerequisite.Shell);
         await using var database = await PostgresServer.StartAsync();
@@ -14,7 +14,7 @@ public sealed class BackupGuideTests
             Variables =
             {
                 ["DATABASE"] = await database.CreateDatabaseAsync(),
-                ["ASPNETCORE_URLS"] = $"http://127.0.0.1:{LoopbackPorts.Next()}",
+                ["ASPNETCORE_URLS"] = $"http://127.0.0.1:{LoopbackPorts.Allocate()}",
             },
         };
         await guide.RunCommandsAsync(
@@ -26,25 +26,25 @@ public sealed class BackupGuideTests
             curl -H "$AUTH" $ACTORS/qrcode/fair/save-reader/$READER --json '{"enable_tallying":true}'
             curl -H "$AUTH" $ACTORS/qrcode/fair/save-certificate/$CERT --json '{"data":{"name":"Ada"}}'
             """,
-            Cancel
+            Cancellation
         );
         Assert.Equal("first", await ScanAsync());
 
-        await guide.RunUntilAsync("Restore", Cancel);
+        await guide.RunUpToSectionAsync("Restore", Cancellation);
         await guide.RunCommandsAsync(
             """curl -H "$AUTH" $ACTORS/api/status | jq -e .stored.lastBackup.at; gpgconf --kill all""",
-            Cancel
+            Cancellation
         );
-        await guide.StopServersAsync(Cancel);
-        await guide.RunSectionAsync("Restore", Cancel);
+        await guide.StopServersAsync(Cancellation);
+        await guide.RunSectionAsync("Restore", Cancellation);
         Assert.Equal("duplicate", await ScanAsync());
 
-        await guide.StopServersAsync(Cancel);
-        await guide.RunToEndAsync(Cancel);
+        await guide.StopServersAsync(Cancellation);
+        await guide.RunToEndAsync(Cancellation);
         await guide.RunCommandsAsync(
             "export ConnectionStrings__Actors=$DATABASE Data__Path=moved\nsilo\napi\n"
                 + "curl --retry 60 --retry-delay 1 $ACTORS/readyz",
-            Cancel
+            Cancellation
         );
         Assert.Equal("duplicate", await ScanAsync());
 
@@ -55,7 +55,7 @@ public sealed class BackupGuideTests
                 until curl --retry 20 $ACTORS/pointage/?uuid=$READER --json $SCAN |
                     jq -r '.data.outcomes[].outcome' | grep -v unconfirmed; do [ $SECONDS -lt 400 ]; done
                 """,
-                Cancel
+                Cancellation
             );
     }
 }

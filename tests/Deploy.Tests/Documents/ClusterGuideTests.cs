@@ -6,35 +6,35 @@ namespace Actors.Deploy.Tests.Documents;
 /// </summary>
 public sealed class ClusterGuideTests
 {
-    private const string Guide = "docs/operate/cluster.md";
+    private const string GuidePath = "docs/operate/cluster.md";
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task ApiAndSilo_StartedManually_FormACluster()
     {
         Prerequisites.Require(Prerequisite.Shell);
         await using var database = await PostgresServer.StartAsync();
-        var port = LoopbackPorts.Next();
-        await using var guide = new Document(Guide)
+        var port = LoopbackPorts.Allocate();
+        await using var guide = new Document(GuidePath)
         {
             Replacements =
             {
                 ["Host=db;Database=actors;Username=actors;Password=…;SSL Mode=VerifyFull"] =
                     await database.CreateDatabaseAsync(),
-                ["10.0.0.7:11111"] = $"127.0.0.1:{LoopbackPorts.Next()}",
-                ["30000"] = $"{LoopbackPorts.Next()}",
+                ["10.0.0.7:11111"] = $"127.0.0.1:{LoopbackPorts.Allocate()}",
+                ["30000"] = $"{LoopbackPorts.Allocate()}",
                 ["0.0.0.0:5080"] = $"127.0.0.1:{port}",
             },
         };
 
         Assert.EndsWith(
             "\n1 active silos",
-            await guide.RunUntilAsync("On one machine", Cancel),
+            await guide.RunUpToSectionAsync("On one machine", Cancellation),
             StringComparison.Ordinal
         );
 
-        await guide.RunCommandsAsync($"curl --retry 60 --retry-delay 1 http://127.0.0.1:{port}/readyz", Cancel);
+        await guide.RunCommandsAsync($"curl --retry 60 --retry-delay 1 http://127.0.0.1:{port}/readyz", Cancellation);
     }
 
     /// <summary>
@@ -53,7 +53,7 @@ public sealed class ClusterGuideTests
         );
         var release = await BuildLastReleaseAsync();
         var folder = Directory.CreateTempSubdirectory("actors-cluster-").FullName;
-        await using var guide = new Document(Guide, Repository.Root)
+        await using var guide = new Document(GuidePath, Repository.Root)
         {
             Replacements = { ["/var/tmp/actors"] = folder },
             Variables =
@@ -65,34 +65,34 @@ public sealed class ClusterGuideTests
         try
         {
             // PostgreSQL does not run as root, so it needs permission to enter the folder.
-            await guide.RunCommandsAsync($"chmod go+x {folder}", Cancel);
+            await guide.RunCommandsAsync($"chmod go+x {folder}", Cancellation);
             Assert.Contains(
                 "\n3 active silos",
-                await guide.RunSectionAsync("On one machine", Cancel),
+                await guide.RunSectionAsync("On one machine", Cancellation),
                 StringComparison.Ordinal
             );
-            var old = Assert.Single(await GetVersionsAsync(guide));
+            var old = Assert.Single(await GetRunningVersionsAsync(guide));
 
-            guide.Variables["CLUSTER_API"] = Programs.PathOf(Programs.Api);
-            guide.Variables["CLUSTER_SILO"] = Programs.PathOf(Programs.Silo);
-            await ReportAsync(guide, "Upgrade", "upgrade");
-            Assert.NotEqual(old, Assert.Single(await GetVersionsAsync(guide)));
+            guide.Variables["CLUSTER_API"] = Programs.GetAssemblyPath(Programs.Api);
+            guide.Variables["CLUSTER_SILO"] = Programs.GetAssemblyPath(Programs.Silo);
+            await RunSectionAndSaveReportAsync(guide, "Upgrade", "upgrade");
+            Assert.NotEqual(old, Assert.Single(await GetRunningVersionsAsync(guide)));
 
-            await ReportAsync(guide, "Test fault tolerance", "chaos");
-            await ReportAsync(guide, "Scale", "scale");
+            await RunSectionAndSaveReportAsync(guide, "Test fault tolerance", "chaos");
+            await RunSectionAndSaveReportAsync(guide, "Scale", "scale");
 
             const string Campaigns =
                 """curl -H "Authorization: Bearer $ACTORS_TOKEN" --retry 20 $URL/api/campaigns | grep -o '"slug":"[^"]*"' | sort""";
-            var before = await guide.RunCommandsAsync(Campaigns, Cancel);
-            await guide.RunSectionAsync("Restore", Cancel);
+            var before = await guide.RunCommandsAsync(Campaigns, Cancellation);
+            await guide.RunSectionAsync("Restore", Cancellation);
             Assert.Equal(3, before.Split('\n').Length);
-            Assert.Equal(before, await guide.RunCommandsAsync(Campaigns, Cancel));
+            Assert.Equal(before, await guide.RunCommandsAsync(Campaigns, Cancellation));
 
             // Upgrade once more with empty program paths, as a reader of the guide would. The script then builds the
             // API and the silo itself.
-            await guide.RunCommandsAsync("CLUSTER_API= CLUSTER_SILO= deploy/local-cluster.sh upgrade", Cancel);
-            Assert.Equal(before, await guide.RunCommandsAsync(Campaigns, Cancel));
-            await guide.RunSectionAsync("Stop", Cancel);
+            await guide.RunCommandsAsync("CLUSTER_API= CLUSTER_SILO= deploy/local-cluster.sh upgrade", Cancellation);
+            Assert.Equal(before, await guide.RunCommandsAsync(Campaigns, Cancellation));
+            await guide.RunSectionAsync("Stop", Cancellation);
         }
         finally
         {
@@ -104,19 +104,19 @@ public sealed class ClusterGuideTests
         }
     }
 
-    private static async Task<string[]> GetVersionsAsync(Document guide) =>
+    private static async Task<string[]> GetRunningVersionsAsync(Document guide) =>
         (
             await guide.RunCommandsAsync(
                 """curl -H "Authorization: Bearer $ACTORS_TOKEN" $URL/api/status | jq -r '.processes[].version' | sort -u""",
-                Cancel
+                Cancellation
             )
         ).Split('\n');
 
-    private static async Task ReportAsync(Document guide, string section, string name) =>
+    private static async Task RunSectionAndSaveReportAsync(Document guide, string section, string name) =>
         await File.WriteAllTextAsync(
             Path.Combine(Repository.Root, $"artifacts/test-results/{name}-report.txt"),
-            await guide.RunSectionAsync(section, Cancel),
-            Cancel
+            await guide.RunSectionAsync(section, Cancellation),
+            Cancellation
         );
 
     /// <summary>
@@ -124,7 +124,7 @@ public sealed class ClusterGuideTests
     /// </summary>
     private static async Task<string> BuildLastReleaseAsync()
     {
-        var commit = (await File.ReadAllTextAsync(Repository.PathOf("tests/last-release"), Cancel)).Trim();
+        var commit = (await File.ReadAllTextAsync(Repository.PathOf("tests/last-release"), Cancellation)).Trim();
         var programs = Path.Combine(Repository.Root, "artifacts/releases", commit);
         await new Shell().RunAsync(
             $$"""
@@ -138,7 +138,7 @@ public sealed class ClusterGuideTests
             mkdir -p "$source/artifacts/bin/Actors.Api/debug/wwwroot"
             mv "$source/artifacts/bin/Actors.Api/debug" {{programs}}
             """,
-            Cancel
+            Cancellation
         );
         return programs;
     }

@@ -3,32 +3,32 @@ namespace Actors.Deploy.Tests.Documents;
 /// <summary>Runs the README's first commands, on the default ports.</summary>
 public sealed class FirstStepsTests : IDisposable
 {
-    private readonly DirectoryInfo _data = Directory.CreateTempSubdirectory("actors-readme-");
+    private readonly DirectoryInfo _dataFolder = Directory.CreateTempSubdirectory("actors-readme-");
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    public void Dispose() => _data.Delete(recursive: true);
+    public void Dispose() => _dataFolder.Delete(recursive: true);
 
     [Fact]
-    public async Task Readme_StartsTheServerTheDemoAndHttps()
+    public async Task ReadmeCommands_StartTheApi_CreateTheDemoCampaign_AndEnableHttps()
     {
         await using var readme = new Document("README.md", Repository.Root)
         {
-            Variables = { ["Data__Path"] = _data.FullName },
+            Variables = { ["Data__Path"] = _dataFolder.FullName },
         };
 
         Assert.Contains(
             "http://localhost:5080/console",
-            await readme.RunNextAsync("Run it", Cancel),
+            await readme.RunNextBlockAsync("Run it", Cancellation),
             StringComparison.Ordinal
         );
         Assert.Contains(
             "The demo campaign is ready",
-            await readme.RunNextAsync("Run it", Cancel),
+            await readme.RunNextBlockAsync("Run it", Cancellation),
             StringComparison.Ordinal
         );
-        await readme.StopServersAsync(Cancel);
-        await readme.RunSectionAsync("Run it", Cancel);
+        await readme.StopServersAsync(Cancellation);
+        await readme.RunSectionAsync("Run it", Cancellation);
 
         await readme.RunCommandsAsync(
             """
@@ -36,7 +36,7 @@ public sealed class FirstStepsTests : IDisposable
             curl --cacert "$Data__Path/https/ca.crt" https://localhost:5443/healthz
             api demo | grep 'https://.*:5443/'
             """,
-            Cancel
+            Cancellation
         );
     }
 }

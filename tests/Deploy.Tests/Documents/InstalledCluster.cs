@@ -5,7 +5,7 @@ public sealed class InstalledCluster : InstalledMachine
 {
     protected override async Task ConfigureAsync()
     {
-        await using var guide = Open("deploy/README.md");
+        await using var guide = OpenGuide("deploy/README.md");
         await guide.RunCommandsAsync(
             """
             pg_createcluster "$(ls /usr/lib/postgresql | sort -V | tail -n 1)" main
@@ -14,10 +14,10 @@ public sealed class InstalledCluster : InstalledMachine
                 -c 'CREATE DATABASE actors OWNER actors'
             DATABASE='Host=127.0.0.1;Database=actors;Username=actors;Password=right one' ADDRESS=127.0.0.1
             """,
-            Cancel
+            Cancellation
         );
-        await guide.RunSectionAsync("A silo", Cancel);
-        await guide.RunCommandsAsync(WaitUntilReadyCommand, Cancel);
-        await CreateTokenAsync(guide);
+        await guide.RunSectionAsync("A silo", Cancellation);
+        await guide.RunCommandsAsync(WaitUntilReadyCommand, Cancellation);
+        await CreateAdminTokenAsync(guide);
     }
 }

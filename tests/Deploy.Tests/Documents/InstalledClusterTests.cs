@@ -8,31 +8,31 @@ namespace Actors.Deploy.Tests.Documents;
 /// </summary>
 public sealed class InstalledClusterTests(InstalledCluster machine) : IClassFixture<InstalledCluster>
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task DatabaseDown_IsReported_AndNothingElseRestarts()
+    public async Task DatabaseOutage_IsReported_AndTheApiAndSiloKeepRunning()
     {
         const string Processes = "systemctl show actors actors-silo -p MainPID";
-        await using var guide = machine.Open("docs/operate/faults.md");
-        await guide.RunSectionAsync("First look", Cancel);
-        var before = await guide.RunCommandsAsync(Processes, Cancel);
+        await using var guide = machine.OpenGuide("docs/operate/faults.md");
+        await guide.RunSectionAsync("First look", Cancellation);
+        var before = await guide.RunCommandsAsync(Processes, Cancellation);
         await guide.RunCommandsAsync(
             $"systemctl stop 'postgresql@*'\n{BuildRetryCommand("[[ $(curl -s $ACTORS/readyz) == *reached* ]]")}",
-            Cancel
+            Cancellation
         );
 
-        await guide.RunSectionAsync("Database down", Cancel);
+        await guide.RunSectionAsync("Database down", Cancellation);
 
-        Assert.Equal(before, await guide.RunCommandsAsync(Processes, Cancel));
+        Assert.Equal(before, await guide.RunCommandsAsync(Processes, Cancellation));
     }
 
     [Fact]
     public async Task WrongClock_IsReported_UntilItIsCorrected()
     {
         await machine.InstallPackagesAsync("libfaketime systemd-timesyncd");
-        await using var guide = machine.Open("docs/operate/faults.md");
-        await guide.RunSectionAsync("First look", Cancel);
+        await using var guide = machine.OpenGuide("docs/operate/faults.md");
+        await guide.RunSectionAsync("First look", Cancellation);
         await guide.RunCommandsAsync(
             $$"""
             printf '%s\n' LD_PRELOAD=$(ls /usr/lib/*/faketime/libfaketimeMT.so.1) \
@@ -49,18 +49,18 @@ public sealed class InstalledClusterTests(InstalledCluster machine) : IClassFixt
             curl -H "$AUTH" $ACTORS/qrcode/clock/save-certificate/$CERT \
                 --json '{"data":{"name":"Ada"},"validity_start":"'$(date -Is -d '-1 hour')'"}'
             """,
-            Cancel
+            Cancellation
         );
         Assert.Equal("early", await ScanAsync());
 
-        await guide.RunNextAsync("Clock wrong", Cancel);
-        await guide.RunNextAsync("Clock wrong", Cancel);
+        await guide.RunNextBlockAsync("Clock wrong", Cancellation);
+        await guide.RunNextBlockAsync("Clock wrong", Cancellation);
         // Simulate an NTP correction by removing libfaketime, because the container cannot set the real clock.
-        await guide.RunCommandsAsync("sed -i /faketime/Id /etc/actors{,-silo}/secrets.env", Cancel);
-        await guide.RunSectionAsync("Clock wrong", Cancel);
+        await guide.RunCommandsAsync("sed -i /faketime/Id /etc/actors{,-silo}/secrets.env", Cancellation);
+        await guide.RunSectionAsync("Clock wrong", Cancellation);
 
         Assert.Equal("first", await ScanAsync());
-        await guide.RunCommandsAsync(BuildRetryCommand("! findings | grep clock"), Cancel);
+        await guide.RunCommandsAsync(BuildRetryCommand("! findings | grep clock"), Cancellation);
 
         Task<string> ScanAsync() =>
             guide.RunCommandsAsync(
@@ -70,15 +70,15 @@ public sealed class InstalledClusterTests(InstalledCluster machine) : IClassFixt
                     "curl -s $ACTORS/pointage/?uuid=$READER --json $SCAN | jq -r '.data.outcomes[]?.outcome' | grep -v unconfirmed"
                 )}}
                 """,
-                Cancel
+                Cancellation
             );
     }
 
     [Fact]
     public async Task SiloWithAWrongPassword_ReportsIt_AndJoinsOnceItIsCorrected()
     {
-        await using var guide = machine.Open("docs/operate/faults.md");
-        await guide.RunSectionAsync("First look", Cancel);
+        await using var guide = machine.OpenGuide("docs/operate/faults.md");
+        await guide.RunSectionAsync("First look", Cancellation);
         await guide.RunCommandsAsync(
             $"""
             sed -i s/=right/=wrong/ /etc/actors-silo/secrets.env && systemctl restart actors-silo
@@ -86,30 +86,30 @@ public sealed class InstalledClusterTests(InstalledCluster machine) : IClassFixt
                 "[ $(systemctl show actors-silo -P NRestarts) -ge 2 ] && findings | grep 'The silo is not responding'"
             )}
             """,
-            Cancel
+            Cancellation
         );
 
-        await guide.RunNextAsync("Silo keeps restarting", Cancel);
-        await guide.RunCommandsAsync("sed -i s/=wrong/=right/ /etc/actors-silo/secrets.env", Cancel);
+        await guide.RunNextBlockAsync("Silo keeps restarting", Cancellation);
+        await guide.RunCommandsAsync("sed -i s/=wrong/=right/ /etc/actors-silo/secrets.env", Cancellation);
 
         Assert.EndsWith(
             "\n1 active silos",
-            await guide.RunSectionAsync("Silo keeps restarting", Cancel),
+            await guide.RunSectionAsync("Silo keeps restarting", Cancellation),
             StringComparison.Ordinal
         );
     }
 
     [Fact]
-    public async Task LeakedCertificate_IsReplaced()
+    public async Task LeakedClusterTlsCertificate_CanBeReplacedByFollowingTheGuide()
     {
-        await using var guide = machine.Open("docs/operate/security.md");
+        await using var guide = machine.OpenGuide("docs/operate/security.md");
 
         Assert.Contains(
             "DELETE 1",
-            await guide.RunSectionAsync("When the database or a backup leaked", Cancel),
+            await guide.RunSectionAsync("When the database or a backup leaked", Cancellation),
             StringComparison.Ordinal
         );
 
-        await guide.RunCommandsAsync(WaitUntilReadyCommand, Cancel);
+        await guide.RunCommandsAsync(WaitUntilReadyCommand, Cancellation);
     }
 }

@@ -23,13 +23,13 @@ public class InstalledMachine : IAsyncLifetime
         Prerequisite.Cups,
     ];
 
-    private static Task? s_release;
+    private static Task? s_releaseBuild;
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("actors-machine-");
     private Process? _container;
     private string? _initProcessId;
-    private string _token = "";
+    private string _adminToken = "";
 
-    protected static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    protected static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     /// <summary>
     /// Wraps a shell command so that it is retried for up to 90 seconds. On timeout, the systemd journal is printed.
@@ -44,8 +44,8 @@ public class InstalledMachine : IAsyncLifetime
             return;
         }
 
-        s_release ??= new Shell().RunAsync("deploy/release.sh linux-x64", Cancel);
-        await s_release;
+        s_releaseBuild ??= new Shell().RunAsync("deploy/release.sh linux-x64", Cancellation);
+        await s_releaseBuild;
         var boot =
             "exec unshare --mount tests/Deploy.Tests/Documents/machine.sh "
             + "\"$0\" \"$PWD\" \"$(node -p process.execPath)\"";
@@ -59,15 +59,15 @@ public class InstalledMachine : IAsyncLifetime
                 RedirectStandardError = true,
             }
         )!;
-        _initProcessId = await _container.StandardOutput.ReadLineAsync(Cancel)
+        _initProcessId = await _container.StandardOutput.ReadLineAsync(Cancellation)
             ?? throw new InvalidOperationException(
-                $"The container did not boot:\n{await _container.StandardError.ReadToEndAsync(Cancel)}"
+                $"The container did not boot:\n{await _container.StandardError.ReadToEndAsync(Cancellation)}"
             );
 
-        await using var guide = Open("deploy/README.md");
-        await guide.RunSectionAsync("Install", Cancel);
-        await guide.RunCommandsAsync(BuildRetryCommand("[ -f /var/lib/actors/admin-token ]"), Cancel);
-        await CreateTokenAsync(guide);
+        await using var guide = OpenGuide("deploy/README.md");
+        await guide.RunSectionAsync("Install", Cancellation);
+        await guide.RunCommandsAsync(BuildRetryCommand("[ -f /var/lib/actors/admin-token ]"), Cancellation);
+        await CreateAdminTokenAsync(guide);
         await ConfigureAsync();
     }
 
@@ -75,15 +75,15 @@ public class InstalledMachine : IAsyncLifetime
     /// Opens a document whose commands run as root in the container's release folder. The TOKEN variable holds an admin
     /// token.
     /// </summary>
-    public Document Open(string name) =>
-        new(name) { BashCommand = GetEnterCommand("--all"), Variables = { ["TOKEN"] = _token } };
+    public Document OpenGuide(string name) =>
+        new(name) { BashCommand = GetContainerShellCommand("--all"), Variables = { ["TOKEN"] = _adminToken } };
 
     /// <summary>Runs apt-get in the container, using the host's network.</summary>
     public Task InstallPackagesAsync(string packages) =>
         new Shell().RunAsync(
-            $"{GetEnterCommand("--mount --pid --ipc --uts --cgroup")} "
+            $"{GetContainerShellCommand("--mount --pid --ipc --uts --cgroup")} "
                 + $"-c 'apt-get update -qq; apt-get install -qq --no-install-recommends {packages}'",
-            Cancel
+            Cancellation
         );
 
     public async ValueTask DisposeAsync()
@@ -102,11 +102,11 @@ public class InstalledMachine : IAsyncLifetime
     /// <summary>Runs once, after the release is installed.</summary>
     protected virtual Task ConfigureAsync() => Task.CompletedTask;
 
-    protected async Task CreateTokenAsync(Document guide) =>
-        _token = await guide.RunCommandsAsync("api token create --name tests --scope admin", Cancel);
+    protected async Task CreateAdminTokenAsync(Document guide) =>
+        _adminToken = await guide.RunCommandsAsync("api token create --name tests --scope admin", Cancellation);
 
     // The shell runs without CAP_SYS_TIME. Otherwise a command in the container could change the host's clock.
-    private string GetEnterCommand(string namespaces)
+    private string GetContainerShellCommand(string namespaces)
     {
         Prerequisites.Require(s_prerequisites);
         return $"nsenter --target {_initProcessId} {namespaces} setpriv --bounding-set -sys_time "

@@ -8,24 +8,24 @@ namespace Actors.Deploy.Tests.Documents;
 /// </summary>
 public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixture<InstalledMachine>
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task SettingsAndData_SurviveAnUpgrade()
     {
-        await using var guide = machine.Open("deploy/README.md");
+        await using var guide = machine.OpenGuide("deploy/README.md");
         await guide.RunCommandsAsync(
             "echo 'urls=http://localhost:5080;http://localhost:443' >>/etc/actors/secrets.env",
-            Cancel
+            Cancellation
         );
 
-        await guide.RunSectionAsync("Settings", Cancel);
-        await guide.RunSectionAsync("Upgrade", Cancel);
+        await guide.RunSectionAsync("Settings", Cancellation);
+        await guide.RunSectionAsync("Upgrade", Cancellation);
 
-        await guide.RunCommandsAsync(WaitUntilReadyCommand, Cancel);
+        await guide.RunCommandsAsync(WaitUntilReadyCommand, Cancellation);
         var settings = await guide.RunCommandsAsync(
             """curl -H "Authorization: Bearer $TOKEN" http://localhost:443/api/settings?given=true""",
-            Cancel
+            Cancellation
         );
         Assert.Contains("counter.example.org", settings, StringComparison.Ordinal);
     }
@@ -33,11 +33,11 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
     [Fact]
     public async Task Converter_AsASystemdService_ConvertsAndIsIsolatedFromTheHost()
     {
-        await using var guide = machine.Open("deploy/README.md");
+        await using var guide = machine.OpenGuide("deploy/README.md");
         await machine.InstallPackagesAsync(
             "--download-only fonts-liberation2 fonts-crosextra-carlito fonts-crosextra-caladea"
         );
-        await guide.RunSectionAsync("Photos and office files", Cancel);
+        await guide.RunSectionAsync("Photos and office files", Cancellation);
 
         await guide.RunCommandsAsync(
             $$"""
@@ -52,25 +52,25 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
             ls $BOX/root/var/lib/private # fails
             [ $(readlink $BOX/ns/net) != $(readlink /proc/1/ns/net) ]
             """,
-            Cancel
+            Cancellation
         );
     }
 
     [Fact]
-    public async Task LostToken_IsReplacedAndRevoked()
+    public async Task LostAdminToken_IsReplacedAndRevoked()
     {
-        await using var guide = machine.Open("docs/operate/faults.md");
+        await using var guide = machine.OpenGuide("docs/operate/faults.md");
         await guide.RunCommandsAsync(
             "LOST=$(cat /var/lib/actors/admin-token) TOKEN=act_forgotten; rm /var/lib/actors/admin-token",
-            Cancel
+            Cancellation
         );
-        await guide.RunSectionAsync("First look", Cancel);
+        await guide.RunSectionAsync("First look", Cancellation);
 
-        await guide.RunSectionAsync("Lost administrator token", Cancel);
+        await guide.RunSectionAsync("Lost administrator token", Cancellation);
 
         var refusal = await guide.RunCommandsAsync(
             """curl -H "Authorization: Bearer $LOST" $ACTORS/api/tokens # fails""",
-            Cancel
+            Cancellation
         );
         Assert.Contains("unauthenticated", refusal, StringComparison.Ordinal);
     }
@@ -79,8 +79,8 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
     public async Task FullDisk_IsReported_AndWritesResumeWithoutARestart()
     {
         const string Write = """curl -H "$AUTH" -X PUT $ACTORS/api/campaigns/disk --json '{"name":"Disk"}'""";
-        await using var guide = machine.Open("docs/operate/faults.md");
-        await guide.RunSectionAsync("First look", Cancel);
+        await using var guide = machine.OpenGuide("docs/operate/faults.md");
+        await guide.RunSectionAsync("First look", Cancellation);
         await guide.RunCommandsAsync(
             $"""
             systemctl stop actors
@@ -92,27 +92,27 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
             cat /dev/zero >/var/cache/apt/archives/old.deb # fails
             {BuildRetryCommand("! curl -s $ACTORS/readyz")}
             """,
-            Cancel
+            Cancellation
         );
         Assert.Contains(
             "error: 503",
-            await guide.RunCommandsAsync($"{Write} # fails", Cancel),
+            await guide.RunCommandsAsync($"{Write} # fails", Cancellation),
             StringComparison.Ordinal
         );
 
-        await guide.RunSectionAsync("Full disk", Cancel);
+        await guide.RunSectionAsync("Full disk", Cancellation);
 
         await guide.RunCommandsAsync(
             $"umount /var/cache/apt/archives\n{Write}\n[ $BEFORE = $(systemctl show actors -p MainPID) ]",
-            Cancel
+            Cancellation
         );
     }
 
     [Fact]
-    public async Task MailWithAWrongPassword_IsReported_AndSentOnceItIsCorrected()
+    public async Task WrongSmtpPassword_IsReported_AndMailIsSentAfterItIsCorrected()
     {
-        await using var guide = machine.Open("docs/operate/faults.md");
-        await guide.RunSectionAsync("First look", Cancel);
+        await using var guide = machine.OpenGuide("docs/operate/faults.md");
+        await guide.RunSectionAsync("First look", Cancellation);
         await guide.RunCommandsAsync(
             $$"""
             sleep infinity | /opt/node /mnt/tests/node/mail-server.mjs \
@@ -126,16 +126,16 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
             curl -H "$AUTH" $ACTORS/api/campaigns/mail/mailing --json '{"subject":"Your code","text":"Hello"}'
             {{BuildRetryCommand("findings | grep mails")}}
             """,
-            Cancel
+            Cancellation
         );
 
-        await guide.RunNextAsync("Mail not leaving", Cancel);
-        await guide.RunCommandsAsync("sed -i s/Password=wrong/Password=right/ /etc/actors/secrets.env", Cancel);
-        await guide.RunSectionAsync("Mail not leaving", Cancel);
+        await guide.RunNextBlockAsync("Mail not leaving", Cancellation);
+        await guide.RunCommandsAsync("sed -i s/Password=wrong/Password=right/ /etc/actors/secrets.env", Cancellation);
+        await guide.RunSectionAsync("Mail not leaving", Cancellation);
 
         Assert.Contains(
             "you@example.org",
-            await guide.RunCommandsAsync("cat /tmp/inbox", Cancel),
+            await guide.RunCommandsAsync("cat /tmp/inbox", Cancellation),
             StringComparison.Ordinal
         );
     }
@@ -147,7 +147,7 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
             """curl -H "Authorization: Bearer $TOKEN" localhost:5080/api/print/terminals | jq -e '.terminals[0].connected' >/dev/null""";
         await machine.InstallPackagesAsync("avahi-daemon cups-ipp-utils dbus-user-session xvfb");
         await machine.InstallPackagesAsync("--download-only chromium chromium-sandbox cups curl sudo");
-        await using var kiosk = machine.Open("deploy/kiosk/README.md");
+        await using var kiosk = machine.OpenGuide("deploy/kiosk/README.md");
         kiosk.Replacements["printer.example.org"] = "localhost:8631";
         kiosk.Replacements["https://print.example.org"] = "http://localhost:5080";
         await kiosk.RunCommandsAsync(
@@ -159,37 +159,37 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
             useradd --create-home kiosk && loginctl enable-linger kiosk
             {BuildRetryCommand("systemctl --user -M kiosk@ set-environment DISPLAY=:0")}
             """,
-            Cancel
+            Cancellation
         );
-        await kiosk.RunSectionAsync("Install", Cancel);
+        await kiosk.RunSectionAsync("Install", Cancellation);
         await kiosk.RunCommandsAsync(
             """
             sudo --list --other-user kiosk systemctl reboot
             curl -H "Authorization: Bearer $TOKEN" localhost:5080/api/print/terminals --json '{"name":"Hall"}' |
                 jq -r '"ACTORS_TOKEN=" + .token' >>~kiosk/.config/actors-kiosk
             """,
-            Cancel
+            Cancellation
         );
-        await kiosk.RunToEndAsync(Cancel);
+        await kiosk.RunToEndAsync(Cancellation);
         await kiosk.RunCommandsAsync(
             $"{BuildRetryCommand("ls /tmp/paper/* 2>/dev/null")}\n{BuildRetryCommand(Connected)}",
-            Cancel
+            Cancellation
         );
 
-        await using var guide = machine.Open("docs/operate/faults.md");
-        await guide.RunSectionAsync("First look", Cancel);
+        await using var guide = machine.OpenGuide("docs/operate/faults.md");
+        await guide.RunSectionAsync("First look", Cancellation);
         await guide.RunCommandsAsync(
             $"""
             cupsdisable Hall
             sed -i s/:5080/:5081/ ~kiosk/.config/actors-kiosk && systemctl --user -M kiosk@ restart actors-kiosk
             {BuildRetryCommand($"! {Connected} && journalctl -t actors-kiosk | grep 'port 5081'")}
             """,
-            Cancel
+            Cancellation
         );
-        await guide.RunNextAsync("Terminal silent", Cancel);
-        await guide.RunNextAsync("Terminal silent", Cancel);
-        await guide.RunCommandsAsync("sed -i s/:5081/:5080/ ~kiosk/.config/actors-kiosk", Cancel);
-        await guide.RunSectionAsync("Terminal silent", Cancel);
+        await guide.RunNextBlockAsync("Terminal silent", Cancellation);
+        await guide.RunNextBlockAsync("Terminal silent", Cancellation);
+        await guide.RunCommandsAsync("sed -i s/:5081/:5080/ ~kiosk/.config/actors-kiosk", Cancellation);
+        await guide.RunSectionAsync("Terminal silent", Cancellation);
 
         await guide.RunCommandsAsync(
             $"""
@@ -201,7 +201,7 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
             {BuildRetryCommand("journalctl -u actors | grep 'is connected already'")}
             systemctl --user -M kiosk@ stop actors-kiosk
             """,
-            Cancel
+            Cancellation
         );
     }
 }

@@ -9,11 +9,11 @@ namespace Actors.Deploy.Tests.Monitoring;
 /// </summary>
 public sealed class ClusterMonitoringTests
 {
-    private const string Person = "Lovelace";
+    private const string PersonName = "Lovelace";
     private const string BirthDate = "1990-12-10";
-    private readonly List<string> _secrets =
+    private readonly List<string> _secretPatterns =
     [
-        Person,
+        PersonName,
         BirthDate,
         ApiProcess.AdminToken,
         "secret-party",
@@ -21,7 +21,7 @@ public sealed class ClusterMonitoringTests
         "[0-9a-f]{8}-?[0-9a-f]{4}-?[48][0-9a-f]{3}",
     ];
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact(Timeout = 600_000)]
     public async Task Cluster_UnderLoadAndFaults_ReportsThemInMetricsTracesAndLogs()
@@ -34,10 +34,10 @@ public sealed class ClusterMonitoringTests
         await using var push = await PushServiceDouble.StartAsync();
         await using var hook = await WebhookReceiver.StartAsync();
         var database = await postgres.CreateDatabaseAsync();
-        var targets = Enumerable.Range(0, 3).Select(_ => $"127.0.0.1:{LoopbackPorts.Next()}").ToList();
+        var targets = Enumerable.Range(0, 3).Select(_ => $"127.0.0.1:{LoopbackPorts.Allocate()}").ToList();
         string[] Settings(int process) =>
             [
-                .. collector.Settings,
+                .. collector.ExporterArguments,
                 $"--Prometheus:Listen={targets[process]}",
                 $"--Bbb:Servers:visio:Url={bbb.Address}",
                 $"--Bbb:Servers:visio:Secret={bbb.Secret}",
@@ -49,19 +49,19 @@ public sealed class ClusterMonitoringTests
                 "--Mail:From=counter@example.org",
             ];
         await using var prometheus = new Prometheus(targets);
-        await using var silo = await SiloProcess.StartAsync(database, Cancel, Settings(0));
-        await using var killed = await SiloProcess.StartAsync(database, Cancel, Settings(1));
+        await using var silo = await SiloProcess.StartAsync(database, Cancellation, Settings(0));
+        await using var killed = await SiloProcess.StartAsync(database, Cancellation, Settings(1));
         await using var api = await ApiProcess.StartAsync(
-            Cancel,
+            Cancellation,
             [$"--ConnectionStrings:Actors={database}", .. Settings(2)]
         );
         try
         {
-            await prometheus.UntilAsync(
+            await prometheus.WaitForResultsAsync(
                 "actors_silos{state='running', role='api'} == 2",
                 "count(actors_process_time_seconds{role='silo'}) == 2"
             );
-            var alerts = (await prometheus.GetAsync("rules"))["groups"]![0]!["rules"]!
+            var alerts = (await prometheus.GetApiDataAsync("rules"))["groups"]![0]!["rules"]!
                 .AsArray()
                 .Select(rule => (Query: (string)rule!["query"]!, Legend: (string)rule["annotations"]!["summary"]!))
                 .ToList();
@@ -85,21 +85,21 @@ public sealed class ClusterMonitoringTests
                 }
             );
             await PrintAsync(client);
-            await MeetAndNotifyAsync(client, push);
+            await JoinMeetingAndSendNotificationAsync(client, push);
             (
                 await client.PostAsync(
                     "/api/dossiers/import",
                     new StringContent(new SampleDossier().ToString(), Encoding.UTF8, "application/x-ndjson"),
-                    Cancel
+                    Cancellation
                 )
             ).EnsureSuccessStatusCode();
-            await client.GetStringAsync($"/api/v1/apt_validity_check/900001/{BirthDate}", Cancel);
+            await client.GetStringAsync($"/api/v1/apt_validity_check/900001/{BirthDate}", Cancellation);
             var venue = await TestCampaign.CreateAsync(
                 api.BaseAddress,
                 ApiProcess.AdminToken,
                 "secret-party",
                 readers: 4,
-                Cancel
+                Cancellation
             );
             await AssertScansAreTracedAsync(client, venue, collector);
             string[] counters =
@@ -116,42 +116,45 @@ public sealed class ClusterMonitoringTests
                 "mail_sent",
                 "webhooks_posts",
             ];
-            await prometheus.UntilAsync(counters.Select(name => $"actors_{name}_total > 0"));
-            await prometheus.UntilAsync(ReadPanelQueries().Select(panel => panel.Query));
+            await prometheus.WaitForResultsAsync(counters.Select(name => $"actors_{name}_total > 0"));
+            await prometheus.WaitForResultsAsync(ReadDashboardQueries().Select(panel => panel.Query));
 
             await using var load = ScanLoad.Start(venue, [api.BaseAddress], new ScanHistory());
-            await load.WaitForAcknowledgementsAsync(5, Cancel);
+            await load.WaitForAcknowledgementsAsync(5, Cancellation);
             await killed.KillAsync();
-            await load.WaitForAcknowledgementsAsync(5, Cancel);
+            await load.WaitForAcknowledgementsAsync(5, Cancellation);
             await postgres.StopAsync();
             using var stranger = api.CreateClient(admin: false);
             Assert.Equal(
                 HttpStatusCode.ServiceUnavailable,
-                (await stranger.GetAsync($"/api/v1/apt_validity_check/900001/{BirthDate}", Cancel)).StatusCode
+                (await stranger.GetAsync($"/api/v1/apt_validity_check/900001/{BirthDate}", Cancellation)).StatusCode
             );
-            await prometheus.UntilAsync(
+            await prometheus.WaitForResultsAsync(
                 "ALERTS{alertname='ActorsProcessDown'}",
                 "ALERTS{alertname='ActorsDatabaseDown'}",
                 "ALERTS{alertname='ActorsScansUnconfirmed'}",
                 "http_server_request_duration_seconds_count{http_response_status_code='503'}"
             );
             await postgres.StartAgainAsync();
-            await load.WaitForAcknowledgementsAsync(5, Cancel);
-            await load.StopAsync(Cancel);
+            await load.WaitForAcknowledgementsAsync(5, Cancellation);
+            await load.StopAsync(Cancellation);
             await silo.StopGracefullyAsync();
 
-            await AssertLabelsExistAsync(prometheus, alerts.Concat(ReadPanelQueries()));
+            await AssertLabelsExistAsync(prometheus, alerts.Concat(ReadDashboardQueries()));
             Assert.NotEmpty(
                 await prometheus.FindMissingLabelsAsync("""actors_tallying_scans_total{outcome="misspelt"}""", "")
             );
             Assert.NotEmpty(await prometheus.FindMissingLabelsAsync("""sum by (misspelt) (up{job="actors"})""", ""));
-            var secrets = string.Join('|', _secrets);
-            Assert.DoesNotMatch(secrets, (await prometheus.GetAsync("series?match[]={job='actors'}")).ToJsonString());
-            Assert.Contains(collector.Spans, span =>
-                span.Text.Contains(nameof(DependencyUnavailableException), StringComparison.Ordinal)
+            var secrets = string.Join('|', _secretPatterns);
+            Assert.DoesNotMatch(
+                secrets,
+                (await prometheus.GetApiDataAsync("series?match[]={job='actors'}")).ToJsonString()
             );
-            Assert.All(collector.Spans, span => Assert.DoesNotMatch($"{secrets}|cannot be reached", span.Text));
-            Assert.All(collector.Spans.Where(span => span.Parent is ""), root =>
+            Assert.Contains(collector.Spans, span =>
+                span.RawText.Contains(nameof(DependencyUnavailableException), StringComparison.Ordinal)
+            );
+            Assert.All(collector.Spans, span => Assert.DoesNotMatch($"{secrets}|cannot be reached", span.RawText));
+            Assert.All(collector.Spans.Where(span => span.ParentId is ""), root =>
                 Assert.Matches("^(GET|PUT|POST) /(?!readyz|hubs)|Hub/", root.Name)
             );
             Assert.Matches(
@@ -161,7 +164,7 @@ public sealed class ClusterMonitoringTests
             AssertLogIsReadable(silo.Output);
             AssertLogIsReadable(api.Output);
             Assert.Contains(collector.Spans, span =>
-                span.Role is "api" && silo.Output.Contains($" trace={span.Trace}", StringComparison.Ordinal)
+                span.Role is "api" && silo.Output.Contains($" trace={span.TraceId}", StringComparison.Ordinal)
             );
         }
         finally
@@ -175,10 +178,10 @@ public sealed class ClusterMonitoringTests
         }
     }
 
-    private static IEnumerable<(string Query, string Legend)> ReadPanelQueries() =>
+    private static IEnumerable<(string Query, string Legend)> ReadDashboardQueries() =>
         JsonNode.Parse(
             Prometheus
-                .Read("dashboard.json")
+                .ReadMonitoringFile("dashboard.json")
                 .Replace("$job", "actors", StringComparison.Ordinal)
                 .Replace("$__rate_interval", "1m", StringComparison.Ordinal)
         )!["panels"]!
@@ -219,24 +222,26 @@ public sealed class ClusterMonitoringTests
         await PostAsync(client, $"/pointage/?uuid={venue.Readers[0]}", new { events = new[] { Scan() } });
         await using var hub = await HubClient.ConnectAsync(
             new Uri(client.BaseAddress!, $"/hubs/readers?reader={venue.Readers[1]}"),
-            Cancel
+            Cancellation
         );
-        await hub.InvokeAsync("Scan", Cancel, Scan());
+        await hub.InvokeAsync("Scan", Cancellation, Scan());
         foreach (var root in (string[])["POST /pointage", "ReadersHub/Scan"])
         {
-            var path = Assert.Single(await collector.WaitForPathsAsync(root, "INSERT INTO tally_event", 1, Cancel));
+            var path = Assert.Single(
+                await collector.WaitForSpanPathsAsync(root, "INSERT INTO tally_event", 1, Cancellation)
+            );
             Assert.Matches(
                 "^api:.* silo:IReaderGrain.* silo:ICertificateGrain.* silo:SQL write$",
                 string.Join(' ', path.Select(span => $"{span.Role}:{span.Name}"))
             );
-            Assert.NotEqual(path[0].Instance, path[^1].Instance);
+            Assert.NotEqual(path[0].ServiceInstanceId, path[^1].ServiceInstanceId);
         }
     }
 
     private static async Task<JsonNode> PostAsync(HttpClient client, string path, object body)
     {
-        using var response = await client.PostAsJsonAsync(path, body, Cancel);
-        var text = await response.Content.ReadAsStringAsync(Cancel);
+        using var response = await client.PostAsJsonAsync(path, body, Cancellation);
+        var text = await response.Content.ReadAsStringAsync(Cancellation);
         Assert.True(response.IsSuccessStatusCode, $"{path}: {text}");
         return JsonNode.Parse(text)!;
     }
@@ -252,7 +257,7 @@ public sealed class ClusterMonitoringTests
                 {
                     new
                     {
-                        username = Person,
+                        username = PersonName,
                         union_number = "1815",
                         student_number = (string?)null,
                     },
@@ -266,33 +271,39 @@ public sealed class ClusterMonitoringTests
                     "/print/file",
                     new
                     {
-                        surname = Person,
+                        surname = PersonName,
                         number = "1815",
-                        filename = $"{Person}.pdf",
+                        filename = $"{PersonName}.pdf",
                     }
                 )
             )["pin"]!;
         using var form = new MultipartFormDataContent
         {
             {
-                new ByteArrayContent(PdfBuilder.Pages(2)) { Headers = { ContentType = new("application/pdf") } },
+                new ByteArrayContent(PdfBuilder.WithPageCount(2))
+                {
+                    Headers = { ContentType = new("application/pdf") },
+                },
                 "file",
                 "a.pdf"
             },
         };
-        (await client.PostAsync($"/print/file/{pin}", form, Cancel)).EnsureSuccessStatusCode();
+        (await client.PostAsync($"/print/file/{pin}", form, Cancellation)).EnsureSuccessStatusCode();
         var token = (string)(await PostAsync(client, "/api/print/terminals", new { name = "Hall" }))["token"]!;
-        await using var terminal = await WindowsTerminal.ConnectAsync(client.BaseAddress!, token, Cancel);
-        var code = (string)(await terminal.ReadUntilAsync("qr_token", Cancel))["qr_token"]!;
+        await using var terminal = await WindowsTerminal.ConnectAsync(client.BaseAddress!, token, Cancellation);
+        var code = (string)(await terminal.ReadUntilMessageWithAsync("qr_token", Cancellation))["qr_token"]!;
         await PostAsync(client, "/print/qr", new { qr_token = code, files = new[] { pin } });
-        await terminal.DownloadFilesAsync(await terminal.ReadUntilAsync("files", Cancel), Cancel);
-        await client.GetStringAsync($"/api/print/members/search?search={Person}", Cancel);
-        _secrets.AddRange([pin, token, code]);
+        await terminal.DownloadFilesAsync(
+            await terminal.ReadUntilMessageWithAsync("files", Cancellation),
+            Cancellation
+        );
+        await client.GetStringAsync($"/api/print/members/search?search={PersonName}", Cancellation);
+        _secretPatterns.AddRange([pin, token, code]);
     }
 
-    private async Task MeetAndNotifyAsync(HttpClient client, PushServiceDouble push)
+    private async Task JoinMeetingAndSendNotificationAsync(HttpClient client, PushServiceDouble push)
     {
-        var created = await PostAsync(client, "/bbb/visio/meeting/", new { name = Person, idempotent_id = "one" });
+        var created = await PostAsync(client, "/bbb/visio/meeting/", new { name = PersonName, idempotent_id = "one" });
         var meeting = created["data"]!;
         await PostAsync(
             client,
@@ -300,18 +311,18 @@ public sealed class ClusterMonitoringTests
             new
             {
                 id = "ada",
-                name = Person,
-                email = $"{Person}@example.org",
+                name = PersonName,
+                email = $"{PersonName}@example.org",
                 invite = true,
             }
         );
         using var browser = new HttpClient { BaseAddress = client.BaseAddress };
-        await browser.GetAsync((string)meeting["join_agent_url"]!, Cancel);
+        await browser.GetAsync((string)meeting["join_agent_url"]!, Cancellation);
 
-        using var minted = await client.PostAsync($"/api/users/{Person}/tokens", content: null, Cancel);
+        using var minted = await client.PostAsync($"/api/users/{PersonName}/tokens", content: null, Cancellation);
         browser.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue(
             "Bearer",
-            (string)(await minted.Content.ReadFromJsonAsync<JsonNode>(Cancel))!["token"]!
+            (string)(await minted.Content.ReadFromJsonAsync<JsonNode>(Cancellation))!["token"]!
         );
         var device = push.Subscribe();
         await PostAsync(browser, "/push/subscriptions", device.ToJson());
@@ -320,11 +331,11 @@ public sealed class ClusterMonitoringTests
             "/api/notifications",
             new
             {
-                user = Person,
+                user = PersonName,
                 origin = "permits",
-                summary = Person,
+                summary = PersonName,
             }
         );
-        _secrets.AddRange([device.Endpoint.AbsolutePath, "checksum=", "moderatorPW"]);
+        _secretPatterns.AddRange([device.Endpoint.AbsolutePath, "checksum=", "moderatorPW"]);
     }
 }

@@ -6,12 +6,12 @@ public sealed class MonitoringGuideTests
     /// Runs the monitoring guide, whose commands include promtool's syntax check and the alert rule tests.
     /// </summary>
     [Fact]
-    public async Task Guide_AsWritten_Runs()
+    public async Task MonitoringGuide_AllCommandsSucceed()
     {
         Prerequisites.Require(Prerequisite.Prometheus);
         await using var guide = new Document("docs/operate/monitoring.md")
         {
-            Variables = { ["ASPNETCORE_URLS"] = $"http://127.0.0.1:{LoopbackPorts.Next()}" },
+            Variables = { ["ASPNETCORE_URLS"] = $"http://127.0.0.1:{LoopbackPorts.Allocate()}" },
         };
         Directory.CreateSymbolicLink(Path.Combine(guide.Folder, "deploy"), Repository.PathOf("deploy"));
 

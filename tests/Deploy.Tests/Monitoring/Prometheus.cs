@@ -9,16 +9,16 @@ internal sealed partial class Prometheus : IAsyncDisposable
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("actors-prometheus-");
     private readonly HttpClient _client = new()
     {
-        BaseAddress = new Uri($"http://127.0.0.1:{LoopbackPorts.Next()}/api/v1/"),
+        BaseAddress = new Uri($"http://127.0.0.1:{LoopbackPorts.Allocate()}/api/v1/"),
     };
     private readonly Process _process;
 
     public Prometheus(IEnumerable<string> targets)
     {
-        File.WriteAllText(Path.Combine(_folder.FullName, "alerts.yml"), Read("alerts.yml"));
+        File.WriteAllText(Path.Combine(_folder.FullName, "alerts.yml"), ReadMonitoringFile("alerts.yml"));
         File.WriteAllText(
             Path.Combine(_folder.FullName, "prometheus.yml"),
-            Read("prometheus.yml")
+            ReadMonitoringFile("prometheus.yml")
                 .Replace("15s", "1s", StringComparison.Ordinal)
                 .Replace(
                     "\"127.0.0.1:9464\"",
@@ -42,7 +42,7 @@ internal sealed partial class Prometheus : IAsyncDisposable
         )!;
     }
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     /// <summary>
     /// Matches a PromQL series selector with braces, such as <c>up{job="actors"}</c>. All selectors in
@@ -62,23 +62,23 @@ internal sealed partial class Prometheus : IAsyncDisposable
     )]
     private static partial Regex UsedLabelsPattern { get; }
 
-    public static string Read(string file) =>
+    public static string ReadMonitoringFile(string file) =>
         File.ReadAllText(Path.Combine(Repository.Root, "deploy/monitoring", file));
 
-    public async Task<JsonNode> GetAsync(string path) =>
-        (await _client.GetFromJsonAsync<JsonNode>(path, Cancel))!["data"]!;
+    public async Task<JsonNode> GetApiDataAsync(string path) =>
+        (await _client.GetFromJsonAsync<JsonNode>(path, Cancellation))!["data"]!;
 
     /// <summary>Waits until each query has a result.</summary>
-    public async Task UntilAsync(params IEnumerable<string> queries)
+    public async Task WaitForResultsAsync(params IEnumerable<string> queries)
     {
         var left = queries.ToList();
         for (var round = 0; left.Count > 0; round++)
         {
             Assert.True(round < 300, $"No result for:\n{string.Join('\n', left)}");
-            await Task.Delay(TimeSpan.FromMilliseconds(200), TimeProvider.System, Cancel);
+            await Task.Delay(TimeSpan.FromMilliseconds(200), TimeProvider.System, Cancellation);
             left = await left.ToAsyncEnumerable()
                 .Where(async (query, _) => !await HasResultAsync(query))
-                .ToListAsync(Cancel);
+                .ToListAsync(Cancellation);
         }
     }
 
@@ -92,7 +92,7 @@ internal sealed partial class Prometheus : IAsyncDisposable
         Assert.Matches(SelectorPattern, query);
         foreach (var selector in SelectorPattern.Matches(query).AsEnumerable())
         {
-            var known = (await GetAsync($"labels?match[]={Uri.EscapeDataString(selector.Value)}"))
+            var known = (await GetApiDataAsync($"labels?match[]={Uri.EscapeDataString(selector.Value)}"))
                 .AsArray()
                 .Select(label => (string)label!);
             var used = UsedLabelsPattern
@@ -119,7 +119,7 @@ internal sealed partial class Prometheus : IAsyncDisposable
     {
         try
         {
-            return (await GetAsync($"query?query={Uri.EscapeDataString(query)}"))["result"]!.AsArray().Count > 0;
+            return (await GetApiDataAsync($"query?query={Uri.EscapeDataString(query)}"))["result"]!.AsArray().Count > 0;
         }
         catch (HttpRequestException exception) when (exception.StatusCode is null or HttpStatusCode.ServiceUnavailable)
         {

@@ -5,21 +5,21 @@ namespace Actors.Grains.Tests.Jobs;
 /// <summary>Tests the scheduling of cluster-wide recurring jobs. The hourly log retention job is the example.</summary>
 public sealed class RecurringJobTests
 {
-    private readonly Faults _log = new();
+    private readonly StorageFaults _scanLogSpy = new();
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Retention_OnTwoSilos_RunsOncePerInterval()
+    public async Task RetentionJob_OnTwoSilos_RunsOncePerInterval()
     {
         // Disposing the cluster waits for running jobs to finish.
         await using (var cluster = await StartAsync())
         {
             cluster.Clock.Advance(TimeSpan.FromHours(1));
-            await Poll.UntilAsync(() => !_log.Deletions.IsEmpty, Cancel);
+            await Poll.UntilAsync(() => !_scanLogSpy.LogDeletionCutoffs.IsEmpty, Cancellation);
         }
 
-        Assert.Single(_log.Deletions);
+        Assert.Single(_scanLogSpy.LogDeletionCutoffs);
     }
 
     [Fact]
@@ -29,14 +29,15 @@ public sealed class RecurringJobTests
         var startedAt = cluster.Clock.GetUtcNow();
 
         await cluster.AdvanceUntilAsync(
-            () => Task.FromResult(!_log.Deletions.IsEmpty),
+            () => Task.FromResult(!_scanLogSpy.LogDeletionCutoffs.IsEmpty),
             TimeSpan.FromSeconds(1),
-            Cancel
+            Cancellation
         );
 
-        var ranAt = _log.Deletions.First() + new TallyingOptions().LogRetention;
+        var ranAt = _scanLogSpy.LogDeletionCutoffs.First() + new TallyingOptions().LogRetention;
         Assert.True(ranAt < startedAt.AddHours(1), $"The first run was at {ranAt:u}, after a start at {startedAt:u}.");
     }
 
-    private Task<GrainCluster> StartAsync() => GrainCluster.StartAsync(options => options.Services = _log.Install);
+    private Task<GrainCluster> StartAsync() =>
+        GrainCluster.StartAsync(options => options.ConfigureServices = _scanLogSpy.Install);
 }

@@ -9,7 +9,7 @@ public sealed class SiloJobLeaderTests
     [InlineData(SiloStatus.Joining, 2)]
     [InlineData(SiloStatus.ShuttingDown, 2)]
     [InlineData(SiloStatus.Dead, 2)]
-    public void FindLeader_ByStatusOfTheOldestSilo_ReturnsTheOldestActiveOne(SiloStatus oldest, int expected)
+    public void FindLeader_ReturnsTheOldestActiveSilo(SiloStatus oldest, int expected)
     {
         ClusterMember[] members =
         [

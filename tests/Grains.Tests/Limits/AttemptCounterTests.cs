@@ -3,7 +3,7 @@ namespace Actors.Grains.Tests.Limits;
 public sealed class AttemptCounterTests
 {
     [Fact]
-    public async Task Add_CountsPerClientAndExpires()
+    public async Task Attempts_AreCountedPerClient_AndExpireAfterTwoWindows()
     {
         await using var cluster = await GrainCluster.StartAsync();
         var counter = cluster.Grains.GetAttemptCounterGrain("codes", "192.0.2.1");
@@ -15,10 +15,10 @@ public sealed class AttemptCounterTests
         Assert.Equal(1, (await counter.CountAsync("192.0.2.2")).Now);
         Assert.Equal(0, (await counter.CountAsync("192.0.2.3")).Now);
 
-        cluster.Clock.Advance(AttemptTable.Window);
+        cluster.Clock.Advance(AttemptTable.WindowLength);
         var tally = await counter.CountAsync("192.0.2.1");
         Assert.Equal((2, 0), (tally.Before, tally.Now));
-        cluster.Clock.Advance(AttemptTable.Window);
+        cluster.Clock.Advance(AttemptTable.WindowLength);
         Assert.Equal(0, (await counter.CountAsync("192.0.2.1")).Before);
     }
 

@@ -3,69 +3,69 @@ namespace Actors.Grains.Tests.Meetings;
 /// <summary>Tests that each invitation is mailed exactly once, despite failures.</summary>
 public sealed class InvitationTests
 {
-    private static readonly LinkContent s_marie = MeetingWorld.CreateLinkContent(email: "marie@example.org");
+    private static readonly LinkDefinition s_linkWithEmail = MeetingWorld.CreateLinkContent(email: "marie@example.org");
 
     [Fact]
     public async Task Invite_Repeated_SendsOneMailEvenAfterTheQueueIsPurged()
     {
         await using var world = await MeetingWorld.StartAsync();
 
-        await world.AddLinkAsync(s_marie, invites: true);
-        await world.AddLinkAsync(s_marie, invites: true);
-        await world.InviteAgainAsync();
-        Assert.Equal(["PUBLISH 0"], await world.TakeMailsAsync());
+        await world.AddLinkAsync(s_linkWithEmail, invites: true);
+        await world.AddLinkAsync(s_linkWithEmail, invites: true);
+        await world.ResendInvitationAsync();
+        Assert.Equal(["PUBLISH 0"], await world.DequeueInvitationMailsAsync());
 
         world.AdvanceDays(40);
         await world.DeleteSentMailsAsync();
-        await world.AddLinkAsync(s_marie, invites: true);
-        Assert.Empty(await world.TakeMailsAsync());
+        await world.AddLinkAsync(s_linkWithEmail, invites: true);
+        Assert.Empty(await world.DequeueInvitationMailsAsync());
     }
 
     [Fact]
-    public async Task Invite_ResentThenRevoked_IncrementsTheSequenceNumber()
+    public async Task Invite_ResentThenRevoked_IncrementsTheCalendarSequenceNumber()
     {
         await using var world = await MeetingWorld.StartAsync();
-        await world.AddLinkAsync(s_marie);
-        Assert.Empty(await world.TakeMailsAsync());
+        await world.AddLinkAsync(s_linkWithEmail);
+        Assert.Empty(await world.DequeueInvitationMailsAsync());
 
-        await world.AddLinkAsync(s_marie, invites: true);
+        await world.AddLinkAsync(s_linkWithEmail, invites: true);
         world.Advance(TimeSpan.FromMinutes(1));
-        await world.InviteAgainAsync();
-        Assert.Equal(["PUBLISH 0", "PUBLISH 1"], await world.TakeMailsAsync());
+        await world.ResendInvitationAsync();
+        Assert.Equal(["PUBLISH 0", "PUBLISH 1"], await world.DequeueInvitationMailsAsync());
 
         await world.Meeting.RevokeLinkAsync("marie");
         await world.Meeting.RevokeLinkAsync("marie");
-        Assert.Equal(["CANCEL 2"], await world.TakeMailsAsync());
+        Assert.Equal(["CANCEL 2"], await world.DequeueInvitationMailsAsync());
         await world.DeleteSentMailsAsync();
         await world.Meeting.RevokeLinkAsync("marie");
-        Assert.Empty(await world.TakeMailsAsync());
+        Assert.Empty(await world.DequeueInvitationMailsAsync());
     }
 
     [Fact]
-    public async Task Revoke_UninvitedLink_SendsNoMail()
+    public async Task RevokeLink_NoInvitationWasSent_SendsNoMail()
     {
         await using var world = await MeetingWorld.StartAsync();
-        await world.AddLinkAsync(s_marie);
+        await world.AddLinkAsync(s_linkWithEmail);
 
         await world.Meeting.RevokeLinkAsync("marie");
 
-        Assert.Empty(await world.TakeMailsAsync());
+        Assert.Empty(await world.DequeueInvitationMailsAsync());
     }
 
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task Invite_EnqueueFails_IsSentOnce(bool isRepeated)
+    public async Task Invite_FirstEnqueueFails_IsSentOnceOnRetry(bool isRepeated)
     {
         await using var world = await MeetingWorld.StartAsync();
-        world.MailFaults.FailsEnqueue = true;
-        await Assert.ThrowsAnyAsync<Exception>(() => world.AddLinkAsync(s_marie, invites: true));
+        world.MailFaults.ShouldFailEnqueue = true;
+        await Assert.ThrowsAnyAsync<Exception>(() => world.AddLinkAsync(s_linkWithEmail, invites: true));
         await world.Cluster.RestartAsync(graceful: false);
-        world.MailFaults.FailsEnqueue = false;
+        world.MailFaults.ShouldFailEnqueue = false;
 
         if (isRepeated)
         {
-            await world.AddLinkAsync(s_marie, invites: true);
+            await world.AddLinkAsync(s_linkWithEmail, invites: true);
         }
         else
         {
@@ -73,28 +73,28 @@ public sealed class InvitationTests
         }
 
         await world.WaitForQueuedMailAsync();
-        Assert.Equal(["PUBLISH 0"], await world.TakeMailsAsync());
+        Assert.Equal(["PUBLISH 0"], await world.DequeueInvitationMailsAsync());
         await RunDailyReminderAsync(world);
-        Assert.Empty(await world.TakeMailsAsync());
+        Assert.Empty(await world.DequeueInvitationMailsAsync());
     }
 
     [Fact]
     public async Task Invite_EnqueueResponseLost_IsSentOnce()
     {
         await using var world = await MeetingWorld.StartAsync();
-        world.MailFaults.LosesResponses = true;
-        await Assert.ThrowsAnyAsync<Exception>(() => world.AddLinkAsync(s_marie, invites: true));
-        world.MailFaults.LosesResponses = false;
+        world.MailFaults.ShouldFailAfterStoring = true;
+        await Assert.ThrowsAnyAsync<Exception>(() => world.AddLinkAsync(s_linkWithEmail, invites: true));
+        world.MailFaults.ShouldFailAfterStoring = false;
 
-        await world.AddLinkAsync(s_marie, invites: true);
+        await world.AddLinkAsync(s_linkWithEmail, invites: true);
 
-        Assert.Equal(["PUBLISH 0"], await world.TakeMailsAsync());
+        Assert.Equal(["PUBLISH 0"], await world.DequeueInvitationMailsAsync());
     }
 
     private static async Task RunDailyReminderAsync(MeetingWorld world)
     {
-        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingWorld.ExpiryReminder);
+        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingWorld.ExpiryReminderName);
         world.AdvanceDays(1);
-        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingWorld.ExpiryReminder);
+        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingWorld.ExpiryReminderName);
     }
 }

@@ -18,7 +18,7 @@ public sealed class LinkTests
         Assert.Equal((MeetingStatus.Done, null), await TryJoinAsync());
         world.AdvanceSeconds(1);
         Assert.Equal((MeetingStatus.TooLate, closes), await TryJoinAsync());
-        Assert.Equal(2, (await world.GetSingleLinkAsync()).Joined);
+        Assert.Equal(2, (await world.GetOnlyLinkAsync()).Joined);
 
         async Task<(MeetingStatus, DateTimeOffset?)> TryJoinAsync()
         {
@@ -41,7 +41,7 @@ public sealed class LinkTests
         Assert.Equal(MeetingStatus.Done, (await world.JoinAsync(link, "a")).Status);
         world.AdvanceSeconds(1);
         Assert.Equal(MeetingStatus.Used, (await world.JoinAsync(link, "a")).Status);
-        Assert.Equal(2, (await world.GetSingleLinkAsync()).Joined);
+        Assert.Equal(2, (await world.GetOnlyLinkAsync()).Joined);
     }
 
     [Fact]
@@ -56,7 +56,7 @@ public sealed class LinkTests
             MeetingStatus.Unavailable,
             (await world.AdvanceUntilCompletedAsync(world.JoinAsync(link, "a"))).Status
         );
-        Assert.Null((await world.GetSingleLinkAsync()).FirstUsed);
+        Assert.Null((await world.GetOnlyLinkAsync()).FirstUsed);
 
         world.Bbb.IsUnavailable = false;
         world.AdvanceSeconds(2);
@@ -69,9 +69,9 @@ public sealed class LinkTests
         await using var world = await MeetingWorld.StartAsync();
         var link = await world.AddLinkAsync(MeetingWorld.CreateLinkContent(single: true));
 
-        world.StateFaults.FailingState = "meeting";
+        world.StateFaults.StateNameToFail = "meeting";
         await Assert.ThrowsAnyAsync<Exception>(() => world.JoinAsync(link, "a"));
-        world.StateFaults.FailingState = null;
+        world.StateFaults.StateNameToFail = null;
 
         Assert.Equal(MeetingStatus.Done, (await world.JoinAsync(link, "b")).Status);
         Assert.Equal(MeetingStatus.Used, (await world.JoinAsync(link, "a")).Status);
@@ -83,9 +83,9 @@ public sealed class LinkTests
         await using var world = await MeetingWorld.StartAsync();
         var link = await world.AddLinkAsync(MeetingWorld.CreateLinkContent(single: true));
 
-        world.StateFaults.LostWriteResponses = "meeting";
+        world.StateFaults.StateNameToFailAfterWrite = "meeting";
         await Assert.ThrowsAnyAsync<Exception>(() => world.JoinAsync(link, "a"));
-        world.StateFaults.LostWriteResponses = null;
+        world.StateFaults.StateNameToFailAfterWrite = null;
 
         Assert.Equal(MeetingStatus.Used, (await world.JoinAsync(link, "b")).Status);
         Assert.Equal(MeetingStatus.Done, (await world.JoinAsync(link, "a")).Status);
@@ -97,11 +97,11 @@ public sealed class LinkTests
         await using var world = await MeetingWorld.StartAsync();
         var link = await world.AddLinkAsync(MeetingWorld.CreateLinkContent());
         world.AdvanceSeconds(5);
-        var (created, held) = (world.Bbb.CreateCalls, new TaskCompletionSource());
-        world.Bbb.CreateGate = held;
+        var (created, held) = (world.Bbb.CreateCallCount, new TaskCompletionSource());
+        world.Bbb.CreateCallBlocker = held;
 
         var before = world.JoinAsync(link, "a");
-        await MeetingWorld.WaitUntilAsync(() => Task.FromResult(world.Bbb.CreateCalls > created));
+        await MeetingWorld.WaitUntilAsync(() => Task.FromResult(world.Bbb.CreateCallCount > created));
         var revoked = world.Meeting.RevokeLinkAsync("marie");
         Assert.False(revoked.IsCompleted);
         held.SetResult();
@@ -109,11 +109,11 @@ public sealed class LinkTests
         Assert.Equal(MeetingStatus.Done, (await before).Status);
         Assert.NotNull((await revoked).Link!.Revoked);
         Assert.Equal(MeetingStatus.Revoked, (await world.JoinAsync(link, "b")).Status);
-        Assert.Equal(1, (await world.GetSingleLinkAsync()).Joined);
+        Assert.Equal(1, (await world.GetOnlyLinkAsync()).Joined);
     }
 
     [Fact]
-    public async Task Revoke_DuringConcurrentJoins_ReportsHowManySucceeded()
+    public async Task Revoke_DuringConcurrentJoins_ReportsTheNumberOfSuccessfulJoins()
     {
         await using var world = await MeetingWorld.StartAsync();
         var link = await world.AddLinkAsync(MeetingWorld.CreateLinkContent());

@@ -14,19 +14,19 @@ public sealed class MeetingTimeTests
         await AdvanceDaysAsync(world, 2);
         Assert.NotNull(await world.Meeting.GetAsync());
 
-        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingWorld.ExpiryReminder);
+        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingWorld.ExpiryReminderName);
         world.AdvanceDays(2);
         await MeetingWorld.WaitUntilAsync(async () => await world.Meeting.GetAsync() is null);
         Assert.Equal(MeetingStatus.Unknown, (await world.JoinAsync(link)).Status);
 
-        await world.CreateAsync();
+        await world.CreateMeetingAsync();
         var newLink = await world.AddLinkAsync(MeetingWorld.CreateLinkContent());
         Assert.NotEqual(link.Key, newLink.Key);
         Assert.Equal(MeetingStatus.Unknown, (await world.JoinAsync(link)).Status);
     }
 
     [Fact]
-    public async Task Meeting_InTheFuture_IsKept()
+    public async Task Meeting_ThatStartsInTheFuture_DoesNotExpire()
     {
         await using var world = await MeetingWorld.StartAsync(keepFor: TimeSpan.FromHours(1));
 
@@ -40,19 +40,19 @@ public sealed class MeetingTimeTests
     {
         await using var world = await MeetingWorld.StartAsync();
         await world.AddLinkAsync(MeetingWorld.CreateLinkContent(email: "marie@example.org"), invites: true);
-        await world.TakeMailsAsync();
+        await world.DequeueInvitationMailsAsync();
         // The wait below looks for a timer that is due in one minute. Advance by a second first, so that it cannot
         // match an unrelated one-minute timer that is already running.
         world.AdvanceSeconds(1);
-        world.MailFaults.FailsEnqueue = true;
-        await Assert.ThrowsAnyAsync<Exception>(() => world.Meeting.EndAsync(close: true));
-        world.MailFaults.FailsEnqueue = false;
+        world.MailFaults.ShouldFailEnqueue = true;
+        await Assert.ThrowsAnyAsync<Exception>(() => world.Meeting.EndConferenceAsync(close: true));
+        world.MailFaults.ShouldFailEnqueue = false;
 
         await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, "remind");
         world.AdvanceSeconds(60);
 
         await world.WaitForQueuedMailAsync();
-        Assert.Equal(["CANCEL 1"], await world.TakeMailsAsync());
+        Assert.Equal(["CANCEL 1"], await world.DequeueInvitationMailsAsync());
     }
 
     [Fact]
@@ -65,35 +65,35 @@ public sealed class MeetingTimeTests
         );
         world.Bbb.IsUnavailable = true;
 
-        Assert.Equal(MeetingStatus.Unavailable, await world.Meeting.EndAsync(close: true));
+        Assert.Equal(MeetingStatus.Unavailable, await world.Meeting.EndConferenceAsync(close: true));
 
-        await list.RemoveAsync(world.Id, cancel);
+        await list.RemoveAsync(world.MeetingId, cancel);
         await world.Cluster.Services.GetRequiredService<MeetingListMigration>().MigrateAsync(cancel);
         Assert.Equal(
             world.Now,
-            Assert.Single((await list.ListAsync(new(), [world.Id], from: null, cancel)).Items).Closed
+            Assert.Single((await list.ListAsync(new(), [world.MeetingId], from: null, cancel)).Items).Closed
         );
     }
 
     [Fact]
-    public async Task Join_SoonAfterAnother_CallsBigBlueButtonOnce()
+    public async Task Join_TwiceWithinASecond_CallsBigBlueButtonOnce()
     {
         await using var world = await MeetingWorld.StartAsync();
         var link = await world.AddLinkAsync(MeetingWorld.CreateLinkContent());
         world.AdvanceSeconds(10);
-        var before = world.Bbb.CreateCalls;
+        var before = world.Bbb.CreateCallCount;
 
         await world.JoinAsync(link, "a");
         world.AdvanceSeconds(0.9);
         await world.JoinAsync(link, "b");
-        Assert.Equal(1, world.Bbb.CreateCalls - before);
+        Assert.Equal(1, world.Bbb.CreateCallCount - before);
         world.AdvanceSeconds(0.1);
         await world.JoinAsync(link, "c");
-        Assert.Equal(2, world.Bbb.CreateCalls - before);
+        Assert.Equal(2, world.Bbb.CreateCallCount - before);
     }
 
     [Fact]
-    public async Task Server_WhileAMeetingIsWatchedOrRunning_IsPolledOnEveryTick()
+    public async Task BbbServer_IsPolledOftenOnlyWhileAMeetingIsRunningOrItsStatusIsRequested()
     {
         await using var world = await MeetingWorld.StartAsync();
         // Wait until the next poll is scheduled. The first poll may still be running.
@@ -103,15 +103,15 @@ public sealed class MeetingTimeTests
             TestContext.Current.CancellationToken
         );
         // For the first two minutes, even an idle server is polled on every tick. Skip that period before measuring.
-        await AdvanceTicksAsync(world, 50);
+        await AdvanceAndCountPollsAsync(world, 50);
 
-        Assert.InRange(await AdvanceTicksAsync(world, 100), 9, 11);
+        Assert.InRange(await AdvanceAndCountPollsAsync(world, 100), 9, 11);
         await world.Meeting.GetAsync();
-        await world.Cluster.Grains.GetBbbServerGrain(MeetingWorld.Server).GetPresenceAsync(world.Id);
-        Assert.Equal(20, await AdvanceTicksAsync(world, 20));
-        world.Bbb.SetParticipants(world.Id, 2);
-        await AdvanceTicksAsync(world, 60);
-        Assert.Equal(100, await AdvanceTicksAsync(world, 100));
+        await world.Cluster.Grains.GetBbbServerGrain(MeetingWorld.BbbServerName).GetPresenceAsync(world.MeetingId);
+        Assert.Equal(20, await AdvanceAndCountPollsAsync(world, 20));
+        world.Bbb.SetParticipantCount(world.MeetingId, 2);
+        await AdvanceAndCountPollsAsync(world, 60);
+        Assert.Equal(100, await AdvanceAndCountPollsAsync(world, 100));
         Assert.True((await world.Meeting.GetPresenceAsync())!.Running);
     }
 
@@ -119,17 +119,17 @@ public sealed class MeetingTimeTests
     {
         for (var i = 0; i < days; i++)
         {
-            await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingWorld.ExpiryReminder);
+            await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingWorld.ExpiryReminderName);
             world.AdvanceDays(1);
         }
 
-        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingWorld.ExpiryReminder);
+        await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, MeetingWorld.ExpiryReminderName);
     }
 
     /// <summary>Advances by a number of poll intervals and returns how often BigBlueButton was polled.</summary>
-    private static async Task<int> AdvanceTicksAsync(MeetingWorld world, int ticks)
+    private static async Task<int> AdvanceAndCountPollsAsync(MeetingWorld world, int ticks)
     {
-        var before = world.Bbb.GetMeetingsCalls;
+        var before = world.Bbb.GetMeetingsCallCount;
         for (var i = 0; i < ticks; i++)
         {
             world.Advance(MeetingWorld.PollInterval);
@@ -137,7 +137,7 @@ public sealed class MeetingTimeTests
             await Poll.UntilAsync(() => IsNextPollScheduled(world), TestContext.Current.CancellationToken);
         }
 
-        return world.Bbb.GetMeetingsCalls - before;
+        return world.Bbb.GetMeetingsCallCount - before;
     }
 
     private static bool IsNextPollScheduled(MeetingWorld world) =>

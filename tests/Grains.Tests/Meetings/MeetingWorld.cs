@@ -5,10 +5,10 @@ namespace Actors.Grains.Tests.Meetings;
 /// <summary>A test cluster with one meeting and a fake clock.</summary>
 internal sealed class MeetingWorld : IAsyncDisposable
 {
-    public const string Server = "visio";
+    public const string BbbServerName = "visio";
 
     /// <summary>The name of the Orleans reminder that deletes an expired meeting.</summary>
-    public const string ExpiryReminder = "expiry";
+    public const string ExpiryReminderName = "expiry";
 
     /// <summary>
     /// The BigBlueButton poll interval. The value is deliberately unusual, because tests recognize the poll timer by
@@ -18,7 +18,7 @@ internal sealed class MeetingWorld : IAsyncDisposable
 
     private const string PublicOrigin = "https://counter.example.org";
 
-    private MeetingWorld(GrainCluster cluster, ScriptedBbb bbb, FaultyMails mails, Faults states)
+    private MeetingWorld(GrainCluster cluster, ScriptedBbb bbb, MailQueueFaults mails, StorageFaults states)
     {
         Cluster = cluster;
         Bbb = bbb;
@@ -30,30 +30,30 @@ internal sealed class MeetingWorld : IAsyncDisposable
 
     public ScriptedBbb Bbb { get; }
 
-    public FaultyMails MailFaults { get; }
+    public MailQueueFaults MailFaults { get; }
 
-    public Faults StateFaults { get; }
+    public StorageFaults StateFaults { get; }
 
-    public Guid Id { get; } = Guid.NewGuid();
+    public Guid MeetingId { get; } = Guid.NewGuid();
 
     public DateTimeOffset Now => Cluster.Clock.GetUtcNow();
 
-    public IMeetingGrain Meeting => Cluster.Grains.GetMeetingGrain(Id);
+    public IMeetingGrain Meeting => Cluster.Grains.GetMeetingGrain(MeetingId);
 
     public static async Task<MeetingWorld> StartAsync(TimeSpan? keepFor = null)
     {
-        var (bbb, mails, states) = (new ScriptedBbb(), new FaultyMails(), new Faults());
+        var (bbb, mails, states) = (new ScriptedBbb(), new MailQueueFaults(), new StorageFaults());
         var cluster = await GrainCluster.StartAsync(options =>
-            options.Services = services =>
+            options.ConfigureServices = services =>
             {
-                services.AddConferences();
+                services.AddSharedMeetingServices();
                 services.AddSingleton(
                     Options.Create(
                         new MeetingOptions
                         {
                             Servers = new Dictionary<string, BbbServerOptions>(StringComparer.Ordinal)
                             {
-                                [Server] = new()
+                                [BbbServerName] = new()
                                 {
                                     Url = new Uri("https://bbb.example.org/bigbluebutton/"),
                                     Secret = "s",
@@ -66,24 +66,24 @@ internal sealed class MeetingWorld : IAsyncDisposable
                 );
                 services.AddSingleton<IBbbApi>(bbb);
                 services.AddSingleton(new MailOptions { From = "counter@example.org" });
-                services.AddMail(sends: false);
+                services.AddMail(sendsMail: false);
                 mails.Install(services);
                 states.Install(services);
             }
         );
         var world = new MeetingWorld(cluster, bbb, mails, states);
-        await world.CreateAsync();
+        await world.CreateMeetingAsync();
         return world;
     }
 
-    public async Task CreateAsync() =>
+    public async Task CreateMeetingAsync() =>
         Assert.Equal(
             MeetingStatus.Done,
             (
                 await Meeting.CreateAsync(
                     new CreateMeeting(
-                        new MeetingContent(
-                            Server,
+                        new MeetingDefinition(
+                            BbbServerName,
                             "form-1",
                             "RDV",
                             [],
@@ -101,21 +101,22 @@ internal sealed class MeetingWorld : IAsyncDisposable
             ).Status
         );
 
-    public static LinkContent CreateLinkContent(
+    public static LinkDefinition CreateLinkContent(
         bool single = false,
         DateTimeOffset? opens = null,
         DateTimeOffset? closes = null,
         string? email = null
     ) => new("marie", MeetingRole.User, "Marie", email, User: null, single, opens, closes, "fr");
 
-    public async Task<LinkInfo> AddLinkAsync(LinkContent link, bool invites = false)
+    public async Task<LinkInfo> AddLinkAsync(LinkDefinition link, bool invites = false)
     {
         var outcome = await Meeting.AddLinkAsync(new AddLink(link, invites, PublicOrigin));
         Assert.Equal(LinkStatus.Done, outcome.Status);
         return outcome.Link!;
     }
 
-    public async Task<LinkInfo> InviteAgainAsync() => (await Meeting.InviteAsync("marie", PublicOrigin)).Link!;
+    public async Task<LinkInfo> ResendInvitationAsync() =>
+        (await Meeting.SendInvitationAsync("marie", PublicOrigin)).Link!;
 
     /// <summary>
     /// Joins the meeting through a personal link. By default, also gives the confirmation that a single-use link needs.
@@ -123,7 +124,7 @@ internal sealed class MeetingWorld : IAsyncDisposable
     public async Task<JoinOutcome> JoinAsync(LinkInfo link, string visitor = "a", bool confirms = true) =>
         (await Meeting.JoinByLinkAsync(new JoinByLink(link.Key, visitor, confirms))).Outcome;
 
-    public async Task<LinkInfo> GetSingleLinkAsync() => Assert.Single((await Meeting.GetLinksAsync())!.Value);
+    public async Task<LinkInfo> GetOnlyLinkAsync() => Assert.Single((await Meeting.GetLinksAsync())!.Value);
 
     public void Advance(TimeSpan time) => Cluster.Clock.Advance(time);
 
@@ -144,7 +145,7 @@ internal sealed class MeetingWorld : IAsyncDisposable
     }
 
     /// <summary>Dequeues the pending mails and returns the iCalendar method and sequence number of each.</summary>
-    public async Task<ImmutableArray<string>> TakeMailsAsync()
+    public async Task<ImmutableArray<string>> DequeueInvitationMailsAsync()
     {
         var store = Cluster.Services.GetRequiredService<MailStore>();
         var mails = await store.ClaimDueAsync(Now, Now.AddYears(1), 100, TestContext.Current.CancellationToken);
@@ -166,7 +167,7 @@ internal sealed class MeetingWorld : IAsyncDisposable
         WaitUntilAsync(async () =>
             await Cluster
                 .Services.GetRequiredService<MailStore>()
-                .GetNextDueAsync(TestContext.Current.CancellationToken)
+                .GetNextDueTimeAsync(TestContext.Current.CancellationToken)
                 is not null
         );
 

@@ -4,7 +4,7 @@ namespace Actors.Grains.Tests.Meetings;
 public sealed class ReminderTests
 {
     private const string ReminderName = "remind";
-    private static readonly DateTimeOffset s_start = new(2026, 1, 7, 9, 0, 0, TimeSpan.Zero);
+    private static readonly DateTimeOffset s_meetingStart = new(2026, 1, 7, 9, 0, 0, TimeSpan.Zero);
 
     [Fact]
     public async Task LinkHolder_IsRemindedOnce_FifteenMinutesBeforeTheMeeting()
@@ -32,20 +32,20 @@ public sealed class ReminderTests
             "Votre rendez-vous commence à 10:00 (Europe/Paris). Ouvrez cette notification pour le rejoindre.",
             reminder.Body
         );
-        Assert.Equal($"https://counter.example.org/meeting/{world.Id:D}#link={link.Key}", reminder.Url);
-        Assert.Equal(s_start.AddHours(1), reminder.ValidTo);
+        Assert.Equal($"https://counter.example.org/meeting/{world.MeetingId:D}#link={link.Key}", reminder.Url);
+        Assert.Equal(s_meetingStart.AddHours(1), reminder.ValidTo);
         world.Advance(TimeSpan.FromMinutes(10));
         Assert.Single(await ListNotificationsAsync(world, "marie"));
     }
 
     [Fact]
-    public async Task Reminder_IsSkippedForARevokedLink_ButStillSentForALaterLink()
+    public async Task Reminder_IsSkippedForARevokedLink_AndDelayedForALinkThatOpensLater()
     {
         await using var world = await StartAsync();
         await world.AddLinkAsync(MeetingWorld.CreateLinkContent() with { Id = "gone", User = "gone" });
         await world.AddLinkAsync(MeetingWorld.CreateLinkContent() with { Id = "there", User = "there" });
         await world.AddLinkAsync(
-            MeetingWorld.CreateLinkContent(opens: s_start.AddMinutes(30)) with
+            MeetingWorld.CreateLinkContent(opens: s_meetingStart.AddMinutes(30)) with
             {
                 Id = "later",
                 User = "later",
@@ -56,7 +56,7 @@ public sealed class ReminderTests
         await AdvanceAsync(world, TimeSpan.FromMinutes(50));
         await AdvanceUntilRemindedAsync(world, "there");
         Assert.Empty(await ListNotificationsAsync(world, "later"));
-        await WaitForReminderScheduledAsync(world, s_start.AddMinutes(15));
+        await WaitForReminderScheduledAsync(world, s_meetingStart.AddMinutes(15));
         await AdvanceAsync(world, TimeSpan.FromMinutes(30));
 
         await AdvanceUntilRemindedAsync(world, "later");
@@ -79,7 +79,7 @@ public sealed class ReminderTests
     {
         var world = await MeetingWorld.StartAsync();
         world.AdvanceDays(2);
-        Assert.Equal(s_start, world.Now.AddHours(1));
+        Assert.Equal(s_meetingStart, world.Now.AddHours(1));
         return world;
     }
 
@@ -118,6 +118,6 @@ public sealed class ReminderTests
         (
             await world
                 .Cluster.Grains.GetUserGrain(user)
-                .ListAsync(new ListNotifications(IsNew: true, Before: null, 10))
+                .ListNotificationsAsync(new ListNotifications(IsNew: true, Before: null, 10))
         ).Items;
 }

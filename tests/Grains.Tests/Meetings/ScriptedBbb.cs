@@ -6,21 +6,21 @@ namespace Actors.Grains.Tests.Meetings;
 internal sealed class ScriptedBbb : IBbbApi
 {
     private readonly ConcurrentDictionary<string, int> _participantCounts = new(StringComparer.Ordinal);
-    private int _createCalls;
-    private int _getMeetingsCalls;
+    private int _createCallCount;
+    private int _getMeetingsCallCount;
 
     /// <summary>Whether calls fail as if they had timed out.</summary>
     public bool IsUnavailable { get; set; }
 
     /// <summary>If set, create calls wait for this task before responding.</summary>
-    public TaskCompletionSource? CreateGate { get; set; }
+    public TaskCompletionSource? CreateCallBlocker { get; set; }
 
-    public int CreateCalls => Volatile.Read(ref _createCalls);
+    public int CreateCallCount => Volatile.Read(ref _createCallCount);
 
-    public int GetMeetingsCalls => Volatile.Read(ref _getMeetingsCalls);
+    public int GetMeetingsCallCount => Volatile.Read(ref _getMeetingsCallCount);
 
     /// <summary>Sets the number of participants in a conference.</summary>
-    public void SetParticipants(Guid meeting, int people) => _participantCounts[meeting.ToString("D")] = people;
+    public void SetParticipantCount(Guid meeting, int people) => _participantCounts[meeting.ToString("D")] = people;
 
     public async Task<BbbCreateResult> CreateAsync(
         string server,
@@ -28,8 +28,8 @@ internal sealed class ScriptedBbb : IBbbApi
         CancellationToken cancellationToken
     )
     {
-        Interlocked.Increment(ref _createCalls);
-        if (CreateGate is { } held)
+        Interlocked.Increment(ref _createCallCount);
+        if (CreateCallBlocker is { } held)
         {
             await held.Task.WaitAsync(cancellationToken);
         }
@@ -39,13 +39,13 @@ internal sealed class ScriptedBbb : IBbbApi
         return new BbbCreateResult(Problem: null, [new("createTime", "1531155809613")]);
     }
 
-    public Task<ImmutableArray<BbbMeeting>> GetMeetingsAsync(string server, CancellationToken cancellationToken)
+    public Task<ImmutableArray<BbbConferenceInfo>> GetMeetingsAsync(string server, CancellationToken cancellationToken)
     {
-        Interlocked.Increment(ref _getMeetingsCalls);
+        Interlocked.Increment(ref _getMeetingsCallCount);
         ThrowIfUnavailable();
         return Task.FromResult(
             _participantCounts
-                .Select(pair => new BbbMeeting(pair.Key, pair.Value > 0, pair.Value, 0))
+                .Select(pair => new BbbConferenceInfo(pair.Key, pair.Value > 0, pair.Value, 0))
                 .ToImmutableArray()
         );
     }

@@ -14,11 +14,11 @@ public sealed class DeliveryRulesTests
     [InlineData(PushAnswerKind.Retry, 503, DeliveryState.Retrying)]
     public void GetResult_PushResponse_MapsToADeliveryState(PushAnswerKind kind, int status, DeliveryState expected)
     {
-        var result = GetResultAfter(new PushResponse(kind, status, RetryAfter: null, Detail: null), attempts: 0);
+        var result = GetResultForResponse(new PushResponse(kind, status, RetryAfter: null, Detail: null), attempts: 0);
 
         Assert.Equal(
             (expected, status, kind is not PushAnswerKind.Forbidden),
-            (result.State, result.Status, result.IsAttempt)
+            (result.State, result.Status, result.WasAttempted)
         );
     }
 
@@ -32,7 +32,7 @@ public sealed class DeliveryRulesTests
     public void GetResult_TransientFailure_BacksOffExponentiallyUpToAnHour(int attempts, double random, string wait) =>
         Assert.Equal(
             s_now + TimeSpan.Parse(wait, CultureInfo.InvariantCulture),
-            GetResultAfter(BusyResponse(retryAfter: null), attempts, random).Due
+            GetResultForResponse(CreateBusyResponse(retryAfter: null), attempts, random).RetryAt
         );
 
     [Theory]
@@ -45,10 +45,16 @@ public sealed class DeliveryRulesTests
         Assert.Equal(expected, DeliveryRules.AllowsSilentPush($"https://{host}/1", label));
 
     [Fact]
-    public void GetResult_RetryAfter_IsHonoredOrExpiresTheDelivery()
+    public void GetResult_WithRetryAfter_PostponesTheDelivery_OrExpiresItIfTooLate()
     {
-        Assert.Equal(s_now.AddHours(2), GetResultAfter(BusyResponse(TimeSpan.FromHours(2)), attempts: 0).Due);
-        Assert.Equal(DeliveryState.Expired, GetResultAfter(BusyResponse(TimeSpan.FromHours(24)), attempts: 0).State);
+        Assert.Equal(
+            s_now.AddHours(2),
+            GetResultForResponse(CreateBusyResponse(TimeSpan.FromHours(2)), attempts: 0).RetryAt
+        );
+        Assert.Equal(
+            DeliveryState.Expired,
+            GetResultForResponse(CreateBusyResponse(TimeSpan.FromHours(24)), attempts: 0).State
+        );
     }
 
     [Theory]
@@ -68,12 +74,12 @@ public sealed class DeliveryRulesTests
     }
 
     [Fact]
-    public void Health_AfterFiveFailures_BacksOffUntilTheServiceResponds()
+    public void CircuitBreaker_AfterFiveFailures_BacksOffUntilThePushServiceResponds()
     {
         var (health, now, pauses) = (new PushServiceCircuitBreaker(), s_now, new List<double>());
         for (var i = 0; i < 11; i++)
         {
-            Assert.Equal(i == 4, health.RecordResponse(BusyResponse(retryAfter: null), now));
+            Assert.Equal(i == 4, health.RecordResponse(CreateBusyResponse(retryAfter: null), now));
             pauses.Add(Math.Max(0, (health.PausedUntil - now).TotalSeconds));
             now = health.PausedUntil > now ? health.PausedUntil : now;
         }
@@ -85,21 +91,21 @@ public sealed class DeliveryRulesTests
     }
 
     [Fact]
-    public void PushServiceHealth_AfterRecovery_StillHonorsRetryAfter()
+    public void CircuitBreaker_AfterRecovery_StillHonorsRetryAfter()
     {
         var health = new PushServiceCircuitBreaker();
         health.Pause(s_now.AddMinutes(5));
 
-        health.Recover();
+        health.MarkAvailable();
 
         Assert.Equal(s_now.AddMinutes(5), health.PausedUntil);
     }
 
-    private static PushResponse BusyResponse(TimeSpan? retryAfter) =>
+    private static PushResponse CreateBusyResponse(TimeSpan? retryAfter) =>
         new(PushAnswerKind.Retry, 503, retryAfter, Detail: null);
 
-    private static DeliveryResult GetResultAfter(PushResponse answer, int attempts, double random = 0.5) =>
-        DeliveryRules.GetResult(
+    private static DeliveryResult GetResultForResponse(PushResponse answer, int attempts, double random = 0.5) =>
+        DeliveryRules.GetAttemptResult(
             new DueDelivery(CreateDelivery(s_now), ReadOnlyMemory<byte>.Empty, attempts),
             answer,
             s_options,
@@ -107,7 +113,7 @@ public sealed class DeliveryRulesTests
             random
         );
 
-    private static NewDelivery CreateDelivery(DateTimeOffset queued) =>
+    private static QueuedDelivery CreateDelivery(DateTimeOffset queued) =>
         new(
             "n",
             "ada",

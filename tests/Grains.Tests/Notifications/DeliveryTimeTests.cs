@@ -7,22 +7,22 @@ public sealed class DeliveryTimeTests
     /// How far the fake clock advances each time a test checks its condition. A slow machine checks many times, so a
     /// larger step could make the message expire before it is sent.
     /// </summary>
-    private static readonly TimeSpan s_smallStep = TimeSpan.FromMilliseconds(20);
-    private static readonly TimeSpan s_second = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan s_minute = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_smallClockStep = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan s_oneSecond = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_oneMinute = TimeSpan.FromMinutes(1);
 
     [Fact]
-    public async Task Service_NeverResponds_IsRetriedWithBackoffForADay()
+    public async Task Delivery_PushServiceNeverResponds_IsRetriedWithBackoffForADay()
     {
         await using var world = await NotificationWorld.StartAsync();
-        world.Sender.Respond = _ => ScriptedSender.NoResponse;
-        await world.SubscribeAsync("ada");
+        world.Sender.Respond = _ => ScriptedPushSender.NoResponse;
+        await world.SubscribeNewDeviceAsync("ada");
         var started = world.Now;
 
         var id = await world.SendAsync("ada", "Ready");
         // Advance in small steps to measure the first retry delays. After that, jump straight to each retry.
-        await world.AdvanceUntilAsync(() => Task.FromResult(world.Sender.Attempts.Count >= 5), s_second * 2.5);
-        await world.AdvanceUntilAsync(JumpToRetryAsync, s_second);
+        await world.AdvanceUntilAsync(() => Task.FromResult(world.Sender.Attempts.Count >= 5), s_oneSecond * 2.5);
+        await world.AdvanceUntilAsync(JumpToRetryAsync, s_oneSecond);
 
         var times = world.Sender.Attempts.Select(sent => sent.At - started).ToList();
         var waits = times.Zip(times.Skip(1), (one, next) => next - one).ToList();
@@ -38,7 +38,7 @@ public sealed class DeliveryTimeTests
             var queue = new PushQueueKey(NotificationWorld.PushServiceUrl, DeliveryRules.GetPartition("ada"));
             var due = await world
                 .Cluster.Services.GetRequiredService<DeliveryStore>()
-                .GetNextDueAsync(queue, TestContext.Current.CancellationToken);
+                .GetNextDueTimeAsync(queue, TestContext.Current.CancellationToken);
             if (due > world.Now)
             {
                 world.Cluster.Clock.SetUtcNow(due.Value);
@@ -52,8 +52,8 @@ public sealed class DeliveryTimeTests
     public async Task Message_WithAShortLifetime_ExpiresEarly()
     {
         await using var world = await NotificationWorld.StartAsync();
-        world.Sender.Respond = _ => ScriptedSender.NoResponse;
-        await world.SubscribeAsync("ada");
+        world.Sender.Respond = _ => ScriptedPushSender.NoResponse;
+        await world.SubscribeNewDeviceAsync("ada");
         var started = world.Now;
 
         var withTtl = await world.SendAsync("ada", "Ten minutes", content => content with { Ttl = 600 });
@@ -64,32 +64,32 @@ public sealed class DeliveryTimeTests
             }
         );
         // With large steps, the messages could expire before a slow machine has made the first attempt.
-        await world.AdvanceUntilAsync(() => IsRetryingAsync(world, withTtl), s_smallStep);
-        await world.AdvanceUntilAsync(() => IsRetryingAsync(world, withValidTo), s_smallStep);
+        await world.AdvanceUntilAsync(() => IsRetryingAsync(world, withTtl), s_smallClockStep);
+        await world.AdvanceUntilAsync(() => IsRetryingAsync(world, withValidTo), s_smallClockStep);
         await world.AdvanceUntilAsync(
             async () => (await world.GetDeliveriesAsync(withValidTo)) is [{ State: DeliveryState.Expired }],
-            s_second * 10
+            s_oneSecond * 10
         );
 
         Assert.Equal(DeliveryState.Expired, (await world.GetDeliveriesAsync(withTtl))[0].State);
         Assert.NotEmpty(world.Sender.Attempts);
-        Assert.DoesNotContain(world.Sender.Attempts, sent => sent.At - started > s_minute * 30);
+        Assert.DoesNotContain(world.Sender.Attempts, sent => sent.At - started > s_oneMinute * 30);
     }
 
     [Fact]
-    public async Task RetryAfter_PausesAllUsersOfThatServiceOnly()
+    public async Task RetryAfter_PausesAllDeliveriesToThatPushService_ButNotToOthers()
     {
         await using var world = await NotificationWorld.StartAsync();
         var isBusy = true;
         world.Sender.Respond = message =>
             isBusy && message.Endpoint.Host == "push.example.org"
                 ? new PushResponse(PushAnswerKind.Retry, 429, TimeSpan.FromMinutes(20), Detail: null)
-                : ScriptedSender.Success;
-        await world.SubscribeAsync("ada");
+                : ScriptedPushSender.Success;
+        await world.SubscribeNewDeviceAsync("ada");
         var first = await world.SendAsync("ada", "First");
         // Wait until the queue has handled the 429 response and paused the push service. Checking Sender.Attempts is
         // not enough, because an attempt appears there before its response is handled.
-        await world.AdvanceUntilAsync(() => IsRetryingAsync(world, first), s_smallStep);
+        await world.AdvanceUntilAsync(() => IsRetryingAsync(world, first), s_smallClockStep);
         isBusy = false;
         var firstAttemptAt = world.Sender.Attempts.First().At;
 
@@ -97,16 +97,16 @@ public sealed class DeliveryTimeTests
         var users = Enumerable.Range(0, 20).Select(i => $"user-{i}").ToList();
         foreach (var user in users)
         {
-            await world.SubscribeAsync(user);
+            await world.SubscribeNewDeviceAsync(user);
             await world.SendAsync(user, "Then");
         }
 
-        await world.SubscribeAsync("grace", "https://other.example.org");
+        await world.SubscribeNewDeviceAsync("grace", "https://other.example.org");
         await world.SendAsync("grace", "Other");
-        await world.AdvanceUntilAcceptedAsync(s_smallStep, "Other");
+        await world.AdvanceUntilAcceptedAsync(s_smallClockStep, "Other");
         await world.AdvanceUntilAsync(
             () => Task.FromResult(world.Sender.AcceptedTitles.Count == users.Count + 2),
-            s_second * 5
+            s_oneSecond * 5
         );
 
         Assert.All(
@@ -116,21 +116,21 @@ public sealed class DeliveryTimeTests
     }
 
     [Fact]
-    public async Task Service_Recovers_AllPartitionsResumeImmediately()
+    public async Task PushService_Recovers_AllQueuePartitionsResumeImmediately()
     {
         await using var world = await NotificationWorld.StartAsync();
-        world.Sender.Respond = _ => ScriptedSender.NoResponse;
+        world.Sender.Respond = _ => ScriptedPushSender.NoResponse;
         var users = Enumerable.Range(0, 200).Select(i => $"user-{i}").ToList();
-        await Task.WhenAll(users.Select(user => world.SubscribeAsync(user)));
+        await Task.WhenAll(users.Select(user => world.SubscribeNewDeviceAsync(user)));
         await Task.WhenAll(users.Select(user => world.SendAsync(user, "Ready")));
 
-        await world.AdvanceUntilAsync(() => Task.FromResult(!world.Sender.Attempts.IsEmpty), s_second / 2);
+        await world.AdvanceUntilAsync(() => Task.FromResult(!world.Sender.Attempts.IsEmpty), s_oneSecond / 2);
         var started = world.Now;
-        await world.AdvanceUntilAsync(() => Task.FromResult(world.Now - started > s_minute * 10), s_second * 2.5);
+        await world.AdvanceUntilAsync(() => Task.FromResult(world.Now - started > s_oneMinute * 10), s_oneSecond * 2.5);
         var failedAttempts = world.Sender.Attempts.Count;
         Assert.True(failedAttempts < users.Count * 4, $"{failedAttempts} failed attempts");
-        world.Sender.Respond = _ => ScriptedSender.Success;
-        await world.AdvanceUntilAsync(() => Task.FromResult(!world.Sender.AcceptedTitles.IsEmpty), s_second / 2);
+        world.Sender.Respond = _ => ScriptedPushSender.Success;
+        await world.AdvanceUntilAsync(() => Task.FromResult(!world.Sender.AcceptedTitles.IsEmpty), s_oneSecond / 2);
 
         // Stop the clock, so that no retry becomes due. The remaining messages can then be sent only if the first
         // successful delivery has resumed every queue partition.
@@ -140,7 +140,7 @@ public sealed class DeliveryTimeTests
         );
         await world.AdvanceUntilAsync(
             () => Task.FromResult(world.Sender.AcceptedTitles.Count == users.Count),
-            s_second * 10
+            s_oneSecond * 10
         );
     }
 
@@ -148,7 +148,7 @@ public sealed class DeliveryTimeTests
     public async Task QuietHours_DeferNonUrgentMessagesUntilTheyEnd()
     {
         await using var world = await NotificationWorld.StartAsync();
-        await world.SubscribeAsync("ada");
+        await world.SubscribeNewDeviceAsync("ada");
         // It is 8:00 UTC, which is 9:00 in Paris.
         await world
             .GetUserGrain("ada")
@@ -157,9 +157,9 @@ public sealed class DeliveryTimeTests
 
         await world.SendAsync("ada", "Calm");
         await world.SendAsync("ada", "Urgent", content => content with { Urgency = Urgency.High });
-        await world.AdvanceUntilAcceptedAsync(s_smallStep, "Urgent");
-        await world.AdvanceUntilAsync(() => Task.FromResult(world.Now - started >= s_minute * 58), s_minute);
-        await world.AdvanceUntilAcceptedAsync(s_second * 10, "Urgent", "Calm");
+        await world.AdvanceUntilAcceptedAsync(s_smallClockStep, "Urgent");
+        await world.AdvanceUntilAsync(() => Task.FromResult(world.Now - started >= s_oneMinute * 58), s_oneMinute);
+        await world.AdvanceUntilAcceptedAsync(s_oneSecond * 10, "Urgent", "Calm");
 
         Assert.True(
             world.Sender.Attempts.Last().At - started >= TimeSpan.FromHours(1),
@@ -171,20 +171,24 @@ public sealed class DeliveryTimeTests
     public async Task Message_Scheduled_IsListedAndSentAtItsStartTime()
     {
         await using var world = await NotificationWorld.StartAsync();
-        await world.SubscribeAsync("ada");
+        await world.SubscribeNewDeviceAsync("ada");
         var from = world.Now.AddHours(3);
 
         await world.SendAsync("ada", "Tomorrow", content => content with { ValidFrom = from });
         await world.SendAsync("ada", "Now");
-        await world.AdvanceUntilAcceptedAsync(s_smallStep, "Now");
-        await world.AdvanceUntilAsync(() => Task.FromResult(world.Now >= from - s_minute), s_minute);
+        await world.AdvanceUntilAcceptedAsync(s_smallClockStep, "Now");
+        await world.AdvanceUntilAsync(() => Task.FromResult(world.Now >= from - s_oneMinute), s_oneMinute);
         // Advance more slowly now. With one-minute steps, the message could expire before a slow machine sends it.
-        await world.AdvanceUntilAcceptedAsync(s_second, "Now", "Tomorrow");
+        await world.AdvanceUntilAcceptedAsync(s_oneSecond, "Now", "Tomorrow");
 
         Assert.True(world.Sender.Attempts.Last().At >= from, "Sent before its start time.");
         Assert.Equal(
             from,
-            (await world.GetUserGrain("ada").ListAsync(new ListNotifications(IsNew: true, Before: null, 10)))
+            (
+                await world
+                    .GetUserGrain("ada")
+                    .ListNotificationsAsync(new ListNotifications(IsNew: true, Before: null, 10))
+            )
                 .Items[0]
                 .Created
         );
@@ -194,18 +198,22 @@ public sealed class DeliveryTimeTests
     public async Task Message_FromAMutedSender_IsListedButNotPushed()
     {
         await using var world = await NotificationWorld.StartAsync();
-        await world.SubscribeAsync("ada");
+        await world.SubscribeNewDeviceAsync("ada");
         await world.GetUserGrain("ada").SetPreferencesAsync(new PushPreferences(["library"], Quiet: null));
 
         await world.SendAsync("ada", "New books", content => content with { Origin = "library" });
         await world.SendAsync("ada", "Fire", content => content with { Origin = "library", Urgency = Urgency.High });
         await world.SendAsync("ada", "Permit");
-        await world.AdvanceUntilAsync(() => Task.FromResult(world.Sender.AcceptedTitles.Count == 2), s_second);
+        await world.AdvanceUntilAsync(() => Task.FromResult(world.Sender.AcceptedTitles.Count == 2), s_oneSecond);
 
         Assert.Equal(["Fire", "Permit"], world.Sender.AcceptedTitles.Order(StringComparer.Ordinal));
         Assert.Equal(
             3,
-            (await world.GetUserGrain("ada").ListAsync(new ListNotifications(IsNew: true, Before: null, 10))).Unread
+            (
+                await world
+                    .GetUserGrain("ada")
+                    .ListNotificationsAsync(new ListNotifications(IsNew: true, Before: null, 10))
+            ).Unread
         );
     }
 
@@ -213,16 +221,16 @@ public sealed class DeliveryTimeTests
     public async Task Statistics_AreGroupedByServiceHourAndStatus_AndKeptForADay()
     {
         await using var world = await NotificationWorld.StartAsync();
-        await world.SubscribeAsync("ada");
+        await world.SubscribeNewDeviceAsync("ada");
         var started = world.Now;
         world.Sender.Respond = message =>
-            world.Sender.Attempts.Count == 1 ? ScriptedSender.NoResponse : ScriptedSender.Success;
+            world.Sender.Attempts.Count == 1 ? ScriptedPushSender.NoResponse : ScriptedPushSender.Success;
         foreach (var title in (string[])["one", "two", "three"])
         {
             await world.SendAsync("ada", title);
         }
 
-        await world.AdvanceUntilAsync(async () => Sum(await StatisticsAsync(started), 201) == 3, s_second / 10);
+        await world.AdvanceUntilAsync(async () => Sum(await StatisticsAsync(started), 201) == 3, s_oneSecond / 10);
         Assert.Equal(
             [(NotificationWorld.PushServiceUrl, 0, 1L), (NotificationWorld.PushServiceUrl, 201, 3L)],
             (await StatisticsAsync(started)).Select(sum => (sum.Service, sum.Status, sum.Count))
@@ -238,7 +246,7 @@ public sealed class DeliveryTimeTests
         await world.SendAsync("ada", "four");
         await world.AdvanceUntilAsync(
             async () => Sum(await StatisticsAsync(DateTimeOffset.MinValue), 201) == 1,
-            s_second / 10
+            s_oneSecond / 10
         );
 
         // Resolve the grain on each call, because the cluster restarts during the test.

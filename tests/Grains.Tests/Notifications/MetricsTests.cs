@@ -6,10 +6,10 @@ namespace Actors.Grains.Tests.Notifications;
 /// <summary>Tests the push metrics that a collector receives.</summary>
 public sealed class MetricsTests
 {
-    private const string Service = "https://measured.example.org";
-    private static readonly TimeSpan s_second = TimeSpan.FromSeconds(1);
+    private const string PushServiceUrl = "https://measured.example.org";
+    private static readonly TimeSpan s_oneSecond = TimeSpan.FromSeconds(1);
 
-    private readonly ConcurrentDictionary<string, double> _measured = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, double> _measurements = new(StringComparer.Ordinal);
 
     [Fact]
     public async Task Metrics_AreTaggedByServiceAndStatus()
@@ -25,14 +25,18 @@ public sealed class MetricsTests
                 }
             },
         };
-        listener.SetMeasurementEventCallback<long>((instrument, value, tags, _) => Record(instrument, value, tags));
-        listener.SetMeasurementEventCallback<double>((instrument, value, tags, _) => Record(instrument, value, tags));
+        listener.SetMeasurementEventCallback<long>(
+            (instrument, value, tags, _) => RecordMeasurement(instrument, value, tags)
+        );
+        listener.SetMeasurementEventCallback<double>(
+            (instrument, value, tags, _) => RecordMeasurement(instrument, value, tags)
+        );
         listener.Start();
-        world.Sender.Respond = _ => ScriptedSender.Success;
-        await world.SubscribeAsync("ada", Service);
+        world.Sender.Respond = _ => ScriptedPushSender.Success;
+        await world.SubscribeNewDeviceAsync("ada", PushServiceUrl);
         await world.SendAsync("ada", "one");
-        await world.AdvanceUntilAcceptedAsync(s_second / 10, "one");
-        world.Sender.Respond = _ => ScriptedSender.NoResponse;
+        await world.AdvanceUntilAcceptedAsync(s_oneSecond / 10, "one");
+        world.Sender.Respond = _ => ScriptedPushSender.NoResponse;
         await world.SendAsync("ada", "two");
 
         await world.AdvanceUntilAsync(
@@ -40,37 +44,41 @@ public sealed class MetricsTests
             {
                 listener.RecordObservableInstruments();
                 return Task.FromResult(
-                    _measured.GetValueOrDefault("actors.push.queue.length") == 1
-                        && _measured.ContainsKey("actors.push.sent 0")
+                    _measurements.GetValueOrDefault("actors.push.queue.length") == 1
+                        && _measurements.ContainsKey("actors.push.sent 0")
                 );
             },
-            s_second / 10
+            s_oneSecond / 10
         );
 
-        Assert.Equal(1, _measured["actors.push.sent 201"]);
+        Assert.Equal(1, _measurements["actors.push.sent 201"]);
         Assert.True(
-            _measured.ContainsKey("actors.push.duration") && _measured.ContainsKey("actors.push.wait"),
-            string.Join(", ", _measured.Keys)
+            _measurements.ContainsKey("actors.push.duration") && _measurements.ContainsKey("actors.push.wait"),
+            string.Join(", ", _measurements.Keys)
         );
-        Assert.True(_measured["actors.push.queue.age"] >= 0);
+        Assert.True(_measurements["actors.push.queue.age"] >= 0);
     }
 
     /// <summary>
     /// Records a measurement: counters are summed, and other instruments keep their latest value. Measurements for
     /// other push services come from other tests and are ignored.
     /// </summary>
-    private void Record(Instrument instrument, double value, ReadOnlySpan<KeyValuePair<string, object?>> tags)
+    private void RecordMeasurement(
+        Instrument instrument,
+        double value,
+        ReadOnlySpan<KeyValuePair<string, object?>> tags
+    )
     {
         var (isTestService, status) = (false, "");
         foreach (var (name, tag) in tags)
         {
-            isTestService |= name == "service" && (string?)tag == Service;
+            isTestService |= name == "service" && (string?)tag == PushServiceUrl;
             status = name == "status" ? string.Create(CultureInfo.InvariantCulture, $" {tag}") : status;
         }
 
         if (isTestService)
         {
-            _measured.AddOrUpdate(instrument.Name + status, value, (_, before) =>
+            _measurements.AddOrUpdate(instrument.Name + status, value, (_, before) =>
                 instrument is Counter<long> ? before + value : value
             );
         }

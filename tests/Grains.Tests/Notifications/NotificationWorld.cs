@@ -8,7 +8,7 @@ internal sealed class NotificationWorld : IAsyncDisposable
     private int _deviceCount;
     private int _messageCount;
 
-    private NotificationWorld(GrainCluster cluster, ScriptedSender sender)
+    private NotificationWorld(GrainCluster cluster, ScriptedPushSender sender)
     {
         Cluster = cluster;
         Sender = sender;
@@ -16,15 +16,15 @@ internal sealed class NotificationWorld : IAsyncDisposable
 
     public GrainCluster Cluster { get; }
 
-    public ScriptedSender Sender { get; }
+    public ScriptedPushSender Sender { get; }
 
     public DateTimeOffset Now => Cluster.Clock.GetUtcNow();
 
     public static async Task<NotificationWorld> StartAsync()
     {
-        var sender = new ScriptedSender();
+        var sender = new ScriptedPushSender();
         var cluster = await GrainCluster.StartAsync(options =>
-            options.Services = services =>
+            options.ConfigureServices = services =>
                 services.AddSingleton<IPushSender>(provider =>
                 {
                     sender.Time = provider.GetRequiredService<TimeProvider>();
@@ -37,7 +37,7 @@ internal sealed class NotificationWorld : IAsyncDisposable
     public IUserGrain GetUserGrain(string id) => Cluster.Grains.GetUserGrain(id);
 
     /// <summary>Subscribes a new device for a user and returns the device ID.</summary>
-    public async Task<string> SubscribeAsync(string user, string service = PushServiceUrl)
+    public async Task<string> SubscribeNewDeviceAsync(string user, string service = PushServiceUrl)
     {
         var endpoint = string.Create(CultureInfo.InvariantCulture, $"{service}/{++_deviceCount}");
         return (

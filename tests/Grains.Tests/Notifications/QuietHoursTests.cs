@@ -18,10 +18,10 @@ public sealed class QuietHoursTests
     [InlineData("22:00", "02:30", "2026-03-28T22:00:00Z", "2026-03-29T01:30:00Z")]
     // The night when daylight saving time ends is an hour longer.
     [InlineData("22:00", "07:00", "2026-10-24T21:00:00Z", "2026-10-25T06:00:00Z")]
-    public void EndAt_InParis_ReturnsTheEndOfTheQuietHours(string from, string to, string time, string expected) =>
+    public void GetEnd_InParisTime_ReturnsWhenTheQuietHoursEnd(string from, string to, string time, string expected) =>
         Assert.Equal(
             ParseTime(expected),
-            QuietHoursRules.GetEnd(
+            QuietHoursRules.GetEarliestDeliveryTime(
                 new QuietHours(ParseMinuteOfDay(from), ParseMinuteOfDay(to), "Europe/Paris"),
                 ParseTime(time)
             )

@@ -11,21 +11,21 @@ public sealed class DossierTests
         await using var world = await PermitWorld.StartAsync();
         var dossier = new SampleDossier().WithState("closed", world.Now);
 
-        Assert.Equal(SaveDossierStatus.Saved, await world.SaveAsync(dossier));
-        Assert.Equal(SaveDossierStatus.Unchanged, await world.SaveAsync(dossier));
+        Assert.Equal(SaveDossierStatus.Saved, await world.SaveDossierAsync(dossier));
+        Assert.Equal(SaveDossierStatus.Unchanged, await world.SaveDossierAsync(dossier));
         Assert.Equal(
             SaveDossierStatus.Outdated,
-            await world.SaveAsync(new SampleDossier().WithState("received", world.Now.AddDays(-1)))
+            await world.SaveDossierAsync(new SampleDossier().WithState("received", world.Now.AddDays(-1)))
         );
         Assert.Equal(DossierState.Closed, (await world.GetDossierGrain(dossier).GetAsync())!.Record.State);
     }
 
     [Fact]
-    public async Task Deadline_Passes_OpensAnAlertEvenAfterARestart()
+    public async Task ReviewDeadline_WhenMissed_OpensAnAlertEvenAfterARestart()
     {
         await using var world = await PermitWorld.StartAsync();
         var dossier = new SampleDossier().WithState("received", world.Now);
-        await world.SaveAsync(dossier);
+        await world.SaveDossierAsync(dossier);
         await world.Cluster.RestartAsync(graceful: false);
         world.Advance(TimeSpan.FromDays(7) - TimeSpan.FromMinutes(1));
         Assert.Equal("", await world.GetOpenAlertCodesAsync(dossier));
@@ -44,7 +44,7 @@ public sealed class DossierTests
     {
         await using var world = await PermitWorld.StartAsync();
         var dossier = new SampleDossier().WithState("closed", world.Now).WithDates(s_firstOfJanuary, ends: null);
-        await world.SaveAsync(dossier);
+        await world.SaveDossierAsync(dossier);
         await world
             .GetDossierGrain(dossier)
             .ChangeAlertAsync(
@@ -52,7 +52,7 @@ public sealed class DossierTests
             );
         Assert.Equal("ada", (await world.GetAlertAsync(dossier, AlertCode.EndMissing)).HandledBy);
 
-        await world.SaveAsync(
+        await world.SaveDossierAsync(
             dossier
                 .WithState("closed", world.Now.AddSeconds(1))
                 .WithDates(s_firstOfJanuary, s_firstOfJanuary.AddDays(30))
@@ -60,7 +60,7 @@ public sealed class DossierTests
         var closed = await world.GetAlertAsync(dossier, AlertCode.EndMissing);
         Assert.Equal(AlertCloseReason.DatesCorrected, closed.CloseReason);
 
-        await world.SaveAsync(
+        await world.SaveDossierAsync(
             dossier.WithState("closed", world.Now.AddSeconds(2)).WithDates(s_firstOfJanuary, ends: null)
         );
         var open = await world.GetAlertAsync(dossier, AlertCode.EndMissing);
@@ -74,33 +74,36 @@ public sealed class DossierTests
         var dossier = new SampleDossier()
             .WithState("closed", world.Now)
             .WithDates(s_firstOfJanuary, s_firstOfJanuary.AddDays(30));
-        await world.SaveAsync(dossier);
+        await world.SaveDossierAsync(dossier);
         Assert.Equal(s_firstOfJanuary.AddDays(30), (await world.FindPermitAsync(456_789))!.Ends);
 
-        await world.SaveAsync(
+        await world.SaveDossierAsync(
             dossier
                 .WithState("closed", world.Now.AddSeconds(1))
                 .WithDates(s_firstOfJanuary, s_firstOfJanuary.AddDays(10))
         );
         Assert.Equal(s_firstOfJanuary.AddDays(10), (await world.FindPermitAsync(456_789))!.Ends);
 
-        await world.SaveAsync(dossier.WithState("received", world.Now.AddSeconds(2)));
+        await world.SaveDossierAsync(dossier.WithState("received", world.Now.AddSeconds(2)));
         Assert.Null(await world.FindPermitAsync(456_789));
     }
 
     [Fact]
-    public async Task Certificate_IsRevokedWithItsPermit_EvenIfTheFirstAttemptFails()
+    public async Task PermitQrCode_IsIssuedOnce_AndRevokedWhenTheDossierIsRefused()
     {
         await using var world = await PermitWorld.StartAsync();
         var dossier = new SampleDossier()
             .WithState("closed", world.Now)
             .WithDates(s_firstOfJanuary, s_firstOfJanuary.AddDays(300));
-        await world.SaveAsync(dossier);
-        Assert.Equal(IssueStatus.UnknownCampaign, (await world.GetDossierGrain(dossier).IssueAsync("permits")).Status);
+        await world.SaveDossierAsync(dossier);
+        Assert.Equal(
+            IssueStatus.UnknownCampaign,
+            (await world.GetDossierGrain(dossier).IssueCertificateAsync("permits")).Status
+        );
         await world.Cluster.Grains.GetCampaignGrain("permits").SaveAsync("Permis");
 
-        var issued = await world.GetDossierGrain(dossier).IssueAsync("permits");
-        var again = await world.GetDossierGrain(dossier).IssueAsync("permits");
+        var issued = await world.GetDossierGrain(dossier).IssueCertificateAsync("permits");
+        var again = await world.GetDossierGrain(dossier).IssueCertificateAsync("permits");
         var certificate = world.Cluster.Grains.GetCertificateGrain(issued.Certificate!.Id);
         Assert.Equal((IssueStatus.Issued, issued.Certificate), (again.Status, again.Certificate));
         Assert.Equal(
@@ -108,25 +111,25 @@ public sealed class DossierTests
             (await certificate.GetAsync())!.ValidityStart
         );
 
-        await world.SaveAsync(dossier.WithState("refused", world.Now.AddSeconds(1)));
+        await world.SaveDossierAsync(dossier.WithState("refused", world.Now.AddSeconds(1)));
 
         await world.AdvanceUntilAsync(async () => (await certificate.GetAsync())!.Revoked);
         Assert.Null((await world.GetDossierGrain(dossier).GetAsync())!.Certificate);
     }
 
     [Fact]
-    public async Task Issue_InAnUnknownCampaign_KeepsTheExistingCertificate()
+    public async Task IssuePermitQrCode_InAnUnknownCampaign_KeepsTheExistingQrCode()
     {
         await using var world = await PermitWorld.StartAsync();
         var dossier = new SampleDossier()
             .WithState("closed", world.Now)
             .WithDates(s_firstOfJanuary, s_firstOfJanuary.AddDays(300));
-        await world.SaveAsync(dossier);
+        await world.SaveDossierAsync(dossier);
         await world.Cluster.Grains.GetCampaignGrain("permits").SaveAsync("Permis");
         var grain = world.GetDossierGrain(dossier);
-        var issued = (await grain.IssueAsync("permits")).Certificate!;
+        var issued = (await grain.IssueCertificateAsync("permits")).Certificate!;
 
-        var refused = await grain.IssueAsync("misspelled");
+        var refused = await grain.IssueCertificateAsync("misspelled");
 
         Assert.Equal(IssueStatus.UnknownCampaign, refused.Status);
         Assert.False((await world.Cluster.Grains.GetCertificateGrain(issued.Id).GetAsync())!.Revoked);
@@ -140,7 +143,7 @@ public sealed class DossierTests
         var dossier = new SampleDossier()
             .WithState("closed", world.Now)
             .WithDates(s_firstOfJanuary, s_firstOfJanuary.AddDays(800));
-        await world.SaveAsync(dossier);
+        await world.SaveDossierAsync(dossier);
         var alerts = world.Cluster.Services.GetRequiredService<AlertStore>();
         Assert.Single(
             await alerts.ListAsync(new AlertFilter(), after: null, 10, TestContext.Current.CancellationToken)

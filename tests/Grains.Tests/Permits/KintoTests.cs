@@ -30,23 +30,26 @@ public sealed class KintoTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Sync_ReadsAllPagesFirst_ThenOnlyChanges()
+    public async Task Sync_FirstRunReadsAllPages_LaterRunsReadOnlyChanges()
     {
         AddDossiersToKinto(1_100);
-        Assert.Equal((1_100, null), Summarize(await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob)));
-        Assert.Equal(3, _kinto.Requests.Count);
+        Assert.Equal(
+            (1_100, null),
+            GetImportedCountAndError(await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob))
+        );
+        Assert.Equal(3, _kinto.ReceivedQueryStrings.Count);
 
         _kinto.Put(new SampleDossier().WithNumber(100_005).WithState("refused", _world.Now.AddDays(2)), _world.Now);
         _kinto.Delete(new SampleDossier().WithNumber(100_006), _world.Now);
-        Assert.Equal((2, null), Summarize(await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob)));
+        Assert.Equal((2, null), GetImportedCountAndError(await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob)));
         Assert.Equal(
             DossierState.Refused,
             (await _world.GetDossierGrain(new SampleDossier().WithNumber(100_005)).GetAsync())!.Record.State
         );
         Assert.Null(await _world.GetDossierGrain(new SampleDossier().WithNumber(100_006)).GetAsync());
 
-        Assert.Equal((0, null), Summarize(await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob)));
-        Assert.Equal(6, _kinto.Requests.Count);
+        Assert.Equal((0, null), GetImportedCountAndError(await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob)));
+        Assert.Equal(6, _kinto.ReceivedQueryStrings.Count);
     }
 
     [Fact]
@@ -110,7 +113,7 @@ public sealed class KintoTests : IAsyncLifetime
         );
         await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob);
 
-        Assert.DoesNotContain("_since", _kinto.Requests[2], StringComparison.Ordinal);
+        Assert.DoesNotContain("_since", _kinto.ReceivedQueryStrings[2], StringComparison.Ordinal);
         Assert.NotNull(await _world.GetDossierGrain(new SampleDossier().WithNumber(100_599)).GetAsync());
     }
 
@@ -131,15 +134,15 @@ public sealed class KintoTests : IAsyncLifetime
         await EndPauseAsync(afterRequest: 2, TimeSpan.FromSeconds(7));
         await EndPauseAsync(afterRequest: 3, TimeSpan.FromSeconds(11));
 
-        Assert.Equal((3, null), Summarize(await running));
-        Assert.Equal(3, _kinto.Requests.Count);
+        Assert.Equal((3, null), GetImportedCountAndError(await running));
+        Assert.Equal(3, _kinto.ReceivedQueryStrings.Count);
 
         async Task EndPauseAsync(int afterRequest, TimeSpan pause)
         {
             await _world.AdvanceUntilAsync(() =>
                 Task.FromResult(_world.Cluster.Clock.HasTimerDueAt(_world.Now + pause))
             );
-            Assert.Equal(afterRequest, _kinto.Requests.Count);
+            Assert.Equal(afterRequest, _kinto.ReceivedQueryStrings.Count);
             _world.Cluster.Clock.Advance(pause);
         }
     }
@@ -167,8 +170,8 @@ public sealed class KintoTests : IAsyncLifetime
 
         await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob);
 
-        Assert.NotEmpty(_kinto.Requests);
-        Assert.Empty(otherHost.Requests);
+        Assert.NotEmpty(_kinto.ReceivedQueryStrings);
+        Assert.Empty(otherHost.ReceivedQueryStrings);
     }
 
     [Theory]
@@ -209,10 +212,10 @@ public sealed class KintoTests : IAsyncLifetime
         _kinto.Put(large, _world.Now);
         _kinto.Put(new SampleDossier().WithNumber(100_002), _world.Now);
 
-        Assert.Equal((2, null), Summarize(await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob)));
+        Assert.Equal((2, null), GetImportedCountAndError(await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob)));
     }
 
-    private static (long, string?) Summarize(ScheduleRun run) => (run.Done, run.Error);
+    private static (long, string?) GetImportedCountAndError(ScheduleRun run) => (run.Done, run.Error);
 
     private void AddDossiersToKinto(int count)
     {

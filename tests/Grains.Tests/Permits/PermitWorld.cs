@@ -3,26 +3,26 @@ namespace Actors.Grains.Tests.Permits;
 /// <summary>A test cluster for the permit back office, with a fake clock and recorded mails.</summary>
 internal sealed class PermitWorld : IAsyncDisposable
 {
-    private readonly TimeSpan _step;
+    private readonly TimeSpan _clockStep;
 
-    private PermitWorld(GrainCluster cluster, RecordedMails mails, ScriptedSource source, TimeSpan step)
+    private PermitWorld(GrainCluster cluster, RecordedMails mails, ScriptedDossierSource source, TimeSpan step)
     {
         Cluster = cluster;
         Mails = mails;
-        Source = source;
-        _step = step;
+        DossierSource = source;
+        _clockStep = step;
     }
 
     public GrainCluster Cluster { get; }
 
     public RecordedMails Mails { get; }
 
-    public ScriptedSource Source { get; }
+    public ScriptedDossierSource DossierSource { get; }
 
     public DateTimeOffset Now => Cluster.Services.GetRequiredService<TimeProvider>().GetUtcNow();
 
     /// <param name="configure">Changes the settings.</param>
-    /// <param name="usesKinto">Whether to use the configured Kinto server instead of <see cref="Source"/>.</param>
+    /// <param name="usesKinto">Whether to use the configured Kinto server instead of <see cref="DossierSource"/>.</param>
     /// <param name="storage">Intercepts the reads and writes of grain state.</param>
     public static async Task<PermitWorld> StartAsync(
         Action<PermitOptions>? configure = null,
@@ -30,15 +30,15 @@ internal sealed class PermitWorld : IAsyncDisposable
         StorageInterceptor? storage = null
     )
     {
-        var (mails, source) = (new RecordedMails(), new ScriptedSource());
+        var (mails, source) = (new RecordedMails(), new ScriptedDossierSource());
         var settings = new PermitOptions();
         configure?.Invoke(settings);
         var cluster = await GrainCluster.StartAsync(options =>
         {
-            options.Services = services =>
+            options.ConfigureServices = services =>
             {
                 services.AddSingleton(Options.Create(settings));
-                services.AddSingleton<IPermitMails>(mails);
+                services.AddSingleton<IPermitMailer>(mails);
                 storage?.Install(services);
                 if (!usesKinto)
                 {
@@ -55,7 +55,7 @@ internal sealed class PermitWorld : IAsyncDisposable
     public IScheduleGrain GetScheduleGrain(string name) => Cluster.Grains.GetScheduleGrain(name);
 
     /// <summary>Saves a dossier as if it had just been imported.</summary>
-    public async Task<SaveDossierStatus> SaveAsync(SampleDossier dossier)
+    public async Task<SaveDossierStatus> SaveDossierAsync(SampleDossier dossier)
     {
         using var document = JsonDocument.Parse(dossier.ToString());
         var (record, problem) = Cluster.Services.GetRequiredService<DossierReader>().Read(document.RootElement);
@@ -92,14 +92,14 @@ internal sealed class PermitWorld : IAsyncDisposable
 
     /// <summary>Advances the clock in steps, which runs the background jobs, until the condition is true.</summary>
     public Task AdvanceUntilAsync(Func<Task<bool>> condition) =>
-        Cluster.AdvanceUntilAsync(condition, _step, TestContext.Current.CancellationToken);
+        Cluster.AdvanceUntilAsync(condition, _clockStep, TestContext.Current.CancellationToken);
 
     /// <summary>Returns the finished runs of a schedule, newest first.</summary>
     public async Task<IReadOnlyList<ScheduleRun>> GetFinishedRunsAsync(string schedule) =>
         [
             .. (
                 await Cluster
-                    .Services.GetRequiredService<RunStore>()
+                    .Services.GetRequiredService<ScheduleRunStore>()
                     .ListAsync(schedule, 100, TestContext.Current.CancellationToken)
             ).Where(run => run.Ended is not null),
         ];
@@ -107,7 +107,7 @@ internal sealed class PermitWorld : IAsyncDisposable
     /// <summary>Runs a schedule and waits for the run to finish.</summary>
     public async Task<ScheduleRun> RunScheduleAsync(string schedule)
     {
-        var id = await GetScheduleGrain(schedule).RunAsync();
+        var id = await GetScheduleGrain(schedule).RunNowAsync();
         ScheduleRun? run = null;
         await AdvanceUntilAsync(async () =>
         {

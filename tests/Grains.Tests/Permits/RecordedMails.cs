@@ -4,29 +4,29 @@ namespace Actors.Grains.Tests.Permits;
 /// Records mails instead of sending them, deduplicated by ID as in the real queue. Each kind of mail has its own list,
 /// so that a test can ignore mails from unrelated scheduled jobs.
 /// </summary>
-internal sealed class RecordedMails : IPermitMails
+internal sealed class RecordedMails : IPermitMailer
 {
-    private readonly HashSet<string> _alerts = new(StringComparer.Ordinal);
-    private readonly HashSet<string> _reports = new(StringComparer.Ordinal);
-    private readonly HashSet<string> _dashboards = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _alertMailIds = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _reportMailIds = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _dashboardMailIds = new(StringComparer.Ordinal);
 
     /// <summary>Called with the mail ID before a mail is recorded.</summary>
     public Action<string> OnMail { get; set; } = _ => { };
 
-    public IReadOnlyCollection<string> Alerts => Read(_alerts);
+    public IReadOnlyCollection<string> AlertMailIds => GetSortedIds(_alertMailIds);
 
-    public IReadOnlyCollection<string> Reports => Read(_reports);
+    public IReadOnlyCollection<string> ReportMailIds => GetSortedIds(_reportMailIds);
 
     public ValueTask<bool> SendAlertAsync(Dossier dossier, PermitAlert alert, CancellationToken cancellationToken) =>
-        Send(_alerts, $"{alert.Key} {(int)alert.Code} {alert.OpenedAt:O}");
+        RecordMail(_alertMailIds, $"{alert.Key} {(int)alert.Code} {alert.OpenedAt:O}");
 
     public ValueTask<bool> SendReportAsync(StoredReport report, CancellationToken cancellationToken) =>
-        Send(_reports, $"{report.Report.Group.Id} {report.Report.Month:yyyy-MM} {report.Revision}");
+        RecordMail(_reportMailIds, $"{report.Report.Group.Id} {report.Report.Month:yyyy-MM} {report.Revision}");
 
     public ValueTask<bool> SendDashboardAsync(Dashboard dashboard, CancellationToken cancellationToken) =>
-        Send(_dashboards, $"{dashboard.From:yyyy-MM-dd}");
+        RecordMail(_dashboardMailIds, $"{dashboard.From:yyyy-MM-dd}");
 
-    private static string[] Read(HashSet<string> ids)
+    private static string[] GetSortedIds(HashSet<string> ids)
     {
         lock (ids)
         {
@@ -34,7 +34,7 @@ internal sealed class RecordedMails : IPermitMails
         }
     }
 
-    private ValueTask<bool> Send(HashSet<string> ids, string id)
+    private ValueTask<bool> RecordMail(HashSet<string> ids, string id)
     {
         OnMail(id);
         lock (ids)

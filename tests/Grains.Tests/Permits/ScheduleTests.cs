@@ -37,14 +37,14 @@ public sealed class ScheduleTests
     }
 
     [Fact]
-    public async Task Run_WhileRunning_StartsNoSecondRun_AndRestartsAfterACrash()
+    public async Task RunningJob_IsNotStartedTwice_ButIsRestartedAfterACrash()
     {
         await using var world = await PermitWorld.StartAsync();
         var (calls, gate) = (0, new TaskCompletionSource<long>());
-        world.Source.OnSync = _ => Interlocked.Increment(ref calls) == 1 ? gate.Task : Task.FromResult(7L);
-        var first = await world.GetScheduleGrain(PermitJobs.FetchDossiersJob).RunAsync();
+        world.DossierSource.OnSync = _ => Interlocked.Increment(ref calls) == 1 ? gate.Task : Task.FromResult(7L);
+        var first = await world.GetScheduleGrain(PermitJobs.FetchDossiersJob).RunNowAsync();
         await world.AdvanceUntilAsync(() => Task.FromResult(Volatile.Read(ref calls) == 1));
-        Assert.Equal(first, await world.GetScheduleGrain(PermitJobs.FetchDossiersJob).RunAsync());
+        Assert.Equal(first, await world.GetScheduleGrain(PermitJobs.FetchDossiersJob).RunNowAsync());
 
         await world.Cluster.RestartAsync(graceful: false);
 
@@ -58,26 +58,26 @@ public sealed class ScheduleTests
     }
 
     [Fact]
-    public async Task Run_WhileThePreviousRunStoresItsOutcome_ReturnsThatRun()
+    public async Task StartJob_WhileThePreviousRunIsSavingItsResult_ReturnsThePreviousRun()
     {
-        var storage = new OutcomeGate(PermitJobs.FetchDossiersJob);
+        var storage = new RunResultWriteBlocker(PermitJobs.FetchDossiersJob);
         await using var world = await PermitWorld.StartAsync(storage: storage);
         var schedule = world.GetScheduleGrain(PermitJobs.FetchDossiersJob);
-        var first = await schedule.RunAsync();
+        var first = await schedule.RunNowAsync();
         await world.AdvanceUntilAsync(() => Task.FromResult(storage.IsHoldingWrite));
 
-        var second = await schedule.RunAsync();
-        storage.Open();
+        var second = await schedule.RunNowAsync();
+        storage.ReleaseWrite();
 
         Assert.Equal(first, second);
     }
 
     [Fact]
-    public async Task Run_Fails_IsRetriedFromTheSameCursor()
+    public async Task DossierImport_AfterAFailure_IsRetriedFromTheSameCursor()
     {
         await using var world = await PermitWorld.StartAsync();
         var cursors = new List<DateTimeOffset?>();
-        world.Source.OnSync = since =>
+        world.DossierSource.OnSync = since =>
         {
             cursors.Add(since);
             return cursors.Count == 2 ? throw new IOException("Kinto ne répond pas") : Task.FromResult(1L);
@@ -93,12 +93,12 @@ public sealed class ScheduleTests
     }
 
     [Fact]
-    public async Task AlertMails_FailureBetweenTwoMails_SendsEachOnce()
+    public async Task AlertMailJob_FailsPartwayAndIsRetried_SendsEachMailOnce()
     {
         await using var world = await PermitWorld.StartAsync();
         foreach (var number in Enumerable.Range(100_001, 3))
         {
-            await world.SaveAsync(
+            await world.SaveDossierAsync(
                 new SampleDossier()
                     .WithNumber(number)
                     .WithState("closed", world.Now)
@@ -106,7 +106,7 @@ public sealed class ScheduleTests
             );
         }
 
-        await world.SaveAsync(
+        await world.SaveDossierAsync(
             new SampleDossier()
                 .WithNumber(100_009)
                 .WithState("closed", world.Now.AddDays(-3))
@@ -125,7 +125,10 @@ public sealed class ScheduleTests
         Assert.NotNull((await world.RunScheduleAsync(PermitJobs.MailAlertsJob)).Error);
         await world.RunScheduleAsync(PermitJobs.MailAlertsJob);
 
-        Assert.Equal(["123-100001", "123-100002", "123-100003"], world.Mails.Alerts.Select(id => id.Split(' ')[0]));
+        Assert.Equal(
+            ["123-100001", "123-100002", "123-100003"],
+            world.Mails.AlertMailIds.Select(id => id.Split(' ')[0])
+        );
         Assert.Equal(
             AlertMail.Sent,
             (await world.GetAlertAsync(new SampleDossier().WithNumber(100_002), AlertCode.EndMissing)).Mail
@@ -140,52 +143,52 @@ public sealed class ScheduleTests
     public async Task Reports_AreMailedOnceForEachRevision()
     {
         await using var world = await PermitWorld.StartAsync();
-        await world.SaveAsync(
+        await world.SaveDossierAsync(
             new SampleDossier()
                 .WithNumber(100_001)
                 .WithState("closed", new(2025, 12, 31, 22, 59, 0, TimeSpan.Zero))
                 .WithDates(s_firstOfJanuary, s_firstOfJanuary.AddDays(90))
         );
         // 23:00 UTC on 31 December is midnight in Paris, so this dossier belongs in January's report.
-        await world.SaveAsync(
+        await world.SaveDossierAsync(
             new SampleDossier().WithNumber(100_002).WithState("refused", new(2025, 12, 31, 23, 0, 0, TimeSpan.Zero))
         );
 
         await world.RunScheduleAsync(PermitJobs.MonthlyReportsJob);
         await world.RunScheduleAsync(PermitJobs.MonthlyReportsJob);
-        Assert.Equal(["75 2025-12 1"], world.Mails.Reports);
+        Assert.Equal(["75 2025-12 1"], world.Mails.ReportMailIds);
 
-        await world.SaveAsync(
+        await world.SaveDossierAsync(
             new SampleDossier().WithNumber(100_003).WithState("refused", new(2025, 12, 1, 12, 0, 0, TimeSpan.Zero))
         );
         await world.RunScheduleAsync(PermitJobs.MonthlyReportsJob);
-        Assert.Equal(["75 2025-12 1", "75 2025-12 2"], world.Mails.Reports);
+        Assert.Equal(["75 2025-12 1", "75 2025-12 2"], world.Mails.ReportMailIds);
     }
 
     [Fact]
     public async Task Reports_ForMissedMonths_AreCreatedLater()
     {
         await using var world = await PermitWorld.StartAsync();
-        await world.SaveAsync(new SampleDossier().WithState("refused", world.Now));
+        await world.SaveDossierAsync(new SampleDossier().WithState("refused", world.Now));
         await world.RunScheduleAsync(PermitJobs.MonthlyReportsJob);
 
         world.Cluster.Clock.Advance(TimeSpan.FromDays(70));
         await world.RunScheduleAsync(PermitJobs.MonthlyReportsJob);
 
-        Assert.Equal(["75 2025-12 1", "75 2026-01 1", "75 2026-02 1"], world.Mails.Reports);
+        Assert.Equal(["75 2025-12 1", "75 2026-01 1", "75 2026-02 1"], world.Mails.ReportMailIds);
     }
 
     /// <summary>
     /// Holds back the state write that records a schedule's successful run, until the test releases it.
     /// </summary>
-    private sealed class OutcomeGate(string schedule) : StorageInterceptor
+    private sealed class RunResultWriteBlocker(string schedule) : StorageInterceptor
     {
-        private readonly TaskCompletionSource _opened = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        private readonly TaskCompletionSource _released = new(TaskCreationOptions.RunContinuationsAsynchronously);
         private volatile bool _isHoldingWrite;
 
         public bool IsHoldingWrite => _isHoldingWrite;
 
-        public void Open() => _opened.SetResult();
+        public void ReleaseWrite() => _released.SetResult();
 
         protected override void BeforeAccess(string state, bool writes) { }
 
@@ -195,7 +198,7 @@ public sealed class ScheduleTests
             if (isOutcome && grain.Key.ToString() == $"schedule:{schedule}")
             {
                 _isHoldingWrite = true;
-                await _opened.Task.WaitAsync(Poll.Timeout, TimeProvider.System, CancellationToken.None);
+                await _released.Task.WaitAsync(Poll.Timeout, TimeProvider.System, CancellationToken.None);
             }
         }
     }

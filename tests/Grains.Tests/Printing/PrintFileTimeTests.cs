@@ -3,9 +3,9 @@ namespace Actors.Grains.Tests.Printing;
 /// <summary>Tests the retention and listing of print files.</summary>
 public sealed class PrintFileTimeTests
 {
-    private const string StoredName = "2026-01-01-STORED.pdf";
+    private const string StoredFileName = "2026-01-01-STORED.pdf";
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task File_AfterAWeek_IsDeletedAndItsPinIsFree()
@@ -14,10 +14,10 @@ public sealed class PrintFileTimeTests
         var files = cluster.Services.GetRequiredService<IFileStore>();
         var grain = cluster.Grains.GetPrintFileGrain("AB12CD");
         Assert.NotNull(await grain.ReserveAsync(CreateReservation()));
-        await SaveAsync(files);
+        await SaveStoredFileAsync(files);
         Assert.Equal(
             PrintFileStatus.Done,
-            (await grain.AttachContentAsync(new AcceptPrintContent(StoredName, Pages: 1, Bytes: 3))).Status
+            (await grain.AttachContentAsync(new AttachPrintContent(StoredFileName, Pages: 1, Bytes: 3))).Status
         );
         cluster.Clock.Advance(TimeSpan.FromHours(167));
         Assert.Null(await grain.ReserveAsync(CreateReservation()));
@@ -26,7 +26,7 @@ public sealed class PrintFileTimeTests
         cluster.Clock.Advance(TimeSpan.FromHours(1.1));
 
         Assert.Null(await grain.GetAsync());
-        await Poll.UntilAsync(async () => !await ExistsAsync(files), Cancel);
+        await Poll.UntilAsync(async () => !await StoredFileExistsAsync(files), Cancellation);
         Assert.NotNull(await grain.ReserveAsync(CreateReservation()));
     }
 
@@ -38,19 +38,19 @@ public sealed class PrintFileTimeTests
         var grain = cluster.Grains.GetPrintFileGrain("AB12CD");
         var file = await grain.ReserveAsync(CreateReservation());
         Assert.NotNull(file);
-        Assert.Equal("AB12CD", Assert.Single(await expiries.ListMissingFromFileListAsync(Cancel)));
+        Assert.Equal("AB12CD", Assert.Single(await expiries.ListPinsMissingFromFileListAsync(Cancellation)));
 
         // Simulate a crash during a reservation: the expiry row was written, but the grain state was not.
-        await expiries.AddAsync([("CRASH1", file.ExpiresAt)], Cancel);
+        await expiries.AddAsync([("CRASH1", file.ExpiresAt)], Cancellation);
 
         cluster.Clock.Advance(TimeSpan.FromHours(169));
 
         await cluster.AdvanceUntilAsync(
-            async () => (await expiries.ListExpiredAsync(Cancel)).IsEmpty,
+            async () => (await expiries.ListExpiredPinsAsync(Cancellation)).IsEmpty,
             TimeSpan.FromMinutes(1),
-            Cancel
+            Cancellation
         );
-        Assert.False(await cluster.IsStoredAsync(grain, PrintFileState.Name));
+        Assert.False(await cluster.HasStoredStateAsync(grain, PrintFileState.Name));
     }
 
     [Fact]
@@ -60,34 +60,35 @@ public sealed class PrintFileTimeTests
         var list = cluster.Services.GetRequiredService<PrintFileList>();
         var (taken, queued) = (await UploadAsync("TAKEN1"), await UploadAsync("QUEUED"));
         await cluster.Grains.GetPrintFileGrain(taken.Pin).FetchForPrintingAsync("hall");
-        var job = new QueuePrint(
+        var job = new QueuePrintJob(
             Guid.NewGuid(),
             Token: null,
-            [new(queued.Id, queued.Pin, StoredName, queued.Options, 1, null, Guid.NewGuid(), queued.Name)]
+            [new(queued.Id, queued.Pin, StoredFileName, queued.Options, 1, null, Guid.NewGuid(), queued.Name)]
         );
-        await cluster.Grains.GetPrintFileGrain(queued.Pin).BindJobAsync(queued.Id, new(job.Id, "hall"));
-        await cluster.Grains.GetTerminalGrain("hall").PrintAsync(job);
+        await cluster.Grains.GetPrintFileGrain(queued.Pin).RecordJobAsync(queued.Id, new(job.Id, "hall"));
+        await cluster.Grains.GetTerminalGrain("hall").QueueJobAsync(job);
         var before = await ListAsync();
         Assert.Equal([PrintState.Queued, PrintState.Taken], before.Select(file => file.State).Order());
-        await list.DeleteAsync(taken.Id, Cancel);
-        await list.DeleteAsync(queued.Id, Cancel);
+        await list.DeleteAsync(taken.Id, Cancellation);
+        await list.DeleteAsync(queued.Id, Cancellation);
 
         cluster.Clock.Advance(TimeSpan.FromMinutes(1));
 
         await cluster.AdvanceUntilAsync(
             async () => (await ListAsync()).Count(file => file.State is not null) >= 2,
             TimeSpan.FromSeconds(1),
-            Cancel
+            Cancellation
         );
         Assert.Equal(before, await ListAsync());
 
-        async Task<IReadOnlyList<ListedFile>> ListAsync() => (await list.SearchAsync(new(), stage: null, Cancel)).Items;
+        async Task<IReadOnlyList<ListedFile>> ListAsync() =>
+            (await list.SearchAsync(new(), stage: null, Cancellation)).Items;
 
         async Task<PrintFileInfo> UploadAsync(string pin)
         {
             await cluster.Grains.GetPrintFileGrain(pin).ReserveAsync(CreateReservation());
             return (
-                await cluster.Grains.GetPrintFileGrain(pin).AttachContentAsync(new(StoredName, Pages: 1, Bytes: 3))
+                await cluster.Grains.GetPrintFileGrain(pin).AttachContentAsync(new(StoredFileName, Pages: 1, Bytes: 3))
             ).File!;
         }
     }
@@ -95,16 +96,16 @@ public sealed class PrintFileTimeTests
     private static ReservePrintFile CreateReservation() =>
         new(Guid.NewGuid(), "a.pdf", Source: "", Member: null, PrintOptions.Default);
 
-    private static async Task<bool> ExistsAsync(IFileStore files)
+    private static async Task<bool> StoredFileExistsAsync(IFileStore files)
     {
-        await using var content = await files.OpenAsync(StoredName, Cancel);
+        await using var content = await files.OpenAsync(StoredFileName, Cancellation);
         return content is not null;
     }
 
-    private static async Task SaveAsync(IFileStore files)
+    private static async Task SaveStoredFileAsync(IFileStore files)
     {
         var path = Path.Combine(files.SpoolFolder, "received");
-        await File.WriteAllTextAsync(path, "pdf", Cancel);
-        await files.SaveAsync(StoredName, path, Cancel);
+        await File.WriteAllTextAsync(path, "pdf", Cancellation);
+        await files.SaveAsync(StoredFileName, path, Cancellation);
     }
 }

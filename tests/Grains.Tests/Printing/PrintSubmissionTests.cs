@@ -5,62 +5,64 @@ namespace Actors.Grains.Tests.Printing;
 /// </summary>
 public sealed class PrintSubmissionTests
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Submit_InterruptedAfterTheTerminalAccepted_LinksTheJobToTheFileLater()
     {
         await using var world = await PrintWorld.StartAsync();
-        var job = world.NewJob();
-        world.Faults.FailNext(world.File, nameof(IPrintFileGrain.BindJobAsync));
-        Assert.Equal(QueueStatus.Queued, (await GetSubmissions(world).SubmitAsync(job)).Status);
-        Assert.Null(await GetBoundJobAsync(world));
+        var job = world.CreatePrintRequest();
+        world.Faults.FailNextCall(world.File, nameof(IPrintFileGrain.RecordJobAsync));
+        Assert.Equal(QueueStatus.Queued, (await GetSubmissionGrain(world).SubmitAsync(job)).Status);
+        Assert.Null(await GetFilesPrintJobIdAsync(world));
 
         await RecoverAsync(world);
 
-        Assert.Equal(job.Id, await GetBoundJobAsync(world));
-        Assert.Equal(PrintWorld.Sheets, await world.Quota.GetReservedSheetsAsync());
+        Assert.Equal(job.Id, await GetFilesPrintJobIdAsync(world));
+        Assert.Equal(PrintWorld.SheetsInFile, await world.Quota.GetReservedSheetsAsync());
     }
 
     [Fact]
     public async Task Submit_InterruptedBeforeTheTerminalAccepted_FreesTheReservedQuotaLater()
     {
         await using var world = await PrintWorld.StartAsync();
-        world.Faults.FailNext(world.Terminal, nameof(ITerminalGrain.PrintAsync));
-        world.Faults.FailNext(world.Quota, nameof(IPrintQuotaGrain.ReleaseAsync));
-        await Assert.ThrowsAsync<InvalidOperationException>(() => GetSubmissions(world).SubmitAsync(world.NewJob()));
-        Assert.Equal(PrintWorld.Sheets, await world.Quota.GetReservedSheetsAsync());
+        world.Faults.FailNextCall(world.Terminal, nameof(ITerminalGrain.QueueJobAsync));
+        world.Faults.FailNextCall(world.Quota, nameof(IPrintQuotaGrain.ReleaseAsync));
+        await Assert.ThrowsAsync<InvalidOperationException>(() =>
+            GetSubmissionGrain(world).SubmitAsync(world.CreatePrintRequest())
+        );
+        Assert.Equal(PrintWorld.SheetsInFile, await world.Quota.GetReservedSheetsAsync());
 
         await RecoverAsync(world);
 
         Assert.Equal(0, await world.Quota.GetReservedSheetsAsync());
-        Assert.Null(await GetBoundJobAsync(world));
+        Assert.Null(await GetFilesPrintJobIdAsync(world));
     }
 
     [Fact]
-    public async Task Submit_RecoveredAfterANewerJob_KeepsTheNewerJob()
+    public async Task Recovery_OfAnOlderSubmission_KeepsTheFileLinkedToTheNewerJob()
     {
         await using var world = await PrintWorld.StartAsync();
-        world.Faults.FailNext(world.File, nameof(IPrintFileGrain.BindJobAsync));
-        await GetSubmissions(world).SubmitAsync(world.NewJob());
+        world.Faults.FailNextCall(world.File, nameof(IPrintFileGrain.RecordJobAsync));
+        await GetSubmissionGrain(world).SubmitAsync(world.CreatePrintRequest());
         world.Cluster.Clock.Advance(TimeSpan.FromSeconds(1));
-        var newer = world.NewJob();
+        var newer = world.CreatePrintRequest();
         await world.Cluster.Grains.GetPrintSubmissionGrain("library").SubmitAsync(newer);
 
         await RecoverAsync(world);
 
-        Assert.Equal(newer.Id, await GetBoundJobAsync(world));
+        Assert.Equal(newer.Id, await GetFilesPrintJobIdAsync(world));
     }
 
     [Fact]
-    public async Task Submit_RetriedAfterTheJobEnded_ReservesNothing()
+    public async Task Submit_RetriedAfterTheJobEnded_ReservesNoQuota()
     {
         await using var world = await PrintWorld.StartAsync();
-        var job = world.NewJob();
-        await GetSubmissions(world).SubmitAsync(job);
-        await world.Terminal.CancelAsync(job.Id);
+        var job = world.CreatePrintRequest();
+        await GetSubmissionGrain(world).SubmitAsync(job);
+        await world.Terminal.CancelJobAsync(job.Id);
 
-        var outcome = await GetSubmissions(world).SubmitAsync(job);
+        var outcome = await GetSubmissionGrain(world).SubmitAsync(job);
 
         Assert.Equal(QueueStatus.Queued, outcome.Status);
         Assert.Equal(0, await world.Quota.GetReservedSheetsAsync());
@@ -70,19 +72,20 @@ public sealed class PrintSubmissionTests
     public async Task Submit_FileDeletedMeanwhile_CancelsTheJob()
     {
         await using var world = await PrintWorld.StartAsync();
-        var job = world.NewJob();
+        var job = world.CreatePrintRequest();
         await world.File.DeleteAsync();
 
-        await GetSubmissions(world).SubmitAsync(job);
+        await GetSubmissionGrain(world).SubmitAsync(job);
 
         Assert.Equal(PrintState.Cancelled, (await world.Terminal.GetJobAsync(job.Id))!.Progress.State);
         Assert.Equal(0, await world.Quota.GetReservedSheetsAsync());
     }
 
-    private static IPrintSubmissionGrain GetSubmissions(PrintWorld world) =>
+    private static IPrintSubmissionGrain GetSubmissionGrain(PrintWorld world) =>
         world.Cluster.Grains.GetPrintSubmissionGrain(PrintWorld.TerminalId);
 
-    private static async Task<Guid?> GetBoundJobAsync(PrintWorld world) => (await world.File.GetAsync())!.Job?.Job;
+    private static async Task<Guid?> GetFilesPrintJobIdAsync(PrintWorld world) =>
+        (await world.File.GetAsync())!.Job?.Job;
 
     /// <summary>
     /// Deactivates all grains, as a crash would, and advances the clock until no unfinished submission is left.
@@ -91,9 +94,9 @@ public sealed class PrintSubmissionTests
     {
         await world.Cluster.DeactivateAllAsync();
         await world.Cluster.AdvanceUntilAsync(
-            async () => !await world.Cluster.IsStoredAsync(GetSubmissions(world), "print-submission"),
+            async () => !await world.Cluster.HasStoredStateAsync(GetSubmissionGrain(world), "print-submission"),
             TimeSpan.FromSeconds(10),
-            Cancel
+            Cancellation
         );
     }
 }

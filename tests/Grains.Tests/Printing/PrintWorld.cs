@@ -4,12 +4,12 @@ namespace Actors.Grains.Tests.Printing;
 internal sealed class PrintWorld(GrainCluster cluster, GrainFaults faults) : IAsyncDisposable
 {
     public const string TerminalId = "hall";
-    public const int Sheets = 3;
+    public const int SheetsInFile = 3;
 
     private const string Pin = "AB12CD";
-    private const string StoredName = "stored.pdf";
-    private const long Member = 7;
-    private const int MonthlySheets = 10;
+    private const string StoredFileName = "stored.pdf";
+    private const long MemberId = 7;
+    private const int MonthlySheetQuota = 10;
 
     private readonly Guid _fileId = Guid.NewGuid();
 
@@ -19,7 +19,7 @@ internal sealed class PrintWorld(GrainCluster cluster, GrainFaults faults) : IAs
 
     public IPrintFileGrain File => cluster.Grains.GetPrintFileGrain(Pin);
 
-    public IPrintQuotaGrain Quota => cluster.Grains.GetPrintQuotaGrain(Member);
+    public IPrintQuotaGrain Quota => cluster.Grains.GetPrintQuotaGrain(MemberId);
 
     public ITerminalGrain Terminal => cluster.Grains.GetTerminalGrain(TerminalId);
 
@@ -27,22 +27,33 @@ internal sealed class PrintWorld(GrainCluster cluster, GrainFaults faults) : IAs
     {
         var filter = new GrainFaults();
         var started = await GrainCluster.StartAsync(options =>
-            options.Services = services => services.AddSingleton<IIncomingGrainCallFilter>(filter)
+            options.ConfigureServices = services => services.AddSingleton<IIncomingGrainCallFilter>(filter)
         );
         var world = new PrintWorld(started, filter);
-        var owner = new PrintOwner(Member, "ADA", UnionNumber: "1815", StudentNumber: null);
-        await world.Quota.SetLimitAsync(MonthlySheets);
+        var owner = new PrintOwner(MemberId, "ADA", UnionNumber: "1815", StudentNumber: null);
+        await world.Quota.SetLimitAsync(MonthlySheetQuota);
         await world.File.ReserveAsync(new(world._fileId, "a.pdf", Source: "", owner, PrintOptions.Default));
-        await world.File.AttachContentAsync(new(StoredName, Pages: Sheets, Bytes: 3));
+        await world.File.AttachContentAsync(new(StoredFileName, Pages: SheetsInFile, Bytes: 3));
         return world;
     }
 
     /// <summary>Creates a request to print the file, with new IDs.</summary>
-    public QueuePrint NewJob() =>
+    public QueuePrintJob CreatePrintRequest() =>
         new(
             Guid.NewGuid(),
             Token: null,
-            [new QueuedFile(_fileId, Pin, StoredName, PrintOptions.Default, Sheets, Member, Guid.NewGuid(), "a.pdf")]
+            [
+                new QueuedFile(
+                    _fileId,
+                    Pin,
+                    StoredFileName,
+                    PrintOptions.Default,
+                    SheetsInFile,
+                    MemberId,
+                    Guid.NewGuid(),
+                    "a.pdf"
+                ),
+            ]
         );
 
     public ValueTask DisposeAsync() => cluster.DisposeAsync();

@@ -7,7 +7,7 @@ public sealed class SheetReleaseTests
     public async Task QuotaReservation_WhenItsReleaseFails_ExpiresWithinMinutes()
     {
         await using var world = await PrintWorld.StartAsync();
-        world.Faults.FailNext(world.Quota, nameof(IPrintQuotaGrain.ReleaseAsync));
+        world.Faults.FailNextCall(world.Quota, nameof(IPrintQuotaGrain.ReleaseAsync));
         await Assert.ThrowsAsync<InvalidOperationException>(() =>
             world.File.FetchForPrintingAsync(PrintWorld.TerminalId)
         );
@@ -21,12 +21,12 @@ public sealed class SheetReleaseTests
     public async Task CancelJob_WhenTheQuotaReleaseFails_RetriesItOnTheNextTerminalChange()
     {
         await using var world = await PrintWorld.StartAsync();
-        var job = world.NewJob();
-        await world.Quota.ReserveAsync([new SheetReservation(job.Files[0].Print, PrintWorld.Sheets)]);
-        await world.Terminal.PrintAsync(job);
-        world.Faults.FailNext(world.Quota, nameof(IPrintQuotaGrain.ReleaseAsync));
-        _ = await Record.ExceptionAsync(() => world.Terminal.CancelAsync(job.Id));
-        Assert.Equal(PrintWorld.Sheets, await world.Quota.GetReservedSheetsAsync());
+        var job = world.CreatePrintRequest();
+        await world.Quota.ReserveAsync([new SheetReservation(job.Files[0].Print, PrintWorld.SheetsInFile)]);
+        await world.Terminal.QueueJobAsync(job);
+        world.Faults.FailNextCall(world.Quota, nameof(IPrintQuotaGrain.ReleaseAsync));
+        _ = await Record.ExceptionAsync(() => world.Terminal.CancelJobAsync(job.Id));
+        Assert.Equal(PrintWorld.SheetsInFile, await world.Quota.GetReservedSheetsAsync());
         await world.Cluster.DeactivateAllAsync();
 
         var screen = new TerminalScreen();

@@ -24,10 +24,10 @@ public sealed class TerminalCodeTests
 
         foreach (var text in used)
         {
-            await WaitUntilAsync(async () => !await IsStoredAsync(cluster, text));
+            await WaitUntilAsync(async () => !await IsQrTokenStoredAsync(cluster, text));
         }
 
-        Assert.True(await IsStoredAsync(cluster, code));
+        Assert.True(await IsQrTokenStoredAsync(cluster, code));
         Assert.Equal(QueueStatus.Queued, await PrintAsync(cluster, code));
     }
 
@@ -59,25 +59,25 @@ public sealed class TerminalCodeTests
     }
 
     [Fact]
-    public async Task Claim_SurvivesQrRotationAndOtherJobs_AndIsValidOnceUntilItExpires()
+    public async Task ClaimToken_OutlivesTheDisplayedQrToken_AndAllowsOnePrintBeforeItExpires()
     {
         await using var cluster = await GrainCluster.StartAsync();
         var (terminal, screen, lifetime) = (GetTerminalGrain(cluster), new TerminalScreen(), TimeSpan.FromMinutes(10));
         var code = await ConnectAsync(cluster, screen);
         for (var i = 0; i <= 30; i++)
         {
-            Assert.True(await terminal.ClaimAsync(code, $"claim{i}", lifetime));
-            Assert.True(await terminal.ClaimAsync(code, $"claim{i}", lifetime));
-            Assert.False(await terminal.ClaimAsync(code, "another", lifetime));
+            Assert.True(await terminal.ExchangeQrTokenForClaimAsync(code, $"claim{i}", lifetime));
+            Assert.True(await terminal.ExchangeQrTokenForClaimAsync(code, $"claim{i}", lifetime));
+            Assert.False(await terminal.ExchangeQrTokenForClaimAsync(code, "another", lifetime));
             code = (await screen.WaitForQrTokenAsync()).Text;
         }
 
-        Assert.False(await terminal.ClaimAsync("claim1", "prolonged", lifetime));
+        Assert.False(await terminal.ExchangeQrTokenForClaimAsync("claim1", "prolonged", lifetime));
         Assert.Equal(QueueStatus.UnknownToken, await PrintAsync(cluster, "claim0"));
         Assert.Equal(QueueStatus.Queued, await PrintAsync(cluster, code));
 
         cluster.Clock.Advance(lifetime - TimeSpan.FromSeconds(1));
-        Assert.Equal("hall", await cluster.Grains.GetQrTokenGrain("claim1").FindAsync());
+        Assert.Equal("hall", await cluster.Grains.GetQrTokenGrain("claim1").FindTerminalAsync());
         Assert.Equal(QueueStatus.Queued, await PrintAsync(cluster, "claim1"));
         Assert.Equal(QueueStatus.UnknownToken, await PrintAsync(cluster, "claim1"));
         cluster.Clock.Advance(TimeSpan.FromSeconds(1));
@@ -85,7 +85,7 @@ public sealed class TerminalCodeTests
     }
 
     [Fact]
-    public async Task Job_SentWithoutAnId_IsAcknowledgedByDownload_DespiteALaterHelloMessage()
+    public async Task Job_SentBeforeTheTerminalDeclaredAcknowledgementSupport_CountsAsReceivedOnDownload()
     {
         await using var cluster = await GrainCluster.StartAsync();
         var terminal = GetTerminalGrain(cluster);
@@ -96,20 +96,20 @@ public sealed class TerminalCodeTests
         await terminal.QueueCommandAsync(command, TerminalCommand.Reboot);
 
         await terminal.SetAbilitiesAsync(connection, new TerminalAbilities(Acknowledges: true, Reports: true));
-        await terminal.MarkSentAsync(connection, [job, command]);
+        await terminal.MarkSentInLegacyFormatAsync(connection, [job, command]);
 
-        Assert.Equal(CancelStatus.Taken, await terminal.CancelAsync(job));
+        Assert.Equal(CancelStatus.Taken, await terminal.CancelJobAsync(job));
         Assert.Equal(PrintState.Queued, (await terminal.GetJobAsync(job))!.Progress.State);
-        await terminal.MarkFetchedAsync("stored.pdf");
+        await terminal.MarkFileDownloadedAsync("stored.pdf");
         Assert.Equal(PrintState.Taken, (await terminal.GetJobAsync(job))!.Progress.State);
         Assert.Equal(0, (await terminal.GetAsync()).Waiting);
     }
 
     [Fact]
-    public async Task Print_WithAPregeneratedQrToken_DoesNotWaitToStoreANewOne()
+    public async Task Print_NextQrTokenWasStoredInAdvance_WritesNoNewToken()
     {
         var states = new WriteCountingStorage();
-        await using var cluster = await GrainCluster.StartAsync(options => options.Services = states.Install);
+        await using var cluster = await GrainCluster.StartAsync(options => options.ConfigureServices = states.Install);
         var screen = new TerminalScreen();
         var code = await ConnectAsync(cluster, screen);
         cluster.Clock.Advance(s_cleanupDelay);
@@ -122,7 +122,7 @@ public sealed class TerminalCodeTests
     }
 
     [Fact]
-    public async Task LastSeen_AfterTheApiProcessDies_IsTheLastConnectionRenewal()
+    public async Task LastOnlineTime_AfterTheApiProcessDies_IsWhenTheConnectionWasLastRenewed()
     {
         await using var cluster = await GrainCluster.StartAsync();
         var (screen, connection) = (new TerminalScreen(), Guid.NewGuid());
@@ -130,7 +130,7 @@ public sealed class TerminalCodeTests
         cluster.Clock.Advance(TimeSpan.FromSeconds(20));
         var lastRenewal = cluster.Clock.GetUtcNow();
         await GetTerminalGrain(cluster)
-            .RenewAsync(
+            .RenewConnectionAsync(
                 new(connection, TerminalAbilities.None),
                 cluster.Grains.CreateObjectReference<IPushObserver>(screen)
             );
@@ -157,8 +157,8 @@ public sealed class TerminalCodeTests
 
     private static Task<QueueStatus> PrintAsync(GrainCluster cluster, string code, Guid? job = null) =>
         GetTerminalGrain(cluster)
-            .PrintAsync(
-                new QueuePrint(
+            .QueueJobAsync(
+                new QueuePrintJob(
                     job ?? Guid.NewGuid(),
                     code,
                     [
@@ -176,8 +176,8 @@ public sealed class TerminalCodeTests
                 )
             );
 
-    private static Task<bool> IsStoredAsync(GrainCluster cluster, string code) =>
-        cluster.IsStoredAsync(cluster.Grains.GetQrTokenGrain(code), "qr-token");
+    private static Task<bool> IsQrTokenStoredAsync(GrainCluster cluster, string code) =>
+        cluster.HasStoredStateAsync(cluster.Grains.GetQrTokenGrain(code), "qr-token");
 
     private static Task WaitUntilAsync(Func<Task<bool>> condition) =>
         Poll.UntilAsync(condition, TestContext.Current.CancellationToken);

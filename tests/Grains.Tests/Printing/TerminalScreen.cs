@@ -16,7 +16,7 @@ internal sealed class TerminalScreen : IPushObserver
 
     public Task OnPushAsync(Push push)
     {
-        var token = (push as TokenPush)?.Token ?? (push as ItemsPush)?.Token;
+        var token = (push as QrTokenPush)?.Token ?? (push as PendingItemsPush)?.Token;
         if (token is not null)
         {
             _tokens.Writer.TryWrite(token);

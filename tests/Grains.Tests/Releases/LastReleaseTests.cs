@@ -11,13 +11,13 @@ public sealed class LastReleaseTests
     {
         File.WriteAllLines(
             Repository.PathOf("artifacts/contracts.txt"),
-            Contracts.Describe().Select(line => $"{line.Key} = {line.Value}")
+            CompatibilityContracts.DescribeCurrentBuild().Select(line => $"{line.Key} = {line.Value}")
         );
         var released = File.ReadLines(Repository.PathOf("tests/Grains.Tests/Releases/last-release.txt"))
             .Select(line => line.Split(" = ", 2))
             .ToDictionary(line => line[0], line => line[1]);
 
-        var breaks = Contracts.FindBreakingChanges(new(released, StringComparer.Ordinal)).ToList();
+        var breaks = CompatibilityContracts.FindBreakingChanges(new(released, StringComparer.Ordinal)).ToList();
 
         Assert.Contains("stored campaign", released);
         Assert.True(breaks.Count == 0, string.Join('\n', breaks));
@@ -34,13 +34,17 @@ public sealed class LastReleaseTests
     [InlineData("script schema/postgres/001-orleans.sql", "0", "was '0'")]
     public void FindBreakingChanges_IncompatibleRelease_ReportsTheChange(string key, string? old, string expected)
     {
-        var released = Contracts.Describe();
+        var released = CompatibilityContracts.DescribeCurrentBuild();
         released.Remove(key);
         if (old is not null)
         {
             released[key] = old;
         }
 
-        Assert.Contains(expected, Assert.Single(Contracts.FindBreakingChanges(released)), StringComparison.Ordinal);
+        Assert.Contains(
+            expected,
+            Assert.Single(CompatibilityContracts.FindBreakingChanges(released)),
+            StringComparison.Ordinal
+        );
     }
 }

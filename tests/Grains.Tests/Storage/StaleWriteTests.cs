@@ -24,7 +24,7 @@ public sealed class StaleWriteTests
 
         await Assert.ThrowsAsync<InconsistentStateException>(() => storage.WriteStateAsync("test", grain, stale));
 
-        Assert.False(await cluster.IsStoredAsync(cluster.Grains.GetPrintFileGrain("AB12CD"), "test"));
+        Assert.False(await cluster.HasStoredStateAsync(cluster.Grains.GetPrintFileGrain("AB12CD"), "test"));
         await storage.WriteStateAsync("test", grain, new GrainState<List<string>>(["b"]));
         await Assert.ThrowsAsync<InconsistentStateException>(() => storage.WriteStateAsync("test", grain, stale));
     }

@@ -2,10 +2,10 @@ namespace Actors.Grains.Tests.Tallying;
 
 public sealed class AttendanceIndexerTests
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Run_AnotherCampaignIsBroken_IndexesTicketsAndScansWithoutAQuery()
+    public async Task BackgroundIndexer_FailsForOneCampaign_StillIndexesTheOthers()
     {
         await using var world = await TallyWorld.StartAsync();
         var tables = world.Cluster.Services.GetRequiredService<Tables>();
@@ -15,18 +15,18 @@ public sealed class AttendanceIndexerTests
             BEGIN SELECT RAISE(ABORT, 'rejected'); END
             """,
             parameters: null,
-            Cancel
+            Cancellation
         );
         await world.Cluster.Grains.GetCampaignGrain("broken").SaveAsync("Broken");
-        await world.NewCertificateAsync(campaign: "broken");
+        await world.CreateCertificateAsync(campaign: "broken");
 
-        var certificate = await world.NewCertificateAsync();
-        await AdvanceUntilAsync(world, TallyWorld.Campaign, attendance => attendance.People == 1);
-        await world.ScanAsync(await world.NewReaderAsync(), world.CreateScan(certificate));
-        await AdvanceUntilAsync(world, TallyWorld.Campaign, attendance => attendance.Came == 1);
+        var certificate = await world.CreateCertificateAsync();
+        await AdvanceUntilAsync(world, TallyWorld.CampaignSlug, attendance => attendance.People == 1);
+        await world.ScanAsync(await world.CreateReaderAsync(), world.CreateScan(certificate));
+        await AdvanceUntilAsync(world, TallyWorld.CampaignSlug, attendance => attendance.Came == 1);
         Assert.Equal(0, (await CountAsync(world, "broken")).People);
 
-        await tables.WriteAsync("DROP TRIGGER reject_broken", parameters: null, Cancel);
+        await tables.WriteAsync("DROP TRIGGER reject_broken", parameters: null, Cancellation);
         await AdvanceUntilAsync(world, "broken", attendance => attendance.People == 1);
     }
 
@@ -34,9 +34,9 @@ public sealed class AttendanceIndexerTests
         world.Cluster.AdvanceUntilAsync(
             async () => condition(await CountAsync(world, campaign)),
             AttendanceIndexer.Interval,
-            Cancel
+            Cancellation
         );
 
     private static Task<Attendance> CountAsync(TallyWorld world, string campaign) =>
-        world.Cluster.Services.GetRequiredService<AttendanceStore>().CountAsync(campaign, Cancel);
+        world.Cluster.Services.GetRequiredService<AttendanceStore>().GetAttendanceAsync(campaign, Cancellation);
 }

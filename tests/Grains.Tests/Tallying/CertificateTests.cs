@@ -3,8 +3,8 @@ namespace Actors.Grains.Tests.Tallying;
 /// <summary>Tests certificates and the campaigns that sign them.</summary>
 public sealed class CertificateTests
 {
-    private static readonly SaveCertificate s_command = new(
-        TallyWorld.Campaign,
+    private static readonly SaveCertificate s_saveCommand = new(
+        TallyWorld.CampaignSlug,
         [new("name", "Ada")],
         [new("seat", "12")],
         null,
@@ -12,30 +12,33 @@ public sealed class CertificateTests
     );
 
     [Fact]
-    public async Task Save_New_IsSignedByItsCampaign()
+    public async Task Save_NewCertificate_IsSignedByItsCampaign()
     {
         await using var world = await TallyWorld.StartAsync();
         var end = world.Now.AddHours(1.5).AddMilliseconds(700);
-        var saved = await world.GetCertificateGrain(Guid.NewGuid()).SaveAsync(s_command with { ValidityEnd = end });
+        var saved = await world.GetCertificateGrain(Guid.NewGuid()).SaveAsync(s_saveCommand with { ValidityEnd = end });
 
-        var claims = QrText.Read(saved.Certificate!.QrText, (await world.CampaignGrain.GetAsync())!.Keys)!;
+        var claims = QrText.VerifyAndReadClaims(
+            saved.Certificate!.QrText,
+            (await world.CampaignGrain.GetAsync())!.Keys
+        )!;
 
         Assert.Equal(saved.Certificate.Id, claims.Id);
         Assert.Equal(saved.Certificate.Version, claims.IssuedAt);
-        Assert.Equal(s_command.Data, claims.Data);
+        Assert.Equal(s_saveCommand.Data, claims.Data);
         Assert.Equal(end.ToUnixTimeSeconds(), claims.Expires);
         Assert.Equal(end.ToUnixTimeSeconds(), saved.Certificate.ValidityEnd!.Value.ToUnixTimeSeconds());
     }
 
     [Fact]
-    public async Task Save_Changed_IncrementsTheVersion()
+    public async Task Save_ChangedData_IncrementsTheVersion()
     {
         await using var world = await TallyWorld.StartAsync();
         var certificate = world.GetCertificateGrain(Guid.NewGuid());
-        var first = (await certificate.SaveAsync(s_command)).Certificate!;
+        var first = (await certificate.SaveAsync(s_saveCommand)).Certificate!;
 
-        var same = (await certificate.SaveAsync(s_command)).Certificate!;
-        var changed = (await certificate.SaveAsync(s_command with { Data = [new("name", "Grace")] })).Certificate!;
+        var same = (await certificate.SaveAsync(s_saveCommand)).Certificate!;
+        var changed = (await certificate.SaveAsync(s_saveCommand with { Data = [new("name", "Grace")] })).Certificate!;
 
         Assert.Equal((first.Version, first.QrText), (same.Version, same.QrText));
         Assert.Equal(first.Version + 1, changed.Version);
@@ -45,16 +48,22 @@ public sealed class CertificateTests
     }
 
     [Fact]
-    public async Task Save_BasedOnAChangeByAnotherActivation_IsAccepted()
+    public async Task Save_ExpectedContentIsNewerThanTheGrainsCache_IsAccepted()
     {
         await using var world = await TallyWorld.StartAsync();
         var certificate = world.GetCertificateGrain(Guid.NewGuid());
-        var first = (await certificate.SaveAsync(s_command)).Certificate!;
+        var first = (await certificate.SaveAsync(s_saveCommand)).Certificate!;
         var newer = first with { Data = [new("name", "Grace")], Version = first.Version + 1 };
         Assert.True(await world.Cluster.Services.GetRequiredService<CertificateStore>().SaveAsync(newer, "ABCD1234"));
         var expected = new CertificateContent(newer.Data, newer.Metadata, ValidityStart: null, ValidityEnd: null);
 
-        var saved = await certificate.SaveAsync(s_command with { Data = [new("name", "Lin")], Expected = expected });
+        var saved = await certificate.SaveAsync(
+            s_saveCommand with
+            {
+                Data = [new("name", "Lin")],
+                Expected = expected,
+            }
+        );
 
         Assert.Equal(SaveCertificateStatus.Saved, saved.Status);
     }
@@ -64,43 +73,43 @@ public sealed class CertificateTests
     {
         await using var world = await TallyWorld.StartAsync();
         await world.Cluster.Grains.GetCampaignGrain("other").SaveAsync("Other");
-        var certificate = world.GetCertificateGrain(await world.NewCertificateAsync());
+        var certificate = world.GetCertificateGrain(await world.CreateCertificateAsync());
         var many = Enumerable.Range(0, 65).Select(i => new TextPair($"k{i}", "")).ToImmutableArray();
 
         Assert.Equal(
             SaveCertificateStatus.OtherCampaign,
-            (await certificate.SaveAsync(s_command with { Campaign = "other" })).Status
+            (await certificate.SaveAsync(s_saveCommand with { Campaign = "other" })).Status
         );
         Assert.Equal(
             SaveCertificateStatus.UnknownCampaign,
-            (await world.GetCertificateGrain(Guid.NewGuid()).SaveAsync(s_command with { Campaign = "none" })).Status
+            (await world.GetCertificateGrain(Guid.NewGuid()).SaveAsync(s_saveCommand with { Campaign = "none" })).Status
         );
         Assert.Equal(
             SaveCertificateStatus.TooLarge,
-            (await certificate.SaveAsync(s_command with { Data = [new("a", new string('x', 1_500))] })).Status
+            (await certificate.SaveAsync(s_saveCommand with { Data = [new("a", new string('x', 1_500))] })).Status
         );
         Assert.Equal(
             SaveCertificateStatus.TooLarge,
-            (await certificate.SaveAsync(s_command with { Data = [new("a", "1"), new("a", "2")] })).Status
+            (await certificate.SaveAsync(s_saveCommand with { Data = [new("a", "1"), new("a", "2")] })).Status
         );
         Assert.Equal(
             SaveCertificateStatus.TooLarge,
-            (await certificate.SaveAsync(s_command with { Metadata = many })).Status
+            (await certificate.SaveAsync(s_saveCommand with { Metadata = many })).Status
         );
-        await certificate.RevokeAsync(TallyWorld.Campaign);
-        Assert.Equal(SaveCertificateStatus.Revoked, (await certificate.SaveAsync(s_command)).Status);
+        await certificate.RevokeAsync(TallyWorld.CampaignSlug);
+        Assert.Equal(SaveCertificateStatus.Revoked, (await certificate.SaveAsync(s_saveCommand)).Status);
     }
 
     [Fact]
     public async Task Revoke_IsAllowedOnlyForItsCampaign_AndIsPermanent()
     {
         await using var world = await TallyWorld.StartAsync();
-        var id = await world.NewCertificateAsync();
+        var id = await world.CreateCertificateAsync();
 
         Assert.Null(await world.GetCertificateGrain(id).RevokeAsync("other"));
-        Assert.Null(await world.GetCertificateGrain(Guid.NewGuid()).RevokeAsync(TallyWorld.Campaign));
-        Assert.True((await world.GetCertificateGrain(id).RevokeAsync(TallyWorld.Campaign))!.Revoked);
-        Assert.True((await world.GetCertificateGrain(id).RevokeAsync(TallyWorld.Campaign))!.Revoked);
+        Assert.Null(await world.GetCertificateGrain(Guid.NewGuid()).RevokeAsync(TallyWorld.CampaignSlug));
+        Assert.True((await world.GetCertificateGrain(id).RevokeAsync(TallyWorld.CampaignSlug))!.Revoked);
+        Assert.True((await world.GetCertificateGrain(id).RevokeAsync(TallyWorld.CampaignSlug))!.Revoked);
         await world.Cluster.RestartAsync();
         Assert.True((await world.GetCertificateGrain(id).GetAsync())!.Revoked);
     }
@@ -109,32 +118,36 @@ public sealed class CertificateTests
     public async Task ReadMetadata_ReturnsOnlyTheRequestedKeys()
     {
         await using var world = await TallyWorld.StartAsync();
-        var certificate = world.GetCertificateGrain(await world.NewCertificateAsync());
+        var certificate = world.GetCertificateGrain(await world.CreateCertificateAsync());
 
         Assert.Equal(
             [new("seat", "12")],
-            (await certificate.ReadMetadataAsync(TallyWorld.Campaign, ["seat", "none"]))!.Value
+            (await certificate.ReadMetadataAsync(TallyWorld.CampaignSlug, ["seat", "none"]))!.Value
         );
         Assert.Null(await certificate.ReadMetadataAsync("other", ["seat"]));
-        Assert.Null(await world.GetCertificateGrain(Guid.NewGuid()).ReadMetadataAsync(TallyWorld.Campaign, ["seat"]));
+        Assert.Null(
+            await world.GetCertificateGrain(Guid.NewGuid()).ReadMetadataAsync(TallyWorld.CampaignSlug, ["seat"])
+        );
     }
 
     [Fact]
-    public async Task Changes_SavedAndRevoked_AreListedInOrder()
+    public async Task ReadChanges_ListsSavedAndRevokedCertificatesInOrder()
     {
         await using var world = await TallyWorld.StartAsync();
-        var (one, two) = (await world.NewCertificateAsync(), await world.NewCertificateAsync());
+        var (one, two) = (await world.CreateCertificateAsync(), await world.CreateCertificateAsync());
         var page = (await world.CampaignGrain.ReadChangesAsync(0, 10))!;
         Assert.Equal([one, two], page.Certificates.Select(c => c.Id));
 
-        await world.GetCertificateGrain(one).RevokeAsync(TallyWorld.Campaign);
+        await world.GetCertificateGrain(one).RevokeAsync(TallyWorld.CampaignSlug);
 
         var change = Assert.Single((await world.CampaignGrain.ReadChangesAsync(page.Cursor, 10))!.Certificates);
         Assert.Equal((one, true), (change.Id, change.Revoked));
         Assert.Equal(
             [one],
             await world.CampaignGrain.FindByCodeAsync(
-                (await new CertificateSecrets(world.Cluster.Grains).FindAsync(TallyWorld.Campaign))!.GetShortCode(one)
+                (await new CertificateSecrets(world.Cluster.Grains).FindAsync(TallyWorld.CampaignSlug))!.GetShortCode(
+                    one
+                )
             )
         );
         Assert.Empty(await world.CampaignGrain.FindByCodeAsync("00000000"));
@@ -144,16 +157,16 @@ public sealed class CertificateTests
     public async Task RotateKey_OldSignatures_StayValid()
     {
         await using var world = await TallyWorld.StartAsync();
-        var before = (await world.GetCertificateGrain(await world.NewCertificateAsync()).GetAsync())!;
+        var before = (await world.GetCertificateGrain(await world.CreateCertificateAsync()).GetAsync())!;
         var rotated = await world.CampaignGrain.RotateKeyAsync();
-        var after = (await world.GetCertificateGrain(await world.NewCertificateAsync()).GetAsync())!;
+        var after = (await world.GetCertificateGrain(await world.CreateCertificateAsync()).GetAsync())!;
         await world.Cluster.RestartAsync();
         var keys = (await world.CampaignGrain.GetAsync())!.Keys;
 
         Assert.Equal((RotateKeyStatus.Rotated, 2), (rotated.Status, rotated.Campaign!.Keys.Length));
-        Assert.NotNull(QrText.Read(before.QrText, keys));
-        Assert.NotNull(QrText.Read(after.QrText, keys));
-        Assert.Null(QrText.Read(after.QrText, [rotated.Campaign.Keys[0]]));
+        Assert.NotNull(QrText.VerifyAndReadClaims(before.QrText, keys));
+        Assert.NotNull(QrText.VerifyAndReadClaims(after.QrText, keys));
+        Assert.Null(QrText.VerifyAndReadClaims(after.QrText, [rotated.Campaign.Keys[0]]));
     }
 
     [Fact]
@@ -174,7 +187,7 @@ public sealed class CertificateTests
     }
 
     [Fact]
-    public async Task Campaign_NeverCreated_ReturnsNull()
+    public async Task CampaignQueries_ForAnUnknownCampaign_ReturnNull()
     {
         await using var world = await TallyWorld.StartAsync();
         var none = world.Cluster.Grains.GetCampaignGrain("none");
@@ -187,13 +200,13 @@ public sealed class CertificateTests
     }
 
     [Fact]
-    public async Task Statistics_CountTheLogAsItGrows()
+    public async Task Statistics_AfterMoreScans_IncludeTheNewScans()
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, north, south) = (
-            await world.NewCertificateAsync(),
-            await world.NewReaderAsync("North"),
-            await world.NewReaderAsync("South")
+            await world.CreateCertificateAsync(),
+            await world.CreateReaderAsync("North"),
+            await world.CreateReaderAsync("South")
         );
         await world.SyncAsync(north, world.CreateScan(certificate), world.CreateScan(Guid.NewGuid()));
         Assert.Equal(2, (await world.CampaignGrain.GetStatisticsAsync())!.Seen);

@@ -10,15 +10,15 @@ public sealed class ContactTests
     {
         await using var world = await TallyWorld.StartAsync();
         var (north, south, east) = (
-            await world.NewReaderAsync("North"),
-            await world.NewReaderAsync("South"),
-            await world.NewReaderAsync("East")
+            await world.CreateReaderAsync("North"),
+            await world.CreateReaderAsync("South"),
+            await world.CreateReaderAsync("East")
         );
-        await ConnectedPage.OpenAsync(world, north);
+        await ConnectedReaderPage.OpenAsync(world, north);
         await world.SyncAsync(south);
         var before = world.Now;
 
-        var contacts = await WaitForContactsAsync(world, 2);
+        var contacts = await WaitForLastContactTimesAsync(world, 2);
         Assert.Equal(["North", "South"], contacts.Select(contact => contact.Name).Order());
         Assert.All(contacts, contact => Assert.Equal(before, contact.At));
         Assert.DoesNotContain(contacts, contact => contact.Reader == east);
@@ -26,7 +26,8 @@ public sealed class ContactTests
         await world.SyncAsync(south);
         var later = world.Now;
         await Poll.UntilAsync(
-            async () => (await WaitForContactsAsync(world, 2)).Single(contact => contact.Reader == south).At == later,
+            async () =>
+                (await WaitForLastContactTimesAsync(world, 2)).Single(contact => contact.Reader == south).At == later,
             TestContext.Current.CancellationToken
         );
     }
@@ -35,9 +36,9 @@ public sealed class ContactTests
     /// Advances the clock until the given number of readers have a last contact time. API processes report these times
     /// on a timer.
     /// </summary>
-    private static async Task<ImmutableArray<ReaderContact>> WaitForContactsAsync(TallyWorld world, int count)
+    private static async Task<ImmutableArray<ReaderContact>> WaitForLastContactTimesAsync(TallyWorld world, int count)
     {
-        var directory = world.Cluster.Grains.GetReaderDirectoryGrain(TallyWorld.Campaign);
+        var directory = world.Cluster.Grains.GetReaderDirectoryGrain(TallyWorld.CampaignSlug);
         var contacts = ImmutableArray<ReaderContact>.Empty;
         await Poll.UntilAsync(AreAllKnownAsync, TestContext.Current.CancellationToken);
         return contacts;

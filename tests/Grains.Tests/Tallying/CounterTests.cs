@@ -8,11 +8,14 @@ public sealed class CounterTests
     {
         await using var world = await TallyWorld.StartAsync();
         await world.CampaignGrain.SetCapacityAsync(3);
-        var (north, south) = (await NewReaderAsync(world, "Nord"), await NewReaderAsync(world, "Sud"));
+        var (north, south) = (
+            await CreateReaderAtGateAsync(world, "Nord"),
+            await CreateReaderAtGateAsync(world, "Sud")
+        );
         var certificates = new List<Guid>();
         for (var i = 0; i < 4; i++)
         {
-            certificates.Add(await world.NewCertificateAsync());
+            certificates.Add(await world.CreateCertificateAsync());
         }
 
         var mistakenScan = world.CreateScan(certificates[3]);
@@ -68,36 +71,38 @@ public sealed class CounterTests
     }
 
     [Fact]
-    public async Task Page_CountersChange_ReceivesAPush()
+    public async Task Counters_WhenTheyChange_ArePushedToReaderPages()
     {
         await using var world = await TallyWorld.StartAsync();
-        var (door, other) = (await NewReaderAsync(world, "Nord"), await NewReaderAsync(world, "Sud"));
-        var (page, _) = await ConnectedPage.OpenAsync(world, other);
+        var (door, other) = (await CreateReaderAtGateAsync(world, "Nord"), await CreateReaderAtGateAsync(world, "Sud"));
+        var (page, _) = await ConnectedReaderPage.OpenAsync(world, other);
 
-        await world.ScanAsync(door, world.CreateScan(await world.NewCertificateAsync()));
+        await world.ScanAsync(door, world.CreateScan(await world.CreateCertificateAsync()));
         await WaitForInsideCountAsync(world, page, 1);
-        await world.ScanAsync(door, world.CreateScan(await world.NewCertificateAsync()));
-        await world.ScanAsync(door, world.CreateScan(await world.NewCertificateAsync()));
+        await world.ScanAsync(door, world.CreateScan(await world.CreateCertificateAsync()));
+        await world.ScanAsync(door, world.CreateScan(await world.CreateCertificateAsync()));
         await WaitForInsideCountAsync(world, page, 3);
     }
 
     [Fact]
-    public async Task Page_CountingFailsAfterTheLastEvent_StillReceivesAPush()
+    public async Task Counters_AfterScanLogReadsFailTemporarily_AreStillPushed()
     {
-        var faults = new Faults();
-        await using var world = await TallyWorld.StartAsync(configure: options => options.Services = faults.Install);
-        var door = await NewReaderAsync(world, "Nord");
-        var (page, _) = await ConnectedPage.OpenAsync(world, door);
-        await world.ScanAsync(door, world.CreateScan(await world.NewCertificateAsync()));
+        var faults = new StorageFaults();
+        await using var world = await TallyWorld.StartAsync(configure: options =>
+            options.ConfigureServices = faults.Install
+        );
+        var door = await CreateReaderAtGateAsync(world, "Nord");
+        var (page, _) = await ConnectedReaderPage.OpenAsync(world, door);
+        await world.ScanAsync(door, world.CreateScan(await world.CreateCertificateAsync()));
         await WaitForInsideCountAsync(world, page, 1);
 
-        faults.FailingReads = 3;
-        await world.ScanAsync(door, world.CreateScan(await world.NewCertificateAsync()));
+        faults.LogReadsToFail = 3;
+        await world.ScanAsync(door, world.CreateScan(await world.CreateCertificateAsync()));
 
         await WaitForInsideCountAsync(world, page, 2);
     }
 
-    private static async Task WaitForInsideCountAsync(TallyWorld world, ConnectedPage page, long inside)
+    private static async Task WaitForInsideCountAsync(TallyWorld world, ConnectedReaderPage page, long inside)
     {
         long last;
         do
@@ -122,14 +127,14 @@ public sealed class CounterTests
         } while (last < inside);
     }
 
-    private static async Task<Guid> NewReaderAsync(TallyWorld world, string gate)
+    private static async Task<Guid> CreateReaderAtGateAsync(TallyWorld world, string gate)
     {
         var id = Guid.NewGuid();
         await world
             .GetReaderGrain(id)
             .SaveAsync(
                 new ReaderInfo(
-                    TallyWorld.Campaign,
+                    TallyWorld.CampaignSlug,
                     gate,
                     [],
                     Tally: true,

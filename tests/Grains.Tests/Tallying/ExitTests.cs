@@ -7,17 +7,17 @@ public sealed class ExitTests
     public async Task Sync_EntryAfterAnExit_StartsANewVisit()
     {
         await using var world = await TallyWorld.StartAsync();
-        var (certificate, door) = (await world.NewCertificateAsync(), await world.NewReaderAsync());
+        var (certificate, door) = (await world.CreateCertificateAsync(), await world.CreateReaderAsync());
 
-        Assert.Equal(ScanOutcome.First, await SubmitAsync(world, door, world.CreateScan(certificate)));
+        Assert.Equal(ScanOutcome.First, await SubmitScanAsync(world, door, world.CreateScan(certificate)));
         world.AdvanceSeconds(60);
         Assert.Equal(
             ScanOutcome.Left,
-            await SubmitAsync(world, door, world.CreateScan(certificate) with { Type = TallyEventType.Exit })
+            await SubmitScanAsync(world, door, world.CreateScan(certificate) with { Type = TallyEventType.Exit })
         );
         world.AdvanceSeconds(60);
         await world.Cluster.DeactivateAllAsync();
-        Assert.Equal(ScanOutcome.First, await SubmitAsync(world, door, world.CreateScan(certificate)));
+        Assert.Equal(ScanOutcome.First, await SubmitScanAsync(world, door, world.CreateScan(certificate)));
 
         Assert.Equal(
             [
@@ -25,15 +25,15 @@ public sealed class ExitTests
                 (TallyEventType.Exit, ScanOutcome.Left),
                 (TallyEventType.Seen, ScanOutcome.First),
             ],
-            (await world.ReadLogAsync()).Select(row => (row.Type, row.Outcome))
+            (await world.ReadScanLogAsync()).Select(row => (row.Type, row.Outcome))
         );
     }
 
     [Fact]
-    public async Task Sync_UndoInTheSameBatch_IsAppliedAfterItsTarget()
+    public async Task Sync_UndoListedBeforeItsScanInOneBatch_IsAppliedAfterThatScan()
     {
         await using var world = await TallyWorld.StartAsync();
-        var (certificate, door) = (await world.NewCertificateAsync(), await world.NewReaderAsync());
+        var (certificate, door) = (await world.CreateCertificateAsync(), await world.CreateReaderAsync());
         var wrong = world.CreateScan(certificate);
         var undo = world.CreateScan(certificate) with { Type = TallyEventType.Undo, RelatedEventId = wrong.EventId };
 
@@ -42,11 +42,11 @@ public sealed class ExitTests
         Assert.Equal([ScanOutcome.Undone, ScanOutcome.First], results.Select(result => result.Outcome));
         Assert.Equal(
             wrong.EventId,
-            (await world.ReadLogAsync()).Single(row => row.Type == TallyEventType.Undo).RelatedEventId
+            (await world.ReadScanLogAsync()).Single(row => row.Type == TallyEventType.Undo).RelatedEventId
         );
-        Assert.Equal(ScanOutcome.Undone, await SubmitAsync(world, door, undo));
+        Assert.Equal(ScanOutcome.Undone, await SubmitScanAsync(world, door, undo));
         world.AdvanceSeconds(1);
-        Assert.Equal(ScanOutcome.First, await SubmitAsync(world, door, world.CreateScan(certificate)));
+        Assert.Equal(ScanOutcome.First, await SubmitScanAsync(world, door, world.CreateScan(certificate)));
     }
 
     [Fact]
@@ -54,9 +54,9 @@ public sealed class ExitTests
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, north, south) = (
-            await world.NewCertificateAsync(),
-            await world.NewReaderAsync(),
-            await world.NewReaderAsync()
+            await world.CreateCertificateAsync(),
+            await world.CreateReaderAsync(),
+            await world.CreateReaderAsync()
         );
         var scan = world.CreateScan(certificate);
         await world.ScanAsync(north, scan);
@@ -64,26 +64,29 @@ public sealed class ExitTests
 
         Assert.Equal(
             ScanOutcome.Unknown,
-            await SubmitAsync(world, south, CreateUndo(world, certificate, scan.EventId))
+            await SubmitScanAsync(world, south, CreateUndo(world, certificate, scan.EventId))
         );
         Assert.Equal(
             ScanOutcome.Unknown,
-            await SubmitAsync(world, north, CreateUndo(world, await world.NewCertificateAsync(), scan.EventId))
+            await SubmitScanAsync(world, north, CreateUndo(world, await world.CreateCertificateAsync(), scan.EventId))
         );
-        Assert.Equal(ScanOutcome.Undone, await SubmitAsync(world, north, CreateUndo(world, certificate, scan.EventId)));
+        Assert.Equal(
+            ScanOutcome.Undone,
+            await SubmitScanAsync(world, north, CreateUndo(world, certificate, scan.EventId))
+        );
     }
 
     [Fact]
-    public async Task Sync_RejectedCode_IsLoggedWithoutACertificateLookup()
+    public async Task Sync_QrCodeRejectedByTheReader_IsLoggedWithoutACertificateLookup()
     {
         await using var world = await TallyWorld.StartAsync();
-        var door = await world.NewReaderAsync();
+        var door = await world.CreateReaderAsync();
         var refused = world.CreateScan(Guid.Empty) with { Type = TallyEventType.Refused, Problem = ScanOutcome.Forged };
 
-        Assert.Equal(ScanOutcome.Forged, await SubmitAsync(world, door, refused));
-        Assert.Equal(ScanOutcome.Forged, await SubmitAsync(world, door, refused));
+        Assert.Equal(ScanOutcome.Forged, await SubmitScanAsync(world, door, refused));
+        Assert.Equal(ScanOutcome.Forged, await SubmitScanAsync(world, door, refused));
 
-        var row = Assert.Single(await world.ReadLogAsync());
+        var row = Assert.Single(await world.ReadScanLogAsync());
         Assert.Equal((TallyEventType.Refused, ScanOutcome.Forged), (row.Type, row.Outcome));
     }
 
@@ -94,6 +97,6 @@ public sealed class ExitTests
             RelatedEventId = target,
         };
 
-    private static async Task<ScanOutcome> SubmitAsync(TallyWorld world, Guid reader, ScanReport scan) =>
+    private static async Task<ScanOutcome> SubmitScanAsync(TallyWorld world, Guid reader, ScanReport scan) =>
         (await world.ScanAsync(reader, scan)).Outcome;
 }

@@ -6,22 +6,22 @@ namespace Actors.Grains.Tests.Tallying;
 /// </summary>
 public sealed class FaultTests
 {
-    private readonly Faults _faults = new();
+    private readonly StorageFaults _faults = new();
 
     [Fact]
-    public async Task Sync_LogFull_IsUnconfirmedAndDecidedLater()
+    public async Task Sync_ScanLogWriteFails_ReturnsUnconfirmed_AndSucceedsOnRetry()
     {
         await using var world = await StartAsync();
-        var (certificate, reader) = (await world.NewCertificateAsync(), await world.NewReaderAsync());
+        var (certificate, reader) = (await world.CreateCertificateAsync(), await world.CreateReaderAsync());
         var scan = world.CreateScan(certificate);
 
-        _faults.FailsAppend = true;
+        _faults.ShouldFailLogAppend = true;
         var answer = await world.ScanAsync(reader, scan);
-        Assert.Equal((ScanOutcome.Unconfirmed, null), Summarize(answer));
-        _faults.FailsAppend = false;
+        Assert.Equal((ScanOutcome.Unconfirmed, null), GetOutcomeAndFirstScanId(answer));
+        _faults.ShouldFailLogAppend = false;
 
-        Assert.Empty(await world.ReadLogAsync());
-        Assert.Equal((ScanOutcome.First, scan.EventId), Summarize(await world.ScanAsync(reader, scan)));
+        Assert.Empty(await world.ReadScanLogAsync());
+        Assert.Equal((ScanOutcome.First, scan.EventId), GetOutcomeAndFirstScanId(await world.ScanAsync(reader, scan)));
     }
 
     [Fact]
@@ -29,22 +29,22 @@ public sealed class FaultTests
     {
         await using var world = await StartAsync();
         var (certificate, north, south) = (
-            await world.NewCertificateAsync(),
-            await world.NewReaderAsync("North"),
-            await world.NewReaderAsync("South")
+            await world.CreateCertificateAsync(),
+            await world.CreateReaderAsync("North"),
+            await world.CreateReaderAsync("South")
         );
         var scan = world.CreateScan(certificate);
-        _faults.LosesAppendResponses = true;
+        _faults.ShouldFailAfterLogAppend = true;
         Assert.Equal(ScanOutcome.Unconfirmed, (await world.ScanAsync(north, scan)).Outcome);
-        _faults.LosesAppendResponses = false;
+        _faults.ShouldFailAfterLogAppend = false;
         world.AdvanceSeconds(1);
 
         Assert.Equal(
             (ScanOutcome.Duplicate, scan.EventId),
-            Summarize(await world.ScanAsync(south, world.CreateScan(certificate)))
+            GetOutcomeAndFirstScanId(await world.ScanAsync(south, world.CreateScan(certificate)))
         );
-        Assert.Equal((ScanOutcome.First, scan.EventId), Summarize(await world.ScanAsync(north, scan)));
-        Assert.Equal(2, (await world.ReadLogAsync()).Count);
+        Assert.Equal((ScanOutcome.First, scan.EventId), GetOutcomeAndFirstScanId(await world.ScanAsync(north, scan)));
+        Assert.Equal(2, (await world.ReadScanLogAsync()).Count);
     }
 
     [Fact]
@@ -52,22 +52,25 @@ public sealed class FaultTests
     {
         await using var world = await StartAsync();
         var (certificate, online, offline) = (
-            await world.NewCertificateAsync(),
-            await world.NewReaderAsync("Online"),
-            await world.NewReaderAsync("Offline")
+            await world.CreateCertificateAsync(),
+            await world.CreateReaderAsync("Online"),
+            await world.CreateReaderAsync("Offline")
         );
         var early = world.CreateScan(certificate);
         world.AdvanceSeconds(60);
         var late = world.CreateScan(certificate);
         await world.ScanAsync(online, late);
-        _faults.LosesAppendResponses = true;
+        _faults.ShouldFailAfterLogAppend = true;
         await world.ScanAsync(offline, early);
-        _faults.LosesAppendResponses = false;
+        _faults.ShouldFailAfterLogAppend = false;
         await world.Cluster.RestartAsync(graceful: false);
 
-        Assert.Equal((ScanOutcome.Duplicate, early.EventId), Summarize(await world.ScanAsync(offline, early)));
+        Assert.Equal(
+            (ScanOutcome.Duplicate, early.EventId),
+            GetOutcomeAndFirstScanId(await world.ScanAsync(offline, early))
+        );
 
-        var reorder = Assert.Single(await world.ReadLogAsync(), e => e.Type == TallyEventType.Reorder);
+        var reorder = Assert.Single(await world.ReadScanLogAsync(), e => e.Type == TallyEventType.Reorder);
         Assert.Equal((late.EventId, early.EventId), (reorder.RelatedEventId, reorder.WinnerEventId));
     }
 
@@ -75,9 +78,9 @@ public sealed class FaultTests
     public async Task Sync_OneCertificateUnreadable_DoesNotBlockOthers()
     {
         await using var world = await StartAsync();
-        var reader = await world.NewReaderAsync();
-        var (good, bad) = (await world.NewCertificateAsync(), Guid.NewGuid());
-        _faults.UnreadableCertificate = bad;
+        var reader = await world.CreateReaderAsync();
+        var (good, bad) = (await world.CreateCertificateAsync(), Guid.NewGuid());
+        _faults.UnreadableCertificateId = bad;
 
         var answers = await world.SyncAsync(
             reader,
@@ -96,48 +99,56 @@ public sealed class FaultTests
     public async Task Sync_UnconfirmedScan_KeepsItsTimeOnRetry()
     {
         await using var world = await StartAsync();
-        var (reader, bad) = (await world.NewReaderAsync(), Guid.NewGuid());
+        var (reader, bad) = (await world.CreateReaderAsync(), Guid.NewGuid());
         var scan = world.CreateScan(bad);
         world.AdvanceSeconds(60);
-        _faults.UnreadableCertificate = bad;
+        _faults.UnreadableCertificateId = bad;
         await world.SyncAsync(reader, scan, world.CreateScan(Guid.NewGuid()));
-        _faults.UnreadableCertificate = null;
+        _faults.UnreadableCertificateId = null;
         world.AdvanceSeconds(60);
 
         await world.ScanAsync(reader, scan);
 
-        Assert.Equal(scan.ReaderTime, (await world.ReadLogAsync())[^1].Time);
+        Assert.Equal(scan.ReaderTime, (await world.ReadScanLogAsync())[^1].Time);
     }
 
     [Fact]
     public async Task Save_WriteFails_DiscardsTheInMemoryChange()
     {
         await using var world = await StartAsync();
-        var reader = await world.NewReaderAsync("Before");
-        _faults.FailingState = "reader";
-        var command = new ReaderInfo(TallyWorld.Campaign, "After", [], Tally: true, OfflineRoster: false, null, null);
+        var reader = await world.CreateReaderAsync("Before");
+        _faults.StateNameToFail = "reader";
+        var command = new ReaderInfo(
+            TallyWorld.CampaignSlug,
+            "After",
+            [],
+            Tally: true,
+            OfflineRoster: false,
+            null,
+            null
+        );
         await Assert.ThrowsAnyAsync<Exception>(() => world.GetReaderGrain(reader).SaveAsync(command));
-        _faults.FailingState = null;
+        _faults.StateNameToFail = null;
 
         Assert.Equal("Before", (await world.GetReaderGrain(reader).GetAsync())!.Name);
     }
 
     [Fact]
-    public async Task Replace_InterruptedAfterTheRevocation_IsCompletedWithoutAnotherCall()
+    public async Task ReplaceCertificate_InterruptedAfterRevokingTheOldOne_IsCompletedAutomatically()
     {
         await using var world = await StartAsync();
-        var lost = await world.NewCertificateAsync();
-        await world.ScanAsync(await world.NewReaderAsync(), world.CreateScan(lost));
+        var lost = await world.CreateCertificateAsync();
+        await world.ScanAsync(await world.CreateReaderAsync(), world.CreateScan(lost));
         var secret = new CertificateSecret((await world.CampaignGrain.GetSecretAsync())!.Value);
         var attendee = world.Cluster.Grains.GetAttendeeGrain(lost);
-        _faults.FailsAppend = true;
-        await Assert.ThrowsAnyAsync<Exception>(() => attendee.ReplaceAsync(TallyWorld.Campaign));
-        _faults.FailsAppend = false;
+        _faults.ShouldFailLogAppend = true;
+        await Assert.ThrowsAnyAsync<Exception>(() => attendee.ReplaceAsync(TallyWorld.CampaignSlug));
+        _faults.ShouldFailLogAppend = false;
         Assert.True((await world.GetCertificateGrain(lost).GetAsync())!.Revoked);
         await world.Cluster.DeactivateAllAsync();
 
         await world.Cluster.AdvanceUntilAsync(
-            async () => !await world.Cluster.IsStoredAsync(attendee, "attendee-intent"),
+            async () => !await world.Cluster.HasStoredStateAsync(attendee, "attendee-intent"),
             TimeSpan.FromSeconds(5),
             TestContext.Current.CancellationToken
         );
@@ -145,20 +156,20 @@ public sealed class FaultTests
         var replacement = await world
             .Cluster.Services.GetRequiredService<CertificateStore>()
             .FindAsync(secret.GetReplacementId(lost));
-        Assert.False(replacement.State!.Revoked);
+        Assert.False(replacement.Content!.Revoked);
         Assert.NotNull(replacement.Visit.First);
     }
 
     [Fact]
-    public async Task CreateCampaign_WriteResponseLost_OnlyTheSameRequestSucceeds()
+    public async Task CreateCampaign_WriteResponseLost_CanBeRetriedOnlyWithTheSameRequestId()
     {
         await using var world = await StartAsync();
         var campaign = world.Cluster.Grains.GetCampaignAdminGrain("gala");
         var request = Guid.NewGuid();
         var change = new CampaignChange("Gala", Capacity: 5);
-        _faults.LostWriteResponses = "campaign";
+        _faults.StateNameToFailAfterWrite = "campaign";
         await Assert.ThrowsAnyAsync<Exception>(() => campaign.CreateAsync(request, change));
-        _faults.LostWriteResponses = null;
+        _faults.StateNameToFailAfterWrite = null;
 
         Assert.Null(await campaign.CreateAsync(Guid.NewGuid(), change));
         Assert.Equal(5, (await campaign.CreateAsync(request, change))!.Capacity);
@@ -168,33 +179,33 @@ public sealed class FaultTests
     public async Task EndReader_InterruptedBeforeUpdatingTheReaderList_UpdatesItOnTheNextActivation()
     {
         await using var world = await StartAsync();
-        var reader = await world.NewReaderAsync();
-        _faults.LostWriteResponses = "reader";
+        var reader = await world.CreateReaderAsync();
+        _faults.StateNameToFailAfterWrite = "reader";
         await Assert.ThrowsAnyAsync<Exception>(() => world.Cluster.Grains.GetReaderAdminGrain(reader).EndAsync());
-        _faults.LostWriteResponses = null;
+        _faults.StateNameToFailAfterWrite = null;
         await world.Cluster.DeactivateAllAsync();
 
         await world.GetReaderGrain(reader).GetAsync();
 
         var listed = await world
             .Cluster.Services.GetRequiredService<CampaignStore>()
-            .ListReadersAsync(TallyWorld.Campaign, TestContext.Current.CancellationToken);
+            .ListReadersAsync(TallyWorld.CampaignSlug, TestContext.Current.CancellationToken);
         Assert.NotNull(Assert.Single(listed).ValidityEnd);
     }
 
     [Fact]
-    public async Task Sync_UndoWhileTheLogFails_IsDecidedLater()
+    public async Task Sync_UndoWhileTheScanLogIsUnreadable_ReturnsUnconfirmed_AndSucceedsOnRetry()
     {
         await using var world = await StartAsync();
-        var (certificate, door) = (await world.NewCertificateAsync(), await world.NewReaderAsync());
+        var (certificate, door) = (await world.CreateCertificateAsync(), await world.CreateReaderAsync());
         var scan = world.CreateScan(certificate);
         await world.ScanAsync(door, scan);
         world.AdvanceSeconds(1);
         var undo = world.CreateScan(certificate) with { Type = TallyEventType.Undo, RelatedEventId = scan.EventId };
 
-        _faults.FailsFind = true;
+        _faults.ShouldFailLogLookup = true;
         Assert.Equal(ScanOutcome.Unconfirmed, (await world.ScanAsync(door, undo)).Outcome);
-        _faults.FailsFind = false;
+        _faults.ShouldFailLogLookup = false;
         Assert.Equal(ScanOutcome.Undone, (await world.ScanAsync(door, undo)).Outcome);
     }
 
@@ -202,14 +213,14 @@ public sealed class FaultTests
     /// Runs two independent clusters on one database, so that each certificate grain has two activations.
     /// </summary>
     [Fact]
-    public async Task Scan_ThroughTwoActivations_MatchesASingleActivation()
+    public async Task Scans_SplitBetweenDuplicateGrainActivations_GetTheSameOutcomesAsWithOne()
     {
         await using var one = await TallyWorld.StartAsync();
-        await using var two = await TallyWorld.StartAsync(options => options.SharedWith = one.Cluster);
+        await using var two = await TallyWorld.StartAsync(options => options.ShareStorageWith = one.Cluster);
         var random = new Random(42);
         for (var history = 0; history < 30; history++)
         {
-            var id = await one.NewCertificateAsync();
+            var id = await one.CreateCertificateAsync();
             var definition = await one.GetCertificateGrain(id).GetAsync();
             var (visit, reader, previousScans) = (new VisitState(), Guid.NewGuid(), new List<Scan>());
             for (var i = 0; i < 12; i++)
@@ -250,7 +261,7 @@ public sealed class FaultTests
             Guid.NewGuid(),
             reader,
             "Gate",
-            TallyWorld.Campaign,
+            TallyWorld.CampaignSlug,
             now.AddSeconds(random.Next(100)),
             type,
             related,
@@ -262,9 +273,9 @@ public sealed class FaultTests
         static bool CanBeUndone(Scan scan) => scan.Type is TallyEventType.Seen or TallyEventType.Exit;
     }
 
-    private static (ScanOutcome Outcome, Guid? First) Summarize(ScanResult result) =>
+    private static (ScanOutcome Outcome, Guid? First) GetOutcomeAndFirstScanId(ScanResult result) =>
         (result.Outcome, result.First?.EventId);
 
     private Task<TallyWorld> StartAsync() =>
-        TallyWorld.StartAsync(configure: options => options.Services = _faults.Install);
+        TallyWorld.StartAsync(configure: options => options.ConfigureServices = _faults.Install);
 }

@@ -8,11 +8,11 @@ public sealed class PushTests
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, north, south) = (
-            await world.NewCertificateAsync(),
-            await world.NewReaderAsync("North"),
-            await world.NewReaderAsync("South")
+            await world.CreateCertificateAsync(),
+            await world.CreateReaderAsync("North"),
+            await world.CreateReaderAsync("South")
         );
-        var (page, _) = await ConnectedPage.OpenAsync(world, south);
+        var (page, _) = await ConnectedReaderPage.OpenAsync(world, south);
         var scan = world.CreateScan(certificate);
 
         await world.ScanAsync(north, scan);
@@ -26,14 +26,14 @@ public sealed class PushTests
     {
         const int Readers = 8;
         const int Rounds = 25;
-        await using var world = await TallyWorld.StartAsync(configure: options => options.RealTime = true);
+        await using var world = await TallyWorld.StartAsync(configure: options => options.UseSystemClock = true);
         var readers = new List<Guid>();
         for (var i = 0; i < Readers; i++)
         {
-            readers.Add(await world.NewReaderAsync($"Gate {i}"));
+            readers.Add(await world.CreateReaderAsync($"Gate {i}"));
         }
 
-        var (page, _) = await ConnectedPage.OpenAsync(world, readers[0]);
+        var (page, _) = await ConnectedReaderPage.OpenAsync(world, readers[0]);
         await Task.WhenAll(
             readers.Select(async reader =>
             {
@@ -53,15 +53,15 @@ public sealed class PushTests
             arrived.AddRange((await page.WaitForPushAsync<EventsPush>()).Events);
         }
 
-        Assert.Equal(await world.ReadLogAsync(), arrived.OrderBy(tallied => tallied.Position));
+        Assert.Equal(await world.ReadScanLogAsync(), arrived.OrderBy(tallied => tallied.Position));
     }
 
     [Fact]
-    public async Task Push_WithTooManyEvents_SendsOnlyTheMoreFlag()
+    public async Task Push_WithTooManyEvents_SendsNoEventsButSignalsThatMoreExist()
     {
         await using var world = await TallyWorld.StartAsync();
-        var (north, south) = (await world.NewReaderAsync("North"), await world.NewReaderAsync("South"));
-        var (page, _) = await ConnectedPage.OpenAsync(world, south);
+        var (north, south) = (await world.CreateReaderAsync("North"), await world.CreateReaderAsync("South"));
+        var (page, _) = await ConnectedReaderPage.OpenAsync(world, south);
 
         await world.SyncAsync(north, [.. Enumerable.Range(0, 1_000).Select(_ => world.CreateScan(Guid.NewGuid()))]);
 
@@ -76,9 +76,9 @@ public sealed class PushTests
     public async Task Push_AfterUnsubscribing_Stops()
     {
         await using var world = await TallyWorld.StartAsync();
-        var (north, south) = (await world.NewReaderAsync("North"), await world.NewReaderAsync("South"));
-        var (gone, reference) = await ConnectedPage.OpenAsync(world, south);
-        var (page, _) = await ConnectedPage.OpenAsync(world, south);
+        var (north, south) = (await world.CreateReaderAsync("North"), await world.CreateReaderAsync("South"));
+        var (gone, reference) = await ConnectedReaderPage.OpenAsync(world, south);
+        var (page, _) = await ConnectedReaderPage.OpenAsync(world, south);
         await world.GetReaderGrain(south).UnwatchAsync(reference);
 
         await world.ScanAsync(north, world.CreateScan(Guid.NewGuid()));
@@ -88,35 +88,37 @@ public sealed class PushTests
     }
 
     [Fact]
-    public async Task Configuration_ReaderKeysOrRevocationsChange_IsPushed()
+    public async Task Configuration_AfterReaderEditKeyRotationOrRevocation_IsPushed()
     {
         await using var world = await TallyWorld.StartAsync();
-        var (certificate, reader) = (await world.NewCertificateAsync(), await world.NewReaderAsync());
-        var (page, _) = await ConnectedPage.OpenAsync(world, reader);
+        var (certificate, reader) = (await world.CreateCertificateAsync(), await world.CreateReaderAsync());
+        var (page, _) = await ConnectedReaderPage.OpenAsync(world, reader);
         // Each silo reports its connected readers on a timer. Advance the clock until this reader is reported.
         world.AdvanceSeconds(5);
 
         await world
             .GetReaderGrain(reader)
             .SaveAsync(
-                new ReaderInfo(TallyWorld.Campaign, "Renamed", [], Tally: true, OfflineRoster: false, null, null)
+                new ReaderInfo(TallyWorld.CampaignSlug, "Renamed", [], Tally: true, OfflineRoster: false, null, null)
             );
         await page.WaitForPushAsync<ConfigurationPush>();
         await world.CampaignGrain.RotateKeyAsync();
         await page.WaitForPushAsync<ConfigurationPush>();
-        await world.GetCertificateGrain(certificate).RevokeAsync(TallyWorld.Campaign);
+        await world.GetCertificateGrain(certificate).RevokeAsync(TallyWorld.CampaignSlug);
         await page.WaitForPushAsync<ConfigurationPush>();
     }
 
     [Fact]
-    public async Task ReadEvents_LogUnavailable_ListsEventsSharedBetweenReaders()
+    public async Task ReadEvents_ScanLogUnavailable_ReturnsCachedEventsOfAllReaders()
     {
-        var faults = new Faults();
-        await using var world = await TallyWorld.StartAsync(configure: options => options.Services = faults.Install);
+        var faults = new StorageFaults();
+        await using var world = await TallyWorld.StartAsync(configure: options =>
+            options.ConfigureServices = faults.Install
+        );
         var readers = new List<Guid>();
         for (var i = 0; i < 6; i++)
         {
-            readers.Add(await world.NewReaderAsync($"Gate {i}"));
+            readers.Add(await world.CreateReaderAsync($"Gate {i}"));
         }
 
         world.AdvanceSeconds(5);
@@ -125,9 +127,9 @@ public sealed class PushTests
             await world.ScanAsync(reader, world.CreateScan(Guid.NewGuid()));
         }
 
-        var log = (await world.ReadLogAsync()).Select(tallied => tallied.EventId).ToHashSet();
+        var log = (await world.ReadScanLogAsync()).Select(tallied => tallied.EventId).ToHashSet();
         Assert.Equal(readers.Count, log.Count);
-        faults.FailingReads = int.MaxValue;
+        faults.LogReadsToFail = int.MaxValue;
         foreach (var reader in readers)
         {
             await world.Cluster.AdvanceUntilAsync(
@@ -145,12 +147,14 @@ public sealed class PushTests
     [Fact]
     public async Task ReadEvents_LogUnavailableAfterARestart_ReportsAGap()
     {
-        var faults = new Faults();
-        await using var world = await TallyWorld.StartAsync(configure: options => options.Services = faults.Install);
-        var reader = await world.NewReaderAsync();
+        var faults = new StorageFaults();
+        await using var world = await TallyWorld.StartAsync(configure: options =>
+            options.ConfigureServices = faults.Install
+        );
+        var reader = await world.CreateReaderAsync();
         await world.ScanAsync(reader, world.CreateScan(Guid.NewGuid()));
         Assert.False((await world.ReadEventsAsync(reader, 0, 500)).HasGap);
-        faults.FailingReads = int.MaxValue;
+        faults.LogReadsToFail = int.MaxValue;
         await world.Cluster.RestartAsync();
 
         var page = await world.ReadEventsAsync(reader, 0, 500);
@@ -161,11 +165,13 @@ public sealed class PushTests
     [Fact]
     public async Task ReadEvents_LogUnavailable_PagesThroughAllEvents()
     {
-        var faults = new Faults();
-        await using var world = await TallyWorld.StartAsync(configure: options => options.Services = faults.Install);
-        var reader = await world.NewReaderAsync();
+        var faults = new StorageFaults();
+        await using var world = await TallyWorld.StartAsync(configure: options =>
+            options.ConfigureServices = faults.Install
+        );
+        var reader = await world.CreateReaderAsync();
         await world.SyncAsync(reader, [.. Enumerable.Range(0, 10).Select(_ => world.CreateScan(Guid.NewGuid()))]);
-        var log = (await world.ReadLogAsync()).Select(tallied => tallied.EventId).ToList();
+        var log = (await world.ReadScanLogAsync()).Select(tallied => tallied.EventId).ToList();
 
         var known = new List<Guid>();
         await Poll.UntilAsync(ListsAllAsync, TestContext.Current.CancellationToken);
@@ -176,11 +182,11 @@ public sealed class PushTests
         async Task<bool> ListsAllAsync()
         {
             // Let the silos fill their event caches from the scan log, before the log becomes unavailable again.
-            faults.FailingReads = 0;
+            faults.LogReadsToFail = 0;
             world.AdvanceSeconds(5);
-            await world.ReadLogAsync();
+            await world.ReadScanLogAsync();
 
-            faults.FailingReads = int.MaxValue;
+            faults.LogReadsToFail = int.MaxValue;
             known.Clear();
             var page = await world.ReadEventsAsync(reader, 0, 4);
             for (; page.More; page = await world.ReadEventsAsync(reader, page.Cursor, 4))

@@ -7,16 +7,16 @@ public sealed class ReaderTests
     public async Task Sync_UnusableReader_ReturnsTheReason()
     {
         await using var world = await TallyWorld.StartAsync();
-        var notTallying = await world.NewReaderAsync(tally: false);
-        var expired = await world.NewReaderAsync(end: world.Now);
-        var early = await world.NewReaderAsync(start: world.Now.AddSeconds(1));
+        var notTallying = await world.CreateReaderAsync(tally: false);
+        var expired = await world.CreateReaderAsync(end: world.Now);
+        var early = await world.CreateReaderAsync(start: world.Now.AddSeconds(1));
         var command = new SyncScans([world.CreateScan(Guid.NewGuid())], ReaderNow: null);
 
         Assert.Equal(ReaderStatus.Unknown, (await world.GetReaderGrain(Guid.NewGuid()).SyncAsync(command)).Status);
         Assert.Equal(ReaderStatus.NotTallying, (await world.GetReaderGrain(notTallying).SyncAsync(command)).Status);
         Assert.Equal(ReaderStatus.Expired, (await world.GetReaderGrain(expired).SyncAsync(command)).Status);
         Assert.Equal(ReaderStatus.Early, (await world.GetReaderGrain(early).SyncAsync(command)).Status);
-        Assert.Empty(await world.ReadLogAsync());
+        Assert.Empty(await world.ReadScanLogAsync());
         world.AdvanceSeconds(1);
         Assert.Equal(ReaderStatus.Usable, (await world.GetReaderGrain(early).SyncAsync(command)).Status);
     }
@@ -26,7 +26,7 @@ public sealed class ReaderTests
     {
         await using var world = await TallyWorld.StartAsync();
         await world.Cluster.Grains.GetCampaignGrain("other").SaveAsync("Other");
-        var reader = await world.NewReaderAsync();
+        var reader = await world.CreateReaderAsync();
         var command = new ReaderInfo("other", "Mine now", [], Tally: true, OfflineRoster: true, null, null);
 
         Assert.Equal(SaveReaderStatus.OtherCampaign, await world.GetReaderGrain(reader).SaveAsync(command));
@@ -38,17 +38,17 @@ public sealed class ReaderTests
     }
 
     [Fact]
-    public async Task Sync_ReportedClockIsWrong_CorrectsByTheOffset()
+    public async Task Sync_ReaderClockIsWrong_CorrectsTheScanTime()
     {
         await using var world = await TallyWorld.StartAsync();
-        var (certificate, reader) = (await world.NewCertificateAsync(), await world.NewReaderAsync());
+        var (certificate, reader) = (await world.CreateCertificateAsync(), await world.CreateReaderAsync());
         world.AdvanceSeconds(3600);
         var behind = TimeSpan.FromDays(-400);
         var scannedAt = world.Now.AddSeconds(-30);
 
         await world.SyncAsync(reader, world.Now + behind, world.CreateScan(certificate, scannedAt + behind));
 
-        var logged = Assert.Single(await world.ReadLogAsync());
+        var logged = Assert.Single(await world.ReadScanLogAsync());
         Assert.Equal(
             (scannedAt, scannedAt + behind, world.Now, -behind),
             (logged.Time, logged.ReaderTime, logged.ReceivedAt, logged.Offset)
@@ -59,21 +59,21 @@ public sealed class ReaderTests
     public async Task Sync_ScanFromTheFuture_UsesTheTimeOfReceipt()
     {
         await using var world = await TallyWorld.StartAsync();
-        var (certificate, reader) = (await world.NewCertificateAsync(), await world.NewReaderAsync());
+        var (certificate, reader) = (await world.CreateCertificateAsync(), await world.CreateReaderAsync());
 
         await world.ScanAsync(reader, world.CreateScan(certificate, DateTimeOffset.MaxValue));
 
-        Assert.Equal(world.Now, Assert.Single(await world.ReadLogAsync()).Time);
+        Assert.Equal(world.Now, Assert.Single(await world.ReadScanLogAsync()).Time);
     }
 
     [Fact]
-    public async Task Sync_BackdatedScan_CannotBecomeTheFirst()
+    public async Task Sync_BackdatedScan_CannotDisplaceTheFirstScan()
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, honest, liar) = (
-            await world.NewCertificateAsync(),
-            await world.NewReaderAsync("Honest"),
-            await world.NewReaderAsync("Liar")
+            await world.CreateCertificateAsync(),
+            await world.CreateReaderAsync("Honest"),
+            await world.CreateReaderAsync("Liar")
         );
         var first = world.CreateScan(certificate);
         await world.ScanAsync(honest, first);
@@ -85,14 +85,14 @@ public sealed class ReaderTests
         var answer = await world.ScanAsync(liar, world.CreateScan(certificate, world.Now.AddYears(-10)));
 
         Assert.Equal((ScanOutcome.Duplicate, first.EventId), (answer.Outcome, answer.First!.EventId));
-        Assert.Equal(lastSync, (await world.ReadLogAsync())[^1].Time);
+        Assert.Equal(lastSync, (await world.ReadScanLogAsync())[^1].Time);
     }
 
     [Fact]
     public async Task Sync_BackdatedScanAfterARestart_IsClampedToTheLastSync()
     {
         await using var world = await TallyWorld.StartAsync();
-        var (certificate, liar) = (await world.NewCertificateAsync(), await world.NewReaderAsync("Liar"));
+        var (certificate, liar) = (await world.CreateCertificateAsync(), await world.CreateReaderAsync("Liar"));
         await world.ScanAsync(liar, world.CreateScan(Guid.NewGuid()));
         world.AdvanceSeconds(10);
         await world.ScanAsync(liar, world.CreateScan(Guid.NewGuid()));
@@ -102,14 +102,14 @@ public sealed class ReaderTests
 
         await world.ScanAsync(liar, world.CreateScan(certificate, DateTimeOffset.UnixEpoch));
 
-        Assert.Equal(lastSync, (await world.ReadLogAsync())[^1].Time);
+        Assert.Equal(lastSync, (await world.ReadScanLogAsync())[^1].Time);
     }
 
     [Fact]
     public async Task Sync_SplitIntoBatches_KeepsTheScanTimes()
     {
         await using var world = await TallyWorld.StartAsync();
-        var (certificate, reader) = (await world.NewCertificateAsync(), await world.NewReaderAsync());
+        var (certificate, reader) = (await world.CreateCertificateAsync(), await world.CreateReaderAsync());
         var scannedAt = world.Now;
         world.AdvanceSeconds(600);
         await world
@@ -119,27 +119,27 @@ public sealed class ReaderTests
 
         await world.ScanAsync(reader, world.CreateScan(certificate, scannedAt));
 
-        Assert.Equal([scannedAt, scannedAt], (await world.ReadLogAsync()).Select(e => e.Time));
+        Assert.Equal([scannedAt, scannedAt], (await world.ReadScanLogAsync()).Select(e => e.Time));
     }
 
     [Fact]
     public async Task Sync_SameEventTwiceInOneCall_IsLoggedOnce()
     {
         await using var world = await TallyWorld.StartAsync();
-        var (certificate, reader) = (await world.NewCertificateAsync(), await world.NewReaderAsync());
+        var (certificate, reader) = (await world.CreateCertificateAsync(), await world.CreateReaderAsync());
         var scan = world.CreateScan(certificate);
 
         var answers = await world.SyncAsync(reader, scan, scan);
 
         Assert.All(answers, answer => Assert.Equal(ScanOutcome.First, answer.Outcome));
-        Assert.Single(await world.ReadLogAsync());
+        Assert.Single(await world.ReadScanLogAsync());
     }
 
     [Fact]
     public async Task Sync_OneCertificateTwiceInOneCall_CountsTheEarlierScan()
     {
         await using var world = await TallyWorld.StartAsync();
-        var (certificate, reader) = (await world.NewCertificateAsync(), await world.NewReaderAsync());
+        var (certificate, reader) = (await world.CreateCertificateAsync(), await world.CreateReaderAsync());
         world.AdvanceSeconds(10);
         var (later, earlier) = (world.CreateScan(certificate), world.CreateScan(certificate, world.Now.AddSeconds(-5)));
 
@@ -149,7 +149,7 @@ public sealed class ReaderTests
     }
 
     [Fact]
-    public async Task MetadataQuota_Exhausted_FreesUpWhenTheOldestReadIsAMinuteOld()
+    public async Task MetadataRateLimit_WhenReached_AllowsAnotherReadAMinuteAfterTheOldestOne()
     {
         await using var world = await TallyWorld.StartAsync();
         var quota = world.Cluster.Grains.GetMetadataQuotaGrain(Guid.NewGuid());
@@ -170,7 +170,7 @@ public sealed class ReaderTests
     public async Task ReadEvents_WithoutCursor_ListsTheLastDay()
     {
         await using var world = await TallyWorld.StartAsync();
-        var (north, south) = (await world.NewReaderAsync("North"), await world.NewReaderAsync("South"));
+        var (north, south) = (await world.CreateReaderAsync("North"), await world.CreateReaderAsync("South"));
         await world.ScanAsync(north, world.CreateScan(Guid.NewGuid()));
         world.Advance(TimeSpan.FromHours(23));
         var recent = world.CreateScan(Guid.NewGuid());

@@ -6,13 +6,13 @@ namespace Actors.Grains.Tests.Tallying;
 public sealed class StayTests
 {
     [Fact]
-    public async Task Sync_SecondScanOnline_ReturnsTheFirstScan()
+    public async Task Sync_SecondOnlineScan_ReturnsDuplicateWithDetailsOfTheFirstScan()
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, north, south) = (
-            await world.NewCertificateAsync(),
-            await world.NewReaderAsync("North"),
-            await world.NewReaderAsync("South")
+            await world.CreateCertificateAsync(),
+            await world.CreateReaderAsync("North"),
+            await world.CreateReaderAsync("South")
         );
         var first = world.CreateScan(certificate);
 
@@ -26,13 +26,13 @@ public sealed class StayTests
     }
 
     [Fact]
-    public async Task Sync_RepeatedEvents_ReturnTheOriginalResults()
+    public async Task Sync_ResubmittedScans_ReturnTheirOriginalResults()
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, north, south) = (
-            await world.NewCertificateAsync(),
-            await world.NewReaderAsync("North"),
-            await world.NewReaderAsync("South")
+            await world.CreateCertificateAsync(),
+            await world.CreateReaderAsync("North"),
+            await world.CreateReaderAsync("South")
         );
         var (first, second) = (world.CreateScan(certificate), world.CreateScan(certificate, world.Now.AddSeconds(1)));
         world.AdvanceSeconds(2);
@@ -43,7 +43,7 @@ public sealed class StayTests
         await AssertRepeatableAsync("after deactivation");
         await world.Cluster.RestartAsync(graceful: false);
         await AssertRepeatableAsync("after a restart");
-        Assert.Equal(2, (await world.ReadLogAsync()).Count);
+        Assert.Equal(2, (await world.ReadScanLogAsync()).Count);
 
         async Task AssertRepeatableAsync(string when)
         {
@@ -55,37 +55,37 @@ public sealed class StayTests
     }
 
     [Fact]
-    public async Task Sync_EventKnownFromAnotherReader_ReturnsTheStoredResult()
+    public async Task Sync_ScanAlreadyUploadedByAnotherReader_ReturnsTheStoredResult()
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, north, south) = (
-            await world.NewCertificateAsync(),
-            await world.NewReaderAsync("North"),
-            await world.NewReaderAsync("South")
+            await world.CreateCertificateAsync(),
+            await world.CreateReaderAsync("North"),
+            await world.CreateReaderAsync("South")
         );
         var scan = world.CreateScan(certificate);
         await world.ScanAsync(north, scan);
 
         Assert.Equal(ScanOutcome.First, (await world.ScanAsync(south, scan)).Outcome);
-        Assert.Equal(north, Assert.Single(await world.ReadLogAsync()).ReaderId);
+        Assert.Equal(north, Assert.Single(await world.ReadScanLogAsync()).ReaderId);
     }
 
     [Fact]
-    public async Task Sync_EarlierOfflineScan_BecomesTheFirst()
+    public async Task Sync_EarlierOfflineScan_BecomesTheFirstScan()
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, online, offline) = (
-            await world.NewCertificateAsync(),
-            await world.NewReaderAsync("Online"),
-            await world.NewReaderAsync("Offline")
+            await world.CreateCertificateAsync(),
+            await world.CreateReaderAsync("Online"),
+            await world.CreateReaderAsync("Offline")
         );
         var early = world.CreateScan(certificate);
         world.AdvanceSeconds(60);
         var late = world.CreateScan(certificate);
         await world.ScanAsync(online, late);
         world.AdvanceSeconds(600);
-        var (pageOnline, _) = await ConnectedPage.OpenAsync(world, online);
-        var (pageOffline, _) = await ConnectedPage.OpenAsync(world, offline);
+        var (pageOnline, _) = await ConnectedReaderPage.OpenAsync(world, online);
+        var (pageOffline, _) = await ConnectedReaderPage.OpenAsync(world, offline);
 
         var result = await world.ScanAsync(offline, early);
 
@@ -105,7 +105,7 @@ public sealed class StayTests
             (await pageOffline.WaitForPushAsync<ConflictPush>()).Conflict
         );
 
-        var log = await world.ReadLogAsync();
+        var log = await world.ReadScanLogAsync();
         Assert.Equal([late.EventId, early.EventId, log[2].EventId], log.Select(e => e.EventId));
         Assert.Equal([ScanOutcome.First, ScanOutcome.Duplicate], log.Take(2).Select(e => e.Outcome));
         Assert.Equal(
@@ -117,27 +117,30 @@ public sealed class StayTests
         Assert.Equal(ScanOutcome.First, (await world.ScanAsync(online, late)).Outcome);
         Assert.Equal(result, await world.ScanAsync(offline, early));
         Assert.Equal(early.EventId, (await world.ScanAsync(online, world.CreateScan(certificate))).First!.EventId);
-        Assert.Equal(4, (await world.ReadLogAsync()).Count);
+        Assert.Equal(4, (await world.ReadScanLogAsync()).Count);
     }
 
     [Theory]
     [InlineData(600, false)]
     [InlineData(1, true)]
-    public async Task Sync_LaterOfflineScan_KeepsTheFirstAndNotifiesBothReaders(int seconds, bool isMarkedOffline)
+    public async Task Sync_LaterOfflineScan_KeepsTheFirstScanAndReportsAConflictToBothReaders(
+        int seconds,
+        bool isMarkedOffline
+    )
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, online, offline) = (
-            await world.NewCertificateAsync(),
-            await world.NewReaderAsync("Online"),
-            await world.NewReaderAsync("Offline")
+            await world.CreateCertificateAsync(),
+            await world.CreateReaderAsync("Online"),
+            await world.CreateReaderAsync("Offline")
         );
         var first = world.CreateScan(certificate);
         await world.ScanAsync(online, first);
         world.AdvanceSeconds(60);
         var later = world.CreateScan(certificate) with { Offline = isMarkedOffline };
         world.AdvanceSeconds(seconds);
-        var (pageOnline, _) = await ConnectedPage.OpenAsync(world, online);
-        var (pageOffline, _) = await ConnectedPage.OpenAsync(world, offline);
+        var (pageOnline, _) = await ConnectedReaderPage.OpenAsync(world, online);
+        var (pageOffline, _) = await ConnectedReaderPage.OpenAsync(world, offline);
 
         var result = await world.ScanAsync(offline, later);
 
@@ -147,7 +150,7 @@ public sealed class StayTests
             (later.EventId, first.EventId),
             Ids((await pageOffline.WaitForPushAsync<ConflictPush>()).Conflict)
         );
-        Assert.Equal(2, (await world.ReadLogAsync()).Count);
+        Assert.Equal(2, (await world.ReadScanLogAsync()).Count);
 
         static (Guid, Guid) Ids(ScanConflict conflict) => (conflict.EventId, conflict.First.EventId);
     }
@@ -155,13 +158,13 @@ public sealed class StayTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task Sync_SameTime_IsDecidedByTheUuid(bool newcomerIsSmaller)
+    public async Task Sync_TwoScansWithTheSameTime_TreatsTheLowerEventIdAsFirst(bool newcomerIsSmaller)
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, north, south) = (
-            await world.NewCertificateAsync(),
-            await world.NewReaderAsync("North"),
-            await world.NewReaderAsync("South")
+            await world.CreateCertificateAsync(),
+            await world.CreateReaderAsync("North"),
+            await world.CreateReaderAsync("South")
         );
         var small = Guid.Parse("01000000-0000-4000-8000-0000000000ff");
         var large = Guid.Parse("01000000-0000-4000-8000-0100000000fe");
@@ -174,18 +177,18 @@ public sealed class StayTests
         );
 
         Assert.Equal((ScanOutcome.Duplicate, small), (newcomer.Outcome, newcomer.First!.EventId));
-        Assert.Equal(newcomerIsSmaller ? 3 : 2, (await world.ReadLogAsync()).Count);
+        Assert.Equal(newcomerIsSmaller ? 3 : 2, (await world.ReadScanLogAsync()).Count);
     }
 
     [Fact]
     public async Task Sync_ConcurrentReaders_ProduceOneFirstScan()
     {
         await using var world = await TallyWorld.StartAsync();
-        var certificate = await world.NewCertificateAsync();
+        var certificate = await world.CreateCertificateAsync();
         var readers = new List<Guid>();
         for (var i = 0; i < 20; i++)
         {
-            readers.Add(await world.NewReaderAsync($"Gate {i}"));
+            readers.Add(await world.CreateReaderAsync($"Gate {i}"));
         }
 
         var results = await Task.WhenAll(
@@ -194,7 +197,7 @@ public sealed class StayTests
 
         Assert.Single(results, result => result.Outcome == ScanOutcome.First);
         Assert.Equal(19, results.Count(result => result.Outcome == ScanOutcome.Duplicate));
-        Assert.Single(await world.ReadLogAsync(), e => e.Outcome == ScanOutcome.First);
+        Assert.Single(await world.ReadScanLogAsync(), e => e.Outcome == ScanOutcome.First);
     }
 
     [Fact]
@@ -202,15 +205,15 @@ public sealed class StayTests
     {
         await using var world = await TallyWorld.StartAsync();
         await world.Cluster.Grains.GetCampaignGrain("other").SaveAsync("Other");
-        var reader = await world.NewReaderAsync();
-        var revoked = await world.NewCertificateAsync();
-        await world.GetCertificateGrain(revoked).RevokeAsync(TallyWorld.Campaign);
+        var reader = await world.CreateReaderAsync();
+        var revoked = await world.CreateCertificateAsync();
+        await world.GetCertificateGrain(revoked).RevokeAsync(TallyWorld.CampaignSlug);
         var scans = new (Guid Certificate, ScanOutcome Outcome)[]
         {
             (Guid.NewGuid(), ScanOutcome.Unknown),
-            (await world.NewCertificateAsync(campaign: "other"), ScanOutcome.Foreign),
-            (await world.NewCertificateAsync(end: world.Now), ScanOutcome.Expired),
-            (await world.NewCertificateAsync(start: world.Now.AddSeconds(1)), ScanOutcome.Early),
+            (await world.CreateCertificateAsync(campaign: "other"), ScanOutcome.Foreign),
+            (await world.CreateCertificateAsync(end: world.Now), ScanOutcome.Expired),
+            (await world.CreateCertificateAsync(start: world.Now.AddSeconds(1)), ScanOutcome.Early),
             (revoked, ScanOutcome.Revoked),
         };
         var reports = scans.Select(scan => world.CreateScan(scan.Certificate)).ToArray();
@@ -219,7 +222,7 @@ public sealed class StayTests
 
         Assert.Equal(scans.Select(scan => scan.Outcome), results.Select(result => result.Outcome));
         Assert.Equal(results, await world.SyncAsync(reader, reports));
-        var log = await world.ReadLogAsync();
+        var log = await world.ReadScanLogAsync();
         Assert.Equal(
             scans.OrderBy(scan => scan.Certificate).Select(scan => scan.Outcome),
             log.OrderBy(e => e.CertificateId).Select(e => e.Outcome)
@@ -231,49 +234,49 @@ public sealed class StayTests
     {
         await using var world = await TallyWorld.StartAsync();
         var (reader, first, second) = (
-            await world.NewReaderAsync(),
-            await world.NewCertificateAsync(),
-            await world.NewCertificateAsync()
+            await world.CreateReaderAsync(),
+            await world.CreateCertificateAsync(),
+            await world.CreateCertificateAsync()
         );
         var scan = world.CreateScan(first);
 
         var together = await world.SyncAsync(reader, scan, scan with { CertificateId = second });
-        var later = await world.ScanAsync(reader, scan with { CertificateId = await world.NewCertificateAsync() });
+        var later = await world.ScanAsync(reader, scan with { CertificateId = await world.CreateCertificateAsync() });
 
         Assert.Single(together, result => result.Outcome == ScanOutcome.First);
         Assert.Single(together, result => result.Outcome == ScanOutcome.Unknown);
         Assert.Equal(ScanOutcome.Unknown, later.Outcome);
-        Assert.Single(await world.ReadLogAsync());
+        Assert.Single(await world.ReadScanLogAsync());
     }
 
     [Fact]
     public async Task Sync_CertificateCreatedAfterAScan_AdmitsOnlyLaterScans()
     {
         await using var world = await TallyWorld.StartAsync();
-        var (reader, id) = (await world.NewReaderAsync(), Guid.NewGuid());
+        var (reader, id) = (await world.CreateReaderAsync(), Guid.NewGuid());
         var early = world.CreateScan(id);
         Assert.Equal(ScanOutcome.Unknown, (await world.ScanAsync(reader, early)).Outcome);
 
-        await world.GetCertificateGrain(id).SaveAsync(new SaveCertificate(TallyWorld.Campaign, [], [], null, null));
+        await world.GetCertificateGrain(id).SaveAsync(new SaveCertificate(TallyWorld.CampaignSlug, [], [], null, null));
 
         Assert.Equal(ScanOutcome.Unknown, (await world.ScanAsync(reader, early)).Outcome);
         Assert.Equal(ScanOutcome.First, (await world.ScanAsync(reader, world.CreateScan(id))).Outcome);
     }
 
     [Fact]
-    public async Task Sync_RevokedAfterItsFirstScan_IsRevokedEvenForEarlierScans()
+    public async Task Sync_OldScanUploadedAfterRevocation_ReturnsRevoked()
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, north, south) = (
-            await world.NewCertificateAsync(),
-            await world.NewReaderAsync("North"),
-            await world.NewReaderAsync("South")
+            await world.CreateCertificateAsync(),
+            await world.CreateReaderAsync("North"),
+            await world.CreateReaderAsync("South")
         );
         var before = world.CreateScan(certificate);
         world.AdvanceSeconds(1);
         var first = world.CreateScan(certificate);
         await world.ScanAsync(north, first);
-        Assert.True((await world.GetCertificateGrain(certificate).RevokeAsync(TallyWorld.Campaign))!.Revoked);
+        Assert.True((await world.GetCertificateGrain(certificate).RevokeAsync(TallyWorld.CampaignSlug))!.Revoked);
 
         Assert.Equal(ScanOutcome.Revoked, (await world.ScanAsync(south, before)).Outcome);
         Assert.Equal(ScanOutcome.First, (await world.ScanAsync(north, first)).Outcome);
@@ -283,7 +286,7 @@ public sealed class StayTests
     public async Task Sync_TenThousandScans_AllGetAnOutcomeInAConsistentOrder()
     {
         await using var world = await TallyWorld.StartAsync();
-        var (certificate, reader) = (await world.NewCertificateAsync(), await world.NewReaderAsync());
+        var (certificate, reader) = (await world.CreateCertificateAsync(), await world.CreateReaderAsync());
         world.AdvanceSeconds(10);
         var scans = Enumerable
             .Range(0, 10_000)
@@ -295,7 +298,7 @@ public sealed class StayTests
             Assert.DoesNotContain(results, result => result.Outcome == ScanOutcome.Unconfirmed);
         }
 
-        var log = await world.ReadLogAsync();
+        var log = await world.ReadScanLogAsync();
         Assert.Equal(
             scans.Select(scan => scan.EventId).Order(),
             log.Where(e => e.Type == TallyEventType.Seen).Select(e => e.EventId).Order()

@@ -3,7 +3,7 @@ namespace Actors.Grains.Tests.Tallying;
 /// <summary>A test cluster with one campaign, and helpers for the tallying tests.</summary>
 public sealed class TallyWorld : IAsyncDisposable
 {
-    public const string Campaign = "fair";
+    public const string CampaignSlug = "fair";
 
     private TallyWorld(GrainCluster cluster) => Cluster = cluster;
 
@@ -11,9 +11,9 @@ public sealed class TallyWorld : IAsyncDisposable
 
     public DateTimeOffset Now => Cluster.Clock.GetUtcNow();
 
-    public ICampaignGrain CampaignGrain => Cluster.Grains.GetCampaignGrain(Campaign);
+    public ICampaignGrain CampaignGrain => Cluster.Grains.GetCampaignGrain(CampaignSlug);
 
-    internal ITallyLog Log => Cluster.Services.GetRequiredService<ITallyLog>();
+    internal ITallyLog ScanLog => Cluster.Services.GetRequiredService<ITallyLog>();
 
     public static async Task<TallyWorld> StartAsync(Action<GrainClusterOptions>? configure = null)
     {
@@ -26,10 +26,10 @@ public sealed class TallyWorld : IAsyncDisposable
 
     public IReaderGrain GetReaderGrain(Guid id) => Cluster.Grains.GetReaderGrain(id);
 
-    public async Task<Guid> NewCertificateAsync(
+    public async Task<Guid> CreateCertificateAsync(
         DateTimeOffset? start = null,
         DateTimeOffset? end = null,
-        string campaign = Campaign
+        string campaign = CampaignSlug
     )
     {
         var id = Guid.NewGuid();
@@ -47,7 +47,7 @@ public sealed class TallyWorld : IAsyncDisposable
         return id;
     }
 
-    public async Task<Guid> NewReaderAsync(
+    public async Task<Guid> CreateReaderAsync(
         string name = "Gate",
         bool tally = true,
         DateTimeOffset? start = null,
@@ -58,7 +58,7 @@ public sealed class TallyWorld : IAsyncDisposable
         var saved = await GetReaderGrain(id)
             .SaveAsync(
                 new ReaderInfo(
-                    Campaign,
+                    CampaignSlug,
                     name,
                     ["seat"],
                     tally,
@@ -105,7 +105,7 @@ public sealed class TallyWorld : IAsyncDisposable
         ).Events!;
 
     /// <summary>Returns all of the campaign's events in the scan log.</summary>
-    public async Task<IReadOnlyList<TallyEvent>> ReadLogAsync()
+    public async Task<IReadOnlyList<TallyEvent>> ReadScanLogAsync()
     {
         var events = new List<TallyEvent>();
         var cursor = 1L;

@@ -9,13 +9,13 @@ public sealed class WebhookSenderTests
     private const string Secret = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
 
     [Fact]
-    public async Task Send_OfTheReferenceVector_ProducesTheExpectedSignature()
+    public async Task Send_StandardWebhooksTestVector_ProducesTheExpectedSignature()
     {
         await using var receiver = await WebhookReceiver.StartAsync();
 
         Assert.Equal("204", await SendAsync(receiver.Url));
 
-        var post = await receiver.NextAsync();
+        var post = await receiver.WaitForNextWebhookAsync();
         Assert.Equal("v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=", post.Signature);
         Assert.True(post.IsSignedWith(Secret));
     }
@@ -32,7 +32,7 @@ public sealed class WebhookSenderTests
     )
     {
         await using var receiver = await WebhookReceiver.StartAsync();
-        receiver.Status = 307;
+        receiver.ResponseStatusCode = 307;
 
         Assert.Equal(answer, await SendAsync($"{origin}:{new Uri(receiver.Url).Port}/in"));
         Assert.Equal(posts, receiver.UnreadCount);

@@ -17,13 +17,13 @@ public sealed class WebhookTests : IAsyncLifetime
     private WebhookReceiver _receiver = null!;
     private TallyWorld _world = null!;
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     private IGrainFactory Grains => _world.Cluster.Grains;
 
     private IServiceProvider Services => _world.Cluster.Services;
 
-    private WebhookStore Hooks => Services.GetRequiredService<WebhookStore>();
+    private WebhookStore WebhookStore => Services.GetRequiredService<WebhookStore>();
 
     public async ValueTask InitializeAsync()
     {
@@ -33,15 +33,15 @@ public sealed class WebhookTests : IAsyncLifetime
         };
         _receiver = await WebhookReceiver.StartAsync();
         _world = await TallyWorld.StartAsync(options =>
-            options.Services = services =>
+            options.ConfigureServices = services =>
                 services
-                    .AddConferences()
+                    .AddSharedMeetingServices()
                     .AddSingleton(Options.Create(new WebhookOptions { InternalHosts = ["127.0.0.1"] }))
                     .AddSingleton(Options.Create(new MeetingOptions { Servers = servers }))
                     .AddSingleton<IBbbApi>(_bbb)
-                    .AddSingleton<IPushSender>(new ScriptedSender { Respond = _ => new(PushAnswerKind.Wrong, 400) })
+                    .AddSingleton<IPushSender>(new ScriptedPushSender { Respond = _ => new(PushAnswerKind.Wrong, 400) })
         );
-        await Hooks.AddAsync(
+        await WebhookStore.AddAsync(
             new(
                 WebhookId,
                 "CRM",
@@ -51,7 +51,7 @@ public sealed class WebhookTests : IAsyncLifetime
                 _secret,
                 "https://example.org"
             ),
-            Cancel
+            Cancellation
         );
     }
 
@@ -65,26 +65,26 @@ public sealed class WebhookTests : IAsyncLifetime
     public async Task Events_OfEachFeature_ArriveInOrder_SignedAndWithoutSecrets()
     {
         var (north, south, certificate) = (
-            await _world.NewReaderAsync("North"),
-            await _world.NewReaderAsync("South"),
-            await _world.NewCertificateAsync()
+            await _world.CreateReaderAsync("North"),
+            await _world.CreateReaderAsync("South"),
+            await _world.CreateCertificateAsync()
         );
-        await Hooks.SetEnabledAsync(WebhookId, enabled: false, Cancel);
+        await WebhookStore.SetEnabledAsync(WebhookId, enabled: false, Cancellation);
         await ScanAsync(north, certificate);
         await PrintAsync("PIN001", "hall");
         await ScanAsync(north, certificate);
         await ScanAsync(south, certificate, offline: true);
         await ScanAsync(north, certificate, TallyEventType.Exit);
         await ScanAsync(north, certificate);
-        await SaveDossierWithoutEndAsync();
-        await SaveDossierWithoutEndAsync();
+        await SaveDossierWithoutEndDateAsync();
+        await SaveDossierWithoutEndDateAsync();
         await Grains
             .GetUserGrain("ada")
             .SubscribeDeviceAsync(
                 new(new("https://push.example.org/1", [4], [1], Expires: null), "Chrome", Replaces: null)
             );
         await NotifyAsync("m1");
-        await Hooks.SetEnabledAsync(WebhookId, enabled: true, Cancel);
+        await WebhookStore.SetEnabledAsync(WebhookId, enabled: true, Cancellation);
 
         var entry = await WaitForWebhookEventAsync("tally.first_entry");
         Assert.Equal(
@@ -107,25 +107,25 @@ public sealed class WebhookTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Receiver_FailsForADay_IsDisabledWithAMail_AndCatchesUpLater()
+    public async Task Webhook_FailingForADay_IsDisabledAndReportedByMail_AndCatchesUpWhenReenabled()
     {
-        _receiver.Status = 500;
+        _receiver.ResponseStatusCode = 500;
         await PrintAsync("PIN001", "first");
         await PrintAsync("PIN002", "second");
         await AdvanceUntilAsync(async () =>
         {
             // Jump to five seconds before the next retry. Advance the last seconds in small steps, so that the test
             // notices if the retry comes too early.
-            var hook = await Hooks.FindAsync(WebhookId, Cancel);
+            var hook = await WebhookStore.FindAsync(WebhookId, Cancellation);
             var remaining = (hook!.RetryAt ?? _world.Now) - _world.Now;
             _world.AdvanceSeconds(Math.Max(0, remaining.TotalSeconds - 5));
             return !hook.Enabled;
         });
 
-        var posts = new List<WebhookPost>();
+        var posts = new List<ReceivedWebhook>();
         while (_receiver.UnreadCount > 0)
         {
-            posts.Add(await _receiver.NextAsync());
+            posts.Add(await _receiver.WaitForNextWebhookAsync());
         }
 
         int[] minimumWaits = [5, 30, 120, 600, 1_800, 3_600, 7_200, 14_400, 14_400, 21_600, 25_200];
@@ -134,20 +134,20 @@ public sealed class WebhookTests : IAsyncLifetime
         Assert.Single(posts.DistinctBy(post => (post.Id, post.Body)));
         Assert.All(minimumWaits, (wait, index) => Assert.True(times[index + 1] - times[index] >= wait));
         var mail = Assert.Single(
-            await Services.GetRequiredService<MailStore>().ClaimDueAsync(_world.Now, _world.Now, 10, Cancel)
+            await Services.GetRequiredService<MailStore>().ClaimDueAsync(_world.Now, _world.Now, 10, Cancellation)
         );
         Assert.Matches(
             @"it@example.org.*Webhook d\\u00E9sactiv\\u00E9\\u00A0: CRM.*https://example.org/console/webhooks/crm",
             Encoding.UTF8.GetString(mail.Payload)
         );
 
-        _receiver.Status = 200;
-        await ScanAsync(await _world.NewReaderAsync(), await _world.NewCertificateAsync());
+        _receiver.ResponseStatusCode = 200;
+        await ScanAsync(await _world.CreateReaderAsync(), await _world.CreateCertificateAsync());
         await AdvanceUntilAsync(async () =>
-            await Services.GetRequiredService<WebhookQueue>().CountWaitingAsync(WebhookId, Cancel) == 3
+            await Services.GetRequiredService<WebhookQueue>().CountWaitingAsync(WebhookId, Cancellation) == 3
         );
         Assert.Equal(0, _receiver.UnreadCount);
-        await Hooks.SetEnabledAsync(WebhookId, enabled: true, Cancel);
+        await WebhookStore.SetEnabledAsync(WebhookId, enabled: true, Cancellation);
 
         Assert.Equal("first", (string?)(await WaitForWebhookEventAsync("print.printed"))["terminal"]);
         Assert.Equal("second", (string?)(await WaitForWebhookEventAsync("print.printed"))["terminal"]);
@@ -155,10 +155,10 @@ public sealed class WebhookTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Conference_Ends_IsPostedEvenIfNoSiloWasRunning()
+    public async Task MeetingEndedEvent_IsSentEvenIfTheConferenceEndedWhileTheSilosWereDown()
     {
-        var (id, events) = (Guid.NewGuid(), Services.GetRequiredService<MeetingEvents>());
-        var content = new MeetingContent(
+        var (id, events) = (Guid.NewGuid(), Services.GetRequiredService<MeetingEndedWebhooks>());
+        var content = new MeetingDefinition(
             "visio",
             "form-1",
             "RDV",
@@ -174,19 +174,19 @@ public sealed class WebhookTests : IAsyncLifetime
         await Grains.GetMeetingGrain(id).CreateAsync(new(content, "https://example.org"));
         foreach (var isKilled in (bool[])[true, false])
         {
-            _bbb.SetParticipants(id, 2);
-            await AdvanceUntilAsync(async () => (await events.ListAsync(Cancel)).Length == 1);
+            _bbb.SetParticipantCount(id, 2);
+            await AdvanceUntilAsync(async () => (await events.ListStartedConferencesAsync(Cancellation)).Length == 1);
             Assert.Equal(0, _receiver.UnreadCount);
 
             if (isKilled)
             {
                 await _world.Cluster.StopAsync(graceful: false);
-                await _bbb.EndAsync("visio", $"{id}", "", Cancel);
+                await _bbb.EndAsync("visio", $"{id}", "", Cancellation);
                 await _world.Cluster.StartAgainAsync();
             }
             else
             {
-                await Grains.GetMeetingGrain(id).EndAsync(close: true);
+                await Grains.GetMeetingGrain(id).EndConferenceAsync(close: true);
             }
 
             var ended = await WaitForWebhookEventAsync("meeting.ended");
@@ -215,7 +215,7 @@ public sealed class WebhookTests : IAsyncLifetime
         _world.AdvanceSeconds(1);
     }
 
-    private async Task SaveDossierWithoutEndAsync()
+    private async Task SaveDossierWithoutEndDateAsync()
     {
         var dossier = new SampleDossier()
             .WithState("closed", _world.Now)
@@ -248,7 +248,7 @@ public sealed class WebhookTests : IAsyncLifetime
     private async Task<JsonNode> WaitForWebhookEventAsync(string type)
     {
         await AdvanceUntilAsync(() => Task.FromResult(_receiver.UnreadCount > 0));
-        var post = await _receiver.NextAsync();
+        var post = await _receiver.WaitForNextWebhookAsync();
         Assert.Equal(type, post.Type);
         Assert.True(post.IsSignedWith(_secret));
         return post.Data;

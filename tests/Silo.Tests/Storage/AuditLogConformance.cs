@@ -3,7 +3,7 @@ namespace Actors.Silo.Tests.Storage;
 public abstract class AuditLogConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
 {
-    private AuditLog Log => Storage.Service<AuditLog>();
+    private AuditStore Log => Storage.GetService<AuditStore>();
 
     [Fact]
     public async Task Read_DuringConcurrentWrites_MissesNoEvents()
@@ -14,13 +14,13 @@ public abstract class AuditLogConformance<THarness> : StorageConformance<THarnes
                 Task.Run(
                     async () =>
                     {
-                        var log = writer % 2 == 0 ? Log : Storage.ServiceInAnotherProcess<AuditLog>();
+                        var log = writer % 2 == 0 ? Log : Storage.GetServiceOfAnotherProcess<AuditStore>();
                         for (var i = 0; i < 25; i++)
                         {
                             await log.AddAsync(CreateEvent($"{writer}/{i}"));
                         }
                     },
-                    Cancel
+                    Cancellation
                 )
             )
             .ToList();
@@ -28,7 +28,7 @@ public abstract class AuditLogConformance<THarness> : StorageConformance<THarnes
         for (var isLastPass = false; !isLastPass; )
         {
             isLastPass = writers.TrueForAll(task => task.IsCompleted);
-            foreach (var logged in await Log.ReadAsync(cursor, 7, Cancel))
+            foreach (var logged in await Log.ReadAsync(cursor, 7, Cancellation))
             {
                 Assert.True(logged.Position > cursor);
                 cursor = logged.Position;
@@ -51,9 +51,9 @@ public abstract class AuditLogConformance<THarness> : StorageConformance<THarnes
         Storage.Clock.Advance(TimeSpan.FromDays(2));
         await Log.AddAsync(CreateEvent("new"));
 
-        await Log.DeleteBeforeAsync(Storage.Clock.GetUtcNow() - TimeSpan.FromDays(1), Cancel);
+        await Log.DeleteBeforeAsync(Storage.Clock.GetUtcNow() - TimeSpan.FromDays(1), Cancellation);
 
-        Assert.Equal(CreateEvent("new"), Assert.Single(await Log.ReadAsync(0, 10, Cancel)).Event);
+        Assert.Equal(CreateEvent("new"), Assert.Single(await Log.ReadAsync(0, 10, Cancellation)).Event);
     }
 
     private static AuditEvent CreateEvent(string what) => new("Ada (a1)", "192.0.2.1", what, "about", "200");

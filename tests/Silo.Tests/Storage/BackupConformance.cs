@@ -8,7 +8,7 @@ public abstract class BackupConformance : IDisposable
 {
     private readonly TemporaryFolder _folder = new();
 
-    protected static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    protected static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     protected string Folder => _folder.Path;
 
@@ -20,32 +20,32 @@ public abstract class BackupConformance : IDisposable
 
     [Fact]
     public async Task Restore_IntoTheSameKindOfDatabase_RestoresAllData() =>
-        await BackupSample.AssertRoundTripAsync(await CreateAsync(), await CreateAsync());
+        await BackupSample.AssertRoundTripAsync(await CreateInstallationAsync(), await CreateInstallationAsync());
 
     [Fact]
-    public async Task Backup_WhileBothDatabasesAreWritten_IsAConsistentSnapshot()
+    public async Task Backup_DuringWritesToTablesAndGrainState_IsAConsistentSnapshot()
     {
-        var source = await CreateAsync();
-        await using var serving = source.Open();
-        await BackupSample.FillAsync(serving, Rows.Create());
+        var source = await CreateInstallationAsync();
+        await using var serving = source.OpenStorageServices();
+        await BackupSample.WriteSampleDataAsync(serving, SampleScanLogRows.Create());
         var (tables, orleans) = (
             serving.GetRequiredService<Tables>(),
             serving.GetRequiredService<OrleansDatabase>().Source
         );
-        using var stopWriting = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
+        using var stopWriting = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
         var started = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var writing = Task.Run(
             async () =>
             {
-                await using var state = await orleans.OpenConnectionAsync(Cancel);
+                await using var state = await orleans.OpenConnectionAsync(Cancellation);
                 while (!stopWriting.IsCancellationRequested)
                 {
-                    await tables.WriteAsync("UPDATE mail SET tries = tries + 1", parameters: null, Cancel);
+                    await tables.WriteAsync("UPDATE mail SET tries = tries + 1", parameters: null, Cancellation);
                     await state.ExecuteAsync("UPDATE grain_state SET version = version + 1");
                     started.TrySetResult();
                 }
             },
-            Cancel
+            Cancellation
         );
 
         await await Task.WhenAny(started.Task, writing);
@@ -53,7 +53,7 @@ public abstract class BackupConformance : IDisposable
         await stopWriting.CancelAsync();
         await writing;
 
-        var target = CreateSqlite();
+        var target = CreateSqliteInstallation();
         await target.RestoreAsync(backup);
         using var copy = target.ConnectToSqlite();
         var (mail, state) = await copy.QuerySingleAsync<(long, long)>("SELECT tries, version FROM mail, grain_state");
@@ -64,10 +64,10 @@ public abstract class BackupConformance : IDisposable
     [Fact]
     public async Task Restore_OverExistingData_RequiresStoppedServersAndTheReplaceOption()
     {
-        var (backup, target) = (await BackupSample.CreateAsync(), await CreateAsync());
-        await using (var serving = target.Open())
+        var (backup, target) = (await BackupSample.CreateBackupAsync(), await CreateInstallationAsync());
+        await using (var serving = target.OpenStorageServices())
         {
-            await serving.GetRequiredService<SettingStore>().GetOrCreateAsync("other", () => [1], Cancel);
+            await serving.GetRequiredService<SettingStore>().GetOrCreateAsync("other", () => [1], Cancellation);
             var inUse = await Assert.ThrowsAnyAsync<IOException>(() => target.RestoreAsync(backup, replace: true));
             Assert.Matches("in use by process|Stop all of them", inUse.Message);
         }
@@ -79,10 +79,10 @@ public abstract class BackupConformance : IDisposable
         );
         await target.RestoreAsync(backup, replace: true);
 
-        await using var restored = target.Open();
+        await using var restored = target.OpenStorageServices();
         var settings = restored.GetRequiredService<SettingStore>();
-        Assert.Null(await settings.ReadAsync("other", Cancel));
-        Assert.Equal([4, 2], await settings.ReadAsync("keys", Cancel));
+        Assert.Null(await settings.ReadAsync("other", Cancellation));
+        Assert.Equal([4, 2], await settings.ReadAsync("keys", Cancellation));
         Assert.Equal(
             target.Database is null ? 1 : 0,
             Directory.GetDirectories(target.Folder, "replaced-*").Count(folder => File.Exists($"{folder}/actors.db"))
@@ -92,13 +92,17 @@ public abstract class BackupConformance : IDisposable
     [Fact]
     public async Task Backup_MissingDatabaseOrOtherVersion_IsRejected()
     {
-        var source = await CreateAsync();
+        var source = await CreateInstallationAsync();
         await Assert.ThrowsAsync<InvalidDataException>(() => source.BackUpAsync());
 
-        await using var serving = source.Open();
+        await using var serving = source.OpenStorageServices();
         await serving
             .GetRequiredService<Tables>()
-            .WriteAsync("DELETE FROM schemaversions WHERE scriptname LIKE 'tables/015%'", parameters: null, Cancel);
+            .WriteAsync(
+                "DELETE FROM schemaversions WHERE scriptname LIKE 'tables/015%'",
+                parameters: null,
+                Cancellation
+            );
 
         Assert.Contains(
             "another version",
@@ -110,24 +114,27 @@ public abstract class BackupConformance : IDisposable
     [Fact]
     public async Task Restore_WhoseUploadsCannotBeWritten_LeavesTheDatabaseEmpty()
     {
-        var (backup, target) = (await BackupSample.CreateAsync(), await CreateAsync());
+        var (backup, target) = (await BackupSample.CreateBackupAsync(), await CreateInstallationAsync());
         var file = Path.Combine(Folder, "file");
-        await File.WriteAllBytesAsync(file, [], Cancel);
+        await File.WriteAllBytesAsync(file, [], Cancellation);
         var uploads = Path.Combine(file, "uploads");
 
         await Assert.ThrowsAnyAsync<IOException>(() =>
-            new Backups(target.Folder, target.Database, uploads, passphrase: null, TimeProvider.System).RestoreAsync(
-                new MemoryStream(backup),
-                replace: false,
-                Cancel
-            )
+            new BackupService(
+                target.Folder,
+                target.Database,
+                uploads,
+                passphrase: null,
+                TimeProvider.System
+            ).RestoreAsync(new MemoryStream(backup), replace: false, Cancellation)
         );
 
         await target.RestoreAsync(backup, replace: false);
     }
 
     /// <summary>Returns an empty installation on the database under test.</summary>
-    protected abstract Task<Installation> CreateAsync();
+    protected abstract Task<Installation> CreateInstallationAsync();
 
-    protected Installation CreateSqlite() => new(Path.Combine(Folder, $"{Guid.NewGuid():N}"), Database: null);
+    protected Installation CreateSqliteInstallation() =>
+        new(Path.Combine(Folder, $"{Guid.NewGuid():N}"), Database: null);
 }

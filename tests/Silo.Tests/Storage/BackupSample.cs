@@ -10,14 +10,14 @@ namespace Actors.Silo.Tests.Storage;
 internal static class BackupSample
 {
     public const string Passphrase = "correct horse é battery";
-    public const int UploadBytes = 600_000;
+    public const int UploadSizeInBytes = 600_000;
 
     private static readonly DateTimeOffset s_now = new(2026, 3, 29, 2, 30, 0, TimeSpan.Zero);
 
-    private static readonly ReportCount s_emptyCount = new([], []);
+    private static readonly ReportCategory s_emptyCount = new([], []);
     private static readonly StoredReport s_report = new(
         new MonthlyReport(
-            Sample.Paris,
+            Sample.ParisDepartment,
             new DateOnly(2026, 3, 1),
             s_emptyCount,
             s_emptyCount,
@@ -28,22 +28,31 @@ internal static class BackupSample
         s_now,
         MailedAt: s_now
     );
-    private static readonly ScheduleRun s_run = new(Guid.NewGuid(), "alerts", s_now, Ended: null, Done: 3, Error: null);
+    private static readonly ScheduleRun s_scheduleRun = new(
+        Guid.NewGuid(),
+        "alerts",
+        s_now,
+        Ended: null,
+        Done: 3,
+        Error: null
+    );
 
-    private static readonly byte[] s_upload = System.Security.Cryptography.RandomNumberGenerator.GetBytes(UploadBytes);
+    private static readonly byte[] s_uploadContent = System.Security.Cryptography.RandomNumberGenerator.GetBytes(
+        UploadSizeInBytes
+    );
 
     public static DateTimeOffset Now => s_now;
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     /// <summary>Returns a backup of a SQLite installation that holds the sample data.</summary>
-    public static async Task<byte[]> CreateAsync(string? passphrase = null)
+    public static async Task<byte[]> CreateBackupAsync(string? passphrase = null)
     {
         using var folder = new TemporaryFolder();
         TestStorage.CopyEmptyDatabase(folder.Path);
         var source = new Installation(folder.Path, Database: null);
-        await using var serving = source.Open();
-        await FillAsync(serving, Rows.Create());
+        await using var serving = source.OpenStorageServices();
+        await WriteSampleDataAsync(serving, SampleScanLogRows.Create());
         return await source.BackUpAsync(passphrase);
     }
 
@@ -53,9 +62,9 @@ internal static class BackupSample
     public static async Task AssertRoundTripAsync(Installation source, Installation target)
     {
         var certificate = Guid.NewGuid();
-        var row = Rows.Create(certificate);
-        await using var serving = source.Open();
-        await FillAsync(serving, row);
+        var row = SampleScanLogRows.Create(certificate);
+        await using var serving = source.OpenStorageServices();
+        await WriteSampleDataAsync(serving, row);
         OwnerOnlyFile.Write(
             Path.Combine(OwnerOnlyFile.CreateFolder(Path.Combine(source.Folder, "https")), "ca.key"),
             "key"
@@ -63,36 +72,46 @@ internal static class BackupSample
 
         var contents = await target.RestoreAsync(await source.BackUpAsync());
 
-        Assert.Equal(1, contents.Uploads);
-        Assert.Equal("key", await File.ReadAllTextAsync(Path.Combine(target.Folder, "https", "ca.key"), Cancel));
-        await using var restored = target.Open();
+        Assert.Equal(1, contents.UploadCount);
+        Assert.Equal("key", await File.ReadAllTextAsync(Path.Combine(target.Folder, "https", "ca.key"), Cancellation));
+        await using var restored = target.OpenStorageServices();
         var log = restored.GetRequiredService<ITallyLog>();
         var stored = (await log.FindAsync(row.Scan.EventId))!;
-        Assert.Equal(Rows.ToJson(row with { Position = stored.Position }), Rows.ToJson(stored));
-        Assert.True(await log.AppendAsync(Rows.Create(certificate, number: 2)) > stored.Position);
-        Assert.Null(await log.AppendAsync(Rows.Create(certificate, number: 1)));
+        Assert.Equal(
+            SampleScanLogRows.ToJson(row with { Position = stored.Position }),
+            SampleScanLogRows.ToJson(stored)
+        );
+        Assert.True(await log.AppendAsync(SampleScanLogRows.Create(certificate, number: 2)) > stored.Position);
+        Assert.Null(await log.AppendAsync(SampleScanLogRows.Create(certificate, number: 1)));
         var known = await restored.GetRequiredService<CertificateStore>().FindAsync(certificate);
-        Assert.Equal((2, "Zoé"), (known.Number, known.State!.Data[0].Value));
-        Assert.Equal("a", Assert.Single(await restored.GetRequiredService<TokenStore>().ListAsync(Cancel)).Id);
-        Assert.Equal([4, 2], await restored.GetRequiredService<SettingStore>().ReadAsync("keys", Cancel));
+        Assert.Equal((2, "Zoé"), (known.LastSequenceNumber, known.Content!.Data[0].Value));
+        Assert.Equal("a", Assert.Single(await restored.GetRequiredService<TokenStore>().ListAsync(Cancellation)).Id);
+        Assert.Equal([4, 2], await restored.GetRequiredService<SettingStore>().ReadAsync("keys", Cancellation));
         await using var orleans = await restored
             .GetRequiredService<OrleansDatabase>()
-            .Source.OpenConnectionAsync(Cancel);
+            .Source.OpenConnectionAsync(Cancellation);
         Assert.Equal("""{"Name":"Zoé"}""", await orleans.ExecuteScalarAsync<string>("SELECT payload FROM grain_state"));
         await using (var reminder = await orleans.ExecuteReaderAsync("SELECT StartTime FROM reminder"))
         {
-            Assert.True(await reminder.ReadAsync(Cancel));
+            Assert.True(await reminder.ReadAsync(Cancellation));
             Assert.Equal(s_now.UtcDateTime.AddMicroseconds(123_456), reminder.GetDateTime("StartTime"));
         }
 
-        Assert.Equal(1, (await restored.GetRequiredService<MailStore>().ReadAsync("mail", Cancel))!.Tries);
-        Assert.Equal(2, await restored.GetRequiredService<MemberDirectory>().AddAsync(new("NEW", "2", null), Cancel));
+        Assert.Equal(1, (await restored.GetRequiredService<MailStore>().ReadAsync("mail", Cancellation))!.Tries);
+        Assert.Equal(
+            2,
+            await restored.GetRequiredService<MemberDirectory>().AddAsync(new("NEW", "2", null), Cancellation)
+        );
         await CheckPermitsAsync(restored);
         await CheckUploadAsync(restored.GetRequiredService<IFileStore>());
     }
 
     /// <summary>Asserts that truncated or changed copies of a backup, and files of other types, are refused.</summary>
-    public static async Task AssertDamageIsRefusedAsync(byte[] backup, Installation target, string? passphrase)
+    public static async Task AssertDamagedBackupsAreRejectedAsync(
+        byte[] backup,
+        Installation target,
+        string? passphrase
+    )
     {
         var changed = backup.ToArray();
         changed[changed.Length / 2] ^= 1;
@@ -122,18 +141,18 @@ internal static class BackupSample
 
     public static async Task CheckUploadAsync(IFileStore files)
     {
-        await using (var content = await files.OpenAsync("a.pdf", Cancel))
+        await using (var content = await files.OpenAsync("a.pdf", Cancellation))
         {
             using var read = new MemoryStream();
-            await content!.CopyToAsync(read, Cancel);
-            Assert.Equal(s_upload, read.ToArray());
+            await content!.CopyToAsync(read, Cancellation);
+            Assert.Equal(s_uploadContent, read.ToArray());
         }
 
-        Assert.Equal(0, await files.DeleteOldAsync(s_now.AddDays(-1), Cancel));
-        Assert.Equal(1, await files.DeleteOldAsync(s_now.AddDays(1), Cancel));
+        Assert.Equal(0, await files.DeleteOldAsync(s_now.AddDays(-1), Cancellation));
+        Assert.Equal(1, await files.DeleteOldAsync(s_now.AddDays(1), Cancellation));
     }
 
-    public static async Task FillAsync(ServiceProvider source, TallyRow row)
+    public static async Task WriteSampleDataAsync(ServiceProvider source, TallyRow row)
     {
         await source.GetRequiredService<ITallyLog>().AppendAsync(row);
         await source
@@ -154,10 +173,12 @@ internal static class BackupSample
             );
         await source
             .GetRequiredService<TokenStore>()
-            .InsertAsync(new ApiToken("a", "n", ["admin"], [1, 2], s_now, RevokedAt: null), Cancel);
-        await source.GetRequiredService<SettingStore>().GetOrCreateAsync("keys", () => [4, 2], Cancel);
+            .InsertAsync(new ApiToken("a", "n", ["admin"], [1, 2], s_now, RevokedAt: null), Cancellation);
+        await source.GetRequiredService<SettingStore>().GetOrCreateAsync("keys", () => [4, 2], Cancellation);
         await using (
-            DbConnection orleans = await source.GetRequiredService<OrleansDatabase>().Source.OpenConnectionAsync(Cancel)
+            DbConnection orleans = await source
+                .GetRequiredService<OrleansDatabase>()
+                .Source.OpenConnectionAsync(Cancellation)
         )
         {
             await orleans.ExecuteAsync(
@@ -174,60 +195,65 @@ internal static class BackupSample
             source.GetRequiredService<MemberDirectory>(),
             source.GetRequiredService<IFileStore>()
         );
-        await mails.EnqueueAsync("mail", [9], s_now, Cancel);
-        await mails.ClaimDueAsync(s_now, s_now.AddHours(1), 1, Cancel);
-        await members.AddAsync(new("GONE", "1", null), Cancel);
-        await members.DeleteAsync("1", Cancel);
+        await mails.EnqueueAsync("mail", [9], s_now, Cancellation);
+        await mails.ClaimDueAsync(s_now, s_now.AddHours(1), 1, Cancellation);
+        await members.AddAsync(new("GONE", "1", null), Cancellation);
+        await members.DeleteAsync("1", Cancellation);
         var path = Path.Combine(files.SpoolFolder, "a.pdf");
-        await File.WriteAllBytesAsync(path, s_upload, Cancel);
+        await File.WriteAllBytesAsync(path, s_uploadContent, Cancellation);
         File.SetLastWriteTimeUtc(path, s_now.UtcDateTime);
-        await files.SaveAsync("a.pdf", path, Cancel);
-        await FillPermitsAsync(source);
+        await files.SaveAsync("a.pdf", path, Cancellation);
+        await WriteSamplePermitDataAsync(source);
     }
 
-    private static async Task FillPermitsAsync(ServiceProvider source)
+    private static async Task WriteSamplePermitDataAsync(ServiceProvider source)
     {
         Assert.True(
-            await source.GetRequiredService<DossierStore>().WriteAsync(Sample.CreateFullDossier("1-1"), Cancel)
+            await source.GetRequiredService<DossierStore>().WriteAsync(Sample.CreateFullDossier("1-1"), Cancellation)
         );
         Assert.True(
-            await source.GetRequiredService<DossierStore>().WriteAsync(Sample.CreateMinimalDossier("1-2"), Cancel)
+            await source.GetRequiredService<DossierStore>().WriteAsync(Sample.CreateMinimalDossier("1-2"), Cancellation)
         );
         await source
             .GetRequiredService<PermitStore>()
-            .AddLookupAsync(new PermitLookup(s_now, 1, IsValid: true, "ada"), Cancel);
-        await source.GetRequiredService<ReportStore>().WriteAsync(s_report, Cancel);
-        await source.GetRequiredService<RunStore>().WriteAsync(s_run, Cancel);
+            .AddLookupAsync(new PermitLookup(s_now, 1, IsValid: true, "ada"), Cancellation);
+        await source.GetRequiredService<ReportStore>().WriteAsync(s_report, Cancellation);
+        await source.GetRequiredService<ScheduleRunStore>().WriteAsync(s_scheduleRun, Cancellation);
     }
 
     private static async Task CheckPermitsAsync(ServiceProvider restored)
     {
         var dossiers = restored.GetRequiredService<DossierStore>();
         var full = Sample.CreateFullDossier("1-1");
-        Assert.Equal(Sample.ToJson(full), Sample.ToJson(await dossiers.ReadAsync("1-1", Cancel)));
-        Assert.Equal(["1-2"], await dossiers.ListKeysAsync("1-1", 10, Cancel));
-        Assert.True(await dossiers.WriteAsync(full with { Version = 2 }, Cancel));
+        Assert.Equal(Sample.ToJson(full), Sample.ToJson(await dossiers.ReadAsync("1-1", Cancellation)));
+        Assert.Equal(["1-2"], await dossiers.ListKeysAsync("1-1", 10, Cancellation));
+        Assert.True(await dossiers.WriteAsync(full with { Version = 2 }, Cancellation));
         Assert.Equal(
             2,
             (
-                await restored.GetRequiredService<AlertStore>().ListAsync(new AlertFilter(), after: null, 10, Cancel)
+                await restored
+                    .GetRequiredService<AlertStore>()
+                    .ListAsync(new AlertFilter(), after: null, 10, Cancellation)
             ).Length
         );
         var permits = restored.GetRequiredService<PermitStore>();
-        Assert.Equal("1-1", (await permits.FindAsync(full.Permit!.Number, Cancel))?.Key);
-        await permits.AddLookupAsync(new PermitLookup(s_now, 2, IsValid: false, "lin"), Cancel);
+        Assert.Equal("1-1", (await permits.FindAsync(full.Permit!.Number, Cancellation))?.Key);
+        await permits.AddLookupAsync(new PermitLookup(s_now, 2, IsValid: false, "lin"), Cancellation);
         Assert.Equal(
             ["lin", "ada"],
-            (await permits.ListLookupsAsync(number: null, before: null, 10, Cancel)).Select(placed =>
+            (await permits.ListLookupsAsync(number: null, before: null, 10, Cancellation)).Select(placed =>
                 placed.Lookup.Client
             )
         );
         Assert.Equal(
             Sample.ToJson(s_report),
             Sample.ToJson(
-                await restored.GetRequiredService<ReportStore>().ReadAsync("75", new DateOnly(2026, 3, 1), Cancel)
+                await restored.GetRequiredService<ReportStore>().ReadAsync("75", new DateOnly(2026, 3, 1), Cancellation)
             )
         );
-        Assert.Equal([s_run], await restored.GetRequiredService<RunStore>().ListAsync("alerts", 10, Cancel));
+        Assert.Equal(
+            [s_scheduleRun],
+            await restored.GetRequiredService<ScheduleRunStore>().ListAsync("alerts", 10, Cancellation)
+        );
     }
 }

@@ -6,7 +6,7 @@ public sealed class EncryptedBackupTests(EncryptedBackupTests.Fixture backup)
 {
     private readonly TemporaryFolder _folder = new();
 
-    private Installation Target => new(_folder.Path, Database: null);
+    private Installation RestoreTarget => new(_folder.Path, Database: null);
 
     public void Dispose() => _folder.Dispose();
 
@@ -15,17 +15,19 @@ public sealed class EncryptedBackupTests(EncryptedBackupTests.Fixture backup)
     {
         foreach (var wrong in (string?[])[null, "another passphrase"])
         {
-            await Assert.ThrowsAsync<InvalidDataException>(() => Target.RestoreAsync(backup.Bytes, passphrase: wrong));
+            await Assert.ThrowsAsync<InvalidDataException>(() =>
+                RestoreTarget.RestoreAsync(backup.Bytes, passphrase: wrong)
+            );
         }
 
-        var contents = await Target.RestoreAsync(backup.Bytes, passphrase: BackupSample.Passphrase);
+        var contents = await RestoreTarget.RestoreAsync(backup.Bytes, passphrase: BackupSample.Passphrase);
 
-        Assert.Equal(1, contents.Uploads);
+        Assert.Equal(1, contents.UploadCount);
     }
 
     [Fact]
-    public Task Restore_DamagedOrInvalidFile_LeavesNothing() =>
-        BackupSample.AssertDamageIsRefusedAsync(backup.Bytes, Target, BackupSample.Passphrase);
+    public Task Restore_DamagedOrInvalidFile_FailsAndLeavesTheFolderEmpty() =>
+        BackupSample.AssertDamagedBackupsAreRejectedAsync(backup.Bytes, RestoreTarget, BackupSample.Passphrase);
 
     /// <summary>
     /// Truncates the backup within its last 22 bytes, which are OpenPGP's modification detection code.
@@ -33,25 +35,25 @@ public sealed class EncryptedBackupTests(EncryptedBackupTests.Fixture backup)
     [Theory]
     [InlineData(1)]
     [InlineData(22)]
-    public async Task Restore_WithATruncatedIntegrityCheck_LeavesNothing(int missingBytes)
+    public async Task Restore_WithATruncatedIntegrityCheck_FailsAndLeavesTheFolderEmpty(int missingBytes)
     {
         await Assert.ThrowsAsync<InvalidDataException>(() =>
-            Target.RestoreAsync(backup.Bytes[..^missingBytes], passphrase: BackupSample.Passphrase)
+            RestoreTarget.RestoreAsync(backup.Bytes[..^missingBytes], passphrase: BackupSample.Passphrase)
         );
 
-        Target.AssertFolderIsEmpty();
+        RestoreTarget.AssertFolderIsEmpty();
     }
 
     [Fact]
-    public async Task Restore_OfAnUnencryptedBackup_LeavesNothing()
+    public async Task Restore_UnencryptedBackupWithAPassphrase_FailsAndLeavesTheFolderEmpty()
     {
-        var plain = await BackupSample.CreateAsync();
+        var plain = await BackupSample.CreateBackupAsync();
 
         await Assert.ThrowsAsync<InvalidDataException>(() =>
-            Target.RestoreAsync(plain, passphrase: BackupSample.Passphrase)
+            RestoreTarget.RestoreAsync(plain, passphrase: BackupSample.Passphrase)
         );
 
-        Target.AssertFolderIsEmpty();
+        RestoreTarget.AssertFolderIsEmpty();
     }
 
     /// <summary>One encrypted backup for all tests, because deriving its key is slow by design.</summary>
@@ -59,7 +61,8 @@ public sealed class EncryptedBackupTests(EncryptedBackupTests.Fixture backup)
     {
         internal byte[] Bytes { get; private set; } = [];
 
-        public async ValueTask InitializeAsync() => Bytes = await BackupSample.CreateAsync(BackupSample.Passphrase);
+        public async ValueTask InitializeAsync() =>
+            Bytes = await BackupSample.CreateBackupAsync(BackupSample.Passphrase);
 
         public ValueTask DisposeAsync() => ValueTask.CompletedTask;
     }

@@ -4,7 +4,7 @@ public abstract class ExpiredFilesConformance<THarness> : StorageConformance<THa
     where THarness : IStorageHarness, new()
 {
     [Fact]
-    public async Task Migration_FilesInGrainState_ListsThemWhenTheyExpire()
+    public async Task Migration_CopiesFileExpiryTimesFromGrainState()
     {
         var now = Storage.Clock.GetUtcNow();
         await InsertGrainStateAsync("print-file", "print-file:OLD001", now.AddSeconds(-1));
@@ -12,42 +12,45 @@ public abstract class ExpiredFilesConformance<THarness> : StorageConformance<THa
         await InsertGrainStateAsync("meeting", "meeting:OLD002", now.AddSeconds(-1));
         await InsertGrainStateAsync("print-file", "print-file:ODD001", "no time");
 
-        await Storage.Service<FileExpiryMigration>().RunAsync(Cancel);
+        await Storage.GetService<FileExpiryMigration>().RunAsync(Cancellation);
 
-        var expiries = Storage.Service<FileExpiryStore>();
-        Assert.Equal("OLD001", Assert.Single(await expiries.ListExpiredAsync(Cancel)));
-        Assert.Equal("NEW001", Assert.Single(await expiries.ListMissingFromFileListAsync(Cancel)));
+        var expiries = Storage.GetService<FileExpiryStore>();
+        Assert.Equal("OLD001", Assert.Single(await expiries.ListExpiredPinsAsync(Cancellation)));
+        Assert.Equal("NEW001", Assert.Single(await expiries.ListPinsMissingFromFileListAsync(Cancellation)));
         Storage.Clock.Advance(TimeSpan.FromSeconds(2));
-        Assert.Equal(["NEW001", "OLD001"], (await expiries.ListExpiredAsync(Cancel)).Order());
+        Assert.Equal(["NEW001", "OLD001"], (await expiries.ListExpiredPinsAsync(Cancellation)).Order());
     }
 
     [Fact]
-    public async Task Migration_RunsASecondPassForFilesFromOldSilos_ButNoThird()
+    public async Task Migration_RunsOnlyTwice_AndTheSecondRunAddsFilesCreatedMeanwhile()
     {
-        var migration = Storage.Service<FileExpiryMigration>();
-        await migration.RunAsync(Cancel);
+        var migration = Storage.GetService<FileExpiryMigration>();
+        await migration.RunAsync(Cancellation);
         await InsertGrainStateAsync("print-file", "print-file:LATE01", Storage.Clock.GetUtcNow());
         Storage.Clock.Advance(TimeSpan.FromHours(1));
 
-        await migration.RunAsync(Cancel);
+        await migration.RunAsync(Cancellation);
         await InsertGrainStateAsync("print-file", "print-file:UNREAD", Storage.Clock.GetUtcNow());
-        await migration.RunAsync(Cancel);
+        await migration.RunAsync(Cancellation);
 
-        Assert.Equal("LATE01", Assert.Single(await Storage.Service<FileExpiryStore>().ListExpiredAsync(Cancel)));
+        Assert.Equal(
+            "LATE01",
+            Assert.Single(await Storage.GetService<FileExpiryStore>().ListExpiredPinsAsync(Cancellation))
+        );
     }
 
     [Fact]
     public async Task RemoveExpired_PinWasReused_KeepsTheRowOfTheNewFile()
     {
-        var expiries = Storage.Service<FileExpiryStore>();
+        var expiries = Storage.GetService<FileExpiryStore>();
         var now = Storage.Clock.GetUtcNow();
-        await expiries.AddAsync([("REUSED", now), ("REUSED", now.AddSeconds(1))], Cancel);
+        await expiries.AddAsync([("REUSED", now), ("REUSED", now.AddSeconds(1))], Cancellation);
 
-        await expiries.RemoveExpiredAsync("REUSED", now, Cancel);
+        await expiries.RemoveExpiredAsync("REUSED", now, Cancellation);
 
-        Assert.Empty(await expiries.ListExpiredAsync(Cancel));
+        Assert.Empty(await expiries.ListExpiredPinsAsync(Cancellation));
         Storage.Clock.Advance(TimeSpan.FromSeconds(1));
-        Assert.Equal("REUSED", Assert.Single(await expiries.ListExpiredAsync(Cancel)));
+        Assert.Equal("REUSED", Assert.Single(await expiries.ListExpiredPinsAsync(Cancellation)));
     }
 
     /// <summary>Inserts grain state in the format that Orleans stores.</summary>
@@ -71,10 +74,12 @@ public abstract class ExpiredFilesConformance<THarness> : StorageConformance<THa
                 Bytes = 0L,
             },
         };
-        await using var connection = await Storage.Service<OrleansDatabase>().Source.OpenConnectionAsync(Cancel);
+        await using var connection = await Storage
+            .GetService<OrleansDatabase>()
+            .Source.OpenConnectionAsync(Cancellation);
         await using var insert = connection.CreateCommand();
         var json = JsonSerializer.Serialize(state);
         insert.CommandText = $"INSERT INTO grain_state VALUES ('actors', '{type}', 0, 0, '{key}', '{json}', 1)";
-        await insert.ExecuteNonQueryAsync(Cancel);
+        await insert.ExecuteNonQueryAsync(Cancellation);
     }
 }

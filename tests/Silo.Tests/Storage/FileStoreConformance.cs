@@ -3,7 +3,7 @@ namespace Actors.Silo.Tests.Storage;
 public abstract class FileStoreConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
 {
-    private IFileStore Files => Storage.Service<IFileStore>();
+    private IFileStore Files => Storage.GetService<IFileStore>();
 
     [Theory]
     [InlineData(0)]
@@ -15,29 +15,29 @@ public abstract class FileStoreConformance<THarness> : StorageConformance<THarne
     {
         var content = new byte[length];
         new Random(length).NextBytes(content);
-        var path = await SpoolAsync(content);
+        var path = await CreateSpoolFileAsync(content);
 
-        await Files.SaveAsync("2026-01-01-ABC.pdf", path, Cancel);
+        await Files.SaveAsync("2026-01-01-ABC.pdf", path, Cancellation);
         Storage.Restart();
 
         Assert.False(File.Exists(path));
-        await using var stored = await Files.OpenAsync("2026-01-01-ABC.pdf", Cancel);
+        await using var stored = await Files.OpenAsync("2026-01-01-ABC.pdf", Cancellation);
         Assert.Equal(length, stored!.Length);
         using var read = new MemoryStream();
-        await stored.CopyToAsync(read, Cancel);
+        await stored.CopyToAsync(read, Cancellation);
         Assert.Equal(content, read.ToArray());
     }
 
     [Fact]
     public async Task Open_MissingOrDeletedFile_ReturnsNull()
     {
-        Assert.Null(await Files.OpenAsync("none.pdf", Cancel));
-        await Files.SaveAsync("some.pdf", await SpoolAsync([1, 2, 3]), Cancel);
+        Assert.Null(await Files.OpenAsync("none.pdf", Cancellation));
+        await Files.SaveAsync("some.pdf", await CreateSpoolFileAsync([1, 2, 3]), Cancellation);
 
-        await Files.DeleteAsync("some.pdf", Cancel);
-        await Files.DeleteAsync("some.pdf", Cancel);
+        await Files.DeleteAsync("some.pdf", Cancellation);
+        await Files.DeleteAsync("some.pdf", Cancellation);
 
-        Assert.Null(await Files.OpenAsync("some.pdf", Cancel));
+        Assert.Null(await Files.OpenAsync("some.pdf", Cancellation));
     }
 
     [Theory]
@@ -49,23 +49,27 @@ public abstract class FileStoreConformance<THarness> : StorageConformance<THarne
     [InlineData("/etc/passwd")]
     [InlineData("a\0b")]
     [InlineData("")]
-    public async Task Open_UnsafeName_ReturnsNull(string name) => Assert.Null(await Files.OpenAsync(name, Cancel));
+    public async Task Open_UnsafeName_ReturnsNull(string name) =>
+        Assert.Null(await Files.OpenAsync(name, Cancellation));
 
     [Fact]
     public async Task DeleteOld_KeepsNewerFiles()
     {
-        await Files.SaveAsync("some.pdf", await SpoolAsync([1, 2, 3]), Cancel);
+        await Files.SaveAsync("some.pdf", await CreateSpoolFileAsync([1, 2, 3]), Cancellation);
 
-        Assert.Equal(0, await Files.DeleteOldAsync(DateTimeOffset.UnixEpoch, Cancel));
-        Assert.Equal(1, await Files.DeleteOldAsync(new DateTimeOffset(2100, 1, 1, 0, 0, 0, TimeSpan.Zero), Cancel));
+        Assert.Equal(0, await Files.DeleteOldAsync(DateTimeOffset.UnixEpoch, Cancellation));
+        Assert.Equal(
+            1,
+            await Files.DeleteOldAsync(new DateTimeOffset(2100, 1, 1, 0, 0, 0, TimeSpan.Zero), Cancellation)
+        );
 
-        Assert.Null(await Files.OpenAsync("some.pdf", Cancel));
+        Assert.Null(await Files.OpenAsync("some.pdf", Cancellation));
     }
 
-    private async Task<string> SpoolAsync(byte[] content)
+    private async Task<string> CreateSpoolFileAsync(byte[] content)
     {
         var path = Path.Combine(Files.SpoolFolder, $"{Guid.NewGuid():N}.part");
-        await File.WriteAllBytesAsync(path, content, Cancel);
+        await File.WriteAllBytesAsync(path, content, Cancellation);
         return path;
     }
 }

@@ -5,14 +5,14 @@ public interface IStorageHarness : IDisposable
 {
     FakeTimeProvider Clock { get; }
 
-    T Service<T>()
+    T GetService<T>()
         where T : notnull;
 
     /// <summary>
     /// Returns a second instance of a service, to simulate another process on the same database. On SQLite, which only
     /// one process uses, it returns the first instance.
     /// </summary>
-    T ServiceInAnotherProcess<T>()
+    T GetServiceOfAnotherProcess<T>()
         where T : notnull;
 
     /// <summary>Closes and reopens the database.</summary>

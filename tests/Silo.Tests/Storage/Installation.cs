@@ -7,9 +7,9 @@ namespace Actors.Silo.Tests.Storage;
 /// <param name="Database">The PostgreSQL connection string, or null for SQLite.</param>
 public sealed record Installation(string Folder, string? Database)
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    public ServiceProvider Open()
+    public ServiceProvider OpenStorageServices()
     {
         var services = new ServiceCollection().AddSingleton<TimeProvider>(new FakeTimeProvider(BackupSample.Now));
         return (
@@ -41,9 +41,9 @@ public sealed record Installation(string Folder, string? Database)
     public async Task<byte[]> BackUpAsync(string? passphrase = null)
     {
         using var output = new MemoryStream();
-        await new Backups(Folder, Database, uploadFolder: null, passphrase, TimeProvider.System).WriteAsync(
+        await new BackupService(Folder, Database, uploadFolder: null, passphrase, TimeProvider.System).WriteAsync(
             output,
-            Cancel
+            Cancellation
         );
         return output.ToArray();
     }
@@ -57,10 +57,10 @@ public sealed record Installation(string Folder, string? Database)
             Directory.GetFileSystemEntries(Folder).Select(Path.GetFileName).Order(StringComparer.Ordinal)
         );
 
-    internal Task<BackupContents> RestoreAsync(byte[] backup, bool replace = false, string? passphrase = null) =>
-        new Backups(Folder, Database, uploadFolder: null, passphrase, TimeProvider.System).RestoreAsync(
+    internal Task<BackupSummary> RestoreAsync(byte[] backup, bool replace = false, string? passphrase = null) =>
+        new BackupService(Folder, Database, uploadFolder: null, passphrase, TimeProvider.System).RestoreAsync(
             new MemoryStream(backup),
             replace,
-            Cancel
+            Cancellation
         );
 }

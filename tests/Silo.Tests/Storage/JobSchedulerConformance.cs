@@ -5,21 +5,21 @@ namespace Actors.Silo.Tests.Storage;
 public abstract class JobSchedulerConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
 {
-    private const string Job = "Retention";
+    private const string JobName = "Retention";
 
-    private readonly TimeSpan _hour = TimeSpan.FromHours(1);
+    private readonly TimeSpan _oneHour = TimeSpan.FromHours(1);
 
     [Fact]
     public async Task RunIfDue_AfterARestart_WaitsForTheRestOfTheInterval()
     {
-        Assert.True(await TryRunJobAsync(_hour));
+        Assert.True(await TryRunJobAsync(_oneHour));
         Storage.Clock.Advance(TimeSpan.FromMinutes(59));
         Storage.Restart();
 
-        Assert.False(await TryRunJobAsync(_hour));
+        Assert.False(await TryRunJobAsync(_oneHour));
         Storage.Clock.Advance(TimeSpan.FromMinutes(1));
-        Assert.True(await TryRunJobAsync(_hour));
-        Assert.False(await TryRunJobAsync(_hour));
+        Assert.True(await TryRunJobAsync(_oneHour));
+        Assert.False(await TryRunJobAsync(_oneHour));
     }
 
     [Fact]
@@ -27,18 +27,25 @@ public abstract class JobSchedulerConformance<THarness> : StorageConformance<THa
     {
         var scheduler = CreateScheduler(isLeader: true);
         await Assert.ThrowsAsync<IOException>(() =>
-            scheduler.RunIfDueAsync(Job, _hour, _ => Task.FromException(new IOException("The disk is full.")), Cancel)
+            scheduler.RunIfDueAsync(
+                JobName,
+                _oneHour,
+                _ => Task.FromException(new IOException("The disk is full.")),
+                Cancellation
+            )
         );
 
-        Assert.True(await TryRunJobAsync(_hour));
+        Assert.True(await TryRunJobAsync(_oneHour));
     }
 
     [Fact]
     public async Task RunIfDue_LastRunFarInTheFuture_Runs()
     {
-        await Storage.Service<JobRunStore>().SaveLastRunAsync(Job, Storage.Clock.GetUtcNow().AddYears(1), Cancel);
+        await Storage
+            .GetService<JobRunStore>()
+            .SaveLastRunAsync(JobName, Storage.Clock.GetUtcNow().AddYears(1), Cancellation);
 
-        Assert.True(await TryRunJobAsync(_hour));
+        Assert.True(await TryRunJobAsync(_oneHour));
     }
 
     [Fact]
@@ -48,25 +55,25 @@ public abstract class JobSchedulerConformance<THarness> : StorageConformance<THa
 
         Assert.False(await TryRunJobAsync(interval, isLeader: false));
         Assert.True(await TryRunJobAsync(interval));
-        Assert.Null(await Storage.Service<JobRunStore>().FindLastRunAsync(Job, Cancel));
+        Assert.Null(await Storage.GetService<JobRunStore>().FindLastRunAsync(JobName, Cancellation));
     }
 
     private JobScheduler CreateScheduler(bool isLeader) =>
-        new(new FixedLeader(isLeader), Storage.Service<JobRunStore>(), Storage.Clock);
+        new(new FixedLeader(isLeader), Storage.GetService<JobRunStore>(), Storage.Clock);
 
     private async Task<bool> TryRunJobAsync(TimeSpan interval, bool isLeader = true)
     {
         var hasRun = false;
         await CreateScheduler(isLeader)
             .RunIfDueAsync(
-                Job,
+                JobName,
                 interval,
                 _ =>
                 {
                     hasRun = true;
                     return Task.CompletedTask;
                 },
-                Cancel
+                Cancellation
             );
         return hasRun;
     }

@@ -3,39 +3,39 @@ namespace Actors.Silo.Tests.Storage;
 public abstract class MailCodeStoreConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
 {
-    private const string Address = "ann@example.org";
+    private const string EmailAddress = "ann@example.org";
 
-    private MailCodeStore Codes => Storage.Service<MailCodeStore>();
+    private MailCodeStore ConfirmationCodes => Storage.GetService<MailCodeStore>();
 
     [Fact]
-    public async Task Redeem_TheNewestCodeOfItsPrinter_WorksOnce()
+    public async Task Redeem_AcceptsOnlyThePrintersNewestCode_AndOnlyOnce()
     {
         await AddAsync(code: "1");
         await AddAsync(code: "2");
         await AddAsync(code: "3", printer: "stranger's");
 
-        Assert.Equal(Address, await Codes.FindPendingAsync("own", Cancel));
-        Assert.Null(await Codes.RedeemAsync("own", "1", Cancel));
-        Assert.Null(await Codes.RedeemAsync("stranger's", "2", Cancel));
-        Assert.Equal(Address, await Codes.RedeemAsync("own", "2", Cancel));
-        Assert.Null(await Codes.RedeemAsync("own", "2", Cancel));
-        Assert.Null(await Codes.FindPendingAsync("own", Cancel));
+        Assert.Equal(EmailAddress, await ConfirmationCodes.FindPendingAddressAsync("own", Cancellation));
+        Assert.Null(await ConfirmationCodes.RedeemAsync("own", "1", Cancellation));
+        Assert.Null(await ConfirmationCodes.RedeemAsync("stranger's", "2", Cancellation));
+        Assert.Equal(EmailAddress, await ConfirmationCodes.RedeemAsync("own", "2", Cancellation));
+        Assert.Null(await ConfirmationCodes.RedeemAsync("own", "2", Cancellation));
+        Assert.Null(await ConfirmationCodes.FindPendingAddressAsync("own", Cancellation));
     }
 
     [Fact]
-    public async Task Redeem_AfterTheLifetime_Fails()
+    public async Task Redeem_ExpiredCode_Fails()
     {
         await AddAsync();
 
-        Storage.Clock.Advance(MailCodeStore.Lifetime);
+        Storage.Clock.Advance(MailCodeStore.CodeLifetime);
 
-        Assert.Null(await Codes.RedeemAsync("own", "1", Cancel));
+        Assert.Null(await ConfirmationCodes.RedeemAsync("own", "1", Cancellation));
     }
 
     [Theory]
-    [InlineData("recipient", MailCodeStore.MaxPerRecipient)]
-    [InlineData("member", MailCodeStore.MaxPerMember)]
-    [InlineData("caller", MailCodeStore.MaxPerIpAddress)]
+    [InlineData("recipient", MailCodeStore.MaxCodesPerRecipient)]
+    [InlineData("member", MailCodeStore.MaxCodesPerMember)]
+    [InlineData("caller", MailCodeStore.MaxCodesPerIpAddress)]
     public async Task Add_Concurrently_StopsAtTheLimitUntilTheNextDay(string shared, int limit)
     {
         var added = await Task.WhenAll(Enumerable.Range(0, limit + 5).Select(AddNumberAsync));
@@ -55,8 +55,15 @@ public abstract class MailCodeStoreConformance<THarness> : StorageConformance<TH
     private Task<bool> AddAsync(
         string code = "1",
         string printer = "own",
-        string address = Address,
+        string address = EmailAddress,
         long member = 7,
         string caller = "one"
-    ) => Codes.AddAsync(new(printer, member, "MARTIN", "fr", Mail: null), address, code, caller, Cancel);
+    ) =>
+        ConfirmationCodes.AddAsync(
+            new(printer, member, "MARTIN", "fr", Mail: null),
+            address,
+            code,
+            caller,
+            Cancellation
+        );
 }

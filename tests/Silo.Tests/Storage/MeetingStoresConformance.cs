@@ -8,8 +8,8 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
     [Fact]
     public async Task Meeting_FromAnEarlierVersion_CanBeListedClosedAndRemoved()
     {
-        var (list, id, now) = (Storage.Service<MeetingList>(), Guid.NewGuid(), Storage.Clock.GetUtcNow());
-        var content = new MeetingContent(
+        var (list, id, now) = (Storage.GetService<MeetingList>(), Guid.NewGuid(), Storage.Clock.GetUtcNow());
+        var content = new MeetingDefinition(
             "visio",
             "form-7",
             "Médiation",
@@ -23,7 +23,7 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
             null
         );
         var meeting = new StoredMeeting(content, "https://example.org", now, now, "visio", [], LastTimeRunning: null);
-        await using var states = await Storage.Service<OrleansDatabase>().Source.OpenConnectionAsync(Cancel);
+        await using var states = await Storage.GetService<OrleansDatabase>().Source.OpenConnectionAsync(Cancellation);
         await states.ExecuteAsync(
             "INSERT INTO grain_state VALUES ('actors', 'meeting', 0, 0, @key, @state, 1), "
                 + "('actors', 'meeting', 0, 0, 'meeting:damaged', '{', 1)",
@@ -35,37 +35,43 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
         );
 
         var migration = new MeetingListMigration(
-            Storage.Service<GrainStateReader>(),
+            Storage.GetService<GrainStateReader>(),
             list,
-            Storage.Service<SettingStore>(),
+            Storage.GetService<SettingStore>(),
             new OptionsWrapper<PublicOptions>(new PublicOptions())
         );
-        await migration.StartingAsync(Cancel);
+        await migration.StartingAsync(Cancellation);
 
-        var listed = Assert.Single((await list.ListAsync(new("mediation form-7", "start"), [id], now, Cancel)).Items);
-        Assert.Equal((id, 2099), (listed.Guid, listed.Start!.Value.Year));
-        await list.InsertOrMarkClosedAsync([(id, meeting with { Closed = now })], TimeZoneInfo.Utc, Cancel);
-        await list.InsertOrMarkClosedAsync([(id, meeting)], TimeZoneInfo.Utc, Cancel);
-        Assert.Equal(listed with { Closed = now }, await list.FindAsync(listed.Number, Cancel));
-        Assert.Empty((await list.ListAsync(new(), only: null, now, Cancel)).Items);
-        await Storage.Service<MailStore>().EnqueueAsync($"meeting-{id:N}-3-1-9>a@example.org", [1], now, Cancel);
-        await Storage.Service<MailStore>().EnqueueAsync($"meeting-{id:N}-3-1-10>a@example.org", [1], now, Cancel);
-        await Storage
-            .Service<MailStore>()
-            .MarkFailedAsync($"meeting-{id:N}-3-1-10>a@example.org", "550", retryAt: null, Cancel);
-        Assert.Equal(
-            [new InvitationMail("3", "a@example.org", MailState.Failed, "550")],
-            await list.ListMailsAsync(id, Cancel)
+        var listed = Assert.Single(
+            (await list.ListAsync(new("mediation form-7", "start"), [id], now, Cancellation)).Items
         );
-        await list.RemoveAsync(id, Cancel);
-        Assert.Null(await list.FindAsync(listed.Number, Cancel));
+        Assert.Equal((id, 2099), (listed.Guid, listed.Start!.Value.Year));
+        await list.InsertOrMarkClosedAsync([(id, meeting with { Closed = now })], TimeZoneInfo.Utc, Cancellation);
+        await list.InsertOrMarkClosedAsync([(id, meeting)], TimeZoneInfo.Utc, Cancellation);
+        Assert.Equal(listed with { Closed = now }, await list.FindAsync(listed.Number, Cancellation));
+        Assert.Empty((await list.ListAsync(new(), only: null, now, Cancellation)).Items);
+        await Storage
+            .GetService<MailStore>()
+            .EnqueueAsync($"meeting-{id:N}-3-1-9>a@example.org", [1], now, Cancellation);
+        await Storage
+            .GetService<MailStore>()
+            .EnqueueAsync($"meeting-{id:N}-3-1-10>a@example.org", [1], now, Cancellation);
+        await Storage
+            .GetService<MailStore>()
+            .MarkFailedAsync($"meeting-{id:N}-3-1-10>a@example.org", "550", retryAt: null, Cancellation);
+        Assert.Equal(
+            [new InvitationMailStatus("3", "a@example.org", MailState.Failed, "550")],
+            await list.ListInvitationStatusesAsync(id, Cancellation)
+        );
+        await list.RemoveAsync(id, Cancellation);
+        Assert.Null(await list.FindAsync(listed.Number, Cancellation));
     }
 
     [Fact]
-    public async Task Server_IsAddedOnce_AndAnotherProcessSeesItsChange()
+    public async Task BbbServer_IsAddedIdempotently_AndItsUpdateIsVisibleToOtherProcesses()
     {
-        var store = Storage.Service<BbbServerStore>();
-        var server = new AddedBbbServer(
+        var store = Storage.GetService<BbbServerStore>();
+        var server = new RuntimeBbbServer(
             "one",
             Pool: null,
             new()
@@ -76,14 +82,14 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
             }
         );
 
-        Assert.True(await store.AddAsync(server, Cancel));
-        Assert.True(await store.AddAsync(server, Cancel));
-        Assert.False(await store.AddAsync(server with { Pool = "visio" }, Cancel));
-        Assert.True(await store.UpdateAsync(server with { Pool = "visio" }, Cancel));
+        Assert.True(await store.AddAsync(server, Cancellation));
+        Assert.True(await store.AddAsync(server, Cancellation));
+        Assert.False(await store.AddAsync(server with { Pool = "visio" }, Cancellation));
+        Assert.True(await store.UpdateAsync(server with { Pool = "visio" }, Cancellation));
 
-        var read = Assert.Single(await Storage.ServiceInAnotherProcess<BbbServerStore>().ListAsync(Cancel));
+        var read = Assert.Single(await Storage.GetServiceOfAnotherProcess<BbbServerStore>().ListAsync(Cancellation));
         Assert.Equal(("visio", "s", 0d), (read.Pool, read.Settings.Secret, read.Settings.Weight));
-        Assert.True(await store.RemoveAsync("one", Cancel));
-        Assert.False(await store.UpdateAsync(server, Cancel));
+        Assert.True(await store.RemoveAsync("one", Cancellation));
+        Assert.False(await store.UpdateAsync(server, Cancellation));
     }
 }

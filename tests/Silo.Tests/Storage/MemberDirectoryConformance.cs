@@ -3,66 +3,69 @@ namespace Actors.Silo.Tests.Storage;
 public abstract class MemberDirectoryConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
 {
-    private MemberDirectory Members => Storage.Service<MemberDirectory>();
+    private MemberDirectory Members => Storage.GetService<MemberDirectory>();
 
     [Fact]
     public async Task Search_FindsAddedAndImportedMembers_AndThoseOfAnEarlierVersion()
     {
         await Storage
-            .Service<Tables>()
+            .GetService<Tables>()
             .WriteAsync(
                 "INSERT INTO print_member (surname, union_number) VALUES ('LEFÈVRE', '10 150')",
                 parameters: null,
-                Cancel
+                Cancellation
             );
-        await Members.ReplaceAsync([new("LE FEVRE", "2", null)], Cancel);
-        Assert.NotNull(await Members.AddAsync(new("ALEFEVRE", "3", "S-3"), Cancel));
-        Assert.Null(await Members.AddAsync(new("OTHER", null, "S-3"), Cancel));
-        Assert.Null(await Members.AddAsync(new("LEFEVRE", "010150", null), Cancel));
-        await Members.FillSearchKeysAsync(Cancel);
+        await Members.AddOrReplaceAsync([new("LE FEVRE", "2", null)], Cancellation);
+        Assert.NotNull(await Members.AddAsync(new("ALEFEVRE", "3", "S-3"), Cancellation));
+        Assert.Null(await Members.AddAsync(new("OTHER", null, "S-3"), Cancellation));
+        Assert.Null(await Members.AddAsync(new("LEFEVRE", "010150", null), Cancellation));
+        await Members.FillSearchKeysAsync(Cancellation);
 
         Assert.Equal(
             ["3", "10 150", "2"],
-            (await Members.SearchAsync(new("lefevre"), Cancel)).Items.Select(member => member.UnionNumber)
+            (await Members.SearchAsync(new("lefevre"), Cancellation)).Items.Select(member => member.UnionNumber)
         );
         Assert.Equal(
             "LEFÈVRE",
-            Assert.Single((await Members.SearchAsync(new("0010150", Sort: "unionNumber"), Cancel)).Items).Surname
+            Assert.Single((await Members.SearchAsync(new("0010150", Sort: "unionNumber"), Cancellation)).Items).Surname
         );
     }
 
     [Fact]
-    public async Task Find_ByEitherNumberAndTheSurname_GivesTheMember()
+    public async Task Find_BySurnameAndUnionOrStudentNumber_ReturnsTheMember()
     {
-        await Members.ReplaceAsync([new("ИВАНОВ", "1015000", "S-1"), new("PETROV", null, "S-2")], Cancel);
+        await Members.AddOrReplaceAsync([new("ИВАНОВ", "1015000", "S-1"), new("PETROV", null, "S-2")], Cancellation);
         Storage.Restart();
 
-        var found = await Members.FindAsync("ИВАНОВ", "1015000", includeStudents: false, Cancel);
+        var found = await Members.FindAsync("ИВАНОВ", "1015000", includeStudents: false, Cancellation);
         Assert.Equal(("ИВАНОВ", "1015000", "S-1"), (found!.Surname, found.UnionNumber, found.StudentNumber));
-        Assert.Equal(found, await Members.FindAsync("ИВАНОВ", "S-1", includeStudents: false, Cancel));
-        Assert.Null(await Members.FindAsync("PETROV", "1015000", includeStudents: true, Cancel));
-        Assert.Null(await Members.FindAsync("PETROV", "S-2", includeStudents: false, Cancel));
-        Assert.Equal("PETROV", (await Members.FindAsync("PETROV", "S-2", includeStudents: true, Cancel))!.Surname);
+        Assert.Equal(found, await Members.FindAsync("ИВАНОВ", "S-1", includeStudents: false, Cancellation));
+        Assert.Null(await Members.FindAsync("PETROV", "1015000", includeStudents: true, Cancellation));
+        Assert.Null(await Members.FindAsync("PETROV", "S-2", includeStudents: false, Cancellation));
+        Assert.Equal(
+            "PETROV",
+            (await Members.FindAsync("PETROV", "S-2", includeStudents: true, Cancellation))!.Surname
+        );
     }
 
     [Fact]
     public async Task Find_NumberMatchesTwoMembers_PrefersTheUnionNumber()
     {
-        await Members.ReplaceAsync([new("SAME", "U-1", "7"), new("SAME", "7", null)], Cancel);
+        await Members.AddOrReplaceAsync([new("SAME", "U-1", "7"), new("SAME", "7", null)], Cancellation);
 
-        Assert.Equal("7", (await Members.FindAsync("SAME", "7", includeStudents: true, Cancel))!.UnionNumber);
+        Assert.Equal("7", (await Members.FindAsync("SAME", "7", includeStudents: true, Cancellation))!.UnionNumber);
     }
 
     [Fact]
-    public async Task Replace_MatchingEitherNumber_ReplacesTheMemberAndKeepsItsId()
+    public async Task Replace_SameUnionOrStudentNumber_ReplacesTheMemberAndKeepsItsId()
     {
-        await Members.ReplaceAsync([new("A", "1", null), new("B", null, "2"), new("C", "3", null)], Cancel);
-        var before = await Members.ListAsync(0, 10, Cancel);
+        await Members.AddOrReplaceAsync([new("A", "1", null), new("B", null, "2"), new("C", "3", null)], Cancellation);
+        var before = await Members.ListAsync(0, 10, Cancellation);
 
-        await Members.ReplaceAsync([new("BOTH", "1", "2"), new("NEW", "4", "5")], Cancel);
+        await Members.AddOrReplaceAsync([new("BOTH", "1", "2"), new("NEW", "4", "5")], Cancellation);
         Storage.Restart();
 
-        var after = await Members.ListAsync(0, 10, Cancel);
+        var after = await Members.ListAsync(0, 10, Cancellation);
         Assert.Equal(["BOTH", "C", "NEW"], after.Select(member => member.Surname));
         Assert.Equal(before[0].Id, after[0].Id);
         Assert.DoesNotContain(before[1].Id, after.Select(member => member.Id));
@@ -72,11 +75,14 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
     [Fact]
     public async Task Replace_OneMemberWithTwo_KeepsBothWithUniqueNumbers()
     {
-        await Members.ReplaceAsync([new("OLD", "1", "2")], Cancel);
+        await Members.AddOrReplaceAsync([new("OLD", "1", "2")], Cancellation);
 
-        await Members.ReplaceAsync([new("X", "1", null), new("Y", null, "2")], Cancel);
+        await Members.AddOrReplaceAsync([new("X", "1", null), new("Y", null, "2")], Cancellation);
 
-        Assert.Equal(["X", "Y"], (await Members.ListAsync(0, 10, Cancel)).Select(member => member.Surname).Order());
+        Assert.Equal(
+            ["X", "Y"],
+            (await Members.ListAsync(0, 10, Cancellation)).Select(member => member.Surname).Order()
+        );
     }
 
     [Fact]
@@ -88,20 +94,20 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
                 .Select(i =>
                     Task.Run(
                         async () =>
-                            await Members.ReplaceAsync(
+                            await Members.AddOrReplaceAsync(
                                 [
                                     .. Enumerable
                                         .Range(0, 50)
                                         .Select(j => new NewMember($"N{i}", $"{j}", $"s{(j + i) % 50}")),
                                 ],
-                                Cancel
+                                Cancellation
                             ),
-                        Cancel
+                        Cancellation
                     )
                 )
         );
 
-        var all = await Members.ListAsync(0, 1_000, Cancel);
+        var all = await Members.ListAsync(0, 1_000, Cancellation);
         Assert.Equal(all.Length, all.Select(member => member.UnionNumber).Distinct().Count());
         Assert.Equal(all.Length, all.Select(member => member.StudentNumber).Distinct().Count());
         Assert.Contains(all.GroupBy(member => member.Surname), list => list.Count() == 50);
@@ -110,13 +116,16 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
     [Fact]
     public async Task List_InPages_ReturnsEachMemberOnce()
     {
-        await Members.ReplaceAsync([.. Enumerable.Range(0, 25).Select(i => new NewMember("M", $"{i}", null))], Cancel);
+        await Members.AddOrReplaceAsync(
+            [.. Enumerable.Range(0, 25).Select(i => new NewMember("M", $"{i}", null))],
+            Cancellation
+        );
 
         var seen = new List<long>();
         for (
-            var page = await Members.ListAsync(0, 10, Cancel);
+            var page = await Members.ListAsync(0, 10, Cancellation);
             page.Length > 0;
-            page = await Members.ListAsync(page[^1].Id, 10, Cancel)
+            page = await Members.ListAsync(page[^1].Id, 10, Cancellation)
         )
         {
             seen.AddRange(page.Select(member => member.Id));
@@ -129,10 +138,10 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
     [Fact]
     public async Task Delete_ByNumber_RemovesThatMember()
     {
-        await Members.ReplaceAsync([new("A", "1", "S"), new("B", "2", null)], Cancel);
+        await Members.AddOrReplaceAsync([new("A", "1", "S"), new("B", "2", null)], Cancellation);
 
-        Assert.True(await Members.DeleteAsync("S", Cancel));
-        Assert.False(await Members.DeleteAsync("1", Cancel));
-        Assert.Equal(["B"], (await Members.ListAsync(0, 10, Cancel)).Select(member => member.Surname));
+        Assert.True(await Members.DeleteAsync("S", Cancellation));
+        Assert.False(await Members.DeleteAsync("1", Cancellation));
+        Assert.Equal(["B"], (await Members.ListAsync(0, 10, Cancellation)).Select(member => member.Surname));
     }
 }

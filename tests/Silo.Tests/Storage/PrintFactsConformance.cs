@@ -5,27 +5,34 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
 {
     private static readonly DateTimeOffset s_noon = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
 
-    private PrintLog Facts => Storage.Service<PrintLog>();
+    private PrintLog PrintLog => Storage.GetService<PrintLog>();
 
     [Fact]
-    public async Task Add_TheSameTwice_CountsOnce()
+    public async Task Add_SamePrintTwice_CountsItOnce()
     {
         var print = new PrintLogEntry(Guid.NewGuid(), Guid.NewGuid(), Member: 7, "hall", s_noon, Sheets: 3);
 
-        await Facts.AddAsync(print, Cancel);
+        await PrintLog.AddAsync(print, Cancellation);
         Storage.Restart();
-        await Facts.AddAsync(print with { Sheets = 30 }, Cancel);
+        await PrintLog.AddAsync(print with { Sheets = 30 }, Cancellation);
 
         Assert.Equal(
             [new("hall", 1, 3)],
-            await Facts.SumAsync(PrintSumBy.Terminal, s_noon, s_noon.AddSeconds(1), TimeZoneInfo.Utc, 10, Cancel)
+            await PrintLog.GetTotalsAsync(
+                PrintSumBy.Terminal,
+                s_noon,
+                s_noon.AddSeconds(1),
+                TimeZoneInfo.Utc,
+                10,
+                Cancellation
+            )
         );
     }
 
     [Fact]
     public async Task Quota_ForAMonth_CountsOnlyThatMembersPrintsAndGrants()
     {
-        var quotas = Storage.Service<QuotaStore>();
+        var quotas = Storage.GetService<QuotaStore>();
         var paris = TimeZones.Find("Europe/Paris");
         var january = new DateTimeOffset(2040, 1, 1, 0, 0, 0, TimeSpan.FromHours(1));
         foreach (
@@ -33,31 +40,34 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
                 [(1, -1, 1), (1, 0, 2), (1, 743, 4), (1, 744, 8), (2, 0, 16), (null, 0, 32)]
         )
         {
-            await Facts.AddAsync(
+            await PrintLog.AddAsync(
                 new PrintLogEntry(Guid.NewGuid(), Guid.NewGuid(), member, "hall", january.AddHours(hours), sheets),
-                Cancel
+                Cancellation
             );
         }
 
-        await quotas.GrantAsync(Guid.NewGuid(), member: 1, sheets: 100, Cancel);
-        await quotas.SetLimitAsync(1, 10, Cancel);
-        await quotas.SetLimitAsync(3, 10, Cancel);
-        await quotas.SetLimitAsync(3, null, Cancel);
+        await quotas.GrantAsync(Guid.NewGuid(), member: 1, sheets: 100, Cancellation);
+        await quotas.SetLimitAsync(1, 10, Cancellation);
+        await quotas.SetLimitAsync(3, 10, Cancellation);
+        await quotas.SetLimitAsync(3, null, Cancellation);
         Storage.Clock.SetUtcNow(january.ToUniversalTime());
         var grant = Guid.NewGuid();
-        await quotas.GrantAsync(grant, member: 1, sheets: -3, Cancel);
-        await quotas.GrantAsync(grant, member: 1, sheets: -3, Cancel);
-        await quotas.GrantAsync(grant, member: 3, sheets: 5, Cancel);
+        await quotas.GrantAsync(grant, member: 1, sheets: -3, Cancellation);
+        await quotas.GrantAsync(grant, member: 1, sheets: -3, Cancellation);
+        await quotas.GrantAsync(grant, member: 3, sheets: 5, Cancellation);
 
-        Assert.True(await quotas.HasGrantAsync(grant, member: 1, Cancel));
-        Assert.False(await quotas.HasGrantAsync(grant, member: 2, Cancel));
-        Assert.Equal([new(1, 10, -3, 6), new(3, null, 5, 0)], await quotas.ListAsync([1, 3], paris, Cancel));
+        Assert.True(await quotas.HasGrantAsync(grant, member: 1, Cancellation));
+        Assert.False(await quotas.HasGrantAsync(grant, member: 2, Cancellation));
+        Assert.Equal(
+            [new(1, 10, -3, 6), new(3, null, 5, 0)],
+            await quotas.ListMonthlyUsageAsync([1, 3], paris, Cancellation)
+        );
     }
 
     [Fact]
     public async Task Files_AreListedWithTheirNewestPrint_UntilTheyExpire()
     {
-        var list = Storage.Service<PrintFileList>();
+        var list = Storage.GetService<PrintFileList>();
         var expiry = Storage.Clock.GetUtcNow().AddSeconds(1);
         var file = new PrintFileInfo(
             Guid.NewGuid(),
@@ -83,13 +93,13 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
             PrintState.Stopped,
             "paper-out"
         );
-        await list.UpsertAsync(file, s_noon, Cancel);
-        await list.UpsertAsync(other, s_noon, Cancel);
-        await list.SetProgressAsync([stopped], Cancel);
-        await list.SetProgressAsync([FileProgress.From(print)], Cancel);
-        await list.UpsertAsync(file with { Sheets = 4 }, s_noon, Cancel);
-        await Facts.AddAsync(print, Cancel);
-        await Storage.Service<QuotaStore>().GrantAsync(print.Id, member: 7, sheets: 2, Cancel);
+        await list.UpsertAsync(file, s_noon, Cancellation);
+        await list.UpsertAsync(other, s_noon, Cancellation);
+        await list.SetProgressAsync([stopped], Cancellation);
+        await list.SetProgressAsync([FileProgress.From(print)], Cancellation);
+        await list.UpsertAsync(file with { Sheets = 4 }, s_noon, Cancellation);
+        await PrintLog.AddAsync(print, Cancellation);
+        await Storage.GetService<QuotaStore>().GrantAsync(print.Id, member: 7, sheets: 2, Cancellation);
 
         Assert.Equal(
             new(
@@ -106,19 +116,19 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
                 "library",
                 stopped.Job
             ),
-            Assert.Single((await list.SearchAsync(new("these muller", Sort: "owner"), "failed", Cancel)).Items)
+            Assert.Single((await list.SearchAsync(new("these muller", Sort: "owner"), "failed", Cancellation)).Items)
         );
-        Assert.Equal((print, true), Assert.Single(await list.ListPrintsAsync([file.Id, other.Id], Cancel)));
-        Assert.Equal(1, (await list.CountByStageAsync(Cancel))["waiting"]);
-        await list.DeleteAsync(other.Id, Cancel);
-        Assert.Null(await list.FindAsync(other.Id, Cancel));
-        Assert.NotNull(await list.FindAsync(file.Id, Cancel));
+        Assert.Equal((print, true), Assert.Single(await list.ListPrintsAsync([file.Id, other.Id], Cancellation)));
+        Assert.Equal(1, (await list.CountByStageAsync(Cancellation))["waiting"]);
+        await list.DeleteAsync(other.Id, Cancellation);
+        Assert.Null(await list.FindAsync(other.Id, Cancellation));
+        Assert.NotNull(await list.FindAsync(file.Id, Cancellation));
         Storage.Clock.Advance(TimeSpan.FromSeconds(1));
-        Assert.Equal(0, (await list.SearchAsync(new(), stage: null, Cancel)).Total);
+        Assert.Equal(0, (await list.SearchAsync(new(), stage: null, Cancellation)).Total);
     }
 
     [Fact]
-    public async Task Sum_ByEachDimension_CountsPrintsInThePeriod()
+    public async Task Sum_ByDayMemberOrTerminal_CountsPrintsInThePeriod()
     {
         foreach (
             var (member, terminal, hours, sheets) in ((long?, string, int, int)[])
@@ -132,9 +142,9 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
                 ]
         )
         {
-            await Facts.AddAsync(
+            await PrintLog.AddAsync(
                 new PrintLogEntry(Guid.NewGuid(), Guid.NewGuid(), member, terminal, s_noon.AddHours(hours), sheets),
-                Cancel
+                Cancellation
             );
         }
 
@@ -143,22 +153,29 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
         var chatham = TimeZones.Find("Pacific/Chatham");
         Assert.Equal(
             [new(day, 1, 2), new(next, 3, 28)],
-            await Facts.SumAsync(PrintSumBy.Day, since, until, chatham, 10, Cancel)
+            await PrintLog.GetTotalsAsync(PrintSumBy.Day, since, until, chatham, 10, Cancellation)
         );
         Assert.Equal(
             [new(day, 3, 14), new(next, 1, 16)],
-            await Facts.SumAsync(PrintSumBy.Day, since, until, TimeZoneInfo.Utc, 10, Cancel)
+            await PrintLog.GetTotalsAsync(PrintSumBy.Day, since, until, TimeZoneInfo.Utc, 10, Cancellation)
         );
         Assert.Equal(
             [new(null, 1, 8), new("7", 2, 18), new("12", 1, 4)],
-            await Facts.SumAsync(PrintSumBy.Member, since, until, TimeZoneInfo.Utc, 10, Cancel)
+            await PrintLog.GetTotalsAsync(PrintSumBy.Member, since, until, TimeZoneInfo.Utc, 10, Cancellation)
         );
         Assert.Equal(
             [new("B", 1, 4), new("a", 2, 24)],
-            await Facts.SumAsync(PrintSumBy.Terminal, since, until, TimeZoneInfo.Utc, 2, Cancel)
+            await PrintLog.GetTotalsAsync(PrintSumBy.Terminal, since, until, TimeZoneInfo.Utc, 2, Cancellation)
         );
         Assert.Empty(
-            await Facts.SumAsync(PrintSumBy.Day, until.AddDays(1), until.AddDays(2), TimeZoneInfo.Utc, 10, Cancel)
+            await PrintLog.GetTotalsAsync(
+                PrintSumBy.Day,
+                until.AddDays(1),
+                until.AddDays(2),
+                TimeZoneInfo.Utc,
+                10,
+                Cancellation
+            )
         );
     }
 }

@@ -3,40 +3,40 @@ namespace Actors.Silo.Tests.Storage;
 public abstract class PrinterStoreConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
 {
-    private static readonly PrintTicket s_ticket = new(PrintOptions.Default, Gray: true);
+    private static readonly DocumentSettings s_printSettings = new(PrintOptions.Default, Gray: true);
 
-    private PrinterStore Printers => Storage.Service<PrinterStore>();
+    private PrinterStore Printers => Storage.GetService<PrinterStore>();
 
     [Fact]
     public async Task Add_BeyondTheLimit_IsRefusedAndDeletesNothing()
     {
         for (var number = 0; number < PrinterStore.MaxPrintersPerMember; number++)
         {
-            Assert.True(await AddAsync($"p{number}"));
+            Assert.True(await AddPrinterAsync($"p{number}"));
         }
 
         Storage.Clock.Advance(TimeSpan.FromDays(400));
 
-        Assert.False(await AddAsync("one more"));
-        Assert.NotNull(await Printers.FindAsync("p0", Cancel));
-        Assert.True(await AddAsync("another member's", member: 8));
+        Assert.False(await AddPrinterAsync("one more"));
+        Assert.NotNull(await Printers.FindAsync("p0", Cancellation));
+        Assert.True(await AddPrinterAsync("another member's", member: 8));
     }
 
     [Fact]
-    public async Task Mail_AssignedToASecondPrinter_IsRemovedFromTheFirst()
+    public async Task EmailAddress_AssignedToASecondPrinter_IsRemovedFromTheFirst()
     {
-        await AddAsync("first");
-        await AddAsync("second");
+        await AddPrinterAsync("first");
+        await AddPrinterAsync("second");
 
-        await Printers.SetMailAsync("first", "ann@example.org", Cancel);
-        await Printers.SetMailAsync("second", "ann@example.org", Cancel);
+        await Printers.SetEmailAddressAsync("first", "ann@example.org", Cancellation);
+        await Printers.SetEmailAddressAsync("second", "ann@example.org", Cancellation);
 
-        Assert.Equal("second", (await Printers.FindByMailAsync("ann@example.org", Cancel))!.Id);
-        Assert.Null((await Printers.FindAsync("first", Cancel))!.Mail);
+        Assert.Equal("second", (await Printers.FindByEmailAddressAsync("ann@example.org", Cancellation))!.Id);
+        Assert.Null((await Printers.FindAsync("first", Cancellation))!.Mail);
     }
 
     [Fact]
-    public async Task Job_IsDeduplicated_EndsOnce_AndIsScopedToItsPrinter()
+    public async Task Job_IsAddedOncePerFile_KeepsItsFinalState_AndIsHiddenFromOtherPrinters()
     {
         var file = Guid.NewGuid();
         var job = await AddJobAsync("ann", file);
@@ -46,31 +46,31 @@ public abstract class PrinterStoreConformance<THarness> : StorageConformance<THa
         Assert.True(await Printers.TryAdvanceJobAsync(job, PrinterJobState.Canceled));
         Assert.False(await Printers.TryAdvanceJobAsync(job, PrinterJobState.Completed));
 
-        Assert.Null(await Printers.FindJobAsync("bob", job.Id, Cancel));
-        var ended = Assert.Single(await Printers.ListJobsAsync("ann", Cancel));
+        Assert.Null(await Printers.FindJobAsync("bob", job.Id, Cancellation));
+        var ended = Assert.Single(await Printers.ListJobsAsync("ann", Cancellation));
         Assert.Equal(
             (PrinterJobState.Canceled, Storage.Clock.GetUtcNow(), true),
-            (ended.State, ended.EndedAt, ended.Ticket.Gray)
+            (ended.State, ended.EndedAt, ended.Settings.Gray)
         );
     }
 
     [Fact]
-    public async Task Job_Abandoned_IsAborted_AndDeletedWithItsOrphanedPrinter()
+    public async Task Job_AfterItsTimeout_IsAborted_AndPurgedWithAPrinterThatHasNoMember()
     {
-        await AddAsync("ann");
+        await AddPrinterAsync("ann");
         var job = await AddJobAsync("ann", Guid.NewGuid());
         Storage.Clock.Advance(PrinterStore.JobTimeout);
-        Assert.Equal(PrinterJobState.Aborted, (await Printers.FindJobAsync("ann", job.Id, Cancel))!.State);
+        Assert.Equal(PrinterJobState.Aborted, (await Printers.FindJobAsync("ann", job.Id, Cancellation))!.State);
 
-        await Printers.PurgeAsync(Storage.Clock.GetUtcNow(), Cancel);
+        await Printers.DeleteObsoleteRowsAsync(Storage.Clock.GetUtcNow(), Cancellation);
 
-        Assert.Empty(await Printers.ListJobsAsync("ann", Cancel));
-        Assert.Null(await Printers.FindAsync("ann", Cancel));
+        Assert.Empty(await Printers.ListJobsAsync("ann", Cancellation));
+        Assert.Null(await Printers.FindAsync("ann", Cancellation));
     }
 
-    private Task<bool> AddAsync(string id, long member = 7) =>
-        Printers.AddAsync(new(id, member, "MARTIN", "fr", Mail: null), Cancel);
+    private Task<bool> AddPrinterAsync(string id, long member = 7) =>
+        Printers.AddAsync(new(id, member, "MARTIN", "fr", Mail: null), Cancellation);
 
     private Task<PrinterJob> AddJobAsync(string printer, Guid file) =>
-        Printers.AddJobAsync(printer, file, "Essay", "ann", s_ticket, Cancel);
+        Printers.AddJobAsync(printer, file, "Essay", "ann", s_printSettings, Cancellation);
 }

@@ -3,7 +3,7 @@ namespace Actors.Silo.Tests.Storage;
 public abstract class RowMappingConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
 {
-    private Tables Tables => Storage.Service<Tables>();
+    private Tables Tables => Storage.GetService<Tables>();
 
     [Fact]
     public async Task List_ColumnsInAnotherOrderAndOfOtherTypes_MapsThemByName()
@@ -18,7 +18,7 @@ public abstract class RowMappingConformance<THarness> : StorageConformance<THarn
             UNION ALL SELECT 2, CAST(5 AS smallint), true, @now, @id, CAST(7 AS bigint) ORDER BY number
             """,
             new { id, now },
-            Cancel
+            Cancellation
         );
 
         Assert.Equal(
@@ -40,7 +40,7 @@ public abstract class RowMappingConformance<THarness> : StorageConformance<THarn
     public async Task List_ColumnsThatDoNotMatchTheProperties_Throws(string sql)
     {
         var exception = await Assert.ThrowsAsync<InvalidOperationException>(async () =>
-            await Tables.ListAsync<PersonRow>(sql, parameters: null, Cancel)
+            await Tables.ListAsync<PersonRow>(sql, parameters: null, Cancellation)
         );
 
         Assert.Contains("needs the columns (first_name, visits)", exception.Message, StringComparison.Ordinal);
@@ -52,7 +52,7 @@ public abstract class RowMappingConformance<THarness> : StorageConformance<THarn
     public async Task List_NullForAPropertyThatIsNotNullable_Throws(string sql, string column)
     {
         var exception = await Assert.ThrowsAsync<InvalidOperationException>(async () =>
-            await Tables.ListAsync<PersonRow>(sql, parameters: null, Cancel)
+            await Tables.ListAsync<PersonRow>(sql, parameters: null, Cancellation)
         );
 
         Assert.Contains($"{column} is NULL", exception.Message, StringComparison.Ordinal);
@@ -67,7 +67,7 @@ public abstract class RowMappingConformance<THarness> : StorageConformance<THarn
         await Assert.ThrowsAsync<InvalidOperationException>(() => FindAsync<long>("SELECT NULL"));
         await Assert.ThrowsAsync<InvalidOperationException>(() => FindAsync<long>("SELECT 1, 2"));
 
-        async Task<T?> FindAsync<T>(string sql) => await Tables.FindAsync<T>(sql, parameters: null, Cancel);
+        async Task<T?> FindAsync<T>(string sql) => await Tables.FindAsync<T>(sql, parameters: null, Cancellation);
     }
 
     private sealed record PersonRow(string FirstName, int Visits);

@@ -6,30 +6,30 @@ namespace Actors.Silo.Tests.Storage;
 public sealed class SqliteBackupTests : BackupConformance
 {
     [Fact]
-    public async Task Restore_DamagedOrInvalidFile_LeavesNothing() =>
-        await BackupSample.AssertDamageIsRefusedAsync(
-            await BackupSample.CreateAsync(),
-            CreateSqlite(),
+    public async Task Restore_DamagedOrInvalidFile_FailsAndLeavesTheFolderEmpty() =>
+        await BackupSample.AssertDamagedBackupsAreRejectedAsync(
+            await BackupSample.CreateBackupAsync(),
+            CreateSqliteInstallation(),
             passphrase: null
         );
 
     [Fact]
     public async Task Restore_ArchiveWithPathTraversal_IsRejected()
     {
-        var backup = await BackupSample.CreateAsync();
+        var backup = await BackupSample.CreateBackupAsync();
         // Control case: a backup that was repacked with a harmless path is still accepted.
-        await CreateSqlite().RestoreAsync(await RenameUploadAsync(backup, "files/b.pdf"));
+        await CreateSqliteInstallation().RestoreAsync(await RenameUploadAsync(backup, "files/b.pdf"));
         var forged = await RenameUploadAsync(backup, "files/../../../out.pdf");
 
-        await Assert.ThrowsAsync<InvalidDataException>(() => CreateSqlite().RestoreAsync(forged));
+        await Assert.ThrowsAsync<InvalidDataException>(() => CreateSqliteInstallation().RestoreAsync(forged));
 
         Assert.False(File.Exists(Path.Combine(Folder, "out.pdf")));
     }
 
     [Fact]
-    public async Task Restore_Interrupted_BlocksStartupUntilRepeated()
+    public async Task Restore_Interrupted_BlocksStartupUntilItIsRunAgain()
     {
-        var (backup, target) = (await BackupSample.CreateAsync(), CreateSqlite());
+        var (backup, target) = (await BackupSample.CreateBackupAsync(), CreateSqliteInstallation());
         // Make the restore fail partway, by creating a directory where state.db must be written.
         var obstacle = Directory.CreateDirectory(Path.Combine(target.Folder, "state.db"));
         var expected = OperatingSystem.IsWindows() ? typeof(UnauthorizedAccessException) : typeof(IOException);
@@ -43,15 +43,15 @@ public sealed class SqliteBackupTests : BackupConformance
         obstacle.Delete();
         await target.RestoreAsync(backup);
 
-        await using var restored = target.Open();
+        await using var restored = target.OpenStorageServices();
         await BackupSample.CheckUploadAsync(restored.GetRequiredService<IFileStore>());
     }
 
     [Fact]
     public async Task Backup_MissingUploadsOrEmptyStateFile_ReportsTheProblem()
     {
-        var source = CreateSqlite();
-        await using (var serving = source.Open())
+        var source = CreateSqliteInstallation();
+        await using (var serving = source.OpenStorageServices())
         {
             var file = new PrintFileInfo(
                 Guid.NewGuid(),
@@ -67,19 +67,19 @@ public sealed class SqliteBackupTests : BackupConformance
                 null,
                 null
             );
-            await serving.GetRequiredService<PrintFileList>().UpsertAsync(file, BackupSample.Now, Cancel);
+            await serving.GetRequiredService<PrintFileList>().UpsertAsync(file, BackupSample.Now, Cancellation);
         }
 
-        var contents = await new Backups(
+        var contents = await new BackupService(
             source.Folder,
             connectionString: null,
             uploadFolder: null,
             passphrase: null,
             TimeProvider.System
-        ).WriteAsync(Stream.Null, Cancel);
-        Assert.Equal(1, contents.MissingUploads);
+        ).WriteAsync(Stream.Null, Cancellation);
+        Assert.Equal(1, contents.MissingUploadCount);
 
-        await File.WriteAllBytesAsync(Path.Combine(source.Folder, "state.db"), [], Cancel);
+        await File.WriteAllBytesAsync(Path.Combine(source.Folder, "state.db"), [], Cancellation);
         Assert.Contains(
             "damaged",
             (await Assert.ThrowsAsync<IOException>(() => source.BackUpAsync())).Message,
@@ -87,7 +87,7 @@ public sealed class SqliteBackupTests : BackupConformance
         );
     }
 
-    protected override Task<Installation> CreateAsync() => Task.FromResult(CreateSqlite());
+    protected override Task<Installation> CreateInstallationAsync() => Task.FromResult(CreateSqliteInstallation());
 
     /// <summary>Changes the path of the sample's upload, both in the archive and in its manifest.</summary>
     private static async Task<byte[]> RenameUploadAsync(byte[] backup, string path)
@@ -97,12 +97,12 @@ public sealed class SqliteBackupTests : BackupConformance
         await using (var reader = new TarReader(new GZipStream(new MemoryStream(backup), CompressionMode.Decompress)))
         await using (var writer = new TarWriter(new GZipStream(output, CompressionLevel.Fastest)))
         {
-            while (await reader.GetNextEntryAsync(copyData: true, Cancel) is { DataStream: { } content } entry)
+            while (await reader.GetNextEntryAsync(copyData: true, Cancellation) is { DataStream: { } content } entry)
             {
                 if (entry.Name == "backup.json")
                 {
                     using var manifest = new StreamReader(content);
-                    var text = await manifest.ReadToEndAsync(Cancel);
+                    var text = await manifest.ReadToEndAsync(Cancellation);
                     content = new MemoryStream(
                         Encoding.UTF8.GetBytes(text.Replace(Upload, path, StringComparison.Ordinal))
                     );
@@ -111,7 +111,7 @@ public sealed class SqliteBackupTests : BackupConformance
                 var name = entry.Name == Upload ? path : entry.Name;
                 await writer.WriteEntryAsync(
                     new PaxTarEntry(TarEntryType.RegularFile, name) { DataStream = content },
-                    Cancel
+                    Cancellation
                 );
             }
         }

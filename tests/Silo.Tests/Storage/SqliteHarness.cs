@@ -13,11 +13,11 @@ public sealed class SqliteHarness : IStorageHarness
 
     public FakeTimeProvider Clock { get; } = new(new DateTimeOffset(2026, 11, 22, 10, 0, 0, TimeSpan.Zero));
 
-    public T Service<T>()
+    public T GetService<T>()
         where T : notnull => _services.GetRequiredService<T>();
 
-    public T ServiceInAnotherProcess<T>()
-        where T : notnull => Service<T>();
+    public T GetServiceOfAnotherProcess<T>()
+        where T : notnull => GetService<T>();
 
     public void Restart()
     {

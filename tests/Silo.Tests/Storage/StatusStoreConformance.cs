@@ -6,11 +6,11 @@ public abstract class StatusStoreConformance<THarness> : StorageConformance<THar
     where THarness : IStorageHarness, new()
 {
     [Fact]
-    public async Task Queues_AreCounted_AndTheLastBackupIsKept()
+    public async Task Status_ReportsQueueCountsAndTheLatestBackup()
     {
         var (store, mails, now) = (
-            Storage.Service<StatusStore>(),
-            Storage.Service<MailStore>(),
+            Storage.GetService<StatusStore>(),
+            Storage.GetService<MailStore>(),
             Storage.Clock.GetUtcNow()
         );
         foreach (
@@ -25,25 +25,25 @@ public abstract class StatusStoreConformance<THarness> : StorageConformance<THar
             }
         )
         {
-            await mails.EnqueueAsync(id, [1], now.AddHours(-hours), Cancel);
+            await mails.EnqueueAsync(id, [1], now.AddHours(-hours), Cancellation);
         }
 
-        await mails.MarkFailedAsync("again", "451", now.AddMinutes(1), Cancel);
-        await mails.MarkFailedAsync("refused", "550", retryAt: null, Cancel);
-        await mails.MarkFailedAsync("refused long ago", "550", retryAt: null, Cancel);
-        await mails.MarkSentAsync("sent", Cancel);
-        await store.RecordBackupAsync("ada", Cancel);
-        await store.RecordBackupAsync("grace", Cancel);
+        await mails.MarkFailedAsync("again", "451", now.AddMinutes(1), Cancellation);
+        await mails.MarkFailedAsync("refused", "550", retryAt: null, Cancellation);
+        await mails.MarkFailedAsync("refused long ago", "550", retryAt: null, Cancellation);
+        await mails.MarkSentAsync("sent", Cancellation);
+        await store.RecordBackupAsync("ada", Cancellation);
+        await store.RecordBackupAsync("grace", Cancellation);
 
-        Assert.Equal(new(3, 1, 1, 1), await store.ReadMailAsync(Cancel));
-        Assert.Equal(new(0, 0, 0, null), await store.ReadPushAsync(Cancel));
-        Assert.Equal(new(now, "grace"), await store.ReadBackupAsync(Cancel));
+        Assert.Equal(new(3, 1, 1, 1), await store.ReadMailQueueAsync(Cancellation));
+        Assert.Equal(new(0, 0, 0, null), await store.ReadPushQueueAsync(Cancellation));
+        Assert.Equal(new(now, "grace"), await store.ReadLastBackupAsync(Cancellation));
     }
 
     [Fact]
-    public async Task Process_IsReplacedByItsNextReport_AndDeleted()
+    public async Task ProcessStatus_IsOverwrittenByANewerReport_AndCanBeDeleted()
     {
-        var (store, now) = (Storage.Service<ProcessStore>(), Storage.Clock.GetUtcNow());
+        var (store, now) = (Storage.GetService<ProcessStore>(), Storage.Clock.GetUtcNow());
         var process = new ProcessInfo(
             "a-1",
             ProcessRole.Silo,
@@ -56,12 +56,12 @@ public abstract class StatusStoreConformance<THarness> : StorageConformance<THar
             FreeBytes: null,
             SendsMail: true
         );
-        await store.WriteAsync(process with { Version = "0.9" }, [], Cancel);
-        await store.WriteAsync(process, [new("Mail:Host", "smtp", [])], Cancel);
+        await store.WriteAsync(process with { Version = "0.9" }, [], Cancellation);
+        await store.WriteAsync(process, [new("Mail:Host", "smtp", [])], Cancellation);
 
-        Assert.Equal([process], await store.ListAsync(Cancel));
-        Assert.Equal("smtp", (await store.ReadSettingsAsync("a-1", Cancel))![0].Value);
-        Assert.True(await store.DeleteAsync("a-1", Cancel));
-        Assert.Null(await store.ReadSettingsAsync("a-1", Cancel));
+        Assert.Equal([process], await store.ListAsync(Cancellation));
+        Assert.Equal("smtp", (await store.ReadSettingsAsync("a-1", Cancellation))![0].Value);
+        Assert.True(await store.DeleteAsync("a-1", Cancellation));
+        Assert.Null(await store.ReadSettingsAsync("a-1", Cancellation));
     }
 }

@@ -7,7 +7,7 @@ public abstract class StorageConformance<THarness> : IDisposable
     protected THarness Storage { get; } = new();
 
     /// <summary>The current test's cancellation token.</summary>
-    protected static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    protected static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public void Dispose()
     {

@@ -9,37 +9,41 @@ namespace Actors.Silo.Tests.Storage;
 public abstract class WebhookConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
 {
-    private WebhookStore Hooks => Storage.Service<WebhookStore>();
+    private WebhookStore WebhookStore => Storage.GetService<WebhookStore>();
 
-    private WebhookQueue Queue => Storage.Service<WebhookQueue>();
+    private WebhookQueue Queue => Storage.GetService<WebhookQueue>();
 
     private DateTimeOffset Now => Storage.Clock.GetUtcNow();
 
     [Fact]
-    public async Task Event_IsQueuedOnceForSubscribers_OnlyWhenItsChangeIsStored()
+    public async Task Event_IsQueuedOnlyForSubscribedWebhooks_AndNotForRejectedOrDuplicateWrites()
     {
         var print = new PrintLogEntry(Guid.NewGuid(), Guid.NewGuid(), Member: null, "hall", Now, 1);
-        await Storage.Service<PrintLog>().AddAsync(print with { Id = Guid.NewGuid() }, Cancel);
-        await AddAsync("prints", WebhookEventTypes.Printed);
-        await AddAsync("alerts", WebhookEventTypes.AlertOpened);
+        await Storage.GetService<PrintLog>().AddAsync(print with { Id = Guid.NewGuid() }, Cancellation);
+        await AddWebhookAsync("prints", WebhookEventTypes.Printed);
+        await AddWebhookAsync("alerts", WebhookEventTypes.AlertOpened);
 
         foreach (var code in (AlertCode[])[AlertCode.TooLong, AlertCode.EndMissing])
         {
             // Both iterations write the same dossier version and the same print. The second must queue no event.
             var dossier = Sample.CreateMinimalDossier("1-1", alerts: [Sample.CreateAlert("1-1", code)]);
             await Storage
-                .Service<DossierStore>()
-                .WriteAsync(dossier, Cancel, AlertWebhookEvents.FromAlerts(before: null, dossier, Language.English));
-            await Storage.Service<PrintLog>().AddAsync(print, Cancel);
+                .GetService<DossierStore>()
+                .WriteAsync(
+                    dossier,
+                    Cancellation,
+                    AlertWebhookEvents.FromAlerts(before: null, dossier, Language.English)
+                );
+            await Storage.GetService<PrintLog>().AddAsync(print, Cancellation);
         }
 
         Assert.Equal(
             PrintWebhookEvents.FromPrint(print).Body,
-            Assert.Single(await Queue.ReadWaitingAsync("prints", 9, Cancel)).Body
+            Assert.Single(await Queue.ReadWaitingAsync("prints", 9, Cancellation)).Body
         );
         Assert.Contains(
             "\"code\":103",
-            Assert.Single(await Queue.ReadWaitingAsync("alerts", 9, Cancel)).Body,
+            Assert.Single(await Queue.ReadWaitingAsync("alerts", 9, Cancellation)).Body,
             StringComparison.Ordinal
         );
     }
@@ -47,36 +51,39 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
     [Fact]
     public async Task Scans_MadeAfterSubscribing_AreReadInLogOrderAcrossCampaigns()
     {
-        var hook = await AddAsync("crm", WebhookEventTypes.Printed) with { Events = WebhookEventTypes.FirstEntry };
+        var hook = await AddWebhookAsync("crm", WebhookEventTypes.Printed) with
+        {
+            Events = WebhookEventTypes.FirstEntry,
+        };
         var (end, read) = (0L, "");
         foreach (var campaign in "xbbbacab")
         {
-            var row = Rows.Create(campaign: $"{campaign}");
+            var row = SampleScanLogRows.Create(campaign: $"{campaign}");
             end = (
                 await Storage
-                    .Service<ITallyLog>()
+                    .GetService<ITallyLog>()
                     .AppendAsync(row with { Decision = row.Decision with { Outcome = ScanOutcome.First } })
             )!.Value;
-            Assert.True(await Hooks.UpdateAsync(hook, Cancel));
+            Assert.True(await WebhookStore.UpdateAsync(hook, Cancellation));
         }
 
-        while (await Hooks.FindAsync("crm", Cancel) is { TallyCursor: var after } && after < end)
+        while (await WebhookStore.FindAsync("crm", Cancellation) is { TallyCursor: var after } && after < end)
         {
             var (events, cursor) = await Storage
-                .Service<TallyEvents>()
-                .ReadAsync(after, end, limit: 2, TimeSpan.Zero, Cancel);
-            await Queue.AddAsync("crm", events, cursor, Cancel);
+                .GetService<TallyEvents>()
+                .ReadAsync(after, end, limit: 2, TimeSpan.Zero, Cancellation);
+            await Queue.AddAsync("crm", events, cursor, Cancellation);
             read += string.Concat(events.Select(entry => JsonNode.Parse(entry.Body)!["data"]!["campaign"]));
         }
 
-        Assert.Equal(("bbbacab", 7), (read, await Queue.CountWaitingAsync("crm", Cancel)));
+        Assert.Equal(("bbbacab", 7), (read, await Queue.CountWaitingAsync("crm", Cancellation)));
     }
 
     [Fact]
     public async Task Deliveries_CanBeRecordedSkippedResentAndDeleted()
     {
-        var failing = await AddAsync("crm", WebhookEventTypes.Printed) with { Failures = 1, RetryAt = Now };
-        Assert.False(await Hooks.AddAsync(failing with { Id = "namesake" }, Cancel));
+        var failing = await AddWebhookAsync("crm", WebhookEventTypes.Printed) with { Failures = 1, RetryAt = Now };
+        Assert.False(await WebhookStore.AddAsync(failing with { Id = "namesake" }, Cancellation));
         await Queue.AddAsync(
             "crm",
             [
@@ -84,53 +91,53 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
                 new("b", WebhookEvent.TestType, ColumnTypes.ToTicks(Now), "[42]"),
             ],
             0,
-            Cancel
+            Cancellation
         );
-        await Queue.RecordAttemptsAsync("crm", [new("a", 5, "200"), new("b", 6, "tls")], Cancel);
-        await Hooks.SaveRetryStateAsync(failing, Cancel);
-        Assert.Equal(failing, Assert.Single(await Hooks.ListAsync(Cancel)));
-        Assert.Equal(["b Waiting tls", "a Delivered 200"], await ListAsync());
+        await Queue.RecordAttemptsAsync("crm", [new("a", 5, "200"), new("b", 6, "tls")], Cancellation);
+        await WebhookStore.SaveRetryStateAsync(failing, Cancellation);
+        Assert.Equal(failing, Assert.Single(await WebhookStore.ListAsync(Cancellation)));
+        Assert.Equal(["b Waiting tls", "a Delivered 200"], await ListDeliveriesAsync());
 
-        Assert.True(await Queue.RequeueOrSkipAsync("crm", "a", isWaiting: true, Cancel));
-        Assert.True(await Queue.RequeueOrSkipAsync("crm", "b", isWaiting: false, Cancel));
-        Assert.False(await Queue.RequeueOrSkipAsync("crm", "c", isWaiting: true, Cancel));
-        await Hooks.SaveRetryStateAsync(failing with { Enabled = false, RetryAt = null }, Cancel);
+        Assert.True(await Queue.RequeueOrSkipAsync("crm", "a", requeue: true, Cancellation));
+        Assert.True(await Queue.RequeueOrSkipAsync("crm", "b", requeue: false, Cancellation));
+        Assert.False(await Queue.RequeueOrSkipAsync("crm", "c", requeue: true, Cancellation));
+        await WebhookStore.SaveRetryStateAsync(failing with { Enabled = false, RetryAt = null }, Cancellation);
 
-        Assert.True(await Hooks.FindAsync("crm", Cancel) is { Enabled: true, Failures: 0, RetryAt: null });
-        Assert.Equal(["b Skipped tls", "a Waiting 200"], await ListAsync());
-        Assert.Equal(["b Skipped tls"], await ListAsync("42"));
-        Assert.Equal(1, await Queue.DeleteExpiredAsync(Now, 9, Cancel));
+        Assert.True(await WebhookStore.FindAsync("crm", Cancellation) is { Enabled: true, Failures: 0, RetryAt: null });
+        Assert.Equal(["b Skipped tls", "a Waiting 200"], await ListDeliveriesAsync());
+        Assert.Equal(["b Skipped tls"], await ListDeliveriesAsync("42"));
+        Assert.Equal(1, await Queue.DeleteExpiredAsync(Now, 9, Cancellation));
         Assert.True(
-            await Hooks.SetEnabledAsync("crm", enabled: false, Cancel)
-                && await Hooks.SetSecretAsync("crm", "new", Cancel)
+            await WebhookStore.SetEnabledAsync("crm", enabled: false, Cancellation)
+                && await WebhookStore.SetSecretAsync("crm", "new", Cancellation)
         );
-        Assert.True(await Hooks.DeleteAsync("crm", Cancel));
-        Assert.Empty(await ListAsync());
+        Assert.True(await WebhookStore.DeleteAsync("crm", Cancellation));
+        Assert.Empty(await ListDeliveriesAsync());
     }
 
     [Fact]
-    public async Task Hook_DisabledByFailures_KeepsTheCountUntilReenabled()
+    public async Task Webhook_DisabledByFailures_KeepsItsFailureCountUntilReenabled()
     {
-        var hook = await AddAsync("crm", WebhookEventTypes.Printed);
-        await Queue.AddAsync("crm", [new("a", WebhookEvent.TestType, 1, "{}")], 0, Cancel);
-        await Hooks.SaveRetryStateAsync(hook with { Enabled = false, Failures = 12 }, Cancel);
+        var hook = await AddWebhookAsync("crm", WebhookEventTypes.Printed);
+        await Queue.AddAsync("crm", [new("a", WebhookEvent.TestType, 1, "{}")], 0, Cancellation);
+        await WebhookStore.SaveRetryStateAsync(hook with { Enabled = false, Failures = 12 }, Cancellation);
 
-        await Hooks.UpdateAsync(hook with { Url = "https://example.org/repaired" }, Cancel);
-        await Queue.RequeueOrSkipAsync("crm", "a", isWaiting: true, Cancel);
-        Assert.True(await Hooks.FindAsync("crm", Cancel) is { Enabled: false, Failures: 12 });
-        Assert.Equal(new(1, 1, 1, null), await Storage.Service<StatusStore>().ReadWebhooksAsync(Cancel));
+        await WebhookStore.UpdateAsync(hook with { Url = "https://example.org/repaired" }, Cancellation);
+        await Queue.RequeueOrSkipAsync("crm", "a", requeue: true, Cancellation);
+        Assert.True(await WebhookStore.FindAsync("crm", Cancellation) is { Enabled: false, Failures: 12 });
+        Assert.Equal(new(1, 1, 1, null), await Storage.GetService<StatusStore>().ReadWebhookQueueAsync(Cancellation));
 
-        await Hooks.SetEnabledAsync("crm", enabled: true, Cancel);
-        Assert.True(await Hooks.FindAsync("crm", Cancel) is { Enabled: true, Failures: 0 });
-        Assert.Equal(new(1, 0, 1, null), await Storage.Service<StatusStore>().ReadWebhooksAsync(Cancel));
-        await Hooks.SetEnabledAsync("crm", enabled: false, Cancel);
-        Assert.Equal(new(0, 0, 0, null), await Storage.Service<StatusStore>().ReadWebhooksAsync(Cancel));
+        await WebhookStore.SetEnabledAsync("crm", enabled: true, Cancellation);
+        Assert.True(await WebhookStore.FindAsync("crm", Cancellation) is { Enabled: true, Failures: 0 });
+        Assert.Equal(new(1, 0, 1, null), await Storage.GetService<StatusStore>().ReadWebhookQueueAsync(Cancellation));
+        await WebhookStore.SetEnabledAsync("crm", enabled: false, Cancellation);
+        Assert.Equal(new(0, 0, 0, null), await Storage.GetService<StatusStore>().ReadWebhookQueueAsync(Cancellation));
     }
 
     [Fact]
     public async Task Conference_MovedBetweenServers_RaisesOneEndedEvent()
     {
-        var content = new MeetingContent(
+        var content = new MeetingDefinition(
             "visio",
             "form-1",
             "RDV",
@@ -143,12 +150,12 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
             NotBefore: null,
             NotAfter: null
         );
-        await AddAsync("crm", WebhookEventTypes.MeetingEnded);
+        await AddWebhookAsync("crm", WebhookEventTypes.MeetingEnded);
 
         foreach (var (second, people) in new[] { 0, 1, 2, 0, 0 }.Index())
         {
             await Storage
-                .Service<MeetingEvents>()
+                .GetService<MeetingEndedWebhooks>()
                 .RecordStatusAsync(
                     Guid.Empty,
                     $"server-{second}",
@@ -157,19 +164,19 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
                 );
         }
 
-        Assert.Equal(Now.AddSeconds(3), Assert.Single(await Queue.ReadWaitingAsync("crm", 9, Cancel)).Time);
-        Assert.Empty(await Storage.Service<MeetingEvents>().ListAsync(Cancel));
+        Assert.Equal(Now.AddSeconds(3), Assert.Single(await Queue.ReadWaitingAsync("crm", 9, Cancellation)).Time);
+        Assert.Empty(await Storage.GetService<MeetingEndedWebhooks>().ListStartedConferencesAsync(Cancellation));
     }
 
-    private async Task<IReadOnlyList<string>> ListAsync(string? search = null) =>
-        (await Queue.ListAsync("crm", new(search), Cancel))
+    private async Task<IReadOnlyList<string>> ListDeliveriesAsync(string? search = null) =>
+        (await Queue.ListAsync("crm", new(search), Cancellation))
             .Select(delivery => $"{delivery.Id} {delivery.State} {delivery.Answer}")
             .Items;
 
-    private async Task<Webhook> AddAsync(string id, string events)
+    private async Task<Webhook> AddWebhookAsync(string id, string events)
     {
         var hook = new Webhook(id, id, "https://example.org/in", events, "it@example.org", "secret", "");
-        Assert.True(await Hooks.AddAsync(hook, Cancel));
+        Assert.True(await WebhookStore.AddAsync(hook, Cancellation));
         return hook;
     }
 }

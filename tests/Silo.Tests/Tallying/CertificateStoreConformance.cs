@@ -5,46 +5,46 @@ namespace Actors.Silo.Tests.Tallying;
 public abstract class CertificateStoreConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
 {
-    private static readonly DateTimeOffset s_day = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
+    private static readonly DateTimeOffset s_validityStart = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
-    private readonly Guid _certificate = Guid.NewGuid();
+    private readonly Guid _certificateId = Guid.NewGuid();
 
-    private CertificateStore Store => Storage.Service<CertificateStore>();
+    private CertificateStore Store => Storage.GetService<CertificateStore>();
 
     [Fact]
     public async Task Find_UnknownCertificate_ReturnsEmptyState()
     {
-        var found = await Store.FindAsync(_certificate);
+        var found = await Store.FindAsync(_certificateId);
 
-        Assert.Equal((null, 0), (found.State, found.Number));
+        Assert.Equal((null, 0), (found.Content, found.LastSequenceNumber));
         Assert.Null(found.Visit.First);
     }
 
     [Fact]
     public async Task Find_AfterSaveAndScans_ReturnsTheCertificateAndLatestVisit()
     {
-        Assert.True(await Store.SaveAsync(CreateCertificate(_certificate, 10), "ABCD1234"));
-        var row = Rows.Create(_certificate, number: 2);
-        await Storage.Service<ITallyLog>().AppendAsync(Rows.Create(_certificate, number: 1));
-        await Storage.Service<ITallyLog>().AppendAsync(row);
+        Assert.True(await Store.SaveAsync(CreateCertificate(_certificateId, 10), "ABCD1234"));
+        var row = SampleScanLogRows.Create(_certificateId, number: 2);
+        await Storage.GetService<ITallyLog>().AppendAsync(SampleScanLogRows.Create(_certificateId, number: 1));
+        await Storage.GetService<ITallyLog>().AppendAsync(row);
         Storage.Restart();
 
-        var found = await Store.FindAsync(_certificate);
+        var found = await Store.FindAsync(_certificateId);
 
-        Assert.Equal(ToJson(CreateCertificate(_certificate, 10)), ToJson(found.State!));
-        Assert.Equal((2, row.Visit!.First), (found.Number, found.Visit.First));
+        Assert.Equal(ToJson(CreateCertificate(_certificateId, 10)), ToJson(found.Content!));
+        Assert.Equal((2, row.Visit!.First), (found.LastSequenceNumber, found.Visit.First));
     }
 
     [Fact]
     public async Task Save_OverANewerOrRevokedVersion_IsRejected()
     {
-        Assert.True(await Store.SaveAsync(CreateCertificate(_certificate, 12), "ABCD1234"));
-        Assert.False(await Store.SaveAsync(CreateCertificate(_certificate, 11), "ABCD1234"));
-        Assert.True(await Store.SaveAsync(CreateCertificate(_certificate, 12) with { Revoked = true }, "ABCD1234"));
-        Assert.False(await Store.SaveAsync(CreateCertificate(_certificate, 13), "ABCD1234"));
+        Assert.True(await Store.SaveAsync(CreateCertificate(_certificateId, 12), "ABCD1234"));
+        Assert.False(await Store.SaveAsync(CreateCertificate(_certificateId, 11), "ABCD1234"));
+        Assert.True(await Store.SaveAsync(CreateCertificate(_certificateId, 12) with { Revoked = true }, "ABCD1234"));
+        Assert.False(await Store.SaveAsync(CreateCertificate(_certificateId, 13), "ABCD1234"));
 
-        var found = await Store.FindAsync(_certificate);
-        Assert.Equal((12, true), (found.State!.Version, found.State.Revoked));
+        var found = await Store.FindAsync(_certificateId);
+        Assert.Equal((12, true), (found.Content!.Version, found.Content.Revoked));
     }
 
     [Fact]
@@ -57,17 +57,17 @@ public abstract class CertificateStoreConformance<THarness> : StorageConformance
         }
 
         await Store.SaveAsync(CreateCertificate(certificates[0], 11), "ABCD1234");
-        var first = await Store.ReadChangesAsync("expo", 0, 3, Cancel);
-        var second = await Store.ReadChangesAsync("expo", first.Cursor, 3, Cancel);
+        var first = await Store.ReadChangesAsync("expo", 0, 3, Cancellation);
+        var second = await Store.ReadChangesAsync("expo", first.Cursor, 3, Cancellation);
 
         Assert.Equal((true, false), (first.More, second.More));
         Assert.Equal(
             [.. certificates.Skip(1).Select(id => (id, 10L)), (certificates[0], 11L)],
             first.Certificates.Concat(second.Certificates).Select(change => (change.Id, change.Version))
         );
-        Assert.Equal(CreateCertificate(_certificate, 10).Data, first.Certificates[0].Data);
-        Assert.Equal(second.Cursor, (await Store.ReadChangesAsync("expo", second.Cursor, 3, Cancel)).Cursor);
-        Assert.Empty((await Store.ReadChangesAsync("gala", 0, 3, Cancel)).Certificates);
+        Assert.Equal(CreateCertificate(_certificateId, 10).Data, first.Certificates[0].Data);
+        Assert.Equal(second.Cursor, (await Store.ReadChangesAsync("expo", second.Cursor, 3, Cancellation)).Cursor);
+        Assert.Empty((await Store.ReadChangesAsync("gala", 0, 3, Cancellation)).Certificates);
     }
 
     [Fact]
@@ -80,20 +80,20 @@ public abstract class CertificateStoreConformance<THarness> : StorageConformance
             await Task.WhenAll(certificates.Select(id => Store.SaveAsync(CreateCertificate(id, 10), "ABCD1234")))
         );
 
-        var changes = await Store.ReadChangesAsync("expo", 0, 1_000, Cancel);
+        var changes = await Store.ReadChangesAsync("expo", 0, 1_000, Cancellation);
         Assert.Equal(certificates.Order(), changes.Certificates.Select(change => change.Id).Order());
     }
 
     [Fact]
     public async Task FindByCode_ReturnsOnlyTheCampaignsCertificates()
     {
-        await Store.SaveAsync(CreateCertificate(_certificate, 10), "ABCD1234");
+        await Store.SaveAsync(CreateCertificate(_certificateId, 10), "ABCD1234");
         await Store.SaveAsync(CreateCertificate(Guid.NewGuid(), 10, "gala"), "ABCD1234");
         await Store.SaveAsync(CreateCertificate(Guid.NewGuid(), 10), "ZZZZ0000");
 
-        Assert.Equal([_certificate], await Store.FindByCodeAsync("expo", "ABCD1234", Cancel));
-        Assert.Empty(await Store.FindByCodeAsync("none", "ABCD1234", Cancel));
-        Assert.Empty(await Store.FindByCodeAsync("expo", "11111111", Cancel));
+        Assert.Equal([_certificateId], await Store.FindByCodeAsync("expo", "ABCD1234", Cancellation));
+        Assert.Empty(await Store.FindByCodeAsync("none", "ABCD1234", Cancellation));
+        Assert.Empty(await Store.FindByCodeAsync("expo", "11111111", Cancellation));
     }
 
     private static string ToJson(CertificateInfo certificate) => System.Text.Json.JsonSerializer.Serialize(certificate);
@@ -104,7 +104,7 @@ public abstract class CertificateStoreConformance<THarness> : StorageConformance
             campaign,
             [new TextPair("nom", "Zoé \"Ω\" \n"), new TextPair("", "x")],
             [new TextPair("tél", "+33")],
-            s_day,
+            s_validityStart,
             ValidityEnd: null,
             version,
             Revoked: false,

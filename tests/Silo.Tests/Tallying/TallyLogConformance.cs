@@ -6,24 +6,24 @@ namespace Actors.Silo.Tests.Tallying;
 public abstract class TallyLogConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
 {
-    private ITallyLog Log => Storage.Service<ITallyLog>();
+    private ITallyLog Log => Storage.GetService<ITallyLog>();
 
-    private long Now => (Storage.Clock.GetUtcNow() - DateTimeOffset.UnixEpoch).Ticks / 10;
+    private long NowInUnixMicroseconds => (Storage.Clock.GetUtcNow() - DateTimeOffset.UnixEpoch).Ticks / 10;
 
     [Fact]
     public async Task Append_Row_RoundTrips()
     {
-        var row = Rows.Create();
+        var row = SampleScanLogRows.Create();
 
         var position = await Log.AppendAsync(row);
         Storage.Restart();
 
-        Assert.Equal(Now + 1, position);
-        var stored = Rows.ToJson(row with { Position = position!.Value });
-        Assert.Equal(stored, Rows.ToJson(await Log.FindAsync(row.Scan.EventId)));
+        Assert.Equal(NowInUnixMicroseconds + 1, position);
+        var stored = SampleScanLogRows.ToJson(row with { Position = position!.Value });
+        Assert.Equal(stored, SampleScanLogRows.ToJson(await Log.FindAsync(row.Scan.EventId)));
         Assert.Equal(
             (row with { Position = position.Value }).ToEvents(),
-            (await Log.ReadAsync("expo", 0, 10, Cancel)).Events
+            (await Log.ReadAsync("expo", 0, 10, Cancellation)).Events
         );
         Assert.Null(await Log.FindAsync(Guid.NewGuid()));
     }
@@ -50,7 +50,7 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
 
         async Task<TallyRow> DuplicateAsync(int secondsLate)
         {
-            var row = Rows.Create();
+            var row = SampleScanLogRows.Create();
             row = row with
             {
                 Scan = row.Scan with
@@ -60,7 +60,7 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
                     Offline = false,
                     ReceivedAt = row.Scan.Time.AddSeconds(secondsLate),
                 },
-                Decision = Rows.Create().Decision with { Outcome = ScanOutcome.Duplicate },
+                Decision = SampleScanLogRows.Create().Decision with { Outcome = ScanOutcome.Duplicate },
             };
             await Log.AppendAsync(row);
             return row;
@@ -68,7 +68,7 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
 
         async Task ReferAsync(TallyRow target, TallyEventType type)
         {
-            var row = Rows.Create(target.Certificate, number: 2);
+            var row = SampleScanLogRows.Create(target.Certificate, number: 2);
             await Log.AppendAsync(
                 row with
                 {
@@ -91,15 +91,15 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
     }
 
     [Fact]
-    public async Task Append_DuplicateNumberOrEventId_IsRejected()
+    public async Task Append_DuplicateSequenceNumberOrEventId_IsRejected()
     {
-        var row = Rows.Create(number: 7);
+        var row = SampleScanLogRows.Create(number: 7);
         await Log.AppendAsync(row);
 
-        Assert.Null(await Log.AppendAsync(Rows.Create(row.Certificate, number: 7)));
-        Assert.Null(await Log.AppendAsync(Rows.Create(number: 1, eventId: row.Scan.EventId)));
-        Assert.NotNull(await Log.AppendAsync(Rows.Create(row.Certificate, number: 8)));
-        Assert.Equal(2, (await Log.ReadAsync("expo", 0, 10, Cancel)).Events.Length);
+        Assert.Null(await Log.AppendAsync(SampleScanLogRows.Create(row.Certificate, number: 7)));
+        Assert.Null(await Log.AppendAsync(SampleScanLogRows.Create(number: 1, eventId: row.Scan.EventId)));
+        Assert.NotNull(await Log.AppendAsync(SampleScanLogRows.Create(row.Certificate, number: 8)));
+        Assert.Equal(2, (await Log.ReadAsync("expo", 0, 10, Cancellation)).Events.Length);
     }
 
     [Fact]
@@ -110,19 +110,19 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
         var positions = await Task.WhenAll(
             Enumerable
                 .Range(0, 3)
-                .Select(_ => Log.AppendAsync(Rows.Create(certificate, number: null) with { Visit = null }))
+                .Select(_ => Log.AppendAsync(SampleScanLogRows.Create(certificate, number: null) with { Visit = null }))
         );
 
         Assert.DoesNotContain(null, positions);
     }
 
     [Fact]
-    public async Task Append_SameNumberConcurrently_OnlyOneSucceeds()
+    public async Task Append_SameSequenceNumberConcurrently_OnlyOneSucceeds()
     {
         var certificate = Guid.NewGuid();
 
         var positions = await Task.WhenAll(
-            Enumerable.Range(0, 50).Select(_ => Log.AppendAsync(Rows.Create(certificate)))
+            Enumerable.Range(0, 50).Select(_ => Log.AppendAsync(SampleScanLogRows.Create(certificate)))
         );
 
         Assert.Single(positions, position => position is not null);
@@ -132,26 +132,29 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
     public async Task Append_RowRejectedByTheDatabase_DoesNotFailTheBatch()
     {
         // A null campaign makes the database reject the row.
-        var bad = Rows.Create() with { Certificate = Guid.NewGuid() };
+        var bad = SampleScanLogRows.Create() with { Certificate = Guid.NewGuid() };
         bad = bad with { Scan = bad.Scan with { Campaign = null! } };
 
-        var appends = Enumerable.Range(0, 20).Select(i => Log.AppendAsync(i == 10 ? bad : Rows.Create())).ToList();
+        var appends = Enumerable
+            .Range(0, 20)
+            .Select(i => Log.AppendAsync(i == 10 ? bad : SampleScanLogRows.Create()))
+            .ToList();
 
         await Assert.ThrowsAnyAsync<IOException>(() => appends[10]);
         appends.RemoveAt(10);
         Assert.DoesNotContain(null, await Task.WhenAll(appends));
-        Assert.Null(Storage.Service<Actors.Storage.Tables>().WriteProblem);
+        Assert.Null(Storage.GetService<Actors.Storage.Tables>().WriteProblem);
     }
 
     [Fact]
-    public async Task Read_RowThatReplacesTheFirstScan_ReturnsBothEvents()
+    public async Task Read_ScanThatDisplacedTheFirstScan_ReturnsTheScanAndAReorderEvent()
     {
-        var displaced = Rows.Create().Decision.First!;
-        var row = Rows.Create();
+        var displaced = SampleScanLogRows.Create().Decision.First!;
+        var row = SampleScanLogRows.Create();
         row = row with { Decision = row.Decision with { Outcome = ScanOutcome.Duplicate, Displaced = displaced } };
         await Log.AppendAsync(row);
 
-        var events = (await Log.ReadAsync("expo", 0, 1, Cancel)).Events;
+        var events = (await Log.ReadAsync("expo", 0, 1, Cancellation)).Events;
 
         Assert.Equal([row.Scan.EventId, events[1].EventId], events.Select(e => e.EventId));
         Assert.Equal(
@@ -166,14 +169,14 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
     [InlineData(true)]
     public async Task Read_InPages_ShowsEachRowOnceInOrder(bool afterRestart)
     {
-        var rows = Enumerable.Range(0, 25).Select(_ => Rows.Create()).ToList();
+        var rows = Enumerable.Range(0, 25).Select(_ => SampleScanLogRows.Create()).ToList();
         foreach (var row in rows)
         {
             await Log.AppendAsync(row);
         }
 
-        await Log.AppendAsync(Rows.Create(campaign: "gala"));
-        var revoked = Rows.Create();
+        await Log.AppendAsync(SampleScanLogRows.Create(campaign: "gala"));
+        var revoked = SampleScanLogRows.Create();
         await Log.AppendAsync(revoked with { Scan = revoked.Scan with { Type = TallyEventType.Revoked } });
         if (afterRestart)
         {
@@ -185,7 +188,7 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
         var cursor = 0L;
         do
         {
-            page = await Log.ReadAsync("expo", cursor, 10, Cancel);
+            page = await Log.ReadAsync("expo", cursor, 10, Cancellation);
             sizes.Add((page.Events.Length, page.More));
             seen.AddRange(page.Events.Select(e => e.EventId));
             cursor = page.Cursor;
@@ -193,43 +196,50 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
 
         Assert.Equal([(10, true), (10, true), (5, false)], sizes);
         Assert.Equal(rows.Select(row => row.Scan.EventId), seen);
-        Assert.Equal(cursor, (await Log.ReadAsync("expo", cursor, 10, Cancel)).Cursor);
-        await Assert.ThrowsAsync<ArgumentOutOfRangeException>(() => Log.ReadAsync("expo", 0, 0, Cancel));
+        Assert.Equal(cursor, (await Log.ReadAsync("expo", cursor, 10, Cancellation)).Cursor);
+        await Assert.ThrowsAsync<ArgumentOutOfRangeException>(() => Log.ReadAsync("expo", 0, 0, Cancellation));
     }
 
     [Fact]
     public async Task Append_ClockStopsOrGoesBack_PositionStillIncreases()
     {
-        var positions = new List<long?> { await Log.AppendAsync(Rows.Create()), await Log.AppendAsync(Rows.Create()) };
+        var positions = new List<long?>
+        {
+            await Log.AppendAsync(SampleScanLogRows.Create()),
+            await Log.AppendAsync(SampleScanLogRows.Create()),
+        };
         Storage.Clock.AdjustTime(Storage.Clock.GetUtcNow() - TimeSpan.FromDays(1));
         Storage.Restart();
-        positions.Add(await Log.AppendAsync(Rows.Create()));
+        positions.Add(await Log.AppendAsync(SampleScanLogRows.Create()));
         Storage.Clock.Advance(TimeSpan.FromDays(2));
-        positions.Add(await Log.AppendAsync(Rows.Create()));
+        positions.Add(await Log.AppendAsync(SampleScanLogRows.Create()));
 
-        Assert.Equal([positions[0], positions[0] + 1, positions[0] + 2, Now + 1], positions);
-        Assert.Equal(positions[^1], await Log.GetLastPositionAsync(Cancel));
+        Assert.Equal([positions[0], positions[0] + 1, positions[0] + 2, NowInUnixMicroseconds + 1], positions);
+        Assert.Equal(positions[^1], await Log.GetLastPositionAsync(Cancellation));
     }
 
     [Fact]
     public async Task Read_AfterAnotherProcessAppendsARow_SoonReturnsThatRow()
     {
-        await Log.ReadAsync("expo", 0, 10, Cancel);
-        var row = Rows.Create();
-        await Storage.ServiceInAnotherProcess<ITallyLog>().AppendAsync(row);
+        await Log.ReadAsync("expo", 0, 10, Cancellation);
+        var row = SampleScanLogRows.Create();
+        await Storage.GetServiceOfAnotherProcess<ITallyLog>().AppendAsync(row);
 
         Storage.Clock.Advance(TimeSpan.FromSeconds(1));
 
-        Assert.Equal(row.Scan.EventId, Assert.Single((await Log.ReadAsync("expo", 0, 10, Cancel)).Events).EventId);
+        Assert.Equal(
+            row.Scan.EventId,
+            Assert.Single((await Log.ReadAsync("expo", 0, 10, Cancellation)).Events).EventId
+        );
     }
 
     [Fact]
     public async Task Read_DuringConcurrentWrites_MissesNoRows()
     {
         var expected = new ConcurrentBag<Guid>();
-        var other = Storage.ServiceInAnotherProcess<ITallyLog>();
+        var other = Storage.GetServiceOfAnotherProcess<ITallyLog>();
         var done = Task.WhenAll(
-            Enumerable.Range(0, 6).Select(i => Task.Run(() => WriteAsync(i % 2 == 0 ? Log : other), Cancel))
+            Enumerable.Range(0, 6).Select(i => Task.Run(() => WriteAsync(i % 2 == 0 ? Log : other), Cancellation))
         );
         var seen = new List<TallyEvent>();
         for (var last = false; !last; )
@@ -238,14 +248,14 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
             EventPage page;
             do
             {
-                page = await Log.ReadAsync("expo", seen.Count == 0 ? 0 : seen[^1].Position, 7, Cancel);
+                page = await Log.ReadAsync("expo", seen.Count == 0 ? 0 : seen[^1].Position, 7, Cancellation);
                 seen.AddRange(page.Events);
             } while (page.More);
         }
 
         await done;
         // The first log instance may not yet see the last rows that the second one wrote. Read those from the second.
-        seen.AddRange((await other.ReadAsync("expo", seen[^1].Position, 1_000, Cancel)).Events);
+        seen.AddRange((await other.ReadAsync("expo", seen[^1].Position, 1_000, Cancellation)).Events);
         Assert.Equal(expected.Order(), seen.Select(e => e.EventId).Order());
         Assert.Equal(seen.Select(e => e.Position), seen.Select(e => e.Position).Distinct().Order());
 
@@ -253,7 +263,7 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
         {
             for (var i = 0; i < 40; i++)
             {
-                var rows = Enumerable.Range(0, 1 + (i % 3)).Select(_ => Rows.Create()).ToList();
+                var rows = Enumerable.Range(0, 1 + (i % 3)).Select(_ => SampleScanLogRows.Create()).ToList();
                 await Task.WhenAll(rows.Select(log.AppendAsync));
                 rows.ForEach(row => expected.Add(row.Scan.EventId));
             }
@@ -261,13 +271,13 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
     }
 
     [Fact]
-    public async Task FindStart_WithARowLimit_SkipsOlderRows()
+    public async Task FindCursorBeforeNewest_WithARowLimit_SkipsOlderRows()
     {
         var positions = new List<long>();
         for (var i = 0; i < 5; i++)
         {
-            positions.Add((await Log.AppendAsync(Rows.Create()))!.Value);
-            await Log.AppendAsync(Rows.Create(campaign: "gala"));
+            positions.Add((await Log.AppendAsync(SampleScanLogRows.Create()))!.Value);
+            await Log.AppendAsync(SampleScanLogRows.Create(campaign: "gala"));
         }
 
         Assert.Equal(positions[1], await Log.FindCursorBeforeNewestAsync("expo", 0, 3));
@@ -285,21 +295,23 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
             )
         )
         {
-            await Log.AppendAsync(Rows.Create(certificate, number, campaign: number % 2 == 0 ? "expo" : "gala"));
+            await Log.AppendAsync(
+                SampleScanLogRows.Create(certificate, number, campaign: number % 2 == 0 ? "expo" : "gala")
+            );
         }
 
-        await Log.AppendAsync(Rows.Create(number: null));
+        await Log.AppendAsync(SampleScanLogRows.Create(number: null));
         Storage.Clock.Advance(TimeSpan.FromDays(1));
-        await Log.AppendAsync(Rows.Create(certificates[0], 5));
+        await Log.AppendAsync(SampleScanLogRows.Create(certificates[0], 5));
 
-        Assert.Equal(1 + 4 + 3 + 3, await Log.DeleteBeforeAsync(Storage.Clock.GetUtcNow(), Cancel));
+        Assert.Equal(1 + 4 + 3 + 3, await Log.DeleteBeforeAsync(Storage.Clock.GetUtcNow(), Cancellation));
 
         Storage.Restart();
         Assert.Equal(
             certificates.Skip(1).Append(certificates[0]),
-            (await Log.ReadAsync("expo", 0, 100, Cancel)).Events.Select(e => e.CertificateId)
+            (await Log.ReadAsync("expo", 0, 100, Cancellation)).Events.Select(e => e.CertificateId)
         );
-        Assert.Empty((await Log.ReadAsync("gala", 0, 100, Cancel)).Events);
-        Assert.Equal(0, await Log.DeleteBeforeAsync(Storage.Clock.GetUtcNow(), Cancel));
+        Assert.Empty((await Log.ReadAsync("gala", 0, 100, Cancellation)).Events);
+        Assert.Equal(0, await Log.DeleteBeforeAsync(Storage.Clock.GetUtcNow(), Cancellation));
     }
 }

@@ -13,14 +13,14 @@ internal sealed class CommandLine : IDisposable
 
     public string Folder { get; }
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public async Task<(int Code, string Output, string Errors)> RunAsync(
         string[] arguments,
         params (string Name, string Value)[] environment
     )
     {
-        var start = new ProcessStartInfo("dotnet", [Programs.PathOf(Programs.Api), .. arguments])
+        var start = new ProcessStartInfo("dotnet", [Programs.GetAssemblyPath(Programs.Api), .. arguments])
         {
             WorkingDirectory = Folder,
             UseShellExecute = false,
@@ -33,13 +33,15 @@ internal sealed class CommandLine : IDisposable
         }
 
         using var process = Process.Start(start)!;
-        var output = process.StandardOutput.ReadToEndAsync(Cancel);
-        var errors = process.StandardError.ReadToEndAsync(Cancel);
+        var output = process.StandardOutput.ReadToEndAsync(Cancellation);
+        var errors = process.StandardError.ReadToEndAsync(Cancellation);
         try
         {
             // Do not wait forever. If the program failed to reject invalid arguments, it would start the API and never
             // exit.
-            await process.WaitForExitAsync(Cancel).WaitAsync(TimeSpan.FromMinutes(2), TimeProvider.System, Cancel);
+            await process
+                .WaitForExitAsync(Cancellation)
+                .WaitAsync(TimeSpan.FromMinutes(2), TimeProvider.System, Cancellation);
         }
         finally
         {

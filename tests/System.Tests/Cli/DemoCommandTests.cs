@@ -5,19 +5,19 @@ public sealed class DemoCommandTests : IDisposable
 {
     private readonly CommandLine _program = new();
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public void Dispose() => _program.Dispose();
 
     [Fact]
     public async Task Demo_WithARunningApi_PrintsWorkingLinks()
     {
-        await using var running = await ApiProcess.StartAsync(Cancel);
+        await using var running = await ApiProcess.StartAsync(Cancellation);
         var (code, output, errors) = await _program.RunAsync(["demo", "--Data:Path", running.DataPath]);
         Assert.True(code == 0, errors);
         var again = await _program.RunAsync(["demo", "--Data:Path", running.DataPath]);
         // The output is the same except for the user token, which is new each time.
-        Assert.Equal(WithoutTokens(output), WithoutTokens(again.Output));
+        Assert.Equal(RemoveUserTokens(output), RemoveUserTokens(again.Output));
 
         using var visitor = new HttpClient();
         var links = output
@@ -34,20 +34,20 @@ public sealed class DemoCommandTests : IDisposable
             {
                 Headers = { { "Accept", "text/html" }, { "Sec-Fetch-Mode", "navigate" } },
             };
-            using var page = await visitor.SendAsync(request, Cancel);
+            using var page = await visitor.SendAsync(request, Cancellation);
             Assert.True(page.IsSuccessStatusCode, link);
         }
 
         var screen = links.Single(link => link.Contains("/demo/device/", StringComparison.Ordinal));
         await Eventually.TrueAsync(async () =>
-            (await visitor.GetStringAsync(screen, Cancel)).Contains("Votre permis est", StringComparison.Ordinal)
+            (await visitor.GetStringAsync(screen, Cancellation)).Contains("Votre permis est", StringComparison.Ordinal)
         );
 
         Assert.Contains(
             "Marie Dupont",
             await visitor.GetStringAsync(
                 links.Single(link => link.Contains("/join/link/", StringComparison.Ordinal)),
-                Cancel
+                Cancellation
             ),
             StringComparison.Ordinal
         );
@@ -56,12 +56,12 @@ public sealed class DemoCommandTests : IDisposable
     [Fact]
     public async Task Demo_Standalone_PrintsItsLinksWithoutLogOutput()
     {
-        await using var running = await ApiProcess.StartAsync(Cancel, "demo");
+        await using var running = await ApiProcess.StartAsync(Cancellation, "demo");
         await Eventually.TrueAsync(() => running.Output.Contains("Work permits:", StringComparison.Ordinal));
 
         Assert.DoesNotContain("Z info", running.Output, StringComparison.OrdinalIgnoreCase);
     }
 
-    private static IEnumerable<string> WithoutTokens(string output) =>
+    private static IEnumerable<string> RemoveUserTokens(string output) =>
         output.Split('\n').Select(line => line.Split("#token=usr_")[0]);
 }

@@ -11,7 +11,7 @@ public sealed class ProgramTests : IDisposable
 {
     private readonly CommandLine _program = new();
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public void Dispose() => _program.Dispose();
 
@@ -79,7 +79,7 @@ public sealed class ProgramTests : IDisposable
         await File.WriteAllTextAsync(
             Path.Combine(_program.Folder, "appsettings.json"),
             """{"Dta":{"Path":"x"}}""",
-            Cancel
+            Cancellation
         );
         var (code, _, errors) = await _program.RunAsync([]);
 
@@ -125,7 +125,7 @@ public sealed class ProgramTests : IDisposable
     }
 
     [Fact]
-    public async Task Start_WithMismatchedVapidKeys_NamesTheSettings()
+    public async Task Start_WithMismatchedVapidKeys_NamesBothSettingsInTheError()
     {
         var (_, first, _) = await _program.RunAsync(["vapid"]);
         var (_, second, _) = await _program.RunAsync(["vapid"]);
@@ -137,12 +137,12 @@ public sealed class ProgramTests : IDisposable
     }
 
     [Fact]
-    public async Task Https_CaFingerprint_IsTheSameOnThePageAndInTheOutput()
+    public async Task CaFingerprint_WithHttps_IsTheSameOnTheCaPageAndInTheConsoleOutput()
     {
-        await using var running = await ApiProcess.StartAsync(Cancel, "--https", "--Https:Port", "0");
+        await using var running = await ApiProcess.StartAsync(Cancellation, "--https", "--Https:Port", "0");
         using var phone = running.CreateClient(admin: false);
         using var authority = X509CertificateLoader.LoadCertificate(
-            await phone.GetByteArrayAsync("/ca.crt".ToUri(), Cancel)
+            await phone.GetByteArrayAsync("/ca.crt".ToUri(), Cancellation)
         );
         var fingerprint = string.Join(
             ':',
@@ -151,8 +151,8 @@ public sealed class ProgramTests : IDisposable
                 .Select(part => part.ToString("X2", CultureInfo.InvariantCulture))
         );
 
-        using var page = await phone.GetAsync("/ca".ToUri(), Cancel);
-        var html = await page.Content.ReadAsStringAsync(Cancel);
+        using var page = await phone.GetAsync("/ca".ToUri(), Cancellation);
+        var html = await page.Content.ReadAsStringAsync(Cancellation);
         var styleHash = Convert.ToBase64String(
             SHA256.HashData(Encoding.UTF8.GetBytes(html.Split("<style>")[1].Split("</style>")[0]))
         );
@@ -167,7 +167,7 @@ public sealed class ProgramTests : IDisposable
     }
 
     [Fact]
-    public async Task Help_Always_NamesCommandsAndSettings()
+    public async Task Help_ListsCommandsAndEachSettingOnce()
     {
         var (code, output, _) = await _program.RunAsync(["--help"]);
 

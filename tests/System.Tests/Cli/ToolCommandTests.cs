@@ -5,12 +5,12 @@ public sealed class ToolCommandTests : IDisposable
 {
     private readonly CommandLine _program = new();
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public void Dispose() => _program.Dispose();
 
     [Fact]
-    public async Task TokenCreate_WithARunningApi_CreatesATokenThatItAccepts()
+    public async Task TokenCreate_WithARunningApi_CreatesATokenThatTheApiAccepts()
     {
         var running = await SharedApi.GetAsync();
         var (code, output, errors) = await _program.RunAsync([
@@ -27,11 +27,11 @@ public sealed class ToolCommandTests : IDisposable
 
         using var client = running.CreateClient(admin: false);
         client.DefaultRequestHeaders.Add("Authorization", $"Bearer {output.Trim()}");
-        Assert.Equal(HttpStatusCode.OK, (await client.GetAsync("/api/tokens".ToUri(), Cancel)).StatusCode);
+        Assert.Equal(HttpStatusCode.OK, (await client.GetAsync("/api/tokens".ToUri(), Cancellation)).StatusCode);
     }
 
     [Fact]
-    public async Task TokenList_OfATokenWithExpiry_ShowsExpiryAndCreator()
+    public async Task TokenList_WithAnExpiringToken_ShowsExpiryAndCreator()
     {
         await _program.RunAsync([
             "token",
@@ -126,7 +126,7 @@ public sealed class ToolCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task Vapid_PrintsAKeyPairThatTheSettingsAccept()
+    public async Task VapidCommand_PrintsAKeyPairThatTheApiAcceptsAsSettings()
     {
         var (code, output, errors) = await _program.RunAsync(["vapid"]);
         var (_, another, _) = await _program.RunAsync(["vapid"]);
@@ -140,7 +140,7 @@ public sealed class ToolCommandTests : IDisposable
         using var client = api.CreateClient(admin: false);
         Assert.Contains(
             lines[0].Split('=')[1],
-            await client.GetStringAsync("/push/public-key".ToUri(), Cancel),
+            await client.GetStringAsync("/push/public-key".ToUri(), Cancellation),
             StringComparison.Ordinal
         );
     }

@@ -3,11 +3,11 @@ namespace Actors.SystemTests.Cluster;
 /// <summary>
 /// Tests the cases in which <c>api chaos</c> must fail. <c>Deploy.Tests</c> covers the runs that pass.
 /// </summary>
-[Collection(ClusterFixture.Name)]
+[Collection(ClusterFixture.CollectionName)]
 public sealed class ChaosCommandTests(ClusterFixture fixture)
 {
     [Fact]
-    public async Task Chaos_AFaultThatDeletesScans_ReportsThemAsLost()
+    public async Task Chaos_WhenScansAreDeletedDuringAFault_ReportsThemAsLost()
     {
         var folder = Directory.CreateTempSubdirectory("actors-chaos-").FullName;
         var running = RunAsync(
@@ -18,7 +18,7 @@ public sealed class ChaosCommandTests(ClusterFixture fixture)
             await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System, TestContext.Current.CancellationToken);
         }
 
-        await fixture.Cluster.Server.ExecuteAsync("DELETE FROM tally_event WHERE campaign LIKE 'chaos-%'", "actors");
+        await fixture.Cluster.Postgres.ExecuteAsync("DELETE FROM tally_event WHERE campaign LIKE 'chaos-%'", "actors");
         Directory.Delete(folder, recursive: true);
 
         var (code, output) = await running;
@@ -34,7 +34,7 @@ public sealed class ChaosCommandTests(ClusterFixture fixture)
     [InlineData(2, "--url 'staging' is not an HTTP URL", "--url staging --fault true")]
     [InlineData(2, "--doors must be a whole number from 1 to 500.", "--url $URL --fault true --doors many")]
     [InlineData(2, "chaos has no option --round.", "--url $URL --fault true --round 2")]
-    public async Task Chaos_WithInvalidArgumentsOrAFailingFault_ExitsWithTheReason(
+    public async Task Chaos_WithInvalidArgumentsOrAFailingFaultCommand_ExitsWithTheReason(
         int expected,
         string message,
         string arguments,
@@ -52,7 +52,7 @@ public sealed class ChaosCommandTests(ClusterFixture fixture)
         {
             Variables = { ["URL"] = fixture.Cluster.Apis[0].Process.BaseAddress.ToString(), ["ACTORS_TOKEN"] = token },
         }.TryRunAsync(
-            $"dotnet '{Programs.PathOf(Programs.Api)}' chaos {arguments}",
+            $"dotnet '{Programs.GetAssemblyPath(Programs.Api)}' chaos {arguments}",
             TestContext.Current.CancellationToken
         );
 }

@@ -4,48 +4,48 @@ namespace Actors.SystemTests.Cluster;
 /// Kills a silo, an API process or the database while the cluster is in use. Each test checks several features with one
 /// kill, because restarts are slow. The slowest fault scenarios are in bench/Cluster.
 /// </summary>
-[Collection(ClusterFixture.Name)]
+[Collection(ClusterFixture.CollectionName)]
 public sealed class ClusterFaultTests(ClusterFixture fixture)
 {
     private ProcessCluster Cluster => fixture.Cluster;
 
     [Fact]
-    public async Task Silo_KilledUnderLoad_ScansLiveUpdatesMeetingsPrintJobsAndNotificationsSurvive()
+    public async Task Cluster_WhenASiloIsKilledUnderLoad_KeepsEveryFeatureWorking()
     {
         await using var run = await FaultRun.StartAsync(Cluster, TestContext.Current.CancellationToken);
         var silo = Cluster.Silos[1];
         var api = Cluster.Apis[1].Process;
-        await using var pages = await HubScenario.ConnectAsync(api, run.Cancel);
-        using var meetings = await MeetingScenario.StartAsync(Cluster, fixture.Bbb, run.Cancel);
-        await using var printing = await PrintScenario.UploadAsync(api, PdfBuilder.Pages(1), run.Cancel);
+        await using var pages = await HubScenario.ConnectAsync(api, run.Cancellation);
+        using var meetings = await MeetingScenario.StartAsync(Cluster, fixture.Bbb, run.Cancellation);
+        await using var printing = await PrintScenario.UploadAsync(api, PdfBuilder.WithPageCount(1), run.Cancellation);
         // Nine terminals are enough to place terminal grains on every silo.
-        await printing.ConnectTerminalsAsync(api, count: 9, run.Cancel);
-        await printing.SubmitJobsAsync(api, run.Cancel);
-        await using var pushes = await PushScenario.StartSendingAsync(Cluster.Apis[0].Process, run.Cancel);
+        await printing.ConnectTerminalsAsync(api, count: 9, run.Cancellation);
+        await printing.SubmitJobsAsync(api, run.Cancellation);
+        await using var pushes = await PushScenario.StartSendingAsync(Cluster.Apis[0].Process, run.Cancellation);
 
         // Freeze the silo first, so that the requests to create meetings are still in flight when it is killed.
         await silo.Process.FreezeAsync();
-        var creating = meetings.AssertNewMeetingsAreCreatedAsync(run.Cancel);
+        var creating = meetings.AssertNewMeetingsAreCreatedAsync(run.Cancellation);
         await silo.Process.KillAsync();
 
         await Task.WhenAll(
             creating,
             run.WaitForAcknowledgedScansAsync(),
-            pages.AssertUpdatesArriveAsync(api, run.Cancel),
-            meetings.AssertUsersJoinTheSameConferencesAsync(run.Cancel),
-            printing.AssertJobsArriveAsync(run.Cancel),
-            pushes.AssertAllAreDeliveredAsync(api, run.Cancel)
+            pages.AssertUpdatesArriveAsync(api, run.Cancellation),
+            meetings.AssertUsersJoinTheSameConferencesAsync(run.Cancellation),
+            printing.AssertJobsArriveAsync(run.Cancellation),
+            pushes.AssertAllAreDeliveredAsync(api, run.Cancellation)
         );
-        await Cluster.UntilEvictedAsync(silo, run.Cancel);
+        await Cluster.WaitUntilDeclaredDeadAsync(silo, run.Cancellation);
 
-        await silo.StartAsync(run.Cancel);
+        await silo.StartAsync(run.Cancellation);
         await run.AssertRecoveredAsync();
-        await pages.AssertUpdatesArriveAsync(api, run.Cancel);
-        Assert.All(Cluster.Silos, member => Assert.True(member.Crashes == 0, member.Output));
+        await pages.AssertUpdatesArriveAsync(api, run.Cancellation);
+        Assert.All(Cluster.Silos, member => Assert.True(member.CrashCount == 0, member.Output));
     }
 
     [Fact]
-    public async Task Api_OneOfTwoKilled_SurvivorKeepsTokensUploadsAndLiveUpdatesWorking()
+    public async Task Cluster_WhenAnApiProcessIsKilled_ServesTokensFilesAndUpdatesFromTheOther()
     {
         using var deadline = Deadline.Start();
         var killed = Cluster.Apis[0].Process;
@@ -60,7 +60,7 @@ public sealed class ClusterFaultTests(ClusterFixture fixture)
         await using var pages = await HubScenario.ConnectAsync(survivor, deadline.Token);
         await using var printing = await PrintScenario.UploadAsync(
             killed,
-            PdfBuilder.OfLength(600_000),
+            PdfBuilder.LargerThan(600_000),
             deadline.Token
         );
         await printing.ConnectTerminalsAsync(survivor, count: 1, deadline.Token);
@@ -84,24 +84,24 @@ public sealed class ClusterFaultTests(ClusterFixture fixture)
         );
 
         await Cluster.Apis[0].StartAsync(deadline.Token);
-        await Cluster.UntilHealthyAsync(deadline.Token);
+        await Cluster.WaitUntilHealthyAsync(deadline.Token);
         await pages.AssertUpdatesArriveAsync(Cluster.Apis[0].Process, deadline.Token);
-        Assert.All(Cluster.Silos, member => Assert.True(member.Crashes == 0, member.Output));
+        Assert.All(Cluster.Silos, member => Assert.True(member.CrashCount == 0, member.Output));
     }
 
     [Fact]
     public async Task Database_CrashesUnderLoad_NoScanIsLostAndNoSiloRestarts()
     {
         await using var run = await FaultRun.StartAsync(Cluster, TestContext.Current.CancellationToken);
-        var members = await Cluster.GetMembersAsync(run.Cancel);
+        var members = await Cluster.GetMembersAsync(run.Cancellation);
 
-        await Cluster.Server.StopAsync("immediate");
-        await Cluster.Server.StartAgainAsync();
+        await Cluster.Postgres.StopAsync("immediate");
+        await Cluster.Postgres.StartAgainAsync();
 
         await run.AssertRecoveredAsync();
         Assert.Equal(
             members.Select(member => member.Generation),
-            (await Cluster.GetMembersAsync(run.Cancel)).Select(member => member.Generation)
+            (await Cluster.GetMembersAsync(run.Cancellation)).Select(member => member.Generation)
         );
     }
 }

@@ -7,21 +7,21 @@ namespace Actors.SystemTests.Cluster;
 /// No other tests run in parallel with these. Silos that are short of CPU time declare each other dead, which would
 /// make requests fail.
 /// </remarks>
-[CollectionDefinition(Name, DisableParallelization = true)]
+[CollectionDefinition(CollectionName, DisableParallelization = true)]
 public sealed class ClusterFixture : IAsyncLifetime, ICollectionFixture<ClusterFixture>
 {
-    public const string Name = "shared cluster";
+    public const string CollectionName = "shared cluster";
 
-    private const int Silos = 3;
-    private const int Apis = 2;
+    private const int SiloCount = 3;
+    private const int ApiCount = 2;
 
     private ProcessCluster? _cluster;
     private BbbDouble? _bbb;
 
-    public ProcessCluster Cluster => Require(_cluster);
+    public ProcessCluster Cluster => GetOrSkipTest(_cluster);
 
     /// <summary>The fake BigBlueButton server. Its slug in the API's settings is "visio".</summary>
-    public BbbDouble Bbb => Require(_bbb);
+    public BbbDouble Bbb => GetOrSkipTest(_bbb);
 
     public async ValueTask InitializeAsync()
     {
@@ -33,8 +33,8 @@ public sealed class ClusterFixture : IAsyncLifetime, ICollectionFixture<ClusterF
         using var deadline = Deadline.Start();
         _bbb = await BbbDouble.StartAsync();
         _cluster = await ProcessCluster.StartAsync(
-            Silos,
-            Apis,
+            SiloCount,
+            ApiCount,
             deadline.Token,
             $"--Bbb:Servers:visio:Url={_bbb.Address}",
             $"--Bbb:Servers:visio:Secret={_bbb.Secret}",
@@ -56,7 +56,7 @@ public sealed class ClusterFixture : IAsyncLifetime, ICollectionFixture<ClusterF
         }
     }
 
-    private static T Require<T>(T? started)
+    private static T GetOrSkipTest<T>(T? started)
         where T : class
     {
         Prerequisites.Require(Prerequisite.PostgreSql);

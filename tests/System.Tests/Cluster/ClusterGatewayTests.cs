@@ -1,10 +1,10 @@
 namespace Actors.SystemTests.Cluster;
 
-[Collection(ClusterFixture.Name)]
+[Collection(ClusterFixture.CollectionName)]
 public sealed class ClusterGatewayTests(ClusterFixture fixture)
 {
     // Enough campaigns to place campaign grains on every silo.
-    private const int Campaigns = 30;
+    private const int CampaignCount = 30;
 
     private ProcessCluster Cluster => fixture.Cluster;
 
@@ -15,7 +15,7 @@ public sealed class ClusterGatewayTests(ClusterFixture fixture)
         using var client = api.CreateClient();
         await CallEverySiloAsync();
 
-        Cluster.Silos[0].GatewayRelay.Refuse(api.Id);
+        Cluster.Silos[0].GatewayRelay.RefuseConnections(api.ProcessId);
         try
         {
             // Wait for the silo to switch to another gateway. Until then, it sends responses through its own gateway.
@@ -25,13 +25,13 @@ public sealed class ClusterGatewayTests(ClusterFixture fixture)
         }
         finally
         {
-            Cluster.Silos[0].GatewayRelay.Heal();
+            Cluster.Silos[0].GatewayRelay.RestoreTraffic();
         }
 
         Task CallEverySiloAsync() =>
             Task.WhenAll(
                 Enumerable
-                    .Range(0, Campaigns)
+                    .Range(0, CampaignCount)
                     .Select(async i =>
                     {
                         using var response = await client.GetAsync(
@@ -54,7 +54,7 @@ public sealed class ClusterGatewayTests(ClusterFixture fixture)
         {
             var answered = await Task.WhenAll(
                 Enumerable
-                    .Range(0, Campaigns)
+                    .Range(0, CampaignCount)
                     .Select(async i =>
                     {
                         using var response = await client.GetAsync($"/api/campaigns/nobody-{i}".ToUri(), timeout.Token);

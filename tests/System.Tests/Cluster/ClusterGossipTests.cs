@@ -6,11 +6,11 @@ namespace Actors.SystemTests.Cluster;
 /// Tests gossip, the mechanism by which readers share scans in the silos' memory. Fifty readers scan on three silos,
 /// and one silo is killed. No scan may be lost, and every reader must receive all scans without reading the scan log.
 /// </summary>
-[Collection(ClusterFixture.Name)]
+[Collection(ClusterFixture.CollectionName)]
 public sealed class ClusterGossipTests(ClusterFixture fixture)
 {
-    private const int Readers = 50;
-    private const int Scans = 5;
+    private const int ReaderCount = 50;
+    private const int ScansPerWait = 5;
     private static readonly TimeSpan s_hiddenLogTimeout = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan s_visibleLogDuration = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(200);
@@ -20,14 +20,14 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
     private ProcessCluster Cluster => fixture.Cluster;
 
     [Fact]
-    public async Task Readers_WhenASiloIsKilledDuringScans_AllLearnEveryScanWithoutTheLog()
+    public async Task Readers_WhenASiloIsKilledDuringScans_ReceiveEveryScanWithoutReadingTheScanLog()
     {
         using var deadline = Deadline.Start();
         var venue = await TestCampaign.CreateAsync(
             Cluster.Apis[0].Process.BaseAddress,
             ApiProcess.AdminToken,
             _campaign,
-            Readers,
+            ReaderCount,
             deadline.Token
         );
         var history = new ScanHistory();
@@ -35,19 +35,19 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
             var load = ScanLoad.Start(venue, [.. Cluster.Apis.Select(api => api.Process.BaseAddress)], history)
         )
         {
-            await load.WaitForAcknowledgementsAsync(Scans, deadline.Token);
+            await load.WaitForAcknowledgementsAsync(ScansPerWait, deadline.Token);
             await Cluster.Silos[1].Process.KillAsync();
-            await load.WaitForAcknowledgementsAsync(Scans, deadline.Token);
+            await load.WaitForAcknowledgementsAsync(ScansPerWait, deadline.Token);
             await load.StopAsync(deadline.Token);
         }
 
-        var stored = await StoredLog.ReadAsync(Cluster.DatabaseConnectionString, _campaign, deadline.Token);
-        Assert.Empty(history.Check(stored));
+        var stored = await StoredScanLog.ReadAsync(Cluster.DatabaseConnectionString, _campaign, deadline.Token);
+        Assert.Empty(history.FindViolations(stored));
         await using (await HideLogOnceReadersHaveAllScansAsync(venue, stored, deadline.Token))
         {
             // Restart the silo while the scan log is unreadable, so that it must get all scans from the other silos.
             await Cluster.Silos[1].StartAsync(deadline.Token);
-            await Cluster.UntilHealthyAsync(deadline.Token);
+            await Cluster.WaitUntilHealthyAsync(deadline.Token);
             await WaitUntilReadersHaveAllScansAsync(venue, stored, deadline.Token);
         }
     }
@@ -97,7 +97,7 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
     )
     {
         var expected = stored.Select(scan => scan.Event).ToHashSet();
-        Assert.True(expected.Count >= Readers * Scans * 2, $"{expected.Count} scans");
+        Assert.True(expected.Count >= ReaderCount * ScansPerWait * 2, $"{expected.Count} scans");
         foreach (var api in Cluster.Apis)
         {
             using var client = api.Process.CreateClient(admin: false);

@@ -1,18 +1,18 @@
 namespace Actors.SystemTests.Cluster;
 
-[Collection(ClusterFixture.Name)]
+[Collection(ClusterFixture.CollectionName)]
 public sealed class ClusterGuessTests(ClusterFixture fixture)
 {
     /// <summary>
     /// The IP address from which this test connects. No other test uses it, so no other test gets rate limited.
     /// </summary>
-    private const string Address = "127.0.0.77";
+    private const string ClientIpAddress = "127.0.0.77";
 
     [Fact]
     public async Task RateLimitForGuessedIds_IsSharedBetweenApiProcesses()
     {
-        using var first = fixture.Cluster.Apis[0].Process.CreateClientFrom(Address);
-        using var other = fixture.Cluster.Apis[1].Process.CreateClientFrom(Address);
+        using var first = fixture.Cluster.Apis[0].Process.CreateClientFrom(ClientIpAddress);
+        using var other = fixture.Cluster.Apis[1].Process.CreateClientFrom(ClientIpAddress);
 
         Assert.InRange(await CountGuessesUntilRefusedAsync(first), 2, int.MaxValue);
 

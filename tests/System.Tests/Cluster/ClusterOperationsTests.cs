@@ -11,14 +11,14 @@ public sealed class ClusterOperationsTests
 {
     private static readonly Caller s_admin = new("1", "ada", [Scopes.Admin]);
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Status_ListsAndTestsEachSilo_AndRespondsWhenSilosAndDatabaseAreDown()
+    public async Task StatusEndpoints_CoverEverySilo_AndStillRespondWhenSilosAndDatabaseAreDown()
     {
         var server = await PostgresServer.GetSharedAsync();
         var name = $"status_{Guid.NewGuid():N}";
-        var port = LoopbackPorts.Next();
+        var port = LoopbackPorts.Allocate();
         var database = await server.CreateDatabaseAsync(name);
         await using var mailing = SiloProcess.Start(
             database,
@@ -27,7 +27,7 @@ public sealed class ClusterOperationsTests
             "--Mail:From=a@example.org"
         );
         await using var other = SiloProcess.Start(database);
-        await Task.WhenAll(mailing.WaitUntilActiveAsync(Cancel), other.WaitUntilActiveAsync(Cancel));
+        await Task.WhenAll(mailing.WaitUntilActiveAsync(Cancellation), other.WaitUntilActiveAsync(Cancellation));
         await using var api = new ApiFactory { Settings = { ["ConnectionStrings:Actors"] = database } };
         using var client = api.CreateClientWithToken();
         var service = api.Services.GetRequiredService<StatusService>();
@@ -35,13 +35,13 @@ public sealed class ClusterOperationsTests
 
         using var settings = await client.GetAsync(
             $"/api/settings?process={GetProcessName(mailing)}&search=mail:port".ToUri(),
-            Cancel
+            Cancellation
         );
         Assert.Equal($"{port}", (string?)(await settings.ReadJsonAsync())["items"]![0]!["value"]);
         using var tested = await client.PostAsJsonAsync(
             "/api/settings/tests/mail".ToUri(),
             new { to = "ada@example.org" },
-            Cancel
+            Cancellation
         );
         var found = (await tested.ReadJsonAsync())
             .AsArray()
@@ -57,9 +57,9 @@ public sealed class ClusterOperationsTests
         await UntilAsync(status => status is { Processes.Count: 2, GrainsAnswer: false, Stored: not null });
         using var forgotten = await client.DeleteAsync(
             $"/api/status/processes/{GetProcessName(mailing)}".ToUri(),
-            Cancel
+            Cancellation
         );
-        Assert.Single(await service.ListProcessesAsync(s_admin, Cancel));
+        Assert.Single(await service.ListProcessesAsync(s_admin, Cancellation));
 
         await server.ExecuteAsync($"ALTER DATABASE {name} ALLOW_CONNECTIONS false");
         await server.ExecuteAsync($"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '{name}'");
@@ -82,19 +82,23 @@ public sealed class ClusterOperationsTests
         }
     }
 
-    private static string GetProcessName(SiloProcess silo) => $"{Environment.MachineName}-{silo.Id}";
+    private static string GetProcessName(SiloProcess silo) => $"{Environment.MachineName}-{silo.ProcessId}";
 
     private static async Task AssertInvalidInputIsRejectedAsync(HttpClient client)
     {
-        using var process = await client.GetAsync("/api/settings?process=no%00ne".ToUri(), Cancel);
+        using var process = await client.GetAsync("/api/settings?process=no%00ne".ToUri(), Cancellation);
         await process.ShouldBeProblemAsync(HttpStatusCode.NotFound, "not_found");
         using var mail = await client.PostAsJsonAsync(
             "/api/settings/tests/mail".ToUri(),
             new { to = "a@example.org\r\nRCPT TO:<b@example.org>" },
-            Cancel
+            Cancellation
         );
         await mail.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
-        using var push = await client.PostAsJsonAsync("/api/settings/tests/push".ToUri(), new { user = "a\0" }, Cancel);
+        using var push = await client.PostAsJsonAsync(
+            "/api/settings/tests/push".ToUri(),
+            new { user = "a\0" },
+            Cancellation
+        );
         await push.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
     }
 }

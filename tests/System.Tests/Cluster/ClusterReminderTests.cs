@@ -6,8 +6,8 @@ namespace Actors.SystemTests.Cluster;
 [Collection(ExclusiveCollection.Name)]
 public sealed class ClusterReminderTests
 {
-    private const string Program = "Actors.TestSilo";
-    private const int Alarms = 60;
+    private const string TestSiloProgram = "Actors.TestSilo";
+    private const int AlarmCount = 60;
     private static readonly TimeSpan s_dueTime = TimeSpan.FromSeconds(3);
 
     [Fact]
@@ -16,8 +16,8 @@ public sealed class ClusterReminderTests
         using var deadline = Deadline.Start();
         await using var postgres = await PostgresServer.StartAsync();
         var database = await postgres.CreateDatabaseAsync();
-        await using var survivor = SiloProcess.StartProgram(Program, database);
-        await using var killed = SiloProcess.StartProgram(Program, database);
+        await using var survivor = SiloProcess.StartProgram(TestSiloProgram, database);
+        await using var killed = SiloProcess.StartProgram(TestSiloProgram, database);
         await Task.WhenAll(survivor.WaitUntilActiveAsync(deadline.Token), killed.WaitUntilActiveAsync(deadline.Token));
         using var client = AlarmHost.Build(
             ["--ConnectionStrings:Actors", database, "--Logging:LogLevel:Default", "None"],
@@ -45,7 +45,7 @@ public sealed class ClusterReminderTests
     private static async Task<IAlarmGrain[]> SetAlarmsAsync(IGrainFactory grains, string name, TimeSpan dueTime)
     {
         var alarms = Enumerable
-            .Range(0, Alarms)
+            .Range(0, AlarmCount)
             .Select(i => grains.GetGrain<IAlarmGrain>(string.Create(CultureInfo.InvariantCulture, $"alarm:{name}:{i}")))
             .ToArray();
         await Task.WhenAll(alarms.Select(alarm => alarm.SetAsync(dueTime)));
@@ -56,14 +56,14 @@ public sealed class ClusterReminderTests
         Eventually.TrueAsync(async () => await CountFiredAlarmsAsync(alarms) == alarms.Length);
 
     private static async Task<int> CountFiredAlarmsAsync(IAlarmGrain[] alarms) =>
-        (await Task.WhenAll(alarms.Select(HasRungAsync))).Count(static rang => rang);
+        (await Task.WhenAll(alarms.Select(HasFiredAsync))).Count(static rang => rang);
 
     // Returns false if the call fails, which is expected until the cluster has recovered.
-    private static async Task<bool> HasRungAsync(IAlarmGrain alarm)
+    private static async Task<bool> HasFiredAsync(IAlarmGrain alarm)
     {
         try
         {
-            return await alarm.RingsAsync() > 0;
+            return await alarm.GetRingCountAsync() > 0;
         }
         catch (Exception exception) when (exception is OrleansException or TimeoutException or IOException)
         {

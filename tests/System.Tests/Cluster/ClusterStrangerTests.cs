@@ -11,13 +11,13 @@ namespace Actors.SystemTests.Cluster;
 /// <summary>
 /// Tests that unauthorised connections to a busy silo's ports receive no data and do not disturb the silo.
 /// </summary>
-[Collection(ClusterFixture.Name)]
+[Collection(ClusterFixture.CollectionName)]
 public sealed class ClusterStrangerTests(ClusterFixture fixture)
 {
     private const int ConnectionCount = 40;
 
     /// <summary>The message that Orleans logs when a silo cannot reach the others.</summary>
-    private const string UnreachableMessage = "Failed to get ping responses";
+    private const string SilosUnreachableLogText = "Failed to get ping responses";
     private static readonly TimeSpan s_delayBetweenBytes = TimeSpan.FromMilliseconds(100);
 
     private ProcessCluster Cluster => fixture.Cluster;
@@ -26,10 +26,10 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
     public async Task UnauthorisedConnections_ToASiloUnderLoad_ReceiveNothingAndNoRequestFails()
     {
         await using var run = await FaultRun.StartAsync(Cluster, TestContext.Current.CancellationToken);
-        var members = await Cluster.GetMembersAsync(run.Cancel);
+        var members = await Cluster.GetMembersAsync(run.Cancellation);
 
         // The first check is slow, because it waits for idle connections to time out. Run the other two meanwhile.
-        var connections = AssertConnectionsReceiveNothingAsync(run.Cancel);
+        var connections = AssertConnectionsReceiveNothingAsync(run.Cancellation);
         await AssertSiloWithDuplicateAddressExitsAsync(run, members);
         await AssertSiloWithWrongCertificateCannotJoinAsync(run, members);
         await connections;
@@ -38,7 +38,7 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
         run.AssertNoRequestFailed();
         Assert.Equal(
             members.Select(member => member.Generation),
-            (await Cluster.GetMembersAsync(run.Cancel)).Select(member => member.Generation)
+            (await Cluster.GetMembersAsync(run.Cancellation)).Select(member => member.Generation)
         );
     }
 
@@ -53,7 +53,7 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
         var cancel = TestContext.Current.CancellationToken;
         var silo = Cluster.Silos[0];
         var generation = (await Cluster.GetMembersAsync(cancel)).Single(member => member.Id == silo.Name).Generation;
-        using var certificate = await ReadCertificateAsync(cancel);
+        using var certificate = await ReadClusterCertificateAsync(cancel);
 
         using var current = await ConnectWithTlsAsync(
             silo.ListenEndpoints[0],
@@ -96,12 +96,12 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
     {
         await using var second = SiloProcess.Start(Cluster.DatabaseConnectionString, Cluster.Silos[0].Arguments);
 
-        Assert.NotEqual(0, await second.WaitForExitAsync(run.Cancel));
+        Assert.NotEqual(0, await second.WaitForExitAsync(run.Cancellation));
         Assert.Contains("address already in use", second.Output, StringComparison.OrdinalIgnoreCase);
         await run.WaitForAcknowledgedScansAsync();
         Assert.Equal(
             members.Select(member => member.Generation),
-            (await Cluster.GetMembersAsync(run.Cancel)).Select(member => member.Generation)
+            (await Cluster.GetMembersAsync(run.Cancellation)).Select(member => member.Generation)
         );
     }
 
@@ -122,15 +122,15 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
             await File.WriteAllTextAsync(
                 file,
                 own.ExportCertificatePem() + "\n" + key.ExportPkcs8PrivateKeyPem(),
-                run.Cancel
+                run.Cancellation
             );
         }
 
         await using (var stranger = SiloProcess.Start(Cluster.DatabaseConnectionString, "--Cluster:Certificate", file))
         {
-            await stranger.WaitForOutputAsync(UnreachableMessage).WaitAsync(run.Cancel);
+            await stranger.WaitForOutputAsync(SilosUnreachableLogText).WaitAsync(run.Cancellation);
             await run.WaitForAcknowledgedScansAsync();
-            var now = await Cluster.GetMembersAsync(run.Cancel);
+            var now = await Cluster.GetMembersAsync(run.Cancellation);
             Assert.All(members, member =>
                 Assert.Contains(now, other =>
                     other.Generation == member.Generation && other.Status is SiloStatus.Active
@@ -142,7 +142,7 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
         File.Delete(file);
     }
 
-    private async Task<X509Certificate2> ReadCertificateAsync(CancellationToken cancellationToken)
+    private async Task<X509Certificate2> ReadClusterCertificateAsync(CancellationToken cancellationToken)
     {
         await using var source = NpgsqlDataSource.Create(Cluster.DatabaseConnectionString);
         await using var read = source.CreateCommand("SELECT value FROM setting WHERE name = 'cluster-certificate'");

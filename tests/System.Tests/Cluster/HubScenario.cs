@@ -6,8 +6,8 @@ namespace Actors.SystemTests.Cluster;
 internal sealed class HubScenario : IAsyncDisposable
 {
     // Enough pages to place reader grains on every silo.
-    private const int Pages = 12;
-    private static readonly TimeSpan s_interval = TimeSpan.FromMilliseconds(200);
+    private const int PageCount = 12;
+    private static readonly TimeSpan s_retryInterval = TimeSpan.FromMilliseconds(200);
 
     private readonly string _campaign = $"pages-{Guid.NewGuid():N}";
     private readonly List<(Guid Reader, HubClient Page)> _pages = [];
@@ -22,10 +22,10 @@ internal sealed class HubScenario : IAsyncDisposable
             cancellationToken
         );
         created.EnsureSuccessStatusCode();
-        for (var i = 0; i < Pages; i++)
+        for (var i = 0; i < PageCount; i++)
         {
             var reader = Guid.NewGuid();
-            using var saved = await scenario.RenameAsync(client, reader, "new", cancellationToken);
+            using var saved = await scenario.RenameReaderAsync(client, reader, "new", cancellationToken);
             saved.EnsureSuccessStatusCode();
             scenario._pages.Add(
                 (
@@ -57,12 +57,12 @@ internal sealed class HubScenario : IAsyncDisposable
         await Task.WhenAll(
             _pages.Select(async page =>
             {
-                var received = ReceiveAsync(page.Page, name, cancellationToken);
+                var received = WaitForRenameAsync(page.Page, name, cancellationToken);
                 for (var i = 0; !received.IsCompleted; i++)
                 {
-                    using var saved = await RenameAsync(client, page.Reader, $"{name} {i}", cancellationToken);
+                    using var saved = await RenameReaderAsync(client, page.Reader, $"{name} {i}", cancellationToken);
                     saved.EnsureSuccessStatusCode();
-                    await Task.WhenAny(received, Task.Delay(s_interval, TimeProvider.System, cancellationToken));
+                    await Task.WhenAny(received, Task.Delay(s_retryInterval, TimeProvider.System, cancellationToken));
                 }
 
                 await received;
@@ -78,7 +78,7 @@ internal sealed class HubScenario : IAsyncDisposable
         }
     }
 
-    private static async Task ReceiveAsync(HubClient page, string name, CancellationToken cancellationToken)
+    private static async Task WaitForRenameAsync(HubClient page, string name, CancellationToken cancellationToken)
     {
         while (true)
         {
@@ -90,7 +90,7 @@ internal sealed class HubScenario : IAsyncDisposable
         }
     }
 
-    private Task<HttpResponseMessage> RenameAsync(
+    private Task<HttpResponseMessage> RenameReaderAsync(
         HttpClient client,
         Guid reader,
         string name,

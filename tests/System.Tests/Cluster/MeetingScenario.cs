@@ -7,13 +7,13 @@ namespace Actors.SystemTests.Cluster;
 internal sealed class MeetingScenario : IDisposable
 {
     // Enough meetings to place meeting grains on every silo.
-    private const int Meetings = 12;
-    private static readonly TimeSpan s_interval = TimeSpan.FromMilliseconds(100);
+    private const int MeetingCount = 12;
+    private static readonly TimeSpan s_retryInterval = TimeSpan.FromMilliseconds(100);
 
     private readonly HttpClient _browser = new(new SocketsHttpHandler { AllowAutoRedirect = false });
     private readonly ProcessCluster _cluster;
     private readonly BbbDouble _bbb;
-    private readonly List<(JsonNode Meeting, long CreateTime)> _running = [];
+    private readonly List<(JsonNode Meeting, long CreateTime)> _runningMeetings = [];
 
     private MeetingScenario(ProcessCluster cluster, BbbDouble bbb)
     {
@@ -32,14 +32,14 @@ internal sealed class MeetingScenario : IDisposable
         var scenario = new MeetingScenario(cluster, bbb);
         using var admin = cluster.Apis[0].Process.CreateClient();
         var meetings = await Task.WhenAll(
-            Enumerable.Range(0, Meetings).Select(number => CreateAsync(admin, number, cancellationToken))
+            Enumerable.Range(0, MeetingCount).Select(number => CreateMeetingAsync(admin, number, cancellationToken))
         );
         await Task.WhenAll(
             meetings.Select(meeting =>
                 JoinAsync(scenario._browser, new Uri((string)meeting["join_agent_url"]!), cancellationToken)
             )
         );
-        scenario._running.AddRange(
+        scenario._runningMeetings.AddRange(
             meetings.Select(meeting => (meeting, bbb.Conferences[(string)meeting["guid"]!].CreateTime))
         );
         return scenario;
@@ -50,7 +50,9 @@ internal sealed class MeetingScenario : IDisposable
     {
         using var admin = _cluster.Apis[0].Process.CreateClient();
         var meetings = await Task.WhenAll(
-            Enumerable.Range(Meetings, Meetings).Select(number => CreateAsync(admin, number, cancellationToken))
+            Enumerable
+                .Range(MeetingCount, MeetingCount)
+                .Select(number => CreateMeetingAsync(admin, number, cancellationToken))
         );
         Assert.All(meetings, meeting => Assert.Contains((string)meeting["guid"]!, _bbb.Conferences));
     }
@@ -58,30 +60,34 @@ internal sealed class MeetingScenario : IDisposable
     public async Task AssertUsersJoinTheSameConferencesAsync(CancellationToken cancellationToken)
     {
         await Task.WhenAll(
-            _running.Select(running =>
-                JoinAsync(_browser, ToOtherApi(running.Meeting["join_user_url"]!), cancellationToken)
+            _runningMeetings.Select(running =>
+                JoinAsync(_browser, GetUrlAtSecondApi(running.Meeting["join_user_url"]!), cancellationToken)
             )
         );
-        foreach (var (meeting, createTime) in _running)
+        foreach (var (meeting, createTime) in _runningMeetings)
         {
             var conference = _bbb.Conferences[(string)meeting["guid"]!];
             Assert.Equal(createTime, conference.CreateTime);
-            Assert.Equal([("Agent", "MODERATOR"), ("Usager", "VIEWER")], conference.People);
-            await UntilRunningAsync(_browser, ToOtherApi(meeting["is_running_url"]!), cancellationToken);
+            Assert.Equal([("Agent", "MODERATOR"), ("Usager", "VIEWER")], conference.Participants);
+            await WaitUntilRunningAsync(_browser, GetUrlAtSecondApi(meeting["is_running_url"]!), cancellationToken);
         }
 
         // Repeating a create request at the second API process must return the existing meeting.
         using var other = _cluster.Apis[1].Process.CreateClient();
-        var repeated = await CreateAsync(other, 0, cancellationToken);
-        Assert.Equal((string)_running[0].Meeting["guid"]!, (string)repeated["guid"]!);
+        var repeated = await CreateMeetingAsync(other, 0, cancellationToken);
+        Assert.Equal((string)_runningMeetings[0].Meeting["guid"]!, (string)repeated["guid"]!);
     }
 
     public void Dispose() => _browser.Dispose();
 
-    private Uri ToOtherApi(JsonNode link) =>
+    private Uri GetUrlAtSecondApi(JsonNode link) =>
         new(_cluster.Apis[1].Process.BaseAddress, new Uri((string)link!).AbsolutePath);
 
-    private static async Task<JsonNode> CreateAsync(HttpClient admin, int number, CancellationToken cancellationToken)
+    private static async Task<JsonNode> CreateMeetingAsync(
+        HttpClient admin,
+        int number,
+        CancellationToken cancellationToken
+    )
     {
         using var created = await admin.PostAsJsonAsync(
             "/bbb/visio/meeting/".ToUri(),
@@ -106,11 +112,15 @@ internal sealed class MeetingScenario : IDisposable
             }
 
             Assert.Equal(HttpStatusCode.ServiceUnavailable, response.StatusCode);
-            await Task.Delay(s_interval, TimeProvider.System, cancellationToken);
+            await Task.Delay(s_retryInterval, TimeProvider.System, cancellationToken);
         }
     }
 
-    private static async Task UntilRunningAsync(HttpClient browser, Uri isRunning, CancellationToken cancellationToken)
+    private static async Task WaitUntilRunningAsync(
+        HttpClient browser,
+        Uri isRunning,
+        CancellationToken cancellationToken
+    )
     {
         while (true)
         {
@@ -120,7 +130,7 @@ internal sealed class MeetingScenario : IDisposable
                 return;
             }
 
-            await Task.Delay(s_interval, TimeProvider.System, cancellationToken);
+            await Task.Delay(s_retryInterval, TimeProvider.System, cancellationToken);
         }
     }
 }

@@ -4,7 +4,7 @@ namespace Actors.SystemTests.Cluster;
 /// Tests that the history checker detects real data loss. Each test records scans on a cluster, and then corrupts the
 /// database directly.
 /// </summary>
-[Collection(ClusterFixture.Name)]
+[Collection(ClusterFixture.CollectionName)]
 public sealed class PlantedFaultTests(ClusterFixture fixture)
 {
     private readonly ScanHistory _history = new();
@@ -12,7 +12,7 @@ public sealed class PlantedFaultTests(ClusterFixture fixture)
     private readonly Guid _certificate = Guid.NewGuid();
     private readonly string _campaign = $"planted-{Guid.NewGuid():N}";
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     private ProcessCluster Cluster => fixture.Cluster;
 
@@ -22,11 +22,11 @@ public sealed class PlantedFaultTests(ClusterFixture fixture)
         await SetUpCampaignAsync();
         await ScanAsync();
         var second = await ScanAsync();
-        Assert.Empty(await CheckAsync());
+        Assert.Empty(await FindViolationsAsync());
 
-        await Cluster.Server.ExecuteAsync($"DELETE FROM tally_event WHERE event_id = '{second}'", "actors");
+        await Cluster.Postgres.ExecuteAsync($"DELETE FROM tally_event WHERE event_id = '{second}'", "actors");
 
-        Assert.Equal([ViolationKind.LostWrite], await CheckAsync());
+        Assert.Equal([ViolationKind.LostWrite], await FindViolationsAsync());
     }
 
     [Fact]
@@ -34,34 +34,36 @@ public sealed class PlantedFaultTests(ClusterFixture fixture)
     {
         await SetUpCampaignAsync();
         await ScanAsync();
-        Assert.Empty(await CheckAsync());
+        Assert.Empty(await FindViolationsAsync());
 
-        await Cluster.Server.ExecuteAsync(
+        await Cluster.Postgres.ExecuteAsync(
             $"UPDATE tally_event SET number = 2, visit = '{{}}' WHERE certificate = '{_certificate}'",
             "actors"
         );
         await ScanAsync();
 
         // The checker finds the violation twice: once in the API's responses, and once in the scan log.
-        Assert.Equal([ViolationKind.DoubleFirst, ViolationKind.DoubleFirst], await CheckAsync());
+        Assert.Equal([ViolationKind.DoubleFirst, ViolationKind.DoubleFirst], await FindViolationsAsync());
     }
 
     private async Task SetUpCampaignAsync()
     {
         using var client = Cluster.Apis[0].Process.CreateClient();
-        await EnsureSuccessAsync(client.PutAsJsonAsync($"/api/campaigns/{_campaign}", new { name = "Door" }, Cancel));
+        await EnsureSuccessAsync(
+            client.PutAsJsonAsync($"/api/campaigns/{_campaign}", new { name = "Door" }, Cancellation)
+        );
         await EnsureSuccessAsync(
             client.PostAsJsonAsync(
                 $"/qrcode/{_campaign}/save-reader/{_reader}",
                 new { name = "Door", tally = true },
-                Cancel
+                Cancellation
             )
         );
         await EnsureSuccessAsync(
             client.PostAsJsonAsync(
                 $"/qrcode/{_campaign}/save-certificate/{_certificate}",
                 new { data = new { name = "Ada" } },
-                Cancel
+                Cancellation
             )
         );
     }
@@ -89,10 +91,10 @@ public sealed class PlantedFaultTests(ClusterFixture fixture)
                     now,
                     limit = 1,
                 },
-                Cancel
+                Cancellation
             );
             response.EnsureSuccessStatusCode();
-            var outcomes = (await response.Content.ReadFromJsonAsync<JsonElement>(Cancel))
+            var outcomes = (await response.Content.ReadFromJsonAsync<JsonElement>(Cancellation))
                 .GetProperty("data")
                 .GetProperty("outcomes");
             if (
@@ -111,9 +113,9 @@ public sealed class PlantedFaultTests(ClusterFixture fixture)
         }
     }
 
-    private async Task<IEnumerable<ViolationKind>> CheckAsync() =>
+    private async Task<IEnumerable<ViolationKind>> FindViolationsAsync() =>
         _history
-            .Check(await StoredLog.ReadAsync(Cluster.DatabaseConnectionString, _campaign, Cancel))
+            .FindViolations(await StoredScanLog.ReadAsync(Cluster.DatabaseConnectionString, _campaign, Cancellation))
             .Select(violation => violation.Kind);
 
     private static async Task EnsureSuccessAsync(Task<HttpResponseMessage> sending)

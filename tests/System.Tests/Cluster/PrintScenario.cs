@@ -27,7 +27,7 @@ internal sealed class PrintScenario : IAsyncDisposable
         {
             var token = await CreateTerminalAsync(api, cancellationToken);
             var terminal = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, cancellationToken);
-            var message = await terminal.ReadUntilAsync("qr_token", cancellationToken);
+            var message = await terminal.ReadUntilMessageWithAsync("qr_token", cancellationToken);
             _terminals.Add((terminal, (string)message["qr_token"]!));
         }
     }
@@ -41,7 +41,7 @@ internal sealed class PrintScenario : IAsyncDisposable
         Assert.NotEmpty(_terminals);
         foreach (var (terminal, _) in _terminals)
         {
-            var job = await terminal.ReadUntilAsync("files", cancellationToken);
+            var job = await terminal.ReadUntilMessageWithAsync("files", cancellationToken);
             Assert.Equal(_content, Assert.Single(await terminal.DownloadFilesAsync(job, cancellationToken)));
         }
     }

@@ -7,17 +7,17 @@ namespace Actors.SystemTests.Cluster;
 internal sealed class PushScenario : IAsyncDisposable
 {
     // Enough users that every silo has deliveries to send.
-    private const int Users = 48;
-    private static readonly TimeSpan s_interval = TimeSpan.FromMilliseconds(100);
+    private const int UserCount = 48;
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(100);
 
-    private readonly TaskCompletionSource _responses = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource _responseGate = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly PushServiceDouble _service;
-    private string _path = "";
+    private string _notificationPath = "";
 
     private PushScenario(PushServiceDouble service)
     {
         _service = service;
-        service.OnRequest = (_, _) => _responses.Task.WaitAsync(CancellationToken.None);
+        service.OnRequest = (_, _) => _responseGate.Task.WaitAsync(CancellationToken.None);
     }
 
     /// <summary>
@@ -29,7 +29,7 @@ internal sealed class PushScenario : IAsyncDisposable
         var service = await PushServiceDouble.StartAsync();
         var scenario = new PushScenario(service);
         using var portal = api.CreateClient();
-        var users = Enumerable.Range(0, Users).Select(number => $"cluster-{number}").ToList();
+        var users = Enumerable.Range(0, UserCount).Select(number => $"cluster-{number}").ToList();
         foreach (var user in users)
         {
             await SubscribeAsync(portal, service, user, cancellationToken);
@@ -45,11 +45,11 @@ internal sealed class PushScenario : IAsyncDisposable
             },
             cancellationToken
         );
-        scenario._path = $"/api/notifications/{(string)(await sent.ReadJsonAsync())["id"]!}";
-        await UntilAsync(
+        scenario._notificationPath = $"/api/notifications/{(string)(await sent.ReadJsonAsync())["id"]!}";
+        await PollUntilAsync(
             portal,
-            scenario._path,
-            body => (bool)body["done"]! && service.RequestCount >= Users,
+            scenario._notificationPath,
+            body => (bool)body["done"]! && service.RequestCount >= UserCount,
             cancellationToken
         );
         return scenario;
@@ -60,17 +60,28 @@ internal sealed class PushScenario : IAsyncDisposable
     /// </summary>
     public async Task AssertAllAreDeliveredAsync(ApiProcess api, CancellationToken cancellationToken)
     {
-        _responses.SetResult();
+        _responseGate.SetResult();
         using var client = api.CreateClient();
-        await UntilAsync(client, _path, body => (long?)body["counts"]!["sent"] == Users, cancellationToken);
+        await PollUntilAsync(
+            client,
+            _notificationPath,
+            body => (long?)body["counts"]!["sent"] == UserCount,
+            cancellationToken
+        );
 
         var topics = new Dictionary<string, string>(StringComparer.Ordinal);
         var keys = new HashSet<string>(StringComparer.Ordinal);
-        while (topics.Count < Users || _service.HasUnreadMessages)
+        while (topics.Count < UserCount || _service.HasUnreadMessages)
         {
-            var message = await _service.NextAsync(cancellationToken);
+            var message = await _service.WaitForNextMessageAsync(cancellationToken);
             keys.Add(
-                VapidProof.Read(message.Headers["authorization"], _service.Origin, TimeProvider.System.GetUtcNow()).Key
+                VapidHeader
+                    .ParseAndValidate(
+                        message.Headers["authorization"],
+                        _service.Origin,
+                        TimeProvider.System.GetUtcNow()
+                    )
+                    .Key
             );
 
             // A resent message must keep its Topic header, so that the browser shows it only once.
@@ -79,12 +90,12 @@ internal sealed class PushScenario : IAsyncDisposable
         }
 
         Assert.Single(keys);
-        Assert.Empty(_service.Rejections);
+        Assert.Empty(_service.RejectionReasons);
     }
 
     public async ValueTask DisposeAsync()
     {
-        _responses.TrySetResult();
+        _responseGate.TrySetResult();
         await _service.DisposeAsync();
     }
 
@@ -112,7 +123,7 @@ internal sealed class PushScenario : IAsyncDisposable
         Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync(cancellationToken));
     }
 
-    private static async Task UntilAsync(
+    private static async Task PollUntilAsync(
         HttpClient client,
         string path,
         Predicate<JsonNode> condition,
@@ -127,7 +138,7 @@ internal sealed class PushScenario : IAsyncDisposable
                 return;
             }
 
-            await Task.Delay(s_interval, TimeProvider.System, cancellationToken);
+            await Task.Delay(s_pollInterval, TimeProvider.System, cancellationToken);
         }
     }
 }

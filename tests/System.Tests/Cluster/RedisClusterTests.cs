@@ -7,7 +7,7 @@ namespace Actors.SystemTests.Cluster;
 public sealed class RedisClusterTests
 {
     private const int ReaderCount = 6;
-    private const int Scans = 10;
+    private const int ScansPerWait = 10;
 
     [Fact]
     public async Task Silo_KilledUnderLoad_IsDeclaredDeadInRedisAndNoScanIsLost()
@@ -25,7 +25,7 @@ public sealed class RedisClusterTests
             $"--ConnectionStrings:Actors={database}",
             useRedis
         );
-        Assert.Equal([SiloStatus.Active, SiloStatus.Active], await ReadMembersAsync(redis, deadline.Token));
+        Assert.Equal([SiloStatus.Active, SiloStatus.Active], await ReadSiloStatusesAsync(redis, deadline.Token));
         Assert.Equal(0, await StoredRows.CountAsync(database, "SELECT count(*) FROM silo", deadline.Token));
         var venue = await TestCampaign.CreateAsync(
             api.BaseAddress,
@@ -35,22 +35,25 @@ public sealed class RedisClusterTests
             deadline.Token
         );
         await using var load = ScanLoad.Start(venue, [api.BaseAddress], new ScanHistory());
-        await load.WaitForAcknowledgementsAsync(Scans, deadline.Token);
+        await load.WaitForAcknowledgementsAsync(ScansPerWait, deadline.Token);
 
         await killed.KillAsync();
 
         await Eventually.TrueAsync(async () =>
-            await ReadMembersAsync(redis, deadline.Token) is [SiloStatus.Active, SiloStatus.Dead]
+            await ReadSiloStatusesAsync(redis, deadline.Token) is [SiloStatus.Active, SiloStatus.Dead]
         );
-        await load.WaitForAcknowledgementsAsync(Scans, deadline.Token);
+        await load.WaitForAcknowledgementsAsync(ScansPerWait, deadline.Token);
         await load.StopAsync(deadline.Token);
-        Assert.Empty(load.History.Check(await StoredLog.ReadAsync(database, venue.Campaign, deadline.Token)));
+        Assert.Empty(load.History.FindViolations(await StoredScanLog.ReadAsync(database, venue.Slug, deadline.Token)));
     }
 
     /// <summary>
     /// Reads each silo's status from Redis. Orleans stores one hash, with a JSON entry per silo and a version number.
     /// </summary>
-    private static async Task<SiloStatus[]> ReadMembersAsync(RedisServer redis, CancellationToken cancellationToken)
+    private static async Task<SiloStatus[]> ReadSiloStatusesAsync(
+        RedisServer redis,
+        CancellationToken cancellationToken
+    )
     {
         var key = Assert.Single(await redis.ExecuteAsync("KEYS '*'", cancellationToken));
         var values = await redis.ExecuteAsync($"HVALS '{key}'", cancellationToken);

@@ -10,7 +10,7 @@ public sealed class SiloHealthTests
         await using var postgres = await PostgresServer.StartAsync();
         var database = await postgres.CreateDatabaseAsync();
         await postgres.StopAsync();
-        var port = LoopbackPorts.Next();
+        var port = LoopbackPorts.Allocate();
         using var client = new HttpClient { BaseAddress = new Uri($"http://127.0.0.1:{port}") };
         client.DefaultRequestHeaders.ConnectionClose = true;
         await using var silo = SiloProcess.Start(database, "--Cluster:HealthPort", $"{port}");

@@ -3,14 +3,14 @@ namespace Actors.SystemTests.Documents;
 public sealed class AlertRulesTests
 {
     [Fact]
-    public void Alerts_All_HaveATestAndARunbookSection()
+    public void EveryAlertRule_HasATestAndARunbookSection()
     {
-        var tests = Read("alerts.test.yml") + Read("alerts.week.test.yml");
+        var tests = ReadMonitoringFile("alerts.test.yml") + ReadMonitoringFile("alerts.week.test.yml");
         var sections = File.ReadLines(Repository.PathOf("docs/operate/faults.md"))
             .Where(line => line.StartsWith("## ", StringComparison.Ordinal))
             .Select(line => $"runbook: docs/operate/faults.md#{line[3..].Replace(' ', '-')}\n")
             .ToList();
-        var alerts = Read("alerts.yml").Split("- alert: ")[1..];
+        var alerts = ReadMonitoringFile("alerts.yml").Split("- alert: ")[1..];
 
         Assert.NotEmpty(alerts);
         Assert.All(alerts, alert =>
@@ -20,6 +20,6 @@ public sealed class AlertRulesTests
         });
     }
 
-    private static string Read(string file) =>
+    private static string ReadMonitoringFile(string file) =>
         File.ReadAllText(Repository.PathOf($"deploy/monitoring/{file}")).ReplaceLineEndings("\n");
 }

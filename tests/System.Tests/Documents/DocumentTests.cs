@@ -5,7 +5,7 @@ public sealed class DocumentTests : IDisposable
 {
     private readonly string _file = Path.GetTempFileName();
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public void Dispose() => File.Delete(_file);
 
@@ -24,17 +24,17 @@ public sealed class DocumentTests : IDisposable
     public async Task Run_BrokenBlock_FailsWithItsFileAndLine(string commands)
     {
         await using var server = await WebhookReceiver.StartAsync();
-        server.Status = 404;
-        await File.WriteAllTextAsync(_file, $"# Title\n```sh\n{commands}\n```\n", Cancel);
+        server.ResponseStatusCode = 404;
+        await File.WriteAllTextAsync(_file, $"# Title\n```sh\n{commands}\n```\n", Cancellation);
         await using var document = new Document(_file) { Variables = { ["REFUSING"] = server.Url } };
 
-        var exception = await Assert.ThrowsAsync<InvalidOperationException>(() => document.RunToEndAsync(Cancel));
+        var exception = await Assert.ThrowsAsync<InvalidOperationException>(() => document.RunToEndAsync(Cancellation));
 
         Assert.StartsWith($"{_file}:2 ", exception.Message, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Run_InParts_KeepsOneSessionAndItsServer()
+    public async Task Run_SectionBySection_KeepsVariablesAndTheBackgroundServer()
     {
         await File.WriteAllTextAsync(
             _file,
@@ -62,13 +62,13 @@ public sealed class DocumentTests : IDisposable
               end
             ```
             """,
-            Cancel
+            Cancellation
         );
         await using var document = new Document(_file) { Replacements = { ["example"] = "Ada" } };
 
-        Assert.Equal("Actors is at home", await document.RunUntilAsync("Second", Cancel));
-        Assert.Equal("Ada has 12 rows", await document.RunSectionAsync("Second", Cancel));
-        await document.StopServersAsync(Cancel);
-        Assert.Equal("stopped", await document.RunToEndAsync(Cancel));
+        Assert.Equal("Actors is at home", await document.RunUpToSectionAsync("Second", Cancellation));
+        Assert.Equal("Ada has 12 rows", await document.RunSectionAsync("Second", Cancellation));
+        await document.StopServersAsync(Cancellation);
+        Assert.Equal("stopped", await document.RunToEndAsync(Cancellation));
     }
 }

@@ -3,24 +3,24 @@ namespace Actors.SystemTests.Documents;
 /// <summary>Runs the guides in docs/how-to against the built API.</summary>
 public sealed class HowToTests(HowToServer server) : IClassFixture<HowToServer>
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task TallyingGuide_RunsAndRevokesALeakedReader()
     {
-        await using var guide = Open("docs/how-to/tallying.md");
+        await using var guide = OpenGuide("docs/how-to/tallying.md");
         Directory.CreateSymbolicLink(Path.Combine(guide.Folder, "web"), Repository.PathOf("web"));
-        await guide.RunToEndAsync(Cancel);
+        await guide.RunToEndAsync(Cancellation);
 
-        await using var security = Open("docs/operate/security.md");
+        await using var security = OpenGuide("docs/operate/security.md");
         await security.RunCommandsAsync(
-            await guide.RunCommandsAsync("echo \"${ACTORS@A} ${AUTH@A} ${READER@A}\"", Cancel),
-            Cancel
+            await guide.RunCommandsAsync("echo \"${ACTORS@A} ${AUTH@A} ${READER@A}\"", Cancellation),
+            Cancellation
         );
-        await security.RunSectionAsync("When something leaked", Cancel);
+        await security.RunSectionAsync("When something leaked", Cancellation);
         var rejection = await security.RunCommandsAsync(
             """curl "$ACTORS/pointage/?uuid=$READER" --json '{"events":[]}' # fails""",
-            Cancel
+            Cancellation
         );
         Assert.Contains("reader_expired", rejection, StringComparison.Ordinal);
     }
@@ -28,22 +28,28 @@ public sealed class HowToTests(HowToServer server) : IClassFixture<HowToServer>
     [Fact]
     public async Task PrintingGuide_RunsAndDeliversTheFileToTheTerminal()
     {
-        await using var guide = Open("docs/how-to/printing.md");
-        await File.WriteAllBytesAsync(Path.Combine(guide.Folder, "a.pdf"), PdfBuilder.Pages(2), Cancel);
-        File.Copy(Api.Tests.Printing.Samples.GetPath("photo.jpg"), Path.Combine(guide.Folder, "photo.jpg"));
-        await guide.RunNextAsync("For programs", Cancel);
+        await using var guide = OpenGuide("docs/how-to/printing.md");
+        await File.WriteAllBytesAsync(Path.Combine(guide.Folder, "a.pdf"), PdfBuilder.WithPageCount(2), Cancellation);
+        File.Copy(Api.Tests.Printing.SampleFiles.GetPath("photo.jpg"), Path.Combine(guide.Folder, "photo.jpg"));
+        await guide.RunNextBlockAsync("For programs", Cancellation);
         await using var terminal = await WindowsTerminal.ConnectAsync(
             server.Api.BaseAddress,
-            await guide.RunCommandsAsync("echo $TERMINAL", Cancel),
-            Cancel
+            await guide.RunCommandsAsync("echo $TERMINAL", Cancellation),
+            Cancellation
         );
-        guide.Variables["CODE"] = $"{(await terminal.ReadUntilAsync("qr_token", Cancel))["qr_token"]}".Split("#qr=")[1];
+        guide.Variables["CODE"] =
+            $"{(await terminal.ReadUntilMessageWithAsync("qr_token", Cancellation))["qr_token"]}".Split("#qr=")[1];
 
-        await guide.RunToEndAsync(Cancel);
+        await guide.RunToEndAsync(Cancellation);
 
         Assert.Equal(
-            PdfBuilder.Pages(2),
-            Assert.Single(await terminal.DownloadFilesAsync(await terminal.ReadUntilAsync("files", Cancel), Cancel))
+            PdfBuilder.WithPageCount(2),
+            Assert.Single(
+                await terminal.DownloadFilesAsync(
+                    await terminal.ReadUntilMessageWithAsync("files", Cancellation),
+                    Cancellation
+                )
+            )
         );
     }
 
@@ -51,34 +57,34 @@ public sealed class HowToTests(HowToServer server) : IClassFixture<HowToServer>
     public async Task MeetingsGuide_Runs()
     {
         await using var bbb = await BbbDouble.StartAsync();
-        await using var guide = Open("docs/how-to/meetings.md");
+        await using var guide = OpenGuide("docs/how-to/meetings.md");
         guide.Variables["BBB_URL"] = bbb.Address.ToString();
         guide.Variables["BBB_SECRET"] = bbb.Secret;
-        await guide.RunToEndAsync(Cancel);
+        await guide.RunToEndAsync(Cancellation);
     }
 
     [Fact]
     public async Task NotificationsGuide_Runs()
     {
-        await using var guide = Open("docs/how-to/notifications.md");
-        await guide.RunToEndAsync(Cancel);
+        await using var guide = OpenGuide("docs/how-to/notifications.md");
+        await guide.RunToEndAsync(Cancellation);
     }
 
     [Fact]
     public async Task PermitsGuide_Runs()
     {
-        await using var guide = Open("docs/how-to/permits.md");
-        await guide.RunToEndAsync(Cancel);
+        await using var guide = OpenGuide("docs/how-to/permits.md");
+        await guide.RunToEndAsync(Cancellation);
     }
 
     [Fact]
     public async Task WebhooksGuide_Runs()
     {
-        await using var guide = Open("docs/how-to/webhooks.md");
-        await guide.RunToEndAsync(Cancel);
+        await using var guide = OpenGuide("docs/how-to/webhooks.md");
+        await guide.RunToEndAsync(Cancellation);
     }
 
-    private Document Open(string name)
+    private Document OpenGuide(string name)
     {
         var guide = new Document(name) { Replacements = { ["localhost:5080"] = server.Api.BaseAddress.Authority } };
         Directory.CreateSymbolicLink(Path.Combine(guide.Folder, "data"), server.Api.DataPath);

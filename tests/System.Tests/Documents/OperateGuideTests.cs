@@ -3,25 +3,25 @@ namespace Actors.SystemTests.Documents;
 /// <summary>Runs the commands in docs/operate/README.md. They need the API's default port, 5080, to be free.</summary>
 public sealed class OperateGuideTests
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task OperateGuide_Runs()
     {
-        var port = LoopbackPorts.Next();
+        var port = LoopbackPorts.Allocate();
         await using var guide = new Document("docs/operate/README.md")
         {
             Replacements = { ["*:443"] = $"localhost:{port}" },
         };
-        await guide.RunUntilAsync("https", Cancel);
-        await guide.StopServersAsync(Cancel);
+        await guide.RunUpToSectionAsync("https", Cancellation);
+        await guide.StopServersAsync(Cancellation);
         await guide.RunCommandsAsync(
             "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost -keyout key.pem -out cert.pem",
-            Cancel
+            Cancellation
         );
 
-        await guide.RunToEndAsync(Cancel);
+        await guide.RunToEndAsync(Cancellation);
 
-        await guide.RunCommandsAsync($"curl --cacert cert.pem https://localhost:{port}/healthz", Cancel);
+        await guide.RunCommandsAsync($"curl --cacert cert.pem https://localhost:{port}/healthz", Cancellation);
     }
 }

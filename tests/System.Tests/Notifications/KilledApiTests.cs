@@ -11,24 +11,24 @@ public sealed class KilledApiTests
     /// The number of recipients. They fill many batches, so that the test can kill the API when only some are
     /// processed.
     /// </summary>
-    private const int Recipients = 3_000;
-    private const int RecipientsPerDevice = 150;
+    private const int RecipientCount = 3_000;
+    private const int RecipientsPerSubscriber = 150;
 
     [Fact]
-    public async Task Message_KilledDuringPushesAndDuringItsFanOut_ReachesEachRecipientOnce()
+    public async Task Message_WhenTheApiIsKilledTwiceWhileSending_ReachesEachRecipientOnce()
     {
         await using var api = await PushProcess.StartAsync();
         var hold = new TaskCompletionSource();
-        api.Service.OnRequest = (_, _) => hold.Task;
-        var users = Enumerable.Range(0, Recipients).Select(_ => PushFixture.NewUserId()).ToList();
-        var subscribers = users.Chunk(RecipientsPerDevice).Select(chunk => chunk[^1]).ToList();
+        api.PushService.OnRequest = (_, _) => hold.Task;
+        var users = Enumerable.Range(0, RecipientCount).Select(_ => PushFixture.NewUserId()).ToList();
+        var subscribers = users.Chunk(RecipientsPerSubscriber).Select(chunk => chunk[^1]).ToList();
         foreach (var user in subscribers)
         {
             using var page = await api.CreateUserClientAsync(user);
-            await api.SubscribeAsync(page);
+            await api.SubscribeDeviceAsync(page);
         }
 
-        var id = await api.SendAsync(
+        var id = await api.SendNotificationAsync(
             new
             {
                 users,
@@ -36,26 +36,26 @@ public sealed class KilledApiTests
                 summary = "Closed on Monday",
             }
         );
-        await Eventually.TrueAsync(() => api.Service.RequestCount > 0);
+        await Eventually.TrueAsync(() => api.PushService.RequestCount > 0);
         await api.Process.KillAsync();
         hold.SetResult();
         await api.RestartAsync();
-        await api.WaitUntilAsync(id, body => (int)body["told"]! >= Recipients / 3);
+        await api.WaitUntilAsync(id, body => (int)body["told"]! >= RecipientCount / 3);
         await api.Process.KillAsync();
         await api.RestartAsync();
 
         var message = await api.WaitUntilAsync(id, body =>
             (bool)body["done"]! && (long?)body["counts"]!["sent"] == subscribers.Count
         );
-        Assert.Equal((Recipients, Recipients), ((int)message["total"]!, (int)message["told"]!));
-        foreach (var user in subscribers.Append(users[0]).Append(users[Recipients / 3]))
+        Assert.Equal((RecipientCount, RecipientCount), ((int)message["total"]!, (int)message["told"]!));
+        foreach (var user in subscribers.Append(users[0]).Append(users[RecipientCount / 3]))
         {
             using var page = await api.CreateUserClientAsync(user);
-            Assert.Equal(1, (int)(await api.GetAsync(page, "/push/notifications"))["unread"]!);
+            Assert.Equal(1, (int)(await api.GetJsonAsync(page, "/push/notifications"))["unread"]!);
         }
 
         var pushes = new List<PushedMessage>();
-        while (pushes.Count < subscribers.Count || api.Service.HasUnreadMessages)
+        while (pushes.Count < subscribers.Count || api.PushService.HasUnreadMessages)
         {
             pushes.Add(await api.WaitForPushedMessageAsync());
         }

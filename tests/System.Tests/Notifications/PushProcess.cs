@@ -14,11 +14,11 @@ internal sealed class PushProcess : PushFixture
         return api;
     }
 
-    public Task RestartAsync() => Process.RestartAsync(TestContext.Current.CancellationToken, Settings);
+    public Task RestartAsync() => Process.RestartAsync(TestContext.Current.CancellationToken, CommandLineSettings);
 
     protected override async Task<Uri> StartApiAsync()
     {
-        Process = await ApiProcess.StartAsync(TestContext.Current.CancellationToken, Settings);
+        Process = await ApiProcess.StartAsync(TestContext.Current.CancellationToken, CommandLineSettings);
         return Process.BaseAddress;
     }
 

@@ -11,7 +11,7 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
     private const double MaxImageDifference = 3;
     private readonly ScratchFolder _scratch = new(Prerequisite.Converter, Prerequisite.Poppler);
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public void Dispose() => _scratch.Dispose();
 
@@ -28,14 +28,14 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
     [InlineData("table.ods")]
     [InlineData("slides.pptx")]
     [InlineData("slides.odp")]
-    public async Task Sample_OfEachKind_IsUprightOnA4_AndLooksAsExpected(string name)
+    public async Task Convert_EachSampleFormat_ProducesAnA4PdfThatMatchesTheExpectedImage(string name)
     {
         if (!name.StartsWith("photo", StringComparison.Ordinal))
         {
             Prerequisites.Require(Prerequisite.LibreOffice);
         }
 
-        var pdf = await ConvertAsync(name, Samples.Read(name));
+        var pdf = await ConvertAsync(name, SampleFiles.Read(name));
 
         Assert.InRange(await _scratch.MeasureImageDifferenceAsync(pdf, name), 0, MaxImageDifference);
         Assert.True(
@@ -50,7 +50,7 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
     [Fact]
     public async Task Photo_WithTheFillOption_HasNoMargin_RegardlessOfItsExtension()
     {
-        var pdf = await ConvertAsync("photo.docx", Samples.Read("photo.jpg"), "?fill=true");
+        var pdf = await ConvertAsync("photo.docx", SampleFiles.Read("photo.jpg"), "?fill=true");
 
         Assert.InRange(await _scratch.MeasureImageDifferenceAsync(pdf, "photo.jpg.fill"), 0, MaxImageDifference);
         Assert.True(await _scratch.MeasureImageDifferenceAsync(pdf, "photo.jpg") > MaxImageDifference);
@@ -65,7 +65,7 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
         Prerequisites.Require(Prerequisite.LibreOffice);
         using var saved = HttpTestExtensions.CreateEncodedContent(text, "text/plain", charset);
 
-        var pdf = await ConvertAsync("a.txt", await saved.ReadAsByteArrayAsync(Cancel));
+        var pdf = await ConvertAsync("a.txt", await saved.ReadAsByteArrayAsync(Cancellation));
 
         Assert.Equal(text, Assert.Single(await new Printout(pdf).ReadPageTextsAsync()).Trim());
     }
@@ -78,11 +78,11 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
         inside.Start();
         await _scratch.WriteAsync("secret.txt", "the-secret"u8.ToArray());
         var links = (
-            (string[])[$"file://{Samples.GetPath("photo.png")}", $"http://{inside.LocalEndpoint}/a.png"]
+            (string[])[$"file://{SampleFiles.GetPath("photo.png")}", $"http://{inside.LocalEndpoint}/a.png"]
         ).Select(link =>
             $"""<text:p><draw:frame svg:width="9cm" svg:height="9cm"><draw:image xlink:href="{link}" xlink:type="simple" xlink:actuate="onLoad"/></draw:frame></text:p>"""
         );
-        var hostile = CreateLetter(
+        var hostile = CreateOdtDocument(
             $"""
             <text:p>harmless</text:p>{string.Concat(links)}
             <text:section text:name="s"><text:section-source xlink:href="file://{_scratch.Folder}/secret.txt" text:filter-name="Text"/><text:p/></text:section>
@@ -123,10 +123,10 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
         Prerequisites.Require(Prerequisite.LibreOffice);
         // Make the PNG header claim 60,000 by 60,000 pixels with interlacing. An interlaced image cannot be streamed,
         // so a decoder would have to hold all of it in memory.
-        var huge = Samples.Read("photo.png");
+        var huge = SampleFiles.Read("photo.png");
         ((byte[])[0, 0, 0xEA, 0x60, 0, 0, 0xEA, 0x60, 8, 2, 0, 0, 1]).CopyTo(huge, 16);
         Crc32.Hash(huge.AsSpan(12, 17)).Reverse().ToArray().CopyTo(huge, 29);
-        var pin = await api.RegisterAsync(filename: "photo.jpg");
+        var pin = await api.RegisterFileAsync(filename: "photo.jpg");
 
         foreach (
             var (content, status, code) in ((byte[], int, string)[])
@@ -137,20 +137,20 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
                         "file_format"
                     ),
                     ("%!PS\n(%pipe%id) (w) file"u8.ToArray(), 415, "file_format"),
-                    (Samples.Read("letter.docx")[..2_000], 415, "file_format"),
+                    (SampleFiles.Read("letter.docx")[..2_000], 415, "file_format"),
                     ([0xFF, 0xD8, 0xFF, .. "push graphic-context"u8], 415, "file_not_converted"),
                     (huge, 415, "file_not_converted"),
-                    (CreateLetter("<text:p>never closed"), 415, "file_not_converted"),
+                    (CreateOdtDocument("<text:p>never closed"), 415, "file_not_converted"),
                     (PdfBuilder.Encrypted(), 415, "file_corrupted"),
                     (new byte[1_000_001], 413, "file_too_large"),
                 ]
         )
         {
-            using var refused = await PutAsync(pin, content);
+            using var refused = await UploadDocumentAsync(pin, content);
             await refused.ShouldBeProblemAsync((HttpStatusCode)status, code);
         }
 
-        using var accepted = await PutAsync(pin, Samples.Read("photo.jpg"));
+        using var accepted = await UploadDocumentAsync(pin, SampleFiles.Read("photo.jpg"));
         Assert.Equal(HttpStatusCode.NoContent, accepted.StatusCode);
     }
 
@@ -161,7 +161,7 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
         var thread = new Thread(() =>
         {
             box = System.Diagnostics.Process.Start(
-                new System.Diagnostics.ProcessStartInfo("bash", [Script, "--box"])
+                new System.Diagnostics.ProcessStartInfo("bash", [ConvertScriptPath, "--box"])
                 {
                     UseShellExecute = false,
                     RedirectStandardInput = true,
@@ -178,15 +178,21 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
         using (box)
         {
             await box.StandardInput.WriteAsync('a');
-            Assert.StartsWith("200001\na", await box.StandardOutput.ReadToEndAsync(Cancel), StringComparison.Ordinal);
+            Assert.StartsWith(
+                "200001\na",
+                await box.StandardOutput.ReadToEndAsync(Cancellation),
+                StringComparison.Ordinal
+            );
         }
     }
 
     [Fact]
     public async Task Api_WhenTheConverterLacksLibreOffice_ReportsTheSupportedFormats()
     {
-        var port = LoopbackPorts.Next();
-        await _scratch.RunAsync($"sed 's/^has_office() .*/has_office() {{ false; }}/' '{Script}' >convert.sh");
+        var port = LoopbackPorts.Allocate();
+        await _scratch.RunAsync(
+            $"sed 's/^has_office() .*/has_office() {{ false; }}/' '{ConvertScriptPath}' >convert.sh"
+        );
         using var converter = System.Diagnostics.Process.Start(
             "socat",
             [$"TCP-LISTEN:{port},bind=127.0.0.1,fork", $"EXEC:bash {_scratch.Folder}/convert.sh --box,nofork"]
@@ -196,18 +202,22 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
             await _scratch.RunAsync($"socat -u /dev/null TCP:127.0.0.1:{port},retry=100,interval=0.1");
             await using var server = new ApiFactory { Settings = { ["Print:Converter"] = $"localhost:{port}" } };
             using var client = server.CreateClientWithToken();
-            using var registered = await client.PostAsJsonAsync("/print/file".ToUri(), new { filename = "a" }, Cancel);
+            using var registered = await client.PostAsJsonAsync(
+                "/print/file".ToUri(),
+                new { filename = "a" },
+                Cancellation
+            );
             var document = $"/api/print/files/{(await registered.ReadJsonAsync())["pin"]}/document".ToUri();
 
             using var refused = await client.PutAsync(
                 document,
-                new ByteArrayContent(Samples.Read("letter.docx")),
-                Cancel
+                new ByteArrayContent(SampleFiles.Read("letter.docx")),
+                Cancellation
             );
             using var accepted = await client.PutAsync(
                 document,
-                new ByteArrayContent(Samples.Read("photo.jpg")),
-                Cancel
+                new ByteArrayContent(SampleFiles.Read("photo.jpg")),
+                Cancellation
             );
 
             Assert.EndsWith(
@@ -217,14 +227,14 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
                 StringComparison.Ordinal
             );
             Assert.Equal(HttpStatusCode.NoContent, accepted.StatusCode);
-            var printing = (await client.GetFromJsonAsync<JsonNode>("/readyz", Cancel))!["printing"]!;
+            var printing = (await client.GetFromJsonAsync<JsonNode>("/readyz", Cancellation))!["printing"]!;
             Assert.Equal(
                 """["LibreOffice Writer","LibreOffice Calc","LibreOffice Impress"]""",
                 printing["missing"]!.ToJsonString()
             );
             Assert.Equal(
                 printing["formats"]!.ToJsonString(),
-                (await client.GetFromJsonAsync<JsonNode>("/api/print/configuration", Cancel))![
+                (await client.GetFromJsonAsync<JsonNode>("/api/print/configuration", Cancellation))![
                     "formats"
                 ]!.ToJsonString()
             );
@@ -235,13 +245,13 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
         }
     }
 
-    private static string Script => Repository.PathOf("api/Printing/convert.sh");
+    private static string ConvertScriptPath => Repository.PathOf("api/Printing/convert.sh");
 
     /// <summary>Returns the sample document letter.odt, with its text replaced by the given XML.</summary>
-    private static byte[] CreateLetter(string body)
+    private static byte[] CreateOdtDocument(string body)
     {
         using var file = new MemoryStream();
-        file.Write(Samples.Read("letter.odt"));
+        file.Write(SampleFiles.Read("letter.odt"));
         using (var archive = new ZipArchive(file, ZipArchiveMode.Update, leaveOpen: true))
         {
             using var content = archive.GetEntry("content.xml")!.Open();
@@ -264,24 +274,24 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
     private Task<string> RunInSandboxAsync(string commands) =>
         _scratch.RunAsync(
             $"""
-            sed 's/^seconds=45/seconds=3/; s#^    --convert).*#--convert) {commands} ;;#' '{Script}' >convert.sh
+            sed 's/^seconds=45/seconds=3/; s#^    --convert).*#--convert) {commands} ;;#' '{ConvertScriptPath}' >convert.sh
             echo 'pdf 0 fit color' | env -i PATH=/usr/bin bash convert.sh --box 2>/dev/null
             """
         );
 
-    private Task<HttpResponseMessage> PutAsync(string pin, byte[] content, string query = "") =>
+    private Task<HttpResponseMessage> UploadDocumentAsync(string pin, byte[] content, string query = "") =>
         api.AnonymousClient.PutAsync(
             $"/api/print/files/{pin}/document{query}".ToUri(),
             new ByteArrayContent(content),
-            Cancel
+            Cancellation
         );
 
     /// <summary>Uploads a file and returns the PDF that a terminal receives.</summary>
     private async Task<byte[]> ConvertAsync(string name, byte[] content, string query = "")
     {
-        var pin = await api.RegisterAsync(filename: name);
-        using var response = await PutAsync(pin, content, query);
-        Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync(Cancel));
+        var pin = await api.RegisterFileAsync(filename: name);
+        using var response = await UploadDocumentAsync(pin, content, query);
+        Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync(Cancellation));
         return (await api.DownloadFileAsync(pin)).Content;
     }
 }

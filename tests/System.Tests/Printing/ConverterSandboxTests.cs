@@ -50,7 +50,7 @@ public sealed class ConverterSandboxTests : IDisposable
         // test waits, so only the disconnection can end the first conversion.
         await WriteScriptAsync($"cd {_folder.Folder}; mkdir started && sleep 600; echo next >$work/out.pdf");
 
-        var response = await ListenAsync(
+        var response = await RunWithListeningConverterAsync(
             $$"""
             { echo 'pdf 0 fit color'; until [ -d started ] || [ $SECONDS -gt 60 ]; do sleep 0.1; done; } |
                 socat -u - UNIX-CONNECT:socket,retry=300,interval=0.1
@@ -64,7 +64,7 @@ public sealed class ConverterSandboxTests : IDisposable
     /// <summary>
     /// Returns a command prefix that runs a command under an unused user ID, which has no other processes.
     /// </summary>
-    private static string GetNewUserPrefix()
+    private static string GetRunAsUnusedUserPrefix()
     {
         Prerequisites.Require(Prerequisite.Root);
         var id = Random.Shared.Next(40_000, 60_000);
@@ -76,17 +76,17 @@ public sealed class ConverterSandboxTests : IDisposable
         await WriteScriptAsync(commands);
         if (mode is "listen")
         {
-            return await ListenAsync(SendRequestCommand);
+            return await RunWithListeningConverterAsync(SendRequestCommand);
         }
 
-        var user = mode is "box" ? "" : GetNewUserPrefix();
+        var user = mode is "box" ? "" : GetRunAsUnusedUserPrefix();
         return await _folder.RunAsync($"echo 'pdf 0 fit color' | {user} env -i PATH=/usr/bin bash convert.sh --box");
     }
 
-    private Task<string> ListenAsync(string client) =>
+    private Task<string> RunWithListeningConverterAsync(string client) =>
         _folder.RunAsync(
             $$"""
-            {{GetNewUserPrefix()}} bash convert.sh --listen $PWD/socket >log 2>&1 &
+            {{GetRunAsUnusedUserPrefix()}} bash convert.sh --listen $PWD/socket >log 2>&1 &
             listener=$!
             trap 'kill $listener' EXIT
             {{client}}

@@ -9,13 +9,13 @@ namespace Actors.SystemTests.Printing;
 /// </summary>
 public sealed class CupsTests(ConvertingApi api) : IClassFixture<ConvertingApi>, IDisposable
 {
-    private const string ToRasterCommand =
+    private const string PdfToRasterCommand =
         "CONTENT_TYPE=application/pdf FINAL_CONTENT_TYPE=image/pwg-raster /usr/lib/cups/filter/pdftoraster 1 a a 1";
 
     private readonly ScratchFolder _scratch = new(Prerequisite.Converter, Prerequisite.Poppler);
     private readonly IppClient _ipp = new(api);
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public void Dispose() => _scratch.Dispose();
 
@@ -31,11 +31,11 @@ public sealed class CupsTests(ConvertingApi api) : IClassFixture<ConvertingApi>,
     {
         Prerequisites.Require(Prerequisite.Cups);
         var printer = await _ipp.NewPrinterAsync();
-        var photo = Samples.GetPath("photo.jpg");
-        await _scratch.WriteAsync("a.pdf", PdfBuilder.Pages(1));
+        var photo = SampleFiles.GetPath("photo.jpg");
+        await _scratch.WriteAsync("a.pdf", PdfBuilder.WithPageCount(1));
         await _scratch.RunAsync(
             $"""
-            {ToRasterCommand} 'MediaClass=PwgRaster Resolution=50dpi PageSize=A6' a.pdf >a.pwg 2>/dev/null
+            {PdfToRasterCommand} 'MediaClass=PwgRaster Resolution=50dpi PageSize=A6' a.pdf >a.pwg 2>/dev/null
             cp /usr/share/cups/ipptool/ipp-*.test .
             for file in $(sed -n 's/^\s*FILE \([^$]*\)$/\1/p' *.test | sort -u); do
                 case $file in *.pwg) sample=a.pwg ;; *.jpg) sample='{photo}' ;; *) sample=a.pdf ;; esac
@@ -46,7 +46,7 @@ public sealed class CupsTests(ConvertingApi api) : IClassFixture<ConvertingApi>,
 
         var version = suite is "ipp-1.1" ? "-V 1.1" : "-V 2.0";
         var report = await _scratch.RunAsync(
-            $"ipptool -t -I -f a.pdf {version} {printer.Address} {suite}.test | grep -v SKIP"
+            $"ipptool -t -I -f a.pdf {version} {printer.IppUrl} {suite}.test | grep -v SKIP"
         );
 
         TestContext.Current.TestOutputHelper!.WriteLine(report);
@@ -58,11 +58,11 @@ public sealed class CupsTests(ConvertingApi api) : IClassFixture<ConvertingApi>,
     }
 
     [Fact]
-    public async Task Cups_WithTheDocumentedLpadminCommand_PrintsAndKeepsCopiesSidesColourAndPages()
+    public async Task Cups_SetUpAsDocumented_PrintsWithTheChosenOptions()
     {
         Prerequisites.Require(Prerequisite.Cups);
         var printer = await _ipp.NewPrinterAsync();
-        var photos = string.Join(' ', Enumerable.Repeat($"'{Samples.GetPath("photo.jpg")}'", 3));
+        var photos = string.Join(' ', Enumerable.Repeat($"'{SampleFiles.GetPath("photo.jpg")}'", 3));
         await _scratch.RunAsync(
             $$"""
             img2pdf --pagesize A4 -o three.pdf {{photos}}
@@ -73,7 +73,7 @@ public sealed class CupsTests(ConvertingApi api) : IClassFixture<ConvertingApi>,
                 CacheDir /cache ErrorLog /log AccessLog /access PageLog /pages Printcap /printcap >cups/files.conf
             cupsd -f -c $PWD/cups/cupsd.conf -s $PWD/cups/files.conf & trap 'kill $!; wait; tail cups/log' EXIT
             until lpstat -r 2>/dev/null | grep -q 'is running'; do kill -0 $!; sleep 0.1; done
-            lpadmin -p counter -E -v {{printer.Address}} -m everywhere
+            lpadmin -p counter -E -v {{printer.IppUrl}} -m everywhere
             until [ -f cups/ppd/counter.ppd ]; do [ $SECONDS -lt 100 ]; sleep 0.1; done
             lp -d counter -t 'Zoé’s essay' -n 2 -P 2-3 -o sides=two-sided-long-edge \
                 -o print-color-mode=monochrome three.pdf
@@ -103,18 +103,18 @@ public sealed class CupsTests(ConvertingApi api) : IClassFixture<ConvertingApi>,
     [Theory]
     [InlineData("image/pwg-raster", "pwgraster -dcupsColorSpace=19 -dcupsBitsPerColor=8")]
     [InlineData("image/urf", "appleraster -dcupsColorSpace=19 -dcupsBitsPerColor=8")]
-    public async Task Raster_AsPhonesSendIt_BecomesAPdfThatLooksTheSame(string format, string device)
+    public async Task Print_InAPhoneRasterFormat_ProducesAPdfThatLooksTheSame(string format, string device)
     {
         var printer = await _ipp.NewPrinterAsync();
         await _scratch.RunAsync(
-            $"img2pdf --pagesize A4 --auto-orient --border 5mm -o a.pdf '{Samples.GetPath("photo.jpg")}'; "
+            $"img2pdf --pagesize A4 --auto-orient --border 5mm -o a.pdf '{SampleFiles.GetPath("photo.jpg")}'; "
                 + $"gs -q -r300 -sDEVICE={device} -o a.raster a.pdf"
         );
 
         await _ipp.PrintAsync(
             printer,
-            await File.ReadAllBytesAsync(Path.Combine(_scratch.Folder, "a.raster"), Cancel),
-            new IppValues(IppTag.MediaType, "document-format", format)
+            await File.ReadAllBytesAsync(Path.Combine(_scratch.Folder, "a.raster"), Cancellation),
+            new IppAttributeValues(IppTag.MediaType, "document-format", format)
         );
 
         var (_, pdf) = await api.DownloadFileAsync((string)Assert.Single(await _ipp.ListJobsAsync(printer))!["pin"]!);

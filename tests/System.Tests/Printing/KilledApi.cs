@@ -6,12 +6,16 @@ namespace Actors.SystemTests.Printing;
 /// A fixture that creates uploads and print jobs in various states, kills the API process, and restarts it on the same
 /// data folder.
 /// </summary>
-public sealed class KilledApi : PrintClient, IAsyncLifetime
+public sealed class KilledApi : PrintFixture, IAsyncLifetime
 {
-    public const int MemberBytes = 3_000_000;
-    public const int UnfinishedBytes = 2_000_000;
+    public const int MemberQuotaBytes = 3_000_000;
+    public const int UnfinishedUploadBytes = 2_000_000;
 
-    private static readonly string[] s_settings = ["--Print:MonthlySheets=5", $"--Print:MemberBytes={MemberBytes}"];
+    private static readonly string[] s_settings =
+    [
+        "--Print:MonthlySheets=5",
+        $"--Print:MemberBytes={MemberQuotaBytes}",
+    ];
 
     public ApiProcess Process { get; private set; } = null!;
 
@@ -19,13 +23,13 @@ public sealed class KilledApi : PrintClient, IAsyncLifetime
     public string UploadedPin { get; private set; } = null!;
 
     /// <summary>The token of a terminal that had a queued job when the API was killed.</summary>
-    public string UnfetchedJobTerminalToken { get; private set; } = null!;
+    public string TokenOfTerminalWithQueuedJob { get; private set; } = null!;
 
     /// <summary>
     /// A kiosk's token and the IDs of its two jobs. Before the API was killed, the kiosk acknowledged <c>Taken</c> but
     /// not <c>Left</c>.
     /// </summary>
-    public (string Token, string Taken, string Left) Kiosk { get; private set; }
+    public (string Token, string Taken, string Left) KioskJobs { get; private set; }
 
     /// <summary>
     /// The terminal token, member number and PIN of a four-sheet file that was printed once before the API was killed.
@@ -35,24 +39,24 @@ public sealed class KilledApi : PrintClient, IAsyncLifetime
     /// <summary>The member number and PIN of a file that was still being uploaded when the API was killed.</summary>
     public (string Number, string Pin) UnfinishedUpload { get; private set; }
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public async ValueTask InitializeAsync()
     {
-        Process = await ApiProcess.StartAsync(Cancel, s_settings);
+        Process = await ApiProcess.StartAsync(Cancellation, s_settings);
         await InitializeClientsAndMembersAsync(Process.BaseAddress, ApiProcess.AdminToken);
 
         var number = await NewMemberAsync();
-        UnfinishedUpload = (number, await RegisterAsync(number: number));
-        using var uploads = new StalledUploads(BaseAddress, Process.DataPath, UnfinishedBytes);
-        await uploads.BeginMultipartAsync(UnfinishedUpload.Pin);
+        UnfinishedUpload = (number, await RegisterFileAsync(number: number));
+        using var uploads = new StalledUploads(BaseAddress, Process.DataPath, UnfinishedUploadBytes);
+        await uploads.BeginMultipartUploadAsync(UnfinishedUpload.Pin);
         PrintedFile = await PrintFourSheetsAsync();
-        Kiosk = await QueueAtKioskAsync();
-        UnfetchedJobTerminalToken = await QueueAtTerminalAsync();
+        KioskJobs = await QueueJobsAtKioskAsync();
+        TokenOfTerminalWithQueuedJob = await QueueJobAtTerminalAsync();
         UploadedPin = await NewFileAsync();
 
         await Process.KillAsync();
-        await Process.RestartAsync(Cancel, s_settings);
+        await Process.RestartAsync(Cancellation, s_settings);
     }
 
     public async ValueTask DisposeAsync()
@@ -73,7 +77,7 @@ public sealed class KilledApi : PrintClient, IAsyncLifetime
         return (token, number, pin);
     }
 
-    private async Task<(string Token, string Taken, string Left)> QueueAtKioskAsync()
+    private async Task<(string Token, string Taken, string Left)> QueueJobsAtKioskAsync()
     {
         var pin = await NewFileAsync(number: await NewMemberAsync());
         var (_, token) = await NewTerminalAsync();
@@ -84,12 +88,12 @@ public sealed class KilledApi : PrintClient, IAsyncLifetime
         return (token, taken, left);
     }
 
-    private async Task<string> QueueAtTerminalAsync()
+    private async Task<string> QueueJobAtTerminalAsync()
     {
         var pin = await NewFileAsync();
         var (_, token) = await NewTerminalAsync();
-        await using var terminal = await WindowsTerminal.ConnectAsync(BaseAddress, token, Cancel);
-        var code = (string)(await terminal.ReadUntilAsync("qr_token", Cancel))["qr_token"]!;
+        await using var terminal = await WindowsTerminal.ConnectAsync(BaseAddress, token, Cancellation);
+        var code = (string)(await terminal.ReadUntilMessageWithAsync("qr_token", Cancellation))["qr_token"]!;
         using var printed = await PrintAsync(code, pin);
         Assert.Equal(HttpStatusCode.OK, printed.StatusCode);
         return token;

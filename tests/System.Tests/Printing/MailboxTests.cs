@@ -17,7 +17,7 @@ public sealed class MailboxTests : IAsyncDisposable
 
     private readonly PrintMailboxServer _server = new();
 
-    private static (string, byte[]) PdfAttachment => ("essay.pdf", PdfBuilder.Pages(2));
+    private static (string, byte[]) PdfAttachment => ("essay.pdf", PdfBuilder.WithPageCount(2));
 
     public ValueTask DisposeAsync() => _server.DisposeAsync();
 
@@ -27,25 +27,25 @@ public sealed class MailboxTests : IAsyncDisposable
         Prerequisites.Require(Prerequisite.Converter);
         await _server.StartAsync();
         var page = await _server.CreatePrinterAsync();
-        await _server.DeliverAsync(DmarcPassHeaders + FromAnnHeader, "not confirmed yet", PdfAttachment);
+        await _server.DeliverEmailAsync(DmarcPassHeaders + FromAnnHeader, "not confirmed yet", PdfAttachment);
         await _server.WaitUntilAllMailIsReadAsync();
         await _server.BindEmailAddressAsync(page, "ann@example.org");
 
-        await _server.DeliverAsync(FromAnnHeader, "not authenticated", PdfAttachment);
-        await _server.DeliverAsync(DmarcPassHeaders + "From: eve@example.org\r\n", "a stranger", PdfAttachment);
-        await _server.DeliverAsync(
+        await _server.DeliverEmailAsync(FromAnnHeader, "not authenticated", PdfAttachment);
+        await _server.DeliverEmailAsync(DmarcPassHeaders + "From: eve@example.org\r\n", "a stranger", PdfAttachment);
+        await _server.DeliverEmailAsync(
             DmarcPassHeaders + FromAnnHeader + "Auto-Submitted: auto-replied\r\n",
             "out of office",
             PdfAttachment
         );
-        await _server.DeliverAsync(
+        await _server.DeliverEmailAsync(
             DmarcPassHeaders + FromAnnHeader + "Reply-To: eve@example.org\r\n",
             "please",
             PdfAttachment,
-            ("photo.jpg", Samples.Read("photo.jpg")),
+            ("photo.jpg", SampleFiles.Read("photo.jpg")),
             ("setup.exe", "MZ"u8.ToArray())
         );
-        var reply = await _server.NextMailAsync();
+        var reply = await _server.WaitForNextMailAsync();
 
         Assert.Equal("""["ann@example.org"]""", reply["to"]!.ToJsonString());
         var printer = await _server.GetAsync(page);
@@ -65,23 +65,23 @@ public sealed class MailboxTests : IAsyncDisposable
     {
         var cancellationToken = TestContext.Current.CancellationToken;
         await using var converter = new ManualConverter();
-        await _server.StartAsync(converter.Setting);
+        await _server.StartAsync(converter.CommandLineArgument);
         var bob = new { surname = "Bob", unionNumber = "8" };
         using var added = await _server.Client.PostAsJsonAsync("/api/print/members", bob, cancellationToken);
         await _server.BindEmailAddressAsync(await _server.CreatePrinterAsync(), "ann@example.org");
         await _server.BindEmailAddressAsync(await _server.CreatePrinterAsync("Bob", "8"), "bob@example.org");
-        var photo = ("photo.jpg", Samples.Read("photo.jpg"));
+        var photo = ("photo.jpg", SampleFiles.Read("photo.jpg"));
 
-        await _server.DeliverAsync(DmarcPassHeaders + FromAnnHeader, "slow", photo, photo, photo);
+        await _server.DeliverEmailAsync(DmarcPassHeaders + FromAnnHeader, "slow", photo, photo, photo);
         using (var first = await converter.AcceptConversionAsync())
         {
-            await _server.DeliverAsync(DmarcPassHeaders + "From: bob@example.org\r\n", "quick", PdfAttachment);
+            await _server.DeliverEmailAsync(DmarcPassHeaders + "From: bob@example.org\r\n", "quick", PdfAttachment);
 
             // Make Ann's first photo use up her turn (Mailbox:Interval), so that the API moves on to Bob's message. If
             // the API stayed with Ann, Bob would get no reply, because this test never converts her second photo.
-            _server.AddElapsedTime(1.5 * PrintMailboxServer.Interval);
+            _server.AddElapsedTime(1.5 * PrintMailboxServer.PollInterval);
             await first.GetStream().WriteAsync("0\n"u8.ToArray(), cancellationToken);
-            Assert.Equal("""["bob@example.org"]""", (await _server.NextMailAsync())["to"]!.ToJsonString());
+            Assert.Equal("""["bob@example.org"]""", (await _server.WaitForNextMailAsync())["to"]!.ToJsonString());
         }
     }
 
@@ -94,13 +94,13 @@ public sealed class MailboxTests : IAsyncDisposable
         await _server.BindEmailAddressAsync(await _server.CreatePrinterAsync(), typed);
         var passed = DmarcPassHeaders.Replace("example.org", "xn--universit-j4a.example", StringComparison.Ordinal);
 
-        await _server.DeliverAsync($"{passed}From: ann@{from}\r\n", "please", PdfAttachment);
+        await _server.DeliverEmailAsync($"{passed}From: ann@{from}\r\n", "please", PdfAttachment);
 
-        Assert.Matches("^PIN .*: essay.pdf", (string?)(await _server.NextMailAsync())["text"]);
+        Assert.Matches("^PIN .*: essay.pdf", (string?)(await _server.WaitForNextMailAsync())["text"]);
     }
 
     [Fact]
-    public async Task Reply_WithAnotherPrintersCodeInTheSubject_DoesNotRebindTheSenderAddress()
+    public async Task Message_WithAnotherPrintersCodeInTheSubject_StillGoesToTheSendersPrinter()
     {
         await _server.StartAsync();
         var own = await _server.CreatePrinterAsync();
@@ -111,10 +111,10 @@ public sealed class MailboxTests : IAsyncDisposable
         var hash = SHA256.HashData(Encoding.UTF8.GetBytes($"mail {strangers.Split('/')[^1]}"));
         var code = string.Concat(hash.Take(20).Select(value => "abcdefghijkmnpqrstuvwxyz23456789"[value % 32]));
 
-        await _server.DeliverAsync(DmarcPassHeaders + FromAnnHeader, $"Re: Print {code}", PdfAttachment);
-        await _server.NextMailAsync();
+        await _server.DeliverEmailAsync(DmarcPassHeaders + FromAnnHeader, $"Re: Print {code}", PdfAttachment);
+        await _server.WaitForNextMailAsync();
 
-        Assert.Null(await _server.GetBoundAddressAsync(strangers));
+        Assert.Null(await _server.GetBoundEmailAddressAsync(strangers));
         Assert.Empty((await _server.GetAsync(strangers))["jobs"]!.AsArray());
         Assert.Single((await _server.GetAsync(own))["jobs"]!.AsArray());
     }
@@ -126,7 +126,7 @@ public sealed class MailboxTests : IAsyncDisposable
         var printer = await _server.CreatePrinterAsync();
         await _server.BindEmailAddressAsync(printer, "ann@example.org");
 
-        await _server.DeliverAsync(ReceivedHeader + DmarcPassHeaders + FromAnnHeader, "forged", PdfAttachment);
+        await _server.DeliverEmailAsync(ReceivedHeader + DmarcPassHeaders + FromAnnHeader, "forged", PdfAttachment);
         await _server.WaitUntilAllMailIsReadAsync();
 
         Assert.Empty((await _server.GetAsync(printer))["jobs"]!.AsArray());
@@ -136,15 +136,19 @@ public sealed class MailboxTests : IAsyncDisposable
     public async Task Messages_ThatKeepFailing_DoNotBlockLaterOnes()
     {
         // Point the API at a port without a converter, so that every photo fails with a retryable error.
-        await _server.StartAsync($"--Print:Converter=127.0.0.1:{LoopbackPorts.Next()}");
+        await _server.StartAsync($"--Print:Converter=127.0.0.1:{LoopbackPorts.Allocate()}");
         await _server.BindEmailAddressAsync(await _server.CreatePrinterAsync(), "ann@example.org");
         for (var i = 0; i < 51; i++)
         {
-            await _server.DeliverAsync(DmarcPassHeaders + FromAnnHeader, "fails", ("photo.jpg", [0xFF, 0xD8, 0xFF, 0]));
+            await _server.DeliverEmailAsync(
+                DmarcPassHeaders + FromAnnHeader,
+                "fails",
+                ("photo.jpg", [0xFF, 0xD8, 0xFF, 0])
+            );
         }
 
-        await _server.DeliverAsync(DmarcPassHeaders + FromAnnHeader, "works", PdfAttachment);
+        await _server.DeliverEmailAsync(DmarcPassHeaders + FromAnnHeader, "works", PdfAttachment);
 
-        Assert.Matches("^PIN .*: essay.pdf", (string?)(await _server.NextMailAsync())["text"]);
+        Assert.Matches("^PIN .*: essay.pdf", (string?)(await _server.WaitForNextMailAsync())["text"]);
     }
 }

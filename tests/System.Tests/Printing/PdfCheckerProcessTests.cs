@@ -13,26 +13,26 @@ public sealed class PdfCheckerProcessTests : IDisposable
 
     private readonly ScratchFolder _scratch = new();
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public void Dispose() => _scratch.Dispose();
 
     [Fact]
-    public async Task CountPages_WhileOneUsersChecksHang_DoesNotBlockOtherUsers()
+    public async Task CountPages_WhileTheFilesOfOneUserHang_DoesNotBlockOtherUsers()
     {
         // The fake clock never advances, so no check times out.
         using var checkers = new PdfCheckerPool(new FakeTimeProvider(), NullLogger<PdfCheckerPool>.Instance);
         using var end = new CancellationTokenSource();
-        await _scratch.WriteAsync("good.pdf", PdfBuilder.Pages(3));
+        await _scratch.WriteAsync("good.pdf", PdfBuilder.WithPageCount(3));
         await _scratch.RunAsync("mkfifo {1..20}");
 
         var held = Enumerable
             .Range(1, 20)
-            .Select(i => checkers.CountPagesAsync(PathOf($"{i}"), "mallory", end.Token))
+            .Select(i => checkers.CountPagesAsync(GetScratchPath($"{i}"), "mallory", end.Token))
             .ToList();
 
-        var good = checkers.CountPagesAsync(PathOf("good.pdf"), "ada", Cancel);
-        Assert.Equal(new PdfCheckResult(3), await good.WaitAsync(Poll.Timeout, Cancel));
+        var good = checkers.CountPagesAsync(GetScratchPath("good.pdf"), "ada", Cancellation);
+        Assert.Equal(new PdfCheckResult(3), await good.WaitAsync(Poll.Timeout, Cancellation));
         Assert.DoesNotContain(held, file => file.IsCompleted);
         await end.CancelAsync();
     }
@@ -43,11 +43,11 @@ public sealed class PdfCheckerProcessTests : IDisposable
         using var checkers = new PdfCheckerPool(TimeProvider.System, NullLogger<PdfCheckerPool>.Instance);
         using var leaving = new CancellationTokenSource();
         await _scratch.RunAsync("mkfifo endless");
-        var check = checkers.CountPagesAsync(PathOf("endless"), "ada", leaving.Token);
+        var check = checkers.CountPagesAsync(GetScratchPath("endless"), "ada", leaving.Token);
 
         await leaving.CancelAsync();
 
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => check.WaitAsync(Poll.Timeout / 2, Cancel));
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => check.WaitAsync(Poll.Timeout / 2, Cancellation));
     }
 
     [Fact]
@@ -57,7 +57,7 @@ public sealed class PdfCheckerProcessTests : IDisposable
         using var checker = PdfChecker.Start();
         await _scratch.RunAsync("mkfifo endless");
 
-        var counting = checker.CountPagesAsync(PathOf("endless"), s_timeLimit, clock, Cancel);
+        var counting = checker.CountPagesAsync(GetScratchPath("endless"), s_timeLimit, clock, Cancellation);
         clock.Advance(TimeSpan.FromMinutes(2));
 
         await Assert.ThrowsAsync<TimeoutException>(() => counting);
@@ -70,10 +70,10 @@ public sealed class PdfCheckerProcessTests : IDisposable
         Environment.SetEnvironmentVariable("ACTORS_TEST_PASSWORD", Secret);
         using var checker = PdfChecker.Start();
         Environment.SetEnvironmentVariable("ACTORS_TEST_PASSWORD", null);
-        await _scratch.WriteAsync("good.pdf", PdfBuilder.Pages(1));
+        await _scratch.WriteAsync("good.pdf", PdfBuilder.WithPageCount(1));
         Assert.Equal(
             new PdfCheckResult(1),
-            await checker.CountPagesAsync(PathOf("good.pdf"), s_timeLimit, new FakeTimeProvider(), Cancel)
+            await checker.CountPagesAsync(GetScratchPath("good.pdf"), s_timeLimit, new FakeTimeProvider(), Cancellation)
         );
 
         // Read the environment of every PDF checker process. Ignore read errors, because the checkers of other tests
@@ -90,5 +90,5 @@ public sealed class PdfCheckerProcessTests : IDisposable
         Assert.DoesNotContain(Secret, environments, StringComparison.Ordinal);
     }
 
-    private string PathOf(string name) => Path.Combine(_scratch.Folder, name);
+    private string GetScratchPath(string name) => Path.Combine(_scratch.Folder, name);
 }

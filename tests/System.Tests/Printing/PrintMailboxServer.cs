@@ -15,23 +15,23 @@ internal sealed class PrintMailboxServer : PrinterMailApi
     /// <summary>
     /// The mailbox's polling interval. It also limits how long one member's mail is processed before others get a turn.
     /// </summary>
-    public static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
+    public static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
     private readonly ScratchFolder _folder = new(Prerequisite.Dovecot);
     private readonly ElapsedTimeClock _clock = new();
     private readonly ImapClient _imap = new();
     private Process? _dovecot;
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public async Task StartAsync(params string[] settings)
     {
-        var port = LoopbackPorts.Next();
+        var port = LoopbackPorts.Allocate();
         _dovecot = await StartDovecotAsync(_folder, port);
-        await StartApiAsync(_clock, [$"--Mailbox:Port={port}", $"--Mailbox:Interval={Interval}", .. settings]);
-        await _imap.ConnectAsync("127.0.0.1", port, SecureSocketOptions.None, Cancel);
-        await _imap.AuthenticateAsync("print@counter.test", "right", Cancel);
-        await _imap.Inbox!.OpenAsync(FolderAccess.ReadOnly, Cancel);
+        await StartApiAsync(_clock, [$"--Mailbox:Port={port}", $"--Mailbox:Interval={PollInterval}", .. settings]);
+        await _imap.ConnectAsync("127.0.0.1", port, SecureSocketOptions.None, Cancellation);
+        await _imap.AuthenticateAsync("print@counter.test", "right", Cancellation);
+        await _imap.Inbox!.OpenAsync(FolderAccess.ReadOnly, Cancellation);
     }
 
     /// <summary>Simulates slow processing, by adding to the elapsed time that the API measures.</summary>
@@ -41,21 +41,21 @@ internal sealed class PrintMailboxServer : PrinterMailApi
     /// Puts an email with the given attachments into the mailbox. Its HTML body also has an inline logo, which must not
     /// be printed.
     /// </summary>
-    public async Task DeliverAsync(string headers, string subject, params (string Name, byte[] Content)[] files)
+    public async Task DeliverEmailAsync(string headers, string subject, params (string Name, byte[] Content)[] files)
     {
         using var head = new MemoryStream(Encoding.UTF8.GetBytes($"{headers}Subject: {subject}\r\n\r\n"));
-        using var message = await MimeMessage.LoadAsync(head, Cancel);
+        using var message = await MimeMessage.LoadAsync(head, Cancellation);
         var body = new BodyBuilder { HtmlBody = """<img src="cid:logo">""" };
-        body.LinkedResources.Add("logo.png", Samples.Read("photo.png")).ContentId = "logo";
+        body.LinkedResources.Add("logo.png", SampleFiles.Read("photo.png")).ContentId = "logo";
         Array.ForEach(files, file => body.Attachments.Add(file.Name, file.Content));
         message.Body = body.ToMessageBody();
-        await _imap.Inbox!.AppendAsync(new AppendRequest(message), Cancel);
+        await _imap.Inbox!.AppendAsync(new AppendRequest(message), Cancellation);
     }
 
     public async Task<int> CountMessagesAsync(SearchQuery query)
     {
-        await _imap.NoOpAsync(Cancel);
-        return (await _imap.Inbox!.SearchAsync(query, Cancel)).Count;
+        await _imap.NoOpAsync(Cancellation);
+        return (await _imap.Inbox!.SearchAsync(query, Cancellation)).Count;
     }
 
     public Task WaitUntilAllMailIsReadAsync() =>
@@ -126,7 +126,7 @@ internal sealed class PrintMailboxServer : PrinterMailApi
         using var client = new TcpClient();
         try
         {
-            await client.ConnectAsync(IPAddress.Loopback, port, Cancel);
+            await client.ConnectAsync(IPAddress.Loopback, port, Cancellation);
             return true;
         }
         catch (SocketException)

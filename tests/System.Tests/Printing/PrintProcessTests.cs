@@ -8,17 +8,17 @@ namespace Actors.SystemTests.Printing;
 /// </summary>
 public sealed class PrintProcessTests(KilledApi api) : IClassFixture<KilledApi>
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Upload_JustBeforeTheKill_IsStored()
     {
-        using var response = await api.AnonymousClient.GetAsync($"/print/file/{api.UploadedPin}".ToUri(), Cancel);
+        using var response = await api.AnonymousClient.GetAsync($"/print/file/{api.UploadedPin}".ToUri(), Cancellation);
 
         var name = (string)(await response.ReadJsonAsync())["filename"]!;
         Assert.Equal(
-            PdfBuilder.Pages(2),
-            await api.AnonymousClient.GetByteArrayAsync($"/print/static/{name}".ToUri(), Cancel)
+            PdfBuilder.WithPageCount(2),
+            await api.AnonymousClient.GetByteArrayAsync($"/print/static/{name}".ToUri(), Cancellation)
         );
     }
 
@@ -27,11 +27,11 @@ public sealed class PrintProcessTests(KilledApi api) : IClassFixture<KilledApi>
     {
         await using var terminal = await WindowsTerminal.ConnectAsync(
             api.BaseAddress,
-            api.UnfetchedJobTerminalToken,
-            Cancel
+            api.TokenOfTerminalWithQueuedJob,
+            Cancellation
         );
 
-        var job = await terminal.ReadUntilAsync("files", Cancel).WaitAsync(Poll.Timeout, Cancel);
+        var job = await terminal.ReadUntilMessageWithAsync("files", Cancellation).WaitAsync(Poll.Timeout, Cancellation);
 
         Assert.Single(job["files"]!.AsArray());
     }
@@ -39,7 +39,7 @@ public sealed class PrintProcessTests(KilledApi api) : IClassFixture<KilledApi>
     [Fact]
     public async Task Kiosk_AfterTheKill_ReceivesOnlyUnacknowledgedJobs()
     {
-        var (token, taken, left) = api.Kiosk;
+        var (token, taken, left) = api.KioskJobs;
 
         await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, token);
 
@@ -50,13 +50,13 @@ public sealed class PrintProcessTests(KilledApi api) : IClassFixture<KilledApi>
     }
 
     [Fact]
-    public async Task Sheets_PrintedBeforeTheKill_StayCharged()
+    public async Task Sheets_PrintedBeforeTheKill_StillCountTowardsTheQuota()
     {
         var (token, number, pin) = api.PrintedFile;
 
-        using var again = await api.TypePinAsync(token, pin);
-        using var one = await api.TypePinAsync(token, await api.NewFileAsync(pages: 1, number: number));
-        using var more = await api.TypePinAsync(token, await api.NewFileAsync(pages: 1, number: number));
+        using var again = await api.EnterPinAtTerminalAsync(token, pin);
+        using var one = await api.EnterPinAtTerminalAsync(token, await api.NewFileAsync(pages: 1, number: number));
+        using var more = await api.EnterPinAtTerminalAsync(token, await api.NewFileAsync(pages: 1, number: number));
 
         await PrintApi.AssertErrorAsync(again, HttpStatusCode.Forbidden, "5 sheets a month are allowed");
         Assert.Equal(HttpStatusCode.OK, one.StatusCode);
@@ -64,21 +64,21 @@ public sealed class PrintProcessTests(KilledApi api) : IClassFixture<KilledApi>
     }
 
     [Fact]
-    public async Task Upload_RetriedWhileTheKilledAttemptStillHoldsTheQuota_IsAccepted()
+    public async Task Upload_InterruptedByTheKillAndRetried_CountsOnceTowardsTheQuota()
     {
         var (number, pin) = api.UnfinishedUpload;
-        var rest = StalledUploads.CreatePaddedPdf(KilledApi.MemberBytes - KilledApi.UnfinishedBytes);
+        var rest = StalledUploads.CreatePaddedPdf(KilledApi.MemberQuotaBytes - KilledApi.UnfinishedUploadBytes);
 
         using var retried = await api.PutDocumentAsync(
             pin,
-            StalledUploads.CreatePaddedPdf(KilledApi.UnfinishedBytes),
-            Cancel
+            StalledUploads.CreatePaddedPdf(KilledApi.UnfinishedUploadBytes),
+            Cancellation
         );
-        using var filled = await api.PutDocumentAsync(await api.RegisterAsync(number: number), rest, Cancel);
+        using var filled = await api.PutDocumentAsync(await api.RegisterFileAsync(number: number), rest, Cancellation);
         using var excess = await api.PutDocumentAsync(
-            await api.RegisterAsync(number: number),
-            PdfBuilder.Pages(1),
-            Cancel
+            await api.RegisterFileAsync(number: number),
+            PdfBuilder.WithPageCount(1),
+            Cancellation
         );
 
         Assert.Equal(HttpStatusCode.NoContent, retried.StatusCode);
@@ -91,7 +91,7 @@ public sealed class PrintProcessTests(KilledApi api) : IClassFixture<KilledApi>
     {
         var before = api.Process.Output.Length;
 
-        using var taken = await api.UploadAsync(await api.RegisterAsync(), PdfBuilder.SelfReferencingContent());
+        using var taken = await api.UploadAsync(await api.RegisterFileAsync(), PdfBuilder.SelfReferencingContent());
 
         Assert.Equal(HttpStatusCode.OK, taken.StatusCode);
         Assert.InRange(api.Process.Output.Length - before, 0, 10_000);

@@ -16,12 +16,12 @@ internal sealed class ScratchFolder : IDisposable
 
     public string Folder => _folder.FullName;
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    public Task<string> RunAsync(string commands) => new Shell(Folder).RunAsync(commands, Cancel);
+    public Task<string> RunAsync(string commands) => new Shell(Folder).RunAsync(commands, Cancellation);
 
     public Task WriteAsync(string name, byte[] content) =>
-        File.WriteAllBytesAsync(Path.Combine(Folder, name), content, Cancel);
+        File.WriteAllBytesAsync(Path.Combine(Folder, name), content, Cancellation);
 
     /// <summary>
     /// Returns the mean absolute difference per pixel and channel (0 to 255) between a PDF's first page and an image in
@@ -33,7 +33,7 @@ internal sealed class ScratchFolder : IDisposable
         return double.Parse(
             await RunAsync(
                 "pdftoppm -r 16 -singlefile made.pdf made; "
-                    + $"vips subtract made.ppm '{Samples.GetPath($"expected/{expected}.png")}' a.v; "
+                    + $"vips subtract made.ppm '{SampleFiles.GetPath($"expected/{expected}.png")}' a.v; "
                     + "vips abs a.v b.v; vips avg b.v"
             ),
             CultureInfo.InvariantCulture
@@ -45,7 +45,7 @@ internal sealed class ScratchFolder : IDisposable
     {
         await WriteAsync("made.pdf", pdf);
         await RunAsync("pdftoppm -r 16 -singlefile made.pdf made; vips rawsave made.ppm made.rgb");
-        return (await File.ReadAllBytesAsync(Path.Combine(Folder, "made.rgb"), Cancel))
+        return (await File.ReadAllBytesAsync(Path.Combine(Folder, "made.rgb"), Cancellation))
             .Chunk(3)
             .Any(pixel => pixel.Max() - pixel.Min() > 16);
     }

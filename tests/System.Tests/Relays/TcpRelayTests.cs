@@ -14,7 +14,7 @@ public sealed class TcpRelayTests : IDisposable
         _relay = TcpRelay.Start((IPEndPoint)_server.LocalEndpoint);
     }
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public void Dispose()
     {
@@ -27,66 +27,66 @@ public sealed class TcpRelayTests : IDisposable
     {
         var (client, server) = await ConnectAsync();
 
-        await client.SendAsync(new byte[] { 1 }, Cancel);
-        Assert.Equal(1, await ReceiveAsync(server));
-        await server.SendAsync(new byte[] { 2 }, Cancel);
-        Assert.Equal(2, await ReceiveAsync(client));
+        await client.SendAsync(new byte[] { 1 }, Cancellation);
+        Assert.Equal(1, await ReceiveByteAsync(server));
+        await server.SendAsync(new byte[] { 2 }, Cancellation);
+        Assert.Equal(2, await ReceiveByteAsync(client));
         client.Shutdown(SocketShutdown.Send);
-        Assert.Equal(-1, await ReceiveAsync(server));
+        Assert.Equal(-1, await ReceiveByteAsync(server));
         server.Dispose();
-        Assert.Equal(-1, await ReceiveAsync(client));
+        Assert.Equal(-1, await ReceiveByteAsync(client));
     }
 
     [Fact]
-    public async Task Cut_ThenHealed_DelaysDataAndLosesNothing()
+    public async Task PauseTraffic_ThenRestored_DelaysDataAndLosesNothing()
     {
         var (client, server) = await ConnectAsync();
 
-        _relay.Cut();
-        await client.SendAsync(new byte[] { 1 }, Cancel);
-        var received = ReceiveAsync(server);
+        _relay.PauseTraffic();
+        await client.SendAsync(new byte[] { 1 }, Cancellation);
+        var received = ReceiveByteAsync(server);
         var late = new Socket(SocketType.Stream, ProtocolType.Tcp);
-        await late.ConnectAsync(_relay.Endpoint, Cancel);
+        await late.ConnectAsync(_relay.Endpoint, Cancellation);
         await AllowTimeToForwardAsync();
         Assert.False(_server.Pending());
         Assert.False(received.IsCompleted);
 
-        _relay.Heal();
+        _relay.RestoreTraffic();
         Assert.Equal(1, await received);
-        await _server.AcceptSocketAsync(Cancel);
+        await _server.AcceptSocketAsync(Cancellation);
     }
 
     [Fact]
-    public async Task Cut_ForAnotherProcess_StillForwardsForThisProcess()
+    public async Task PauseTraffic_ForAnotherProcess_StillForwardsForThisProcess()
     {
-        _relay.Cut(1);
+        _relay.PauseTraffic(1);
         var (client, server) = await ConnectAsync();
-        await client.SendAsync(new byte[] { 1 }, Cancel);
-        Assert.Equal(1, await ReceiveAsync(server));
+        await client.SendAsync(new byte[] { 1 }, Cancellation);
+        Assert.Equal(1, await ReceiveByteAsync(server));
     }
 
     [Fact]
-    public async Task Cut_ForThisProcess_ForwardsNothing()
+    public async Task PauseTraffic_ForThisProcess_ForwardsNothing()
     {
         var (client, server) = await ConnectAsync();
-        _relay.Cut(Environment.ProcessId);
-        await client.SendAsync(new byte[] { 1 }, Cancel);
-        var received = ReceiveAsync(server);
+        _relay.PauseTraffic(Environment.ProcessId);
+        await client.SendAsync(new byte[] { 1 }, Cancellation);
+        var received = ReceiveByteAsync(server);
         await AllowTimeToForwardAsync();
         Assert.False(received.IsCompleted);
-        _relay.Heal();
+        _relay.RestoreTraffic();
         Assert.Equal(1, await received);
     }
 
     [Fact]
-    public async Task Refuse_WithAnOpenConnection_ResetsItAndNewConnections()
+    public async Task RefuseConnections_ResetsOpenAndNewConnections()
     {
         var (client, server) = await ConnectAsync();
 
-        _relay.Refuse();
+        _relay.RefuseConnections();
 
-        Assert.Equal(-1, await ReceiveAsync(client));
-        Assert.Equal(-1, await ReceiveAsync(server));
+        Assert.Equal(-1, await ReceiveByteAsync(client));
+        Assert.Equal(-1, await ReceiveByteAsync(server));
         Assert.Equal(-1, await ConnectAndReceiveAsync());
     }
 
@@ -100,12 +100,12 @@ public sealed class TcpRelayTests : IDisposable
         listener.Start();
         using var relay = TcpRelay.Start((IPEndPoint)listener.LocalEndpoint);
         using var client = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
-        await client.ConnectAsync(relay.Endpoint, Cancel);
-        using var server = await listener.AcceptSocketAsync(Cancel);
+        await client.ConnectAsync(relay.Endpoint, Cancellation);
+        using var server = await listener.AcceptSocketAsync(Cancellation);
         for (var i = 0; i < 20; i++)
         {
-            await client.SendAsync(new byte[] { 1 }, Cancel);
-            Assert.Equal(1, await ReceiveAsync(server));
+            await client.SendAsync(new byte[] { 1 }, Cancellation);
+            Assert.Equal(1, await ReceiveByteAsync(server));
         }
     }
 
@@ -114,8 +114,8 @@ public sealed class TcpRelayTests : IDisposable
         using var late = new Socket(SocketType.Stream, ProtocolType.Tcp);
         try
         {
-            await late.ConnectAsync(_relay.Endpoint, Cancel);
-            return await ReceiveAsync(late);
+            await late.ConnectAsync(_relay.Endpoint, Cancellation);
+            return await ReceiveByteAsync(late);
         }
         catch (SocketException)
         {
@@ -126,17 +126,17 @@ public sealed class TcpRelayTests : IDisposable
     private async Task<(Socket Client, Socket Server)> ConnectAsync()
     {
         var client = new Socket(SocketType.Stream, ProtocolType.Tcp);
-        await client.ConnectAsync(_relay.Endpoint, Cancel);
-        return (client, await _server.AcceptSocketAsync(Cancel));
+        await client.ConnectAsync(_relay.Endpoint, Cancellation);
+        return (client, await _server.AcceptSocketAsync(Cancellation));
     }
 
     // Returns -1 when the connection was closed or reset.
-    private static async Task<int> ReceiveAsync(Socket socket)
+    private static async Task<int> ReceiveByteAsync(Socket socket)
     {
         var buffer = new byte[1];
         try
         {
-            return await socket.ReceiveAsync(buffer, Cancel) == 0 ? -1 : buffer[0];
+            return await socket.ReceiveAsync(buffer, Cancellation) == 0 ? -1 : buffer[0];
         }
         catch (SocketException)
         {

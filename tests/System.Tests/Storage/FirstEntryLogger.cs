@@ -7,7 +7,7 @@ internal sealed class FirstEntryLogger : ILogger
 {
     private readonly TaskCompletionSource _written = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    public Task Written => _written.Task;
+    public Task FirstEntryWritten => _written.Task;
 
     public IDisposable? BeginScope<TState>(TState state)
         where TState : notnull => null;

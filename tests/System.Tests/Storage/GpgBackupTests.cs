@@ -5,7 +5,7 @@ namespace Actors.SystemTests.Storage;
 /// <summary>Tests that gpg and tar can open a backup, and that backups forged with gpg are rejected.</summary>
 public sealed class GpgBackupTests : IDisposable
 {
-    private const string Gpg = "gpg --homedir . --no-autostart -q --batch -o -";
+    private const string GpgCommand = "gpg --homedir . --no-autostart -q --batch -o -";
 
     private readonly TemporaryFolder _folder;
 
@@ -15,7 +15,7 @@ public sealed class GpgBackupTests : IDisposable
         _folder = new();
     }
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public void Dispose() => _folder.Dispose();
 
@@ -24,13 +24,13 @@ public sealed class GpgBackupTests : IDisposable
     {
         await File.WriteAllBytesAsync(
             Path.Combine(_folder.Path, "backup"),
-            await BackupSample.CreateAsync(BackupSample.Passphrase),
-            Cancel
+            await BackupSample.CreateBackupAsync(BackupSample.Passphrase),
+            Cancellation
         );
 
         var listed = await new Shell(_folder.Path).RunAsync(
-            $"{Gpg} --passphrase '{BackupSample.Passphrase}' -d backup 2>/dev/null | tar -tz",
-            Cancel
+            $"{GpgCommand} --passphrase '{BackupSample.Passphrase}' -d backup 2>/dev/null | tar -tz",
+            Cancellation
         );
 
         Assert.Equal("backup.json\nactors.db\nfiles/a.pdf\nstate.db", listed);
@@ -47,10 +47,14 @@ public sealed class GpgBackupTests : IDisposable
     [InlineData(@"printf '\x8c\x04\x04\x00\x00\x08\xd2\xff\x00\x20\x00\x00\x01'; $gpg --store -z 0 plain")]
     public async Task Restore_WithAPassphraseAndAnUnauthenticatedBackup_FailsAndWritesNothing(string command)
     {
-        await File.WriteAllBytesAsync(Path.Combine(_folder.Path, "plain"), await BackupSample.CreateAsync(), Cancel);
-        await new Shell(_folder.Path).RunAsync($"gpg='{Gpg}'; ({command}) >forged 2>/dev/null", Cancel);
-        var forged = await File.ReadAllBytesAsync(Path.Combine(_folder.Path, "forged"), Cancel);
-        Assert.True(forged.Length > BackupSample.UploadBytes);
+        await File.WriteAllBytesAsync(
+            Path.Combine(_folder.Path, "plain"),
+            await BackupSample.CreateBackupAsync(),
+            Cancellation
+        );
+        await new Shell(_folder.Path).RunAsync($"gpg='{GpgCommand}'; ({command}) >forged 2>/dev/null", Cancellation);
+        var forged = await File.ReadAllBytesAsync(Path.Combine(_folder.Path, "forged"), Cancellation);
+        Assert.True(forged.Length > BackupSample.UploadSizeInBytes);
         var target = new Installation(Path.Combine(_folder.Path, "target"), Database: null);
 
         await Assert.ThrowsAsync<InvalidDataException>(() =>

@@ -7,21 +7,21 @@ namespace Actors.SystemTests.Storage;
 public sealed class PostgresBackupTests : BackupConformance
 {
     [Fact]
-    public async Task Restore_FromSqlite_HasEverything() =>
-        await BackupSample.AssertRoundTripAsync(CreateSqlite(), await CreateAsync());
+    public async Task Restore_FromSqliteToPostgres_KeepsAllData() =>
+        await BackupSample.AssertRoundTripAsync(CreateSqliteInstallation(), await CreateInstallationAsync());
 
     [Fact]
-    public async Task Restore_IntoSqlite_HasEverything() =>
-        await BackupSample.AssertRoundTripAsync(await CreateAsync(), CreateSqlite());
+    public async Task Restore_FromPostgresToSqlite_KeepsAllData() =>
+        await BackupSample.AssertRoundTripAsync(await CreateInstallationAsync(), CreateSqliteInstallation());
 
     [Fact]
-    public async Task Restore_ThroughPostgresAndBack_HasEveryRowOfEveryTable()
+    public async Task Restore_FromSqliteToPostgresAndBack_KeepsEveryRowOfEveryTable()
     {
-        var first = CreateSqlite();
-        var shared = await CreateAsync();
-        var last = CreateSqlite();
-        await using var serving = first.Open();
-        await BackupSample.FillAsync(serving, Rows.Create());
+        var first = CreateSqliteInstallation();
+        var shared = await CreateInstallationAsync();
+        var last = CreateSqliteInstallation();
+        await using var serving = first.OpenStorageServices();
+        await BackupSample.WriteSampleDataAsync(serving, SampleScanLogRows.Create());
 
         await shared.RestoreAsync(await first.BackUpAsync());
         await last.RestoreAsync(await shared.BackUpAsync());
@@ -33,11 +33,11 @@ public sealed class PostgresBackupTests : BackupConformance
     [Fact]
     public async Task Restore_WhenATriggerAltersRows_FailsAndKeepsTheExistingData()
     {
-        var backup = await BackupSample.CreateAsync();
-        var target = await CreateAsync();
-        await using (var before = target.Open())
+        var backup = await BackupSample.CreateBackupAsync();
+        var target = await CreateInstallationAsync();
+        await using (var before = target.OpenStorageServices())
         {
-            await before.GetRequiredService<SettingStore>().GetOrCreateAsync("other", () => [1], Cancel);
+            await before.GetRequiredService<SettingStore>().GetOrCreateAsync("other", () => [1], Cancellation);
             await before
                 .GetRequiredService<Tables>()
                 .WriteAsync(
@@ -46,7 +46,7 @@ public sealed class PostgresBackupTests : BackupConformance
                     CREATE TRIGGER spoil BEFORE INSERT ON tally_event FOR EACH ROW EXECUTE FUNCTION spoil()
                     """,
                     parameters: null,
-                    Cancel
+                    Cancellation
                 );
         }
 
@@ -55,14 +55,14 @@ public sealed class PostgresBackupTests : BackupConformance
         );
 
         Assert.Contains("tally_event differs", exception.Message, StringComparison.Ordinal);
-        await using var after = target.Open();
-        Assert.Equal([1], await after.GetRequiredService<SettingStore>().ReadAsync("other", Cancel));
+        await using var after = target.OpenStorageServices();
+        Assert.Equal([1], await after.GetRequiredService<SettingStore>().ReadAsync("other", Cancellation));
     }
 
-    protected override async Task<Installation> CreateAsync()
+    protected override async Task<Installation> CreateInstallationAsync()
     {
         var server = await PostgresServer.GetSharedAsync();
-        return CreateSqlite() with { Database = await server.CreateDatabaseAsync() };
+        return CreateSqliteInstallation() with { Database = await server.CreateDatabaseAsync() };
     }
 
     private static List<string> ReadRows(Installation installation)
@@ -70,7 +70,7 @@ public sealed class PostgresBackupTests : BackupConformance
         using var connection = installation.ConnectToSqlite();
         return
         [
-            .. TableCopy
+            .. TableCopier
                 .GetTableNames(connection)
                 .SelectMany(table =>
                     connection

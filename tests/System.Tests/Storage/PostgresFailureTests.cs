@@ -14,31 +14,31 @@ public sealed class PostgresFailureTests : IDisposable
 
     private readonly TemporaryFolder _folder = new();
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    public async Task Append_WhileTheServerRestarts_LosesNothingAcknowledgedAndRecovers()
+    public async Task Append_WhilePostgresRestarts_KeepsAcknowledgedScansAndRecovers()
     {
         await using var server = await PostgresServer.StartAsync();
-        await using var storage = Open(await server.CreateDatabaseAsync());
+        await using var storage = OpenStorage(await server.CreateDatabaseAsync());
         var log = storage.GetRequiredService<ITallyLog>();
         var health = storage.GetRequiredService<Tables>();
         var acknowledged = new ConcurrentBag<Guid>();
         var failed = new ConcurrentBag<Exception>();
         using var stop = new CancellationTokenSource();
-        var writers = Task.WhenAll(Enumerable.Range(0, 8).Select(_ => Task.Run(WriteUntilStoppedAsync, Cancel)));
+        var writers = Task.WhenAll(Enumerable.Range(0, 8).Select(_ => Task.Run(WriteUntilStoppedAsync, Cancellation)));
 
-        await Poll.UntilAsync(() => !acknowledged.IsEmpty, Cancel);
+        await Poll.UntilAsync(() => !acknowledged.IsEmpty, Cancellation);
         await server.StopAsync("immediate");
-        await Poll.UntilAsync(() => health.WriteProblem is not null, Cancel);
+        await Poll.UntilAsync(() => health.WriteProblem is not null, Cancellation);
 
         await Assert.ThrowsAsync<DependencyUnavailableException>(() => log.FindAsync(Guid.Empty));
         var beforeRestart = acknowledged.Count;
         await server.StartAgainAsync();
-        await Poll.UntilAsync(async () => await health.ProbeAsync(Cancel), Cancel);
-        await Poll.UntilAsync(() => acknowledged.Count > beforeRestart, Cancel);
+        await Poll.UntilAsync(async () => await health.ProbeAsync(Cancellation), Cancellation);
+        await Poll.UntilAsync(() => acknowledged.Count > beforeRestart, Cancellation);
 
         await stop.CancelAsync();
         await writers;
@@ -52,7 +52,7 @@ public sealed class PostgresFailureTests : IDisposable
         {
             while (!stop.IsCancellationRequested)
             {
-                var row = Rows.Create();
+                var row = SampleScanLogRows.Create();
                 try
                 {
                     Assert.NotNull(await log.AppendAsync(row));
@@ -61,7 +61,7 @@ public sealed class PostgresFailureTests : IDisposable
                 catch (DependencyUnavailableException exception)
                 {
                     failed.Add(exception);
-                    await Task.Delay(s_retryDelay, TimeProvider.System, Cancel);
+                    await Task.Delay(s_retryDelay, TimeProvider.System, Cancellation);
                 }
             }
         }
@@ -71,14 +71,16 @@ public sealed class PostgresFailureTests : IDisposable
     public async Task Append_WhileAnotherTransactionLocksTheLog_FailsWithTheReason()
     {
         var database = await CreateDatabaseAsync();
-        await using var storage = Open(database);
+        await using var storage = OpenStorage(database);
         var log = storage.GetRequiredService<ITallyLog>();
         await using var other = new NpgsqlConnection(database);
-        await other.OpenAsync(Cancel);
-        await using var transaction = await other.BeginTransactionAsync(Cancel);
+        await other.OpenAsync(Cancellation);
+        await using var transaction = await other.BeginTransactionAsync(Cancellation);
         await ExecuteAsync(other, "UPDATE log_head SET place = place");
 
-        var exception = await Assert.ThrowsAsync<DependencyUnavailableException>(() => log.AppendAsync(Rows.Create()));
+        var exception = await Assert.ThrowsAsync<DependencyUnavailableException>(() =>
+            log.AppendAsync(SampleScanLogRows.Create())
+        );
 
         Assert.Contains("another transaction", exception.Message, StringComparison.Ordinal);
     }
@@ -87,9 +89,9 @@ public sealed class PostgresFailureTests : IDisposable
     public async Task Write_ToADatabaseRestoredFromABackup_IsRejected()
     {
         await using var server = await PostgresServer.StartAsync();
-        await using var storage = Open(await server.CreateDatabaseAsync());
+        await using var storage = OpenStorage(await server.CreateDatabaseAsync());
         var log = storage.GetRequiredService<ITallyLog>();
-        await log.AppendAsync(Rows.Create());
+        await log.AppendAsync(SampleScanLogRows.Create());
         await server.StopAsync();
         await server.BackUpAsync();
         await server.StartAgainAsync();
@@ -109,12 +111,12 @@ public sealed class PostgresFailureTests : IDisposable
     public async Task Write_AfterTheStorageGenerationChanged_IsRejected(string change, string expected)
     {
         var database = await CreateDatabaseAsync();
-        await using var storage = Open(database);
+        await using var storage = OpenStorage(database);
         var log = storage.GetRequiredService<ITallyLog>();
-        await log.AppendAsync(Rows.Create());
+        await log.AppendAsync(SampleScanLogRows.Create());
         await using (var other = new NpgsqlConnection(database + ";Pooling=false"))
         {
-            await other.OpenAsync(Cancel);
+            await other.OpenAsync(Cancellation);
             await ExecuteAsync(other, change);
             await ExecuteAsync(
                 other,
@@ -133,20 +135,20 @@ public sealed class PostgresFailureTests : IDisposable
     private static async Task<DatabaseRestoredException> WriteUntilRejectedAsync(ITallyLog log)
     {
         Exception? exception = null;
-        await Poll.UntilAsync(IsRefusedAsync, Cancel);
+        await Poll.UntilAsync(IsRefusedAsync, Cancellation);
         return Assert.IsType<DatabaseRestoredException>(exception);
 
         async Task<bool> IsRefusedAsync()
         {
-            exception = await Record.ExceptionAsync(() => log.AppendAsync(Rows.Create()));
+            exception = await Record.ExceptionAsync(() => log.AppendAsync(SampleScanLogRows.Create()));
             return exception is DatabaseRestoredException or not (null or DependencyUnavailableException);
         }
     }
 
     private static Task AppendWithRetriesAsync(ITallyLog log)
     {
-        var row = Rows.Create();
-        return Poll.UntilAsync(TryAppendAsync, Cancel);
+        var row = SampleScanLogRows.Create();
+        return Poll.UntilAsync(TryAppendAsync, Cancellation);
 
         async Task<bool> TryAppendAsync()
         {
@@ -165,12 +167,12 @@ public sealed class PostgresFailureTests : IDisposable
     private static async Task ExecuteAsync(NpgsqlConnection connection, string sql)
     {
         await using var command = new NpgsqlCommand(sql, connection);
-        await command.ExecuteNonQueryAsync(Cancel);
+        await command.ExecuteNonQueryAsync(Cancellation);
     }
 
     private static async Task<string> CreateDatabaseAsync() =>
         await (await PostgresServer.GetSharedAsync()).CreateDatabaseAsync();
 
-    private ServiceProvider Open(string database) =>
+    private ServiceProvider OpenStorage(string database) =>
         new ServiceCollection().AddPostgresStorage(database, _folder.Path).AddCapabilityStores().BuildServiceProvider();
 }

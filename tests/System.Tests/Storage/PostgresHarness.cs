@@ -28,41 +28,41 @@ public sealed class PostgresHarness : IStorageHarness
 
     private static readonly ConcurrentBag<string> s_idleDatabases = [];
 
-    private readonly string _connectionString = s_idleDatabases.TryTake(out var idle) ? idle : Create();
+    private readonly string _connectionString = s_idleDatabases.TryTake(out var idle) ? idle : CreateDatabase();
     private readonly TemporaryFolder _folder = new();
     private ServiceProvider _services;
-    private ServiceProvider? _other;
+    private ServiceProvider? _otherProcessServices;
 
     public PostgresHarness()
     {
-        _services = Open();
-        using var empty = _services.GetRequiredService<PostgresDatabase>().Grains.CreateCommand(ClearTablesSql);
+        _services = BuildServices();
+        using var empty = _services.GetRequiredService<PostgresDatabase>().GrainPool.CreateCommand(ClearTablesSql);
         empty.ExecuteNonQuery();
     }
 
     public FakeTimeProvider Clock { get; } = new(new DateTimeOffset(2026, 11, 22, 10, 0, 0, TimeSpan.Zero));
 
-    public T Service<T>()
+    public T GetService<T>()
         where T : notnull => _services.GetRequiredService<T>();
 
-    public T ServiceInAnotherProcess<T>()
-        where T : notnull => (_other ??= Open()).GetRequiredService<T>();
+    public T GetServiceOfAnotherProcess<T>()
+        where T : notnull => (_otherProcessServices ??= BuildServices()).GetRequiredService<T>();
 
     public void Restart()
     {
         _services.Dispose();
-        _services = Open();
+        _services = BuildServices();
     }
 
     public void Dispose()
     {
-        _other?.Dispose();
+        _otherProcessServices?.Dispose();
         _services.Dispose();
         _folder.Dispose();
         s_idleDatabases.Add(_connectionString);
     }
 
-    private ServiceProvider Open() =>
+    private ServiceProvider BuildServices() =>
         new ServiceCollection()
             .AddSingleton<TimeProvider>(Clock)
             .AddPostgresStorage(_connectionString, _folder.Path)
@@ -70,7 +70,7 @@ public sealed class PostgresHarness : IStorageHarness
             .BuildServiceProvider();
 
 #pragma warning disable VSTHRD002 // Called during construction, on a thread without a synchronization context.
-    private static string Create() =>
+    private static string CreateDatabase() =>
         Task.Run(async () => await (await PostgresServer.GetSharedAsync()).CreateDatabaseAsync())
             .GetAwaiter()
             .GetResult();

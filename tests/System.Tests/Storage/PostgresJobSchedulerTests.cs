@@ -6,16 +6,16 @@ namespace Actors.SystemTests.Storage;
 public sealed class PostgresJobSchedulerTests : JobSchedulerConformance<PostgresHarness>
 {
     [Fact]
-    public async Task LeaseLeader_StopsRenewing_IsReplaced()
+    public async Task JobLeader_ThatStopsRenewingItsLease_IsReplaced()
     {
-        var one = new LeaseJobLeader(Storage.Service<Leases>(), Storage.Clock);
-        var other = new LeaseJobLeader(Storage.ServiceInAnotherProcess<Leases>(), Storage.Clock);
-        Assert.True(await one.IsLeaderAsync("Mailer", Cancel));
-        Assert.False(await other.IsLeaderAsync("Mailer", Cancel));
+        var one = new LeaseJobLeader(Storage.GetService<LeaseStore>(), Storage.Clock);
+        var other = new LeaseJobLeader(Storage.GetServiceOfAnotherProcess<LeaseStore>(), Storage.Clock);
+        Assert.True(await one.IsLeaderAsync("Mailer", Cancellation));
+        Assert.False(await other.IsLeaderAsync("Mailer", Cancellation));
 
         Storage.Clock.Advance(TimeSpan.FromSeconds(31));
 
-        Assert.True(await other.IsLeaderAsync("Mailer", Cancel));
-        Assert.False(await one.IsLeaderAsync("Mailer", Cancel));
+        Assert.True(await other.IsLeaderAsync("Mailer", Cancellation));
+        Assert.False(await one.IsLeaderAsync("Mailer", Cancellation));
     }
 }

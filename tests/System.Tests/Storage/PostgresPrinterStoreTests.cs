@@ -7,16 +7,16 @@ public sealed class PostgresPrinterStoreTests : PrinterStoreConformance<Postgres
     [Fact]
     public async Task Lease_HeldByOneProcess_IsExclusiveUntilItExpires()
     {
-        var one = Storage.Service<Leases>();
-        var other = Storage.ServiceInAnotherProcess<Leases>();
+        var one = Storage.GetService<LeaseStore>();
+        var other = Storage.GetServiceOfAnotherProcess<LeaseStore>();
         var minute = TimeSpan.FromMinutes(1);
 
-        Assert.True(await one.TryAcquireAsync("mailbox", minute, Cancel));
-        Assert.False(await other.TryAcquireAsync("mailbox", minute, Cancel));
-        Assert.True(await one.TryAcquireAsync("mailbox", minute, Cancel));
+        Assert.True(await one.TryAcquireAsync("mailbox", minute, Cancellation));
+        Assert.False(await other.TryAcquireAsync("mailbox", minute, Cancellation));
+        Assert.True(await one.TryAcquireAsync("mailbox", minute, Cancellation));
         Storage.Clock.Advance(2 * minute);
 
-        Assert.True(await other.TryAcquireAsync("mailbox", minute, Cancel));
-        Assert.False(await one.TryAcquireAsync("mailbox", minute, Cancel));
+        Assert.True(await other.TryAcquireAsync("mailbox", minute, Cancellation));
+        Assert.False(await one.TryAcquireAsync("mailbox", minute, Cancellation));
     }
 }

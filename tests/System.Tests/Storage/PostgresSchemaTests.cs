@@ -22,7 +22,7 @@ public sealed class PostgresSchemaTests
                     Task.Run(() =>
                     {
                         using var source = PostgresSetup.Open(options);
-                        return Scalar<Guid>(source, "SELECT id FROM storage_generation");
+                        return QueryScalar<Guid>(source, "SELECT id FROM storage_generation");
                     })
                 )
         );
@@ -35,8 +35,8 @@ public sealed class PostgresSchemaTests
                 name.StartsWith("schema/postgres/", StringComparison.Ordinal)
                 || name.StartsWith("schema/tables/", StringComparison.Ordinal)
             );
-        Assert.Equal(scripts, Scalar<long>(after, "SELECT count(DISTINCT scriptname) FROM schemaversions"));
-        Assert.Equal(scripts, Scalar<long>(after, "SELECT count(*) FROM schemaversions"));
+        Assert.Equal(scripts, QueryScalar<long>(after, "SELECT count(DISTINCT scriptname) FROM schemaversions"));
+        Assert.Equal(scripts, QueryScalar<long>(after, "SELECT count(*) FROM schemaversions"));
     }
 
     [Fact]
@@ -79,7 +79,7 @@ public sealed class PostgresSchemaTests
         await server.ExecuteAsync("CREATE DATABASE latin ENCODING 'LATIN1' TEMPLATE template0");
 
         var exception = Assert.Throws<InvalidDataException>(() =>
-            PostgresSetup.Open(new PostgresOptions { ConnectionString = server.ConnectionString("latin") })
+            PostgresSetup.Open(new PostgresOptions { ConnectionString = server.GetConnectionString("latin") })
         );
 
         Assert.Contains("LATIN1", exception.Message, StringComparison.Ordinal);
@@ -101,11 +101,15 @@ public sealed class PostgresSchemaTests
             TestContext.Current.CancellationToken
         );
 
-        await startupLogger.Written.WaitAsync(Poll.Timeout, TimeProvider.System, TestContext.Current.CancellationToken);
+        await startupLogger.FirstEntryWritten.WaitAsync(
+            Poll.Timeout,
+            TimeProvider.System,
+            TestContext.Current.CancellationToken
+        );
         await late.StartAgainAsync();
 
         using var source = await opening;
-        Assert.Equal(1, Scalar<int>(source, "SELECT 1"));
+        Assert.Equal(1, QueryScalar<int>(source, "SELECT 1"));
     }
 
     [Theory]
@@ -116,7 +120,7 @@ public sealed class PostgresSchemaTests
         var server = await PostgresServer.GetSharedAsync();
         var options = new PostgresOptions
         {
-            ConnectionString = $"{server.ConnectionString("postgres")};{wrong}",
+            ConnectionString = $"{server.GetConnectionString("postgres")};{wrong}",
             StartupTimeout = TimeSpan.FromDays(1),
             ConnectTimeoutSeconds = 60,
         };
@@ -137,7 +141,7 @@ public sealed class PostgresSchemaTests
             StringComparison.Ordinal
         );
 
-        Assert.Equal(1, Scalar<long>(before, "SELECT count(*) FROM pg_tables WHERE schemaname = 'public'"));
+        Assert.Equal(1, QueryScalar<long>(before, "SELECT count(*) FROM pg_tables WHERE schemaname = 'public'"));
     }
 
     private static async Task<PostgresOptions> CreateOptionsAsync() =>
@@ -147,7 +151,7 @@ public sealed class PostgresSchemaTests
             ConnectTimeoutSeconds = 60,
         };
 
-    private static T Scalar<T>(NpgsqlDataSource source, string sql)
+    private static T QueryScalar<T>(NpgsqlDataSource source, string sql)
     {
         using var command = source.CreateCommand(sql);
         return (T)command.ExecuteScalar()!;

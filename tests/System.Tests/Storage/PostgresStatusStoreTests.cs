@@ -10,12 +10,12 @@ public sealed class PostgresStatusStoreTests : StatusStoreConformance<PostgresHa
     {
         var before = TimeProvider.System.GetUtcNow();
 
-        var clock = await Storage.Service<ProcessStore>().ReadClockAsync(Cancel);
+        var clock = await Storage.GetService<ProcessStore>().ReadDatabaseTimeAsync(Cancellation);
 
         Assert.InRange(clock, before.AddMinutes(-1), TimeProvider.System.GetUtcNow().AddMinutes(1));
     }
 
     [Fact]
     public async Task ReadSize_EmptyDatabase_IsPositive() =>
-        Assert.True(await Storage.Service<StatusStore>().ReadSizeAsync(dataPath: "", Cancel) > 0);
+        Assert.True(await Storage.GetService<StatusStore>().ReadDatabaseSizeAsync(dataPath: "", Cancellation) > 0);
 }

@@ -12,7 +12,7 @@ public sealed class SqliteKillTests
 {
     private const int WritesBeforeKill = 2_000;
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Kill_InTheMiddleOfWriting_LosesNothingThatWasAcknowledged()
@@ -22,7 +22,7 @@ public sealed class SqliteKillTests
         var lines = new List<string>();
         try
         {
-            while (lines.Count < WritesBeforeKill && await child.StandardOutput.ReadLineAsync(Cancel) is { } line)
+            while (lines.Count < WritesBeforeKill && await child.StandardOutput.ReadLineAsync(Cancellation) is { } line)
             {
                 lines.Add(line);
             }
@@ -35,19 +35,19 @@ public sealed class SqliteKillTests
             child.Kill();
         }
 
-        while (await child.StandardOutput.ReadLineAsync(Cancel) is { } line)
+        while (await child.StandardOutput.ReadLineAsync(Cancellation) is { } line)
         {
             lines.Add(line);
         }
 
-        await child.WaitForExitAsync(Cancel);
+        await child.WaitForExitAsync(Cancellation);
         // Skip the last line, because the kill may have truncated it.
-        await CheckAsync(folder.Path, lines[..^1]);
+        await AssertWritesAreStoredAsync(folder.Path, lines[..^1]);
     }
 
     private static Process StartWriter(string folder) =>
         Process.Start(
-            new ProcessStartInfo("dotnet", [typeof(SqliteWriter).Assembly.Location, SqliteWriter.Command, folder])
+            new ProcessStartInfo("dotnet", [typeof(SqliteWriter).Assembly.Location, SqliteWriter.CommandName, folder])
             {
                 UseShellExecute = false,
                 RedirectStandardInput = true,
@@ -55,14 +55,14 @@ public sealed class SqliteKillTests
             }
         )!;
 
-    private static async Task CheckAsync(string folder, List<string> lines)
+    private static async Task AssertWritesAreStoredAsync(string folder, List<string> lines)
     {
-        await using var storage = Open(folder);
+        await using var storage = OpenStorage(folder);
         Assert.Equal(
             ["ok"],
             await storage
                 .GetRequiredService<Tables>()
-                .ListAsync<string>("PRAGMA integrity_check", parameters: null, Cancel)
+                .ListAsync<string>("PRAGMA integrity_check", parameters: null, Cancellation)
         );
         var log = storage.GetRequiredService<ITallyLog>();
         var settings = storage.GetRequiredService<SettingStore>();
@@ -74,11 +74,11 @@ public sealed class SqliteKillTests
             }
             else
             {
-                Assert.NotNull(await settings.ReadAsync(line[1], Cancel));
+                Assert.NotNull(await settings.ReadAsync(line[1], Cancellation));
             }
         }
     }
 
-    private static ServiceProvider Open(string folder) =>
+    private static ServiceProvider OpenStorage(string folder) =>
         new ServiceCollection().AddSqliteStorage(folder).AddCapabilityStores().BuildServiceProvider();
 }

@@ -10,7 +10,7 @@ public sealed class CodeSheetTests(TallyApi api) : IClassFixture<TallyApi>, IAsy
 
     public static TheoryData<string> Formats => [.. LabelFormat.All.Select(format => format.Name)];
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public async ValueTask InitializeAsync()
     {
@@ -26,7 +26,7 @@ public sealed class CodeSheetTests(TallyApi api) : IClassFixture<TallyApi>, IAsy
 
     [Theory]
     [MemberData(nameof(Formats))]
-    public async Task PrintCodes_FullSheet_EveryCodeDecodesFromThePicture(string format)
+    public async Task PrintCodes_ForAFullSheet_RendersEveryQrCodeReadably(string format)
     {
         string[] names =
         [
@@ -71,7 +71,7 @@ public sealed class CodeSheetTests(TallyApi api) : IClassFixture<TallyApi>, IAsy
     private async Task ImportAsync(string csv)
     {
         using var file = HttpTestExtensions.CreateEncodedContent(csv, "text/csv", "utf-8");
-        using var response = await _campaign.StaffClient.PostAsync(GetCampaignUri("import"), file, Cancel);
+        using var response = await _campaign.StaffClient.PostAsync(GetCampaignUri("import"), file, Cancellation);
         response.EnsureSuccessStatusCode();
     }
 
@@ -79,10 +79,10 @@ public sealed class CodeSheetTests(TallyApi api) : IClassFixture<TallyApi>, IAsy
     {
         var people = await api
             .Services.GetRequiredService<HolderStore>()
-            .ListAsync(_campaign.Slug, since: null, Cancel);
+            .ListAsync(_campaign.Slug, since: null, Cancellation);
         return [.. people.OrderBy(person => person.Name, StringComparer.Ordinal)];
     }
 
     private async Task<Printout> PrintAsync(string query) =>
-        new(await _campaign.StaffClient.GetByteArrayAsync(GetCampaignUri($"codes.pdf?{query}"), Cancel));
+        new(await _campaign.StaffClient.GetByteArrayAsync(GetCampaignUri($"codes.pdf?{query}"), Cancellation));
 }

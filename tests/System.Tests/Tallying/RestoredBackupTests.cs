@@ -7,16 +7,16 @@ namespace Actors.SystemTests.Tallying;
 /// </summary>
 public sealed class RestoredBackupTests
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Sync_WithACursorNewerThanTheBackup_ReturnsEveryEvent()
     {
-        await using var server = await ApiProcess.StartAsync(Cancel);
+        await using var server = await ApiProcess.StartAsync(Cancellation);
         using var client = server.CreateClient();
-        var (reader, certificates) = await PrepareAsync(client);
+        var (reader, certificates) = await CreateCampaignAsync(client);
         var kept = await ScanAsync(client, reader, certificates[0]);
-        await RunAsync(server, "backup - >evening.backup");
+        await RunApiCommandAsync(server, "backup - >evening.backup");
         await ScanAsync(client, reader, certificates[1]);
         var textCursor = (await SyncAsync(client, reader, since: ""))["timestamp"]!;
         var numericCursor = (await SyncAsync(client, reader, since: 1))["timestamp"]!;
@@ -28,10 +28,10 @@ public sealed class RestoredBackupTests
         await server.KillAsync();
         Assert.StartsWith(
             "Restored and compared",
-            await RunAsync(server, "restore - --replace <evening.backup"),
+            await RunApiCommandAsync(server, "restore - --replace <evening.backup"),
             StringComparison.Ordinal
         );
-        await server.RestartAsync(Cancel);
+        await server.RestartAsync(Cancellation);
 
         Assert.Equal([kept], await ReadEventsAsync(textCursor));
         Assert.Equal([kept], await ReadEventsAsync(numericCursor));
@@ -43,12 +43,12 @@ public sealed class RestoredBackupTests
             [.. (await SyncAsync(client, reader, cursor))["events"]!.AsArray().Select(row => (string)row!["event"]!)];
     }
 
-    private static async Task<(string Reader, string[] Certificates)> PrepareAsync(HttpClient client)
+    private static async Task<(string Reader, string[] Certificates)> CreateCampaignAsync(HttpClient client)
     {
         using var created = await client.PutAsJsonAsync(
             "/api/campaigns/fair".ToUri(),
             new { name = "The fair" },
-            Cancel
+            Cancellation
         );
         created.EnsureSuccessStatusCode();
         var certificates = new string[3];
@@ -57,7 +57,7 @@ public sealed class RestoredBackupTests
             using var certificate = await client.PostAsJsonAsync(
                 "/qrcode/fair/save-certificate/".ToUri(),
                 new { data = new { name = "Ada" } },
-                Cancel
+                Cancellation
             );
             certificates[i] = (string)(await TallyCampaign.ReadDataAsync(certificate))["uuid"]!;
         }
@@ -65,7 +65,7 @@ public sealed class RestoredBackupTests
         using var reader = await client.PostAsJsonAsync(
             "/qrcode/fair/save-reader/".ToUri(),
             new { name = "Gate", enable_tallying = true },
-            Cancel
+            Cancellation
         );
         return ((string)(await TallyCampaign.ReadDataAsync(reader))["uuid"]!, certificates);
     }
@@ -76,7 +76,7 @@ public sealed class RestoredBackupTests
         using var response = await client.PostAsJsonAsync(
             $"/pointage/?uuid={reader}".ToUri(),
             new { events = new[] { TallyCampaign.CreateScan(certificate, id) } },
-            Cancel
+            Cancellation
         );
         Assert.Equal("first", (string?)(await TallyCampaign.ReadDataAsync(response))["outcomes"]![id]!["outcome"]);
         return id;
@@ -87,14 +87,14 @@ public sealed class RestoredBackupTests
         using var response = await client.PostAsJsonAsync(
             $"/pointage/?uuid={reader}".ToUri(),
             new { events = Array.Empty<object>(), since },
-            Cancel
+            Cancellation
         );
         return await TallyCampaign.ReadDataAsync(response);
     }
 
-    private static Task<string> RunAsync(ApiProcess server, string command) =>
+    private static Task<string> RunApiCommandAsync(ApiProcess server, string command) =>
         new Shell(server.DataPath) { Variables = { ["Data__Path"] = server.DataPath } }.RunAsync(
-            $"dotnet '{Programs.PathOf(Programs.Api)}' {command}",
-            Cancel
+            $"dotnet '{Programs.GetAssemblyPath(Programs.Api)}' {command}",
+            Cancellation
         );
 }

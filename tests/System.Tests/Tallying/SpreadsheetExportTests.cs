@@ -9,7 +9,7 @@ public sealed class SpreadsheetExportTests(TallyApi api) : IClassFixture<TallyAp
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("actors-exports-").FullName;
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
@@ -29,7 +29,7 @@ public sealed class SpreadsheetExportTests(TallyApi api) : IClassFixture<TallyAp
         };
         foreach (var (name, path) in exports)
         {
-            await WriteAsync(name, await campaign.StaffClient.GetByteArrayAsync(path.ToUri(), Cancel));
+            await WriteAsync(name, await campaign.StaffClient.GetByteArrayAsync(path.ToUri(), Cancellation));
         }
 
         // Control case: this file proves that LibreOffice does evaluate formulas with these import options.
@@ -46,21 +46,21 @@ public sealed class SpreadsheetExportTests(TallyApi api) : IClassFixture<TallyAp
             convert --outdir xlsx workbook.xlsx
             grep -l 'table:formula=' {44,59,9}/{control,en,fr,prints}.fods xlsx/workbook.fods
             """,
-            Cancel
+            Cancellation
         );
 
         Assert.Equal(["44/control.fods", "59/control.fods", "9/control.fods"], withFormulas.Trim().Split('\n'));
     }
 
     private Task WriteAsync(string name, byte[] content) =>
-        File.WriteAllBytesAsync(Path.Combine(_folder, name), content, Cancel);
+        File.WriteAllBytesAsync(Path.Combine(_folder, name), content, Cancellation);
 
     private async Task RecordPrintAsync(string surname)
     {
         var members = api.Services.GetRequiredService<MemberDirectory>();
-        var member = await members.AddAsync(new NewMember(surname, "1", null), Cancel);
+        var member = await members.AddAsync(new NewMember(surname, "1", null), Cancellation);
         var now = TimeProvider.System.GetUtcNow();
         var print = new PrintLogEntry(Guid.NewGuid(), Guid.NewGuid(), member, "terminal", now, 1);
-        await api.Services.GetRequiredService<PrintLog>().AddAsync(print, Cancel);
+        await api.Services.GetRequiredService<PrintLog>().AddAsync(print, Cancellation);
     }
 }

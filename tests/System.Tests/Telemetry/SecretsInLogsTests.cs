@@ -95,13 +95,13 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
         StringComparer.Ordinal
     );
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Log_AtDebugLevel_ContainsNoSecrets()
     {
         await using var server = await ApiProcess.StartAsync(
-            Cancel,
+            Cancellation,
             "--Logging:LogLevel:Default",
             "Debug",
             "--Logging:LogLevel:Microsoft",
@@ -114,12 +114,15 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
         using var client = server.CreateClient();
         foreach (var route in Routes.GetAll(api).Where(route => !s_exemptRoutes.Contains(route.Pattern)))
         {
-            using var request = new HttpRequestMessage(new HttpMethod(route.Method), route.Fill(ValueOf));
+            using var request = new HttpRequestMessage(
+                new HttpMethod(route.Method),
+                route.FillParameters(GetSampleValue)
+            );
             request.Content = route.Method is "GET" ? null : new StringContent("{}", Encoding.UTF8, "application/json");
-            using var response = await client.SendAsync(request, Cancel);
+            using var response = await client.SendAsync(request, Cancellation);
         }
 
-        using var last = await client.GetAsync("/nothing/the-last-line".ToUri(), Cancel);
+        using var last = await client.GetAsync("/nothing/the-last-line".ToUri(), Cancellation);
         await Eventually.TrueAsync(() => server.Output.Contains("the-last-line", StringComparison.Ordinal));
 
         var lines = server.Output.Split('\n');
@@ -132,7 +135,7 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
             )
         );
 
-        static string ValueOf(string parameter)
+        static string GetSampleValue(string parameter)
         {
             if (s_secretParameters.TryGetValue(parameter, out var value))
             {

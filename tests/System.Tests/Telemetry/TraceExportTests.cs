@@ -5,35 +5,35 @@ namespace Actors.SystemTests.Telemetry;
 /// <summary>Tests trace export for one process on SQLite. Deploy.Tests covers a cluster.</summary>
 public sealed class TraceExportTests
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Scans_ThatShareACommit_EachHaveATraceDownToTheSqlStatement_WithoutSecrets()
+    public async Task Traces_OfScansCommittedTogether_EachReachTheSqlStatementAndContainNoSecrets()
     {
         await using var collector = await TraceCollector.StartAsync();
-        var metrics = $"127.0.0.1:{LoopbackPorts.Next()}";
+        var metrics = $"127.0.0.1:{LoopbackPorts.Allocate()}";
         await using var api = await ApiProcess.StartAsync(
-            Cancel,
-            [.. collector.Settings, $"--Prometheus:Listen={metrics}"]
+            Cancellation,
+            [.. collector.ExporterArguments, $"--Prometheus:Listen={metrics}"]
         );
         using var client = api.CreateClient();
         Assert.Matches(
             "actors_tallying_scans_total.*Unconfirmed.* 0",
-            await client.GetStringAsync(new Uri($"http://{metrics}/metrics"), Cancel)
+            await client.GetStringAsync(new Uri($"http://{metrics}/metrics"), Cancellation)
         );
         Assert.Equal(
             HttpStatusCode.NotFound,
-            (await client.GetAsync("/metrics?access_token=act_secret".ToUri(), Cancel)).StatusCode
+            (await client.GetAsync("/metrics?access_token=act_secret".ToUri(), Cancellation)).StatusCode
         );
         (
-            await client.PutAsJsonAsync("/api/campaigns/secret-party", new { name = "Door" }, Cancel)
+            await client.PutAsJsonAsync("/api/campaigns/secret-party", new { name = "Door" }, Cancellation)
         ).EnsureSuccessStatusCode();
         var people = Enumerable
-            .Range(0, RequestSampler.MaxChildren + 20)
+            .Range(0, RequestSampler.MaxChildSpans + 20)
             .Select(_ => new { uuid = Guid.NewGuid(), data = new { name = "Lovelace" } })
             .ToList();
         (
-            await client.PostAsJsonAsync("/api/campaigns/secret-party/certificates", people, Cancel)
+            await client.PostAsJsonAsync("/api/campaigns/secret-party/certificates", people, Cancellation)
         ).EnsureSuccessStatusCode();
 
         await Task.WhenAll(
@@ -46,7 +46,7 @@ public sealed class TraceExportTests
                         await client.PostAsJsonAsync(
                             $"/qrcode/secret-party/save-reader/{reader}",
                             new { name = "Door", tally = true },
-                            Cancel
+                            Cancellation
                         )
                     ).EnsureSuccessStatusCode();
                     var scan = new
@@ -59,14 +59,19 @@ public sealed class TraceExportTests
                         await client.PostAsJsonAsync(
                             $"/pointage/?uuid={reader}",
                             new { events = new[] { scan } },
-                            Cancel
+                            Cancellation
                         )
                     ).EnsureSuccessStatusCode();
                 })
         );
 
-        var paths = await collector.WaitForPathsAsync("POST /pointage", "INSERT INTO tally_event", 12, Cancel);
-        Assert.Equal(12, paths.DistinctBy(path => path[^1].Trace).Count());
+        var paths = await collector.WaitForSpanPathsAsync(
+            "POST /pointage",
+            "INSERT INTO tally_event",
+            12,
+            Cancellation
+        );
+        Assert.Equal(12, paths.DistinctBy(path => path[^1].TraceId).Count());
         Assert.All(paths, path =>
             Assert.Matches(
                 "IReaderGrain.*ICertificateGrain.*SQL write$",
@@ -75,13 +80,13 @@ public sealed class TraceExportTests
         );
         // The sampler limits the number of child spans per span. Allow one extra, because the span that writes the
         // audit record does not count towards that limit.
-        var maxChildren = collector.Spans.CountBy(span => span.Parent).Max(children => children.Value);
-        Assert.InRange(maxChildren, RequestSampler.MaxChildren, RequestSampler.MaxChildren + 1);
-        Assert.All(collector.Spans.Where(span => span.Parent is ""), root =>
+        var maxChildren = collector.Spans.CountBy(span => span.ParentId).Max(children => children.Value);
+        Assert.InRange(maxChildren, RequestSampler.MaxChildSpans, RequestSampler.MaxChildSpans + 1);
+        Assert.All(collector.Spans.Where(span => span.ParentId is ""), root =>
             Assert.Matches("^(GET$|PUT /|POST /)", root.Name)
         );
         Assert.All(collector.Spans, span =>
-            Assert.DoesNotMatch("[0-9a-f]{8}-?[0-9a-f]{4}-?4[0-9a-f]{3}|secret-party|act_|Lovelace", span.Text)
+            Assert.DoesNotMatch("[0-9a-f]{8}-?[0-9a-f]{4}-?4[0-9a-f]{3}|secret-party|act_|Lovelace", span.RawText)
         );
     }
 }

@@ -9,7 +9,7 @@ internal sealed class BiDiConnection : IAsyncDisposable
     private readonly ClientWebSocket _socket = new();
     private readonly ConcurrentDictionary<int, TaskCompletionSource<JsonNode>> _pendingCommands = new();
     private readonly SemaphoreSlim _sendLock = new(1, 1);
-    private Task _listening = Task.CompletedTask;
+    private Task _receiveLoop = Task.CompletedTask;
     private int _lastCommandId;
 
     private BiDiConnection() { }
@@ -18,7 +18,7 @@ internal sealed class BiDiConnection : IAsyncDisposable
     {
         var connection = new BiDiConnection();
         await connection._socket.ConnectAsync(address, cancellationToken);
-        connection._listening = connection.ListenAsync();
+        connection._receiveLoop = connection.ListenAsync();
         return connection;
     }
 
@@ -53,7 +53,7 @@ internal sealed class BiDiConnection : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         _socket.Abort();
-        await _listening;
+        await _receiveLoop;
         _socket.Dispose();
         _sendLock.Dispose();
     }

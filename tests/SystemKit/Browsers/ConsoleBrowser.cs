@@ -13,12 +13,12 @@ public sealed class ConsoleBrowser : IAsyncDisposable
 
     public IPage Page { get; }
 
-    public ILocator Main => Page.Locator("main");
+    public ILocator MainContent => Page.Locator("main");
 
     public ILocator Dialog => Page.Locator("dialog[open]");
 
     /// <summary>The status message about the last action.</summary>
-    public ILocator Notice => Page.Locator("#notice");
+    public ILocator StatusNotice => Page.Locator("#notice");
 
     /// <summary>The open dialog or, if there is none, the page's main content.</summary>
     private ILocator ActiveArea => Page.Locator("dialog[open], main:not(:has(dialog))");
@@ -50,10 +50,10 @@ public sealed class ConsoleBrowser : IAsyncDisposable
             );
         }
 
-        var desk = new ConsoleBrowser(await context.NewPageAsync());
-        await desk.Page.GotoAsync(path);
-        await desk.Main.WaitForAsync();
-        return desk;
+        var browser = new ConsoleBrowser(await context.NewPageAsync());
+        await browser.Page.GotoAsync(path);
+        await browser.MainContent.WaitForAsync();
+        return browser;
     }
 
     /// <summary>Locates the form field that has exactly this label.</summary>
@@ -61,23 +61,23 @@ public sealed class ConsoleBrowser : IAsyncDisposable
         ActiveArea.GetByLabel(label, new() { Exact = true }).And(Page.Locator("input, select, textarea"));
 
     /// <summary>Locates the table rows that contain a text.</summary>
-    public ILocator Row(string text = "") => Main.Locator("tbody tr").Filter(new() { HasText = text });
+    public ILocator Row(string text = "") => MainContent.Locator("tbody tr").Filter(new() { HasText = text });
 
     /// <summary>Locates the value (<c>dd</c>) that a description list shows for the given label (<c>dt</c>).</summary>
-    public ILocator Value(string name) => Main.Locator($"dt:text-is(\"{name}\") + dd");
+    public ILocator DetailValue(string name) => MainContent.Locator($"dt:text-is(\"{name}\") + dd");
 
     /// <summary>Clicks the button or link with exactly this text.</summary>
-    public Task ClickAsync(string words, ILocator? within = null) =>
+    public Task ClickAsync(string text, ILocator? within = null) =>
         (within ?? ActiveArea)
-            .GetByRole(AriaRole.Button, new() { Name = words, Exact = true })
-            .Or((within ?? ActiveArea).GetByRole(AriaRole.Link, new() { Name = words, Exact = true }))
+            .GetByRole(AriaRole.Button, new() { Name = text, Exact = true })
+            .Or((within ?? ActiveArea).GetByRole(AriaRole.Link, new() { Name = text, Exact = true }))
             .ClickAsync();
 
     /// <summary>Follows a link in the menu.</summary>
-    public Task ClickMenuAsync(string words) => ClickAsync(words, Page.Locator("#menu"));
+    public Task ClickMenuAsync(string text) => ClickAsync(text, Page.Locator("#menu"));
 
     /// <summary>Submits or confirms the open dialog and waits until it has closed.</summary>
-    public async Task SubmitAsync()
+    public async Task SubmitDialogAsync()
     {
         await Dialog.Locator("[type=submit]").ClickAsync();
         await Expect(Dialog.Locator("form")).ToHaveTextAsync(Array.Empty<string>());
@@ -89,7 +89,8 @@ public sealed class ConsoleBrowser : IAsyncDisposable
     public async Task ChooseFileAsync(string name, byte[] content)
     {
         await Page.WaitForFunctionAsync("() => document.querySelector('[type=file]')?._blazorInputFileNextFileId >= 0");
-        await Main.Locator("[type=file]")
+        await MainContent
+            .Locator("[type=file]")
             .SetInputFilesAsync(
                 new FilePayload
                 {
@@ -101,9 +102,9 @@ public sealed class ConsoleBrowser : IAsyncDisposable
     }
 
     /// <summary>Clicks a button or link and returns the downloaded file.</summary>
-    public async Task<byte[]> DownloadAsync(string words, ILocator? within = null)
+    public async Task<byte[]> DownloadAsync(string text, ILocator? within = null)
     {
-        var download = await Page.RunAndWaitForDownloadAsync(() => ClickAsync(words, within));
+        var download = await Page.RunAndWaitForDownloadAsync(() => ClickAsync(text, within));
         return await File.ReadAllBytesAsync(await download.PathAsync());
     }
 

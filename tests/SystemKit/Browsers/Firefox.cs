@@ -17,7 +17,7 @@ public sealed partial class Firefox : IAsyncDisposable
     /// <summary>
     /// Preferences that save CPU time by disabling spare processes, built-in pages and background services.
     /// </summary>
-    private const string LeanSettings = """
+    private const string LowCpuSettings = """
         user_pref("dom.ipc.processPrelaunch.enabled", false);
         user_pref("fission.autostart", false);
         user_pref("dom.ipc.processCount", 1);
@@ -46,14 +46,14 @@ public sealed partial class Firefox : IAsyncDisposable
     private static readonly TimeSpan s_waitTimeout = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(50);
 
-    private readonly string _profile = Directory.CreateTempSubdirectory("actors-firefox-").FullName;
+    private readonly string _profileFolder = Directory.CreateTempSubdirectory("actors-firefox-").FullName;
     private readonly Process _process;
     private BiDiConnection _connection = null!;
-    private string _page = "";
+    private string _tabContextId = "";
 
     private Firefox(string program, int port, string settings)
     {
-        File.WriteAllText(Path.Combine(_profile, "user.js"), $"{CommonSettings}\n{LeanSettings}\n{settings}");
+        File.WriteAllText(Path.Combine(_profileFolder, "user.js"), $"{CommonSettings}\n{LowCpuSettings}\n{settings}");
         _process = Process.Start(
             new ProcessStartInfo(
                 program,
@@ -63,7 +63,7 @@ public sealed partial class Firefox : IAsyncDisposable
                     "--remote-allow-system-access",
                     $"--remote-debugging-port={port}",
                     "--profile",
-                    _profile,
+                    _profileFolder,
                 ]
             )
             {
@@ -84,14 +84,14 @@ public sealed partial class Firefox : IAsyncDisposable
     /// <param name="cancellationToken">Cancels the wait.</param>
     public static Task<Firefox> StartAsync(int pushPort, CancellationToken cancellationToken)
     {
-        Require();
+        RequireInstalled();
         return ConnectAsync(new Firefox(ProgramPath, port: 0, BuildPushSettings(pushPort)), cancellationToken);
     }
 
     /// <summary>
     /// Skips the test unless Firefox is installed or the FIREFOX environment variable holds its path.
     /// </summary>
-    public static void Require()
+    public static void RequireInstalled()
     {
         if (Environment.GetEnvironmentVariable("FIREFOX") is null)
         {
@@ -102,8 +102,8 @@ public sealed partial class Firefox : IAsyncDisposable
     /// <summary>Starts Firefox as a phone on a Wi-Fi network, with camera access granted.</summary>
     public static async Task<Firefox> StartOnWifiAsync(WifiHost host)
     {
-        Require();
-        var port = LoopbackPorts.Next();
+        RequireInstalled();
+        var port = LoopbackPorts.Allocate();
         await host.ExposePortAsync(port);
         var firefox = await ConnectAsync(
             new Firefox(await host.CreateLauncherAsync(ProgramPath), port, CameraSettings),
@@ -113,7 +113,7 @@ public sealed partial class Firefox : IAsyncDisposable
             "browsingContext.setViewport",
             new JsonObject
             {
-                ["context"] = firefox._page,
+                ["context"] = firefox._tabContextId,
                 ["viewport"] = new JsonObject { ["width"] = 360, ["height"] = 740 },
             }
         );
@@ -141,7 +141,7 @@ public sealed partial class Firefox : IAsyncDisposable
                 "session.new",
                 new JsonObject { ["capabilities"] = new JsonObject() }
             );
-            firefox._page = (string)
+            firefox._tabContextId = (string)
                 (await firefox._connection.SendCommandAsync("browsingContext.getTree", []))["contexts"]![0]![
                     "context"
                 ]!;
@@ -172,7 +172,7 @@ public sealed partial class Firefox : IAsyncDisposable
             "browsingContext.navigate",
             new JsonObject
             {
-                ["context"] = _page,
+                ["context"] = _tabContextId,
                 ["url"] = url,
                 ["wait"] = "complete",
             }
@@ -190,18 +190,18 @@ public sealed partial class Firefox : IAsyncDisposable
     /// Evaluates a JavaScript expression in the page as if a user gesture had triggered it. Awaits the result and
     /// returns it as a string.
     /// </summary>
-    public Task<string?> EvaluateAsync(string expression) => EvaluateAsync(_page, expression);
+    public Task<string?> EvaluateAsync(string expression) => EvaluateAsync(_tabContextId, expression);
 
     /// <summary>Waits until the first element that matches a selector is visible, then clicks it.</summary>
     public Task ClickAsync(string selector) =>
-        UntilAsync(
+        WaitForValueAsync(
             $"(() => {{ const found = document.querySelector('{selector}'); "
                 + "if (!found || !found.checkVisibility()) return 'no'; found.click(); return 'yes'; })()",
             "yes"
         );
 
     /// <summary>Waits until a JavaScript expression evaluates to the expected string.</summary>
-    public async Task UntilAsync(string expression, string expected)
+    public async Task WaitForValueAsync(string expression, string expected)
     {
         var startedAt = TimeProvider.System.GetTimestamp();
         while (await EvaluateAsync(expression) is var found && found != expected)
@@ -257,7 +257,7 @@ public sealed partial class Firefox : IAsyncDisposable
         _process.Kill(entireProcessTree: true);
         await _process.WaitForExitAsync();
         _process.Dispose();
-        Directory.Delete(_profile, recursive: true);
+        Directory.Delete(_profileFolder, recursive: true);
     }
 
     private static string BuildPushSettings(int pushPort) =>

@@ -29,12 +29,12 @@ internal static class SharedBrowser
     private static async Task<IBrowser> LaunchAsync()
     {
         Assertions.SetDefaultExpectTimeout(Phone.TimeoutMs);
-        var playwright = await Phone.GetDriverAsync();
+        var playwright = await Phone.GetPlaywrightAsync();
         return await playwright.Chromium.LaunchAsync(
             new()
             {
                 ExecutablePath = Phone.HeadlessShellPath,
-                Args = [.. Phone.GetArguments(cameras: 0), .. Phone.NoLocalNetworkArguments],
+                Args = [.. Phone.GetChromiumArguments(cameras: 0), .. Phone.NoLocalNetworkArguments],
             }
         );
     }

@@ -18,19 +18,19 @@ namespace Actors.SystemKit;
 public sealed class Document(string name, string? folder = null) : IAsyncDisposable
 {
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(9);
-    private readonly List<CommandBlock> _remainingBlocks = [.. new MarkdownFile(name).Blocks];
-    private readonly DirectoryInfo _temporary = CreateTemporaryFolder();
-    private readonly Dictionary<string, string> _exported = [];
+    private readonly List<CommandBlock> _remainingBlocks = [.. new MarkdownFile(name).CommandBlocks];
+    private readonly DirectoryInfo _temporaryFolder = CreateTemporaryFolder();
+    private readonly Dictionary<string, string> _exportedVariables = [];
     private Process? _bash;
 
-    public string Folder => folder ?? _temporary.CreateSubdirectory("work").FullName;
+    public string Folder => folder ?? _temporaryFolder.CreateSubdirectory("work").FullName;
 
     /// <summary>Environment variables that are exported before the next command.</summary>
     public IDictionary<string, string> Variables { get; } = new Dictionary<string, string>();
 
     /// <summary>
     /// Maps example values in the commands, such as a host name, to the values that the test uses.
-    /// <see cref="CommandList"/> reports each replacement.
+    /// <see cref="ExecutedCommandsReport"/> reports each replacement.
     /// </summary>
     public IDictionary<string, string> Replacements { get; } = new Dictionary<string, string>();
 
@@ -45,7 +45,7 @@ public sealed class Document(string name, string? folder = null) : IAsyncDisposa
         RunAsync([.. _remainingBlocks], cancellationToken);
 
     /// <summary>Runs the remaining blocks that come before a heading.</summary>
-    public Task<string> RunUntilAsync(string section, CancellationToken cancellationToken) =>
+    public Task<string> RunUpToSectionAsync(string section, CancellationToken cancellationToken) =>
         RunAsync(_remainingBlocks[.._remainingBlocks.IndexOf(GetRemainingBlocks(section)[0])], cancellationToken);
 
     /// <summary>Runs the remaining blocks under a heading.</summary>
@@ -53,7 +53,7 @@ public sealed class Document(string name, string? folder = null) : IAsyncDisposa
         RunAsync(GetRemainingBlocks(section), cancellationToken);
 
     /// <summary>Runs the next block under a heading.</summary>
-    public Task<string> RunNextAsync(string section, CancellationToken cancellationToken) =>
+    public Task<string> RunNextBlockAsync(string section, CancellationToken cancellationToken) =>
         RunAsync(GetRemainingBlocks(section)[..1], cancellationToken);
 
     /// <summary>
@@ -64,7 +64,7 @@ public sealed class Document(string name, string? folder = null) : IAsyncDisposa
 
     /// <summary>Runs extra commands in the document's bash session. If one of them fails, the test fails.</summary>
     public Task<string> RunCommandsAsync(string commands, CancellationToken cancellationToken) =>
-        SendAsync($"the test of {name}", commands, cancellationToken);
+        RunInSessionAsync($"the test of {name}", commands, cancellationToken);
 
     public async ValueTask DisposeAsync()
     {
@@ -75,8 +75,8 @@ public sealed class Document(string name, string? folder = null) : IAsyncDisposa
             _bash.Dispose();
         }
 
-        _temporary.Delete(recursive: true);
-        CommandList.Write();
+        _temporaryFolder.Delete(recursive: true);
+        ExecutedCommandsReport.WriteReport();
     }
 
     private static DirectoryInfo CreateTemporaryFolder()
@@ -85,7 +85,7 @@ public sealed class Document(string name, string? folder = null) : IAsyncDisposa
         return Directory.CreateTempSubdirectory("actors-document-");
     }
 
-    private static string Quote(string text) => $"'{text.Replace("'", @"'\''", StringComparison.Ordinal)}'";
+    private static string QuoteForShell(string text) => $"'{text.Replace("'", @"'\''", StringComparison.Ordinal)}'";
 
     private List<CommandBlock> GetRemainingBlocks(string section)
     {
@@ -109,7 +109,7 @@ public sealed class Document(string name, string? folder = null) : IAsyncDisposa
             var commands = replaced.Aggregate(block.Commands, (text, pair) =>
                 text.Replace(pair.Key, pair.Value, StringComparison.Ordinal)
             );
-            var output = await SendAsync(block.Location, commands, cancellationToken);
+            var output = await RunInSessionAsync(block.Location, commands, cancellationToken);
             if (block.FindMissingOutput(output) is { } missing)
             {
                 throw new InvalidOperationException(
@@ -117,7 +117,7 @@ public sealed class Document(string name, string? folder = null) : IAsyncDisposa
                 );
             }
 
-            CommandList.Record(block, replaced.Select(pair => pair.Key));
+            ExecutedCommandsReport.RecordExecution(block, replaced.Select(pair => pair.Key));
             _remainingBlocks.Remove(block);
             outputs.Add(output);
         }
@@ -125,16 +125,22 @@ public sealed class Document(string name, string? folder = null) : IAsyncDisposa
         return string.Join('\n', outputs);
     }
 
-    private async Task<string> SendAsync(string location, string commands, CancellationToken cancellationToken)
+    private async Task<string> RunInSessionAsync(string location, string commands, CancellationToken cancellationToken)
     {
-        _bash ??= await StartAsync(cancellationToken);
-        foreach (var (variable, value) in Variables.Except(_exported).ToList())
+        _bash ??= await StartBashAsync(cancellationToken);
+        foreach (var (variable, value) in Variables.Except(_exportedVariables).ToList())
         {
-            _exported[variable] = value;
-            await _bash.StandardInput.WriteLineAsync($"export {variable}={Quote(value)}".AsMemory(), cancellationToken);
+            _exportedVariables[variable] = value;
+            await _bash.StandardInput.WriteLineAsync(
+                $"export {variable}={QuoteForShell(value)}".AsMemory(),
+                cancellationToken
+            );
         }
 
-        await _bash.StandardInput.WriteLineAsync($"_run {Quote(commands)} </dev/null".AsMemory(), cancellationToken);
+        await _bash.StandardInput.WriteLineAsync(
+            $"_run {QuoteForShell(commands)} </dev/null".AsMemory(),
+            cancellationToken
+        );
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         timeout.CancelAfter(s_timeout);
         var lines = new List<string>();
@@ -160,14 +166,14 @@ public sealed class Document(string name, string? folder = null) : IAsyncDisposa
         );
     }
 
-    private async Task<Process> StartAsync(CancellationToken cancellationToken)
+    private async Task<Process> StartBashAsync(CancellationToken cancellationToken)
     {
         var prelude = await File.ReadAllTextAsync(
             Repository.PathOf("tests/SystemKit/Documents/session.sh"),
             cancellationToken
         );
         var programs =
-            $"_program api {Quote(Programs.PathOf(Programs.Api))}; _program silo {Quote(Programs.PathOf(Programs.Silo))}";
+            $"_program api {QuoteForShell(Programs.GetAssemblyPath(Programs.Api))}; _program silo {QuoteForShell(Programs.GetAssemblyPath(Programs.Silo))}";
         var bash = Process.Start(
             new ProcessStartInfo("bash", ["-c", $"exec {BashCommand} 2>&1"])
             {
@@ -178,7 +184,7 @@ public sealed class Document(string name, string? folder = null) : IAsyncDisposa
             }
         )!;
         await bash.StandardInput.WriteLineAsync(
-            $"_state={Quote(_temporary.FullName)}/session\n{prelude}{programs}".AsMemory(),
+            $"_state={QuoteForShell(_temporaryFolder.FullName)}/session\n{prelude}{programs}".AsMemory(),
             cancellationToken
         );
         return bash;

@@ -13,7 +13,7 @@ namespace Actors.SystemKit;
 /// </summary>
 public sealed class BrowserPushService : IAsyncDisposable
 {
-    private const string Protocol = "push-notification";
+    private const string WebSocketSubProtocol = "push-notification";
     private const string EndpointPrefix = "/wpush/";
     private const int MaxMessageBytes = 64 << 10;
     private const int DispatchedAckCode = 100;
@@ -23,14 +23,14 @@ public sealed class BrowserPushService : IAsyncDisposable
     );
     private readonly SemaphoreSlim _sendLock = new(1, 1);
     private WebApplication? _app;
-    private WebSocket? _browser;
+    private WebSocket? _browserSocket;
     private string _browserId = NewId();
-    private int _version;
+    private int _lastMessageVersion;
 
     private BrowserPushService() { }
 
     /// <summary>The service's port on 127.0.0.1.</summary>
-    public int Port { get; } = LoopbackPorts.Next();
+    public int Port { get; } = LoopbackPorts.Allocate();
 
     /// <summary>Whether the browser is prevented from connecting. Messages are queued meanwhile.</summary>
     public bool AreConnectionsBlocked { get; private set; }
@@ -55,7 +55,7 @@ public sealed class BrowserPushService : IAsyncDisposable
         service._app = builder.Build();
         service._app.UseWebSockets();
         service._app.MapPost(EndpointPrefix + "{channel}", service.AcceptMessageAsync);
-        service._app.Map("/", service.ServeAsync);
+        service._app.Map("/", service.HandleWebSocketAsync);
         await service._app.StartAsync();
         return service;
     }
@@ -66,7 +66,7 @@ public sealed class BrowserPushService : IAsyncDisposable
     public void BlockConnections()
     {
         AreConnectionsBlocked = true;
-        _browser?.Abort();
+        _browserSocket?.Abort();
     }
 
     /// <summary>Allows the browser to connect again.</summary>
@@ -79,14 +79,14 @@ public sealed class BrowserPushService : IAsyncDisposable
     {
         _browserId = NewId();
         _queuedMessages.Clear();
-        _browser?.Abort();
+        _browserSocket?.Abort();
     }
 
     public async ValueTask DisposeAsync()
     {
         if (_app is { } app)
         {
-            _browser?.Abort();
+            _browserSocket?.Abort();
             using var now = new CancellationTokenSource(TimeSpan.Zero);
             await app.StopAsync(now.Token);
             await app.DisposeAsync();
@@ -107,7 +107,7 @@ public sealed class BrowserPushService : IAsyncDisposable
             return;
         }
 
-        var proof = VapidProof.Read(
+        var proof = VapidHeader.ParseAndValidate(
             http.Request.Headers.Authorization,
             $"http://127.0.0.1:{Port}",
             TimeProvider.System.GetUtcNow()
@@ -120,7 +120,7 @@ public sealed class BrowserPushService : IAsyncDisposable
         }
 
         AcceptedCount++;
-        var version = Interlocked.Increment(ref _version).ToString(CultureInfo.InvariantCulture);
+        var version = Interlocked.Increment(ref _lastMessageVersion).ToString(CultureInfo.InvariantCulture);
         var message = new JsonObject
         {
             ["messageType"] = "notification",
@@ -135,7 +135,7 @@ public sealed class BrowserPushService : IAsyncDisposable
         await SendAsync(message);
     }
 
-    private async Task ServeAsync(HttpContext http)
+    private async Task HandleWebSocketAsync(HttpContext http)
     {
         if (AreConnectionsBlocked || !http.WebSockets.IsWebSocketRequest)
         {
@@ -143,8 +143,8 @@ public sealed class BrowserPushService : IAsyncDisposable
             return;
         }
 
-        using var browser = await http.WebSockets.AcceptWebSocketAsync(Protocol);
-        _browser = browser;
+        using var browser = await http.WebSockets.AcceptWebSocketAsync(WebSocketSubProtocol);
+        _browserSocket = browser;
         var buffer = new byte[MaxMessageBytes];
         try
         {
@@ -208,7 +208,7 @@ public sealed class BrowserPushService : IAsyncDisposable
                 );
                 break;
             case "ack":
-                request["updates"]!.AsArray().ToList().ForEach(update => Acknowledge(update!));
+                request["updates"]!.AsArray().ToList().ForEach(update => HandleAcknowledgement(update!));
                 break;
             case "nack":
                 Errors.Enqueue(request.ToJsonString());
@@ -222,7 +222,7 @@ public sealed class BrowserPushService : IAsyncDisposable
         }
     }
 
-    private void Acknowledge(JsonNode update)
+    private void HandleAcknowledgement(JsonNode update)
     {
         if ((int?)update["code"] == DispatchedAckCode)
         {
@@ -255,7 +255,7 @@ public sealed class BrowserPushService : IAsyncDisposable
         await _sendLock.WaitAsync();
         try
         {
-            if (_browser is { State: WebSocketState.Open } browser)
+            if (_browserSocket is { State: WebSocketState.Open } browser)
             {
                 await browser.SendAsync(
                     JsonSerializer.SerializeToUtf8Bytes(message),

@@ -5,7 +5,7 @@ namespace Actors.SystemKit;
 /// <summary>Inspects a PDF with Poppler: extracts its text, renders its pages and reads its QR codes.</summary>
 public sealed class Printout(byte[] pdf)
 {
-    private const string DecodeScript = """
+    private const string DecodeQrCodesScript = """
         const { readFileSync } = require('node:fs');
         const zxing = require('zxing-wasm/reader');
         zxing.prepareZXingModule({ overrides: { wasmBinary: readFileSync(require.resolve('zxing-wasm/reader/zxing_reader.wasm')) } });
@@ -33,7 +33,7 @@ public sealed class Printout(byte[] pdf)
             );
         }
 
-        return JsonSerializer.Deserialize<string[]>(await RunAsync(picture, "node", "-e", DecodeScript))!;
+        return JsonSerializer.Deserialize<string[]>(await RunAsync(picture, "node", "-e", DecodeQrCodesScript))!;
     }
 
     /// <summary>

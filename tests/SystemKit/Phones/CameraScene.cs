@@ -1,8 +1,8 @@
 namespace Actors.SystemKit;
 
 /// <summary>
-/// A segment of a fake camera's video: a QR code, or a blank background when <see cref="Text"/> is null.
+/// A segment of a fake camera's video: a QR code, or a blank background when <see cref="QrText"/> is null.
 /// </summary>
-/// <param name="Text">The QR code's text.</param>
+/// <param name="QrText">The QR code's text.</param>
 /// <param name="Seconds">The segment's duration.</param>
-public sealed record CameraScene(string? Text, double Seconds);
+public sealed record CameraScene(string? QrText, double Seconds);

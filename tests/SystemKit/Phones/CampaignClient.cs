@@ -6,14 +6,14 @@ public sealed class CampaignClient(HttpClient admin, string campaign) : IDisposa
     private readonly HttpClient _client = admin;
 
     /// <summary>Creates the campaign.</summary>
-    public static Task<CampaignClient> OpenAsync(
+    public static Task<CampaignClient> CreateAsync(
         ApiProcess api,
         string campaign,
         CancellationToken cancellationToken
-    ) => OpenAsync(api.CreateClient(), campaign, cancellationToken);
+    ) => CreateAsync(api.CreateClient(), campaign, cancellationToken);
 
     /// <summary>Creates the campaign. Disposing the result also disposes <paramref name="admin"/>.</summary>
-    public static async Task<CampaignClient> OpenAsync(
+    public static async Task<CampaignClient> CreateAsync(
         HttpClient admin,
         string campaign,
         CancellationToken cancellationToken

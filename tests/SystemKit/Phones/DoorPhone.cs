@@ -5,10 +5,10 @@ namespace Actors.SystemKit;
 /// </summary>
 public sealed class DoorPhone : IAsyncDisposable
 {
-    private readonly Uri _address;
+    private readonly Uri _readerUrl;
     private Firefox? _firefox;
 
-    private DoorPhone(WifiHost host, Uri address) => (Host, _address) = (host, address);
+    private DoorPhone(WifiHost host, Uri address) => (Host, _readerUrl) = (host, address);
 
     public WifiHost Host { get; }
 
@@ -36,7 +36,7 @@ public sealed class DoorPhone : IAsyncDisposable
             }
 
             await phone.LoadAsync();
-            await phone.UntilAsync(
+            await phone.WaitUntilAsync(
                 "navigator.serviceWorker.controller && performance.getEntriesByType('resource').some(({ name }) => name.includes('/pointage/readers'))"
             );
             return phone;
@@ -70,7 +70,7 @@ public sealed class DoorPhone : IAsyncDisposable
     }
 
     /// <summary>Waits until a JavaScript expression is true in the page.</summary>
-    public async Task UntilAsync(string condition)
+    public async Task WaitUntilAsync(string condition)
     {
         var startedAt = TimeProvider.System.GetTimestamp();
         while (await EvaluateAsync($"!!({condition})") != "true")
@@ -88,14 +88,14 @@ public sealed class DoorPhone : IAsyncDisposable
 
     /// <summary>Waits until an element is visible and contains the text.</summary>
     public Task ExpectTextAsync(string id, string text) =>
-        UntilAsync(
+        WaitUntilAsync(
             $"{BuildElementScript(id)}.checkVisibility() && {BuildElementScript(id)}.innerText.includes({JsonSerializer.Serialize(text)})"
         );
 
     /// <summary>Taps an element once it is visible.</summary>
     public async Task TapAsync(string id)
     {
-        await UntilAsync($"{BuildElementScript(id)}.checkVisibility()");
+        await WaitUntilAsync($"{BuildElementScript(id)}.checkVisibility()");
         await EvaluateAsync($"{BuildElementScript(id)}.click()");
     }
 
@@ -103,8 +103,8 @@ public sealed class DoorPhone : IAsyncDisposable
     /// Types a QR code's text as a handheld scanner does. Returns the kind and the text of the scan result, such as
     /// "first: …".
     /// </summary>
-    /// <param name="picture">The name under which to save a screenshot of the result, or null for none.</param>
-    public async Task<string> ScanAsync(string code, string? picture = null)
+    /// <param name="screenshotName">The name under which to save a screenshot of the result, or null for none.</param>
+    public async Task<string> ScanAsync(string code, string? screenshotName = null)
     {
         var answer = await EvaluateAsync(
             $$"""
@@ -116,7 +116,7 @@ public sealed class DoorPhone : IAsyncDisposable
             })
             """
         );
-        await SaveScreenshotAsync(picture);
+        await SaveScreenshotAsync(screenshotName);
         await EvaluateAsync(
             $"new Promise(resolve => {{ const answer = {BuildElementScript("answer")}; if (!answer.open) resolve(); answer.onclose = resolve; answer.close(); }})"
         );
@@ -128,11 +128,11 @@ public sealed class DoorPhone : IAsyncDisposable
     /// </summary>
     public async Task ScanScreenOfAsync(DoorPhone other)
     {
-        await other.UntilAsync("document.querySelector('#pairing-code svg')?.checkVisibility()");
+        await other.WaitUntilAsync("document.querySelector('#pairing-code svg')?.checkVisibility()");
         var drawing = await other.EvaluateAsync(
             "JSON.stringify([document.querySelector('#pairing-code svg').viewBox.baseVal.width, document.querySelector('#pairing-code path').getAttribute('d')])"
         );
-        await UntilAsync($"{BuildElementScript("panel-scan")}.dataset.camera === 'on'");
+        await WaitUntilAsync($"{BuildElementScript("panel-scan")}.dataset.camera === 'on'");
         await EvaluateAsync(
             $$"""
             (([modules, path]) => {
@@ -154,7 +154,7 @@ public sealed class DoorPhone : IAsyncDisposable
             })({{drawing}})
             """
         );
-        await UntilAsync(
+        await WaitUntilAsync(
             $"!{BuildElementScript("pairing")}.hidden && !['starting', 'scan', 'again', 'no-network'].includes({BuildElementScript("pairing")}.dataset.state)"
         );
     }
@@ -204,7 +204,7 @@ public sealed class DoorPhone : IAsyncDisposable
     /// <see cref="WatchSpareConnectionsAsync"/> first.
     /// </summary>
     public Task WaitForSpareConnectionsAsync() =>
-        UntilAsync(
+        WaitUntilAsync(
             """
             (() => {
               const open = [...watchedChannels].filter(([channel]) => channel.readyState === 'open').map(([, spares]) => spares);
@@ -229,8 +229,8 @@ public sealed class DoorPhone : IAsyncDisposable
 
     private async Task LoadAsync()
     {
-        await (Chromium?.Page.GotoAsync(_address.ToString()) ?? _firefox!.GoToAsync(_address.ToString()));
-        await UntilAsync($"{BuildElementScript("panel-scan")}.dataset.camera === 'on'");
+        await (Chromium?.Page.GotoAsync(_readerUrl.ToString()) ?? _firefox!.GoToAsync(_readerUrl.ToString()));
+        await WaitUntilAsync($"{BuildElementScript("panel-scan")}.dataset.camera === 'on'");
         await StopCameraAsync();
     }
 }

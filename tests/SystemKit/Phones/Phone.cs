@@ -47,19 +47,19 @@ public sealed class Phone : IAsyncDisposable
     ];
 
     private static readonly Lock s_lock = new();
-    private static Task<IPlaywright>? s_driver;
+    private static Task<IPlaywright>? s_playwright;
 
-    private readonly string _profile = Directory.CreateTempSubdirectory("actors-phone-").FullName;
+    private readonly string _profileFolder = Directory.CreateTempSubdirectory("actors-phone-").FullName;
     private readonly IPlaywright _playwright;
     private readonly WifiHost? _host;
     private IBrowserContext? _browser;
-    private bool _hasProfile;
+    private bool _hasOwnBrowserProcess;
 
     private Phone(IPlaywright playwright, string film, WifiHost? host)
     {
         _playwright = playwright;
         _host = host;
-        VideoPath = Path.Combine(_profile, film);
+        VideoPath = Path.Combine(_profileFolder, film);
     }
 
     /// <summary>The path of the full Chromium browser.</summary>
@@ -96,11 +96,11 @@ public sealed class Phone : IAsyncDisposable
     /// <param name="host">
     /// The phone's connection to a simulated Wi-Fi network. If null, the phone cannot connect to other phones.
     /// </param>
-    public static async Task<Phone> CreateAsync(string film = "film.y4m", WifiHost? host = null)
+    public static async Task<Phone> CreateAsync(string videoFileName = "film.y4m", WifiHost? host = null)
     {
         RequireChromium();
         Assertions.SetDefaultExpectTimeout(TimeoutMs);
-        return new(await GetDriverAsync(), film, host);
+        return new(await GetPlaywrightAsync(), videoFileName, host);
     }
 
     /// <summary>
@@ -117,11 +117,11 @@ public sealed class Phone : IAsyncDisposable
     /// <summary>
     /// Returns the shared Playwright driver. The driver closes all its browsers when the test process exits.
     /// </summary>
-    public static Task<IPlaywright> GetDriverAsync()
+    public static Task<IPlaywright> GetPlaywrightAsync()
     {
         lock (s_lock)
         {
-            return s_driver ??= Playwright.CreateAsync();
+            return s_playwright ??= Playwright.CreateAsync();
         }
     }
 
@@ -133,7 +133,7 @@ public sealed class Phone : IAsyncDisposable
         UsesFullBrowser = true;
         return File.WriteAllTextAsync(
             Path.Combine(
-                Directory.CreateDirectory(Path.Combine(_profile, "chromium", "Default")).FullName,
+                Directory.CreateDirectory(Path.Combine(_profileFolder, "chromium", "Default")).FullName,
                 "Preferences"
             ),
             """{"profile":{"default_content_setting_values":{"cookies":2}}}"""
@@ -154,8 +154,8 @@ public sealed class Phone : IAsyncDisposable
     public async Task OpenAsync(string locale = "fr-FR", int cameras = 1)
     {
         var viewport = new ViewportSize { Width = 360, Height = 740 };
-        _hasProfile = cameras > 0 || _host is not null || UsesFullBrowser;
-        if (_hasProfile)
+        _hasOwnBrowserProcess = cameras > 0 || _host is not null || UsesFullBrowser;
+        if (_hasOwnBrowserProcess)
         {
             _browser = await LaunchAsync(locale, cameras, viewport);
         }
@@ -189,7 +189,7 @@ public sealed class Phone : IAsyncDisposable
 
     /// <summary>Closes the browser; the phone keeps its storage.</summary>
     public Task CloseAsync() =>
-        _hasProfile
+        _hasOwnBrowserProcess
             ? Browser.CloseAsync()
             : throw new InvalidOperationException("A context of the shared browser would lose its storage.");
 
@@ -201,11 +201,11 @@ public sealed class Phone : IAsyncDisposable
             await _browser.CloseAsync();
         }
 
-        Directory.Delete(_profile, recursive: true);
+        Directory.Delete(_profileFolder, recursive: true);
     }
 
     /// <summary>Returns the command-line arguments for a browser with the given number of cameras.</summary>
-    internal static string[] GetArguments(int cameras) =>
+    internal static string[] GetChromiumArguments(int cameras) =>
         [
             "--no-sandbox",
             "--disable-gpu",
@@ -227,7 +227,7 @@ public sealed class Phone : IAsyncDisposable
         var network = _host is null ? NoLocalNetworkArguments : [];
         var program = UsesFullBrowser ? ChromiumPath : HeadlessShellPath;
         return await _playwright.Chromium.LaunchPersistentContextAsync(
-            Path.Combine(_profile, "chromium"),
+            Path.Combine(_profileFolder, "chromium"),
             new()
             {
                 ExecutablePath = _host is null ? program : await _host.CreateLauncherAsync(program),
@@ -237,7 +237,7 @@ public sealed class Phone : IAsyncDisposable
                 HasTouch = true,
                 Locale = locale,
                 Permissions = cameras > 0 ? ["camera"] : [],
-                Args = [.. GetArguments(cameras), .. film, .. network],
+                Args = [.. GetChromiumArguments(cameras), .. film, .. network],
             }
         );
     }

@@ -9,23 +9,23 @@ namespace Actors.SystemKit;
 public sealed class Wifi : IAsyncDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("actors-wifi-").FullName;
-    private readonly string _name = $"actors-{Guid.NewGuid():N}"[..19];
+    private readonly string _bridgeNamespace = $"actors-{Guid.NewGuid():N}"[..19];
     private readonly List<string> _namespaces = [];
     private readonly List<Process> _relays = [];
-    private readonly int _serverPort;
+    private readonly int _apiPort;
 
-    private Wifi(int serverPort) => _serverPort = serverPort;
+    private Wifi(int serverPort) => _apiPort = serverPort;
 
     public static async Task<Wifi> OpenAsync(Uri server)
     {
         Prerequisites.Require(Prerequisite.Network, Prerequisite.Root);
         var wifi = new Wifi(server.Port);
-        wifi._namespaces.Add(wifi._name);
-        await RunAsync(
+        wifi._namespaces.Add(wifi._bridgeNamespace);
+        await RunShellAsync(
             $"""
-            ip netns add {wifi._name} || (echo "Network namespaces need root."; exit 1)
-            ip -n {wifi._name} link add air up type bridge mcast_snooping 0
-            ip -n {wifi._name} address add 192.168.77.1/24 dev air
+            ip netns add {wifi._bridgeNamespace} || (echo "Network namespaces need root."; exit 1)
+            ip -n {wifi._bridgeNamespace} link add air up type bridge mcast_snooping 0
+            ip -n {wifi._bridgeNamespace} address add 192.168.77.1/24 dev air
             """
         );
         return wifi;
@@ -37,23 +37,23 @@ public sealed class Wifi : IAsyncDisposable
         var number = _namespaces.Count;
         var host = new WifiHost(
             this,
-            $"{_name}-{number}",
-            _name,
+            $"{_bridgeNamespace}-{number}",
+            _bridgeNamespace,
             $"port{number}",
             Path.Combine(_folder, $"run{number}")
         );
-        _namespaces.Add(host.Name);
-        await RunAsync(
+        _namespaces.Add(host.NamespaceName);
+        await RunShellAsync(
             $"""
-            ip netns add {host.Name}
-            ip -n {host.Name} link set lo up
-            ip -n {_name} link add port{number} master air up type veth peer name wlan0 netns {host.Name}
+            ip netns add {host.NamespaceName}
+            ip -n {host.NamespaceName} link set lo up
+            ip -n {_bridgeNamespace} link add port{number} master air up type veth peer name wlan0 netns {host.NamespaceName}
             # an IPv6 address would come seconds later, and Chromium ends its requests when addresses change
-            ip -n {host.Name} link set wlan0 addrgenmode none
+            ip -n {host.NamespaceName} link set wlan0 addrgenmode none
             """
         );
-        await host.JoinAsync(10 + number);
-        await ForwardPortAsync(from: host.Name, to: null, _serverPort);
+        await host.ConnectAsync(10 + number);
+        await ForwardPortAsync(from: host.NamespaceName, to: null, _apiPort);
         return host;
     }
 
@@ -66,11 +66,11 @@ public sealed class Wifi : IAsyncDisposable
             relay.Dispose();
         }
 
-        await RunAsync(string.Join('\n', _namespaces.Select(name => $"ip netns delete {name}")));
+        await RunShellAsync(string.Join('\n', _namespaces.Select(name => $"ip netns delete {name}")));
         Directory.Delete(_folder, recursive: true);
     }
 
-    internal static Task<string> RunAsync(string commands) =>
+    internal static Task<string> RunShellAsync(string commands) =>
         new Shell { Variables = { ["PATH"] = $"{Environment.GetEnvironmentVariable("PATH")}:/usr/sbin" } }.RunAsync(
             commands,
             CancellationToken.None
@@ -85,7 +85,7 @@ public sealed class Wifi : IAsyncDisposable
         var socket = Path.Combine(_folder, $"relay{_relays.Count}");
         Start(to, $"UNIX-LISTEN:{socket},fork", $"TCP:127.0.0.1:{port},nodelay");
         Start(from, $"TCP-LISTEN:{port},bind=127.0.0.1,fork,reuseaddr,nodelay,backlog=64", $"UNIX-CONNECT:{socket}");
-        await RunAsync(
+        await RunShellAsync(
             $"timeout 120 sh -c 'until [ -S {socket} ] && {Inside(from)} ss -Hltn sport = {port} | grep -q .; do sleep 0.05; done'"
         );
 

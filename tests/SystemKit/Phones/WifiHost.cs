@@ -4,14 +4,14 @@ namespace Actors.SystemKit;
 public sealed class WifiHost(Wifi wifi, string name, string bridge, string port, string script)
 {
     /// <summary>The name of the device's network namespace.</summary>
-    public string Name => name;
+    public string NamespaceName => name;
 
     /// <summary>Writes a script that runs a program on this device, and returns its path.</summary>
     public async Task<string> CreateLauncherAsync(string program)
     {
         // Let a shell write the script. If this process wrote it, a child process forked at that moment could inherit
         // the open file. Running the script would then fail with ETXTBSY ("text file busy").
-        await Wifi.RunAsync(
+        await Wifi.RunShellAsync(
             $"""printf '#!/bin/sh\nexec ip netns exec {name} {program} "$@"\n' >{script}; chmod +x {script}"""
         );
         return script;
@@ -25,20 +25,21 @@ public sealed class WifiHost(Wifi wifi, string name, string bridge, string port,
     /// isolated.
     /// </summary>
     public Task IsolateAsync(bool isIsolated = true) =>
-        Wifi.RunAsync($"bridge -n {bridge} link set dev {port} isolated {(isIsolated ? "on" : "off")}");
+        Wifi.RunShellAsync($"bridge -n {bridge} link set dev {port} isolated {(isIsolated ? "on" : "off")}");
 
     /// <summary>
     /// Starts or stops dropping the device's packets. Its network interface stays up, so the device does not notice.
     /// </summary>
-    public Task SetOutOfReachAsync(bool isOut) =>
-        Wifi.RunAsync($"ip -n {bridge} link set {port} {(isOut ? "nomaster" : "master air")}");
+    public Task SetOutOfRangeAsync(bool isOutOfRange) =>
+        Wifi.RunShellAsync($"ip -n {bridge} link set {port} {(isOutOfRange ? "nomaster" : "master air")}");
 
     /// <summary>Disconnects the device from the network and removes its address.</summary>
-    public Task LeaveAsync() => Wifi.RunAsync($"ip -n {name} address flush wlan0; ip -n {name} link set wlan0 down");
+    public Task DisconnectAsync() =>
+        Wifi.RunShellAsync($"ip -n {name} address flush wlan0; ip -n {name} link set wlan0 down");
 
     /// <summary>Connects the device to the network as 192.168.77.<paramref name="address"/>.</summary>
-    public Task JoinAsync(int address) =>
-        Wifi.RunAsync(
+    public Task ConnectAsync(int address) =>
+        Wifi.RunShellAsync(
             $"""
             ip -n {name} link set wlan0 up
             ip -n {name} address add 192.168.77.{address}/24 dev wlan0
@@ -49,13 +50,15 @@ public sealed class WifiHost(Wifi wifi, string name, string bridge, string port,
     /// <summary>Returns the packets and bytes that the device has sent so far.</summary>
     public async Task<(long Packets, long Bytes)> ReadSentTrafficAsync()
     {
-        var sent = JsonNode.Parse(await Wifi.RunAsync($"ip -n {name} -j -s link show wlan0"))![0]!["stats64"]!["tx"]!;
+        var sent = JsonNode.Parse(await Wifi.RunShellAsync($"ip -n {name} -j -s link show wlan0"))![0]!["stats64"]![
+            "tx"
+        ]!;
         return ((long)sent["packets"]!, (long)sent["bytes"]!);
     }
 
     /// <summary>Returns the IDs of the processes that run on the device.</summary>
-    public async Task<IEnumerable<int>> ListProcessesAsync() =>
-        (await Wifi.RunAsync($"ip netns pids {name}"))
+    public async Task<IEnumerable<int>> ListProcessIdsAsync() =>
+        (await Wifi.RunShellAsync($"ip netns pids {name}"))
             .Split('\n')
             .Select(id => int.Parse(id, CultureInfo.InvariantCulture));
 }

@@ -13,9 +13,9 @@ public sealed class PostgresServer : IAsyncDisposable
     private static Task<PostgresServer>? s_shared;
 
     private readonly string _folder = Directory.CreateTempSubdirectory("actors-postgres-").FullName;
-    private readonly int _port = LoopbackPorts.Next();
+    private readonly int _port = LoopbackPorts.Allocate();
     private readonly string _options;
-    private int _databases;
+    private int _databaseCount;
     private Process? _watchdog;
 
     private PostgresServer(string options) => _options = options;
@@ -37,27 +37,27 @@ public sealed class PostgresServer : IAsyncDisposable
     {
         Prerequisites.Require(Prerequisite.PostgreSql);
         var server = new PostgresServer(options);
-        await server.CreateAsync();
+        await server.InitializeDataFolderAsync();
         await server.StartAgainAsync();
         return server;
     }
 
     /// <summary>Returns the connection string of a database on this server.</summary>
-    public string ConnectionString(string database) =>
+    public string GetConnectionString(string database) =>
         $"Host=127.0.0.1;Port={_port};Username=actors;Database={database};Timeout=120;Command Timeout=120";
 
     /// <summary>Creates an empty database and returns its connection string.</summary>
     public async Task<string> CreateDatabaseAsync(string? name = null)
     {
-        name ??= $"db{Interlocked.Increment(ref _databases)}";
+        name ??= $"db{Interlocked.Increment(ref _databaseCount)}";
         await ExecuteAsync($"CREATE DATABASE \"{name}\"");
-        return ConnectionString(name);
+        return GetConnectionString(name);
     }
 
     /// <summary>Runs a SQL statement on an unpooled connection.</summary>
     public async Task ExecuteAsync(string sql, string database = "postgres")
     {
-        await using var connection = new NpgsqlConnection(ConnectionString(database) + ";Pooling=false");
+        await using var connection = new NpgsqlConnection(GetConnectionString(database) + ";Pooling=false");
         await connection.OpenAsync();
         await using var command = new NpgsqlCommand(sql, connection);
         await command.ExecuteNonQueryAsync();
@@ -107,12 +107,12 @@ public sealed class PostgresServer : IAsyncDisposable
         }
     }
 
-    private async Task CreateAsync()
+    private async Task InitializeDataFolderAsync()
     {
         if (Environment.IsPrivilegedProcess)
         {
             // initdb and postgres refuse to run as root.
-            await RunAsCurrentUserAsync("chown", User, _folder);
+            await RunAsCurrentUserAsync("chown", ServerUserName, _folder);
         }
 
         // The watchdog stops PostgreSQL and deletes its folder when the watchdog's standard input closes. That happens
@@ -150,7 +150,7 @@ public sealed class PostgresServer : IAsyncDisposable
         );
     }
 
-    private static string User =>
+    private static string ServerUserName =>
         File.ReadLines("/etc/passwd").Any(line => line.StartsWith("postgres:", StringComparison.Ordinal))
             ? "postgres"
             : "nobody";
@@ -162,7 +162,10 @@ public sealed class PostgresServer : IAsyncDisposable
 
     private ProcessStartInfo CreateStartInfo(string program, string[] arguments) =>
         Environment.IsPrivilegedProcess
-            ? new ProcessStartInfo("runuser", ["-u", User, "--", program, .. arguments]) { WorkingDirectory = _folder }
+            ? new ProcessStartInfo("runuser", ["-u", ServerUserName, "--", program, .. arguments])
+            {
+                WorkingDirectory = _folder,
+            }
             : new ProcessStartInfo(program, arguments) { WorkingDirectory = _folder };
 
     private async Task RunAsync(ProcessStartInfo start)

@@ -13,27 +13,27 @@ public sealed class ApiProcess : IAsyncDisposable
     private static readonly TimeSpan s_startTimeout = TimeSpan.FromMinutes(4);
     private readonly StringBuilder _output = new();
     private Process? _process;
-    private string? _copyPath;
+    private string? _programCopyFolder;
     private bool _generatesToken;
 
     private ApiProcess()
     {
         Prerequisites.RequireLinux();
         DataPath = Directory.CreateTempSubdirectory("actors-api-").FullName;
-        BaseAddress = new Uri($"http://127.0.0.1:{LoopbackPorts.Next()}");
+        BaseAddress = new Uri($"http://127.0.0.1:{LoopbackPorts.Allocate()}");
     }
 
     /// <summary>The data folder. It survives a kill, so a restarted process finds the stored data.</summary>
     public string DataPath { get; }
 
     /// <summary>The folder that contains the program.</summary>
-    public string ProgramPath => _copyPath ?? Path.GetDirectoryName(Programs.PathOf(Programs.Api))!;
+    public string ProgramFolder => _programCopyFolder ?? Path.GetDirectoryName(Programs.GetAssemblyPath(Programs.Api))!;
 
     /// <summary>The address that the process listens on.</summary>
     public Uri BaseAddress { get; }
 
     /// <summary>The process ID.</summary>
-    public int Id => _process!.Id;
+    public int ProcessId => _process!.Id;
 
     /// <summary>The process's working set.</summary>
     public long ResidentBytes
@@ -85,10 +85,10 @@ public sealed class ApiProcess : IAsyncDisposable
     }
 
     /// <summary>Starts a copy of the program, so that a test may change its files.</summary>
-    public static async Task<ApiProcess> StartCopyAsync(CancellationToken cancellationToken)
+    public static async Task<ApiProcess> StartFromCopiedFilesAsync(CancellationToken cancellationToken)
     {
         Prerequisites.RequireLinux();
-        var program = Path.GetDirectoryName(Programs.PathOf(Programs.Api))!;
+        var program = Path.GetDirectoryName(Programs.GetAssemblyPath(Programs.Api))!;
         var copy = Directory.CreateTempSubdirectory("actors-copy-").FullName;
         foreach (var file in Directory.EnumerateFiles(program, "*", SearchOption.AllDirectories))
         {
@@ -97,7 +97,7 @@ public sealed class ApiProcess : IAsyncDisposable
             File.Copy(file, target);
         }
 
-        var api = new ApiProcess { _copyPath = copy };
+        var api = new ApiProcess { _programCopyFolder = copy };
         await api.RestartAsync(cancellationToken);
         return api;
     }
@@ -116,7 +116,7 @@ public sealed class ApiProcess : IAsyncDisposable
         };
         string[] all =
         [
-            Path.Combine(ProgramPath, "Actors.Api.dll"),
+            Path.Combine(ProgramFolder, "Actors.Api.dll"),
             "--urls",
             BaseAddress.ToString(),
             "--Data:Path",
@@ -130,8 +130,8 @@ public sealed class ApiProcess : IAsyncDisposable
         }
 
         _process = new Process { StartInfo = start };
-        _process.OutputDataReceived += (_, line) => Append(line.Data);
-        _process.ErrorDataReceived += (_, line) => Append(line.Data);
+        _process.OutputDataReceived += (_, line) => AppendOutput(line.Data);
+        _process.ErrorDataReceived += (_, line) => AppendOutput(line.Data);
         _process.Start();
         _process.BeginOutputReadLine();
         _process.BeginErrorReadLine();
@@ -159,7 +159,7 @@ public sealed class ApiProcess : IAsyncDisposable
     public Task FreezeAsync() => SignalAsync("STOP");
 
     /// <summary>Resumes the process with SIGCONT.</summary>
-    public Task ThawAsync() => SignalAsync("CONT");
+    public Task ResumeAsync() => SignalAsync("CONT");
 
     /// <summary>Creates a client of this process. It never retries a request.</summary>
     /// <param name="admin">Whether the client sends the admin token.</param>
@@ -197,9 +197,9 @@ public sealed class ApiProcess : IAsyncDisposable
         await KillAsync();
         _process?.Dispose();
         Directory.Delete(DataPath, recursive: true);
-        if (_copyPath is not null)
+        if (_programCopyFolder is not null)
         {
-            Directory.Delete(_copyPath, recursive: true);
+            Directory.Delete(_programCopyFolder, recursive: true);
         }
     }
 
@@ -244,7 +244,7 @@ public sealed class ApiProcess : IAsyncDisposable
         }
     }
 
-    private void Append(string? line)
+    private void AppendOutput(string? line)
     {
         lock (_output)
         {

@@ -9,9 +9,9 @@ public sealed class ClusterSilo : IAsyncDisposable
     /// </summary>
     private static readonly IPAddress s_advertisedAddress = IPAddress.Parse("127.0.0.2");
 
-    private readonly IPEndPoint _listen = new(IPAddress.Loopback, LoopbackPorts.Next());
-    private readonly IPEndPoint _gateway = new(IPAddress.Loopback, LoopbackPorts.Next());
-    private readonly string _database;
+    private readonly IPEndPoint _siloEndpoint = new(IPAddress.Loopback, LoopbackPorts.Allocate());
+    private readonly IPEndPoint _gatewayEndpoint = new(IPAddress.Loopback, LoopbackPorts.Allocate());
+    private readonly string _connectionString;
     private readonly string[] _settings;
     private readonly SupervisedSilo _silo;
 
@@ -22,12 +22,12 @@ public sealed class ClusterSilo : IAsyncDisposable
     /// <param name="settings">Additional command-line arguments.</param>
     internal ClusterSilo(string database, TcpRelay databaseRelay, string[] settings)
     {
-        _database = database;
+        _connectionString = database;
         DatabaseRelay = databaseRelay;
         _settings = settings;
         _silo = new SupervisedSilo(StartProcessAsync);
-        SiloPortRelay = TcpRelay.Start(_listen, new IPEndPoint(s_advertisedAddress, _listen.Port));
-        GatewayRelay = TcpRelay.Start(_gateway, new IPEndPoint(s_advertisedAddress, _gateway.Port));
+        SiloPortRelay = TcpRelay.Start(_siloEndpoint, new IPEndPoint(s_advertisedAddress, _siloEndpoint.Port));
+        GatewayRelay = TcpRelay.Start(_gatewayEndpoint, new IPEndPoint(s_advertisedAddress, _gatewayEndpoint.Port));
     }
 
     /// <summary>The silo's name, which is the endpoint that other silos connect to.</summary>
@@ -39,14 +39,14 @@ public sealed class ClusterSilo : IAsyncDisposable
             "--Cluster:Endpoint",
             Name,
             "--Cluster:Listen",
-            string.Create(CultureInfo.InvariantCulture, $"{_listen}"),
+            string.Create(CultureInfo.InvariantCulture, $"{_siloEndpoint}"),
             "--Cluster:Gateway",
-            string.Create(CultureInfo.InvariantCulture, $"{_gateway.Port}"),
+            string.Create(CultureInfo.InvariantCulture, $"{_gatewayEndpoint.Port}"),
             .. _settings,
         ];
 
     /// <summary>The silo and gateway endpoints that the process really listens on, behind the TCP proxies.</summary>
-    public IPEndPoint[] ListenEndpoints => [_listen, _gateway];
+    public IPEndPoint[] ListenEndpoints => [_siloEndpoint, _gatewayEndpoint];
 
     /// <summary>The TCP proxy through which other silos reach this silo.</summary>
     public TcpRelay SiloPortRelay { get; }
@@ -66,8 +66,8 @@ public sealed class ClusterSilo : IAsyncDisposable
     /// <summary>Starts a process, replacing the current one, and waits until it has joined the cluster.</summary>
     public Task StartAsync(CancellationToken cancellationToken) => _silo.StartAsync(cancellationToken);
 
-    /// <inheritdoc cref="SupervisedSilo.Crashes"/>
-    public int Crashes => _silo.Crashes;
+    /// <inheritdoc cref="SupervisedSilo.CrashCount"/>
+    public int CrashCount => _silo.CrashCount;
 
     /// <inheritdoc cref="SupervisedSilo.StartWithRetriesAsync"/>
     public Task StartWithRetriesAsync(CancellationToken cancellationToken) =>
@@ -83,5 +83,5 @@ public sealed class ClusterSilo : IAsyncDisposable
     }
 
     private Task<SiloProcess> StartProcessAsync(CancellationToken cancellationToken) =>
-        SiloProcess.StartAsync(_database, cancellationToken, Arguments);
+        SiloProcess.StartAsync(_connectionString, cancellationToken, Arguments);
 }

@@ -15,20 +15,20 @@ public sealed class FaultRun : IAsyncDisposable
 
     private readonly CancellationTokenSource _deadline;
     private readonly ProcessCluster _cluster;
-    private readonly TestCampaign _venue;
+    private readonly TestCampaign _campaign;
     private readonly ScanLoad _load;
-    private int _warmUpFailures;
+    private int _warmUpFailureCount;
 
     private FaultRun(ProcessCluster cluster, TestCampaign venue, CancellationTokenSource deadline)
     {
         _cluster = cluster;
-        _venue = venue;
+        _campaign = venue;
         _deadline = deadline;
         _load = ScanLoad.Start(venue, [.. cluster.Apis.Select(api => api.Process.BaseAddress)], new ScanHistory());
     }
 
     /// <summary>Cancels the run's waits if the cluster does not recover in time.</summary>
-    public CancellationToken Cancel => _deadline.Token;
+    public CancellationToken Cancellation => _deadline.Token;
 
     /// <summary>
     /// Starts the scan load, and waits until the cluster has acknowledged several scans from every reader.
@@ -46,14 +46,14 @@ public sealed class FaultRun : IAsyncDisposable
         );
         var run = new FaultRun(cluster, venue, deadline);
         await run.WaitForAcknowledgedScansAsync();
-        run._warmUpFailures = run._load.History.Failures.Count;
+        run._warmUpFailureCount = run._load.History.Failures.Count;
         return run;
     }
 
     /// <summary>Waits until the cluster has acknowledged several more scans from every reader.</summary>
-    /// <param name="by">If set, waits only for the readers that use this API process.</param>
-    public Task WaitForAcknowledgedScansAsync(ApiProcess? by = null) =>
-        _load.WaitForAcknowledgementsAsync(ScansPerWait, Cancel, by?.BaseAddress);
+    /// <param name="api">If set, waits only for the readers that use this API process.</param>
+    public Task WaitForAcknowledgedScansAsync(ApiProcess? api = null) =>
+        _load.WaitForAcknowledgementsAsync(ScansPerWait, Cancellation, api?.BaseAddress);
 
     /// <summary>
     /// Waits until the cluster has recovered, then stops sending scans and checks the results. Throws if an
@@ -62,21 +62,21 @@ public sealed class FaultRun : IAsyncDisposable
     /// <returns>The totals of the run.</returns>
     public async Task<string> AssertRecoveredAsync()
     {
-        await _cluster.UntilHealthyAsync(Cancel);
+        await _cluster.WaitUntilHealthyAsync(Cancellation);
         await WaitForAcknowledgedScansAsync();
-        await _load.StopAsync(Cancel);
+        await _load.StopAsync(Cancellation);
 
         var history = _load.History;
-        var violations = history.Check(
-            await StoredLog.ReadAsync(_cluster.DatabaseConnectionString, _venue.Campaign, Cancel)
+        var violations = history.FindViolations(
+            await StoredScanLog.ReadAsync(_cluster.DatabaseConnectionString, _campaign.Slug, Cancellation)
         );
-        var report = history.FormatReport(violations, history.Gaps.TakeLongest().Length);
+        var report = history.FormatReport(violations, history.Gaps.GetAndResetLongestGap().Length);
         if (!violations.IsEmpty)
         {
             throw new InvalidOperationException($"The history has violations:\n{report}");
         }
 
-        if (!history.Responses.Any(answer => answer is { IsOnline: true, Outcome: ObservedScan.First }))
+        if (!history.Responses.Any(answer => answer is { IsOnline: true, Outcome: ObservedScan.FirstOutcome }))
         {
             throw new InvalidOperationException($"No online scan was answered as first:\n{report}");
         }
@@ -90,7 +90,7 @@ public sealed class FaultRun : IAsyncDisposable
     /// </summary>
     public void AssertNoRequestFailed()
     {
-        var failures = _load.History.Failures.Skip(_warmUpFailures).ToList();
+        var failures = _load.History.Failures.Skip(_warmUpFailureCount).ToList();
         if (failures.Count == 0)
         {
             return;

@@ -14,7 +14,7 @@ public sealed class ProcessCluster : IAsyncDisposable
 
     private ProcessCluster(PostgresServer server, string database, int silos, int apis, string[] settings)
     {
-        Server = server;
+        Postgres = server;
         DatabaseConnectionString = database;
         Silos =
         [
@@ -31,7 +31,7 @@ public sealed class ProcessCluster : IAsyncDisposable
     }
 
     /// <summary>The cluster's dedicated PostgreSQL server.</summary>
-    public PostgresServer Server { get; }
+    public PostgresServer Postgres { get; }
 
     /// <summary>
     /// A connection string that reaches the database directly, unaffected by injected network faults.
@@ -60,7 +60,7 @@ public sealed class ProcessCluster : IAsyncDisposable
         {
             await Task.WhenAll(cluster.Silos.Select(silo => silo.StartAsync(cancellationToken)));
             await Task.WhenAll(cluster.Apis.Select(api => api.StartAsync(cancellationToken)));
-            await cluster.UntilHealthyAsync(cancellationToken);
+            await cluster.WaitUntilHealthyAsync(cancellationToken);
             return cluster;
         }
         catch
@@ -87,15 +87,15 @@ public sealed class ProcessCluster : IAsyncDisposable
     }
 
     /// <summary>Waits until the membership table satisfies a condition.</summary>
-    public Task UntilMembersAsync(
+    public Task WaitForMembershipAsync(
         Func<ImmutableArray<ClusterMemberRow>, bool> condition,
         string description,
         CancellationToken cancellationToken
-    ) => UntilAsync(async token => condition(await GetMembersAsync(token)), description, cancellationToken);
+    ) => WaitUntilAsync(async token => condition(await GetMembersAsync(token)), description, cancellationToken);
 
     /// <summary>Waits until the other silos have declared this one dead.</summary>
-    public Task UntilEvictedAsync(ClusterSilo silo, CancellationToken cancellationToken) =>
-        UntilMembersAsync(
+    public Task WaitUntilDeclaredDeadAsync(ClusterSilo silo, CancellationToken cancellationToken) =>
+        WaitForMembershipAsync(
             members => !members.Any(member => member.Id == silo.Name && member.Status is SiloStatus.Active),
             "the silo is evicted",
             cancellationToken
@@ -104,13 +104,13 @@ public sealed class ProcessCluster : IAsyncDisposable
     /// <summary>
     /// Cuts the network between a silo and the other running silos. Silos that start later are not affected.
     /// </summary>
-    public void Partition(ClusterSilo silo)
+    public void CutOffFromOtherSilos(ClusterSilo silo)
     {
         var others = Silos.Remove(silo);
-        silo.SiloPortRelay.Cut([.. others.Select(other => other.Process.Id)]);
+        silo.SiloPortRelay.PauseTraffic([.. others.Select(other => other.Process.ProcessId)]);
         foreach (var other in others)
         {
-            other.SiloPortRelay.Cut(silo.Process.Id);
+            other.SiloPortRelay.PauseTraffic(silo.Process.ProcessId);
         }
     }
 
@@ -119,18 +119,18 @@ public sealed class ProcessCluster : IAsyncDisposable
     {
         foreach (var silo in Silos)
         {
-            silo.SiloPortRelay.Heal();
-            silo.GatewayRelay.Heal();
+            silo.SiloPortRelay.RestoreTraffic();
+            silo.GatewayRelay.RestoreTraffic();
         }
     }
 
     /// <summary>
     /// Waits until every silo is an active member with a recent heartbeat and every API process is ready.
     /// </summary>
-    public async Task UntilHealthyAsync(CancellationToken cancellationToken)
+    public async Task WaitUntilHealthyAsync(CancellationToken cancellationToken)
     {
         var names = Silos.Select(silo => silo.Name).Order(StringComparer.Ordinal).ToList();
-        await UntilMembersAsync(
+        await WaitForMembershipAsync(
             members =>
                 members.All(member => member is { Status: SiloStatus.Active, HasRecentHeartbeat: true })
                 && members
@@ -143,7 +143,7 @@ public sealed class ProcessCluster : IAsyncDisposable
         foreach (var api in Apis)
         {
             using var client = api.Process.CreateClient(admin: false);
-            await UntilAsync(
+            await WaitUntilAsync(
                 async token =>
                 {
                     using var response = await client.GetAsync(new Uri("/readyz", UriKind.Relative), token);
@@ -167,10 +167,10 @@ public sealed class ProcessCluster : IAsyncDisposable
             await silo.DisposeAsync();
         }
 
-        await Server.DisposeAsync();
+        await Postgres.DisposeAsync();
     }
 
-    private async Task UntilAsync(
+    private async Task WaitUntilAsync(
         Func<CancellationToken, Task<bool>> condition,
         string description,
         CancellationToken cancellationToken
@@ -199,7 +199,7 @@ public sealed class ProcessCluster : IAsyncDisposable
     private T CreateWithDatabaseRelay<T>(Func<string, TcpRelay, T> create)
     {
         var settings = new NpgsqlConnectionStringBuilder(DatabaseConnectionString);
-        var relay = TcpRelay.Start(new IPEndPoint(IPAddress.Loopback, settings.Port), LoopbackPorts.Next());
+        var relay = TcpRelay.Start(new IPEndPoint(IPAddress.Loopback, settings.Port), LoopbackPorts.Allocate());
         settings.Port = relay.Endpoint.Port;
         return create(settings.ConnectionString, relay);
     }

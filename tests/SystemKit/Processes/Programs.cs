@@ -16,7 +16,7 @@ public static class Programs
     private static readonly string? s_publishFolder = Environment.GetEnvironmentVariable("ACTORS_PROGRAMS");
 
     /// <summary>Returns the path of a program's assembly.</summary>
-    public static string PathOf(string program)
+    public static string GetAssemblyPath(string program)
     {
         // artifacts/bin/<test project>/<configuration>/ is next to artifacts/bin/<program>/<configuration>/.
         var here = new DirectoryInfo(AppContext.BaseDirectory.TrimEnd(Path.DirectorySeparatorChar));

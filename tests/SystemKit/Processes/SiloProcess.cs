@@ -5,9 +5,9 @@ namespace Actors.SystemKit;
 /// <summary>Runs the built silo as a child process, on a free loopback port.</summary>
 public sealed class SiloProcess : IAsyncDisposable
 {
-    private const string ActiveLogText = " is active.";
+    private const string JoinedClusterLogText = " is active.";
     private readonly StringBuilder _output = new();
-    private readonly List<(string Text, TaskCompletionSource Seen)> _awaited = [];
+    private readonly List<(string Text, TaskCompletionSource Seen)> _outputWaiters = [];
     private readonly string _folder;
     private readonly Process _process;
     private volatile bool _isStopRequested;
@@ -16,7 +16,7 @@ public sealed class SiloProcess : IAsyncDisposable
     /// How many of stdout and stderr are still open. The output is complete only when both have closed, which can be
     /// after the process has exited.
     /// </summary>
-    private int _openStreams = 2;
+    private int _openStreamCount = 2;
 
     private SiloProcess(string program, string database, string[] arguments)
     {
@@ -31,7 +31,7 @@ public sealed class SiloProcess : IAsyncDisposable
         };
         string[] all =
         [
-            Programs.PathOf(program),
+            Programs.GetAssemblyPath(program),
             "--ConnectionStrings:Actors",
             database,
             "--Data:Path",
@@ -44,16 +44,16 @@ public sealed class SiloProcess : IAsyncDisposable
         }
 
         _process = new Process { StartInfo = start };
-        _process.OutputDataReceived += (_, line) => Append(line.Data);
-        _process.ErrorDataReceived += (_, line) => Append(line.Data);
+        _process.OutputDataReceived += (_, line) => AppendOutput(line.Data);
+        _process.ErrorDataReceived += (_, line) => AppendOutput(line.Data);
         _process.Start();
-        Id = _process.Id;
+        ProcessId = _process.Id;
         _process.BeginOutputReadLine();
         _process.BeginErrorReadLine();
     }
 
     /// <summary>The process ID.</summary>
-    public int Id { get; }
+    public int ProcessId { get; }
 
     /// <summary>The process's output so far.</summary>
     public string Output
@@ -96,7 +96,7 @@ public sealed class SiloProcess : IAsyncDisposable
 
     /// <summary>Waits until the silo has joined the cluster.</summary>
     public Task WaitUntilActiveAsync(CancellationToken cancellationToken) =>
-        WaitForOutputAsync(ActiveLogText).WaitAsync(cancellationToken);
+        WaitForOutputAsync(JoinedClusterLogText).WaitAsync(cancellationToken);
 
     /// <summary>Waits until the output contains this text. Fails if the process exits first.</summary>
     public Task WaitForOutputAsync(string words)
@@ -104,8 +104,8 @@ public sealed class SiloProcess : IAsyncDisposable
         var seen = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         lock (_output)
         {
-            _awaited.Add((words, seen));
-            CompleteWaits(_output.ToString());
+            _outputWaiters.Add((words, seen));
+            CompleteOutputWaiters(_output.ToString());
         }
 
         return seen.Task;
@@ -141,7 +141,7 @@ public sealed class SiloProcess : IAsyncDisposable
     public Task FreezeAsync() => SignalAsync("STOP");
 
     /// <summary>Resumes the process with SIGCONT.</summary>
-    public Task ThawAsync() => SignalAsync("CONT");
+    public Task ResumeAsync() => SignalAsync("CONT");
 
     /// <summary>Waits for the process to exit and returns its exit code.</summary>
     public async Task<int> WaitForExitAsync(CancellationToken cancellationToken)
@@ -167,34 +167,34 @@ public sealed class SiloProcess : IAsyncDisposable
     private async Task SignalAsync(string signal) =>
         await new Shell().RunAsync($"kill -{signal} {_process.Id}", CancellationToken.None);
 
-    private void Append(string? line)
+    private void AppendOutput(string? line)
     {
         lock (_output)
         {
             if (line is null)
             {
-                _openStreams--;
+                _openStreamCount--;
             }
 
             _output.AppendLine(line);
-            CompleteWaits(line ?? "");
+            CompleteOutputWaiters(line ?? "");
         }
     }
 
-    private void CompleteWaits(string printed)
+    private void CompleteOutputWaiters(string printed)
     {
-        foreach (var (text, seen) in _awaited)
+        foreach (var (text, seen) in _outputWaiters)
         {
             if (printed.Contains(text, StringComparison.Ordinal))
             {
                 seen.TrySetResult();
             }
-            else if (_openStreams == 0)
+            else if (_openStreamCount == 0)
             {
                 seen.TrySetException(new InvalidOperationException($"The silo ended. It printed:\n{_output}"));
             }
         }
 
-        _awaited.RemoveAll(awaited => awaited.Seen.Task.IsCompleted);
+        _outputWaiters.RemoveAll(awaited => awaited.Seen.Task.IsCompleted);
     }
 }

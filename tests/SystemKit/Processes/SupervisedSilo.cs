@@ -17,19 +17,20 @@ public sealed class SupervisedSilo(Func<CancellationToken, Task<SiloProcess>> st
     public string Output => _earlierOutput + Process.Output;
 
     /// <summary>The number of unexpected exits.</summary>
-    public int Crashes { get; private set; }
+    public int CrashCount { get; private set; }
 
     /// <summary>The current process.</summary>
     public SiloProcess Process => _process ?? throw new InvalidOperationException("The silo was never started.");
 
     /// <summary>Starts a process, replacing the current one. Fails if it exits before it joins the cluster.</summary>
-    public Task StartAsync(CancellationToken cancellationToken) => ReplaceAsync(_process, start, cancellationToken);
+    public Task StartAsync(CancellationToken cancellationToken) =>
+        ReplaceProcessAsync(_process, start, cancellationToken);
 
     /// <summary>
     /// Starts the silo, retrying until it joins the cluster. Use this when an injected fault could make the start fail.
     /// </summary>
     public Task StartWithRetriesAsync(CancellationToken cancellationToken) =>
-        ReplaceAsync(_process, RetryStartAsync, cancellationToken);
+        ReplaceProcessAsync(_process, RetryStartAsync, cancellationToken);
 
     public async ValueTask DisposeAsync()
     {
@@ -41,7 +42,7 @@ public sealed class SupervisedSilo(Func<CancellationToken, Task<SiloProcess>> st
     }
 
     /// <summary>Replaces the silo's process with a new one, unless a concurrent call has already done so.</summary>
-    private async Task ReplaceAsync(
+    private async Task ReplaceProcessAsync(
         SiloProcess? previous,
         Func<CancellationToken, Task<SiloProcess>> startNext,
         CancellationToken cancellationToken
@@ -74,7 +75,7 @@ public sealed class SupervisedSilo(Func<CancellationToken, Task<SiloProcess>> st
                 return;
             }
 
-            _ = SuperviseAsync(next);
+            _ = RestartOnCrashAsync(next);
         }
         finally
         {
@@ -98,12 +99,12 @@ public sealed class SupervisedSilo(Func<CancellationToken, Task<SiloProcess>> st
         }
     }
 
-    private async Task SuperviseAsync(SiloProcess process)
+    private async Task RestartOnCrashAsync(SiloProcess process)
     {
         if (await process.WaitForCrashAsync())
         {
-            Crashes++;
-            await ReplaceAsync(process, RetryStartAsync, CancellationToken.None);
+            CrashCount++;
+            await ReplaceProcessAsync(process, RetryStartAsync, CancellationToken.None);
         }
     }
 }

@@ -11,15 +11,18 @@ public sealed class RedisServer : IAsyncDisposable
     /// <summary>
     /// A script that runs Redis until standard input closes. That happens even if the test process is killed.
     /// </summary>
-    private const string Script =
+    private const string RunUntilInputClosesScript =
         """redis-server --bind 127.0.0.1 --port "$0" --save '' >/dev/null & cat >/dev/null; kill $!; wait""";
 
-    private readonly int _port = LoopbackPorts.Next();
+    private readonly int _port = LoopbackPorts.Allocate();
     private readonly Process _shell;
 
     private RedisServer()
     {
-        var start = new ProcessStartInfo("sh", ["-c", Script, _port.ToString(CultureInfo.InvariantCulture)])
+        var start = new ProcessStartInfo(
+            "sh",
+            ["-c", RunUntilInputClosesScript, _port.ToString(CultureInfo.InvariantCulture)]
+        )
         {
             WorkingDirectory = Path.GetTempPath(),
             UseShellExecute = false,

@@ -3,8 +3,8 @@ namespace Actors.SystemKit;
 /// <summary>Uses /proc to find the local process that owns one end of a TCP connection.</summary>
 internal static class SocketOwner
 {
-    private const int LocalColumn = 1;
-    private const int RemoteColumn = 2;
+    private const int LocalAddressColumn = 1;
+    private const int RemoteAddressColumn = 2;
     private const int InodeColumn = 9;
 
     /// <summary>Returns whether a process owns the socket with the given local and remote ports.</summary>
@@ -20,8 +20,8 @@ internal static class SocketOwner
             .SelectMany(table => File.ReadLines(table).Skip(1))
             .Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries))
             .FirstOrDefault(columns =>
-                columns[LocalColumn].EndsWith(local, StringComparison.Ordinal)
-                && columns[RemoteColumn].EndsWith(remote, StringComparison.Ordinal)
+                columns[LocalAddressColumn].EndsWith(local, StringComparison.Ordinal)
+                && columns[RemoteAddressColumn].EndsWith(remote, StringComparison.Ordinal)
             )
             ?[InodeColumn];
     }

@@ -12,9 +12,9 @@ public sealed class TcpRelay : IDisposable
     private readonly Lock _lock = new();
     private readonly Socket _listener = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
     private readonly IPEndPoint _target;
-    private readonly List<RelayLink> _links = [];
+    private readonly List<RelayConnection> _connections = [];
     private Fault _fault = Fault.None;
-    private int[] _processes = [];
+    private int[] _affectedProcessIds = [];
 
     private TcpRelay(IPEndPoint target, IPEndPoint endpoint)
     {
@@ -35,7 +35,7 @@ public sealed class TcpRelay : IDisposable
         {
             lock (_lock)
             {
-                return _links.Count;
+                return _connections.Count;
             }
         }
     }
@@ -47,7 +47,7 @@ public sealed class TcpRelay : IDisposable
     {
         lock (_lock)
         {
-            return _links
+            return _connections
                 .Where(link => SocketOwner.IsOwnedBy(process, link.ClientPort, Endpoint.Port))
                 .Sum(link => link.BytesForwarded);
         }
@@ -64,21 +64,21 @@ public sealed class TcpRelay : IDisposable
 
     /// <summary>Pauses all traffic without closing the connections, as if a cable had been pulled.</summary>
     /// <param name="processes">The IDs of the processes whose connections are affected. Empty means all.</param>
-    public void Cut(params int[] processes) => SetFault(Fault.Silent, processes);
+    public void PauseTraffic(params int[] processes) => SetFault(Fault.Paused, processes);
 
     /// <summary>Resets all open connections and every new one, as a firewall does when it rejects traffic.</summary>
     /// <param name="processes">The IDs of the processes whose connections are affected. Empty means all.</param>
-    public void Refuse(params int[] processes) => SetFault(Fault.Refused, processes);
+    public void RefuseConnections(params int[] processes) => SetFault(Fault.Refused, processes);
 
     /// <summary>Ends the fault and forwards the data that was held back.</summary>
-    public void Heal() => SetFault(Fault.None, []);
+    public void RestoreTraffic() => SetFault(Fault.None, []);
 
     public void Dispose()
     {
         _listener.Dispose();
         lock (_lock)
         {
-            _links.ForEach(link => link.Dispose());
+            _connections.ForEach(link => link.Dispose());
         }
     }
 
@@ -93,10 +93,10 @@ public sealed class TcpRelay : IDisposable
         lock (_lock)
         {
             _fault = fault;
-            _processes = processes;
-            foreach (var link in _links.ToArray())
+            _affectedProcessIds = processes;
+            foreach (var link in _connections.ToArray())
             {
-                Apply(link);
+                ApplyFault(link);
             }
         }
     }
@@ -126,12 +126,12 @@ public sealed class TcpRelay : IDisposable
 
     private async Task RunAsync(Socket client)
     {
-        RelayLink link;
+        RelayConnection link;
         lock (_lock)
         {
             try
             {
-                link = new RelayLink(client);
+                link = new RelayConnection(client);
             }
             catch (SocketException)
             {
@@ -139,26 +139,26 @@ public sealed class TcpRelay : IDisposable
                 return;
             }
 
-            _links.Add(link);
-            Apply(link);
+            _connections.Add(link);
+            ApplyFault(link);
         }
 
         await link.RunAsync(_target);
         lock (_lock)
         {
-            _links.Remove(link);
+            _connections.Remove(link);
         }
     }
 
-    private void Apply(RelayLink link)
+    private void ApplyFault(RelayConnection link)
     {
         if (_fault is Fault.None || !IsAffected(link))
         {
-            link.Release();
+            link.Resume();
         }
-        else if (_fault is Fault.Silent)
+        else if (_fault is Fault.Paused)
         {
-            link.Hold();
+            link.Pause();
         }
         else
         {
@@ -166,14 +166,14 @@ public sealed class TcpRelay : IDisposable
         }
     }
 
-    private bool IsAffected(RelayLink link) =>
-        _processes.Length == 0
-        || Array.Exists(_processes, process => SocketOwner.IsOwnedBy(process, link.ClientPort, Endpoint.Port));
+    private bool IsAffected(RelayConnection link) =>
+        _affectedProcessIds.Length == 0
+        || Array.Exists(_affectedProcessIds, process => SocketOwner.IsOwnedBy(process, link.ClientPort, Endpoint.Port));
 
     private enum Fault
     {
         None,
-        Silent,
+        Paused,
         Refused,
     }
 }

@@ -20,7 +20,7 @@ public sealed class IdentityProvider : IAsyncDisposable
     /// The issuer URL. Its host is <c>localhost</c>, so browsers treat it as a different site from the API on
     /// 127.0.0.1.
     /// </summary>
-    public string Issuer { get; } = $"http://localhost:{LoopbackPorts.Next()}";
+    public string Issuer { get; } = $"http://localhost:{LoopbackPorts.Allocate()}";
 
     /// <summary>Whether the provider supports pushed authorization requests (RFC 9126).</summary>
     public bool PushedRequests { get; init; }
@@ -62,7 +62,7 @@ public sealed class IdentityProvider : IAsyncDisposable
     }
 
     /// <summary>Creates a JWT with these claims, signed with the provider's key unless another is given.</summary>
-    public string Sign(JsonObject claims, RSA? key = null)
+    public string CreateSignedJwt(JsonObject claims, RSA? key = null)
     {
         var header = Encoding.UTF8.GetBytes($$"""{"alg":"RS256","typ":"logout+jwt","kid":"{{KeyId}}"}""");
         var payload = Encoding.UTF8.GetBytes(claims.ToJsonString());

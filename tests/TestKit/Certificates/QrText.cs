@@ -12,7 +12,7 @@ namespace Actors.TestKit;
 /// </summary>
 public static class QrText
 {
-    private const string Alphabet = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:";
+    private const string Base45Alphabet = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:";
 
     // CWT claim keys (RFC 8392, section 4).
     private const int ExpirationClaim = 4;
@@ -21,9 +21,9 @@ public static class QrText
     private const int IdClaim = 7;
 
     /// <summary>Returns the claims, or null if none of the keys verifies the signature.</summary>
-    public static CertificateClaims? Read(string text, IEnumerable<SigningKeyInfo> keys)
+    public static CertificateClaims? VerifyAndReadClaims(string text, IEnumerable<SigningKeyInfo> keys)
     {
-        var message = CoseMessage.DecodeSign1(Decode(text[CertificateText.Prefix.Length..]));
+        var message = CoseMessage.DecodeSign1(DecodeBase45(text[CertificateText.Prefix.Length..]));
         var keyId = Base64Url.EncodeToString(message.ProtectedHeaders[CoseHeaderLabel.KeyIdentifier].GetValueAsBytes());
         foreach (var info in keys.Where(info => info.KeyId == keyId))
         {
@@ -43,14 +43,15 @@ public static class QrText
         return null;
     }
 
-    private static byte[] Decode(string text) =>
+    private static byte[] DecodeBase45(string text) =>
         [
             .. text.Chunk(3)
                 .SelectMany(part =>
                 {
                     var value = part.Select(
                             (character, position) =>
-                                Alphabet.IndexOf(character, StringComparison.Ordinal) * (int)Math.Pow(45, position)
+                                Base45Alphabet.IndexOf(character, StringComparison.Ordinal)
+                                * (int)Math.Pow(45, position)
                         )
                         .Sum();
                     return part.Length == 3 ? (byte[])[(byte)(value >> 8), (byte)value] : [(byte)value];

@@ -16,7 +16,7 @@ namespace Actors.TestKit;
 /// </summary>
 public sealed class GrainCluster : IAsyncDisposable
 {
-    private const short Silos = 2;
+    private const short SiloCount = 2;
     private const int DirectoryCacheSize = 1_000;
 
     private readonly GrainClusterOptions _options;
@@ -29,7 +29,7 @@ public sealed class GrainCluster : IAsyncDisposable
     private GrainCluster(GrainClusterOptions options)
     {
         _options = options;
-        if (options.SharedWith is { } other)
+        if (options.ShareStorageWith is { } other)
         {
             Clock = other.Clock;
             _storage = other._storage;
@@ -51,7 +51,7 @@ public sealed class GrainCluster : IAsyncDisposable
         _cluster = Build();
     }
 
-    /// <summary>The fake clock that grains use, unless <see cref="GrainClusterOptions.RealTime"/> is set.</summary>
+    /// <summary>The fake clock that grains use, unless <see cref="GrainClusterOptions.UseSystemClock"/> is set.</summary>
     public TestClock Clock { get; } = new();
 
     /// <summary>The grain factory of the cluster client.</summary>
@@ -60,7 +60,7 @@ public sealed class GrainCluster : IAsyncDisposable
     /// <summary>The services of the first silo.</summary>
     public IServiceProvider Services => _cluster.Silos[0].ServiceProvider;
 
-    private TimeProvider Time => _options.RealTime ? TimeProvider.System : Clock;
+    private TimeProvider Time => _options.UseSystemClock ? TimeProvider.System : Clock;
 
     /// <summary>Starts a cluster.</summary>
     public static async Task<GrainCluster> StartAsync(Action<GrainClusterOptions>? configure = null)
@@ -76,7 +76,7 @@ public sealed class GrainCluster : IAsyncDisposable
     public Task DeactivateAllAsync() => Grains.GetGrain<IManagementGrain>(0).ForceActivationCollection(TimeSpan.Zero);
 
     /// <summary>Returns whether the grain has a stored state with the given name.</summary>
-    public async Task<bool> IsStoredAsync(IAddressable grain, string state)
+    public async Task<bool> HasStoredStateAsync(IAddressable grain, string state)
     {
         var stored = new GrainState<object>();
         await Services
@@ -173,7 +173,7 @@ public sealed class GrainCluster : IAsyncDisposable
     {
         DisableConnectionMaintainer();
         await StopAsync();
-        if (_options.SharedWith is null)
+        if (_options.ShareStorageWith is null)
         {
             await _storage.DisposeAsync();
         }
@@ -200,7 +200,7 @@ public sealed class GrainCluster : IAsyncDisposable
 
     private InProcessTestCluster Build()
     {
-        var builder = new InProcessTestClusterBuilder(Silos);
+        var builder = new InProcessTestClusterBuilder(SiloCount);
         builder.Options.ConfigureFileLogging = false;
         builder.Options.ServiceId = OrleansDatabase.ServiceId;
         builder.ConfigureHost(host => host.Logging.SetMinimumLevel(LogLevel.Warning));
@@ -215,14 +215,14 @@ public sealed class GrainCluster : IAsyncDisposable
                     silo.Services.AddSingleton(store.ServiceType, _storage.GetRequiredService(store.ServiceType));
                 }
 
-                silo.Services.AddSingleton(new MailOptions()).AddMail(sends: false);
+                silo.Services.AddSingleton(new MailOptions()).AddMail(sendsMail: false);
                 silo.AddActorsGrains();
-                SharedSerialization.Silos.AddTo(silo.Services);
+                SharedSerialization.ForSilos.AddTo(silo.Services);
                 // Shrink the grain directory cache. The default has room for a million grains, and is scanned at each
                 // membership change.
                 silo.Configure<GrainDirectoryOptions>(directory => directory.CacheSize = DirectoryCacheSize);
                 silo.Services.UseTimeProviderForBackgroundAreas(_systemClock);
-                if (!_options.RealTime)
+                if (!_options.UseSystemClock)
                 {
                     silo.Services.AddKeyedSingleton<TimeProvider>(
                         ReminderTimeProviderNames.Reminders,
@@ -235,14 +235,14 @@ public sealed class GrainCluster : IAsyncDisposable
                     );
                 }
 
-                _options.Services(silo.Services);
+                _options.ConfigureServices(silo.Services);
             }
         );
         builder.ConfigureClient(client =>
         {
             client.Services.AllowExceptionSerialization();
-            SharedSerialization.Clients.AddTo(client.Services);
+            SharedSerialization.ForClients.AddTo(client.Services);
         });
-        return new InProcessTestCluster(builder.Options, new InMemoryPorts());
+        return new InProcessTestCluster(builder.Options, new InMemoryPortAllocator());
     }
 }

@@ -8,13 +8,13 @@ public sealed class GrainClusterOptions
     /// <summary>
     /// Adds or replaces silo services. It runs after the default registrations, each time a silo starts.
     /// </summary>
-    public Action<IServiceCollection> Services { get; set; } = _ => { };
+    public Action<IServiceCollection> ConfigureServices { get; set; } = _ => { };
 
     /// <summary>Whether grains use the system clock instead of <see cref="GrainCluster.Clock"/>.</summary>
-    public bool RealTime { get; set; }
+    public bool UseSystemClock { get; set; }
 
     /// <summary>
     /// Another cluster whose storage and clock this cluster uses. The two remain separate Orleans clusters.
     /// </summary>
-    public GrainCluster? SharedWith { get; set; }
+    public GrainCluster? ShareStorageWith { get; set; }
 }

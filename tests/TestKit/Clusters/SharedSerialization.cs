@@ -13,16 +13,16 @@ internal sealed class SharedSerialization
     private static readonly CachedTypeResolver s_resolver = new();
 
     private TypeConverter? _converter;
-    private int _hosts;
+    private int _hostCount;
 
-    public static SharedSerialization Silos { get; } = new();
+    public static SharedSerialization ForSilos { get; } = new();
 
-    public static SharedSerialization Clients { get; } = new();
+    public static SharedSerialization ForClients { get; } = new();
 
     public void AddTo(IServiceCollection services)
     {
         // Only the first host needs to check that every type in a grain interface has a serializer.
-        var isFirstHost = Interlocked.Increment(ref _hosts) == 1;
+        var isFirstHost = Interlocked.Increment(ref _hostCount) == 1;
         services.Configure<TypeManifestOptions>(manifest => manifest.EnableConfigurationAnalysis = isFirstHost);
         services.AddSingleton<TypeResolver>(s_resolver);
         services.AddSingleton(provider =>

@@ -32,12 +32,12 @@ public abstract class StorageInterceptor
         {
             services.Remove(registered);
             services.AddKeyedSingleton<IGrainStorage>(registered.ServiceKey, (provider, key) =>
-                new Storage(this, (IGrainStorage)registered.KeyedImplementationFactory!(provider, key))
+                new InterceptedGrainStorage(this, (IGrainStorage)registered.KeyedImplementationFactory!(provider, key))
             );
         }
     }
 
-    private sealed class Storage(StorageInterceptor watcher, IGrainStorage inner)
+    private sealed class InterceptedGrainStorage(StorageInterceptor watcher, IGrainStorage inner)
         : IGrainStorage,
             ILifecycleParticipant<ISiloLifecycle>
     {

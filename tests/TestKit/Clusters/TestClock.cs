@@ -30,13 +30,13 @@ public sealed class TestClock() : FakeTimeProvider(new DateTimeOffset(2026, 1, 5
         private readonly TestClock _clock;
         private readonly ITimer _inner;
         private TimeSpan _period;
-        private int _changes;
+        private int _changeCount;
 
         public Timer(TestClock clock, TimerCallback callback, object? state)
         {
             _clock = clock;
             State = state;
-            _inner = clock.CreateInner(_ =>
+            _inner = clock.CreateInnerTimer(_ =>
             {
                 if (_period > TimeSpan.Zero)
                 {
@@ -52,13 +52,13 @@ public sealed class TestClock() : FakeTimeProvider(new DateTimeOffset(2026, 1, 5
         public bool Change(TimeSpan dueTime, TimeSpan period)
         {
             _period = period;
-            var change = Interlocked.Increment(ref _changes);
+            var change = Interlocked.Increment(ref _changeCount);
             var due = dueTime == Timeout.InfiniteTimeSpan ? DateTimeOffset.MaxValue : _clock.GetUtcNow() + dueTime;
             var isChanged = _inner.Change(dueTime, Timeout.InfiniteTimeSpan);
 
             // Publish the due time only after the timer is set, because a test advances the clock as soon as it sees
             // it. Skip this if a later Change call has already published a newer due time.
-            if (change == Volatile.Read(ref _changes))
+            if (change == Volatile.Read(ref _changeCount))
             {
                 _clock._dueTimes[this] = due;
             }
@@ -68,7 +68,7 @@ public sealed class TestClock() : FakeTimeProvider(new DateTimeOffset(2026, 1, 5
 
         public void Dispose()
         {
-            Interlocked.Increment(ref _changes);
+            Interlocked.Increment(ref _changeCount);
             _clock._dueTimes.TryRemove(this, out _);
             _inner.Dispose();
         }
@@ -80,6 +80,6 @@ public sealed class TestClock() : FakeTimeProvider(new DateTimeOffset(2026, 1, 5
         }
     }
 
-    private ITimer CreateInner(TimerCallback callback) =>
+    private ITimer CreateInnerTimer(TimerCallback callback) =>
         base.CreateTimer(callback, state: null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
 }

@@ -9,22 +9,22 @@ namespace Actors.TestKit;
 /// </summary>
 public static class TestStorage
 {
-    private static readonly ConcurrentBag<ServiceProvider> s_opened = [];
-    private static readonly Lazy<string> s_root = new(CreateRoot);
-    private static readonly Lazy<string> s_template = new(CreateTemplate);
+    private static readonly ConcurrentBag<ServiceProvider> s_openServiceProviders = [];
+    private static readonly Lazy<string> s_rootFolder = new(CreateRootFolder);
+    private static readonly Lazy<string> s_templateFolder = new(CreateTemplateFolder);
 
     /// <summary>Returns a store in a new database, which is deleted when the process exits.</summary>
-    public static T Open<T>()
+    public static T CreateStore<T>()
         where T : notnull
     {
-        var folder = Path.Combine(s_root.Value, Guid.NewGuid().ToString());
+        var folder = Path.Combine(s_rootFolder.Value, Guid.NewGuid().ToString());
         CopyEmptyDatabase(folder);
         var services = new ServiceCollection()
             .AddLogging()
             .AddSqliteStorage(folder, exclusive: false)
             .AddCapabilityStores()
             .BuildServiceProvider();
-        s_opened.Add(services);
+        s_openServiceProviders.Add(services);
         return services.GetRequiredService<T>();
     }
 
@@ -34,24 +34,24 @@ public static class TestStorage
         OwnerOnlyFile.CreateFolder(folder);
         foreach (var name in (string[])[SqliteDatabase.TablesFileName, SqliteDatabase.StateFileName])
         {
-            File.Copy(Path.Combine(s_template.Value, name), Path.Combine(folder, name));
+            File.Copy(Path.Combine(s_templateFolder.Value, name), Path.Combine(folder, name));
         }
     }
 
-    private static string CreateTemplate()
+    private static string CreateTemplateFolder()
     {
-        var folder = Path.Combine(s_root.Value, "template");
+        var folder = Path.Combine(s_rootFolder.Value, "template");
         SqliteDatabase.Open(folder).Dispose();
         return folder;
     }
 
-    private static string CreateRoot()
+    private static string CreateRootFolder()
     {
         var root = Directory.CreateTempSubdirectory("actors-tests-");
         AppDomain.CurrentDomain.ProcessExit += (_, _) =>
         {
             // Close the databases first, because Windows cannot delete open files.
-            foreach (var services in s_opened)
+            foreach (var services in s_openServiceProviders)
             {
                 services.Dispose();
             }

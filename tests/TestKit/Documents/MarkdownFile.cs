@@ -18,9 +18,9 @@ public sealed class MarkdownFile
     {
         var text = File.ReadAllText(Repository.PathOf(name)).ReplaceLineEndings("\n");
         Name = name;
-        Syntax = Markdown.Parse(text, s_pipeline);
+        SyntaxTree = Markdown.Parse(text, s_pipeline);
         var headings = ImmutableList<(int Level, string Title)>.Empty;
-        foreach (var block in Syntax.Descendants<LeafBlock>())
+        foreach (var block in SyntaxTree.Descendants<LeafBlock>())
         {
             if (block is HeadingBlock heading)
             {
@@ -32,7 +32,7 @@ public sealed class MarkdownFile
             {
                 var nextBlock = parent.ElementAtOrDefault(parent.IndexOf(block) + 1) as FencedCodeBlock;
                 var expectedOutput = nextBlock is { Info: "text" or "json" } ? nextBlock : null;
-                Blocks = Blocks.Add(
+                CommandBlocks = CommandBlocks.Add(
                     new CommandBlock(
                         name,
                         block.Line + 1,
@@ -47,9 +47,9 @@ public sealed class MarkdownFile
 
     public string Name { get; }
 
-    public MarkdownDocument Syntax { get; }
+    public MarkdownDocument SyntaxTree { get; }
 
-    public ImmutableArray<CommandBlock> Blocks { get; } = [];
+    public ImmutableArray<CommandBlock> CommandBlocks { get; } = [];
 
     /// <summary>Returns the documents whose commands are tested: README, CONTRIBUTING, docs/ and deploy/.</summary>
     public static IEnumerable<MarkdownFile> LoadGuides() =>

@@ -7,7 +7,7 @@ namespace Actors.TestKit;
 /// <summary>A real SMTP server (npm smtp-server) on its own port.</summary>
 public sealed class MailServer : IAsyncDisposable
 {
-    private const string ServerAuthentication = "1.3.6.1.5.5.7.3.1";
+    private const string ServerAuthenticationOid = "1.3.6.1.5.5.7.3.1";
 
     private readonly Guid _id = Guid.NewGuid();
     private readonly ChannelReader<JsonNode> _messages;
@@ -35,7 +35,7 @@ public sealed class MailServer : IAsyncDisposable
     }
 
     /// <summary>Waits for the next mail that the server accepts.</summary>
-    public Task<JsonNode> NextMailAsync() => ReadAsync();
+    public Task<JsonNode> WaitForNextMailAsync() => ReadAsync();
 
     public async ValueTask DisposeAsync()
     {
@@ -66,7 +66,7 @@ public sealed class MailServer : IAsyncDisposable
         server.CertificateExtensions.Add(names.Build());
         // macOS accepts a TLS server certificate only if it has the server authentication key usage.
         server.CertificateExtensions.Add(
-            new X509EnhancedKeyUsageExtension([new Oid(ServerAuthentication)], critical: false)
+            new X509EnhancedKeyUsageExtension([new Oid(ServerAuthenticationOid)], critical: false)
         );
         using var issued = server.Create(root, now.AddDays(-1), now.AddHours(23), [1, 2, 3, 4]);
         File.WriteAllText(authorityFile, root.ExportCertificatePem());

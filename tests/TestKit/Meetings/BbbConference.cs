@@ -19,7 +19,7 @@ public sealed record BbbConference(
 )
 {
     /// <summary>The participants who have joined.</summary>
-    public ConcurrentQueue<(string Name, string Role)> People { get; } = new();
+    public ConcurrentQueue<(string Name, string Role)> Participants { get; } = new();
 
     /// <summary>BigBlueButton's internal meeting ID: <c>{SHA-1 of Id}-{CreateTime}</c>.</summary>
 #pragma warning disable CA5350 // SHA-1 only derives an identifier here.
@@ -27,8 +27,8 @@ public sealed record BbbConference(
 #pragma warning restore CA5350
 
     /// <summary>Whether the conference has at least one participant.</summary>
-    public bool IsRunning => !People.IsEmpty;
+    public bool IsRunning => !Participants.IsEmpty;
 
     /// <summary>The number of moderators who have joined.</summary>
-    public int ModeratorCount => People.Count(person => person.Role == "MODERATOR");
+    public int ModeratorCount => Participants.Count(person => person.Role == "MODERATOR");
 }

@@ -14,8 +14,8 @@ namespace Actors.TestKit;
 public sealed class BbbDouble : IAsyncDisposable
 {
     private readonly ConcurrentDictionary<string, BbbConference> _conferences = new(StringComparer.Ordinal);
-    private readonly ConcurrentDictionary<string, int> _calls = new(StringComparer.Ordinal);
-    private readonly int _port = LoopbackPorts.Next();
+    private readonly ConcurrentDictionary<string, int> _callCounts = new(StringComparer.Ordinal);
+    private readonly int _port = LoopbackPorts.Allocate();
     private WebApplication? _app;
     private long _lastCreateTime;
 
@@ -34,7 +34,7 @@ public sealed class BbbDouble : IAsyncDisposable
     /// <summary>
     /// Returns how many times the server has received a BigBlueButton API call, such as <c>create</c>.
     /// </summary>
-    public int GetCallCount(string call) => _calls.GetValueOrDefault(call);
+    public int GetCallCount(string call) => _callCounts.GetValueOrDefault(call);
 
     /// <summary>Creates and starts a server.</summary>
     public static async Task<BbbDouble> StartAsync()
@@ -97,7 +97,7 @@ public sealed class BbbDouble : IAsyncDisposable
     public TimeSpan ClockSkew { get; set; }
 
     /// <summary>The only checksum length to accept, in hex digits, or 0 to accept every algorithm.</summary>
-    public int ChecksumLength { get; set; }
+    public int RequiredChecksumLength { get; set; }
 
     private async Task HandleVersionAsync(HttpContext http)
     {
@@ -121,7 +121,7 @@ public sealed class BbbDouble : IAsyncDisposable
 
     private async Task HandleCallAsync(HttpContext http, string call)
     {
-        _calls.AddOrUpdate(call, 1, static (_, count) => count + 1);
+        _callCounts.AddOrUpdate(call, 1, static (_, count) => count + 1);
         if (await TrySimulateFaultAsync(http))
         {
             return;
@@ -132,10 +132,10 @@ public sealed class BbbDouble : IAsyncDisposable
         var response = HasValidChecksum(call, raw)
             ? call switch
             {
-                "create" => Create(http.Request),
-                "join" => Join(http.Request.Query, out person),
-                "end" => End(http.Request.Query),
-                "getMeetings" => List(),
+                "create" => HandleCreate(http.Request),
+                "join" => HandleJoin(http.Request.Query, out person),
+                "end" => HandleEnd(http.Request.Query),
+                "getMeetings" => HandleGetMeetings(),
                 "isMeetingRunning" => CreateSuccessXml(
                     new XElement(
                         "running",
@@ -168,7 +168,7 @@ public sealed class BbbDouble : IAsyncDisposable
         {
             case BbbFault.None:
                 return false;
-            case BbbFault.Silent:
+            case BbbFault.NoResponse:
                 await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, http.RequestAborted)
                     .ContinueWith(
                         static _ => { },
@@ -177,13 +177,13 @@ public sealed class BbbDouble : IAsyncDisposable
                         TaskScheduler.Default
                     );
                 return true;
-            case BbbFault.Html:
+            case BbbFault.HtmlErrorPage:
                 http.Response.StatusCode = (int)HttpStatusCode.OK;
                 await http.Response.WriteAsync(
                     "<!doctype html><html><body><h1>502 Bad Gateway</h1><hr>nginx</body></html>"
                 );
                 return true;
-            case BbbFault.Garbage:
+            case BbbFault.RandomBytes:
                 await http.Response.BodyWriter.WriteAsync(RandomNumberGenerator.GetBytes(2_000));
                 return true;
             case BbbFault.Status500:
@@ -195,13 +195,13 @@ public sealed class BbbDouble : IAsyncDisposable
             case BbbFault.RedirectToHttps:
                 http.Response.Redirect($"https://{http.Request.Host}{http.Request.Path}{http.Request.QueryString}");
                 return true;
-            case BbbFault.Maintenance:
+            case BbbFault.RedirectToMaintenancePage:
                 http.Response.Redirect("/maintenance");
                 return true;
-            case BbbFault.Abort:
+            case BbbFault.AbortConnection:
                 http.Abort();
                 return true;
-            case BbbFault.Endless:
+            case BbbFault.EndlessResponse:
                 await http.Response.WriteAsync("<response><returncode>SUCCESS</returncode><meetings>");
                 while (!http.RequestAborted.IsCancellationRequested)
                 {
@@ -237,7 +237,7 @@ public sealed class BbbDouble : IAsyncDisposable
             _ => [],
         };
 #pragma warning restore CA5350
-        return (ChecksumLength == 0 || given.Length == ChecksumLength)
+        return (RequiredChecksumLength == 0 || given.Length == RequiredChecksumLength)
             && expected.Length > 0
             && CryptographicOperations.FixedTimeEquals(
                 Encoding.ASCII.GetBytes(Convert.ToHexStringLower(expected)),
@@ -245,7 +245,7 @@ public sealed class BbbDouble : IAsyncDisposable
             );
     }
 
-    private XElement Create(HttpRequest request)
+    private XElement HandleCreate(HttpRequest request)
     {
         var parameters = request.Query.ToDictionary(
             pair => pair.Key,
@@ -273,7 +273,7 @@ public sealed class BbbDouble : IAsyncDisposable
         var existing = _conferences.GetOrAdd(id, created);
         if (existing == created)
         {
-            return Describe(existing);
+            return BuildCreateResponseXml(existing);
         }
 
         var passwordsMatch =
@@ -287,7 +287,7 @@ public sealed class BbbDouble : IAsyncDisposable
             );
         }
 
-        return Describe(
+        return BuildCreateResponseXml(
             existing,
             new XElement("messageKey", "duplicateWarning"),
             new XElement("message", "This conference was already in existence and may currently be in progress.")
@@ -297,7 +297,7 @@ public sealed class BbbDouble : IAsyncDisposable
     /// <summary>
     /// Adds a participant to a conference. Returns null on success, and otherwise the error response.
     /// </summary>
-    private XElement? Join(IQueryCollection query, out string person)
+    private XElement? HandleJoin(IQueryCollection query, out string person)
     {
         person = query["fullName"].ToString();
         if (!_conferences.TryGetValue(query["meetingID"].ToString(), out var conference))
@@ -337,7 +337,7 @@ public sealed class BbbDouble : IAsyncDisposable
             );
         }
 
-        conference.People.Enqueue((person, role));
+        conference.Participants.Enqueue((person, role));
         return null;
     }
 
@@ -362,7 +362,7 @@ public sealed class BbbDouble : IAsyncDisposable
         return password == conference.AttendeePassword ? "VIEWER" : "";
     }
 
-    private XElement End(IQueryCollection query)
+    private XElement HandleEnd(IQueryCollection query)
     {
         if (!_conferences.TryGetValue(query["meetingID"].ToString(), out var conference))
         {
@@ -374,7 +374,7 @@ public sealed class BbbDouble : IAsyncDisposable
             : CreateErrorXml("invalidPassword", "You must supply the moderator password for this call.");
     }
 
-    private XElement List() =>
+    private XElement HandleGetMeetings() =>
         _conferences.IsEmpty
             ? CreateSuccessXml(
                 new XElement("meetings"),
@@ -402,7 +402,7 @@ public sealed class BbbDouble : IAsyncDisposable
             new XElement("hasBeenForciblyEnded", "false"),
             new XElement("startTime", conference.CreateTime),
             new XElement("endTime", "0"),
-            new XElement("participantCount", conference.People.Count),
+            new XElement("participantCount", conference.Participants.Count),
             new XElement("listenerCount", "0"),
             new XElement("voiceParticipantCount", "0"),
             new XElement("videoCount", "0"),
@@ -410,7 +410,7 @@ public sealed class BbbDouble : IAsyncDisposable
             new XElement("moderatorCount", conference.ModeratorCount),
             new XElement(
                 "attendees",
-                conference.People.Select(person => new XElement(
+                conference.Participants.Select(person => new XElement(
                     "attendee",
                     new XElement("fullName", person.Name),
                     new XElement("role", person.Role)
@@ -420,7 +420,7 @@ public sealed class BbbDouble : IAsyncDisposable
             new XElement("isBreakout", "false")
         );
 
-    private static XElement Describe(BbbConference conference, params XElement[] more) =>
+    private static XElement BuildCreateResponseXml(BbbConference conference, params XElement[] more) =>
         CreateSuccessXml([
             new XElement("meetingID", conference.Id),
             new XElement("internalMeetingID", conference.InternalId),

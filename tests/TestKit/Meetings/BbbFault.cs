@@ -7,31 +7,31 @@ public enum BbbFault
     None,
 
     /// <summary>Accepts the request and never responds.</summary>
-    Silent,
+    NoResponse,
 
     /// <summary>Returns a reverse proxy's HTML error page.</summary>
-    Html,
+    HtmlErrorPage,
 
     /// <summary>Returns random bytes instead of XML.</summary>
-    Garbage,
+    RandomBytes,
 
     /// <summary>Returns an empty body.</summary>
-    Empty,
+    EmptyBody,
 
     /// <summary>Returns status 500.</summary>
     Status500,
 
     /// <summary>Aborts the connection.</summary>
-    Abort,
+    AbortConnection,
 
     /// <summary>Streams a response that never ends.</summary>
-    Endless,
+    EndlessResponse,
 
     /// <summary>Redirects to the same URL over HTTPS.</summary>
     RedirectToHttps,
 
     /// <summary>Redirects temporarily to a maintenance page.</summary>
-    Maintenance,
+    RedirectToMaintenancePage,
 
     /// <summary>Returns status 414, as a reverse proxy does when the URL is too long.</summary>
     Status414,

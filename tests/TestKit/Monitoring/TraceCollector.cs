@@ -16,7 +16,7 @@ public sealed class TraceCollector : IAsyncDisposable
     private readonly ConcurrentQueue<ExportedSpan> _spans = new();
 
     /// <summary>The command-line settings that make a process export its traces to this collector.</summary>
-    public string[] Settings => [$"--Otlp:Endpoint={_app.Urls.Single()}", "--Otlp:Protocol=httpprotobuf"];
+    public string[] ExporterArguments => [$"--Otlp:Endpoint={_app.Urls.Single()}", "--Otlp:Protocol=httpprotobuf"];
 
     public IReadOnlyCollection<ExportedSpan> Spans => _spans;
 
@@ -24,7 +24,7 @@ public sealed class TraceCollector : IAsyncDisposable
     {
         var collector = new TraceCollector();
         collector._app.MapPost("/v1/traces", async (HttpRequest request, CancellationToken cancellationToken) =>
-            collector.Read(await ByteString.FromStreamAsync(request.Body, cancellationToken))
+            collector.RecordSpans(await ByteString.FromStreamAsync(request.Body, cancellationToken))
         );
         await collector._app.StartAsync();
         return collector;
@@ -35,7 +35,7 @@ public sealed class TraceCollector : IAsyncDisposable
     /// spans. The first span's name must contain <paramref name="root"/>, and the last span's raw text must contain
     /// <paramref name="leaf"/>.
     /// </summary>
-    public async Task<ExportedSpan[][]> WaitForPathsAsync(
+    public async Task<ExportedSpan[][]> WaitForSpanPathsAsync(
         string root,
         string leaf,
         int count,
@@ -46,9 +46,9 @@ public sealed class TraceCollector : IAsyncDisposable
         {
             var byId = _spans.ToDictionary(span => span.Id, StringComparer.Ordinal);
             ExportedSpan[] PathTo(ExportedSpan span) =>
-                byId.TryGetValue(span.Parent, out var parent) ? [.. PathTo(parent), span] : [span];
+                byId.TryGetValue(span.ParentId, out var parent) ? [.. PathTo(parent), span] : [span];
             var paths = byId
-                .Values.Where(span => span.Text.Contains(leaf, StringComparison.Ordinal))
+                .Values.Where(span => span.RawText.Contains(leaf, StringComparison.Ordinal))
                 .Select(PathTo)
                 .Where(path => path[0].Name.Contains(root, StringComparison.Ordinal))
                 .ToArray();
@@ -85,7 +85,7 @@ public sealed class TraceCollector : IAsyncDisposable
     private static ByteString ReadField(ByteString message, int number) =>
         ReadFields(message, number).FirstOrDefault(ByteString.Empty);
 
-    private void Read(ByteString request)
+    private void RecordSpans(ByteString request)
     {
         foreach (var process in ReadFields(request, 1))
         {
@@ -115,14 +115,14 @@ public sealed class TraceCollector : IAsyncDisposable
 }
 
 /// <summary>A span as a process exported it.</summary>
-/// <param name="Parent">The ID of the parent span. Empty for a root span.</param>
-/// <param name="Text">The span's raw bytes as Latin-1 text, including tags, events, links and status.</param>
+/// <param name="ParentId">The ID of the parent span. Empty for a root span.</param>
+/// <param name="RawText">The span's raw bytes as Latin-1 text, including tags, events, links and status.</param>
 public sealed record ExportedSpan(
-    string Trace,
+    string TraceId,
     string Id,
-    string Parent,
+    string ParentId,
     string Name,
     string Role,
-    string Instance,
-    string Text
+    string ServiceInstanceId,
+    string RawText
 );

@@ -8,9 +8,9 @@ namespace Actors.TestKit;
 public sealed class PushDevice : IDisposable
 {
     private const int SaltBytes = 16;
-    private const int PointBytes = 65;
+    private const int PublicKeyBytes = 65;
     private const int TagBytes = 16;
-    private const int HeaderBytes = SaltBytes + sizeof(uint) + 1 + PointBytes;
+    private const int HeaderBytes = SaltBytes + sizeof(uint) + 1 + PublicKeyBytes;
 
     private readonly ECDiffieHellman _key = ECDiffieHellman.Create(ECCurve.NamedCurves.nistP256);
 
@@ -48,10 +48,10 @@ public sealed class PushDevice : IDisposable
     public string Decrypt(ReadOnlySpan<byte> body)
     {
         var salt = body[..SaltBytes].ToArray();
-        var sender = body.Slice(SaltBytes + sizeof(uint) + 1, PointBytes).ToArray();
+        var sender = body.Slice(SaltBytes + sizeof(uint) + 1, PublicKeyBytes).ToArray();
         if (
             BinaryPrimitives.ReadUInt32BigEndian(body[SaltBytes..]) < body.Length - HeaderBytes
-            || body[SaltBytes + sizeof(uint)] != PointBytes
+            || body[SaltBytes + sizeof(uint)] != PublicKeyBytes
         )
         {
             throw new InvalidDataException("The header does not describe a single record with a P-256 sender key.");

@@ -17,14 +17,14 @@ public sealed class PushServiceDouble : IAsyncDisposable
     /// <summary>The host name in the TLS certificate, which also covers 127.0.0.1.</summary>
     public const string Host = "push.example.test";
 
-    private const string ServerAuthentication = "1.3.6.1.5.5.7.3.1";
+    private const string ServerAuthenticationOid = "1.3.6.1.5.5.7.3.1";
 
     private readonly ConcurrentDictionary<string, PushDevice> _devices = new(StringComparer.Ordinal);
-    private readonly Channel<PushedMessage> _accepted = Channel.CreateUnbounded<PushedMessage>();
+    private readonly Channel<PushedMessage> _acceptedMessages = Channel.CreateUnbounded<PushedMessage>();
     private readonly PushTransport _transport;
     private readonly TimeProvider _time;
     private WebApplication? _app;
-    private int _requests;
+    private int _requestCount;
 
     private PushServiceDouble(PushTransport transport, TimeProvider time)
     {
@@ -34,7 +34,7 @@ public sealed class PushServiceDouble : IAsyncDisposable
     }
 
     /// <summary>The port on 127.0.0.1.</summary>
-    public int Port { get; } = LoopbackPorts.Next();
+    public int Port { get; } = LoopbackPorts.Allocate();
 
     /// <summary>The self-signed certificate, or null without TLS.</summary>
     public X509Certificate2? Certificate { get; }
@@ -49,16 +49,16 @@ public sealed class PushServiceDouble : IAsyncDisposable
     public Func<string, HttpResponse, Task>? OnRequest { get; set; }
 
     /// <summary>The number of requests received so far.</summary>
-    public int RequestCount => _requests;
+    public int RequestCount => _requestCount;
 
     /// <summary>The reasons why invalid requests were rejected.</summary>
-    public ConcurrentQueue<string> Rejections { get; } = new();
+    public ConcurrentQueue<string> RejectionReasons { get; } = new();
 
     /// <summary>Creates and starts a push service.</summary>
     /// <param name="transport">The protocol to serve.</param>
     /// <param name="time">The clock for checking token expiry.</param>
     public static async Task<PushServiceDouble> StartAsync(
-        PushTransport transport = PushTransport.Clear,
+        PushTransport transport = PushTransport.CleartextHttp1,
         TimeProvider? time = null
     )
     {
@@ -70,7 +70,7 @@ public sealed class PushServiceDouble : IAsyncDisposable
     /// <summary>Starts the service on the same port, keeping its subscriptions.</summary>
     public async Task StartAgainAsync()
     {
-        _app = LoopbackServer.Create(Port, Listen);
+        _app = LoopbackServer.Create(Port, ConfigureListener);
         _app.MapPost("/push/{id}", HandlePushAsync);
         await _app.StartAsync();
     }
@@ -100,11 +100,11 @@ public sealed class PushServiceDouble : IAsyncDisposable
     public void Unsubscribe(PushDevice device) => _devices.TryRemove(device.Endpoint.AbsolutePath, out _);
 
     /// <summary>Waits for the next accepted message.</summary>
-    public ValueTask<PushedMessage> NextAsync(CancellationToken cancellationToken) =>
-        _accepted.Reader.ReadAsync(cancellationToken);
+    public ValueTask<PushedMessage> WaitForNextMessageAsync(CancellationToken cancellationToken) =>
+        _acceptedMessages.Reader.ReadAsync(cancellationToken);
 
-    /// <summary>Whether there is an accepted message that <see cref="NextAsync"/> has not returned yet.</summary>
-    public bool HasUnreadMessages => _accepted.Reader.Count > 0;
+    /// <summary>Whether there is an accepted message that <see cref="WaitForNextMessageAsync"/> has not returned yet.</summary>
+    public bool HasUnreadMessages => _acceptedMessages.Reader.Count > 0;
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
@@ -135,7 +135,7 @@ public sealed class PushServiceDouble : IAsyncDisposable
         names.AddIpAddress(IPAddress.Loopback);
         request.CertificateExtensions.Add(names.Build());
         request.CertificateExtensions.Add(
-            new X509EnhancedKeyUsageExtension([new Oid(ServerAuthentication)], critical: false)
+            new X509EnhancedKeyUsageExtension([new Oid(ServerAuthenticationOid)], critical: false)
         );
         var now = TimeProvider.System.GetUtcNow();
         using var certificate = request.CreateSelfSigned(now.AddDays(-1), now.AddDays(1));
@@ -143,12 +143,12 @@ public sealed class PushServiceDouble : IAsyncDisposable
         return X509CertificateLoader.LoadPkcs12(certificate.Export(X509ContentType.Pkcs12), password: null);
     }
 
-    private void Listen(ListenOptions listen)
+    private void ConfigureListener(ListenOptions listen)
     {
         listen.Protocols = _transport switch
         {
-            PushTransport.Clear => HttpProtocols.Http1,
-            PushTransport.ClearHttp2 => HttpProtocols.Http2,
+            PushTransport.CleartextHttp1 => HttpProtocols.Http1,
+            PushTransport.CleartextHttp2 => HttpProtocols.Http2,
             _ => HttpProtocols.Http1AndHttp2,
         };
         if (Certificate is { } certificate)
@@ -159,7 +159,7 @@ public sealed class PushServiceDouble : IAsyncDisposable
 
     private async Task HandlePushAsync(HttpContext http)
     {
-        Interlocked.Increment(ref _requests);
+        Interlocked.Increment(ref _requestCount);
         using var body = new MemoryStream();
         await http.Request.Body.CopyToAsync(body);
         var path = http.Request.Path.Value!;
@@ -176,7 +176,7 @@ public sealed class PushServiceDouble : IAsyncDisposable
         );
         if (FindRequestProblem(headers, body.Length) is { } problem)
         {
-            Rejections.Enqueue(problem);
+            RejectionReasons.Enqueue(problem);
             http.Response.StatusCode = StatusCodes.Status400BadRequest;
             return;
         }
@@ -190,7 +190,7 @@ public sealed class PushServiceDouble : IAsyncDisposable
 
         if (http.Response.StatusCode == StatusCodes.Status201Created)
         {
-            _accepted.Writer.TryWrite(
+            _acceptedMessages.Writer.TryWrite(
                 new PushedMessage(path, headers, text, http.Response.StatusCode)
                 {
                     Body = body.ToArray(),
@@ -236,7 +236,7 @@ public sealed class PushServiceDouble : IAsyncDisposable
             return $"urgency {urgency}";
         }
 
-        var proof = VapidProof.Read(headers.GetValueOrDefault("authorization"), Origin, _time.GetUtcNow());
+        var proof = VapidHeader.ParseAndValidate(headers.GetValueOrDefault("authorization"), Origin, _time.GetUtcNow());
         return proof.Problem
             ?? (proof.Subject?.StartsWith("mailto:", StringComparison.Ordinal) == true ? null : $"sub {proof.Subject}");
     }

@@ -4,10 +4,10 @@ namespace Actors.TestKit;
 public enum PushTransport
 {
     /// <summary>HTTP/1.1 in clear text.</summary>
-    Clear = 0,
+    CleartextHttp1 = 0,
 
     /// <summary>HTTP/2 only, in clear text.</summary>
-    ClearHttp2 = 1,
+    CleartextHttp2 = 1,
 
     /// <summary>HTTP/2 or HTTP/1.1 over TLS, with a self-signed certificate.</summary>
     Tls = 2,

@@ -6,16 +6,16 @@ namespace Actors.TestKit;
 /// <summary>Builds valid and deliberately malformed PDF files (ISO 32000-1).</summary>
 public sealed class PdfBuilder
 {
-    private const byte FirstContent = 5;
-    private const string Flate = "/Filter /FlateDecode";
-    private const string DrawSquare = "100 200 400 400 re f";
+    private const byte FirstContentObjectNumber = 5;
+    private const string FlateFilter = "/Filter /FlateDecode";
+    private const string DrawSquareOperators = "100 200 400 400 re f";
     private const string PageEntries = "/Type /Page /Parent 2 0 R /MediaBox [0 0 595 842]";
 
     private readonly List<byte[]> _objects = [];
     private string _trailer = "";
 
     /// <summary>Creates a file with <paramref name="count"/> pages, each with a line of text.</summary>
-    public static byte[] Pages(int count)
+    public static byte[] WithPageCount(int count)
     {
         var pdf = new PdfBuilder();
         pdf.AddPages(count);
@@ -23,13 +23,13 @@ public sealed class PdfBuilder
     }
 
     /// <summary>Creates a one-page file that is larger than <paramref name="length"/> bytes.</summary>
-    public static byte[] OfLength(int length)
+    public static byte[] LargerThan(int length)
     {
         var pdf = new PdfBuilder();
         pdf.AddPages(1);
         var noise = new byte[length];
         new Random(1).NextBytes(noise);
-        pdf.Add(Stream("", noise));
+        pdf.AddObject(CreateStreamObject("", noise));
         return pdf.ToBytes();
     }
 
@@ -78,55 +78,59 @@ public sealed class PdfBuilder
         ];
 #pragma warning disable CA5351 // The PDF format requires MD5.
         var key = MD5.HashData([
-            .. Text(password),
+            .. ToLatin1Bytes(password),
             .. padding[..^password.Length],
             .. owner,
             .. BitConverter.GetBytes(Permissions),
             .. id,
         ])[..5];
-        var contentKey = MD5.HashData([.. key, FirstContent, 0, 0, 0, 0])[..10];
+        var contentKey = MD5.HashData([.. key, FirstContentObjectNumber, 0, 0, 0, 0])[..10];
 #pragma warning restore CA5351
         var pdf = new PdfBuilder();
         pdf.AddPages(1);
-        pdf._objects[FirstContent - 1] = Stream(Flate, Rc4(contentKey, Deflate(Text(DrawSquare))));
+        pdf._objects[FirstContentObjectNumber - 1] = CreateStreamObject(
+            FlateFilter,
+            Rc4(contentKey, Deflate(ToLatin1Bytes(DrawSquareOperators)))
+        );
         var ownerHex = Convert.ToHexString(owner);
         var userHex = Convert.ToHexString(Rc4(key, padding));
-        var encrypt = pdf.Add(
-            Text($"<< /Filter /Standard /V 1 /R 2 /O <{ownerHex}> /U <{userHex}> /P {Permissions} >>")
+        var encrypt = pdf.AddObject(
+            ToLatin1Bytes($"<< /Filter /Standard /V 1 /R 2 /O <{ownerHex}> /U <{userHex}> /P {Permissions} >>")
         );
         pdf._trailer = $"/Encrypt {encrypt} 0 R /ID [<{Convert.ToHexString(id)}> <{Convert.ToHexString(id)}>]";
         return pdf.ToBytes();
     }
 
     /// <summary>Creates two pages. The first page's content stream is empty after decompression.</summary>
-    public static byte[] FirstPageEmpty() => WithFirstContent(2, [0x78, 0x9C, 3, 0, 0, 0, 0, 1]);
+    public static byte[] WithEmptyFirstPage() => WithFirstContent(2, [0x78, 0x9C, 3, 0, 0, 0, 0, 1]);
 
     /// <summary>Creates two pages. The content of the first cannot be decompressed.</summary>
-    public static byte[] FirstPageDamaged() => WithFirstContent(2, Text("not deflated"));
+    public static byte[] WithDamagedFirstPage() => WithFirstContent(2, ToLatin1Bytes("not deflated"));
 
     /// <summary>Creates an empty page and a page whose content cannot be decompressed.</summary>
-    public static byte[] EmptyAndDamaged()
+    public static byte[] WithEmptyAndDamagedPages()
     {
         var pdf = new PdfBuilder();
         pdf.AddPages(2);
-        pdf._objects[FirstContent - 1] = Stream(Flate, []);
-        pdf._objects[^1] = Stream(Flate, Text("not deflated"));
+        pdf._objects[FirstContentObjectNumber - 1] = CreateStreamObject(FlateFilter, []);
+        pdf._objects[^1] = CreateStreamObject(FlateFilter, ToLatin1Bytes("not deflated"));
         return pdf.ToBytes();
     }
 
     /// <summary>Creates one page whose compressed content has an incorrect checksum.</summary>
-    public static byte[] WrongChecksum() => WithFirstContent(1, [.. Deflate(Text(DrawSquare))[..^4], 0, 0, 0, 0]);
+    public static byte[] WithWrongChecksum() =>
+        WithFirstContent(1, [.. Deflate(ToLatin1Bytes(DrawSquareOperators))[..^4], 0, 0, 0, 0]);
 
     /// <summary>
     /// Creates a one-page file in which object 6 is unreadable. By default, nothing refers to that object. Use
     /// <paramref name="trailer"/> or <paramref name="catalog"/> to add a reference.
     /// </summary>
-    public static byte[] UnreadableObject(string trailer = "", string catalog = "")
+    public static byte[] WithUnreadableObject(string trailer = "", string catalog = "")
     {
         var pdf = new PdfBuilder { _trailer = trailer };
         pdf.AddPages(1);
-        pdf._objects[0] = Text($"<< /Type /Catalog /Pages 2 0 R {catalog} >>");
-        pdf.Add(Stream(Flate, Text("not deflated")));
+        pdf._objects[0] = ToLatin1Bytes($"<< /Type /Catalog /Pages 2 0 R {catalog} >>");
+        pdf.AddObject(CreateStreamObject(FlateFilter, ToLatin1Bytes("not deflated")));
         return pdf.ToBytes();
     }
 
@@ -136,32 +140,34 @@ public sealed class PdfBuilder
     /// </summary>
     public static byte[] IncrementallyUpdated()
     {
-        var original = Pages(1);
+        var original = WithPageCount(1);
         var previous = original.AsSpan().IndexOf("xref"u8);
         byte[] body =
         [
             .. original,
-            .. Text($"{FirstContent} 0 obj\n"),
-            .. Stream("", Text(DrawSquare.PadRight(5_000))),
+            .. ToLatin1Bytes($"{FirstContentObjectNumber} 0 obj\n"),
+            .. CreateStreamObject("", ToLatin1Bytes(DrawSquareOperators.PadRight(5_000))),
             .. "\nendobj\n"u8,
         ];
-        var table = $"xref\n{FirstContent} 1\n{original.Length:0000000000} 00000 n \n";
+        var table = $"xref\n{FirstContentObjectNumber} 1\n{original.Length:0000000000} 00000 n \n";
         return
         [
             .. body,
-            .. Text($"{table}trailer\n<< /Size 6 /Root 1 0 R /Prev {previous} >>\nstartxref\n{body.Length}\n%%EOF\n"),
+            .. ToLatin1Bytes(
+                $"{table}trailer\n<< /Size 6 /Root 1 0 R /Prev {previous} >>\nstartxref\n{body.Length}\n%%EOF\n"
+            ),
         ];
     }
 
     /// <summary>Creates a file that was corrupted by being decoded and re-encoded as UTF-8 text.</summary>
-    public static byte[] CorruptedByUtf8() => Encoding.UTF8.GetBytes(Encoding.UTF8.GetString(Pages(1)));
+    public static byte[] CorruptedByUtf8() => Encoding.UTF8.GetBytes(Encoding.UTF8.GetString(WithPageCount(1)));
 
     /// <summary>Creates a file whose page tree has a cycle.</summary>
     public static byte[] CyclicPageTree()
     {
         var pdf = new PdfBuilder();
-        pdf.Add(Text("<< /Type /Catalog /Pages 2 0 R >>"));
-        pdf.Add(Text("<< /Type /Pages /Count 2 /Kids [2 0 R 2 0 R] >>"));
+        pdf.AddObject(ToLatin1Bytes("<< /Type /Catalog /Pages 2 0 R >>"));
+        pdf.AddObject(ToLatin1Bytes("<< /Type /Pages /Count 2 /Kids [2 0 R 2 0 R] >>"));
         return pdf.ToBytes();
     }
 
@@ -169,10 +175,10 @@ public sealed class PdfBuilder
     public static byte[] SelfReferencingContent()
     {
         var pdf = new PdfBuilder();
-        pdf.Add(Text("<< /Type /Catalog /Pages 2 0 R >>"));
-        pdf.Add(Text("<< /Type /Pages /Count 1 /Kids [3 0 R] >>"));
-        pdf.Add(Text("<< /Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] /Contents 4 0 R >>"));
-        pdf.Add(Text("[4 0 R]"));
+        pdf.AddObject(ToLatin1Bytes("<< /Type /Catalog /Pages 2 0 R >>"));
+        pdf.AddObject(ToLatin1Bytes("<< /Type /Pages /Count 1 /Kids [3 0 R] >>"));
+        pdf.AddObject(ToLatin1Bytes("<< /Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] /Contents 4 0 R >>"));
+        pdf.AddObject(ToLatin1Bytes("[4 0 R]"));
         return pdf.ToBytes();
     }
 
@@ -183,15 +189,19 @@ public sealed class PdfBuilder
     public static byte[] RepeatedPageTree(int times, int levels, int? declared = null)
     {
         var pdf = new PdfBuilder();
-        pdf.Add(Text("<< /Type /Catalog /Pages 2 0 R >>"));
+        pdf.AddObject(ToLatin1Bytes("<< /Type /Catalog /Pages 2 0 R >>"));
         for (var level = 0; level < levels; level++)
         {
             var kids = string.Join(' ', Enumerable.Repeat($"{level + 3} 0 R", times));
-            pdf.Add(Text($"<< /Type /Pages /Count {declared ?? Math.Pow(times, levels - level):F0} /Kids [{kids}] >>"));
+            pdf.AddObject(
+                ToLatin1Bytes(
+                    $"<< /Type /Pages /Count {declared ?? Math.Pow(times, levels - level):F0} /Kids [{kids}] >>"
+                )
+            );
         }
 
-        pdf.Add(Text($"<< /Type /Pages /Count 1 /Kids [{levels + 3} 0 R] >>"));
-        pdf.Add(Text($"<< /Type /Page /Parent {levels + 2} 0 R /MediaBox [0 0 595 842] >>"));
+        pdf.AddObject(ToLatin1Bytes($"<< /Type /Pages /Count 1 /Kids [{levels + 3} 0 R] >>"));
+        pdf.AddObject(ToLatin1Bytes($"<< /Type /Page /Parent {levels + 2} 0 R /MediaBox [0 0 595 842] >>"));
         return pdf.ToBytes();
     }
 
@@ -199,9 +209,11 @@ public sealed class PdfBuilder
     public static byte[] DeeplyNested(int depth)
     {
         var pdf = new PdfBuilder();
-        pdf.Add(Text($"<< /Type /Catalog /Pages 2 0 R /Names {new string('[', depth)}{new string(']', depth)} >>"));
-        pdf.Add(Text("<< /Type /Pages /Count 1 /Kids [3 0 R] >>"));
-        pdf.Add(Text("<< /Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] >>"));
+        pdf.AddObject(
+            ToLatin1Bytes($"<< /Type /Catalog /Pages 2 0 R /Names {new string('[', depth)}{new string(']', depth)} >>")
+        );
+        pdf.AddObject(ToLatin1Bytes("<< /Type /Pages /Count 1 /Kids [3 0 R] >>"));
+        pdf.AddObject(ToLatin1Bytes("<< /Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] >>"));
         return pdf.ToBytes();
     }
 
@@ -225,18 +237,18 @@ public sealed class PdfBuilder
         var body = new MemoryStream();
         body.Write("%PDF-1.5\n"u8);
         var first = body.Position;
-        body.Write(Text("1 0 obj\n"));
-        body.Write(Stream("/Type /ObjStm /N 1 /First 4 /Filter /FlateDecode", compressed.ToArray()));
+        body.Write(ToLatin1Bytes("1 0 obj\n"));
+        body.Write(CreateStreamObject("/Type /ObjStm /N 1 /First 4 /Filter /FlateDecode", compressed.ToArray()));
         body.Write("\nendobj\n"u8);
         var table = body.Position;
-        body.Write(Text("2 0 obj\n"));
+        body.Write(ToLatin1Bytes("2 0 obj\n"));
         body.Write(
-            Stream(
+            CreateStreamObject(
                 "/Type /XRef /Size 5 /W [1 4 1] /Index [0 3 4 1] /Root 4 0 R",
                 [0, 0, 0, 0, 0, 0, 1, .. EncodeOffset(first), 0, 1, .. EncodeOffset(table), 0, 2, 0, 0, 0, 1, 0]
             )
         );
-        body.Write(Text($"\nendobj\nstartxref\n{table}\n%%EOF\n"));
+        body.Write(ToLatin1Bytes($"\nendobj\nstartxref\n{table}\n%%EOF\n"));
         return body.ToArray();
     }
 
@@ -244,7 +256,7 @@ public sealed class PdfBuilder
     {
         var pdf = new PdfBuilder();
         pdf.AddPages(pages);
-        pdf._objects[FirstContent - 1] = Stream(Flate, compressed);
+        pdf._objects[FirstContentObjectNumber - 1] = CreateStreamObject(FlateFilter, compressed);
         return pdf.ToBytes();
     }
 
@@ -271,11 +283,11 @@ public sealed class PdfBuilder
         return result;
     }
 
-    private static byte[] Text(string text) => Encoding.Latin1.GetBytes(text);
+    private static byte[] ToLatin1Bytes(string text) => Encoding.Latin1.GetBytes(text);
 
-    private static byte[] Stream(string dictionary, byte[] content) =>
+    private static byte[] CreateStreamObject(string dictionary, byte[] content) =>
         [
-            .. Text(
+            .. ToLatin1Bytes(
                 string.Create(CultureInfo.InvariantCulture, $"<< {dictionary} /Length {content.Length} >>\nstream\n")
             ),
             .. content,
@@ -293,7 +305,7 @@ public sealed class PdfBuilder
         return compressed.ToArray();
     }
 
-    private int Add(byte[] content)
+    private int AddObject(byte[] content)
     {
         _objects.Add(content);
         return _objects.Count;
@@ -301,28 +313,28 @@ public sealed class PdfBuilder
 
     private void AddPages(int count)
     {
-        Add(Text("<< /Type /Catalog /Pages 2 0 R >>"));
+        AddObject(ToLatin1Bytes("<< /Type /Catalog /Pages 2 0 R >>"));
         var kids = string.Join(
             ' ',
             Enumerable.Range(0, count).Select(i => string.Create(CultureInfo.InvariantCulture, $"{4 + (2 * i)} 0 R"))
         );
-        Add(Text($"<< /Type /Pages /Count {count} /Kids [{kids}] >>"));
-        Add(Text("<< /Type /Font /Subtype /Type1 /BaseFont /Helvetica >>"));
+        AddObject(ToLatin1Bytes($"<< /Type /Pages /Count {count} /Kids [{kids}] >>"));
+        AddObject(ToLatin1Bytes("<< /Type /Font /Subtype /Type1 /BaseFont /Helvetica >>"));
         for (var i = 0; i < count; i++)
         {
-            Add(
-                Text(
+            AddObject(
+                ToLatin1Bytes(
                     string.Create(
                         CultureInfo.InvariantCulture,
                         $"<< {PageEntries} /Resources << /Font << /F1 3 0 R >> >> /Contents {5 + (2 * i)} 0 R >>"
                     )
                 )
             );
-            Add(
-                Stream(
-                    Flate,
+            AddObject(
+                CreateStreamObject(
+                    FlateFilter,
                     Deflate(
-                        Text(
+                        ToLatin1Bytes(
                             string.Create(CultureInfo.InvariantCulture, $"BT /F1 24 Tf 72 720 Td (Page {i + 1}) Tj ET")
                         )
                     )
@@ -334,22 +346,22 @@ public sealed class PdfBuilder
     private byte[] ToBytes()
     {
         var file = new MemoryStream();
-        file.Write(Text("%PDF-1.4\n%\u00e2\u00e3\u00cf\u00d3\n"));
+        file.Write(ToLatin1Bytes("%PDF-1.4\n%\u00e2\u00e3\u00cf\u00d3\n"));
         var table = new StringBuilder(
             string.Create(CultureInfo.InvariantCulture, $"xref\n0 {_objects.Count + 1}\n0000000000 65535 f \n")
         );
         foreach (var (index, content) in _objects.Index())
         {
             table.Append(CultureInfo.InvariantCulture, $"{file.Position:0000000000} 00000 n \n");
-            file.Write(Text(string.Create(CultureInfo.InvariantCulture, $"{index + 1} 0 obj\n")));
+            file.Write(ToLatin1Bytes(string.Create(CultureInfo.InvariantCulture, $"{index + 1} 0 obj\n")));
             file.Write(content);
             file.Write("\nendobj\n"u8);
         }
 
         var start = file.Position;
-        file.Write(Text(table.ToString()));
+        file.Write(ToLatin1Bytes(table.ToString()));
         file.Write(
-            Text(
+            ToLatin1Bytes(
                 string.Create(
                     CultureInfo.InvariantCulture,
                     $"trailer\n<< /Size {_objects.Count + 1} /Root 1 0 R {_trailer} >>\nstartxref\n{start}\n%%EOF\n"

@@ -11,9 +11,9 @@ public sealed class KintoDouble : IAsyncDisposable
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<string, (long Modified, string Json)> _records = new(StringComparer.Ordinal);
-    private readonly List<string> _requests = [];
+    private readonly List<string> _receivedQueryStrings = [];
     private readonly WebApplication _app = LoopbackServer.Create();
-    private long _modified;
+    private long _lastModifiedUnixMilliseconds;
 
     /// <summary>The URL of the collections, as an operator would configure it.</summary>
     public Uri Address => new($"{_app.Urls.Single()}/v1/buckets/ds_collector/collections");
@@ -25,13 +25,13 @@ public sealed class KintoDouble : IAsyncDisposable
     public Func<int, HttpContext, Task<bool>> InterceptRequest { get; set; } = (_, _) => Task.FromResult(false);
 
     /// <summary>The query strings received so far.</summary>
-    public IReadOnlyList<string> Requests
+    public IReadOnlyList<string> ReceivedQueryStrings
     {
         get
         {
             lock (_lock)
             {
-                return [.. _requests];
+                return [.. _receivedQueryStrings];
             }
         }
     }
@@ -54,8 +54,8 @@ public sealed class KintoDouble : IAsyncDisposable
     {
         lock (_lock)
         {
-            _modified = Math.Max(_modified + 1, now.ToUnixTimeMilliseconds());
-            _records[id] = (_modified, json);
+            _lastModifiedUnixMilliseconds = Math.Max(_lastModifiedUnixMilliseconds + 1, now.ToUnixTimeMilliseconds());
+            _records[id] = (_lastModifiedUnixMilliseconds, json);
         }
     }
 
@@ -74,8 +74,8 @@ public sealed class KintoDouble : IAsyncDisposable
         int before;
         lock (_lock)
         {
-            before = _requests.Count;
-            _requests.Add(http.Request.QueryString.Value ?? "");
+            before = _receivedQueryStrings.Count;
+            _receivedQueryStrings.Add(http.Request.QueryString.Value ?? "");
         }
 
         if (await InterceptRequest(before, http))
@@ -96,7 +96,7 @@ public sealed class KintoDouble : IAsyncDisposable
         List<string> found;
         lock (_lock)
         {
-            var etag = $"\"{_modified.ToString(CultureInfo.InvariantCulture)}\"";
+            var etag = $"\"{_lastModifiedUnixMilliseconds.ToString(CultureInfo.InvariantCulture)}\"";
             http.Response.Headers.ETag = etag;
             if (http.Request.Headers.IfNoneMatch == etag)
             {

@@ -3,7 +3,7 @@ namespace Actors.TestKit;
 /// <summary>A valid, accepted dossier in Kinto's JSON format, for tests to modify.</summary>
 public sealed class SampleDossier
 {
-    private const string Text = """
+    private const string DefaultJson = """
         {"id":"r1","ds_key":"123-456789","metadata":{"state":"closed","procedure_id":123,"group":{"id":"75","label":"Paris","type":"autorisation"},
         "created_at":1767261600000,"initiated_at":1767261600000,"received_at":1767348000000,"processed_at":1767693600000,"updated_at":1767693600000,
         "instructors_history":["agent@direccte.gouv.fr"]},"ds_data":{"id":456789,"etablissement":{"siret":"12345678900011"},
@@ -14,7 +14,7 @@ public sealed class SampleDossier
         """;
 
     /// <summary>The mutable record.</summary>
-    public JsonObject Json { get; } = JsonNode.Parse(Text)!.AsObject();
+    public JsonObject Json { get; } = JsonNode.Parse(DefaultJson)!.AsObject();
 
     /// <summary>The dossier's <c>ds_key</c>.</summary>
     public string Key => Json["ds_key"]!.GetValue<string>();

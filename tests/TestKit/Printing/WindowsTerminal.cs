@@ -66,7 +66,7 @@ public sealed class WindowsTerminal : IAsyncDisposable
     }
 
     /// <summary>Reads messages until one has the given JSON property, and returns that message.</summary>
-    public async Task<JsonNode> ReadUntilAsync(string member, CancellationToken cancellationToken)
+    public async Task<JsonNode> ReadUntilMessageWithAsync(string member, CancellationToken cancellationToken)
     {
         while (true)
         {

@@ -7,15 +7,15 @@ namespace Actors.TestKit;
 /// <summary>An HTTP server that receives and records webhooks.</summary>
 public sealed class WebhookReceiver : IAsyncDisposable
 {
-    private readonly Channel<WebhookPost> _posts = Channel.CreateUnbounded<WebhookPost>();
+    private readonly Channel<ReceivedWebhook> _posts = Channel.CreateUnbounded<ReceivedWebhook>();
     private readonly WebApplication _app = LoopbackServer.Create();
 
     public string Url => $"{_app.Urls.Single()}/in";
 
     /// <summary>The status code for subsequent requests, or null to never respond.</summary>
-    public int? Status { get; set; } = StatusCodes.Status204NoContent;
+    public int? ResponseStatusCode { get; set; } = StatusCodes.Status204NoContent;
 
-    /// <summary>The number of received webhooks that <see cref="NextAsync"/> has not returned yet.</summary>
+    /// <summary>The number of received webhooks that <see cref="WaitForNextWebhookAsync"/> has not returned yet.</summary>
     public int UnreadCount => _posts.Reader.Count;
 
     public static async Task<WebhookReceiver> StartAsync()
@@ -26,7 +26,8 @@ public sealed class WebhookReceiver : IAsyncDisposable
         return receiver;
     }
 
-    public Task<WebhookPost> NextAsync() => _posts.Reader.ReadAsync().AsTask().WaitAsync(TimeSpan.FromMinutes(1));
+    public Task<ReceivedWebhook> WaitForNextWebhookAsync() =>
+        _posts.Reader.ReadAsync().AsTask().WaitAsync(TimeSpan.FromMinutes(1));
 
     public ValueTask DisposeAsync() => _app.DisposeAsync();
 
@@ -34,7 +35,7 @@ public sealed class WebhookReceiver : IAsyncDisposable
     {
         using var body = new StreamReader(http.Request.Body);
         var headers = http.Request.Headers;
-        var status = Status;
+        var status = ResponseStatusCode;
         _posts.Writer.TryWrite(
             new(
                 headers["webhook-id"]!,

@@ -11,19 +11,19 @@ public sealed class GuideTests
     /// commands in an unmarked block would go untested.
     /// </summary>
     [Fact]
-    public void Blocks_OfEveryGuide_NameTheirLanguage() =>
+    public void CodeBlocks_InEveryGuide_DeclareTheirLanguage() =>
         Assert.Empty(
             from guide in MarkdownFile.LoadGuides()
-            from block in guide.Syntax.Descendants<CodeBlock>()
+            from block in guide.SyntaxTree.Descendants<CodeBlock>()
             where block is not FencedCodeBlock { Info: "sh" or "text" or "json" or "js" or "mermaid" }
             select $"{guide.Name}:{block.Line + 1}"
         );
 
     [Fact]
-    public void Links_OfEveryGuide_LeadToAFileAndAHeading() =>
+    public void RelativeLinks_InEveryGuide_PointToExistingFilesAndHeadings() =>
         Assert.Empty(
             from guide in MarkdownFile.LoadGuides()
-            from link in guide.Syntax.Descendants<LinkInline>()
+            from link in guide.SyntaxTree.Descendants<LinkInline>()
             where !link.Url!.Contains("://", StringComparison.Ordinal) && !LinkTargetExists(guide, link.Url.Split('#'))
             select $"{guide.Name}:{link.Line + 1} {link.Url}"
         );
@@ -35,7 +35,7 @@ public sealed class GuideTests
             && (
                 link.Length == 1
                 || new MarkdownFile(path)
-                    .Syntax.Descendants<HeadingBlock>()
+                    .SyntaxTree.Descendants<HeadingBlock>()
                     .Any(heading => heading.GetAttributes().Id == link[1])
             );
     }

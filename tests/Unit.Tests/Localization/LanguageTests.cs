@@ -42,7 +42,7 @@ public sealed class LanguageTests
     );
 
     [Fact]
-    public void L_WithReorderedPlaceholders_BindsValuesInEnglishOrderAndLiterally() =>
+    public void Translate_WithReorderedPlaceholders_InsertsEachValueVerbatimInItsPlace() =>
         Assert.Equal("\"$1\" po\n{second}", s_polish.L("{first} before {second}", "{second}", "$1"));
 
     [Theory]
@@ -50,14 +50,14 @@ public sealed class LanguageTests
     [InlineData("Empty")]
     [InlineData("Obsolete")]
     [InlineData("Print")]
-    public void L_WithoutAUsableTranslation_ReturnsEnglish(string english) =>
+    public void Translate_WithoutAUsableTranslation_ReturnsEnglish(string english) =>
         Assert.Equal(english, s_polish.L(english));
 
     [Theory]
     [InlineData(1, "1 plik w Drukuj")]
     [InlineData(22, "22 pliki w Drukuj")]
     [InlineData(1012, "1,012 plików w Drukuj")]
-    public void N_AppliesTheCatalogsPluralRule_AndTranslatesNestedTexts(long count, string expected) =>
+    public void TranslatePlural_AppliesTheCatalogsPluralRule_AndTranslatesNestedTexts(long count, string expected) =>
         Assert.Equal(
             expected,
             s_polish.N("{count} file in {folder}", "{count} files in {folder}", count, TranslatableIn("verb", "Print"))
@@ -68,14 +68,14 @@ public sealed class LanguageTests
     [InlineData("console/print", true)]
     [InlineData("console", false)]
     [InlineData("printer", false)]
-    public void IsOfferedIn_FollowsTheAreasHeader(string area, bool expected) =>
+    public void IsOfferedIn_IsTrueOnlyForAreasListedInThePoFileHeader(string area, bool expected) =>
         Assert.Equal(expected, s_polish.IsOfferedIn(area));
 
     [Theory]
     [InlineData("en", "1,234,567 | 3 Mar 2027 | Wednesday 3 March 2027")]
     [InlineData("fr", "1\u202f234\u202f567 | 03/03/2027 | mercredi 3 mars 2027")]
     [InlineData("de", "1.234.567 | 03.03.2027 | Mittwoch, 3. März 2027")]
-    public void Formats_ComeFromTheCatalog(string code, string expected)
+    public void NumberAndDateFormats_ComeFromTheLanguageCatalog(string code, string expected)
     {
         var language = Languages.Find(code)!;
         var date = new DateOnly(2027, 3, 3);

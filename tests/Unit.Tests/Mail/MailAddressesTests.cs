@@ -8,7 +8,7 @@ public sealed class MailAddressesTests
     [InlineData("a@été.example", "a@xn--t-9fab.example")]
     [InlineData("a@ÉTÉ.example", "a@xn--t-9fab.example")]
     [InlineData("a@xn--t-9fab.example", "a@xn--t-9fab.example")]
-    public void Normalize_GoodAddress_IsAscii(string address, string expected) =>
+    public void Normalize_ValidAddress_ReturnsItsAsciiForm(string address, string expected) =>
         Assert.Equal(expected, MailAddresses.Normalize(new MailParty(address)).Address);
 
     [Theory]

@@ -6,13 +6,13 @@ public sealed class MailMessagesTests
 {
     private static readonly DateTimeOffset s_date = new(2026, 11, 22, 9, 5, 1, TimeSpan.FromHours(1));
     private static readonly MailParty s_from = new("counter@example.org", "Le guichet, accueil");
-    private static readonly FormatOptions s_formatOptions = NewFormat();
+    private static readonly FormatOptions s_formatOptions = CreateCrLfFormatOptions();
     private static readonly OutgoingMail s_mail = new("mail-1", [new("ada@example.org", "Ada")], "Bonjour", "Texte");
 
     [Fact]
     public void Write_PlainMail_HasItsHeaders()
     {
-        var text = Write(s_mail, s_from);
+        var text = WriteMimeText(s_mail, s_from);
 
         Assert.Contains("Date: Sun, 22 Nov 2026 08:05:01 +0000\r\n", text, StringComparison.Ordinal);
         Assert.Contains("From: \"Le guichet, accueil\" <counter@example.org>\r\n", text, StringComparison.Ordinal);
@@ -22,7 +22,8 @@ public sealed class MailMessagesTests
     }
 
     [Fact]
-    public void Write_SameMail_GivesTheSameBytes() => Assert.Equal(Write(s_mail, s_from), Write(s_mail, s_from));
+    public void Write_SameMail_GivesTheSameBytes() =>
+        Assert.Equal(WriteMimeText(s_mail, s_from), WriteMimeText(s_mail, s_from));
 
     [Fact]
     public void Write_AnyMail_IsAsciiInShortLines()
@@ -36,7 +37,7 @@ public sealed class MailMessagesTests
             To = [.. Enumerable.Range(0, 30).Select(i => new MailParty($"someone{i}@example.org", $"Prénom Nom {i}"))],
         };
 
-        foreach (var line in Write(mail, s_from).Split("\r\n"))
+        foreach (var line in WriteMimeText(mail, s_from).Split("\r\n"))
         {
             Assert.True(line.Length <= 100, line);
             Assert.All(line, c => Assert.True(c is >= ' ' and < '\x7F' or '\t', line));
@@ -49,7 +50,7 @@ public sealed class MailMessagesTests
     [InlineData("Hi\rBcc: evil@example.org")]
     public void Write_SubjectWithLineBreaks_AddsNoHeader(string subject)
     {
-        var text = Write(s_mail with { Subject = subject }, s_from with { Name = subject });
+        var text = WriteMimeText(s_mail with { Subject = subject }, s_from with { Name = subject });
 
         Assert.DoesNotContain("\nBcc", text, StringComparison.Ordinal);
         Assert.DoesNotContain("\rBcc", text, StringComparison.Ordinal);
@@ -62,21 +63,21 @@ public sealed class MailMessagesTests
         {
             Attachments = [new("a\"; x=\r\nBcc: e@x.org/../été.pdf", "text/html\r\nBcc: e@x.org", "x"u8.ToArray())],
         };
-        var text = Write(mail, s_from);
+        var text = WriteMimeText(mail, s_from);
 
         Assert.DoesNotContain("\nBcc", text, StringComparison.Ordinal);
         Assert.Contains("application/octet-stream", text, StringComparison.Ordinal);
         Assert.Contains("filename*", text, StringComparison.Ordinal);
     }
 
-    private static FormatOptions NewFormat()
+    private static FormatOptions CreateCrLfFormatOptions()
     {
         var format = FormatOptions.Default.Clone();
         format.NewLineFormat = NewLineFormat.Dos;
         return format;
     }
 
-    private static string Write(OutgoingMail mail, MailParty from)
+    private static string WriteMimeText(OutgoingMail mail, MailParty from)
     {
         using var bytes = new MemoryStream();
         MailMessages.Create(mail, from, s_date).WriteTo(s_formatOptions, bytes);

@@ -104,9 +104,9 @@ public sealed class MailOptionsTests
         Assert.Empty(
             new SettingsCatalog()
                 .Add<MailOptions>()
-                .Read(new ConfigurationBuilder().AddCommandLine(arguments).Build(), services)
+                .BindAndValidate(new ConfigurationBuilder().AddCommandLine(arguments).Build(), services)
         );
-        var options = services.Find<MailOptions>();
+        var options = services.GetSettings<MailOptions>();
         Assert.Equal(
             ("mail.example.org", 465, "Work In France <wif@example.org>"),
             (options.Host, options.Port, options.From)

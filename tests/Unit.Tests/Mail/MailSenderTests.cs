@@ -4,13 +4,13 @@ namespace Actors.Unit.Tests.Mail;
 
 public sealed class MailSenderTests : IDisposable
 {
-    private static readonly object s_account = new { user = "actors", password = "pass word" };
+    private static readonly object s_smtpCredentials = new { user = "actors", password = "pass word" };
     private readonly string _caCertificatePath = Path.GetTempFileName();
     private readonly FakeTimeProvider _time = new();
     private readonly MailSignal _signal = new();
-    private readonly MailStore _store = TestStorage.Open<MailStore>();
+    private readonly MailStore _store = TestStorage.CreateStore<MailStore>();
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Send_WithStartTlsAndPlainAuthentication_DeliversTheWholeMail()
@@ -37,9 +37,9 @@ public sealed class MailSenderTests : IDisposable
             }
         );
 
-        await SendAsync(CreateOptions(server, withAccount: true));
+        await SendDueMailsAsync(CreateOptions(server, withAccount: true));
 
-        var mail = await server.NextMailAsync();
+        var mail = await server.WaitForNextMailAsync();
         Assert.True((bool)mail["secure"]!);
         Assert.Equal("actors", (string?)mail["user"]);
         Assert.Equal("counter@example.org", (string?)mail["from"]);
@@ -52,7 +52,7 @@ public sealed class MailSenderTests : IDisposable
             """{"name":"rapport d'été.pdf","type":"application/pdf","size":5000}""",
             ToUnescapedJson(mail["attachments"]![0]!)
         );
-        Assert.Equal(MailState.Sent, (await ReadAsync("m1", "ada@example.org")).State);
+        Assert.Equal(MailState.Sent, (await ReadQueuedMailAsync("m1", "ada@example.org")).State);
     }
 
     [Fact]
@@ -70,9 +70,9 @@ public sealed class MailSenderTests : IDisposable
         );
         await QueueAsync(CreatePlainMail("m1", "ada@example.org"));
 
-        await SendAsync(CreateOptions(server, MailSecurity.Tls, withAccount: true));
+        await SendDueMailsAsync(CreateOptions(server, MailSecurity.Tls, withAccount: true));
 
-        Assert.True((bool)(await server.NextMailAsync())["secure"]!);
+        Assert.True((bool)(await server.WaitForNextMailAsync())["secure"]!);
     }
 
     [Fact]
@@ -84,9 +84,9 @@ public sealed class MailSenderTests : IDisposable
         );
         await QueueAsync(CreatePlainMail("m1", "ada@example.org"));
 
-        await SendAsync(CreateOptions(server));
+        await SendDueMailsAsync(CreateOptions(server));
 
-        var row = await ReadAsync("m1", "ada@example.org");
+        var row = await ReadQueuedMailAsync("m1", "ada@example.org");
         Assert.Equal(MailState.Queued, row.State);
         Assert.Contains("offers no STARTTLS", row.LastError, StringComparison.Ordinal);
     }
@@ -99,11 +99,11 @@ public sealed class MailSenderTests : IDisposable
         var options = CreateOptions(server);
         options.Authority = null;
 
-        await SendAsync(options);
+        await SendDueMailsAsync(options);
 
         Assert.Contains(
             "certificate is not trusted",
-            (await ReadAsync("m1", "ada@example.org")).LastError,
+            (await ReadQueuedMailAsync("m1", "ada@example.org")).LastError,
             StringComparison.Ordinal
         );
     }
@@ -111,25 +111,25 @@ public sealed class MailSenderTests : IDisposable
     [Fact]
     public async Task Send_MissingCredentials_StaysQueued()
     {
-        await using var server = await MailServer.StartAsync(_caCertificatePath, s_account);
+        await using var server = await MailServer.StartAsync(_caCertificatePath, s_smtpCredentials);
         await QueueAsync(CreatePlainMail("m1", "ada@example.org"));
 
-        await SendAsync(CreateOptions(server));
+        await SendDueMailsAsync(CreateOptions(server));
 
-        Assert.Equal(MailState.Queued, (await ReadAsync("m1", "ada@example.org")).State);
+        Assert.Equal(MailState.Queued, (await ReadQueuedMailAsync("m1", "ada@example.org")).State);
     }
 
     [Fact]
     public async Task Send_WrongPassword_StaysQueued()
     {
-        await using var server = await MailServer.StartAsync(_caCertificatePath, s_account);
+        await using var server = await MailServer.StartAsync(_caCertificatePath, s_smtpCredentials);
         await QueueAsync(CreatePlainMail("m1", "ada@example.org"));
         var options = CreateOptions(server, withAccount: true);
         options.Password = "wrong";
 
-        await SendAsync(options);
+        await SendDueMailsAsync(options);
 
-        var row = await ReadAsync("m1", "ada@example.org");
+        var row = await ReadQueuedMailAsync("m1", "ada@example.org");
         Assert.Equal(MailState.Queued, row.State);
         Assert.Contains("535", row.LastError, StringComparison.Ordinal);
         Assert.DoesNotContain("wrong\n", row.LastError, StringComparison.Ordinal);
@@ -141,11 +141,11 @@ public sealed class MailSenderTests : IDisposable
         await using var server = await MailServer.StartAsync(_caCertificatePath);
         await QueueAsync(CreatePlainMail("m1", "nobody@example.org", "ada@example.org"));
 
-        await SendAsync(CreateOptions(server));
+        await SendDueMailsAsync(CreateOptions(server));
 
-        Assert.Equal("ada@example.org", (string?)(await server.NextMailAsync())["to"]![0]);
-        Assert.Equal(MailState.Failed, (await ReadAsync("m1", "nobody@example.org")).State);
-        Assert.Equal(MailState.Sent, (await ReadAsync("m1", "ada@example.org")).State);
+        Assert.Equal("ada@example.org", (string?)(await server.WaitForNextMailAsync())["to"]![0]);
+        Assert.Equal(MailState.Failed, (await ReadQueuedMailAsync("m1", "nobody@example.org")).State);
+        Assert.Equal(MailState.Sent, (await ReadQueuedMailAsync("m1", "ada@example.org")).State);
     }
 
     [Fact]
@@ -154,14 +154,14 @@ public sealed class MailSenderTests : IDisposable
         await using var server = await MailServer.StartAsync(_caCertificatePath);
         await QueueAsync(CreatePlainMail("m1", "later@example.org", "ada@example.org"));
 
-        await SendAsync(CreateOptions(server));
-        var first = await server.NextMailAsync();
-        Assert.Equal(MailState.Queued, (await ReadAsync("m1", "later@example.org")).State);
-        Assert.Equal(0, await SendAsync(CreateOptions(server)));
+        await SendDueMailsAsync(CreateOptions(server));
+        var first = await server.WaitForNextMailAsync();
+        Assert.Equal(MailState.Queued, (await ReadQueuedMailAsync("m1", "later@example.org")).State);
+        Assert.Equal(0, await SendDueMailsAsync(CreateOptions(server)));
         _time.Advance(TimeSpan.FromMinutes(2));
-        await SendAsync(CreateOptions(server));
+        await SendDueMailsAsync(CreateOptions(server));
 
-        var second = await server.NextMailAsync();
+        var second = await server.WaitForNextMailAsync();
         Assert.Equal("later@example.org", (string?)second["to"]![0]);
         Assert.Equal((string?)first["messageId"], (string?)second["messageId"]);
     }
@@ -177,10 +177,10 @@ public sealed class MailSenderTests : IDisposable
         };
         await QueueAsync(CreatePlainMail("m1", "a@example.org", "b@example.org"));
 
-        await SendAsync(options);
+        await SendDueMailsAsync(options);
 
-        Assert.Equal(MailState.Queued, (await ReadAsync("m1", "a@example.org")).State);
-        Assert.Equal(MailState.Queued, (await ReadAsync("m1", "b@example.org")).State);
+        Assert.Equal(MailState.Queued, (await ReadQueuedMailAsync("m1", "a@example.org")).State);
+        Assert.Equal(MailState.Queued, (await ReadQueuedMailAsync("m1", "b@example.org")).State);
     }
 
     [Fact]
@@ -190,9 +190,9 @@ public sealed class MailSenderTests : IDisposable
         await QueueAsync(CreatePlainMail("m1", "ada@example.org"));
         await QueueAsync(CreatePlainMail("m1", "ada@example.org"));
 
-        Assert.Equal(1, await SendAsync(CreateOptions(server)));
+        Assert.Equal(1, await SendDueMailsAsync(CreateOptions(server)));
         await QueueAsync(CreatePlainMail("m1", "ada@example.org"));
-        Assert.Equal(0, await SendAsync(CreateOptions(server)));
+        Assert.Equal(0, await SendDueMailsAsync(CreateOptions(server)));
     }
 
     [Fact]
@@ -229,14 +229,14 @@ public sealed class MailSenderTests : IDisposable
         };
 
     private Task QueueAsync(OutgoingMail mail) =>
-        new MailQueue(_store, _signal, _time).EnqueueAsync(mail, Cancel).AsTask();
+        new MailQueue(_store, _signal, _time).EnqueueAsync(mail, Cancellation).AsTask();
 
-    private async Task<int> SendAsync(MailOptions options)
+    private async Task<int> SendDueMailsAsync(MailOptions options)
     {
         using var sender = new MailSender(_store, options, _signal, _time, NullLogger<MailSender>.Instance);
-        return await sender.SendDueAsync(Cancel);
+        return await sender.SendDueAsync(Cancellation);
     }
 
-    private async Task<QueuedMail> ReadAsync(string id, string recipient) =>
-        (await _store.ReadAsync($"{id}>{recipient}", Cancel))!;
+    private async Task<QueuedMail> ReadQueuedMailAsync(string id, string recipient) =>
+        (await _store.ReadAsync($"{id}>{recipient}", Cancellation))!;
 }

@@ -21,7 +21,7 @@ public sealed class BbbQueryTests
         Assert.Equal(length, BbbQuery.ComputeChecksum(algorithm, "create", Query, Secret).Length);
 
     [Fact]
-    public void Write_SpecialCharacters_ArePercentEncoded()
+    public void Encode_SpecialCharacters_ArePercentEncoded()
     {
         ImmutableArray<MeetingParameter> parameters = [new("meta_a b", "1&2=3"), new("name", "Été à Paris + <b>")];
 

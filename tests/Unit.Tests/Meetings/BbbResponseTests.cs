@@ -57,7 +57,10 @@ public sealed class BbbResponseTests
     [Fact]
     public void Read_GetMeetingsResponse_IgnoresNestedElements() =>
         Assert.Equal(
-            [new BbbMeeting("Demo Meeting", Running: true, 2, 1), new BbbMeeting("other", Running: false, 0, 0)],
+            [
+                new BbbConferenceInfo("Demo Meeting", Running: true, 2, 1),
+                new BbbConferenceInfo("other", Running: false, 0, 0),
+            ],
             Read(GetMeetingsResponseXml).Meetings.Select(meeting => meeting with { Attendees = [] })
         );
 

@@ -5,9 +5,9 @@ namespace Actors.Unit.Tests.Meetings;
 /// <summary>Tests invitations with a real SMTP server and an independent iCalendar parser.</summary>
 public sealed class InvitationTests : IDisposable
 {
-    private static readonly Guid s_meeting = Guid.Parse("11111111-2222-3333-4444-555555555555");
+    private static readonly Guid s_meetingId = Guid.Parse("11111111-2222-3333-4444-555555555555");
     private static readonly DateTimeOffset s_createdAt = new(2026, 11, 20, 8, 0, 0, TimeSpan.Zero);
-    private static readonly string s_name = "Rendez-vous ; dossier, n° 7 — " + new string('é', 60);
+    private static readonly string s_meetingName = "Rendez-vous ; dossier, n° 7 — " + new string('é', 60);
 
     private static readonly string s_metadata =
         """{"start":"2027-03-28T01:30:00Z","duration":"45","place":"Mairie, salle 2; étage 1","prepare":["pièce d'identité","RIB"]}""";
@@ -15,14 +15,14 @@ public sealed class InvitationTests : IDisposable
     private readonly string _caCertificatePath = Path.GetTempFileName();
     private readonly FakeTimeProvider _time = new();
     private readonly MailSignal _signal = new();
-    private readonly MailStore _store = TestStorage.Open<MailStore>();
+    private readonly MailStore _store = TestStorage.CreateStore<MailStore>();
 
     [Fact]
     public async Task Invitation_ContainsAValidCalendarEvent()
     {
         var mail = await SendAsync(CreateInvitation(s_metadata));
 
-        Assert.Equal("Rendez-vous\u00a0: " + s_name, (string)mail["subject"]!);
+        Assert.Equal("Rendez-vous\u00a0: " + s_meetingName, (string)mail["subject"]!);
         var (text, html) = ((string)mail["text"]!, (string)mail["html"]!);
         Assert.All([text, html], body =>
             Assert.Contains("https://counter.example.org/bbb/visio/", body, StringComparison.Ordinal)
@@ -44,7 +44,7 @@ public sealed class InvitationTests : IDisposable
                 ((string)appointment["start"]!, (string)appointment["end"]!)
             );
             Assert.Equal(
-                (s_name, "Mairie, salle 2; étage 1"),
+                (s_meetingName, "Mairie, salle 2; étage 1"),
                 ((string)appointment["summary"]!, (string)appointment["location"]!)
             );
             Assert.Equal(
@@ -52,8 +52,8 @@ public sealed class InvitationTests : IDisposable
                 ((string)appointment["status"]!, (string)appointment["organizer"]!, (int)appointment["sequence"]!)
             );
             Assert.Equal("-PT15M", (string)appointment["alarm"]!);
-            Assert.Contains(Url, (string)appointment["description"]!, StringComparison.Ordinal);
-            Assert.Equal(Url, (string)appointment["url"]!);
+            Assert.Contains(JoinUrl, (string)appointment["description"]!, StringComparison.Ordinal);
+            Assert.Equal(JoinUrl, (string)appointment["url"]!);
         });
     }
 
@@ -78,13 +78,13 @@ public sealed class InvitationTests : IDisposable
     }
 
     [Fact]
-    public async Task Invitation_InEnglish_UsesTheLinksValidityPeriod()
+    public async Task Invitation_WithoutAMeetingTime_UsesTheLinkValidityPeriodAndLanguage()
     {
         var invitation = CreateInvitation("{}");
         var mail = await SendAsync(
             invitation with
             {
-                Person = invitation.Person with
+                Link = invitation.Link with
                 {
                     Locale = "en",
                     IsSingle = true,
@@ -109,9 +109,9 @@ public sealed class InvitationTests : IDisposable
     {
         var invitation = CreateInvitation(s_metadata);
 
-        var mail = await SendAsync(invitation with { Person = invitation.Person with { Locale = "de" } });
+        var mail = await SendAsync(invitation with { Link = invitation.Link with { Locale = "de" } });
 
-        Assert.Equal("Termin: " + s_name, (string)mail["subject"]!);
+        Assert.Equal("Termin: " + s_meetingName, (string)mail["subject"]!);
         Assert.Contains("Sonntag, 28. März 2027 um 03:30 Uhr", (string)mail["text"]!, StringComparison.Ordinal);
         Assert.Contains("<html lang=\"de\">", (string)mail["html"]!, StringComparison.Ordinal);
     }
@@ -123,10 +123,10 @@ public sealed class InvitationTests : IDisposable
     [Fact]
     public async Task Send_Repeated_SendsOneMail()
     {
-        var invitations = CreateInvitations();
-        await invitations.SendAsync(CreateInvitation(s_metadata), CancellationToken.None);
-        await invitations.SendAsync(CreateInvitation(s_metadata), CancellationToken.None);
-        await invitations.SendAsync(CreateInvitation(s_metadata) with { Sequence = 1 }, CancellationToken.None);
+        var invitations = CreateInvitationSender();
+        await invitations.EnqueueAsync(CreateInvitation(s_metadata), CancellationToken.None);
+        await invitations.EnqueueAsync(CreateInvitation(s_metadata), CancellationToken.None);
+        await invitations.EnqueueAsync(CreateInvitation(s_metadata) with { Sequence = 1 }, CancellationToken.None);
 
         Assert.Equal(
             2,
@@ -138,19 +138,19 @@ public sealed class InvitationTests : IDisposable
 
     public void Dispose() => File.Delete(_caCertificatePath);
 
-    private const string Url =
+    private const string JoinUrl =
         "https://counter.example.org/bbb/visio/meeting/11111111-2222-3333-4444-555555555555/join/link/1-0123456789abcdef0123456789abcdef/";
 
     private static Invitation CreateInvitation(string metadata) =>
         new(
-            s_meeting,
+            s_meetingId,
             1,
             0,
             IsCancelled: false,
-            new MeetingContent(
+            new MeetingDefinition(
                 "visio",
                 "form-1",
-                s_name,
+                s_meetingName,
                 [],
                 [],
                 [],
@@ -160,7 +160,7 @@ public sealed class InvitationTests : IDisposable
                 NotBefore: null,
                 NotAfter: null
             ),
-            new LinkContent(
+            new LinkDefinition(
                 "marie",
                 MeetingRole.User,
                 "Marie <b>",
@@ -173,10 +173,10 @@ public sealed class InvitationTests : IDisposable
             ),
             s_createdAt,
             s_createdAt,
-            Url
+            JoinUrl
         );
 
-    private InvitationSender CreateInvitations() =>
+    private InvitationSender CreateInvitationSender() =>
         new(
             new MailQueue(_store, _signal, _time),
             new MailOptions { From = "Le guichet <counter@example.org>" },
@@ -186,7 +186,7 @@ public sealed class InvitationTests : IDisposable
     private async Task<JsonNode> SendAsync(Invitation invitation)
     {
         await using var server = await MailServer.StartAsync(_caCertificatePath);
-        await CreateInvitations().SendAsync(invitation, CancellationToken.None);
+        await CreateInvitationSender().EnqueueAsync(invitation, CancellationToken.None);
         var options = new MailOptions
         {
             Host = "127.0.0.1",
@@ -196,6 +196,6 @@ public sealed class InvitationTests : IDisposable
         };
         using var sender = new MailSender(_store, options, _signal, _time, NullLogger<MailSender>.Instance);
         Assert.Equal(1, await sender.SendDueAsync(CancellationToken.None));
-        return await server.NextMailAsync();
+        return await server.WaitForNextMailAsync();
     }
 }

@@ -7,7 +7,7 @@ namespace Actors.Unit.Tests.Notifications;
 /// <summary>A fake network with scripted DNS that routes every connection to the loopback address.</summary>
 internal sealed class FakePushNetwork : INetwork
 {
-    private readonly SocketNetwork _real = new();
+    private readonly SocketNetwork _realNetwork = new();
 
     /// <summary>Returns a host's addresses. Called for every lookup.</summary>
     public Func<string, IPAddress[]> Resolve { get; set; } = static _ => [IPAddress.Loopback];
@@ -16,7 +16,7 @@ internal sealed class FakePushNetwork : INetwork
     public HashSet<IPAddress> RefusingAddresses { get; } = [];
 
     /// <summary>Whether connection attempts hang until they are canceled.</summary>
-    public bool Hangs { get; set; }
+    public bool ShouldHangOnConnect { get; set; }
 
     /// <summary>The host names that were resolved.</summary>
     public List<string> ResolvedHosts { get; } = [];
@@ -33,13 +33,13 @@ internal sealed class FakePushNetwork : INetwork
     public async ValueTask<Stream> ConnectAsync(IPEndPoint endPoint, CancellationToken cancellationToken)
     {
         ConnectionAttempts.Enqueue(endPoint);
-        if (Hangs)
+        if (ShouldHangOnConnect)
         {
             await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, cancellationToken);
         }
 
         return RefusingAddresses.Contains(endPoint.Address)
             ? throw new SocketException((int)SocketError.ConnectionRefused)
-            : await _real.ConnectAsync(new IPEndPoint(IPAddress.Loopback, endPoint.Port), cancellationToken);
+            : await _realNetwork.ConnectAsync(new IPEndPoint(IPAddress.Loopback, endPoint.Port), cancellationToken);
     }
 }

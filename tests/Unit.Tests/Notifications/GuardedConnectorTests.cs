@@ -5,9 +5,9 @@ namespace Actors.Unit.Tests.Notifications;
 
 public sealed class GuardedConnectorTests : IAsyncLifetime
 {
-    private static readonly IPAddress s_public = IPAddress.Parse("93.184.215.14");
-    private static readonly IPAddress s_otherPublic = IPAddress.Parse("2606:2800:21f:cb07:6820:80da:af6b:8b2c");
-    private static readonly IPAddress s_private = IPAddress.Parse("10.0.0.1");
+    private static readonly IPAddress s_publicAddress = IPAddress.Parse("93.184.215.14");
+    private static readonly IPAddress s_otherPublicAddress = IPAddress.Parse("2606:2800:21f:cb07:6820:80da:af6b:8b2c");
+    private static readonly IPAddress s_privateAddress = IPAddress.Parse("10.0.0.1");
     private readonly FakePushNetwork _network = new();
     private PushServiceDouble? _service;
 
@@ -18,36 +18,36 @@ public sealed class GuardedConnectorTests : IAsyncLifetime
     [Fact]
     public async Task Connect_DnsRebinding_ConnectsOnlyToTheValidatedAddress()
     {
-        _network.Resolve = _ => _network.ResolvedHosts.Count == 1 ? [s_public] : [s_private];
+        _network.Resolve = _ => _network.ResolvedHosts.Count == 1 ? [s_publicAddress] : [s_privateAddress];
 
         await ConnectAsync();
-        Assert.Equal([s_public], AttemptedAddresses);
+        Assert.Equal([s_publicAddress], AttemptedAddresses);
 
         await Assert.ThrowsAsync<SocketException>(ConnectAsync);
-        Assert.Equal([s_public], AttemptedAddresses);
+        Assert.Equal([s_publicAddress], AttemptedAddresses);
         Assert.Equal(2, _network.ResolvedHosts.Count);
     }
 
     [Fact]
     public async Task Connect_PrivateAddressAmongPublicOnes_IsNeverTried()
     {
-        _network.Resolve = _ => [s_private, s_public, IPAddress.Loopback, s_otherPublic];
-        _network.RefusingAddresses.UnionWith([s_public, s_otherPublic]);
+        _network.Resolve = _ => [s_privateAddress, s_publicAddress, IPAddress.Loopback, s_otherPublicAddress];
+        _network.RefusingAddresses.UnionWith([s_publicAddress, s_otherPublicAddress]);
 
         await Assert.ThrowsAsync<HttpRequestException>(ConnectAsync);
 
-        Assert.Equal([s_public, s_otherPublic], AttemptedAddresses);
+        Assert.Equal([s_publicAddress, s_otherPublicAddress], AttemptedAddresses);
     }
 
     [Fact]
     public async Task Connect_FirstAddressRefuses_TriesTheNext()
     {
-        _network.Resolve = _ => [s_otherPublic, s_public];
-        _network.RefusingAddresses.Add(s_otherPublic);
+        _network.Resolve = _ => [s_otherPublicAddress, s_publicAddress];
+        _network.RefusingAddresses.Add(s_otherPublicAddress);
 
         await ConnectAsync();
 
-        Assert.Equal([s_otherPublic, s_public], AttemptedAddresses);
+        Assert.Equal([s_otherPublicAddress, s_publicAddress], AttemptedAddresses);
     }
 
     [Theory]
@@ -55,7 +55,7 @@ public sealed class GuardedConnectorTests : IAsyncLifetime
     [InlineData("::1")]
     [InlineData("169.254.169.254")]
     [InlineData("::ffff:192.168.0.1")]
-    public async Task Connect_PrivateLiteral_IsForbidden(string host)
+    public async Task Connect_PrivateIpAddressAsHost_IsForbidden(string host)
     {
         await Assert.ThrowsAsync<SocketException>(async () =>
             await new GuardedConnector(_network, allowPrivate: false).ConnectAsync(

@@ -150,7 +150,7 @@ public sealed class PushEndpointRulesTests
     [InlineData("fec0::1", false)]
     [InlineData("ff02::1", false)]
     public void PublicAddresses_FollowTheIanaRegistries(string address, bool expected) =>
-        Assert.Equal(expected, PublicAddresses.IsPublic(IPAddress.Parse(address)));
+        Assert.Equal(expected, PublicIpAddresses.IsPublic(IPAddress.Parse(address)));
 
     private static PushEndpointRules CreateRules(PushOptions? settings = null) =>
         new(Options.Create(settings ?? new PushOptions()));

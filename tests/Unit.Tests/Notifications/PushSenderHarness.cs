@@ -18,7 +18,7 @@ internal sealed class PushSenderHarness : IAsyncDisposable
         Service = service;
         Time = time;
         var options = Options.Create(settings);
-        Keys = new VapidKeys(options, TestStorage.Open<SettingStore>());
+        Keys = new VapidKeyProvider(options, TestStorage.CreateStore<SettingStore>());
         var trust =
             service.Certificate is null || !trustsCertificate
                 ? null
@@ -37,12 +37,12 @@ internal sealed class PushSenderHarness : IAsyncDisposable
 
     public FakePushNetwork Network { get; } = new();
 
-    public VapidKeys Keys { get; }
+    public VapidKeyProvider Keys { get; }
 
     public PushSender Sender { get; }
 
     public static async Task<PushSenderHarness> StartAsync(
-        PushTransport transport = PushTransport.Clear,
+        PushTransport transport = PushTransport.CleartextHttp1,
         bool allowPrivate = true,
         bool trustsCertificate = true
     )
@@ -51,7 +51,7 @@ internal sealed class PushSenderHarness : IAsyncDisposable
         var settings = new PushOptions
         {
             AllowPrivateEndpoints = allowPrivate,
-            Http2Cleartext = transport is PushTransport.ClearHttp2,
+            Http2Cleartext = transport is PushTransport.CleartextHttp2,
             Subject = "mailto:push@example.com",
         };
         return new PushSenderHarness(await PushServiceDouble.StartAsync(transport), time, settings, trustsCertificate);

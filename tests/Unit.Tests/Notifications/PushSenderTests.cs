@@ -4,9 +4,9 @@ using Microsoft.AspNetCore.Http;
 
 namespace Actors.Unit.Tests.Notifications;
 
-public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReader>
+public sealed class PushSenderTests(ReferencePushDecryptor reader) : IClassFixture<ReferencePushDecryptor>
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData(0)]
@@ -38,10 +38,10 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
         );
 
         Assert.Equal(new PushResponse(PushAnswerKind.Accepted, Status: 201, RetryAfter: null, Detail: null), result);
-        var push = await harness.Service.NextAsync(Cancel);
-        Assert.Equal(payload, await reader.DecryptAsync(device, push.Body, Cancel));
+        var push = await harness.Service.WaitForNextMessageAsync(Cancellation);
+        Assert.Equal(payload, await reader.DecryptAsync(device, push.Body, Cancellation));
         var otherDevice = harness.Service.Subscribe();
-        await Assert.ThrowsAsync<InvalidDataException>(() => reader.DecryptAsync(otherDevice, push.Body, Cancel));
+        await Assert.ThrowsAsync<InvalidDataException>(() => reader.DecryptAsync(otherDevice, push.Body, Cancellation));
     }
 
     [Fact]
@@ -58,21 +58,27 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
             }
         );
 
-        var push = await harness.Service.NextAsync(Cancel);
+        var push = await harness.Service.WaitForNextMessageAsync(Cancellation);
         Assert.Equal("2419200", push.Headers["ttl"]);
         Assert.Equal("high", push.Headers["urgency"]);
         Assert.Equal("Ab-_0123456789Ab-_0123456789Ab-_", push.Headers["topic"]);
         Assert.Equal("aes128gcm", push.Headers["content-encoding"]);
         Assert.Equal("application/octet-stream", push.Headers["content-type"]);
         Assert.Equal(
-            (await harness.Keys.GetAsync(Cancel)).PublicKey,
-            VapidProof.Read(push.Headers["authorization"], harness.Service.Origin, TimeProvider.System.GetUtcNow()).Key
+            (await harness.Keys.GetAsync(Cancellation)).PublicKey,
+            VapidHeader
+                .ParseAndValidate(
+                    push.Headers["authorization"],
+                    harness.Service.Origin,
+                    TimeProvider.System.GetUtcNow()
+                )
+                .Key
         );
         Assert.Equal(
             ["authorization", "content-encoding", "content-length", "content-type", "host", "topic", "ttl", "urgency"],
             push.Headers.Keys.Order(StringComparer.Ordinal)
         );
-        Assert.Empty(harness.Service.Rejections);
+        Assert.Empty(harness.Service.RejectionReasons);
     }
 
     [Fact]
@@ -82,7 +88,7 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
 
         await harness.SendAsync(harness.CreateMessageForNewDevice());
 
-        var push = await harness.Service.NextAsync(Cancel);
+        var push = await harness.Service.WaitForNextMessageAsync(Cancellation);
         Assert.DoesNotContain(push.Headers.Keys, name => name is "urgency" or "topic");
     }
 
@@ -124,7 +130,7 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
     }
 
     [Fact]
-    public async Task Send_ToASubscriptionThatEnded_IsGone()
+    public async Task Send_ToARemovedSubscription_ReturnsGone()
     {
         await using var harness = await PushSenderHarness.StartAsync();
         var device = harness.Service.Subscribe();
@@ -196,7 +202,7 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
         };
 
         var sending = harness.SendAsync(harness.CreateMessageForNewDevice());
-        await requestReceived.Task.WaitAsync(Cancel);
+        await requestReceived.Task.WaitAsync(Cancellation);
         harness.Time.Advance(TimeSpan.FromMilliseconds(9_999));
         Assert.False(sending.IsCompleted);
         harness.Time.Advance(TimeSpan.FromMilliseconds(1));
@@ -297,10 +303,10 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
 
         async Task SpeakAsync()
         {
-            using var client = await listener.AcceptTcpClientAsync(Cancel);
+            using var client = await listener.AcceptTcpClientAsync(Cancellation);
             var stream = client.GetStream();
-            await stream.WriteAsync("SSH-2.0-OpenSSH_9.9\r\n"u8.ToArray(), Cancel);
-            while (await stream.ReadAsync(new byte[4_096], Cancel) > 0) { }
+            await stream.WriteAsync("SSH-2.0-OpenSSH_9.9\r\n"u8.ToArray(), Cancellation);
+            while (await stream.ReadAsync(new byte[4_096], Cancellation) > 0) { }
         }
     }
 
@@ -339,15 +345,17 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
 
         Assert.Equal(
             (PushAnswerKind.Wrong, 0),
-            Summarize(await harness.SendAsync(harness.CreateMessageForNewDevice() with { P256dh = new byte[65] }))
+            GetKindAndStatus(
+                await harness.SendAsync(harness.CreateMessageForNewDevice() with { P256dh = new byte[65] })
+            )
         );
         Assert.Equal(
             (PushAnswerKind.Wrong, 0),
-            Summarize(await harness.SendAsync(harness.CreateMessageForNewDevice() with { Auth = new byte[15] }))
+            GetKindAndStatus(await harness.SendAsync(harness.CreateMessageForNewDevice() with { Auth = new byte[15] }))
         );
         Assert.Equal(
             (PushAnswerKind.Wrong, 0),
-            Summarize(await harness.SendAsync(harness.CreateMessageForNewDevice(new string('x', 3_994))))
+            GetKindAndStatus(await harness.SendAsync(harness.CreateMessageForNewDevice(new string('x', 3_994))))
         );
 
         Assert.Equal(0, harness.Service.RequestCount);
@@ -416,7 +424,7 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
     {
         await using var harness = await PushSenderHarness.StartAsync(PushTransport.Tls);
         await harness.SendAsync(harness.CreateMessageForNewDevice());
-        await harness.Service.NextAsync(Cancel);
+        await harness.Service.WaitForNextMessageAsync(Cancellation);
 
         var results = await Task.WhenAll(
             Enumerable.Range(0, 50).Select(_ => harness.SendAsync(harness.CreateMessageForNewDevice()))
@@ -425,24 +433,24 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
         Assert.All(results, result => Assert.Equal(PushAnswerKind.Accepted, result.Kind));
         for (var i = 0; i < results.Length; i++)
         {
-            Assert.Equal("HTTP/2", (await harness.Service.NextAsync(Cancel)).Protocol);
+            Assert.Equal("HTTP/2", (await harness.Service.WaitForNextMessageAsync(Cancellation)).Protocol);
         }
 
         // Allow a few connections, because .NET may open more while the first is still connecting.
         Assert.InRange(harness.Network.ConnectionAttempts.Count, 1, 5);
-        Assert.Empty(harness.Service.Rejections);
+        Assert.Empty(harness.Service.RejectionReasons);
     }
 
     [Theory]
-    [InlineData(PushTransport.Clear, "HTTP/1.1")]
-    [InlineData(PushTransport.ClearHttp2, "HTTP/2")]
+    [InlineData(PushTransport.CleartextHttp1, "HTTP/1.1")]
+    [InlineData(PushTransport.CleartextHttp2, "HTTP/2")]
     public async Task Send_WithoutTls_UsesHttp11UnlessConfiguredOtherwise(PushTransport transport, string protocol)
     {
         await using var harness = await PushSenderHarness.StartAsync(transport);
 
         Assert.Equal(PushAnswerKind.Accepted, (await harness.SendAsync(harness.CreateMessageForNewDevice())).Kind);
 
-        Assert.Equal(protocol, (await harness.Service.NextAsync(Cancel)).Protocol);
+        Assert.Equal(protocol, (await harness.Service.WaitForNextMessageAsync(Cancellation)).Protocol);
     }
 
     [Fact]
@@ -474,7 +482,7 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
     }
 
     [Fact]
-    public async Task Send_AfterTheTokenIsRejected_CreatesANewOne()
+    public async Task Send_AfterTheVapidTokenIsRejected_CreatesANewToken()
     {
         await using var harness = await PushSenderHarness.StartAsync();
         await harness.SendAsync(harness.CreateMessageForNewDevice());
@@ -482,7 +490,7 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
         harness.RespondWith(403);
         Assert.Equal(
             (PushAnswerKind.Refused, 403),
-            Summarize(await harness.SendAsync(harness.CreateMessageForNewDevice()))
+            GetKindAndStatus(await harness.SendAsync(harness.CreateMessageForNewDevice()))
         );
         harness.RespondWith(201);
         await harness.SendAsync(harness.CreateMessageForNewDevice());
@@ -490,12 +498,13 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
         var tokens = new List<string>();
         for (var i = 0; i < 3; i++)
         {
-            tokens.Add((await harness.Service.NextAsync(Cancel)).Headers["authorization"]);
+            tokens.Add((await harness.Service.WaitForNextMessageAsync(Cancellation)).Headers["authorization"]);
         }
 
         Assert.Equal(tokens[0], tokens[1]);
         Assert.NotEqual(tokens[1], tokens[2]);
     }
 
-    private static (PushAnswerKind Kind, int Status) Summarize(PushResponse result) => (result.Kind, result.Status);
+    private static (PushAnswerKind Kind, int Status) GetKindAndStatus(PushResponse result) =>
+        (result.Kind, result.Status);
 }

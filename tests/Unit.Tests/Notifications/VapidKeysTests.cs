@@ -5,63 +5,70 @@ namespace Actors.Unit.Tests.Notifications;
 public sealed class VapidKeysTests
 {
     // Generated with openssl ecparam, ec, tail, base64 and tr. The base64 tool wraps lines at 76 characters.
-    private const string PrivateFile = "iDScyJc6Xqha9v9k1pmCVf-0QlLjGyzVuSmYrhd8Xgo\n";
-    private const string PublicFile =
+    private const string PrivateKeyFileContent = "iDScyJc6Xqha9v9k1pmCVf-0QlLjGyzVuSmYrhd8Xgo\n";
+    private const string PublicKeyFileContent =
         "BHbrK1GRNx9S28MrDNPoFR2fE75tBvFleWKzKu8gKtlmnrje5Nykprt7NDDZ16utJkTk9SeP9fjz\nofP1bVNKus4\n";
-    private static readonly string s_public = PublicFile.Replace("\n", "", StringComparison.Ordinal);
+    private static readonly string s_publicKey = PublicKeyFileContent.Replace("\n", "", StringComparison.Ordinal);
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Get_OpensslKeyPair_IsUsedUnchanged()
     {
-        Assert.Empty(GetValidationErrors(PublicFile, PrivateFile));
+        Assert.Empty(GetValidationErrors(PublicKeyFileContent, PrivateKeyFileContent));
 
         var pair = await CreateKeys(
-                new PushOptions { PublicKey = PublicFile, PrivateKey = PrivateFile },
-                TestStorage.Open<SettingStore>()
+                new PushOptions { PublicKey = PublicKeyFileContent, PrivateKey = PrivateKeyFileContent },
+                TestStorage.CreateStore<SettingStore>()
             )
-            .GetAsync(Cancel);
+            .GetAsync(Cancellation);
 
-        Assert.Equal((s_public, PrivateFile.TrimEnd()), (pair.PublicKey, pair.PrivateKey));
+        Assert.Equal((s_publicKey, PrivateKeyFileContent.TrimEnd()), (pair.PublicKey, pair.PrivateKey));
     }
 
     [Fact]
     public void Validate_PaddedStandardBase64_IsAccepted() =>
         Assert.Empty(
             GetValidationErrors(
-                s_public.Replace('-', '+').Replace('_', '/') + "=",
-                PrivateFile.TrimEnd().Replace('-', '+').Replace('_', '/') + "="
+                s_publicKey.Replace('-', '+').Replace('_', '/') + "=",
+                PrivateKeyFileContent.TrimEnd().Replace('-', '+').Replace('_', '/') + "="
             )
         );
 
     [Fact]
     public async Task Get_WithoutSettings_GeneratesOnePairForAllProcesses()
     {
-        var store = TestStorage.Open<SettingStore>();
+        var store = TestStorage.CreateStore<SettingStore>();
 
         var pairs = await Task.WhenAll(
             Enumerable
                 .Range(0, 20)
-                .Select(_ => Task.Run(async () => await CreateKeys(new PushOptions(), store).GetAsync(Cancel), Cancel))
+                .Select(_ =>
+                    Task.Run(
+                        async () => await CreateKeys(new PushOptions(), store).GetAsync(Cancellation),
+                        Cancellation
+                    )
+                )
         );
 
         var key = Assert.Single(pairs.Select(pair => (pair.PublicKey, pair.PrivateKey)).Distinct());
         Assert.True(VapidKeyPair.TryParse(key.PublicKey, key.PrivateKey, out _, out _));
         Assert.NotEqual(
             key.PublicKey,
-            (await CreateKeys(new PushOptions(), TestStorage.Open<SettingStore>()).GetAsync(Cancel)).PublicKey
+            (
+                await CreateKeys(new PushOptions(), TestStorage.CreateStore<SettingStore>()).GetAsync(Cancellation)
+            ).PublicKey
         );
     }
 
     [Fact]
     public async Task Get_InvalidStoredKey_ThrowsNamingTheKey()
     {
-        var store = TestStorage.Open<SettingStore>();
-        await store.GetOrCreateAsync("vapid-key", () => new byte[32], Cancel);
+        var store = TestStorage.CreateStore<SettingStore>();
+        await store.GetOrCreateAsync("vapid-key", () => new byte[32], Cancellation);
 
         var exception = await Assert.ThrowsAsync<InvalidDataException>(async () =>
-            await CreateKeys(new PushOptions(), store).GetAsync(Cancel)
+            await CreateKeys(new PushOptions(), store).GetAsync(Cancellation)
         );
 
         Assert.Contains("vapid-key", exception.Message, StringComparison.Ordinal);
@@ -72,10 +79,10 @@ public sealed class VapidKeysTests
     {
         var other = VapidKeyPair.Create();
 
-        var problem = Assert.Single(GetValidationErrors(other.PublicKey, PrivateFile));
+        var problem = Assert.Single(GetValidationErrors(other.PublicKey, PrivateKeyFileContent));
 
         Assert.StartsWith("Push:PublicKey does not belong to Push:PrivateKey", problem, StringComparison.Ordinal);
-        Assert.DoesNotContain(PrivateFile.TrimEnd(), problem, StringComparison.Ordinal);
+        Assert.DoesNotContain(PrivateKeyFileContent.TrimEnd(), problem, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -84,7 +91,11 @@ public sealed class VapidKeysTests
     [InlineData("not base64!", "Push:PublicKey must be 65 bytes")]
     [InlineData("iDScyJc6Xqha9v9k1pmCVf-0QlLjGyzVuSmYrhd8Xgo", "Push:PublicKey must be 65 bytes")]
     public void Validate_MalformedPublicKey_NamesTheSetting(string key, string problem) =>
-        Assert.StartsWith(problem, Assert.Single(GetValidationErrors(key, PrivateFile)), StringComparison.Ordinal);
+        Assert.StartsWith(
+            problem,
+            Assert.Single(GetValidationErrors(key, PrivateKeyFileContent)),
+            StringComparison.Ordinal
+        );
 
     [Theory]
     [InlineData("", "Push:PublicKey and Push:PrivateKey belong together")]
@@ -93,7 +104,11 @@ public sealed class VapidKeysTests
     [InlineData("AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA", "Push:PrivateKey must be a key of P-256")]
     [InlineData("__________________________________________8", "Push:PrivateKey must be a key of P-256")]
     public void Validate_MalformedPrivateKey_NamesTheSetting(string key, string problem) =>
-        Assert.StartsWith(problem, Assert.Single(GetValidationErrors(PublicFile, key)), StringComparison.Ordinal);
+        Assert.StartsWith(
+            problem,
+            Assert.Single(GetValidationErrors(PublicKeyFileContent, key)),
+            StringComparison.Ordinal
+        );
 
     [Theory]
     [InlineData("it@example.org")]
@@ -102,19 +117,19 @@ public sealed class VapidKeysTests
     public void Validate_InvalidSubject_NamesTheSetting(string subject) =>
         Assert.StartsWith(
             "Push:Subject must be",
-            Assert.Single(Read($"--Push:Subject={subject}").Problems),
+            Assert.Single(ReadPushSettings($"--Push:Subject={subject}").Problems),
             StringComparison.Ordinal
         );
 
     [Fact]
     public async Task AddPushSending_WithSettings_RegistersAllServices()
     {
-        var (services, problems) = Read(
+        var (services, problems) = ReadPushSettings(
             "--Push:AllowPrivateEndpoints=true",
             "--Push:AllowedHosts=push.apple.com,mozilla.com"
         );
         Assert.Empty(problems);
-        services.AddLogging().AddSingleton(TestStorage.Open<SettingStore>()).AddPushSending();
+        services.AddLogging().AddSingleton(TestStorage.CreateStore<SettingStore>()).AddPushSending();
 
         await using var provider = services.BuildServiceProvider(new ServiceProviderOptions { ValidateOnBuild = true });
 
@@ -131,16 +146,18 @@ public sealed class VapidKeysTests
         );
     }
 
-    private static VapidKeys CreateKeys(PushOptions settings, SettingStore store) =>
+    private static VapidKeyProvider CreateKeys(PushOptions settings, SettingStore store) =>
         new(Options.Create(settings), store);
 
     private static IReadOnlyList<string> GetValidationErrors(string publicKey, string privateKey) =>
-        Read($"--Push:PublicKey={publicKey}", $"--Push:PrivateKey={privateKey}").Problems;
+        ReadPushSettings($"--Push:PublicKey={publicKey}", $"--Push:PrivateKey={privateKey}").Problems;
 
-    private static (IServiceCollection Services, IReadOnlyList<string> Problems) Read(params string[] arguments)
+    private static (IServiceCollection Services, IReadOnlyList<string> Problems) ReadPushSettings(
+        params string[] arguments
+    )
     {
         var services = new ServiceCollection();
         using var configuration = (ConfigurationRoot)new ConfigurationBuilder().AddCommandLine(arguments).Build();
-        return (services, new SettingsCatalog().Add<PushOptions>().Read(configuration, services));
+        return (services, new SettingsCatalog().Add<PushOptions>().BindAndValidate(configuration, services));
     }
 }

@@ -13,7 +13,7 @@ public sealed class VapidTests
     [Fact]
     public void AuthorizationHeader_FromRfc8292_IsValid()
     {
-        var proof = VapidProof.Read(ExampleHeader, Origin, _time.GetUtcNow());
+        var proof = VapidHeader.ParseAndValidate(ExampleHeader, Origin, _time.GetUtcNow());
 
         Assert.Null(proof.Problem);
         Assert.Equal(
@@ -22,18 +22,22 @@ public sealed class VapidTests
         );
         Assert.Equal(
             "the signature is wrong",
-            VapidProof
-                .Read(ExampleHeader.Replace(".i3CY", ".i3CZ", StringComparison.Ordinal), Origin, _time.GetUtcNow())
+            VapidHeader
+                .ParseAndValidate(
+                    ExampleHeader.Replace(".i3CY", ".i3CZ", StringComparison.Ordinal),
+                    Origin,
+                    _time.GetUtcNow()
+                )
                 .Problem
         );
-        Assert.Equal("it has ended", VapidProof.Read(ExampleHeader, Origin, s_exampleExpiry).Problem);
+        Assert.Equal("it has ended", VapidHeader.ParseAndValidate(ExampleHeader, Origin, s_exampleExpiry).Problem);
         Assert.Equal(
             "it lasts longer than 24 hours",
-            VapidProof.Read(ExampleHeader, Origin, s_exampleExpiry.AddHours(-25)).Problem
+            VapidHeader.ParseAndValidate(ExampleHeader, Origin, s_exampleExpiry.AddHours(-25)).Problem
         );
         Assert.StartsWith(
             "it is for",
-            VapidProof.Read(ExampleHeader, "https://push.example.org", _time.GetUtcNow()).Problem,
+            VapidHeader.ParseAndValidate(ExampleHeader, "https://push.example.org", _time.GetUtcNow()).Problem,
             StringComparison.Ordinal
         );
     }
@@ -91,6 +95,6 @@ public sealed class VapidTests
     [InlineData("https://10.0.0.1", false)]
     [InlineData("https://portal.local/", false)]
     [InlineData(VapidSubject.Placeholder, false)]
-    public void VapidSubject_IsCheckedAgainstApplesRules(string? subject, bool expected) =>
+    public void VapidSubject_NeedsAPublicDomain_AsAppleRequires(string? subject, bool expected) =>
         Assert.Equal(expected, VapidSubject.HasPublicDomain(subject));
 }

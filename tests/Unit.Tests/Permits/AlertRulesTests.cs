@@ -3,7 +3,7 @@ namespace Actors.Unit.Tests.Permits;
 /// <summary>Tests the nine alert rules, with values just inside and just outside each limit.</summary>
 public sealed class AlertRulesTests
 {
-    private static readonly DateTimeOffset s_now = Rules.ParseParisTime("2026-12-17T12:00");
+    private static readonly DateTimeOffset s_now = AlertRuleSamples.ParseParisTime("2026-12-17T12:00");
 
     [Theory]
     [InlineData("2026-01-01", "2026-06-30", "")]
@@ -26,7 +26,7 @@ public sealed class AlertRulesTests
         Assert.Equal(
             codes,
             GetAlertCodes(
-                Rules.CreateDossier(DossierState.Closed) with
+                AlertRuleSamples.CreateDossier(DossierState.Closed) with
                 {
                     Starts = ParseDate(starts),
                     Ends = ParseDate(ends),
@@ -35,8 +35,11 @@ public sealed class AlertRulesTests
         );
 
     [Fact]
-    public void Accepted_IntroductionDossier_NeedsNoDates() =>
-        Assert.Equal("", GetAlertCodes(Rules.CreateDossier(DossierState.Closed) with { IsIntroduction = true }));
+    public void AcceptedDossier_ForAnIntroductionPermit_NeedsNoDates() =>
+        Assert.Equal(
+            "",
+            GetAlertCodes(AlertRuleSamples.CreateDossier(DossierState.Closed) with { IsIntroduction = true })
+        );
 
     [Theory]
     [InlineData(DossierState.Closed, "104")]
@@ -46,7 +49,7 @@ public sealed class AlertRulesTests
     [InlineData(DossierState.Unknown, "")]
     public void ApplicantMessage_AfterTheDecision_RaisesAnAlert(DossierState state, string codes)
     {
-        var record = Rules.CreateDossier(state) with
+        var record = AlertRuleSamples.CreateDossier(state) with
         {
             Starts = new DateOnly(2026, 1, 1),
             Ends = new DateOnly(2026, 6, 30),
@@ -81,14 +84,19 @@ public sealed class AlertRulesTests
     {
         Assert.Equal(
             codes,
-            GetAlertCodes(Rules.CreateDossier(DossierState.Received) with { ReceivedAt = Rules.ParseParisTime(since) })
+            GetAlertCodes(
+                AlertRuleSamples.CreateDossier(DossierState.Received) with
+                {
+                    ReceivedAt = AlertRuleSamples.ParseParisTime(since),
+                }
+            )
         );
         Assert.Equal(
             codes.Replace("400", "500", StringComparison.Ordinal),
             GetAlertCodes(
-                Rules.CreateDossier(DossierState.Initiated) with
+                AlertRuleSamples.CreateDossier(DossierState.Initiated) with
                 {
-                    InitiatedAt = Rules.ParseParisTime(since),
+                    InitiatedAt = AlertRuleSamples.ParseParisTime(since),
                 }
             )
         );
@@ -103,28 +111,28 @@ public sealed class AlertRulesTests
     [InlineData("2028-02-25T12:00", "2028-03-03T12:00")]
     public void ReviewDeadline_UsesLocalTime(string since, string limit)
     {
-        var findings = Rules
-            .Create()
+        var findings = AlertRuleSamples
+            .CreateAlertRules()
             .Evaluate(
-                Rules.CreateDossier(DossierState.Received) with
+                AlertRuleSamples.CreateDossier(DossierState.Received) with
                 {
-                    ReceivedAt = Rules.ParseParisTime(since),
+                    ReceivedAt = AlertRuleSamples.ParseParisTime(since),
                 },
-                Rules.ParseParisTime(since)
+                AlertRuleSamples.ParseParisTime(since)
             );
 
-        Assert.Equal(Rules.ParseParisTime(limit), findings.NextDeadline);
+        Assert.Equal(AlertRuleSamples.ParseParisTime(limit), findings.NextDeadline);
         Assert.Empty(findings.Codes);
         Assert.Equal(
             [AlertCode.ReceivedTooLong],
-            Rules
-                .Create()
+            AlertRuleSamples
+                .CreateAlertRules()
                 .Evaluate(
-                    Rules.CreateDossier(DossierState.Received) with
+                    AlertRuleSamples.CreateDossier(DossierState.Received) with
                     {
-                        ReceivedAt = Rules.ParseParisTime(since),
+                        ReceivedAt = AlertRuleSamples.ParseParisTime(since),
                     },
-                    Rules.ParseParisTime(limit)
+                    AlertRuleSamples.ParseParisTime(limit)
                 )
                 .Codes
         );
@@ -142,15 +150,15 @@ public sealed class AlertRulesTests
     [InlineData("2026-04-03T09:00", "2026-04-15T09:00")]
     public void ReviewDeadline_InWorkingDays_SkipsWeekendsAndHolidays(string since, string limit) =>
         Assert.Equal(
-            Rules.ParseParisTime(limit),
-            Rules
-                .Create(options => options.WorkingDays = true)
+            AlertRuleSamples.ParseParisTime(limit),
+            AlertRuleSamples
+                .CreateAlertRules(options => options.WorkingDays = true)
                 .Evaluate(
-                    Rules.CreateDossier(DossierState.Received) with
+                    AlertRuleSamples.CreateDossier(DossierState.Received) with
                     {
-                        ReceivedAt = Rules.ParseParisTime(since),
+                        ReceivedAt = AlertRuleSamples.ParseParisTime(since),
                     },
-                    Rules.ParseParisTime(since)
+                    AlertRuleSamples.ParseParisTime(since)
                 )
                 .NextDeadline
         );
@@ -158,13 +166,13 @@ public sealed class AlertRulesTests
     [Fact]
     public void ReviewDeadline_SkipsConfiguredHolidays() =>
         Assert.Equal(
-            Rules.ParseParisTime("2027-01-04T09:00"),
-            Rules
-                .Create(options => (options.WorkingDays, options.Holidays) = (true, ["2026-12-24"]))
+            AlertRuleSamples.ParseParisTime("2027-01-04T09:00"),
+            AlertRuleSamples
+                .CreateAlertRules(options => (options.WorkingDays, options.Holidays) = (true, ["2026-12-24"]))
                 .Evaluate(
-                    Rules.CreateDossier(DossierState.Received) with
+                    AlertRuleSamples.CreateDossier(DossierState.Received) with
                     {
-                        ReceivedAt = Rules.ParseParisTime("2026-12-21T09:00"),
+                        ReceivedAt = AlertRuleSamples.ParseParisTime("2026-12-21T09:00"),
                     },
                     s_now
                 )
@@ -175,57 +183,68 @@ public sealed class AlertRulesTests
     public void ReviewDeadline_IsPausedWhileAwaitingTheApplicant()
     {
         // The staff write after two days, and the applicant replies ten days later.
-        var record = Rules.CreateDossier(DossierState.Received) with
+        var record = AlertRuleSamples.CreateDossier(DossierState.Received) with
         {
-            ReceivedAt = Rules.ParseParisTime("2026-12-01T12:00"),
-            Messages = [CreateMessages(isOurs: true, Rules.ParseParisTime("2026-12-03T12:00"))],
+            ReceivedAt = AlertRuleSamples.ParseParisTime("2026-12-01T12:00"),
+            Messages = [CreateMessages(isOurs: true, AlertRuleSamples.ParseParisTime("2026-12-03T12:00"))],
         };
         var answered = record with
         {
-            Messages = record.Messages.Add(CreateMessages(isOurs: false, Rules.ParseParisTime("2026-12-13T12:00"))),
+            Messages = record.Messages.Add(
+                CreateMessages(isOurs: false, AlertRuleSamples.ParseParisTime("2026-12-13T12:00"))
+            ),
         };
 
-        Assert.Null(Rules.Create().Evaluate(record, s_now).NextDeadline);
-        Assert.Empty(Rules.Create().Evaluate(record, s_now.AddYears(1)).Codes);
-        Assert.Equal(Rules.ParseParisTime("2026-12-18T12:00"), Rules.Create().Evaluate(answered, s_now).NextDeadline);
+        Assert.Null(AlertRuleSamples.CreateAlertRules().Evaluate(record, s_now).NextDeadline);
+        Assert.Empty(AlertRuleSamples.CreateAlertRules().Evaluate(record, s_now.AddYears(1)).Codes);
+        Assert.Equal(
+            AlertRuleSamples.ParseParisTime("2026-12-18T12:00"),
+            AlertRuleSamples.CreateAlertRules().Evaluate(answered, s_now).NextDeadline
+        );
         Assert.Equal(
             [AlertCode.ReceivedTooLong],
-            Rules.Create().Evaluate(answered, Rules.ParseParisTime("2026-12-18T12:00")).Codes
+            AlertRuleSamples
+                .CreateAlertRules()
+                .Evaluate(answered, AlertRuleSamples.ParseParisTime("2026-12-18T12:00"))
+                .Codes
         );
     }
 
     [Fact]
     public void ReviewDeadline_WithAQuestionSentBeforeReceipt_CountsFromTheReply()
     {
-        var record = Rules.CreateDossier(DossierState.Received) with
+        var record = AlertRuleSamples.CreateDossier(DossierState.Received) with
         {
-            ReceivedAt = Rules.ParseParisTime("2026-12-10T12:00"),
+            ReceivedAt = AlertRuleSamples.ParseParisTime("2026-12-10T12:00"),
             Messages =
             [
-                CreateMessages(isOurs: true, Rules.ParseParisTime("2026-12-01T12:00")),
-                CreateMessages(isOurs: false, Rules.ParseParisTime("2026-12-12T12:00")),
+                CreateMessages(isOurs: true, AlertRuleSamples.ParseParisTime("2026-12-01T12:00")),
+                CreateMessages(isOurs: false, AlertRuleSamples.ParseParisTime("2026-12-12T12:00")),
             ],
         };
 
-        Assert.Equal(Rules.ParseParisTime("2026-12-19T12:00"), Rules.Create().Evaluate(record, s_now).NextDeadline);
+        Assert.Equal(
+            AlertRuleSamples.ParseParisTime("2026-12-19T12:00"),
+            AlertRuleSamples.CreateAlertRules().Evaluate(record, s_now).NextDeadline
+        );
     }
 
     [Fact]
     public void OverdueAlert_StaysOpenWhenStaffAskAQuestionAfterTheDeadline()
     {
-        var record = Rules.CreateDossier(DossierState.Received) with
+        var record = AlertRuleSamples.CreateDossier(DossierState.Received) with
         {
-            ReceivedAt = Rules.ParseParisTime("2026-12-01T12:00"),
-            Messages = [CreateMessages(isOurs: true, Rules.ParseParisTime("2026-12-09T12:00"))],
+            ReceivedAt = AlertRuleSamples.ParseParisTime("2026-12-01T12:00"),
+            Messages = [CreateMessages(isOurs: true, AlertRuleSamples.ParseParisTime("2026-12-09T12:00"))],
         };
 
-        Assert.Equal([AlertCode.ReceivedTooLong], Rules.Create().Evaluate(record, s_now).Codes);
+        Assert.Equal([AlertCode.ReceivedTooLong], AlertRuleSamples.CreateAlertRules().Evaluate(record, s_now).Codes);
     }
 
-    private static DossierMessages CreateMessages(bool isOurs, DateTimeOffset at) => new(isOurs, at, at);
+    private static DossierMessageSequence CreateMessages(bool isOurs, DateTimeOffset at) => new(isOurs, at, at);
 
     private static string GetAlertCodes(Dossier record) =>
-        string.Join(' ', Rules.Create().Evaluate(record, s_now).Codes.Select(code => (int)code));
+        string.Join(' ', AlertRuleSamples.CreateAlertRules().Evaluate(record, s_now).Codes.Select(code => (int)code));
 
     private static DateOnly? ParseDate(string? text) =>
         text is null ? null : DateOnly.Parse(text, CultureInfo.InvariantCulture);

@@ -11,7 +11,7 @@ public sealed class DossierReaderTests
     [Fact]
     public void Read_ValidRecord_ExtractsTheNeededFields()
     {
-        var record = Read(_ => { });
+        var record = ReadModifiedSample(_ => { });
 
         Assert.Equal(("123-456789", 456_789L, DossierState.Closed), (record.Key, record.Number, record.State));
         Assert.Equal(new DossierGroup("75", "Paris"), record.Group);
@@ -28,7 +28,7 @@ public sealed class DossierReaderTests
     [Fact]
     public void Read_Messages_MergesConsecutiveOnesAndSkipsSystemMessages()
     {
-        var record = Read(dossier =>
+        var record = ReadModifiedSample(dossier =>
             dossier["ds_data"]!["commentaires"] = JsonNode.Parse(
                 """
                 [{"email":"ada@example.org","created_at":"2026-01-02T10:00:00.000Z","body":"a"},{"email":"contact@demarches-simplifiees.fr","created_at":"2026-01-03T10:00:00Z"},
@@ -39,17 +39,17 @@ public sealed class DossierReaderTests
 
         Assert.Equal(
             [
-                new DossierMessages(false, ParseTime("2026-01-02T10:00Z"), ParseTime("2026-01-04T10:00Z")),
-                new DossierMessages(true, ParseTime("2026-01-05T10:00Z"), ParseTime("2026-01-05T10:00Z")),
+                new DossierMessageSequence(false, ParseTime("2026-01-02T10:00Z"), ParseTime("2026-01-04T10:00Z")),
+                new DossierMessageSequence(true, ParseTime("2026-01-05T10:00Z"), ParseTime("2026-01-05T10:00Z")),
             ],
             record.Messages
         );
     }
 
     [Fact]
-    public void Read_DateAtLocalMidnightAfterAnEmptyHeading_KeepsThatDate()
+    public void Read_DateField_SkipsAHeadingWithTheSameLabel_AndUsesTheLocalDate()
     {
-        var record = Read(dossier =>
+        var record = ReadModifiedSample(dossier =>
             dossier["ds_data"]!["champs_private"] = JsonNode.Parse(
                 """[{"type_de_champ":{"libelle":"DATE DE FIN APT :"}},{"value":"2027-06-30T22:00:00.000Z","type_de_champ":{"libelle":"Date de fin APT"}}]"""
             )
@@ -65,7 +65,7 @@ public sealed class DossierReaderTests
     public void Read_Timestamp_UsesDayFirstOrderAndTheConfiguredTimeZone(string time) =>
         Assert.Equal(
             ParseTime("2027-07-01T08:00Z"),
-            Read(dossier => dossier["metadata"]!["processed_at"] = time).ProcessedAt
+            ReadModifiedSample(dossier => dossier["metadata"]!["processed_at"] = time).ProcessedAt
         );
 
     [Theory]
@@ -75,7 +75,9 @@ public sealed class DossierReaderTests
     public void Read_LabelVariant_MatchesTheField(string label) =>
         Assert.Equal(
             new DateOnly(2026, 1, 15),
-            Read(dossier => dossier["ds_data"]!["champs_private"]![0]!["type_de_champ"]!["libelle"] = label).Starts
+            ReadModifiedSample(dossier =>
+                dossier["ds_data"]!["champs_private"]![0]!["type_de_champ"]!["libelle"] = label
+            ).Starts
         );
 
     [Theory]
@@ -93,9 +95,9 @@ public sealed class DossierReaderTests
     [InlineData("/metadata/group", "null", "has no department")]
     [InlineData("/ds_data/commentaires", "[{\"email\":\"a@b\",\"created_at\":\"hier\"}]", "“hier”")]
     [InlineData("/ds_data/email", "\"\\ud800\"", "Unicode")]
-    public void Read_InvalidValue_RecordsAFault(string path, string value, string fault)
+    public void Read_InvalidValue_RecordsADataError(string path, string value, string fault)
     {
-        var record = Read(dossier => Replace(dossier, path, value));
+        var record = ReadModifiedSample(dossier => ReplaceWithPlaceholder(dossier, path, value));
 
         Assert.Equal("123-456789", record.Key);
         Assert.Contains(DescribeFaults(record), found => found.Contains(fault, StringComparison.Ordinal));
@@ -104,7 +106,7 @@ public sealed class DossierReaderTests
     [Fact]
     public void Read_DuplicateField_UsesTheFirst()
     {
-        var record = Read(dossier =>
+        var record = ReadModifiedSample(dossier =>
             dossier["ds_data"]!["champs"]!
                 .AsArray()
                 .Add(JsonNode.Parse("""{"value":"Grace","type_de_champ":{"libelle":"Prénom"}}"""))
@@ -157,7 +159,7 @@ public sealed class DossierReaderTests
         {
             foreach (var value in values)
             {
-                using var document = JsonDocument.Parse(ReplaceIn(path, value));
+                using var document = JsonDocument.Parse(CreateSampleJsonWithValue(path, value));
                 var (record, problem) = s_reader.Read(document.RootElement);
                 Assert.True(record is null != problem is null, $"{path} = {value}");
             }
@@ -169,9 +171,13 @@ public sealed class DossierReaderTests
     [InlineData("/ds_data/id", "\"abc\"", "id n'est pas un nombre entier")]
     [InlineData("/metadata/state", "\"accepte\"", "metadata.state est « accepte », un état inconnu")]
     [InlineData("/ds_data/champs_private/0/value", "\"x\"", "« Date de début APT » est « x », qui n'est pas une date")]
-    public void Read_FaultThatTheFirstReleaseStoredInFrench_IsTheSameFault(string path, string value, string sentence)
+    public void DataError_StoredAsFrenchTextByTheFirstRelease_EqualsItsNewErrorCode(
+        string path,
+        string value,
+        string sentence
+    )
     {
-        var record = Read(dossier => Replace(dossier, path, value));
+        var record = ReadModifiedSample(dossier => ReplaceWithPlaceholder(dossier, path, value));
         var stored = record with { Faults = record.Faults.SetItem(0, sentence) };
 
         Assert.True(DossierCodec.AreSame(stored, record));
@@ -195,7 +201,7 @@ public sealed class DossierReaderTests
     private static IEnumerable<string> GetPathAndDescendants(JsonNode? node, string path) =>
         node is null ? [path] : [path, .. GetJsonPaths(node, path)];
 
-    private static Dossier Read(Action<JsonNode> change)
+    private static Dossier ReadModifiedSample(Action<JsonNode> change)
     {
         var dossier = new SampleDossier().Json;
         change(dossier);
@@ -206,7 +212,7 @@ public sealed class DossierReaderTests
     // Maps placeholders to raw JSON that JsonNode cannot hold, such as lone surrogates. Serialize substitutes them.
     private static readonly Dictionary<string, string> s_placeholders = new(StringComparer.Ordinal);
 
-    private static void Replace(JsonNode dossier, string path, string value)
+    private static void ReplaceWithPlaceholder(JsonNode dossier, string path, string value)
     {
         var placeholder = $"mark-{value.GetHashCode(StringComparison.Ordinal)}";
         lock (s_placeholders)
@@ -241,10 +247,10 @@ public sealed class DossierReaderTests
         }
     }
 
-    private static string ReplaceIn(string path, string value)
+    private static string CreateSampleJsonWithValue(string path, string value)
     {
         var node = new SampleDossier().Json;
-        Replace(node, path, value);
+        ReplaceWithPlaceholder(node, path, value);
         return Serialize(node);
     }
 

@@ -22,7 +22,7 @@ public sealed class FanOutTests
             TestContext.Current.CancellationToken
         );
 
-        var exception = Assert.Throws<InvalidOperationException>(() => calls.Complete());
+        var exception = Assert.Throws<InvalidOperationException>(() => calls.GetCountOrThrow());
         Assert.Equal("2 items failed. The first error was: broken", exception.Message);
         Assert.Equal(1_998, done);
 
@@ -63,11 +63,11 @@ public sealed class FanOutTests
         );
 
         await Assert.ThrowsAsync<InvalidOperationException>(() => calls);
-        Assert.InRange(attempts, FanOut.MaxFailures, FanOut.MaxFailures + MaxConcurrency);
+        Assert.InRange(attempts, FanOut.MaxOutageFailures, FanOut.MaxOutageFailures + MaxConcurrency);
     }
 
     [Fact]
-    public async Task Run_WithManyBadItemsFirst_ReachesTheOthers()
+    public async Task Run_AfterManyInvalidItems_StillProcessesTheRest()
     {
         var reached = false;
         var calls = FanOut.RunAndCountAsync(
@@ -86,7 +86,7 @@ public sealed class FanOutTests
     }
 
     [Fact]
-    public async Task Run_WithManyMissingFilesFirst_ReachesTheOthers()
+    public async Task Run_AfterManyMissingFiles_StillProcessesTheRest()
     {
         var reached = false;
         var calls = FanOut.RunAndCountAsync(

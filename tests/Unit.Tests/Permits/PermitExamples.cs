@@ -3,43 +3,43 @@ namespace Actors.Unit.Tests.Permits;
 /// <summary>Creates sample alerts and reports.</summary>
 internal static class PermitExamples
 {
-    public static DateTimeOffset Time { get; } = new(2026, 3, 2, 8, 0, 0, TimeSpan.Zero);
+    public static DateTimeOffset SampleTime { get; } = new(2026, 3, 2, 8, 0, 0, TimeSpan.Zero);
 
-    public static DossierGroup Paris { get; } = new("75", "75 - Paris");
+    public static DossierGroup ParisDepartment { get; } = new("75", "75 - Paris");
 
     public static PermitAlert CreateAlert(string key = "1234-567890", AlertCode code = AlertCode.StartMissing) =>
         new()
         {
             Key = key,
             Code = code,
-            Group = Paris,
-            OpenedAt = Time,
+            Group = ParisDepartment,
+            OpenedAt = SampleTime,
             Mail = AlertMail.ToSend,
             State = DossierState.Closed,
-            ProcessedAt = Time.AddHours(-1),
+            ProcessedAt = SampleTime.AddHours(-1),
             Instructors = "ada@direccte.gouv.fr, grace@direccte.gouv.fr",
         };
 
     public static StoredReport CreateReport(
-        ReportCount? longer = null,
-        ReportCount? shorter = null,
-        ReportCount? refused = null
+        ReportCategory? longer = null,
+        ReportCategory? shorter = null,
+        ReportCategory? refused = null
     ) =>
         new(
             new MonthlyReport(
-                Paris,
+                ParisDepartment,
                 new DateOnly(2026, 2, 1),
-                longer ?? CreateCount(0),
-                shorter ?? CreateCount(0),
-                refused ?? CreateCount(0),
-                CreateCount(3)
+                longer ?? CreateReportCount(0),
+                shorter ?? CreateReportCount(0),
+                refused ?? CreateReportCount(0),
+                CreateReportCount(3)
             ),
             Revision: 1,
-            Time,
+            SampleTime,
             MailedAt: null
         );
 
-    public static ReportCount CreateCount(
+    public static ReportCategory CreateReportCount(
         int dossiers,
         params IEnumerable<(string Nationality, int Count)> nationalities
     ) =>

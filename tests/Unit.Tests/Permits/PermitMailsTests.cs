@@ -10,16 +10,16 @@ public sealed class PermitMailsTests : IDisposable
     private readonly string _caCertificatePath = Path.GetTempFileName();
     private readonly TestClock _time = new();
     private readonly MailSignal _signal = new();
-    private readonly MailStore _store = TestStorage.Open<MailStore>();
+    private readonly MailStore _store = TestStorage.CreateStore<MailStore>();
     private readonly PermitOptions _options = new();
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     private static Dossier AcceptedDossier { get; } =
         new()
         {
             Key = "1234-567890",
-            Group = Paris,
+            Group = ParisDepartment,
             State = DossierState.Closed,
             Email = "ada@example.org",
             Instructors = ["agent@direccte.gouv.fr"],
@@ -32,10 +32,10 @@ public sealed class PermitMailsTests : IDisposable
     {
         await using var server = await MailServer.StartAsync(_caCertificatePath);
 
-        Assert.True(await Mails.SendAlertAsync(AcceptedDossier, CreateAlert(code: AlertCode.TooLong), Cancel));
-        Assert.Equal(2, await SendAsync(server));
+        Assert.True(await Mails.SendAlertAsync(AcceptedDossier, CreateAlert(code: AlertCode.TooLong), Cancellation));
+        Assert.Equal(2, await SendDueMailsAsync(server));
 
-        var mails = new[] { await server.NextMailAsync(), await server.NextMailAsync() };
+        var mails = new[] { await server.WaitForNextMailAsync(), await server.WaitForNextMailAsync() };
         Assert.Equal(
             ["ada@example.org", "agent@direccte.gouv.fr"],
             mails.Select(mail => (string)mail["to"]![0]!).Order(StringComparer.Ordinal)
@@ -59,21 +59,23 @@ public sealed class PermitMailsTests : IDisposable
         var alert = CreateAlert(code: AlertCode.TooLong);
         var record = AcceptedDossier with { Instructors = [] };
 
-        Assert.True(await Mails.SendAlertAsync(record, alert, Cancel));
-        Assert.True(await Mails.SendAlertAsync(record, alert, Cancel));
-        Assert.Equal(1, await SendAsync(server));
-        Assert.True(await Mails.SendAlertAsync(record, alert, Cancel));
-        Assert.Equal(0, await SendAsync(server));
-        Assert.True(await Mails.SendAlertAsync(record, alert with { OpenedAt = alert.OpenedAt.AddDays(1) }, Cancel));
-        Assert.Equal(1, await SendAsync(server));
+        Assert.True(await Mails.SendAlertAsync(record, alert, Cancellation));
+        Assert.True(await Mails.SendAlertAsync(record, alert, Cancellation));
+        Assert.Equal(1, await SendDueMailsAsync(server));
+        Assert.True(await Mails.SendAlertAsync(record, alert, Cancellation));
+        Assert.Equal(0, await SendDueMailsAsync(server));
+        Assert.True(
+            await Mails.SendAlertAsync(record, alert with { OpenedAt = alert.OpenedAt.AddDays(1) }, Cancellation)
+        );
+        Assert.Equal(1, await SendDueMailsAsync(server));
     }
 
     [Theory]
     [InlineData(AlertCode.MessageAfterAcceptance)]
     [InlineData(AlertCode.MessageAfterRefusal)]
     [InlineData(AlertCode.ReceivedTooLong)]
-    public async Task SendAlert_CodeWithoutAMail_ReturnsFalse(AlertCode code) =>
-        Assert.False(await Mails.SendAlertAsync(AcceptedDossier, CreateAlert(code: code), Cancel));
+    public async Task SendAlert_AlertTypeWithoutAMailTemplate_ReturnsFalse(AlertCode code) =>
+        Assert.False(await Mails.SendAlertAsync(AcceptedDossier, CreateAlert(code: code), Cancellation));
 
     [Fact]
     public async Task SendAlert_InvalidAddresses_AreSkipped()
@@ -88,7 +90,7 @@ public sealed class PermitMailsTests : IDisposable
                     Instructors = ["a@b>\r\nDATA", ""],
                 },
                 CreateAlert(),
-                Cancel
+                Cancellation
             )
         );
         Assert.True(
@@ -99,12 +101,12 @@ public sealed class PermitMailsTests : IDisposable
                     Instructors = ["nobody at all", "agent@direccte.gouv.fr"],
                 },
                 CreateAlert(),
-                Cancel
+                Cancellation
             )
         );
-        Assert.Equal(1, await SendAsync(server));
+        Assert.Equal(1, await SendDueMailsAsync(server));
 
-        Assert.Equal("agent@direccte.gouv.fr", (string?)(await server.NextMailAsync())["to"]![0]);
+        Assert.Equal("agent@direccte.gouv.fr", (string?)(await server.WaitForNextMailAsync())["to"]![0]);
     }
 
     [Fact]
@@ -112,19 +114,19 @@ public sealed class PermitMailsTests : IDisposable
     {
         await using var server = await MailServer.StartAsync(_caCertificatePath);
         _options.ReportRecipient = "head@example.org; nobody@example.org, none";
-        var report = CreateReport(CreateCount(7, ("Malienne", 7)), refused: CreateCount(2));
+        var report = CreateReport(CreateReportCount(7, ("Malienne", 7)), refused: CreateReportCount(2));
 
-        Assert.True(await Mails.SendReportAsync(report, Cancel));
-        Assert.True(await Mails.SendReportAsync(report, Cancel));
-        Assert.Equal(2, await SendAsync(server));
+        Assert.True(await Mails.SendReportAsync(report, Cancellation));
+        Assert.True(await Mails.SendReportAsync(report, Cancellation));
+        Assert.Equal(2, await SendDueMailsAsync(server));
 
-        var mail = await server.NextMailAsync();
+        var mail = await server.WaitForNextMailAsync();
         Assert.Equal(
             ("head@example.org", "Work In France: rapport mensuel 75"),
             ((string)mail["to"]![0]!, (string)mail["subject"]!)
         );
         using var workbook = new MemoryStream();
-        await ReportSheet.WriteAsync(report, new PublicOptions().DefaultLanguage, workbook, Cancel);
+        await ReportWorkbook.WriteAsync(report, new PublicOptions().DefaultLanguage, workbook, Cancellation);
         var file = Assert.Single(mail["attachments"]!.AsArray())!;
         Assert.Equal(
             ("WIF_2026-02_ud75.xlsx", "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"),
@@ -147,30 +149,30 @@ public sealed class PermitMailsTests : IDisposable
         await using var server = await MailServer.StartAsync(_caCertificatePath);
         _options.ReportRecipient = "head@example.org";
 
-        Assert.True(await Mails.SendReportAsync(CreateReport(), Cancel));
-        Assert.True(await Mails.SendReportAsync(CreateReport() with { Revision = 2 }, Cancel));
+        Assert.True(await Mails.SendReportAsync(CreateReport(), Cancellation));
+        Assert.True(await Mails.SendReportAsync(CreateReport() with { Revision = 2 }, Cancellation));
 
-        Assert.Equal(2, await SendAsync(server));
+        Assert.Equal(2, await SendDueMailsAsync(server));
     }
 
     [Fact]
     public async Task Send_WithoutConfiguredRecipients_ReturnsFalse()
     {
-        Assert.False(await Mails.SendReportAsync(CreateReport(), Cancel));
-        Assert.False(await Mails.SendDashboardAsync(CreateDashboard("x"), Cancel));
+        Assert.False(await Mails.SendReportAsync(CreateReport(), Cancellation));
+        Assert.False(await Mails.SendDashboardAsync(CreateDashboard("x"), Cancellation));
     }
 
     [Fact]
-    public async Task Send_MarkupAndTemplateCodeInNames_StaysText()
+    public async Task Send_HtmlAndTemplateCodeInNames_IsShownAsPlainText()
     {
         const string Name = "<img src=x onerror=alert(1)> {{ groups }} {% raw %} &amp; \"é\"";
         await using var server = await MailServer.StartAsync(_caCertificatePath);
         _options.DashboardRecipient = "head@example.org";
 
-        Assert.True(await Mails.SendDashboardAsync(CreateDashboard(Name), Cancel));
-        await SendAsync(server);
+        Assert.True(await Mails.SendDashboardAsync(CreateDashboard(Name), Cancellation));
+        await SendDueMailsAsync(server);
 
-        var mail = await server.NextMailAsync();
+        var mail = await server.WaitForNextMailAsync();
         Assert.Contains($"\n{Name}\n", ((string)mail["text"]!).ReplaceLineEndings("\n"), StringComparison.Ordinal);
         Assert.Contains(
             WebUtility.HtmlEncode("<img src=x onerror=alert(1)> {{ groups }} {% raw %} &amp;"),
@@ -194,34 +196,34 @@ public sealed class PermitMailsTests : IDisposable
                     Instructors = ["nobody2@example.org"],
                 },
                 CreateAlert(),
-                Cancel
+                Cancellation
             )
         );
-        Assert.Equal(2, await SendAsync(server));
+        Assert.Equal(2, await SendDueMailsAsync(server));
         _time.Advance(TimeSpan.FromDays(1));
 
-        Assert.Equal(0, await SendAsync(server));
+        Assert.Equal(0, await SendDueMailsAsync(server));
     }
 
     [Fact]
     public async Task Send_MailServerHangs_TimesOutAndRetries()
     {
-        Assert.True(await Mails.SendAlertAsync(AcceptedDossier with { Instructors = [] }, CreateAlert(), Cancel));
+        Assert.True(await Mails.SendAlertAsync(AcceptedDossier with { Instructors = [] }, CreateAlert(), Cancellation));
         using var silent = new TcpListener(IPAddress.Loopback, 0);
         silent.Start();
         var options = CreateMailOptions(((IPEndPoint)silent.LocalEndpoint).Port);
         options.Timeout = TimeSpan.FromSeconds(1);
 
-        Assert.Equal(1, await SendAsync(options));
+        Assert.Equal(1, await SendDueMailsAsync(options));
         await using var server = await MailServer.StartAsync(_caCertificatePath);
         _time.Advance(TimeSpan.FromMinutes(2));
-        Assert.Equal(1, await SendAsync(server));
-        Assert.Equal("ada@example.org", (string?)(await server.NextMailAsync())["to"]![0]);
+        Assert.Equal(1, await SendDueMailsAsync(server));
+        Assert.Equal("ada@example.org", (string?)(await server.WaitForNextMailAsync())["to"]![0]);
     }
 
     public void Dispose() => File.Delete(_caCertificatePath);
 
-    private PermitMails Mails =>
+    private PermitMailer Mails =>
         new(
             new MailQueue(_store, _signal, _time),
             new MailTemplates(new MailOptions()),
@@ -245,13 +247,13 @@ public sealed class PermitMailsTests : IDisposable
             From = "Work In France <wif@example.org>",
         };
 
-    private Task<int> SendAsync(MailServer server) => SendAsync(CreateMailOptions(server.Port));
+    private Task<int> SendDueMailsAsync(MailServer server) => SendDueMailsAsync(CreateMailOptions(server.Port));
 
-    private async Task<int> SendAsync(MailOptions options)
+    private async Task<int> SendDueMailsAsync(MailOptions options)
     {
         using var sender = new MailSender(_store, options, _signal, _time, NullLogger<MailSender>.Instance);
-        return await sender.SendDueAsync(Cancel);
+        return await sender.SendDueAsync(Cancellation);
     }
 
-    private async Task<MailState> GetMailStateAsync(string id) => (await _store.ReadAsync(id, Cancel))!.State;
+    private async Task<MailState> GetMailStateAsync(string id) => (await _store.ReadAsync(id, Cancellation))!.State;
 }

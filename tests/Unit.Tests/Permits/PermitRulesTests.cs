@@ -3,7 +3,7 @@ namespace Actors.Unit.Tests.Permits;
 /// <summary>Tests the permit data that the public can look up.</summary>
 public sealed class PermitRulesTests
 {
-    private static readonly Dossier s_accepted = Rules.CreateDossier(DossierState.Closed) with
+    private static readonly Dossier s_accepted = AlertRuleSamples.CreateDossier(DossierState.Closed) with
     {
         Number = 456_789,
         BirthDate = new DateOnly(1990, 12, 10),
@@ -21,7 +21,7 @@ public sealed class PermitRulesTests
     [InlineData("A B", "* *")]
     [InlineData("𝒜𝒷c", "*𝒷*")]
     public void Mask_HidesAllButTheSecondCharacterAndSpaces(string name, string masked) =>
-        Assert.Equal(masked, PermitRules.Mask(name));
+        Assert.Equal(masked, PermitRules.MaskName(name));
 
     [Theory]
     [InlineData("2026-01-14", false)]

@@ -21,7 +21,7 @@ public sealed class PermitSettingsTests
     [Theory]
     [InlineData("ada@example.org grace@example.org", "ada@example.org grace@example.org")]
     [InlineData("ada@example.org,office", "office")]
-    public void Validate_InvalidRecipient_IsNamed(string recipients, string wrong)
+    public void Validate_InvalidRecipient_IsQuotedInTheError(string recipients, string wrong)
     {
         Assert.Equal(
             [
@@ -40,13 +40,13 @@ public sealed class PermitSettingsTests
     [Theory]
     [InlineData("MONTHLY_REPORT_EMAIL_RECEPIENT")]
     [InlineData("Permits:MONTHLY_REPORT_EMAIL_RECEPIENT")]
-    public void Recipient_LegacyMisspelledName_IsRead(string name)
+    public void ReportRecipient_UnderTheMisspelledLegacySettingName_IsRead(string name)
     {
         var services = new ServiceCollection();
         var configuration = new ConfigurationBuilder().AddCommandLine([$"--{name}=ada@example.org"]).Build();
 
-        Assert.Empty(new SettingsCatalog().Add<PermitOptions>().Read(configuration, services));
+        Assert.Empty(new SettingsCatalog().Add<PermitOptions>().BindAndValidate(configuration, services));
 
-        Assert.Equal("ada@example.org", services.Find<PermitOptions>().ReportRecipient);
+        Assert.Equal("ada@example.org", services.GetSettings<PermitOptions>().ReportRecipient);
     }
 }

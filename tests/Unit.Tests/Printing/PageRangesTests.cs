@@ -16,12 +16,12 @@ public sealed class PageRangesTests
     [InlineData("007", 1, 7, "007")]
     [InlineData("1-1000000000", 1_000_000_000, 1_000_000_000, "1-1000000000")]
     [InlineData("99999999999999999999", 1, int.MaxValue, "99999999999999999999")]
-    public void Parse_Pages_CountsThem(string text, long count, int last, string normalized)
+    public void Parse_ValidRanges_CountsThePages(string text, long count, int last, string normalized)
     {
         var ranges = PageRanges.Parse(text);
 
         Assert.NotNull(ranges);
-        Assert.Equal((count, last, normalized), (ranges.Count, ranges.HighestPage, ranges.Text));
+        Assert.Equal((count, last, normalized), (ranges.SelectedPageCount, ranges.HighestPage, ranges.Text));
     }
 
     [Theory]
@@ -46,8 +46,8 @@ public sealed class PageRangesTests
     [Fact]
     public void Parse_TooLong_ReturnsNull()
     {
-        Assert.NotNull(PageRanges.Parse(new string('1', PageRanges.MaxLength)));
-        Assert.Null(PageRanges.Parse(new string('1', PageRanges.MaxLength + 1)));
+        Assert.NotNull(PageRanges.Parse(new string('1', PageRanges.MaxTextLength)));
+        Assert.Null(PageRanges.Parse(new string('1', PageRanges.MaxTextLength + 1)));
     }
 
     [Theory]
@@ -82,7 +82,7 @@ public sealed class PageRangesTests
             if (ranges is not null)
             {
                 accepted++;
-                Assert.True((ranges.Count, ranges.HighestPage) == expected, input);
+                Assert.True((ranges.SelectedPageCount, ranges.HighestPage) == expected, input);
             }
         }
 

@@ -57,7 +57,10 @@ public sealed class SettingTableTests
         var services = new ServiceCollection();
         var problems = new SettingsCatalog()
             .Add<MeetingOptions>()
-            .Read((IConfigurationRoot)new ConfigurationBuilder().AddCommandLine(arguments).Build(), services);
-        return (problems.Count == 0 ? services.Find<MeetingOptions>() : null, problems);
+            .BindAndValidate(
+                (IConfigurationRoot)new ConfigurationBuilder().AddCommandLine(arguments).Build(),
+                services
+            );
+        return (problems.Count == 0 ? services.GetSettings<MeetingOptions>() : null, problems);
     }
 }

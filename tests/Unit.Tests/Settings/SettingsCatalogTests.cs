@@ -5,7 +5,8 @@ namespace Actors.Unit.Tests.Settings;
 
 public sealed class SettingsCatalogTests
 {
-    private static SettingsCatalog Catalog => new SettingsCatalog().Add<SampleOptions>().AddFramework("Logging");
+    private static SettingsCatalog Catalog =>
+        new SettingsCatalog().Add<SampleOptions>().AddFrameworkSettings("Logging");
 
     [Fact]
     public void Read_NothingGiven_KeepsTheDefaults()
@@ -18,7 +19,7 @@ public sealed class SettingsCatalogTests
     }
 
     [Fact]
-    public void Read_EveryType_IsRead()
+    public void Read_EverySupportedValueType_IsParsed()
     {
         var (options, problems) = Read(
             "--Sample:Number=7",
@@ -79,7 +80,7 @@ public sealed class SettingsCatalogTests
         Assert.Contains(expected, Assert.Single(Read($"--{name}=1").Problems), StringComparison.Ordinal);
 
     [Fact]
-    public void Read_FrameworkSection_IsLeftToTheFramework() =>
+    public void Read_FrameworkSectionSuchAsLogging_IsNotValidated() =>
         Assert.Empty(Read("--Logging:LogLevel:Default=Debug").Problems);
 
     [Fact]
@@ -120,7 +121,7 @@ public sealed class SettingsCatalogTests
         // "Other" is not reported. This JSON comes from a stream, not a file, so only known sections are validated.
         Assert.Contains(
             "Sample:Numbr",
-            Assert.Single(Catalog.Read(configuration, new ServiceCollection())),
+            Assert.Single(Catalog.BindAndValidate(configuration, new ServiceCollection())),
             StringComparison.Ordinal
         );
     }
@@ -135,13 +136,13 @@ public sealed class SettingsCatalogTests
         var configuration = new ConfigurationBuilder().AddEnvironmentVariables(prefix).Build();
 
         Assert.Equal("1", configuration["Sample_Unit:Numbr"]);
-        Assert.Empty(Catalog.Read(configuration, new ServiceCollection()));
+        Assert.Empty(Catalog.BindAndValidate(configuration, new ServiceCollection()));
     }
 
     private static (SampleOptions Options, IReadOnlyList<string> Problems) Read(params string[] arguments)
     {
         var services = new ServiceCollection();
-        var problems = Catalog.Read(new ConfigurationBuilder().AddCommandLine(arguments).Build(), services);
+        var problems = Catalog.BindAndValidate(new ConfigurationBuilder().AddCommandLine(arguments).Build(), services);
         using var provider = services.BuildServiceProvider();
         return (provider.GetRequiredService<IOptions<SampleOptions>>().Value, problems);
     }

@@ -57,14 +57,14 @@ public sealed class SettingsInForceTests
         Assert.Empty(
             new SettingsCatalog()
                 .Add<MailOptions>()
-                .Add<LaterOptions>()
-                .AddFramework("Kestrel")
-                .Read(configuration.Build(), services)
+                .Add<SampleOptions>()
+                .AddFrameworkSettings("Kestrel")
+                .BindAndValidate(configuration.Build(), services)
         );
-        return services.Find<EffectiveSettings>().All.ToDictionary(setting => setting.Name);
+        return services.GetSettings<EffectiveSettings>().All.ToDictionary(setting => setting.Name);
     }
 
-    private sealed class LaterOptions : ISettings
+    private sealed class SampleOptions : ISettings
     {
         public static string Section => "Later";
 

@@ -7,7 +7,7 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
 {
     private static readonly PushQueueKey s_otherQueue = new("https://other.example.org", 0);
 
-    private DeliveryStore Deliveries => Storage.Service<DeliveryStore>();
+    private DeliveryStore Deliveries => Storage.GetService<DeliveryStore>();
 
     [Fact]
     public async Task ReadDue_OrdersByPriorityThenTime_AndIncludesTheContent()
@@ -18,15 +18,26 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
             Sample.CreateDelivery("n1", "early", minutes: -1),
             Sample.CreateDelivery("n1", "now"),
             Sample.CreateDelivery("n1", "elsewhere", queue: s_otherQueue),
-            Sample.CreateDelivery("n1", "part", queue: Sample.Queue with { Part = 4 })
+            Sample.CreateDelivery("n1", "part", queue: Sample.DefaultQueueKey with { Part = 4 })
         );
         Storage.Restart();
 
-        Assert.Equal(["early", "now", "bulk"], await ListDueAsync(DeliveryPriority.Bulk, 0, 10));
-        Assert.Equal(["early", "now"], await ListDueAsync(DeliveryPriority.Direct, 0, 10));
-        Assert.Equal(["early"], await ListDueAsync(DeliveryPriority.Bulk, 0, 1));
-        Assert.Equal(["early", "now", "late", "bulk"], await ListDueAsync(DeliveryPriority.Bulk, 5, 10));
-        var due = (await Deliveries.ReadDueAsync(Sample.Queue, DeliveryPriority.Bulk, Sample.Noon, 1, Cancel))[0];
+        Assert.Equal(["early", "now", "bulk"], await ListDevicesWithDueDeliveriesAsync(DeliveryPriority.Bulk, 0, 10));
+        Assert.Equal(["early", "now"], await ListDevicesWithDueDeliveriesAsync(DeliveryPriority.Direct, 0, 10));
+        Assert.Equal(["early"], await ListDevicesWithDueDeliveriesAsync(DeliveryPriority.Bulk, 0, 1));
+        Assert.Equal(
+            ["early", "now", "late", "bulk"],
+            await ListDevicesWithDueDeliveriesAsync(DeliveryPriority.Bulk, 5, 10)
+        );
+        var due = (
+            await Deliveries.ReadDueDeliveriesAsync(
+                Sample.DefaultQueueKey,
+                DeliveryPriority.Bulk,
+                Sample.Noon,
+                1,
+                Cancellation
+            )
+        )[0];
         var expected = Sample.CreateDelivery("n1", "early", minutes: -1);
         Assert.Equal(expected with { Target = due.Delivery.Target }, due.Delivery);
         Assert.Equal(
@@ -50,31 +61,34 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
         );
 
         Assert.Equal(
-            [s_otherQueue, Sample.Queue],
-            (await Deliveries.ListDueQueuesAsync(Sample.Noon, 10, Cancel)).OrderBy(
+            [s_otherQueue, Sample.DefaultQueueKey],
+            (await Deliveries.ListDueQueuesAsync(Sample.Noon, 10, Cancellation)).OrderBy(
                 queue => queue.Origin,
                 StringComparer.Ordinal
             )
         );
-        Assert.Single(await Deliveries.ListDueQueuesAsync(Sample.Noon, 1, Cancel));
-        Assert.Equal(Sample.Noon.AddMinutes(-1), await Deliveries.GetNextDueAsync(Sample.Queue, Cancel));
-        Assert.Equal(Sample.Noon.AddMinutes(3), await Deliveries.GetNextDueAsync(third, Cancel));
-        Assert.Null(await Deliveries.GetNextDueAsync(Sample.Queue with { Part = 5 }, Cancel));
+        Assert.Single(await Deliveries.ListDueQueuesAsync(Sample.Noon, 1, Cancellation));
+        Assert.Equal(
+            Sample.Noon.AddMinutes(-1),
+            await Deliveries.GetNextDueTimeAsync(Sample.DefaultQueueKey, Cancellation)
+        );
+        Assert.Equal(Sample.Noon.AddMinutes(3), await Deliveries.GetNextDueTimeAsync(third, Cancellation));
+        Assert.Null(await Deliveries.GetNextDueTimeAsync(Sample.DefaultQueueKey with { Part = 5 }, Cancellation));
         Assert.Equal(
             [
                 new QueueLength(s_otherQueue.Origin, 1, Sample.Noon),
-                new QueueLength(Sample.Queue.Origin, 2, Sample.Noon),
+                new QueueLength(Sample.DefaultQueueKey.Origin, 2, Sample.Noon),
             ],
-            await Deliveries.ListQueueLengthsAsync(Sample.Noon, 10, Cancel)
+            await Deliveries.ListQueueLengthsAsync(Sample.Noon, 10, Cancellation)
         );
         Assert.Contains(
             new QueueLength(third.Origin, 1, Sample.Noon.AddMinutes(3)),
-            await Deliveries.ListQueueLengthsAsync(Sample.Noon.AddMinutes(4), 10, Cancel)
+            await Deliveries.ListQueueLengthsAsync(Sample.Noon.AddMinutes(4), 10, Cancellation)
         );
     }
 
     [Fact]
-    public async Task Record_CountsAttempts_AndKeepsTheFirstFinalState()
+    public async Task StoreResults_CountsAttempts_AndNeverChangesAFinishedDelivery()
     {
         var (again, never) = (Sample.CreateDelivery("n1", "again"), Sample.CreateDelivery("n1", "never"));
         await AddAsync(again, never);
@@ -84,34 +98,37 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
                 Sample.CreateResult(again, DeliveryState.Retrying, 503, 0),
                 Sample.CreateResult(never, DeliveryState.Expired, 0, 0, isAttempt: false),
             ],
-            Cancel
+            Cancellation
         );
-        Assert.Equal(Sample.Noon.AddMinutes(10), await Deliveries.GetNextDueAsync(Sample.Queue, Cancel));
+        Assert.Equal(
+            Sample.Noon.AddMinutes(10),
+            await Deliveries.GetNextDueTimeAsync(Sample.DefaultQueueKey, Cancellation)
+        );
         Assert.Equal(
             1,
             Assert
                 .Single(
-                    await Deliveries.ReadDueAsync(
-                        Sample.Queue,
+                    await Deliveries.ReadDueDeliveriesAsync(
+                        Sample.DefaultQueueKey,
                         DeliveryPriority.Bulk,
                         Sample.Noon.AddMinutes(10),
                         10,
-                        Cancel
+                        Cancellation
                     )
                 )
                 .Attempts
         );
-        await Deliveries.StoreResultsAsync([Sample.CreateResult(again, DeliveryState.Sent, 201, 10)], Cancel);
+        await Deliveries.StoreResultsAsync([Sample.CreateResult(again, DeliveryState.Sent, 201, 10)], Cancellation);
         Storage.Restart();
         await Deliveries.StoreResultsAsync(
             [
                 Sample.CreateResult(again, DeliveryState.Failed, 400, 20),
                 Sample.CreateResult(never, DeliveryState.Sent, 201, 20),
             ],
-            Cancel
+            Cancellation
         );
 
-        var listed = await Deliveries.ListAsync("n1", 10, Cancel);
+        var listed = await Deliveries.ListAsync("n1", 10, Cancellation);
         Assert.Equal(
             new DeliveryInfo("n1", "ada", "again", DeliveryState.Sent, 2, 201, Sample.Noon.AddMinutes(10), Shown: null),
             listed[0]
@@ -130,35 +147,40 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
             listed[1]
         );
         Assert.Equal(
-            [new DeviceSuccess("again", Sample.Noon.AddMinutes(10))],
-            await Deliveries.ListLastSuccessesAsync("ada", Cancel)
+            [new LastSuccessfulDelivery("again", Sample.Noon.AddMinutes(10))],
+            await Deliveries.ListLastSuccessesAsync("ada", Cancellation)
         );
         Assert.Equal(
             [new DeliveryCount(DeliveryState.Sent, 1), new DeliveryCount(DeliveryState.Expired, 1)],
-            await Deliveries.CountAsync("n1", Cancel)
+            await Deliveries.CountByStateAsync("n1", Cancellation)
         );
-        Assert.Null(await Deliveries.GetNextDueAsync(Sample.Queue, Cancel));
+        Assert.Null(await Deliveries.GetNextDueTimeAsync(Sample.DefaultQueueKey, Cancellation));
     }
 
     [Fact]
-    public async Task Redirect_MovesOnlyPendingDeliveries()
+    public async Task UpdatePendingTarget_MovesOnlyPendingDeliveriesToTheNewEndpoint()
     {
         var (pending, sent) = (Sample.CreateDelivery("n1", "d1"), Sample.CreateDelivery("n2", "d1"));
         await AddAsync(pending, Sample.CreateDelivery("n1", "d2"));
         await AddAsync(sent);
-        await Deliveries.StoreResultsAsync([Sample.CreateResult(sent, DeliveryState.Sent, 201, 0)], Cancel);
+        await Deliveries.StoreResultsAsync([Sample.CreateResult(sent, DeliveryState.Sent, 201, 0)], Cancellation);
 
-        await Deliveries.UpdatePendingTargetAsync("ada", "d1", Sample.CreateTarget("new", s_otherQueue), Cancel);
-        await Deliveries.UpdatePendingTargetAsync("grace", "d2", Sample.CreateTarget("new", s_otherQueue), Cancel);
+        await Deliveries.UpdatePendingTargetAsync("ada", "d1", Sample.CreateTarget("new", s_otherQueue), Cancellation);
+        await Deliveries.UpdatePendingTargetAsync(
+            "grace",
+            "d2",
+            Sample.CreateTarget("new", s_otherQueue),
+            Cancellation
+        );
 
         var moved = Assert.Single(
-            await Deliveries.ReadDueAsync(s_otherQueue, DeliveryPriority.Bulk, Sample.Noon, 10, Cancel)
+            await Deliveries.ReadDueDeliveriesAsync(s_otherQueue, DeliveryPriority.Bulk, Sample.Noon, 10, Cancellation)
         );
         Assert.Equal(
             ("n1", "d1", s_otherQueue.Origin + "/new"),
             (moved.Delivery.Notification, moved.Delivery.Device, moved.Delivery.Target.Endpoint)
         );
-        Assert.Equal(["d2"], await ListDueAsync(DeliveryPriority.Bulk, 0, 10));
+        Assert.Equal(["d2"], await ListDevicesWithDueDeliveriesAsync(DeliveryPriority.Bulk, 0, 10));
     }
 
     [Fact]
@@ -166,18 +188,18 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
     {
         await AddAsync(Sample.CreateDelivery("n1", "d1"), Sample.CreateDelivery("n1", "d2"));
         await Storage
-            .Service<WebhookStore>()
-            .AddAsync(new("crm", "CRM", "", WebhookEventTypes.MessageFailed, "", "", ""), Cancel);
+            .GetService<WebhookStore>()
+            .AddAsync(new("crm", "CRM", "", WebhookEventTypes.MessageFailed, "", "", ""), Cancellation);
 
-        await Deliveries.CancelAsync("ada", "d1", Cancel);
+        await Deliveries.CancelPendingAsync("ada", "d1", Cancellation);
 
         Assert.Matches(
             "ada.*d1.*gone",
-            Assert.Single(await Storage.Service<WebhookQueue>().ReadWaitingAsync("crm", 9, Cancel)).Body
+            Assert.Single(await Storage.GetService<WebhookQueue>().ReadWaitingAsync("crm", 9, Cancellation)).Body
         );
         Assert.Equal(
             [DeliveryState.Gone, DeliveryState.Pending],
-            (await Deliveries.ListAsync("n1", 10, Cancel)).Select(delivery => delivery.State)
+            (await Deliveries.ListAsync("n1", 10, Cancellation)).Select(delivery => delivery.State)
         );
     }
 
@@ -186,11 +208,11 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
     {
         await AddAsync(Sample.CreateDelivery("n1", "d1"));
 
-        Assert.True(await Deliveries.MarkShownAsync("n1", "d1", Sample.Noon, Cancel));
-        Assert.True(await Deliveries.MarkShownAsync("n1", "d1", Sample.Noon.AddMinutes(1), Cancel));
-        Assert.False(await Deliveries.MarkShownAsync("n1", "d2", Sample.Noon, Cancel));
+        Assert.True(await Deliveries.MarkShownAsync("n1", "d1", Sample.Noon, Cancellation));
+        Assert.True(await Deliveries.MarkShownAsync("n1", "d1", Sample.Noon.AddMinutes(1), Cancellation));
+        Assert.False(await Deliveries.MarkShownAsync("n1", "d2", Sample.Noon, Cancellation));
 
-        Assert.Equal(Sample.Noon, Assert.Single(await Deliveries.ListAsync("n1", 10, Cancel)).Shown);
+        Assert.Equal(Sample.Noon, Assert.Single(await Deliveries.ListAsync("n1", 10, Cancellation)).Shown);
     }
 
     [Fact]
@@ -199,56 +221,72 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
         await AddAsync([
             .. Enumerable
                 .Range(0, 5)
-                .Select(i => Sample.CreateDelivery("n1", $"d{i}") with { Queued = Sample.Noon.AddMinutes(i) }),
+                .Select(i => Sample.CreateDelivery("n1", $"d{i}") with { QueuedAt = Sample.Noon.AddMinutes(i) }),
         ]);
 
-        Assert.Equal(2, await Deliveries.DeleteAsync(Sample.Noon.AddMinutes(3), 2, Cancel));
-        Assert.Equal(1, await Deliveries.DeleteAsync(Sample.Noon.AddMinutes(3), 2, Cancel));
-        Assert.Equal(["d3", "d4"], (await Deliveries.ListAsync("n1", 10, Cancel)).Select(delivery => delivery.Device));
+        Assert.Equal(2, await Deliveries.DeleteOldAsync(Sample.Noon.AddMinutes(3), 2, Cancellation));
+        Assert.Equal(1, await Deliveries.DeleteOldAsync(Sample.Noon.AddMinutes(3), 2, Cancellation));
+        Assert.Equal(
+            ["d3", "d4"],
+            (await Deliveries.ListAsync("n1", 10, Cancellation)).Select(delivery => delivery.Device)
+        );
     }
 
     [Fact]
-    public async Task FormerOwners_ExcludeTheCurrentOwner_AndIncludeMigratedRows()
+    public async Task ListFormerOwners_OfAPushEndpoint_ReturnsEarlierUsersEvenFromBeforeTheMigration()
     {
-        var endpoint = Sample.CreateTarget("phone", Sample.Queue).Endpoint;
+        var endpoint = Sample.CreateTarget("phone", Sample.DefaultQueueKey).Endpoint;
         await AddAsync(Sample.CreateDelivery("n1", "phone"), Sample.CreateDelivery("n1", "desk"));
         await AddAsync(Sample.CreateDelivery("n2", "phone"));
         await Storage
-            .Service<Tables>()
+            .GetService<Tables>()
             .WriteAsync(
                 "DROP TABLE push_subscriber; "
                     + "DELETE FROM schemaversions WHERE scriptname LIKE '%006-push-subscribers.sql'",
                 parameters: null,
-                Cancel
+                Cancellation
             );
         Storage.Restart();
 
-        await Deliveries.ClaimEndpointAsync("bob", "borrowed", endpoint, Cancel);
-        Assert.Equal(("ada", "phone"), Assert.Single(await Deliveries.ListFormerOwnersAsync(endpoint, Cancel)));
-        await Deliveries.ClaimEndpointAsync("ada", "phone", endpoint, Cancel);
-        Assert.Equal(("bob", "borrowed"), Assert.Single(await Deliveries.ListFormerOwnersAsync(endpoint, Cancel)));
+        await Deliveries.SetEndpointOwnerAsync("bob", "borrowed", endpoint, Cancellation);
+        Assert.Equal(("ada", "phone"), Assert.Single(await Deliveries.ListFormerOwnersAsync(endpoint, Cancellation)));
+        await Deliveries.SetEndpointOwnerAsync("ada", "phone", endpoint, Cancellation);
+        Assert.Equal(
+            ("bob", "borrowed"),
+            Assert.Single(await Deliveries.ListFormerOwnersAsync(endpoint, Cancellation))
+        );
         Assert.Equal(
             [("ada", "phone", endpoint), ("bob", "borrowed", endpoint)],
-            await Deliveries.ListSharedDevicesAsync(Cancel)
+            await Deliveries.ListSharedDevicesAsync(Cancellation)
         );
-        await Deliveries.ReleaseEndpointAsync("bob", "borrowed", Cancel);
-        Assert.Empty(await Deliveries.ListSharedDevicesAsync(Cancel));
-        Assert.Empty(await Deliveries.ListFormerOwnersAsync(endpoint, Cancel));
+        await Deliveries.RemoveEndpointOwnerAsync("bob", "borrowed", Cancellation);
+        Assert.Empty(await Deliveries.ListSharedDevicesAsync(Cancellation));
+        Assert.Empty(await Deliveries.ListFormerOwnersAsync(endpoint, Cancellation));
     }
 
-    private async Task AddAsync(params NewDelivery[] deliveries)
+    private async Task AddAsync(params QueuedDelivery[] deliveries)
     {
         var id = deliveries[0].Notification;
-        await Storage.Service<MessageStore>().AddAsync(Sample.CreateMessage(id), [], Cancel);
+        await Storage.GetService<MessageStore>().AddAsync(Sample.CreateMessage(id), [], Cancellation);
         Assert.True(
             await Storage
-                .Service<NotificationStore>()
-                .AddAsync(Sample.CreateNotification("ada", id), [.. deliveries], Cancel)
+                .GetService<NotificationStore>()
+                .AddAsync(Sample.CreateNotification("ada", id), [.. deliveries], Cancellation)
         );
     }
 
-    private async Task<IEnumerable<string>> ListDueAsync(DeliveryPriority maxPriority, int minutes, int limit) =>
+    private async Task<IEnumerable<string>> ListDevicesWithDueDeliveriesAsync(
+        DeliveryPriority maxPriority,
+        int minutes,
+        int limit
+    ) =>
         (
-            await Deliveries.ReadDueAsync(Sample.Queue, maxPriority, Sample.Noon.AddMinutes(minutes), limit, Cancel)
+            await Deliveries.ReadDueDeliveriesAsync(
+                Sample.DefaultQueueKey,
+                maxPriority,
+                Sample.Noon.AddMinutes(minutes),
+                limit,
+                Cancellation
+            )
         ).Select(due => due.Delivery.Device);
 }

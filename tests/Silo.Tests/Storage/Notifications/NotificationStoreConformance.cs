@@ -3,12 +3,12 @@ namespace Actors.Silo.Tests.Storage.Notifications;
 public abstract class NotificationStoreConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
 {
-    private NotificationStore Notifications => Storage.Service<NotificationStore>();
+    private NotificationStore Notifications => Storage.GetService<NotificationStore>();
 
-    private DeliveryStore Deliveries => Storage.Service<DeliveryStore>();
+    private DeliveryStore Deliveries => Storage.GetService<DeliveryStore>();
 
     [Fact]
-    public async Task Add_TheSameTwice_ChangesNothing()
+    public async Task Add_DuplicateNotification_ChangesNothing()
     {
         await AddMessagesAsync("n1");
 
@@ -16,7 +16,7 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
             await Notifications.AddAsync(
                 Sample.CreateNotification("ada", "n1"),
                 [Sample.CreateDelivery("n1", "d1")],
-                Cancel
+                Cancellation
             )
         );
         Storage.Restart();
@@ -24,18 +24,18 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
             await Notifications.AddAsync(
                 Sample.CreateNotification("ada", "n1", minutes: 9),
                 [Sample.CreateDelivery("n1", "d2")],
-                Cancel
+                Cancellation
             )
         );
 
-        var read = (await Notifications.ReadAsync("ada", "n1", Cancel))!;
+        var read = (await Notifications.ReadAsync("ada", "n1", Cancellation))!;
         Assert.Equal(
             (Sample.CreateNotification("ada", "n1"), NotificationMark.None, null),
             (read.Notification, read.Mark, read.MarkedAt)
         );
         Assert.Equal("content of n1"u8.ToArray(), read.Content.ToArray());
-        Assert.Equal("d1", Assert.Single(await Deliveries.ListAsync("n1", 10, Cancel)).Device);
-        Assert.Null(await Notifications.ReadAsync("grace", "n1", Cancel));
+        Assert.Equal("d1", Assert.Single(await Deliveries.ListAsync("n1", 10, Cancellation)).Device);
+        Assert.Null(await Notifications.ReadAsync("grace", "n1", Cancellation));
     }
 
     [Fact]
@@ -48,7 +48,11 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
                 .Range(0, 20)
                 .Select(_ =>
                     Notifications
-                        .AddAsync(Sample.CreateNotification("ada", "n1"), [Sample.CreateDelivery("n1", "d1")], Cancel)
+                        .AddAsync(
+                            Sample.CreateNotification("ada", "n1"),
+                            [Sample.CreateDelivery("n1", "d1")],
+                            Cancellation
+                        )
                         .AsTask()
                 )
         );
@@ -67,15 +71,15 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
             await Notifications.AddAsync(
                 Sample.CreateNotification("ada", id, minutes: id is "b" ? 2 : id[0] - 'a'),
                 [],
-                Cancel
+                Cancellation
             );
         }
 
-        await Notifications.AddAsync(Sample.CreateNotification("grace", "a"), [], Cancel);
+        await Notifications.AddAsync(Sample.CreateNotification("grace", "a"), [], Cancellation);
         var listed = new List<string>();
         NotificationCursor? before = null;
         while (
-            await Notifications.ListAsync("ada", unreadOnly: false, before, Sample.Noon, 2, Cancel)
+            await Notifications.ListAsync("ada", unreadOnly: false, before, Sample.Noon, 2, Cancellation)
                 is { IsEmpty: false } page
         )
         {
@@ -87,31 +91,31 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
     }
 
     [Fact]
-    public async Task List_ExcludesForgottenAndExpiredNotifications()
+    public async Task List_ExcludesDismissedAndExpiredNotifications()
     {
         await AddMessagesAsync("new", "acked", "forgotten", "over");
         foreach (var id in (string[])["new", "acked", "forgotten"])
         {
-            await Notifications.AddAsync(Sample.CreateNotification("ada", id), [], Cancel);
+            await Notifications.AddAsync(Sample.CreateNotification("ada", id), [], Cancellation);
         }
 
-        await Notifications.AddAsync(Sample.CreateNotification("ada", "over", until: 5), [], Cancel);
+        await Notifications.AddAsync(Sample.CreateNotification("ada", "over", until: 5), [], Cancellation);
         await MarkAsync("acked", NotificationMark.Acknowledged, 1);
         await MarkAsync("forgotten", NotificationMark.Forgotten, 1);
 
         Assert.Equal(["over", "new", "acked"], await ListIdsAsync(isNew: false, 4));
         Assert.Equal(["over", "new"], await ListIdsAsync(isNew: true, 4));
         Assert.Equal(["new"], await ListIdsAsync(isNew: true, 5));
-        Assert.Equal(1, await Notifications.CountUnreadAsync("ada", Sample.Noon.AddMinutes(5), 10, Cancel));
-        Assert.Equal(1, await Notifications.CountUnreadAsync("ada", Sample.Noon, 1, Cancel));
-        Assert.NotNull(await Notifications.ReadAsync("ada", "forgotten", Cancel));
+        Assert.Equal(1, await Notifications.CountUnreadAsync("ada", Sample.Noon.AddMinutes(5), 10, Cancellation));
+        Assert.Equal(1, await Notifications.CountUnreadAsync("ada", Sample.Noon, 1, Cancellation));
+        Assert.NotNull(await Notifications.ReadAsync("ada", "forgotten", Cancellation));
     }
 
     [Fact]
-    public async Task Mark_NeverMovesBackward_AndKeepsTheFirstTimestamp()
+    public async Task Mark_NeverRevertsToAnEarlierStatus_AndKeepsTheFirstTimestamp()
     {
         await AddMessagesAsync("n1");
-        await Notifications.AddAsync(Sample.CreateNotification("ada", "n1"), [], Cancel);
+        await Notifications.AddAsync(Sample.CreateNotification("ada", "n1"), [], Cancellation);
 
         Assert.Null(await MarkAsync("nothing", NotificationMark.Acknowledged, 1));
         Assert.Equal(NotificationMark.None, await MarkAsync("n1", NotificationMark.Acknowledged, 1));
@@ -119,7 +123,7 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
         Storage.Restart();
         Assert.Equal(NotificationMark.Forgotten, await MarkAsync("n1", NotificationMark.Acknowledged, 3));
 
-        var read = (await Notifications.ReadAsync("ada", "n1", Cancel))!;
+        var read = (await Notifications.ReadAsync("ada", "n1", Cancellation))!;
         Assert.Equal((NotificationMark.Forgotten, Sample.Noon.AddMinutes(1)), (read.Mark, read.MarkedAt));
     }
 
@@ -128,26 +132,32 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
     {
         await AddMessagesAsync("n1");
         var (waiting, sent) = (Sample.CreateDelivery("n1", "d1"), Sample.CreateDelivery("n1", "d2"));
-        await Notifications.AddAsync(Sample.CreateNotification("ada", "n1"), [waiting, sent], Cancel);
-        await Deliveries.StoreResultsAsync([Sample.CreateResult(sent, DeliveryState.Sent, 201, 0)], Cancel);
+        await Notifications.AddAsync(Sample.CreateNotification("ada", "n1"), [waiting, sent], Cancellation);
+        await Deliveries.StoreResultsAsync([Sample.CreateResult(sent, DeliveryState.Sent, 201, 0)], Cancellation);
         var removal = Sample.CreateDelivery("n1", "d2", kind: DeliveryKind.Remove);
 
-        await Notifications.MarkAsync("ada", "n1", NotificationMark.Acknowledged, Sample.Noon, [removal], Cancel);
+        await Notifications.MarkAsync("ada", "n1", NotificationMark.Acknowledged, Sample.Noon, [removal], Cancellation);
         await Notifications.MarkAsync(
             "ada",
             "n1",
             NotificationMark.Acknowledged,
             Sample.Noon,
             [removal with { Device = "d3" }],
-            Cancel
+            Cancellation
         );
 
         Assert.Equal(
             [DeliveryState.Expired, DeliveryState.Sent],
-            (await Deliveries.ListAsync("n1", 10, Cancel)).Select(delivery => delivery.State)
+            (await Deliveries.ListAsync("n1", 10, Cancellation)).Select(delivery => delivery.State)
         );
         var due = Assert.Single(
-            await Deliveries.ReadDueAsync(Sample.Queue, DeliveryPriority.Bulk, Sample.Noon, 10, Cancel)
+            await Deliveries.ReadDueDeliveriesAsync(
+                Sample.DefaultQueueKey,
+                DeliveryPriority.Bulk,
+                Sample.Noon,
+                10,
+                Cancellation
+            )
         );
         Assert.Equal((DeliveryKind.Remove, "d2"), (due.Delivery.Kind, due.Delivery.Device));
     }
@@ -159,12 +169,12 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
         await AddMessagesAsync(ids);
         foreach (var (id, i) in ids.Select((id, i) => (id, i)))
         {
-            await Notifications.AddAsync(Sample.CreateNotification("ada", id, i), [], Cancel);
+            await Notifications.AddAsync(Sample.CreateNotification("ada", id, i), [], Cancellation);
         }
 
-        Assert.Equal(2, await Notifications.DeleteAsync(Sample.Noon.AddMinutes(3), 2, Cancel));
-        Assert.Equal(1, await Notifications.DeleteAsync(Sample.Noon.AddMinutes(3), 2, Cancel));
-        Assert.Equal(0, await Notifications.DeleteAsync(Sample.Noon.AddMinutes(3), 2, Cancel));
+        Assert.Equal(2, await Notifications.DeleteOldAsync(Sample.Noon.AddMinutes(3), 2, Cancellation));
+        Assert.Equal(1, await Notifications.DeleteOldAsync(Sample.Noon.AddMinutes(3), 2, Cancellation));
+        Assert.Equal(0, await Notifications.DeleteOldAsync(Sample.Noon.AddMinutes(3), 2, Cancellation));
         Assert.Equal(["d"], await ListIdsAsync(isNew: false, 0));
     }
 
@@ -172,15 +182,15 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
     {
         foreach (var id in ids)
         {
-            await Storage.Service<MessageStore>().AddAsync(Sample.CreateMessage(id), [], Cancel);
+            await Storage.GetService<MessageStore>().AddAsync(Sample.CreateMessage(id), [], Cancellation);
         }
     }
 
     private ValueTask<NotificationMark?> MarkAsync(string id, NotificationMark mark, int minutes) =>
-        Notifications.MarkAsync("ada", id, mark, Sample.Noon.AddMinutes(minutes), [], Cancel);
+        Notifications.MarkAsync("ada", id, mark, Sample.Noon.AddMinutes(minutes), [], Cancellation);
 
     private async Task<IEnumerable<string>> ListIdsAsync(bool isNew, int minutes) =>
-        (await Notifications.ListAsync("ada", isNew, before: null, Sample.Noon.AddMinutes(minutes), 10, Cancel)).Select(
-            item => item.Notification.Id
-        );
+        (
+            await Notifications.ListAsync("ada", isNew, before: null, Sample.Noon.AddMinutes(minutes), 10, Cancellation)
+        ).Select(item => item.Notification.Id);
 }

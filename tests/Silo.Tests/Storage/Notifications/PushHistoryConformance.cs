@@ -7,18 +7,18 @@ public abstract class PushHistoryConformance<THarness> : StorageConformance<THar
     public async Task Message_FromAnEarlierVersion_IsListedWithOutcomesAndRecipients()
     {
         var (history, notifications, deliveries) = (
-            Storage.Service<PushHistory>(),
-            Storage.Service<NotificationStore>(),
-            Storage.Service<DeliveryStore>()
+            Storage.GetService<PushHistory>(),
+            Storage.GetService<NotificationStore>(),
+            Storage.GetService<DeliveryStore>()
         );
         var content = """{"origin":"school","summary":"École fermée","body":""}"""u8.ToArray();
-        await Storage.Service<GroupStore>().AddAsync("parents", ["ada", "lin"], Sample.Noon, Cancel);
+        await Storage.GetService<GroupStore>().AddAsync("parents", ["ada", "lin"], Sample.Noon, Cancellation);
         await Storage
-            .Service<MessageStore>()
-            .AddAsync(Sample.CreateMessage("m", group: "parents") with { Content = content }, [], Cancel);
+            .GetService<MessageStore>()
+            .AddAsync(Sample.CreateMessage("m", group: "parents") with { Content = content }, [], Cancellation);
         await Storage
-            .Service<Tables>()
-            .WriteAsync("UPDATE push_message SET reference = NULL, search_key = NULL", parameters: null, Cancel);
+            .GetService<Tables>()
+            .WriteAsync("UPDATE push_message SET reference = NULL, search_key = NULL", parameters: null, Cancellation);
         (DeliveryState State, int Status, PushFate Fate)[] cases =
         [
             (DeliveryState.Sent, 201, PushFate.Shown),
@@ -29,11 +29,11 @@ public abstract class PushHistoryConformance<THarness> : StorageConformance<THar
             (DeliveryState.Expired, 0, PushFate.Expired),
         ];
         var sent = cases.Select(testCase => Sample.CreateDelivery("m", $"{testCase.Fate}")).ToImmutableArray();
-        await notifications.AddAsync(Sample.CreateNotification("ada", "m"), sent, Cancel);
+        await notifications.AddAsync(Sample.CreateNotification("ada", "m"), sent, Cancellation);
         await notifications.AddAsync(
             new("lin", "m.lin", "m", Sample.Noon, ValidTo: null, [new("d", "Phone", PushFate.DeviceOff)]),
             [],
-            Cancel
+            Cancellation
         );
         await deliveries.StoreResultsAsync(
             [
@@ -41,31 +41,46 @@ public abstract class PushHistoryConformance<THarness> : StorageConformance<THar
                     Sample.CreateResult(delivery, testCase.State, testCase.Status, 1)
                 ),
             ],
-            Cancel
+            Cancellation
         );
-        await deliveries.MarkShownAsync("m", "Shown", Sample.Noon, Cancel);
-        await deliveries.ClaimEndpointAsync("ada", "Sent", "https://push.example.org/1", Cancel);
+        await deliveries.MarkShownAsync("m", "Shown", Sample.Noon, Cancellation);
+        await deliveries.SetEndpointOwnerAsync("ada", "Sent", "https://push.example.org/1", Cancellation);
 
-        var message = Assert.Single((await history.ListMessagesAsync(new("ecole PARENTS", "summary"), Cancel)).Items);
+        var message = Assert.Single(
+            (await history.ListMessagesAsync(new("ecole PARENTS", "summary"), Cancellation)).Items
+        );
 
-        Assert.Equal(new MessageReport(message, 2, 2, 2), await history.FindAsync(message.Reference, Cancel));
-        var received = Assert.Single((await history.ListUserMessagesAsync("ada", new("fermee"), Cancel)).Items);
+        Assert.Equal(
+            new MessageReport(message, 2, 2, 2),
+            await history.FindMessageAsync(message.Reference, Cancellation)
+        );
+        var received = Assert.Single((await history.ListUserMessagesAsync("ada", new("fermee"), Cancellation)).Items);
         Assert.Equal(
             cases.Select(testCase => testCase.Fate).Order(),
             received.Devices.Select(device => device.Fate).Order()
         );
         var missed = Assert.Single(
-            (await history.ListRecipientsAsync(message.Reference, undelivered: true, new(), Cancel)).Items
+            (await history.ListRecipientsAsync(message.Reference, undelivered: true, new(), Cancellation)).Items
         );
         Assert.Equal([new DevicePushOutcome("Phone", PushFate.DeviceOff)], missed.Devices);
-        await Storage.Service<Tables>().WriteAsync("UPDATE notification SET mark = 1", parameters: null, Cancel);
-        Assert.Empty((await history.ListRecipientsAsync(message.Reference, undelivered: true, new(), Cancel)).Items);
-        Assert.Equal(message, Assert.Single(await history.ListScheduledAsync("lin", Sample.Noon.AddHours(-1), Cancel)));
-        Assert.Equal([new ListedUser("ada", 1)], (await history.ListUsersAsync(new("AD"), Cancel)).Items);
-        Assert.Equal([new ListedGroup("parents", 2)], (await history.ListGroupsAsync(new(Limit: 1), Cancel)).Items);
+        await Storage
+            .GetService<Tables>()
+            .WriteAsync("UPDATE notification SET mark = 1", parameters: null, Cancellation);
+        Assert.Empty(
+            (await history.ListRecipientsAsync(message.Reference, undelivered: true, new(), Cancellation)).Items
+        );
         Assert.Equal(
-            [Assert.Single(await history.ListUserGroupsAsync("lin", Cancel))],
-            (await history.ListMembersAsync("parents", new("li", "added"), Cancel)).Items
+            message,
+            Assert.Single(await history.ListScheduledMessagesAsync("lin", Sample.Noon.AddHours(-1), Cancellation))
+        );
+        Assert.Equal([new ListedUser("ada", 1)], (await history.ListUsersAsync(new("AD"), Cancellation)).Items);
+        Assert.Equal(
+            [new ListedGroup("parents", 2)],
+            (await history.ListGroupsAsync(new(Limit: 1), Cancellation)).Items
+        );
+        Assert.Equal(
+            [Assert.Single(await history.ListUserGroupsAsync("lin", Cancellation))],
+            (await history.ListMembersAsync("parents", new("li", "added"), Cancellation)).Items
         );
     }
 }

@@ -4,7 +4,7 @@ namespace Actors.Silo.Tests.Storage.Notifications;
 internal static class Sample
 {
     public static readonly DateTimeOffset Noon = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
-    public static readonly PushQueueKey Queue = new("https://push.example.org", 3);
+    public static readonly PushQueueKey DefaultQueueKey = new("https://push.example.org", 3);
 
     public static StoredMessage CreateMessage(
         string id,
@@ -29,7 +29,7 @@ internal static class Sample
     public static StoredNotification CreateNotification(string user, string id, int minutes = 0, int? until = null) =>
         new(user, id, id, Noon.AddMinutes(minutes), until is { } end ? Noon.AddMinutes(end) : null);
 
-    public static NewDelivery CreateDelivery(
+    public static QueuedDelivery CreateDelivery(
         string notification,
         string device,
         string user = "ada",
@@ -45,7 +45,7 @@ internal static class Sample
             kind,
             notification,
             priority,
-            CreateTarget(device, queue ?? Queue),
+            CreateTarget(device, queue ?? DefaultQueueKey),
             Noon,
             Noon.AddMinutes(minutes),
             Noon.AddDays(1)
@@ -60,7 +60,7 @@ internal static class Sample
         );
 
     public static DeliveryResult CreateResult(
-        NewDelivery delivery,
+        QueuedDelivery delivery,
         DeliveryState state,
         int status,
         int minutes,

@@ -3,7 +3,7 @@ namespace Actors.Silo.Tests.Storage.Permits;
 public abstract class AlertStoreConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
 {
-    private AlertStore Alerts => Storage.Service<AlertStore>();
+    private AlertStore Alerts => Storage.GetService<AlertStore>();
 
     [Fact]
     public async Task List_InPages_OrdersByTimeKeyAndCode()
@@ -22,7 +22,10 @@ public abstract class AlertStoreConformance<THarness> : StorageConformance<THarn
         Storage.Restart();
 
         var listed = new List<PermitAlert>();
-        while (await Alerts.ListAsync(new AlertFilter(), listed.LastOrDefault(), 2, Cancel) is { IsEmpty: false } page)
+        while (
+            await Alerts.ListAsync(new AlertFilter(), listed.LastOrDefault(), 2, Cancellation)
+                is { IsEmpty: false } page
+        )
         {
             listed.AddRange(page);
         }
@@ -42,8 +45,8 @@ public abstract class AlertStoreConformance<THarness> : StorageConformance<THarn
         );
         await AddAsync(
             "b",
-            Sample.CreateAlert("b", AlertCode.StartMissing, group: Sample.Ain),
-            Sample.CreateAlert("b", AlertCode.TooLong, group: Sample.Ain, closed: 1, mail: AlertMail.None)
+            Sample.CreateAlert("b", AlertCode.StartMissing, group: Sample.AinDepartment),
+            Sample.CreateAlert("b", AlertCode.TooLong, group: Sample.AinDepartment, closed: 1, mail: AlertMail.None)
         );
 
         Assert.Equal(["b 100", "b 103"], await ListKeysAsync(new AlertFilter(Group: "01")));
@@ -59,7 +62,7 @@ public abstract class AlertStoreConformance<THarness> : StorageConformance<THarn
         var last = Sample.CreateAlert("a", AlertCode.TooLong, opened: 1);
         Assert.Equal(
             ["a 100"],
-            (await Alerts.ListAsync(new AlertFilter(IsOpen: true), last, 10, Cancel)).Select(FormatKey)
+            (await Alerts.ListAsync(new AlertFilter(IsOpen: true), last, 10, Cancellation)).Select(FormatKey)
         );
     }
 
@@ -73,11 +76,11 @@ public abstract class AlertStoreConformance<THarness> : StorageConformance<THarn
             Sample.CreateAlert("a", AlertCode.TooLong)
         );
         await AddAsync("b", Sample.CreateAlert("b", AlertCode.StartMissing, opened: 2));
-        await AddAsync("c", Sample.CreateAlert("c", AlertCode.TooLong, group: Sample.Ain));
+        await AddAsync("c", Sample.CreateAlert("c", AlertCode.TooLong, group: Sample.AinDepartment));
 
         Assert.Equal(
             [("01", 1L), ("75", 3L)],
-            (await Alerts.CountOpenAsync(Cancel)).Select(count => (count.Key, count.Value)).Order()
+            (await Alerts.CountOpenAsync(Cancellation)).Select(count => (count.Key, count.Value)).Order()
         );
     }
 
@@ -91,14 +94,25 @@ public abstract class AlertStoreConformance<THarness> : StorageConformance<THarn
             Sample.CreateAlert("a", AlertCode.StartMissing),
             Sample.CreateAlert("a", AlertCode.EndMissing, closed: 4)
         );
-        await AddAsync("b", Sample.CreateAlert("b", group: Sample.Ain) with { HandledAt = null, SnoozedUntil = null });
+        await AddAsync(
+            "b",
+            Sample.CreateAlert("b", group: Sample.AinDepartment) with
+            {
+                HandledAt = null,
+                SnoozedUntil = null,
+            }
+        );
         if (isOfEarlierVersion)
         {
             await Storage
-                .Service<Tables>()
-                .WriteAsync("UPDATE permit_alert SET handled = NULL, snoozed_until = NULL", parameters: null, Cancel);
+                .GetService<Tables>()
+                .WriteAsync(
+                    "UPDATE permit_alert SET handled = NULL, snoozed_until = NULL",
+                    parameters: null,
+                    Cancellation
+                );
             Assert.Equal(["a 100", "b 103"], await SearchAsync(new(Open: true, Handled: false, Snoozed: false)));
-            await Alerts.BackfillAsync(Cancel);
+            await Alerts.BackfillFilterColumnsAsync(Cancellation);
         }
 
         Assert.Equal(["a 100"], await SearchAsync(new(Open: true, Handled: true, Snoozed: true)));
@@ -109,7 +123,7 @@ public abstract class AlertStoreConformance<THarness> : StorageConformance<THarn
         Assert.Empty(await SearchAsync(new("\0")));
 
         async Task<IEnumerable<string>> SearchAsync(AlertSearch search, ListQuery? query = null, int days = 0) =>
-            (await Alerts.SearchAsync(search, query ?? new(), Sample.Noon.AddDays(days), Cancel)).Items.Select(
+            (await Alerts.SearchAsync(search, query ?? new(), Sample.Noon.AddDays(days), Cancellation)).Items.Select(
                 FormatKey
             );
     }
@@ -117,12 +131,12 @@ public abstract class AlertStoreConformance<THarness> : StorageConformance<THarn
     private static string FormatKey(PermitAlert alert) => $"{alert.Key} {(int)alert.Code}";
 
     private async Task<IEnumerable<string>> ListKeysAsync(AlertFilter filter) =>
-        (await Alerts.ListAsync(filter, after: null, 10, Cancel)).Select(FormatKey);
+        (await Alerts.ListAsync(filter, after: null, 10, Cancellation)).Select(FormatKey);
 
     private async Task AddAsync(string key, params PermitAlert[] alerts) =>
         Assert.True(
             await Storage
-                .Service<DossierStore>()
-                .WriteAsync(Sample.CreateMinimalDossier(key, group: alerts[0].Group, alerts: [.. alerts]), Cancel)
+                .GetService<DossierStore>()
+                .WriteAsync(Sample.CreateMinimalDossier(key, group: alerts[0].Group, alerts: [.. alerts]), Cancellation)
         );
 }

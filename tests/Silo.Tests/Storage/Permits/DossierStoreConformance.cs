@@ -3,26 +3,26 @@ namespace Actors.Silo.Tests.Storage.Permits;
 public abstract class DossierStoreConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
 {
-    private DossierStore Dossiers => Storage.Service<DossierStore>();
+    private DossierStore Dossiers => Storage.GetService<DossierStore>();
 
     [Fact]
-    public async Task SearchFaulty_ByDepartment_CountsOnlyThoseWithFaults()
+    public async Task SearchFaulty_ByDepartment_CountsOnlyDossiersWithDataErrors()
     {
-        var store = Storage.Service<DossierStore>();
+        var store = Storage.GetService<DossierStore>();
         foreach (
             var dossier in new[]
             {
                 Sample.CreateFullDossier("a"),
                 Sample.CreateFullDossier("b"),
                 Sample.CreateMinimalDossier("c"),
-                Sample.CreateMinimalDossier("d", group: Sample.Ain, faults: ["?"]),
+                Sample.CreateMinimalDossier("d", group: Sample.AinDepartment, faults: ["?"]),
             }
         )
         {
-            await store.WriteAsync(dossier, Cancel);
+            await store.WriteAsync(dossier, Cancellation);
         }
 
-        var page = await store.SearchFaultyAsync(new("paris", "dossier", Descending: true, Limit: 1), Cancel);
+        var page = await store.SearchFaultyAsync(new("paris", "dossier", Descending: true, Limit: 1), Cancellation);
 
         Assert.Equal(("b", 2), (Assert.Single(page.Items).Key, page.Total));
     }
@@ -31,20 +31,20 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
     public async Task Write_ThenRead_RoundTrips()
     {
         var (full, bare) = (Sample.CreateFullDossier("44107-1"), Sample.CreateMinimalDossier("44107-2"));
-        Assert.True(await Dossiers.WriteAsync(full, Cancel));
-        Assert.True(await Dossiers.WriteAsync(bare, Cancel));
+        Assert.True(await Dossiers.WriteAsync(full, Cancellation));
+        Assert.True(await Dossiers.WriteAsync(bare, Cancellation));
         Storage.Restart();
 
-        Assert.Equal(Sample.ToJson(full), Sample.ToJson(await Dossiers.ReadAsync("44107-1", Cancel)));
-        Assert.Equal(Sample.ToJson(bare), Sample.ToJson(await Dossiers.ReadAsync("44107-2", Cancel)));
-        Assert.Null(await Dossiers.ReadAsync("44107-3", Cancel));
+        Assert.Equal(Sample.ToJson(full), Sample.ToJson(await Dossiers.ReadAsync("44107-1", Cancellation)));
+        Assert.Equal(Sample.ToJson(bare), Sample.ToJson(await Dossiers.ReadAsync("44107-2", Cancellation)));
+        Assert.Null(await Dossiers.ReadAsync("44107-3", Cancellation));
     }
 
     [Fact]
     public async Task Write_TheNextVersion_ReplacesAlertsAndPermit()
     {
         var first = Sample.CreateFullDossier("1-1");
-        await Dossiers.WriteAsync(first, Cancel);
+        await Dossiers.WriteAsync(first, Cancellation);
         var second = first with
         {
             Version = 2,
@@ -60,14 +60,16 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
         };
         var third = second with { Version = 3, Alerts = [], Permit = null };
 
-        Assert.True(await Dossiers.WriteAsync(second, Cancel));
-        Assert.Equal(Sample.ToJson(second), Sample.ToJson(await Dossiers.ReadAsync("1-1", Cancel)));
-        Assert.Equal(8, (await Storage.Service<PermitStore>().FindAsync(8, Cancel))?.Number);
-        Assert.Null(await Storage.Service<PermitStore>().FindAsync(first.Permit!.Number, Cancel));
-        Assert.True(await Dossiers.WriteAsync(third, Cancel));
-        Assert.Equal(Sample.ToJson(third), Sample.ToJson(await Dossiers.ReadAsync("1-1", Cancel)));
-        Assert.Empty(await Storage.Service<AlertStore>().ListAsync(new AlertFilter(), after: null, 10, Cancel));
-        Assert.Null(await Storage.Service<PermitStore>().FindAsync(8, Cancel));
+        Assert.True(await Dossiers.WriteAsync(second, Cancellation));
+        Assert.Equal(Sample.ToJson(second), Sample.ToJson(await Dossiers.ReadAsync("1-1", Cancellation)));
+        Assert.Equal(8, (await Storage.GetService<PermitStore>().FindAsync(8, Cancellation))?.Number);
+        Assert.Null(await Storage.GetService<PermitStore>().FindAsync(first.Permit!.Number, Cancellation));
+        Assert.True(await Dossiers.WriteAsync(third, Cancellation));
+        Assert.Equal(Sample.ToJson(third), Sample.ToJson(await Dossiers.ReadAsync("1-1", Cancellation)));
+        Assert.Empty(
+            await Storage.GetService<AlertStore>().ListAsync(new AlertFilter(), after: null, 10, Cancellation)
+        );
+        Assert.Null(await Storage.GetService<PermitStore>().FindAsync(8, Cancellation));
     }
 
     [Theory]
@@ -78,8 +80,8 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
     public async Task Write_UnexpectedVersion_ChangesNothing(long version)
     {
         var second = Sample.CreateFullDossier("1-1") with { Version = 2 };
-        await Dossiers.WriteAsync(second with { Version = 1 }, Cancel);
-        await Dossiers.WriteAsync(second, Cancel);
+        await Dossiers.WriteAsync(second with { Version = 1 }, Cancellation);
+        await Dossiers.WriteAsync(second, Cancellation);
 
         Assert.False(
             await Dossiers.WriteAsync(
@@ -89,22 +91,26 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
                     alerts: [Sample.CreateAlert("1-1", AlertCode.EndMissing)],
                     permit: Sample.CreatePermit("1-1", 9)
                 ),
-                Cancel
+                Cancellation
             )
         );
 
-        Assert.Equal(Sample.ToJson(second), Sample.ToJson(await Dossiers.ReadAsync("1-1", Cancel)));
+        Assert.Equal(Sample.ToJson(second), Sample.ToJson(await Dossiers.ReadAsync("1-1", Cancellation)));
     }
 
     [Fact]
     public async Task Write_UpdateOfAMissingDossier_WritesNothing()
     {
-        Assert.False(await Dossiers.WriteAsync(Sample.CreateFullDossier("1-1") with { Version = 2 }, Cancel));
+        Assert.False(await Dossiers.WriteAsync(Sample.CreateFullDossier("1-1") with { Version = 2 }, Cancellation));
 
-        Assert.Null(await Dossiers.ReadAsync("1-1", Cancel));
-        Assert.Empty(await Storage.Service<AlertStore>().ListAsync(new AlertFilter(), after: null, 10, Cancel));
+        Assert.Null(await Dossiers.ReadAsync("1-1", Cancellation));
+        Assert.Empty(
+            await Storage.GetService<AlertStore>().ListAsync(new AlertFilter(), after: null, 10, Cancellation)
+        );
         Assert.Null(
-            await Storage.Service<PermitStore>().FindAsync(Sample.CreateFullDossier("1-1").Permit!.Number, Cancel)
+            await Storage
+                .GetService<PermitStore>()
+                .FindAsync(Sample.CreateFullDossier("1-1").Permit!.Number, Cancellation)
         );
     }
 
@@ -126,7 +132,7 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
                                     alerts: [Sample.CreateAlert("1-1", opened: i)],
                                     permit: Sample.CreatePermit("1-1", i)
                                 ),
-                                Cancel
+                                Cancellation
                             )
                             .AsTask()
                     )
@@ -134,7 +140,7 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
 
             var winner = Array.IndexOf(written, true);
             Assert.Single(written, isWritten => isWritten);
-            var stored = (await Dossiers.ReadAsync("1-1", Cancel))!;
+            var stored = (await Dossiers.ReadAsync("1-1", Cancellation))!;
             Assert.Equal(($"{winner}", winner), (stored.Record.SourceId, stored.Permit!.Number));
             Assert.Equal(Sample.Noon.AddMinutes(winner), Assert.Single(stored.Alerts).OpenedAt);
         }
@@ -163,7 +169,7 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
                                         : [],
                                     permit: i % 2 == 0 ? Sample.CreatePermit($"{i}", i * version) : null
                                 ),
-                                Cancel
+                                Cancellation
                             )
                             .AsTask()
                     )
@@ -174,7 +180,7 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
 
         for (var i = 0; i < 500; i += 7)
         {
-            var stored = (await Dossiers.ReadAsync($"{i}", Cancel))!;
+            var stored = (await Dossiers.ReadAsync($"{i}", Cancellation))!;
             Assert.Equal(
                 (2, i % 3 == 0 ? 2 : 0, i % 2 == 0 ? i * 2 : null),
                 (stored.Version, stored.Alerts.Length, stored.Permit?.Number)
@@ -185,27 +191,29 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
     [Fact]
     public async Task Delete_MatchingVersion_AlsoRemovesAlertsAndPermit()
     {
-        await Dossiers.WriteAsync(Sample.CreateFullDossier("1-1"), Cancel);
-        await Dossiers.WriteAsync(Sample.CreateFullDossier("1-2"), Cancel);
+        await Dossiers.WriteAsync(Sample.CreateFullDossier("1-1"), Cancellation);
+        await Dossiers.WriteAsync(Sample.CreateFullDossier("1-2"), Cancellation);
 
-        Assert.False(await Dossiers.DeleteAsync("1-1", 2, Cancel));
-        Assert.NotNull((await Dossiers.ReadAsync("1-1", Cancel))!.Permit);
-        Assert.True(await Dossiers.DeleteAsync("1-1", 1, Cancel));
-        Assert.False(await Dossiers.DeleteAsync("1-1", 1, Cancel));
+        Assert.False(await Dossiers.DeleteAsync("1-1", 2, Cancellation));
+        Assert.NotNull((await Dossiers.ReadAsync("1-1", Cancellation))!.Permit);
+        Assert.True(await Dossiers.DeleteAsync("1-1", 1, Cancellation));
+        Assert.False(await Dossiers.DeleteAsync("1-1", 1, Cancellation));
 
-        Assert.Null(await Dossiers.ReadAsync("1-1", Cancel));
-        var alerts = await Storage.Service<AlertStore>().ListAsync(new AlertFilter(), after: null, 10, Cancel);
+        Assert.Null(await Dossiers.ReadAsync("1-1", Cancellation));
+        var alerts = await Storage.GetService<AlertStore>().ListAsync(new AlertFilter(), after: null, 10, Cancellation);
         Assert.Equal(["1-2", "1-2"], alerts.Select(alert => alert.Key));
         Assert.Equal(
             "1-2",
             (
-                await Storage.Service<PermitStore>().FindAsync(Sample.CreateFullDossier("1-1").Permit!.Number, Cancel)
+                await Storage
+                    .GetService<PermitStore>()
+                    .FindAsync(Sample.CreateFullDossier("1-1").Permit!.Number, Cancellation)
             )?.Key
         );
-        Assert.True(await Dossiers.WriteAsync(Sample.CreateMinimalDossier("1-1"), Cancel));
+        Assert.True(await Dossiers.WriteAsync(Sample.CreateMinimalDossier("1-1"), Cancellation));
         Assert.Equal(
             Sample.ToJson(Sample.CreateMinimalDossier("1-1")),
-            Sample.ToJson(await Dossiers.ReadAsync("1-1", Cancel))
+            Sample.ToJson(await Dossiers.ReadAsync("1-1", Cancellation))
         );
     }
 
@@ -220,10 +228,16 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
             Sample.CreateMinimalDossier("future", nextCheck: 3)
         );
 
-        Assert.Equal(["early", "now", "late"], await Dossiers.ListDueKeysAsync(Sample.Noon.AddMinutes(2), 10, Cancel));
-        Assert.Equal(["early", "now"], await Dossiers.ListDueKeysAsync(Sample.Noon.AddMinutes(2), 2, Cancel));
-        await Dossiers.WriteAsync(Sample.CreateMinimalDossier("early", version: 2), Cancel);
-        Assert.Equal(["now"], await Dossiers.ListDueKeysAsync(Sample.Noon, 10, Cancel));
+        Assert.Equal(
+            ["early", "now", "late"],
+            await Dossiers.ListKeysDueForEvaluationAsync(Sample.Noon.AddMinutes(2), 10, Cancellation)
+        );
+        Assert.Equal(
+            ["early", "now"],
+            await Dossiers.ListKeysDueForEvaluationAsync(Sample.Noon.AddMinutes(2), 2, Cancellation)
+        );
+        await Dossiers.WriteAsync(Sample.CreateMinimalDossier("early", version: 2), Cancellation);
+        Assert.Equal(["now"], await Dossiers.ListKeysDueForEvaluationAsync(Sample.Noon, 10, Cancellation));
     }
 
     [Fact]
@@ -236,19 +250,19 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
             Sample.CreateMinimalDossier("3", source: "s2")
         );
 
-        Assert.Equal("1", await Dossiers.FindKeyBySourceIdAsync("s1", Cancel));
-        Assert.Null(await Dossiers.FindKeyBySourceIdAsync("S2", Cancel));
+        Assert.Equal("1", await Dossiers.FindKeyBySourceIdAsync("s1", Cancellation));
+        Assert.Null(await Dossiers.FindKeyBySourceIdAsync("S2", Cancellation));
     }
 
     [Fact]
-    public async Task Keys_InPages_AreInByteOrder()
+    public async Task ListKeys_InPages_ReturnsThemInUtf8ByteOrder()
     {
         // Characters outside the BMP sort last in UTF-8 byte order, but not in UTF-16.
         string[] keys = ["1-10", "1-2", "A", "a", "é", "\uFF21", "😀"];
         await AddAsync([.. keys.Reverse().Select(key => Sample.CreateMinimalDossier(key))]);
 
         var listed = new List<string>();
-        while (await Dossiers.ListKeysAsync(listed.LastOrDefault(), 2, Cancel) is { IsEmpty: false } page)
+        while (await Dossiers.ListKeysAsync(listed.LastOrDefault(), 2, Cancellation) is { IsEmpty: false } page)
         {
             listed.AddRange(page);
         }
@@ -262,7 +276,7 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
         await AddAsync(
             Sample.CreateMinimalDossier("d", processed: 3),
             Sample.CreateMinimalDossier("b", processed: 1),
-            Sample.CreateMinimalDossier("a", processed: 1, group: Sample.Ain),
+            Sample.CreateMinimalDossier("a", processed: 1, group: Sample.AinDepartment),
             Sample.CreateMinimalDossier("c", processed: 1),
             Sample.CreateMinimalDossier("open"),
             Sample.CreateMinimalDossier("before", processed: -1),
@@ -273,20 +287,26 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
 
         Assert.Equal(
             ["a", "b", "c", "d"],
-            (await Dossiers.ListProcessedAsync(group: null, from, until, Cancel)).Select(processed => processed.Key)
+            (await Dossiers.ListDecidedDossiersAsync(group: null, from, until, Cancellation)).Select(processed =>
+                processed.Key
+            )
         );
         Assert.Equal(
             ["b", "c", "d"],
-            (await Dossiers.ListProcessedAsync("75", from, until, Cancel)).Select(processed => processed.Key)
+            (await Dossiers.ListDecidedDossiersAsync("75", from, until, Cancellation)).Select(processed =>
+                processed.Key
+            )
         );
-        Assert.Empty(await Dossiers.ListProcessedAsync("7", from, until, Cancel));
+        Assert.Empty(await Dossiers.ListDecidedDossiersAsync("7", from, until, Cancellation));
         Assert.Equal(
-            (await Dossiers.ListProcessedAsync(group: null, DateTimeOffset.UnixEpoch, until, Cancel))[0].ProcessedAt,
-            await Dossiers.GetFirstProcessedAtAsync(Cancel)
+            (await Dossiers.ListDecidedDossiersAsync(group: null, DateTimeOffset.UnixEpoch, until, Cancellation))[
+                0
+            ].ProcessedAt,
+            await Dossiers.GetEarliestDecisionTimeAsync(Cancellation)
         );
         var record = Sample.CreateFullDossier("full").Record;
         Assert.Equal(
-            new ProcessedDossier(
+            new DecidedDossier(
                 "full",
                 record.Group,
                 record.State,
@@ -298,11 +318,11 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
                 record.Nationality
             ),
             Assert.Single(
-                await Dossiers.ListProcessedAsync(
+                await Dossiers.ListDecidedDossiersAsync(
                     "75",
                     record.ProcessedAt.Value,
                     record.ProcessedAt.Value.AddTicks(1),
-                    Cancel
+                    Cancellation
                 )
             )
         );
@@ -324,17 +344,17 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
         written = written with { Record = written.Record with { Nationality = long1 } };
         await AddAsync(written);
 
-        Assert.Equal(Sample.ToJson(written), Sample.ToJson(await Dossiers.ReadAsync("a", Cancel)));
+        Assert.Equal(Sample.ToJson(written), Sample.ToJson(await Dossiers.ReadAsync("a", Cancellation)));
         var listed = Assert.Single(
-            await Dossiers.ListProcessedAsync("75", Sample.Noon, Sample.Noon.AddDays(1), Cancel)
+            await Dossiers.ListDecidedDossiersAsync("75", Sample.Noon, Sample.Noon.AddDays(1), Cancellation)
         );
         Assert.Equal(("0123" + text[..196], text[..199]), (listed.Nationality, listed.Group.Label));
-        Assert.Equal("a", await Dossiers.FindKeyBySourceIdAsync(long1, Cancel));
-        Assert.Equal([text], Assert.Single(await Dossiers.ListFaultyAsync(after: null, 1, Cancel)).Faults);
+        Assert.Equal("a", await Dossiers.FindKeyBySourceIdAsync(long1, Cancellation));
+        Assert.Equal([text], Assert.Single(await Dossiers.ListFaultyAsync(after: null, 1, Cancellation)).Faults);
     }
 
     [Fact]
-    public async Task ListFaulty_ReturnsDossiersWithFaults()
+    public async Task ListFaulty_ReturnsOnlyDossiersWithDataErrors()
     {
         await AddAsync(
             Sample.CreateMinimalDossier("c", faults: ["Third."]),
@@ -343,16 +363,16 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
             Sample.CreateMinimalDossier("d", faults: ["Fourth."])
         );
 
-        var listed = await Dossiers.ListFaultyAsync(after: null, 2, Cancel);
+        var listed = await Dossiers.ListFaultyAsync(after: null, 2, Cancellation);
 
         Assert.Equal(["a", "c"], listed.Select(faulty => faulty.Key));
-        Assert.Equal((Sample.Paris, Sample.Noon), (listed[0].Group, listed[0].SavedAt));
+        Assert.Equal((Sample.ParisDepartment, Sample.Noon), (listed[0].Group, listed[0].SavedAt));
         Assert.Equal(["First.", "Second, “with” marks."], listed[0].Faults);
-        Assert.Equal(["d"], (await Dossiers.ListFaultyAsync("c", 10, Cancel)).Select(faulty => faulty.Key));
-        await Dossiers.WriteAsync(Sample.CreateMinimalDossier("a", version: 2), Cancel);
+        Assert.Equal(["d"], (await Dossiers.ListFaultyAsync("c", 10, Cancellation)).Select(faulty => faulty.Key));
+        await Dossiers.WriteAsync(Sample.CreateMinimalDossier("a", version: 2), Cancellation);
         Assert.Equal(
             ["c", "d"],
-            (await Dossiers.ListFaultyAsync(after: null, 10, Cancel)).Select(faulty => faulty.Key)
+            (await Dossiers.ListFaultyAsync(after: null, 10, Cancellation)).Select(faulty => faulty.Key)
         );
     }
 
@@ -363,33 +383,36 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
             Sample.CreateMinimalDossier("a", state: DossierState.Closed),
             Sample.CreateMinimalDossier("b", state: DossierState.Received),
             Sample.CreateMinimalDossier("c", state: DossierState.Closed),
-            Sample.CreateMinimalDossier("d", group: Sample.Ain, state: DossierState.Refused),
+            Sample.CreateMinimalDossier("d", group: Sample.AinDepartment, state: DossierState.Refused),
             Sample.CreateMinimalDossier("e", group: new DossierGroup("", ""))
         );
 
         Assert.Equal(
             [
                 new DossierCount(new DossierGroup("", ""), DossierState.Initiated, 1),
-                new DossierCount(Sample.Ain, DossierState.Refused, 1),
-                new DossierCount(Sample.Paris, DossierState.Received, 1),
-                new DossierCount(Sample.Paris, DossierState.Closed, 2),
+                new DossierCount(Sample.AinDepartment, DossierState.Refused, 1),
+                new DossierCount(Sample.ParisDepartment, DossierState.Received, 1),
+                new DossierCount(Sample.ParisDepartment, DossierState.Closed, 2),
             ],
-            await Dossiers.CountAsync(Cancel)
+            await Dossiers.CountByGroupAndStateAsync(Cancellation)
         );
         await Dossiers.WriteAsync(
-            Sample.CreateMinimalDossier("a", version: 2, group: Sample.Ain, state: DossierState.Closed),
-            Cancel
+            Sample.CreateMinimalDossier("a", version: 2, group: Sample.AinDepartment, state: DossierState.Closed),
+            Cancellation
         );
-        await Dossiers.WriteAsync(Sample.CreateMinimalDossier("c", version: 2, state: DossierState.Closed), Cancel);
-        await Dossiers.DeleteAsync("e", 1, Cancel);
-        await Dossiers.DeleteAsync("b", 1, Cancel);
+        await Dossiers.WriteAsync(
+            Sample.CreateMinimalDossier("c", version: 2, state: DossierState.Closed),
+            Cancellation
+        );
+        await Dossiers.DeleteAsync("e", 1, Cancellation);
+        await Dossiers.DeleteAsync("b", 1, Cancellation);
         Assert.Equal(
             [
-                new DossierCount(Sample.Ain, DossierState.Closed, 1),
-                new DossierCount(Sample.Ain, DossierState.Refused, 1),
-                new DossierCount(Sample.Paris, DossierState.Closed, 1),
+                new DossierCount(Sample.AinDepartment, DossierState.Closed, 1),
+                new DossierCount(Sample.AinDepartment, DossierState.Refused, 1),
+                new DossierCount(Sample.ParisDepartment, DossierState.Closed, 1),
             ],
-            await Dossiers.CountAsync(Cancel)
+            await Dossiers.CountByGroupAndStateAsync(Cancellation)
         );
     }
 
@@ -397,7 +420,7 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
     {
         foreach (var added in dossiers)
         {
-            Assert.True(await Dossiers.WriteAsync(added, Cancel));
+            Assert.True(await Dossiers.WriteAsync(added, Cancellation));
         }
     }
 }

@@ -3,18 +3,18 @@ namespace Actors.Silo.Tests.Storage.Permits;
 public abstract class PermitStoreConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
 {
-    private PermitStore Permits => Storage.Service<PermitStore>();
+    private PermitStore Permits => Storage.GetService<PermitStore>();
 
     [Fact]
-    public async Task Find_SeveralPermitsWithOneNumber_ReturnsTheLast()
+    public async Task Find_SeveralPermitsWithOneNumber_ReturnsTheOneWithTheHighestDossierKey()
     {
         var permit = Sample.CreatePermit("b", 7, new DateOnly(2026, 12, 31));
         await AddAsync(permit, Sample.CreatePermit("a", 7), Sample.CreatePermit("c", 8));
         Storage.Restart();
 
-        Assert.Equal(Sample.ToJson(permit), Sample.ToJson(await Permits.FindAsync(7, Cancel)));
-        Assert.Equal("c", (await Permits.FindAsync(8, Cancel))?.Key);
-        Assert.Null(await Permits.FindAsync(9, Cancel));
+        Assert.Equal(Sample.ToJson(permit), Sample.ToJson(await Permits.FindAsync(7, Cancellation)));
+        Assert.Equal("c", (await Permits.FindAsync(8, Cancellation))?.Key);
+        Assert.Null(await Permits.FindAsync(9, Cancellation));
     }
 
     [Fact]
@@ -26,14 +26,14 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
             Sample.CreatePermit("introduction", 9),
         ]);
 
-        Assert.Equal(2, await Permits.DeleteExpiredAsync(last.AddDays(3), 2, Cancel));
-        Assert.Equal(1, await Permits.DeleteExpiredAsync(last.AddDays(3), 2, Cancel));
-        Assert.Equal(0, await Permits.DeleteExpiredAsync(last.AddDays(3), 2, Cancel));
+        Assert.Equal(2, await Permits.DeleteExpiredAsync(last.AddDays(3), 2, Cancellation));
+        Assert.Equal(1, await Permits.DeleteExpiredAsync(last.AddDays(3), 2, Cancellation));
+        Assert.Equal(0, await Permits.DeleteExpiredAsync(last.AddDays(3), 2, Cancellation));
 
-        Assert.Null(await Permits.FindAsync(2, Cancel));
-        Assert.Null((await Storage.Service<DossierStore>().ReadAsync("2", Cancel))!.Permit);
-        Assert.NotNull(await Permits.FindAsync(3, Cancel));
-        Assert.NotNull(await Permits.FindAsync(9, Cancel));
+        Assert.Null(await Permits.FindAsync(2, Cancellation));
+        Assert.Null((await Storage.GetService<DossierStore>().ReadAsync("2", Cancellation))!.Permit);
+        Assert.NotNull(await Permits.FindAsync(3, Cancellation));
+        Assert.NotNull(await Permits.FindAsync(9, Cancellation));
     }
 
     [Fact]
@@ -41,12 +41,12 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
     {
         for (var i = 0; i < 5; i++)
         {
-            await Permits.AddLookupAsync(CreateLookup(i), Cancel);
+            await Permits.AddLookupAsync(CreateLookup(i), Cancellation);
         }
 
         Storage.Restart();
-        var first = await Permits.ListLookupsAsync(number: null, before: null, 3, Cancel);
-        var second = await Permits.ListLookupsAsync(number: null, first[^1].Position, 3, Cancel);
+        var first = await Permits.ListLookupsAsync(number: null, before: null, 3, Cancellation);
+        var second = await Permits.ListLookupsAsync(number: null, first[^1].Position, 3, Cancellation);
 
         Assert.Equal(
             [CreateLookup(4), CreateLookup(3), CreateLookup(2), CreateLookup(1), CreateLookup(0)],
@@ -54,11 +54,11 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
         );
         Assert.Equal(
             [CreateLookup(4), CreateLookup(2), CreateLookup(0)],
-            (await Permits.ListLookupsAsync(0, before: null, 10, Cancel)).Select(row => row.Lookup)
+            (await Permits.ListLookupsAsync(0, before: null, 10, Cancellation)).Select(row => row.Lookup)
         );
         Assert.Equal(
             [CreateLookup(0)],
-            (await Permits.ListLookupsAsync(0, first[^1].Position, 10, Cancel)).Select(row => row.Lookup)
+            (await Permits.ListLookupsAsync(0, first[^1].Position, 10, Cancellation)).Select(row => row.Lookup)
         );
     }
 
@@ -66,10 +66,10 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
     public async Task AddLookup_Concurrently_StoresAll()
     {
         await Task.WhenAll(
-            Enumerable.Range(0, 500).Select(i => Permits.AddLookupAsync(CreateLookup(i), Cancel).AsTask())
+            Enumerable.Range(0, 500).Select(i => Permits.AddLookupAsync(CreateLookup(i), Cancellation).AsTask())
         );
 
-        var listed = await Permits.ListLookupsAsync(number: null, before: null, 1_000, Cancel);
+        var listed = await Permits.ListLookupsAsync(number: null, before: null, 1_000, Cancellation);
 
         Assert.Equal(
             Enumerable.Range(0, 500).Select(CreateLookup),
@@ -83,14 +83,14 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
     {
         for (var i = 0; i < 5; i++)
         {
-            await Permits.AddLookupAsync(CreateLookup(i), Cancel);
+            await Permits.AddLookupAsync(CreateLookup(i), Cancellation);
         }
 
-        Assert.Equal(2, await Permits.DeleteLookupsAsync(Sample.Noon.AddMinutes(3), 2, Cancel));
-        Assert.Equal(1, await Permits.DeleteLookupsAsync(Sample.Noon.AddMinutes(3), 2, Cancel));
+        Assert.Equal(2, await Permits.DeleteOldLookupsAsync(Sample.Noon.AddMinutes(3), 2, Cancellation));
+        Assert.Equal(1, await Permits.DeleteOldLookupsAsync(Sample.Noon.AddMinutes(3), 2, Cancellation));
         Assert.Equal(
             [CreateLookup(4), CreateLookup(3)],
-            (await Permits.ListLookupsAsync(number: null, before: null, 10, Cancel)).Select(row => row.Lookup)
+            (await Permits.ListLookupsAsync(number: null, before: null, 10, Cancellation)).Select(row => row.Lookup)
         );
     }
 
@@ -102,8 +102,8 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
         {
             Assert.True(
                 await Storage
-                    .Service<DossierStore>()
-                    .WriteAsync(Sample.CreateMinimalDossier(permit.Key, permit: permit), Cancel)
+                    .GetService<DossierStore>()
+                    .WriteAsync(Sample.CreateMinimalDossier(permit.Key, permit: permit), Cancellation)
             );
         }
     }

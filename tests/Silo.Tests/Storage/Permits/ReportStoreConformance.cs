@@ -5,25 +5,25 @@ public abstract class ReportStoreConformance<THarness> : StorageConformance<THar
 {
     private static readonly DateOnly s_march = new(2026, 3, 1);
 
-    private ReportStore Reports => Storage.Service<ReportStore>();
+    private ReportStore Reports => Storage.GetService<ReportStore>();
 
     [Fact]
     public async Task Write_NextRevision_ReplacesThePreviousOne()
     {
-        var first = CreateReport(s_march, Sample.Paris, revision: 1, "a");
-        var second = CreateReport(s_march, Sample.Paris, revision: 2, "b");
-        Assert.True(await Reports.WriteAsync(first, Cancel));
+        var first = CreateReport(s_march, Sample.ParisDepartment, revision: 1, "a");
+        var second = CreateReport(s_march, Sample.ParisDepartment, revision: 2, "b");
+        Assert.True(await Reports.WriteAsync(first, Cancellation));
         Storage.Restart();
-        Assert.Equal(Sample.ToJson(first), Sample.ToJson(await Reports.ReadAsync("75", s_march, Cancel)));
+        Assert.Equal(Sample.ToJson(first), Sample.ToJson(await Reports.ReadAsync("75", s_march, Cancellation)));
 
-        Assert.False(await Reports.WriteAsync(first, Cancel));
-        Assert.False(await Reports.WriteAsync(second with { Revision = 3 }, Cancel));
-        Assert.True(await Reports.WriteAsync(second, Cancel));
-        Assert.False(await Reports.WriteAsync(CreateReport(s_march, Sample.Ain, revision: 2), Cancel));
+        Assert.False(await Reports.WriteAsync(first, Cancellation));
+        Assert.False(await Reports.WriteAsync(second with { Revision = 3 }, Cancellation));
+        Assert.True(await Reports.WriteAsync(second, Cancellation));
+        Assert.False(await Reports.WriteAsync(CreateReport(s_march, Sample.AinDepartment, revision: 2), Cancellation));
 
-        Assert.Equal(Sample.ToJson(second), Sample.ToJson(await Reports.ReadAsync("75", s_march, Cancel)));
-        Assert.Null(await Reports.ReadAsync("01", s_march, Cancel));
-        Assert.Null(await Reports.ReadAsync("75", s_march.AddMonths(1), Cancel));
+        Assert.Equal(Sample.ToJson(second), Sample.ToJson(await Reports.ReadAsync("75", s_march, Cancellation)));
+        Assert.Null(await Reports.ReadAsync("01", s_march, Cancellation));
+        Assert.Null(await Reports.ReadAsync("75", s_march.AddMonths(1), Cancellation));
     }
 
     [Fact]
@@ -35,14 +35,16 @@ public abstract class ReportStoreConformance<THarness> : StorageConformance<THar
                 Enumerable
                     .Range(0, 20)
                     .Select(i =>
-                        Reports.WriteAsync(CreateReport(s_march, Sample.Paris, revision, $"{i}"), Cancel).AsTask()
+                        Reports
+                            .WriteAsync(CreateReport(s_march, Sample.ParisDepartment, revision, $"{i}"), Cancellation)
+                            .AsTask()
                     )
             );
 
             Assert.Single(written, isWritten => isWritten);
             Assert.Equal(
                 [$"{Array.IndexOf(written, true)}"],
-                (await Reports.ReadAsync("75", s_march, Cancel))!.Report.Refused.Keys
+                (await Reports.ReadAsync("75", s_march, Cancellation))!.Report.Refused.Keys
             );
         }
     }
@@ -50,15 +52,15 @@ public abstract class ReportStoreConformance<THarness> : StorageConformance<THar
     [Fact]
     public async Task MarkMailed_AppliesToOneRevision_AndKeepsTheFirstTimestamp()
     {
-        await Reports.WriteAsync(CreateReport(s_march, Sample.Paris, revision: 1), Cancel);
+        await Reports.WriteAsync(CreateReport(s_march, Sample.ParisDepartment, revision: 1), Cancellation);
 
-        await Reports.MarkMailedAsync("75", s_march, 1, Sample.Noon.AddHours(1), Cancel);
-        await Reports.MarkMailedAsync("75", s_march, 1, Sample.Noon.AddHours(2), Cancel);
-        Assert.Equal(Sample.Noon.AddHours(1), (await Reports.ReadAsync("75", s_march, Cancel))!.MailedAt);
+        await Reports.MarkMailedAsync("75", s_march, 1, Sample.Noon.AddHours(1), Cancellation);
+        await Reports.MarkMailedAsync("75", s_march, 1, Sample.Noon.AddHours(2), Cancellation);
+        Assert.Equal(Sample.Noon.AddHours(1), (await Reports.ReadAsync("75", s_march, Cancellation))!.MailedAt);
 
-        await Reports.WriteAsync(CreateReport(s_march, Sample.Paris, revision: 2), Cancel);
-        await Reports.MarkMailedAsync("75", s_march, 1, Sample.Noon.AddHours(3), Cancel);
-        Assert.Null((await Reports.ReadAsync("75", s_march, Cancel))!.MailedAt);
+        await Reports.WriteAsync(CreateReport(s_march, Sample.ParisDepartment, revision: 2), Cancellation);
+        await Reports.MarkMailedAsync("75", s_march, 1, Sample.Noon.AddHours(3), Cancellation);
+        Assert.Null((await Reports.ReadAsync("75", s_march, Cancellation))!.MailedAt);
     }
 
     [Fact]
@@ -66,13 +68,19 @@ public abstract class ReportStoreConformance<THarness> : StorageConformance<THar
     {
         foreach (
             var (months, group) in ((int, DossierGroup)[])
-                [(1, Sample.Paris), (0, Sample.Paris), (0, Sample.Ain), (-1, Sample.Ain), (2, Sample.Ain)]
+                [
+                    (1, Sample.ParisDepartment),
+                    (0, Sample.ParisDepartment),
+                    (0, Sample.AinDepartment),
+                    (-1, Sample.AinDepartment),
+                    (2, Sample.AinDepartment),
+                ]
         )
         {
-            await Reports.WriteAsync(CreateReport(s_march.AddMonths(months), group, revision: 1), Cancel);
+            await Reports.WriteAsync(CreateReport(s_march.AddMonths(months), group, revision: 1), Cancellation);
         }
 
-        var listed = await Reports.ListAsync(s_march, s_march.AddMonths(1), Cancel);
+        var listed = await Reports.ListAsync(s_march, s_march.AddMonths(1), Cancellation);
 
         Assert.Equal(
             [(3, "01"), (3, "75"), (4, "75")],
@@ -82,8 +90,11 @@ public abstract class ReportStoreConformance<THarness> : StorageConformance<THar
 
     private static StoredReport CreateReport(DateOnly month, DossierGroup group, int revision, params string[] keys)
     {
-        var none = new ReportCount([], []);
-        var some = new ReportCount([.. keys], [new NationalityCount("Côte d’Ivoire", 2), new NationalityCount("", 1)]);
+        var none = new ReportCategory([], []);
+        var some = new ReportCategory(
+            [.. keys],
+            [new NationalityCount("Côte d’Ivoire", 2), new NationalityCount("", 1)]
+        );
         return new StoredReport(
             new MonthlyReport(group, month, none, none, some, none),
             revision,

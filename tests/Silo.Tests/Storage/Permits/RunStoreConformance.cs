@@ -3,15 +3,15 @@ namespace Actors.Silo.Tests.Storage.Permits;
 public abstract class RunStoreConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
 {
-    private RunStore Runs => Storage.Service<RunStore>();
+    private ScheduleRunStore Runs => Storage.GetService<ScheduleRunStore>();
 
     [Fact]
     public async Task Write_ExistingRun_ReplacesIt()
     {
         var run = CreateRun("alerts", 0);
-        await Runs.WriteAsync(run, Cancel);
+        await Runs.WriteAsync(run, Cancellation);
         Storage.Restart();
-        Assert.Equal([run], await Runs.ListAsync("alerts", 10, Cancel));
+        Assert.Equal([run], await Runs.ListAsync("alerts", 10, Cancellation));
 
         var ended = run with
         {
@@ -19,9 +19,9 @@ public abstract class RunStoreConformance<THarness> : StorageConformance<THarnes
             Done = 5_000_000_000,
             Error = "The source did not answer.",
         };
-        await Runs.WriteAsync(ended, Cancel);
+        await Runs.WriteAsync(ended, Cancellation);
 
-        Assert.Equal([ended], await Runs.ListAsync("alerts", 10, Cancel));
+        Assert.Equal([ended], await Runs.ListAsync("alerts", 10, Cancellation));
     }
 
     [Fact]
@@ -36,11 +36,11 @@ public abstract class RunStoreConformance<THarness> : StorageConformance<THarnes
         ];
         foreach (var run in runs)
         {
-            await Runs.WriteAsync(run, Cancel);
+            await Runs.WriteAsync(run, Cancellation);
         }
 
-        Assert.Equal([runs[1], runs[3]], await Runs.ListAsync("alerts", 2, Cancel));
-        Assert.Empty(await Runs.ListAsync("alert", 10, Cancel));
+        Assert.Equal([runs[1], runs[3]], await Runs.ListAsync("alerts", 2, Cancellation));
+        Assert.Empty(await Runs.ListAsync("alert", 10, Cancellation));
     }
 
     [Fact]
@@ -48,12 +48,12 @@ public abstract class RunStoreConformance<THarness> : StorageConformance<THarnes
     {
         for (var i = 0; i < 5; i++)
         {
-            await Runs.WriteAsync(CreateRun("alerts", i), Cancel);
+            await Runs.WriteAsync(CreateRun("alerts", i), Cancellation);
         }
 
-        Assert.Equal(2, await Runs.DeleteAsync(Sample.Noon.AddMinutes(3), 2, Cancel));
-        Assert.Equal(1, await Runs.DeleteAsync(Sample.Noon.AddMinutes(3), 2, Cancel));
-        Assert.Equal(2, (await Runs.ListAsync("alerts", 10, Cancel)).Length);
+        Assert.Equal(2, await Runs.DeleteOldAsync(Sample.Noon.AddMinutes(3), 2, Cancellation));
+        Assert.Equal(1, await Runs.DeleteOldAsync(Sample.Noon.AddMinutes(3), 2, Cancellation));
+        Assert.Equal(2, (await Runs.ListAsync("alerts", 10, Cancellation)).Length);
     }
 
     private static ScheduleRun CreateRun(string schedule, int minutes) =>

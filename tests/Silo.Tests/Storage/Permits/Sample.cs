@@ -4,8 +4,8 @@ namespace Actors.Silo.Tests.Storage.Permits;
 internal static class Sample
 {
     public static readonly DateTimeOffset Noon = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
-    public static readonly DossierGroup Paris = new("75", "Paris (75)");
-    public static readonly DossierGroup Ain = new("01", "Ain (01)");
+    public static readonly DossierGroup ParisDepartment = new("75", "Paris (75)");
+    public static readonly DossierGroup AinDepartment = new("01", "Ain (01)");
 
     /// <summary>Creates a minimal dossier with only the given values.</summary>
     public static StoredDossier CreateMinimalDossier(
@@ -26,7 +26,7 @@ internal static class Sample
                 Key = key,
                 SourceId = source,
                 State = state,
-                Group = group ?? Paris,
+                Group = group ?? ParisDepartment,
                 ProcessedAt = processed is { } minutes ? Noon.AddMinutes(minutes) : null,
                 Faults = faults ?? [],
             },
@@ -47,7 +47,7 @@ internal static class Sample
                 SourceId = "5d0a5b3e-" + key,
                 Number = 4_001_234_567,
                 State = DossierState.Closed,
-                Group = Paris,
+                Group = ParisDepartment,
                 IsIntroduction = true,
                 CreatedAt = new DateTimeOffset(2026, 1, 2, 3, 4, 5, 678, TimeSpan.FromHours(1)).AddTicks(9),
                 InitiatedAt = Noon.AddDays(-9),
@@ -62,7 +62,7 @@ internal static class Sample
                 Starts = new DateOnly(2026, 3, 1),
                 Ends = new DateOnly(2026, 12, 31),
                 Fields = [new DossierField("Métier", "Boulanger"), new DossierField("", "")],
-                Messages = [new DossierMessages(IsOurs: true, Noon.AddDays(-2), Noon.AddDays(-1))],
+                Messages = [new DossierMessageSequence(IsOurs: true, Noon.AddDays(-2), Noon.AddDays(-1))],
                 Email = "zofie@example.org",
                 Instructors = ["a@direccte.gouv.fr"],
                 InstructorsHistory = ["a@direccte.gouv.fr", "b@direccte.gouv.fr"],
@@ -88,7 +88,7 @@ internal static class Sample
         {
             Key = key,
             Code = code,
-            Group = group ?? Paris,
+            Group = group ?? ParisDepartment,
             OpenedAt = Noon.AddMinutes(opened),
             ClosedAt = closed is { } minutes ? Noon.AddMinutes(minutes) : null,
             ClosedBecause = closed is null ? null : "The dates were mended.",

@@ -7,7 +7,7 @@ public sealed class DataFolderTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     private string DataPath => Path.Combine(_folder.Path, "data");
 
@@ -34,9 +34,9 @@ public sealed class DataFolderTests : IDisposable
         var tokens = server.GetRequiredService<TokenStore>();
         await using var command = Open(exclusive: false);
 
-        Assert.True(await command.GetRequiredService<TokenStore>().InsertAsync(CreateToken("a"), Cancel));
+        Assert.True(await command.GetRequiredService<TokenStore>().InsertAsync(CreateToken("a"), Cancellation));
 
-        Assert.Equal(1, await tokens.CountActiveAsync("admin", Cancel));
+        Assert.Equal(1, await tokens.CountActiveAsync("admin", Cancellation));
     }
 
     [Fact]
@@ -52,9 +52,9 @@ public sealed class DataFolderTests : IDisposable
                             await using var command = Open(exclusive: false);
                             return await command
                                 .GetRequiredService<TokenStore>()
-                                .InsertIfNoneHasScopeAsync(CreateToken($"{i}"), "admin", Cancel);
+                                .InsertIfNoneHasScopeAsync(CreateToken($"{i}"), "admin", Cancellation);
                         },
-                        Cancel
+                        Cancellation
                     )
                 )
         );
@@ -68,7 +68,7 @@ public sealed class DataFolderTests : IDisposable
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "On Windows a folder inherits the permissions of its parent.");
         await using var server = Open(exclusive: true);
-        await server.GetRequiredService<TokenStore>().InsertAsync(CreateToken("a"), Cancel);
+        await server.GetRequiredService<TokenStore>().InsertAsync(CreateToken("a"), Cancellation);
 
         Assert.Equal(
             UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute,
@@ -89,7 +89,7 @@ public sealed class DataFolderTests : IDisposable
         "newer version"
     )]
     [InlineData("PRAGMA user_version=6", "old version")]
-    public void Open_OfAnotherDatabase_IsRefused(string change, string expected)
+    public void Open_DatabaseOfAnotherProgramOrVersion_IsRejected(string change, string expected)
     {
         SqliteDatabase.Open(DataPath).Dispose();
         using (

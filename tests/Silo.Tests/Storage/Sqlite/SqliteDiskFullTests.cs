@@ -14,7 +14,7 @@ public sealed class SqliteDiskFullTests : IDisposable
 
     public SqliteDiskFullTests() => _database = SqliteDatabase.Open(_folder.Path);
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public void Dispose()
     {
@@ -31,7 +31,7 @@ public sealed class SqliteDiskFullTests : IDisposable
             using var log = new TallyLog(tables, TimeProvider.System);
             while (tables.WriteProblem is null)
             {
-                var row = Rows.Create();
+                var row = SampleScanLogRows.Create();
                 try
                 {
                     await log.AppendAsync(row);
@@ -44,17 +44,17 @@ public sealed class SqliteDiskFullTests : IDisposable
             }
 
             Assert.Contains("full", tables.WriteProblem, StringComparison.Ordinal);
-            Assert.False(await tables.ProbeAsync(Cancel));
+            Assert.False(await tables.ProbeAsync(Cancellation));
             Assert.NotNull(await log.FindAsync(written[0]));
         }
 
         using var unlimitedTables = new SqliteTables(_database.TablesConnectionString, new StorageHealth());
         using var reopenedLog = new TallyLog(unlimitedTables, TimeProvider.System);
-        Assert.True(await unlimitedTables.ProbeAsync(Cancel));
+        Assert.True(await unlimitedTables.ProbeAsync(Cancellation));
         Assert.Equal(
             written,
-            (await reopenedLog.ReadAsync("expo", 0, 1_000, Cancel)).Events.Select(tallied => tallied.EventId)
+            (await reopenedLog.ReadAsync("expo", 0, 1_000, Cancellation)).Events.Select(tallied => tallied.EventId)
         );
-        Assert.NotNull(await reopenedLog.AppendAsync(Rows.Create()));
+        Assert.NotNull(await reopenedLog.AppendAsync(SampleScanLogRows.Create()));
     }
 }

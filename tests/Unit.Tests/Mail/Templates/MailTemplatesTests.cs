@@ -30,7 +30,7 @@ public sealed class MailTemplatesTests : IDisposable
     [Fact]
     public void Render_TranslateFilterInHtml_EncodesTheTextAndItsValues()
     {
-        Write("alert-100.html", """{{ "<b>{one} {two}" | translate: "<i>", dossier }}""");
+        WriteTemplateFile("alert-100.html", """{{ "<b>{one} {two}" | translate: "<i>", dossier }}""");
 
         Assert.Contains("&lt;b&gt;&lt;i&gt; 567890", Render("alert-100").Html, StringComparison.Ordinal);
     }
@@ -45,7 +45,7 @@ public sealed class MailTemplatesTests : IDisposable
     [Fact]
     public void Render_CustomFile_OverridesTheBuiltInTemplate()
     {
-        Write("alert-100.txt", "Subject: Dossier {{ dossier }}\n\nUn mot.\n");
+        WriteTemplateFile("alert-100.txt", "Subject: Dossier {{ dossier }}\n\nUn mot.\n");
 
         Assert.Empty(GetValidationErrors());
         Assert.Equal("Dossier 567890", Render("alert-100").Subject);
@@ -63,7 +63,7 @@ public sealed class MailTemplatesTests : IDisposable
     [InlineData("frame.html", "{{ content }}\n{{ dossier | upcse }}", 2)]
     public void Validate_BrokenTemplate_NamesFileAndLine(string file, string text, int line)
     {
-        Write(file, text);
+        WriteTemplateFile(file, text);
 
         Assert.StartsWith(
             $"{Path.Combine(_folder, file)}, line {line}: ",
@@ -75,7 +75,10 @@ public sealed class MailTemplatesTests : IDisposable
     [Fact]
     public void Validate_RunawayLoop_IsRejected()
     {
-        Write("alert-100.html", "{% for i in (1..100000) %}{% for j in (1..100000) %}{{ i }}{% endfor %}{% endfor %}");
+        WriteTemplateFile(
+            "alert-100.html",
+            "{% for i in (1..100000) %}{% for j in (1..100000) %}{{ i }}{% endfor %}{% endfor %}"
+        );
 
         Assert.Contains("alert-100.html", Assert.Single(GetValidationErrors()), StringComparison.Ordinal);
     }
@@ -83,8 +86,8 @@ public sealed class MailTemplatesTests : IDisposable
     [Fact]
     public void Validate_UnknownTemplateFile_ListsTheValidNames()
     {
-        Write("alert-104.txt", "Subject: x\n\nx");
-        Write("README.md", "Ours.");
+        WriteTemplateFile("alert-104.txt", "Subject: x\n\nx");
+        WriteTemplateFile("README.md", "Ours.");
 
         Assert.Contains("alert-103.txt", Assert.Single(GetValidationErrors()), StringComparison.Ordinal);
     }
@@ -103,11 +106,11 @@ public sealed class MailTemplatesTests : IDisposable
     {
         var language = Languages.Find(languageCode)!;
         var templates = new MailTemplates(new MailOptions { Templates = _folder });
-        return templates.Render(name, MailTemplates.Find(name)!.CreateExampleValues(language), language);
+        return templates.Render(name, MailTemplates.FindKind(name)!.CreateExampleValues(language), language);
     }
 
     private IEnumerable<string> GetValidationErrors() =>
         MailTemplates.Validate(new MailOptions { Templates = _folder });
 
-    private void Write(string file, string text) => File.WriteAllText(Path.Combine(_folder, file), text);
+    private void WriteTemplateFile(string file, string text) => File.WriteAllText(Path.Combine(_folder, file), text);
 }

@@ -6,10 +6,10 @@ namespace Actors.Unit.Tests.Permits.Sheets;
 
 public sealed class AlertSheetTests
 {
-    private const string Name = "Dossiers en souffrance";
+    private const string SheetName = "Dossiers en souffrance";
     private static readonly Language s_french = Languages.Find("fr")!;
     private static readonly PermitAlert s_alert = PermitExamples.CreateAlert();
-    private static readonly string[] s_header =
+    private static readonly string[] s_headerCells =
     [
         "A1=Identifiant",
         "B1=Groupe",
@@ -18,7 +18,7 @@ public sealed class AlertSheetTests
         "E1=Lien",
     ];
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Write_Alerts_WritesOneRowEach()
@@ -31,10 +31,10 @@ public sealed class AlertSheetTests
             }
         );
 
-        Assert.Equal([Name], book.SheetNames);
+        Assert.Equal([SheetName], book.SheetNames);
         Assert.Equal(
             [
-                .. s_header,
+                .. s_headerCells,
                 "A2=1234-567890",
                 "B2=75 - Paris",
                 "C2=dossier accepté, date de début APT manquante",
@@ -45,11 +45,11 @@ public sealed class AlertSheetTests
                 "C3=durée de construction de dossier dépassée",
                 "E3=https://www.demarches-simplifiees.fr/procedures/1234/dossiers/99",
             ],
-            book.DescribeCells(Name)
+            book.DescribeCells(SheetName)
         );
         Assert.Equal(
             "HYPERLINK(\"https://www.demarches-simplifiees.fr/procedures/1234/dossiers/567890\")",
-            book.GetSheet(Name).Cell("E2").FormulaA1
+            book.GetSheet(SheetName).Cell("E2").FormulaA1
         );
     }
 
@@ -58,7 +58,7 @@ public sealed class AlertSheetTests
     {
         using var book = await WriteAsync();
 
-        Assert.Equal(s_header, book.DescribeCells(Name));
+        Assert.Equal(s_headerCells, book.DescribeCells(SheetName));
     }
 
     [Fact]
@@ -66,21 +66,21 @@ public sealed class AlertSheetTests
     {
         const int MaxAlertsPerSheet = 1_048_575;
         using var file = new MemoryStream();
-        await AlertSheet.WriteAsync(
+        await AlertWorkbook.WriteAsync(
             Enumerable
                 .Range(1, MaxAlertsPerSheet + 2)
                 .Select(number => s_alert with { Key = $"1-{number}" })
                 .ToAsyncEnumerable(),
             s_french,
             file,
-            Cancel
+            Cancellation
         );
 
         file.Position = 0;
         using var document = SpreadsheetDocument.Open(file, isEditable: false);
         var book = document.WorkbookPart!;
         var sheets = book.Workbook!.Descendants<Sheet>().ToList();
-        Assert.Equal([Name, Name + " (2)"], sheets.Select(sheet => sheet.Name!.Value));
+        Assert.Equal([SheetName, SheetName + " (2)"], sheets.Select(sheet => sheet.Name!.Value));
         var second = ((WorksheetPart)book.GetPartById(sheets[1].Id!.Value!)).Worksheet!;
         Assert.Equal(
             ["Identifiant", "1-1048576", "1-1048577"],
@@ -98,7 +98,7 @@ public sealed class AlertSheetTests
     {
         using var book = await WriteAsync(PermitExamples.CreateAlert() with { Group = new DossierGroup("75", label) });
 
-        var cell = book.GetSheet(Name).Cell("B2");
+        var cell = book.GetSheet(SheetName).Cell("B2");
         Assert.Equal((XLDataType.Text, false, label), (cell.DataType, cell.HasFormula, cell.GetText()));
         // Number format 49 is "Text", so the value stays text when a user edits the cell.
         Assert.Equal(49, cell.Style.NumberFormat.NumberFormatId);
@@ -114,7 +114,7 @@ public sealed class AlertSheetTests
             }
         );
 
-        Assert.Equal("abc", book.GetSheet(Name).Cell("B2").GetText());
+        Assert.Equal("abc", book.GetSheet(SheetName).Cell("B2").GetText());
     }
 
     [Theory]
@@ -129,6 +129,6 @@ public sealed class AlertSheetTests
 
     private static Task<WorkbookReader> WriteAsync(params PermitAlert[] alerts) =>
         WorkbookReader.CreateAsync(output =>
-            AlertSheet.WriteAsync(alerts.ToAsyncEnumerable(), s_french, output, Cancel)
+            AlertWorkbook.WriteAsync(alerts.ToAsyncEnumerable(), s_french, output, Cancellation)
         );
 }

@@ -12,7 +12,11 @@ public sealed class ReportSheetTests
     {
         var nationalities = Enumerable.Range(1, 12).Select(place => ($"Pays {place:00}", 20 - place));
         using var book = await WriteAsync(
-            CreateReport(CreateCount(174, nationalities), CreateCount(5, ("Tunisienne", 3), ("", 2)), CreateCount(2))
+            CreateReport(
+                CreateReportCount(174, nationalities),
+                CreateReportCount(5, ("Tunisienne", 3), ("", 2)),
+                CreateReportCount(2)
+            )
         );
 
         Assert.Equal([SummarySheetName, LinksSheetName], book.SheetNames);
@@ -88,7 +92,7 @@ public sealed class ReportSheetTests
     public async Task Write_Report_HasChartsLinkedToTheCells()
     {
         using var book = await WriteAsync(
-            CreateReport(CreateCount(7, ("Malienne\u0002", 4), ("Indienne", 3)), refused: CreateCount(2))
+            CreateReport(CreateReportCount(7, ("Malienne\u0002", 4), ("Indienne", 3)), refused: CreateReportCount(2))
         );
 
         Assert.Equal(
@@ -111,11 +115,11 @@ public sealed class ReportSheetTests
     }
 
     [Fact]
-    public void FileName_Report_NamesMonthAndDepartment() =>
-        Assert.Equal("WIF_2026-02_ud75.xlsx", ReportSheet.GetFileName(CreateReport().Report));
+    public void GetFileName_IncludesTheMonthAndDepartment() =>
+        Assert.Equal("WIF_2026-02_ud75.xlsx", ReportWorkbook.GetFileName(CreateReport().Report));
 
     private static Task<WorkbookReader> WriteAsync(StoredReport report) =>
         WorkbookReader.CreateAsync(output =>
-            ReportSheet.WriteAsync(report, Languages.Find("fr")!, output, TestContext.Current.CancellationToken)
+            ReportWorkbook.WriteAsync(report, Languages.Find("fr")!, output, TestContext.Current.CancellationToken)
         );
 }

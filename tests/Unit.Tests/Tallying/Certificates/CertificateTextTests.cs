@@ -12,31 +12,31 @@ public sealed class CertificateTextTests : IDisposable
     );
 
     private readonly System.Security.Cryptography.ECDsa _key = SigningKeys.Create();
-    private readonly System.Security.Cryptography.ECDsa _other = SigningKeys.Create();
+    private readonly System.Security.Cryptography.ECDsa _otherKey = SigningKeys.Create();
 
     public void Dispose()
     {
         _key.Dispose();
-        _other.Dispose();
+        _otherKey.Dispose();
     }
 
     [Fact]
     public void Sign_Claims_VerifyOnlyWithTheMatchingKey()
     {
         var text = CertificateText.Sign(ClaimsCodec.Encode(s_claims), _key);
-        var read = QrText.Read(
+        var read = QrText.VerifyAndReadClaims(
             text,
-            [SigningKeys.GetPublicKeyInfo(_other, s_now), SigningKeys.GetPublicKeyInfo(_key, s_now)]
+            [SigningKeys.GetPublicKeyInfo(_otherKey, s_now), SigningKeys.GetPublicKeyInfo(_key, s_now)]
         )!;
 
         Assert.Equal(s_claims.Data, read.Data);
         Assert.Equal(s_claims with { Data = [] }, read with { Data = [] });
-        Assert.Null(QrText.Read(text, [SigningKeys.GetPublicKeyInfo(_other, s_now)]));
+        Assert.Null(QrText.VerifyAndReadClaims(text, [SigningKeys.GetPublicKeyInfo(_otherKey, s_now)]));
         Assert.Null(
-            QrText.Read(
+            QrText.VerifyAndReadClaims(
                 text,
                 [
-                    SigningKeys.GetPublicKeyInfo(_other, s_now) with
+                    SigningKeys.GetPublicKeyInfo(_otherKey, s_now) with
                     {
                         KeyId = SigningKeys.GetPublicKeyInfo(_key, s_now).KeyId,
                     },
@@ -49,7 +49,7 @@ public sealed class CertificateTextTests : IDisposable
     public void Sign_LargestData_FitsAQrCode()
     {
         var claims = s_claims with { Data = [new("k", new string('v', CertificateLimits.MaxDataBytes - 7))] };
-        Assert.Equal(CertificateLimits.MaxDataBytes, ClaimsCodec.GetDataLength(claims.Data));
+        Assert.Equal(CertificateLimits.MaxDataBytes, ClaimsCodec.GetEncodedByteCount(claims.Data));
         // The largest QR code holds 2,420 characters in alphanumeric mode with error correction level Q.
         Assert.InRange(CertificateText.Sign(ClaimsCodec.Encode(claims), _key).Length, 2_000, 2_420);
     }

@@ -25,7 +25,7 @@ public sealed class ClaimsCodecTests
             ImmutableArray<TextPair> data = [new("k", new string('é', length / 2) + new string('v', length % 2))];
             var empty = ClaimsCodec.Encode(s_claims with { Data = [] }).Length;
             Assert.InRange(
-                ClaimsCodec.GetDataLength(data),
+                ClaimsCodec.GetEncodedByteCount(data),
                 ClaimsCodec.Encode(s_claims with { Data = data }).Length - empty,
                 ClaimsCodec.Encode(s_claims with { Data = data }).Length - empty + 2
             );

@@ -11,7 +11,11 @@ public sealed class ShortCodeTests
     [Theory]
     [InlineData("6f9619ff-8b86-d011-b42d-00c04fc964ff", "C6TJ02TT", "CM_aCZbLPVzAHkWnVGeVdA")]
     [InlineData("00000000-0000-0000-0000-000000000000", "6SV62F5Q", "lxAwZg_ts2AAZgHuua8JIg")]
-    public void CodeAndKey_KnownUuidAndSecret_MatchTheReferenceValues(string uuid, string code, string key)
+    public void ShortCodeAndAccessKey_ForAKnownUuidAndSecret_MatchTheReferenceValues(
+        string uuid,
+        string code,
+        string key
+    )
     {
         var certificate = Guid.Parse(uuid);
         Assert.Equal((code, key), (s_secret.GetShortCode(certificate), s_secret.GetAccessKey(certificate)));

@@ -23,23 +23,23 @@ public sealed class ExitRulesTests
     public void Exit_WhileInside_EndsTheVisitAndAllowsReentry()
     {
         var entry = CreateEvent(0);
-        Assert.Equal(ScanOutcome.First, Decide(entry));
+        Assert.Equal(ScanOutcome.First, ApplyScan(entry));
         var exit = CreateEvent(10, TallyEventType.Exit);
-        Assert.Equal(ScanOutcome.Left, Decide(exit));
-        Assert.Equal(ScanOutcome.Absent, Decide(CreateEvent(11, TallyEventType.Exit)));
-        Assert.Equal(ScanOutcome.First, Decide(CreateEvent(20)));
-        Assert.Equal(ScanOutcome.Duplicate, Decide(CreateEvent(21)));
+        Assert.Equal(ScanOutcome.Left, ApplyScan(exit));
+        Assert.Equal(ScanOutcome.Absent, ApplyScan(CreateEvent(11, TallyEventType.Exit)));
+        Assert.Equal(ScanOutcome.First, ApplyScan(CreateEvent(20)));
+        Assert.Equal(ScanOutcome.Duplicate, ApplyScan(CreateEvent(21)));
 
         // Resent events keep their original outcomes, even though the attendee has entered again since.
-        Assert.Equal(ScanOutcome.First, Decide(entry));
-        Assert.Equal(ScanOutcome.Left, Decide(exit));
+        Assert.Equal(ScanOutcome.First, ApplyScan(entry));
+        Assert.Equal(ScanOutcome.Left, ApplyScan(exit));
     }
 
     [Fact]
     public void Exit_BeforeTheEntry_ReturnsAbsent()
     {
-        Decide(CreateEvent(10));
-        Assert.Equal(ScanOutcome.Absent, Decide(CreateEvent(9, TallyEventType.Exit)));
+        ApplyScan(CreateEvent(10));
+        Assert.Equal(ScanOutcome.Absent, ApplyScan(CreateEvent(9, TallyEventType.Exit)));
         Assert.NotNull(_visit.First);
     }
 
@@ -50,8 +50,8 @@ public sealed class ExitRulesTests
     public void Scan_UploadedLateForAFinishedVisit_StartsNoNewVisit(int seconds)
     {
         var entry = CreateEvent(0);
-        Decide(entry);
-        Decide(CreateEvent(10, TallyEventType.Exit));
+        ApplyScan(entry);
+        ApplyScan(CreateEvent(10, TallyEventType.Exit));
         var late = VisitRules.Decide(s_validCertificate, _visit, CreateEvent(seconds));
         Assert.Equal((ScanOutcome.Duplicate, entry.EventId), (late.Result.Outcome, late.Result.First!.EventId));
         Assert.Null(late.Next);
@@ -60,7 +60,7 @@ public sealed class ExitRulesTests
     [Fact]
     public void Exit_WithAnExpiredCertificate_IsAllowed()
     {
-        Decide(CreateEvent(0));
+        ApplyScan(CreateEvent(0));
         var expired = s_validCertificate with { ValidityEnd = s_noon.AddSeconds(5) };
         Assert.Equal(
             ScanOutcome.Left,
@@ -78,43 +78,43 @@ public sealed class ExitRulesTests
     public void Undo_OfTheEntry_LetsTheNextScanCountAsTheFirst()
     {
         var entry = CreateEvent(0);
-        Decide(entry);
+        ApplyScan(entry);
         var undo = CreateEvent(1, TallyEventType.Undo, entry.EventId);
-        Assert.Equal(ScanOutcome.Undone, Decide(undo));
-        Assert.Equal(ScanOutcome.Undone, Decide(undo));
-        Assert.Equal(ScanOutcome.First, Decide(CreateEvent(2)));
-        Assert.Equal(ScanOutcome.Undone, Decide(undo));
+        Assert.Equal(ScanOutcome.Undone, ApplyScan(undo));
+        Assert.Equal(ScanOutcome.Undone, ApplyScan(undo));
+        Assert.Equal(ScanOutcome.First, ApplyScan(CreateEvent(2)));
+        Assert.Equal(ScanOutcome.Undone, ApplyScan(undo));
     }
 
     [Fact]
-    public void Undo_OfTheExit_ReopensTheStay()
+    public void Undo_OfTheExit_ReopensTheVisit()
     {
         var (entry, exit) = (CreateEvent(0), CreateEvent(5, TallyEventType.Exit));
-        Decide(entry);
-        Decide(exit);
-        Assert.Equal(ScanOutcome.Reinstated, Decide(CreateEvent(6, TallyEventType.Undo, exit.EventId)));
+        ApplyScan(entry);
+        ApplyScan(exit);
+        Assert.Equal(ScanOutcome.Reinstated, ApplyScan(CreateEvent(6, TallyEventType.Undo, exit.EventId)));
         Assert.Equal(entry.EventId, _visit.First!.EventId);
-        Assert.Equal(ScanOutcome.Duplicate, Decide(CreateEvent(7)));
+        Assert.Equal(ScanOutcome.Duplicate, ApplyScan(CreateEvent(7)));
     }
 
     [Fact]
     public void Undo_OfADuplicate_ReturnsUnchanged()
     {
-        Decide(CreateEvent(0));
+        ApplyScan(CreateEvent(0));
         var seen = CreateEvent(1);
-        Decide(seen);
-        Assert.Equal(ScanOutcome.Unchanged, Decide(CreateEvent(2, TallyEventType.Undo, seen.EventId)));
-        Assert.Equal(ScanOutcome.Unknown, Decide(CreateEvent(2, TallyEventType.Undo)));
+        ApplyScan(seen);
+        Assert.Equal(ScanOutcome.Unchanged, ApplyScan(CreateEvent(2, TallyEventType.Undo, seen.EventId)));
+        Assert.Equal(ScanOutcome.Unknown, ApplyScan(CreateEvent(2, TallyEventType.Undo)));
     }
 
     [Fact]
     public void Undo_OfAnEarlierOfflineScan_RestoresThePreviousFirstScan()
     {
         var (online, offline) = (CreateEvent(10), CreateEvent(5));
-        Decide(online);
-        Decide(offline);
+        ApplyScan(online);
+        ApplyScan(offline);
         Assert.Equal(offline.EventId, _visit.First!.EventId);
-        Assert.Equal(ScanOutcome.Unchanged, Decide(CreateEvent(11, TallyEventType.Undo, offline.EventId)));
+        Assert.Equal(ScanOutcome.Unchanged, ApplyScan(CreateEvent(11, TallyEventType.Undo, offline.EventId)));
         Assert.Equal(online.EventId, _visit.First!.EventId);
     }
 
@@ -122,10 +122,10 @@ public sealed class ExitRulesTests
     public void Undo_OfBothScansOfAVisit_RemovesTheVisit()
     {
         var (online, offline) = (CreateEvent(10), CreateEvent(5));
-        Decide(online);
-        Decide(offline);
-        Assert.Equal(ScanOutcome.Unchanged, Decide(CreateEvent(11, TallyEventType.Undo, online.EventId)));
-        Assert.Equal(ScanOutcome.Undone, Decide(CreateEvent(12, TallyEventType.Undo, offline.EventId)));
+        ApplyScan(online);
+        ApplyScan(offline);
+        Assert.Equal(ScanOutcome.Unchanged, ApplyScan(CreateEvent(11, TallyEventType.Undo, online.EventId)));
+        Assert.Equal(ScanOutcome.Undone, ApplyScan(CreateEvent(12, TallyEventType.Undo, offline.EventId)));
         Assert.Null(_visit.First);
     }
 
@@ -150,7 +150,7 @@ public sealed class ExitRulesTests
                     ),
                     _ => CreateEvent(random.Next(20)),
                 };
-                inside += Decide(next) switch
+                inside += ApplyScan(next) switch
                 {
                     ScanOutcome.First or ScanOutcome.Reinstated => 1,
                     ScanOutcome.Left or ScanOutcome.Undone => -1,
@@ -166,7 +166,7 @@ public sealed class ExitRulesTests
         }
     }
 
-    private ScanOutcome Decide(Scan scan)
+    private ScanOutcome ApplyScan(Scan scan)
     {
         var decision = VisitRules.Decide(s_validCertificate, _visit, scan);
         _visit = decision.Next ?? _visit;

@@ -32,7 +32,7 @@ public sealed class StayRulesTests
     }
 
     [Fact]
-    public void Decide_Refusals_ChangeNothing()
+    public void Decide_RejectedScans_DoNotChangeTheVisit()
     {
         var cases = new (CertificateInfo? Definition, VisitState Visit, ScanOutcome Outcome)[]
         {

@@ -14,12 +14,17 @@ public sealed class TimeCorrectionTests
     [InlineData(-3660, -3600, -600, -60)] // The reader reports a clock that is an hour behind.
     [InlineData(3540, 3600, -600, -60)] // The reader reports a clock that is an hour ahead.
     [InlineData(0, 0, 30, 0)] // The silo's clock went back.
-    public void Correct_AppliesTheOffsetAndClamps(int scannedAt, int readerNow, int lastSync, int expected)
+    public void Correct_AppliesTheClockOffset_AndStaysBetweenLastSyncAndNow(
+        int scannedAt,
+        int readerNow,
+        int lastSync,
+        int expected
+    )
     {
-        var offset = TimeCorrection.GetOffset(s_noon, s_noon.AddSeconds(readerNow));
+        var offset = TimeCorrection.GetClockOffset(s_noon, s_noon.AddSeconds(readerNow));
         Assert.Equal(
             s_noon.AddSeconds(expected),
-            TimeCorrection.Correct(s_noon.AddSeconds(scannedAt), offset, s_noon, s_noon.AddSeconds(lastSync))
+            TimeCorrection.CorrectScanTime(s_noon.AddSeconds(scannedAt), offset, s_noon, s_noon.AddSeconds(lastSync))
         );
     }
 
@@ -30,9 +35,13 @@ public sealed class TimeCorrectionTests
         var random = new Random(7);
         for (var i = 0; i < 100_000; i++)
         {
-            var offset = TimeCorrection.GetOffset(s_noon, CreateRandomTime(random));
+            var offset = TimeCorrection.GetClockOffset(s_noon, CreateRandomTime(random));
             var last = s_noon.AddSeconds(-random.Next(10_000));
-            Assert.InRange(TimeCorrection.Correct(CreateRandomTime(random), offset, s_noon, last), last, s_noon);
+            Assert.InRange(
+                TimeCorrection.CorrectScanTime(CreateRandomTime(random), offset, s_noon, last),
+                last,
+                s_noon
+            );
         }
     }
 
@@ -41,9 +50,9 @@ public sealed class TimeCorrectionTests
     {
         var floor = new LastSyncTracker(TimeSpan.FromMinutes(10));
         Assert.Null(floor.BeginBatch(s_noon));
-        floor.EndBatch(s_noon, more: true, isComplete: true);
+        floor.EndBatch(s_noon, hasMoreBatches: true, areAllScansConfirmed: true);
         Assert.Null(floor.BeginBatch(s_noon.AddMinutes(5)));
-        floor.EndBatch(s_noon.AddMinutes(5), more: false, isComplete: true);
+        floor.EndBatch(s_noon.AddMinutes(5), hasMoreBatches: false, areAllScansConfirmed: true);
         Assert.Equal(s_noon.AddMinutes(5), floor.BeginBatch(s_noon.AddMinutes(6)));
     }
 
@@ -52,7 +61,7 @@ public sealed class TimeCorrectionTests
     {
         var floor = new LastSyncTracker(TimeSpan.FromMinutes(10));
         floor.BeginBatch(s_noon);
-        floor.EndBatch(s_noon, more: true, isComplete: true);
+        floor.EndBatch(s_noon, hasMoreBatches: true, areAllScansConfirmed: true);
         Assert.Equal(s_noon, floor.BeginBatch(s_noon.AddMinutes(11)));
     }
 
@@ -62,9 +71,9 @@ public sealed class TimeCorrectionTests
         var floor = new LastSyncTracker(TimeSpan.FromMinutes(10));
         floor.SetLastSync(s_noon);
         floor.BeginBatch(s_noon.AddMinutes(1));
-        floor.EndBatch(s_noon.AddMinutes(1), more: true, isComplete: false);
+        floor.EndBatch(s_noon.AddMinutes(1), hasMoreBatches: true, areAllScansConfirmed: false);
         floor.BeginBatch(s_noon.AddMinutes(2));
-        floor.EndBatch(s_noon.AddMinutes(2), more: false, isComplete: true);
+        floor.EndBatch(s_noon.AddMinutes(2), hasMoreBatches: false, areAllScansConfirmed: true);
         Assert.Equal(s_noon, floor.BeginBatch(s_noon.AddMinutes(3)));
     }
 

@@ -1,7 +1,0 @@
-namespace Actors.Api.Auth;
-
-/// <summary>Endpoint metadata: the caller needs a user token, which identifies a notification recipient.</summary>
-/// <param name="OrDevice">
-/// Whether a device token, which identifies one of the recipient's browsers, is also accepted.
-/// </param>
-internal sealed record RequiredUser(bool OrDevice = false);

@@ -1,0 +1,34 @@
+namespace Actors.Api.Meetings;
+
+/// <summary>
+/// The request body for adding or changing a BigBlueButton server. Adding requires <c>url</c> and <c>secret</c>. In a
+/// change, omitted properties keep their values.
+/// </summary>
+/// <param name="Url">The HTTP or HTTPS URL, usually ending with /bigbluebutton/.</param>
+/// <param name="Secret">The shared secret, as printed by bbb-conf --secret.</param>
+/// <param name="Pool">The slug of the pool that the server belongs to, or an empty string for no pool.</param>
+/// <param name="Weight">
+/// The server's capacity relative to the others in its pool, 0 to 1,000. With 0, it gets no new conferences.
+/// </param>
+/// <param name="Algorithm">The checksum algorithm. The default for a new server is SHA-256.</param>
+public sealed record BbbServerRequest(
+    [property: StringLength(500)] string? Url = null,
+    [property:
+        StringLength(200, MinimumLength = 1),
+        RegularExpression(ValidationPatterns.SingleLine, ErrorMessage = ValidationPatterns.ControlCharactersMessage)
+    ]
+        string? Secret = null,
+    [property: StringLength(50)] string? Pool = null,
+    [property: Range(0d, 1_000d)] double? Weight = null,
+    BbbAlgorithm? Algorithm = null
+)
+{
+    /// <summary>
+    /// The parsed <c>Url</c>, or null unless it is an HTTP or HTTPS URL without credentials or a query.
+    /// </summary>
+    internal Uri? ParsedUrl =>
+        Uri.TryCreate(Url, UriKind.Absolute, out var url)
+        && url is { Scheme: "http" or "https", UserInfo: "", Query: "" }
+            ? url
+            : null;
+}

@@ -1,0 +1,130 @@
+using System.Net;
+
+namespace Actors.Api.Meetings;
+
+/// <summary>
+/// Renders the HTML pages that a join link shows instead of redirecting to the conference, such as "The meeting is
+/// over".
+/// </summary>
+internal sealed class JoinPageRenderer
+{
+    private const int RetrySeconds = 5;
+    private const int TooEarlyRetrySeconds = 30;
+
+    private readonly HttpContext _http;
+    private readonly Language _language;
+
+    private JoinPageRenderer(HttpContext http)
+    {
+        _http = http;
+        _language = http.GetLanguage(InvitationTexts.LanguageArea);
+    }
+
+    /// <summary>Returns a renderer if the request accepts HTML, otherwise null.</summary>
+    public static JoinPageRenderer? CreateIfHtmlAccepted(HttpContext http) =>
+        http.Request.GetTypedHeaders().Accept.Any(type => type.MediaType == "text/html" && type.Quality is not 0)
+            ? new JoinPageRenderer(http)
+            : null;
+
+    public IResult RenderUnavailable()
+    {
+        _http.Response.Headers.RetryAfter = RetrySeconds.ToString(CultureInfo.InvariantCulture);
+        return CreatePage(
+            _language.L("The video conference is temporarily unavailable"),
+            _language.L("Keep this page open. It will try again in a few seconds."),
+            StatusCodes.Status503ServiceUnavailable,
+            RetrySeconds
+        );
+    }
+
+    public IResult RenderTooEarly(DateTimeOffset opens)
+    {
+        var time = new InvitationTexts(_language, _http.GetTimeZone()).FormatTime(opens);
+        return CreatePage(
+            _language.L("The meeting has not started yet"),
+            _language.L("It opens on {time}. Keep this page open to join automatically.", time),
+            StatusCodes.Status403Forbidden,
+            TooEarlyRetrySeconds
+        );
+    }
+
+    public IResult RenderTooLate() =>
+        CreatePage(
+            _language.L("The meeting is over"),
+            _language.L("Ask the organiser for a new link."),
+            StatusCodes.Status403Forbidden
+        );
+
+    public IResult RenderUnknownLink() =>
+        CreatePage(
+            _language.L("Meeting not found"),
+            _language.L("Check that the link is complete, or ask for a new one."),
+            StatusCodes.Status404NotFound
+        );
+
+    public IResult RenderRefused() =>
+        CreatePage(
+            _language.L("The video conference could not be started"),
+            _language.L("The conference server rejected the request. Contact the organiser."),
+            StatusCodes.Status502BadGateway
+        );
+
+    /// <summary>
+    /// Renders the confirmation form for a single-use link. Email security scanners open links but do not submit forms,
+    /// so they cannot use up the link.
+    /// </summary>
+    public IResult RenderConfirmation(string name)
+    {
+        var label = WebUtility.HtmlEncode(_language.L("Join as {name}", name));
+        return CreatePage(
+            _language.L("Your personal link"),
+            _language.L("This link works only once. Join when you are ready."),
+            extraHtml: $"<form method=\"post\"><button>{label}</button></form>"
+        );
+    }
+
+    /// <summary>
+    /// Renders a page that forwards to the conference with a <c>Refresh</c> header. It is the response to the
+    /// confirmation form. An HTTP redirect cannot be used there, because the Content-Security-Policy
+    /// (<c>form-action</c>) blocks a form from redirecting to another origin.
+    /// </summary>
+    public IResult RenderForwarding(string url)
+    {
+        _http.Response.Headers["Refresh"] = "0;url=" + url;
+        var label = WebUtility.HtmlEncode(_language.L("Join the meeting"));
+        return CreatePage(
+            _language.L("One moment…"),
+            _language.L("Connecting you to the meeting."),
+            extraHtml: $"<p><a class=\"go\" href=\"{WebUtility.HtmlEncode(url)}\">{label}</a></p>"
+        );
+    }
+
+    public IResult RenderLinkUsed() =>
+        CreatePage(
+            _language.L("This link has already been used"),
+            _language.L(
+                "It works only once. If you were disconnected, or someone else "
+                    + "used it, ask the organiser for a new link."
+            ),
+            StatusCodes.Status410Gone
+        );
+
+    public IResult RenderLinkRevoked() =>
+        CreatePage(
+            _language.L("This link is no longer valid"),
+            _language.L("This link has been revoked. Contact the organiser."),
+            StatusCodes.Status410Gone
+        );
+
+    private IResult CreatePage(
+        string title,
+        string text,
+        int status = StatusCodes.Status200OK,
+        int? retrySeconds = null,
+        string extraHtml = ""
+    )
+    {
+        var content = $"<p>{WebUtility.HtmlEncode(text)}</p>{extraHtml}";
+        return SmallPage.Create(_http, _language, title, content, retrySeconds, status);
+    }
+}

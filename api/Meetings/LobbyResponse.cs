@@ -1,0 +1,129 @@
+namespace Actors.Api.Meetings;
+
+/// <summary>The data shown on a meeting's lobby page.</summary>
+/// <param name="Id">The meeting's GUID.</param>
+/// <param name="Start">The planned start, or null.</param>
+/// <param name="Duration">The planned duration in minutes, or null.</param>
+/// <param name="Place">The physical location, or null.</param>
+/// <param name="Prepare">What participants should have ready, such as documents.</param>
+/// <param name="Opens">When the join button appears, or null if it is always shown.</param>
+/// <param name="Closes">When the link expires, or null if it does not.</param>
+/// <param name="Over">Whether the meeting has taken place, has expired or is closed.</param>
+/// <param name="Running">Whether the conference is running.</param>
+/// <param name="AsksName">Whether the page must prompt for a display name.</param>
+/// <param name="JoinUrl">
+/// The URL of the join button: the visitor's personal link, or the shared user link if they have none.
+/// </param>
+/// <param name="Person">The display name on the visitor's personal link, or null without a personal link.</param>
+/// <param name="OpensStrictly">
+/// True if the visitor must wait until <c>opens</c> even when the conference is already running.
+/// </param>
+/// <param name="Now">The current time according to the API process.</param>
+public sealed record LobbyResponse(
+    Guid Id,
+    string Name,
+    DateTimeOffset? Start,
+    double? Duration,
+    string? Place,
+    IReadOnlyList<string> Prepare,
+    DateTimeOffset? Opens,
+    DateTimeOffset? Closes,
+    bool Over,
+    bool Running,
+    int Participants,
+    bool AsksName,
+    string JoinUrl,
+    string? Person,
+    bool OpensStrictly,
+    DateTimeOffset Now
+)
+{
+    /// <summary>
+    /// If the meeting has no opening time, the join button appears this long before the planned start.
+    /// </summary>
+    private static readonly TimeSpan s_defaultOpeningLeadTime = TimeSpan.FromMinutes(10);
+
+    /// <summary>Creates the lobby data for one visitor.</summary>
+    /// <param name="baseUrl">The public base URL of Actors, without a trailing slash.</param>
+    /// <param name="link">The visitor's personal link, or null.</param>
+    internal static LobbyResponse Create(
+        MeetingInfo meeting,
+        MeetingPresence presence,
+        string baseUrl,
+        DateTimeOffset now,
+        TimeZoneInfo zone,
+        LinkInfo? link = null
+    )
+    {
+        var content = meeting.Content with { NotAfter = meeting.Closed ?? meeting.Content.NotAfter };
+        var plan = MeetingPlan.Parse(content.Metadata, zone);
+        var url = meeting.GetUrl(baseUrl);
+        var closes = link?.Content.NotAfter;
+        if (closes is null || content.NotAfter < closes)
+        {
+            closes = content.NotAfter;
+        }
+
+        return new LobbyResponse(
+            meeting.Id,
+            content.Name,
+            plan.Start,
+            plan.DurationMinutes,
+            plan.Place,
+            plan.ItemsToPrepare,
+            GetOpeningTime(content, plan.Start, link?.Content),
+            closes,
+            meeting.Closed is not null || IsOver(meeting, presence, plan, now),
+            presence.Running,
+            presence.Participants,
+            link is null && content.UserFullName is null,
+            link is null ? $"{url}join/user/{meeting.UserKey}/" : $"{url}join/link/{link.Key}/",
+            link?.Content.Name,
+            link?.Content.NotBefore is not null,
+            now
+        );
+    }
+
+    /// <summary>Returns when the join button appears, or null if it is always shown.</summary>
+    private static DateTimeOffset? GetOpeningTime(
+        MeetingDefinition meeting,
+        DateTimeOffset? start,
+        LinkDefinition? link
+    )
+    {
+        // The meeting's opening time does not apply to agents.
+        if (link is { Role: MeetingRole.Agent })
+        {
+            return link.NotBefore;
+        }
+
+        // If the link has its own opening time, use that time, unless the meeting opens later.
+        if (link?.NotBefore is { } linkOpens)
+        {
+            return meeting.NotBefore > linkOpens ? meeting.NotBefore : linkOpens;
+        }
+
+        return meeting.NotBefore ?? start - s_defaultOpeningLeadTime;
+    }
+
+    /// <summary>
+    /// Returns whether the meeting is over. A meeting with a running conference is never over. Otherwise, it is over if
+    /// it has expired, or if it took place and its planned end has passed.
+    /// </summary>
+    private static bool IsOver(MeetingInfo meeting, MeetingPresence presence, MeetingPlan plan, DateTimeOffset now)
+    {
+        if (presence.Running)
+        {
+            return false;
+        }
+
+        if (now > meeting.Content.NotAfter)
+        {
+            return true;
+        }
+
+        return meeting.LastTimeRunning is not null
+            && plan.DurationMinutes is { } minutes
+            && now > plan.Start?.AddMinutes(minutes);
+    }
+}

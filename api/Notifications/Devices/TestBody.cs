@@ -1,5 +1,0 @@
-namespace Actors.Api.Notifications;
-
-/// <summary>The response to a request for a test notification.</summary>
-/// <param name="Id">The notification id.</param>
-internal sealed record TestBody(string Id);

@@ -1,0 +1,57 @@
+namespace Actors.Api.Notifications;
+
+/// <summary>The delivery progress of a message or of one of its notifications.</summary>
+/// <param name="Id">The message ID or notification ID that was given in the request URL.</param>
+/// <param name="Origin">The sender's name, such as <c>library</c>.</param>
+/// <param name="Url">The URL that a click opens, or null.</param>
+/// <param name="User">The id of the single recipient, or null.</param>
+/// <param name="Group">The id of the recipient group, or null.</param>
+/// <param name="Total">The number of recipients, or 0 for a message to a group.</param>
+/// <param name="Told">The number of recipients notified so far.</param>
+/// <param name="Done">Whether all recipients have been processed. Deliveries can still be pending.</param>
+/// <param name="Counts">The number of the message's deliveries in each state.</param>
+/// <param name="Deliveries">
+/// The deliveries to one recipient's devices. For a message to a list or group, this is empty unless you request a
+/// recipient's notification ID instead of the message ID.
+/// </param>
+internal sealed record MessageProgressResponse(
+    string Id,
+    string Origin,
+    string Summary,
+    string Body,
+    string? Url,
+    DateTimeOffset Created,
+    string? User,
+    string? Group,
+    int Total,
+    int Told,
+    bool Done,
+    IReadOnlyDictionary<string, long> Counts,
+    IReadOnlyList<PushDeliveryResponse> Deliveries
+)
+{
+    public static MessageProgressResponse Create(
+        string id,
+        MessageInfo message,
+        IEnumerable<DeliveryInfo> deliveries
+    ) =>
+        new(
+            id,
+            message.Content.Origin,
+            message.Content.Summary,
+            message.Content.Body,
+            message.Content.Url,
+            message.Created,
+            message.User,
+            message.Group,
+            message.Total,
+            message.Notified,
+            message.IsDone,
+            message.Counts.ToDictionary(
+                count => PushDeliveryResponse.FormatState(count.State),
+                count => count.Count,
+                StringComparer.Ordinal
+            ),
+            [.. deliveries.Select(PushDeliveryResponse.Create)]
+        );
+}

@@ -1,0 +1,34 @@
+namespace Actors.Api.Notifications;
+
+/// <summary>The delivery of a notification to one device.</summary>
+/// <param name="Device">The device id.</param>
+/// <param name="State">
+/// <c>pending</c>, <c>retrying</c>, <c>sent</c>, <c>failed</c>, <c>expired</c> or <c>gone</c> (the device was
+/// unsubscribed, removed or switched off).
+/// </param>
+/// <param name="Attempts">The number of delivery attempts.</param>
+/// <param name="LastStatus">
+/// The HTTP status of the last attempt. 0 if the push service did not respond, and null if there has been no attempt.
+/// </param>
+/// <param name="Shown">When the device confirmed that it displayed the notification, or null.</param>
+internal sealed record PushDeliveryResponse(
+    string Device,
+    string State,
+    int Attempts,
+    int? LastStatus,
+    DateTimeOffset? LastAttempt,
+    DateTimeOffset? Shown
+)
+{
+    public static PushDeliveryResponse Create(DeliveryInfo delivery) =>
+        new(
+            delivery.Device,
+            FormatState(delivery.State),
+            delivery.Attempts,
+            delivery.LastStatus,
+            delivery.LastAttempt,
+            delivery.Shown
+        );
+
+    public static string FormatState(DeliveryState state) => state.ToString().ToLowerInvariant();
+}

@@ -1,4 +1,0 @@
-namespace Actors.Api.Notifications;
-
-/// <summary>A short-lived token that lets a user's browser manage their devices and notifications.</summary>
-internal sealed record UserTokenBody(string Token, DateTimeOffset Expires);

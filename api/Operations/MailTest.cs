@@ -1,4 +1,0 @@
-namespace Actors.Api.Operations;
-
-/// <summary>A request to send a test email to an address.</summary>
-internal sealed record MailTest(string? To);

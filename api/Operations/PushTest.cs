@@ -1,4 +1,0 @@
-namespace Actors.Api.Operations;
-
-/// <summary>A request to send a test notification to a user's devices.</summary>
-internal sealed record PushTest(string? User);

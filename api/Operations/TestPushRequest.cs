@@ -1,0 +1,4 @@
+namespace Actors.Api.Operations;
+
+/// <summary>A request to send a test notification to a user's devices.</summary>
+internal sealed record TestPushRequest(string? User);

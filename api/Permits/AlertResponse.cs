@@ -1,0 +1,54 @@
+namespace Actors.Api.Permits;
+
+/// <summary>An alert that a dossier needs attention, for example because it is overdue.</summary>
+/// <param name="Dossier">The dossier's key.</param>
+/// <param name="Code">The numeric code of the rule that raised the alert.</param>
+/// <param name="Message">The description of the alert, in the language of the request.</param>
+/// <param name="Url">The dossier's URL on demarches-simplifiees.fr.</param>
+/// <param name="OpenedAt">When the cause was detected.</param>
+/// <param name="ClosedAt">When the cause was resolved, or null while the alert is open.</param>
+/// <param name="ClosedBecause">Why the alert was closed, in the language of the request. Null while open.</param>
+/// <param name="HandledAt">When a staff member marked the alert as handled, or null.</param>
+/// <param name="SnoozedUntil">The time until which the alert is snoozed, or null.</param>
+/// <param name="Mail">The status of the email to the applicant.</param>
+/// <param name="MailAt">When that email was queued or blocked, or null.</param>
+/// <param name="Instructors">The email addresses of all past and current instructors of the dossier.</param>
+internal sealed record AlertResponse(
+    string Dossier,
+    int Code,
+    string Message,
+    DossierGroup Group,
+    string Url,
+    DossierState State,
+    DateTimeOffset OpenedAt,
+    DateTimeOffset? ClosedAt,
+    string? ClosedBecause,
+    DateTimeOffset? HandledAt,
+    string? HandledBy,
+    string? Comment,
+    DateTimeOffset? SnoozedUntil,
+    AlertMail Mail,
+    DateTimeOffset? MailAt,
+    IReadOnlyList<string> Instructors
+)
+{
+    public static AlertResponse From(PermitAlert alert, Language language) =>
+        new(
+            alert.Key,
+            (int)alert.Code,
+            language.Translate(AlertTexts.Describe(alert.Code)),
+            alert.Group,
+            DossierLinks.GetUrl(alert.Key),
+            alert.State,
+            alert.OpenedAt,
+            alert.ClosedAt,
+            AlertTexts.DescribeCloseReason(alert) is { } reason ? language.Translate(reason) : null,
+            alert.HandledAt,
+            alert.HandledBy,
+            alert.Comment,
+            alert.SnoozedUntil,
+            alert.Mail,
+            alert.MailAt,
+            alert.Instructors.Split(", ", StringSplitOptions.RemoveEmptyEntries)
+        );
+}

@@ -1,0 +1,42 @@
+namespace Actors.Api.Permits;
+
+/// <summary>A monthly report.</summary>
+/// <param name="Month">The month, such as <c>2026-01</c>.</param>
+/// <param name="Revision">Starts at 1 and increases each time the content changes.</param>
+/// <param name="MailedAt">When this revision was emailed, or null.</param>
+/// <param name="AcceptedLong">The number of accepted permits that last 91 days or more.</param>
+/// <param name="AcceptedShort">The number of accepted permits that last 90 days or less, or have no dates.</param>
+/// <param name="Filed">The number of dossiers dismissed without a decision.</param>
+/// <param name="Url">The download URL of the Excel workbook.</param>
+internal sealed record MonthlyReportResponse(
+    DossierGroup Group,
+    string Month,
+    int Revision,
+    DateTimeOffset ComputedAt,
+    DateTimeOffset? MailedAt,
+    int AcceptedLong,
+    int AcceptedShort,
+    int Refused,
+    int Filed,
+    string Url
+)
+{
+    public static MonthlyReportResponse From(StoredReport stored, string prefix)
+    {
+        var report = stored.Report;
+        var group = Uri.EscapeDataString(report.Group.Id);
+        var url = $"{prefix}/monthly-reports/{report.Month.Year}/{report.Month.Month}/{group}/download";
+        return new(
+            report.Group,
+            $"{report.Month:yyyy-MM}",
+            stored.Revision,
+            stored.ComputedAt,
+            stored.MailedAt,
+            report.AcceptedLong.Keys.Length,
+            report.AcceptedShort.Keys.Length,
+            report.Refused.Keys.Length,
+            report.Filed.Keys.Length,
+            url
+        );
+    }
+}

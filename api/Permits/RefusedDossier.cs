@@ -1,5 +1,0 @@
-namespace Actors.Api.Permits;
-
-/// <summary>An import line that was rejected.</summary>
-/// <param name="Line">The one-based line number.</param>
-internal sealed record RefusedDossier(int Line, string Reason);

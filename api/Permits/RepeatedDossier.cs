@@ -1,4 +1,0 @@
-namespace Actors.Api.Permits;
-
-/// <summary>An import line whose dossier key already appeared on line <paramref name="FirstLine"/>.</summary>
-internal sealed record RepeatedDossier(int Line, string Key, int FirstLine);

@@ -1,0 +1,61 @@
+namespace Actors.Api.Printing;
+
+/// <summary>
+/// Limits the number of stored files per member and per IP address. Their total size is limited by
+/// <see cref="SpoolFile"/>.
+/// </summary>
+/// <remarks>
+/// A file that is registered but never uploaded counts for only 15 minutes. Otherwise failed uploads or an impersonator
+/// could use up a member's quota.
+/// </remarks>
+internal sealed class FileCountQuota(StorageUsageStore usageStore, IOptions<PrintingOptions> options, TimeProvider time)
+{
+    private static readonly TimeSpan s_reservationLifetime = TimeSpan.FromMinutes(15);
+
+    /// <summary>
+    /// Returns the IP address to which an upload's storage is charged. Returns null if the caller has the
+    /// print.file.send scope, which exempts it from the quota per IP address.
+    /// </summary>
+    public static string? GetQuotaIpAddress(HttpContext http) =>
+        Caller.HasScope(http.User, Scopes.PrintFileSend)
+            ? null
+            : GuessLimiter.GetNetworkKey(http.Connection.RemoteIpAddress);
+
+    /// <summary>Counts a new file against the quotas. Returns false if a quota would be exceeded.</summary>
+    public async Task<bool> TryReserveAsync(string? address, Guid file, PrintOwner? owner)
+    {
+        var sum = await RecordAsync(address, file, file, owner, bytes: 0, time.GetUtcNow() + s_reservationLifetime);
+        if (
+            sum is not null
+            && (sum.MemberFiles > options.Value.MemberFiles || sum.AddressFiles > options.Value.AddressFiles)
+        )
+        {
+            await ReleaseAsync(file);
+            return false;
+        }
+
+        return true;
+    }
+
+    /// <summary>Stops counting a file against the quotas.</summary>
+    public ValueTask ReleaseAsync(Guid file) => usageStore.RemoveAsync(file, CancellationToken.None);
+
+    /// <summary>
+    /// Records a file's storage usage and returns the new totals. Returns null if there is neither an owner nor an IP
+    /// address.
+    /// </summary>
+    private async ValueTask<StorageUsage?> RecordAsync(
+        string? address,
+        Guid id,
+        Guid file,
+        PrintOwner? owner,
+        long bytes,
+        DateTimeOffset until
+    ) =>
+        owner is null && address is null
+            ? null
+            : await usageStore.RecordAndGetTotalsAsync(
+                new StorageUsageEntry(id, file, owner?.Id, address, bytes, until),
+                CancellationToken.None
+            );
+}

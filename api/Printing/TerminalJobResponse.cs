@@ -1,0 +1,30 @@
+namespace Actors.Api.Printing;
+
+/// <summary>A print job on a terminal.</summary>
+/// <param name="Files">The number of files in the job.</param>
+/// <param name="Sheet">The number of the sheet being printed, or null if the terminal has not reported it.</param>
+/// <param name="Reason">Why the job stopped or failed, if the terminal reported a reason.</param>
+/// <param name="IsOpen">Whether the job is unfinished and can be cancelled.</param>
+public sealed record TerminalJobResponse(
+    Guid Id,
+    int Files,
+    int Sheets,
+    PrintState State,
+    int? Sheet,
+    string? Reason,
+    DateTimeOffset QueuedAt,
+    bool IsOpen
+)
+{
+    internal static TerminalJobResponse From(PrintJobInfo job, bool isOpen) =>
+        new(
+            job.Id,
+            job.Files,
+            job.Sheets,
+            job.Progress.State,
+            job.Progress.Sheet,
+            job.Progress.Reason,
+            job.QueuedAt,
+            isOpen
+        );
+}

@@ -1,0 +1,108 @@
+namespace Actors.Bench.Tallying;
+
+/// <summary>
+/// A prebuilt sync request for one reader. Only the UUIDs and timestamps are overwritten for each request.
+/// </summary>
+internal sealed class PrebuiltSyncRequest
+{
+    private const string UuidPlaceholder = "00000000-0000-0000-0000-000000000000";
+    private const string TimePlaceholder = "0000000000.000000";
+
+    /// <summary>
+    /// The time of the most recent scan, in Unix seconds. A reader that only polls starts its <c>since</c> cursor just
+    /// before this time.
+    /// </summary>
+    private static double s_lastScanTime;
+
+    /// <summary>How far a request's <c>since</c> cursor lies before the most recent scan, in seconds.</summary>
+    private const double CursorLagSeconds = 0.05;
+
+    private static ReadOnlySpan<byte> CursorJsonPrefix => "\"timestamp\":"u8;
+
+    private readonly byte[] _bytes;
+    private readonly int[] _uuidOffsets;
+    private readonly int[] _timeOffsets;
+    private readonly int _scansPerRequest;
+    private bool _hasCursorFromResponse;
+
+    /// <param name="server">The base address of the API.</param>
+    /// <param name="reader">The reader's UUID.</param>
+    /// <param name="batch">The number of scans per request. With 0, the request only polls.</param>
+    public PrebuiltSyncRequest(Uri server, string reader, int batch)
+    {
+        _scansPerRequest = batch;
+        var rows = string.Join(
+            ',',
+            Enumerable.Repeat(
+                $$"""{"certificate":"{{UuidPlaceholder}}","event":"{{UuidPlaceholder}}","timestamp":{{TimePlaceholder}}}""",
+                batch
+            )
+        );
+        // When sending scans, request at most one event in the response. A real page receives the other events through
+        // SignalR.
+        var body = $$"""{"limit":{{(batch == 0 ? 1_000 : 1)}},"since":{{TimePlaceholder}},"events":[{{rows}}]}""";
+        var text =
+            $"POST /pointage/?uuid={reader} HTTP/1.1\r\nHost: {server.Authority}\r\nContent-Type: "
+            + $"application/json\r\nContent-Length: {body.Length}\r\n\r\n{body}";
+        _bytes = Encoding.ASCII.GetBytes(text);
+        _uuidOffsets = FindOffsets(text, UuidPlaceholder, 2 * batch);
+        _timeOffsets = FindOffsets(text, TimePlaceholder, batch + 1);
+    }
+
+    /// <summary>Posts a batch of scans and checks that each has an outcome.</summary>
+    /// <param name="connection">The connection to use.</param>
+    /// <param name="certificate">Returns the certificate for the next scan.</param>
+    /// <param name="repeated">The event ID to resend, or null for new events.</param>
+    /// <exception cref="InvalidDataException">An outcome is missing or not confirmed.</exception>
+    public void Send(RawConnection connection, Func<Guid> certificate, Guid? repeated = null)
+    {
+        var now = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000.0;
+        if (_scansPerRequest > 0 || !_hasCursorFromResponse)
+        {
+            WriteTime((_scansPerRequest > 0 ? now : s_lastScanTime) - CursorLagSeconds, _timeOffsets[0]);
+        }
+
+        if (_scansPerRequest > 0)
+        {
+            s_lastScanTime = now;
+        }
+
+        for (var i = 0; i < _scansPerRequest; i++)
+        {
+            certificate().TryFormat(_bytes.AsSpan(_uuidOffsets[2 * i]), out _);
+            (repeated ?? Guid.CreateVersion7()).TryFormat(_bytes.AsSpan(_uuidOffsets[2 * i + 1]), out _);
+            WriteTime(now, _timeOffsets[i + 1]);
+        }
+
+        var response = connection.SendAndReceive(_bytes);
+        var decided = response.Count("{\"outcome\":\"first\""u8) + response.Count("{\"outcome\":\"duplicate\""u8);
+        if (decided != _scansPerRequest || !response.StartsWith("{\"err\":0,"u8))
+        {
+            throw new InvalidDataException(
+                $"{decided} of {_scansPerRequest} outcomes in {Encoding.UTF8.GetString(response)}"
+            );
+        }
+
+        if (_scansPerRequest == 0)
+        {
+            response
+                .Slice(response.IndexOf(CursorJsonPrefix) + CursorJsonPrefix.Length, TimePlaceholder.Length)
+                .CopyTo(_bytes.AsSpan(_timeOffsets[0]));
+            _hasCursorFromResponse = true;
+        }
+    }
+
+    private void WriteTime(double time, int offset) =>
+        time.TryFormat(_bytes.AsSpan(offset), out _, TimePlaceholder, CultureInfo.InvariantCulture);
+
+    private static int[] FindOffsets(string text, string what, int count)
+    {
+        var offsets = new int[count];
+        for (int i = 0, from = 0; i < count; i++, from = offsets[i - 1] + what.Length)
+        {
+            offsets[i] = text.IndexOf(what, from, StringComparison.Ordinal);
+        }
+
+        return offsets;
+    }
+}

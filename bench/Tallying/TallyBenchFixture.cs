@@ -1,0 +1,148 @@
+namespace Actors.Bench.Tallying;
+
+/// <summary>
+/// A benchmark fixture that runs an API process and creates campaigns, readers and certificates on it.
+/// </summary>
+/// <param name="api">The API process.</param>
+/// <param name="client">A client that is authenticated as an administrator.</param>
+/// <param name="campaigns">The campaigns.</param>
+/// <param name="readers">The readers, assigned round-robin to the campaigns.</param>
+/// <param name="parts">The resources that are disposed with the fixture.</param>
+internal sealed class TallyBenchFixture(
+    ApiProcess api,
+    HttpClient client,
+    string[] campaigns,
+    string[] readers,
+    params IAsyncDisposable[] parts
+) : IAsyncDisposable
+{
+    public const string CampaignSlug = "bench";
+
+    public ApiProcess Api => api;
+
+    public HttpClient Client => client;
+
+    public string[] Readers => readers;
+
+    /// <summary>Kills and restarts the processes, which clears all in-memory state.</summary>
+    public Func<Task> RestartAsync { get; private init; } =
+        async () =>
+        {
+            await api.KillAsync();
+            await api.RestartAsync(CancellationToken.None);
+        };
+
+    /// <summary>Starts a single API process on SQLite.</summary>
+    public static async Task<TallyBenchFixture> StartAsync(int readerCount)
+    {
+        var api = await ApiProcess.StartAsync(CancellationToken.None);
+        return await CreateWithCampaignsAndReadersAsync(api, readerCount, [CampaignSlug], api);
+    }
+
+    /// <summary>Starts an API process and a silo on PostgreSQL.</summary>
+    public static async Task<TallyBenchFixture> StartOnPostgresAsync(int readerCount)
+    {
+        var postgres = await PostgresServer.StartAsync();
+        var database = await postgres.CreateDatabaseAsync();
+        var silo = await SiloProcess.StartAsync(database, CancellationToken.None);
+        var api = await ApiProcess.StartAsync(CancellationToken.None, "--ConnectionStrings:Actors", database);
+        var door = await CreateWithCampaignsAndReadersAsync(api, readerCount, [CampaignSlug]);
+        return new(api, door.Client, [CampaignSlug], door.Readers, api, new DeferredDisposable(() => silo), postgres)
+        {
+            RestartAsync = async () =>
+            {
+                await Task.WhenAll(api.KillAsync(), silo.KillAsync());
+                silo = await SiloProcess.StartAsync(database, CancellationToken.None);
+                await api.RestartAsync(CancellationToken.None, "--ConnectionStrings:Actors", database);
+            },
+        };
+    }
+
+    /// <summary>
+    /// Creates a fixture on the same API process, with the same number of readers spread over <paramref name="count"/>
+    /// new campaigns.
+    /// </summary>
+    public Task<TallyBenchFixture> SpreadOverCampaignsAsync(int count) =>
+        CreateWithCampaignsAndReadersAsync(
+            api,
+            readers.Length,
+            [.. Enumerable.Range(0, count).Select(i => $"{CampaignSlug}-{i}")]
+        );
+
+    private static async Task<TallyBenchFixture> CreateWithCampaignsAndReadersAsync(
+        ApiProcess api,
+        int readerCount,
+        string[] campaigns,
+        params IAsyncDisposable[] parts
+    )
+    {
+        var client = api.CreateClient();
+        foreach (var campaign in campaigns)
+        {
+            (
+                await client.PutAsJsonAsync($"/api/campaigns/{campaign}", new { name = "Bench" })
+            ).EnsureSuccessStatusCode();
+        }
+
+        var readers = new string[readerCount];
+        for (var i = 0; i < readerCount; i++)
+        {
+            using var response = await client.PostAsJsonAsync(
+                $"/qrcode/{campaigns[i % campaigns.Length]}/save-reader/",
+                new
+                {
+                    name = $"Door {i}",
+                    readable_metadatas = "",
+                    enable_tallying = true,
+                }
+            );
+            response.EnsureSuccessStatusCode();
+            var saved = await response.Content.ReadFromJsonAsync<JsonElement>();
+            readers[i] = saved.GetProperty("data").GetProperty("uuid").GetString()!;
+        }
+
+        return new(api, client, campaigns, readers, parts);
+    }
+
+    /// <summary>
+    /// Creates certificates in batches, assigned round-robin to the campaigns, and returns their UUIDs.
+    /// </summary>
+    public async Task<Guid[]> CreateCertificatesAsync(int count)
+    {
+        const int Batch = 10_000;
+        var created = new List<Guid>(count);
+        for (var done = 0; done < count; done += Batch)
+        {
+            var rows = Enumerable
+                .Range(0, Math.Min(Batch, count - done))
+                .Select(_ => new { uuid = Guid.NewGuid(), data = new { name = "Ada Lovelace" } })
+                .ToArray();
+            for (var i = 0; i < campaigns.Length; i++)
+            {
+                using var response = await client.PostAsJsonAsync(
+                    $"/api/campaigns/{campaigns[i]}/certificates",
+                    rows.Where((_, row) => row % campaigns.Length == i)
+                );
+                response.EnsureSuccessStatusCode();
+            }
+
+            created.AddRange(rows.Select(row => row.uuid));
+        }
+
+        return [.. created];
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        client.Dispose();
+        foreach (var part in parts)
+        {
+            await part.DisposeAsync();
+        }
+    }
+
+    private sealed class DeferredDisposable(Func<IAsyncDisposable> part) : IAsyncDisposable
+    {
+        public ValueTask DisposeAsync() => part().DisposeAsync();
+    }
+}

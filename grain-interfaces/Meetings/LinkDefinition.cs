@@ -1,0 +1,30 @@
+namespace Actors.Meetings;
+
+/// <summary>
+/// The definition of a personal link, which lets one named participant join a meeting. It cannot be changed after the
+/// link is created.
+/// </summary>
+/// <param name="Id">
+/// The ID that the API client chose for the link. Two active links of a meeting cannot have the same ID.
+/// </param>
+/// <param name="Name">The participant's display name.</param>
+/// <param name="Email">The recipient of the invitation, or null.</param>
+/// <param name="User">
+/// The user of the notification service who gets a reminder before the meeting, or null for no reminder.
+/// </param>
+/// <param name="IsSingle">Whether the link can be used only once.</param>
+/// <param name="NotBefore">When the link becomes valid, or null if only the meeting's own time limits apply.</param>
+/// <param name="NotAfter">When the link expires, or null if only the meeting's own time limits apply.</param>
+/// <param name="Locale">The language of the invitation and the reminder, as a BCP 47 tag.</param>
+[GenerateSerializer, Immutable, Alias("actors.meetings.link-content")]
+public sealed record LinkDefinition(
+    string Id,
+    MeetingRole Role,
+    string Name,
+    string? Email,
+    string? User,
+    bool IsSingle,
+    DateTimeOffset? NotBefore,
+    DateTimeOffset? NotAfter,
+    string Locale
+);

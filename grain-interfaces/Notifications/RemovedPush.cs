@@ -1,5 +1,0 @@
-namespace Actors.Notifications;
-
-/// <summary>A live update for the user's open pages: the notification with this ID was read or dismissed.</summary>
-[GenerateSerializer, Immutable, Alias("actors.notifications.removed-push")]
-public sealed record RemovedPush(string Notification) : Push;

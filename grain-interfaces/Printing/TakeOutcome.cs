@@ -1,8 +1,0 @@
-namespace Actors.Printing;
-
-/// <summary>The result of entering a PIN at a terminal.</summary>
-/// <param name="IsInQuota">False if the print would exceed the owner's monthly quota and must not proceed.</param>
-/// <param name="File">The file, or null if the PIN is not in use.</param>
-/// <param name="Limit">The owner's monthly limit in sheets. Set only if the quota is exceeded.</param>
-[GenerateSerializer, Immutable, Alias("actors.printing.take-outcome")]
-public sealed record TakeOutcome(bool IsInQuota, PrintFileInfo? File, int? Limit = null);

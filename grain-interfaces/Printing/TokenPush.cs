@@ -1,5 +1,0 @@
-namespace Actors.Printing;
-
-/// <summary>Sends the terminal a new QR token to display.</summary>
-[GenerateSerializer, Immutable, Alias("actors.printing.token-push")]
-public sealed record TokenPush(QrToken Token) : Push;

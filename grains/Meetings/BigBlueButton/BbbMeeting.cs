@@ -1,7 +1,0 @@
-namespace Actors.Meetings;
-
-/// <summary>A conference in a <c>getMeetings</c> response.</summary>
-public sealed record BbbMeeting(string Id, bool Running, int Participants, int Moderators)
-{
-    public ImmutableArray<MeetingAttendee> Attendees { get; init; } = [];
-}

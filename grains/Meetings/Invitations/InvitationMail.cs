@@ -1,5 +1,0 @@
-namespace Actors.Meetings;
-
-/// <summary>The delivery status of the latest email for a personal link.</summary>
-/// <param name="Link">The link's number within the meeting. The link's key starts with this number.</param>
-public sealed record InvitationMail(string Link, string Email, MailState State, string? Error);

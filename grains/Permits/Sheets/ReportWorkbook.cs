@@ -1,0 +1,79 @@
+using Actors.Spreadsheets;
+using SpreadCheetah;
+using SpreadCheetah.Worksheets;
+
+namespace Actors.Permits;
+
+/// <summary>Exports a monthly report as an Excel workbook with a summary and a list of the refused dossiers.</summary>
+public static class ReportWorkbook
+{
+    private const int FirstLinkRow = 4;
+
+    public static string GetFileName(MonthlyReport report) => $"WIF_{FormatMonth(report)}_ud{report.Group.Id}.xlsx";
+
+    public static Task WriteAsync(
+        StoredReport stored,
+        Language language,
+        Stream output,
+        CancellationToken cancellationToken
+    )
+    {
+        var summary = new ReportSummarySheet(stored.Report, language);
+        return Workbook.WriteAsync(
+            output,
+            book => WriteAsync(book, summary, stored.Report, language, cancellationToken),
+            file => ReportCharts.AddToWorkbook(file, summary.Charts, language),
+            cancellationToken
+        );
+    }
+
+    private static async Task WriteAsync(
+        Spreadsheet book,
+        ReportSummarySheet summary,
+        MonthlyReport report,
+        Language language,
+        CancellationToken cancellationToken
+    )
+    {
+        var styles = new ReportStyles(book);
+        var summaryName = language.P("permit workbook", "{month} - Summary", FormatMonth(report));
+        var linksName = language.P("permit workbook", "{month} - Refused", FormatMonth(report));
+        await summary.WriteAsync(book, styles, SheetNames.Create(summaryName), cancellationToken);
+        foreach (var (index, keys) in report.Refused.Keys.Chunk(Workbook.MaxRows - FirstLinkRow).Index())
+        {
+            var name = SheetNames.Create(linksName, index + 1);
+            await WriteRefusedDossiersSheetAsync(book, styles, name, keys, language, cancellationToken);
+        }
+    }
+
+    private static string FormatMonth(MonthlyReport report) => $"{report.Month:yyyy-MM}";
+
+    private static async Task WriteRefusedDossiersSheetAsync(
+        Spreadsheet book,
+        ReportStyles styles,
+        string name,
+        string[] keys,
+        Language language,
+        CancellationToken cancellationToken
+    )
+    {
+        var sheet = new WorksheetOptions();
+        sheet.Column(1).Width = 4;
+        sheet.Column(2).Width = 75;
+        await book.StartWorksheetAsync(name, sheet, cancellationToken);
+        await book.AddRowAsync(Array.Empty<Cell>(), cancellationToken);
+        await book.AddRowAsync(
+            [default, new Cell(language.P("permit workbook", "Monthly report - refused dossiers"), styles.Title)],
+            new RowOptions { Height = ReportSummarySheet.TitleRowHeight },
+            cancellationToken
+        );
+        await book.AddRowAsync(Array.Empty<Cell>(), cancellationToken);
+        foreach (var key in keys)
+        {
+            await book.AddRowAsync(
+                [default, Workbook.CreateLinkCell(DossierLinks.GetUrl(key), styles.Link)],
+                cancellationToken
+            );
+        }
+    }
+}

@@ -1,6 +1,0 @@
-namespace Actors.Printing;
-
-/// <summary>The conversion and print options for a document.</summary>
-/// <param name="Gray">Whether to convert the document to grayscale.</param>
-/// <param name="Fill">Whether to crop a photo to fill the page, instead of scaling it to fit.</param>
-public sealed record PrintTicket(PrintOptions Options, bool Gray = false, bool Fill = false);

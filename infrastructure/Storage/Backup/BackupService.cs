@@ -1,0 +1,485 @@
+using System.Data;
+using System.Data.Common;
+using Dapper;
+using Microsoft.Data.Sqlite;
+using Npgsql;
+
+namespace Actors.Storage;
+
+/// <summary>
+/// Creates backups while the system is running, and restores them. A backup is always a SQLite data folder, even if it
+/// was made from PostgreSQL. It can be restored into either database. Newer program versions can restore it too.
+/// </summary>
+/// <param name="connectionString">The PostgreSQL connection string, or null for the embedded database.</param>
+/// <param name="uploadFolder">The configured upload folder, or null for the default.</param>
+public sealed class BackupService(
+    string dataPath,
+    string? connectionString,
+    string? uploadFolder,
+    string? passphrase,
+    TimeProvider time
+)
+{
+    private const string HttpsFolderName = "https";
+    private const string NotEmptyMessage = "already contains data. Restore into an empty one, or add --replace.";
+    private const int StatementTimeoutSeconds = 3_600;
+    private const int MaxSnapshotAttempts = 100_000;
+
+    private readonly string _workFolder = Path.Combine(dataPath, "backup.work");
+
+    /// <summary>The upload folder, or null if uploads are stored in the database.</summary>
+    private readonly string? _uploadFolder = uploadFolder
+        ?? (connectionString is null ? Path.Combine(dataPath, FolderFileStore.DefaultFolderName) : null);
+
+    /// <summary>Whether to accept an unencrypted backup even though a passphrase is configured.</summary>
+    public bool AllowUnencrypted { get; init; }
+
+    private string WorkUploadFolder => Path.Combine(_workFolder, FolderFileStore.DefaultFolderName);
+
+    /// <summary>Writes a consistent snapshot of all data without blocking writers.</summary>
+    /// <exception cref="InvalidDataException">
+    /// The database is missing, is corrupt or has a different schema version.
+    /// </exception>
+    public Task<BackupSummary> WriteAsync(Stream output, CancellationToken cancellationToken) =>
+        RunInWorkFolderAsync(async () =>
+        {
+            var createdAt = time.GetUtcNow();
+            if (connectionString is null)
+            {
+                SnapshotSqlite();
+            }
+            else
+            {
+                SnapshotPostgres(cancellationToken);
+            }
+
+            // Copy the uploads after the database. An upload is stored before the row that refers to it, so every
+            // copied row will have its file.
+            CopyFiles(_uploadFolder, WorkUploadFolder);
+            CopyFiles(Path.Combine(dataPath, HttpsFolderName), Path.Combine(_workFolder, HttpsFolderName));
+            BackupSummary contents;
+            using (var copy = OpenWorkDatabase())
+            {
+                // Leave out process heartbeats and console sessions. After a restore, the status page would otherwise
+                // report old processes as missing, and users who had signed out would be signed in again.
+                await copy.ExecuteAsync("DELETE FROM cluster_process; DELETE FROM console_session");
+                if (await copy.ExecuteScalarAsync<string>("PRAGMA quick_check(1)") is not "ok")
+                {
+                    throw new InvalidDataException(
+                        "The database file is damaged, so no backup was made. Restore the most recent backup."
+                    );
+                }
+
+                contents = CountContents(copy, createdAt);
+            }
+
+            BackupArchive.Write(_workFolder, createdAt, output, passphrase, cancellationToken);
+            return contents;
+        });
+
+    /// <summary>Restores a backup atomically and verifies the result. All other processes must be stopped.</summary>
+    /// <param name="replace">
+    /// Whether to replace existing data. SQLite files are moved to a <c>replaced-…</c> subfolder of the data folder.
+    /// </param>
+    /// <exception cref="InvalidDataException">The backup is invalid, or the target is not empty.</exception>
+    /// <exception cref="IOException">Another process is using the target, or the target is not writable.</exception>
+    public Task<BackupSummary> RestoreAsync(Stream input, bool replace, CancellationToken cancellationToken) =>
+        RunInWorkFolderAsync(async () =>
+        {
+            using var folderLock = connectionString is null ? SqliteDatabase.Lock(dataPath) : null;
+            var marker = Path.Combine(dataPath, SqliteDatabase.RestoreMarkerFileName);
+            if (
+                folderLock is not null
+                && !replace
+                && !File.Exists(marker)
+                && SqliteDatabase.FileNames.Any(name => File.Exists(Path.Combine(dataPath, name)))
+            )
+            {
+                throw new InvalidDataException($"The data folder {dataPath} {NotEmptyMessage}");
+            }
+
+            var manifest = BackupArchive.Read(input, passphrase, AllowUnencrypted, _workFolder, cancellationToken);
+            using (var unpacked = SqliteDatabase.Open(_workFolder, exclusive: false))
+            {
+                using var tables = new SqliteTables(unpacked.TablesConnectionString, new StorageHealth());
+                await ConvertUploadsAsync(tables, cancellationToken);
+            }
+
+            BackupSummary contents;
+            using (var copy = OpenWorkDatabase())
+            {
+                contents = CountContents(copy, manifest.MadeAt);
+                if (_uploadFolder is not null)
+                {
+                    // Move the uploads before the database, because this step fails if their disk is full. If a later
+                    // step fails, the uploads remain without database rows, which is harmless.
+                    await MoveAsync(WorkUploadFolder, _uploadFolder, ListFileNames(WorkUploadFolder));
+                }
+
+                if (connectionString is not null)
+                {
+                    RestorePostgres(copy, replace, cancellationToken);
+                }
+            }
+
+            var replacedFolder = Path.Combine(dataPath, $"replaced-{time.GetUtcNow():yyyyMMdd-HHmmss-fff}");
+            if (connectionString is null)
+            {
+                // The two database files cannot be replaced in one atomic step. Write a marker file, which prevents
+                // Actors from starting until both are in place.
+                OwnerOnlyFile.Write(marker, "");
+                FileFlush.FlushFolder(dataPath);
+                await MoveAsync(dataPath, replacedFolder, SqliteDatabase.FileNames);
+                await MoveAsync(_workFolder, dataPath, SqliteDatabase.FileNames);
+            }
+
+            var keys = ListFileNames(Path.Combine(_workFolder, HttpsFolderName));
+            await MoveAsync(
+                Path.Combine(dataPath, HttpsFolderName),
+                Path.Combine(replacedFolder, HttpsFolderName),
+                keys
+            );
+            await MoveAsync(Path.Combine(_workFolder, HttpsFolderName), Path.Combine(dataPath, HttpsFolderName), keys);
+            File.Delete(marker);
+            FileFlush.FlushFolder(dataPath);
+            return contents;
+        });
+
+    private static List<string> ListFileNames(string? folder) =>
+        Directory.Exists(folder)
+            ?
+            [
+                .. new DirectoryInfo(folder)
+                    .EnumerateFiles()
+                    .Select(file => file.Name)
+                    .Where(FolderFileStore.IsSafeName),
+            ]
+            : [];
+
+    private static void CopyFiles(string? from, string to)
+    {
+        foreach (var name in ListFileNames(from))
+        {
+            try
+            {
+                File.Copy(Path.Combine(from!, name), Path.Combine(OwnerOnlyFile.CreateFolder(to), name));
+            }
+            catch (FileNotFoundException)
+            {
+                // The file expired and was deleted after it was listed.
+            }
+        }
+    }
+
+    /// <summary>
+    /// Moves the named files, and skips missing ones. Each file is flushed and its hash is verified, because a move to
+    /// another disk copies the data and could corrupt it.
+    /// </summary>
+    private static async Task MoveAsync(string from, string to, IEnumerable<string> names)
+    {
+        foreach (var name in names.Where(name => File.Exists(Path.Combine(from, name))))
+        {
+            var source = Path.Combine(from, name);
+            var target = Path.Combine(OwnerOnlyFile.CreateFolder(to), name);
+            var hash = BackupArchive.ComputeFileHash(source);
+            if (File.Exists(target) && BackupArchive.ComputeFileHash(target) == hash)
+            {
+                continue;
+            }
+
+            File.Move(source, target, overwrite: true);
+            await FileFlush.FlushFileAsync(target);
+            if (BackupArchive.ComputeFileHash(target) != hash)
+            {
+                throw new IOException($"{target} differs from the data that was written. Check the disk for faults.");
+            }
+        }
+
+        if (Directory.Exists(to))
+        {
+            FileFlush.FlushFolder(to);
+        }
+    }
+
+    private static SqliteConnection Open(string folder, string name, SqliteOpenMode mode = SqliteOpenMode.ReadWrite)
+    {
+        var connection = new SqliteConnection(
+            new SqliteConnectionStringBuilder
+            {
+                DataSource = Path.Combine(folder, name),
+                Mode = mode,
+                Pooling = false,
+            }.ToString()
+        );
+        connection.Open();
+        return connection;
+    }
+
+    /// <summary>
+    /// Throws if the database schema belongs to another program version. A backup must not migrate the schema, because
+    /// running processes are still using it.
+    /// </summary>
+    private static void ThrowIfSchemaDiffers(DbConnection connection)
+    {
+        if (!Schema.IsCurrent(connection))
+        {
+            throw new InvalidDataException(
+                "The database was written by another version of this program. Make the backup with that version."
+            );
+        }
+    }
+
+    /// <summary>
+    /// Runs a backup or restore in an empty work folder, while holding the backup lock. The work folder holds
+    /// unencrypted signing keys, so it is inside the data folder rather than the system's temporary folder.
+    /// </summary>
+    private async Task<BackupSummary> RunInWorkFolderAsync(Func<Task<BackupSummary>> work)
+    {
+        using var backupLock = OwnerOnlyFile.TryLock(Path.Combine(OwnerOnlyFile.CreateFolder(dataPath), "backup.lock"))
+            ?? throw new IOException($"Another backup or restore is running in {dataPath}.");
+        Directory.Delete(OwnerOnlyFile.CreateFolder(_workFolder), recursive: true);
+        OwnerOnlyFile.CreateFolder(_workFolder);
+        try
+        {
+            return await work();
+        }
+        catch (SqliteException exception)
+        {
+            throw new IOException(
+                $"A database in {dataPath} is damaged, or there is not enough disk space to copy it "
+                    + $"({exception.Message.TrimEnd('.')}).",
+                exception
+            );
+        }
+        catch (NpgsqlException exception)
+        {
+            throw PostgresFailure.ToIOException(exception);
+        }
+        finally
+        {
+            Directory.Delete(_workFolder, recursive: true);
+        }
+    }
+
+    /// <summary>Opens both database files in the work folder on one connection.</summary>
+    private SqliteConnection OpenWorkDatabase()
+    {
+        var connection = Open(_workFolder, SqliteDatabase.TablesFileName);
+        connection.Execute(
+            "ATTACH DATABASE @file AS orleans",
+            new { file = Path.Combine(_workFolder, SqliteDatabase.StateFileName) }
+        );
+        return connection;
+    }
+
+    private BackupSummary CountContents(SqliteConnection copy, DateTimeOffset createdAt)
+    {
+        var rows = TableCopier
+            .GetTableNames(copy)
+            .Where(table => table is not ("print_content" or "print_chunk"))
+            .Sum(table => copy.ExecuteScalar<long>($"SELECT count(*) FROM {table}"));
+        var uploads =
+            copy.ExecuteScalar<long>("SELECT count(*) FROM print_content") + ListFileNames(WorkUploadFolder).Count;
+        var waiting = copy.ExecuteScalar<long>(
+            "SELECT count(*) FROM print_file WHERE expires_at > @at",
+            new { at = ColumnTypes.ToTicks(createdAt) }
+        );
+        return new(createdAt, rows, uploads, Math.Max(0, waiting - uploads));
+    }
+
+    private void SnapshotSqlite()
+    {
+        SqliteDatabase.ThrowIfRestoreIncomplete(dataPath);
+        if (!File.Exists(Path.Combine(dataPath, SqliteDatabase.TablesFileName)))
+        {
+            throw new InvalidDataException(
+                $"There is no database in {dataPath}. "
+                    + "Run this command with the same Data:Path or ConnectionStrings:Actors as the API process."
+            );
+        }
+
+        using var tables = Open(dataPath, SqliteDatabase.TablesFileName);
+        using var state = Open(dataPath, SqliteDatabase.StateFileName);
+        using var watcher = Open(dataPath, SqliteDatabase.StateFileName);
+        ThrowIfSchemaDiffers(tables);
+        // A file truncated to zero bytes passes SQLite's integrity checks, so check that a known table exists.
+        state.ExecuteScalar("SELECT 1 FROM grain_state LIMIT 1");
+
+        // Start a read transaction on both database files, so that they are copied as of the same moment. If the state
+        // database changes between the two starts, the copies could disagree, so retry.
+        const string BeginReading = "BEGIN; SELECT count(*) FROM sqlite_schema";
+        for (var attempt = 1; ; attempt++)
+        {
+            var version = watcher.ExecuteScalar<long>("PRAGMA data_version");
+            state.ExecuteScalar(BeginReading);
+            tables.ExecuteScalar(BeginReading);
+            if (watcher.ExecuteScalar<long>("PRAGMA data_version") == version)
+            {
+                break;
+            }
+
+            state.Execute("ROLLBACK");
+            tables.Execute("ROLLBACK");
+            if (attempt == MaxSnapshotAttempts)
+            {
+                throw new IOException(
+                    "No backup was made, because continuous writes prevented a consistent snapshot. Try again."
+                );
+            }
+        }
+
+        CopyToWorkFolder(state, SqliteDatabase.StateFileName);
+        CopyToWorkFolder(tables, SqliteDatabase.TablesFileName);
+    }
+
+    private void CopyToWorkFolder(SqliteConnection source, string name)
+    {
+        using var copy = Open(_workFolder, name, SqliteOpenMode.ReadWriteCreate);
+        source.BackupDatabase(copy);
+    }
+
+    private void SnapshotPostgres(CancellationToken cancellationToken)
+    {
+        using var guard = new DatabaseRestoreDetector();
+        using var source = PostgresSetup.Build(
+            new PostgresOptions
+            {
+                ConnectionString = connectionString!,
+                CommandTimeoutSeconds = StatementTimeoutSeconds,
+            },
+            guard
+        );
+        using var postgres = source.OpenConnection();
+        postgres.Execute("SET lock_timeout = 0; SET idle_in_transaction_session_timeout = 0; RESET enable_seqscan");
+        using var snapshot = postgres.BeginTransaction(IsolationLevel.RepeatableRead);
+        if (postgres.ExecuteScalar<bool>("SELECT to_regclass('schemaversions') IS NULL"))
+        {
+            throw new InvalidDataException("The database in ConnectionStrings:Actors contains no Actors data.");
+        }
+
+        ThrowIfSchemaDiffers(postgres);
+        SqliteDatabase.Open(_workFolder, exclusive: false).Dispose();
+        using var copy = OpenWorkDatabase();
+        new TableCopier(copy, postgres).CopyToSqlite(cancellationToken);
+    }
+
+    private void RestorePostgres(SqliteConnection copy, bool replace, CancellationToken cancellationToken)
+    {
+        // Connect under a different application name. The check below finds running silos and API processes by their
+        // application name, and must not count this connection.
+        var settings = PostgresSetup.Parse(connectionString!)!;
+        var applicationName = settings.ApplicationName ?? PostgresSetup.ApplicationName;
+        settings.ApplicationName = $"restore by {applicationName}";
+        using var source = PostgresSetup.Open(
+            new PostgresOptions
+            {
+                ConnectionString = settings.ConnectionString,
+                CommandTimeoutSeconds = StatementTimeoutSeconds,
+            }
+        );
+        using var postgres = source.OpenConnection();
+        postgres.Execute("SET lock_timeout = 0; SET idle_in_transaction_session_timeout = 0; RESET enable_seqscan");
+        using var transaction = postgres.BeginTransaction();
+        postgres.Execute("LOCK storage_generation");
+        var others = postgres.ExecuteScalar<long>(
+            "SELECT count(*) FROM pg_stat_activity "
+                + "WHERE datname = current_database() AND application_name = @applicationName",
+            new { applicationName }
+        );
+        if (others > 0)
+        {
+            throw new IOException(
+                $"Silos or API processes are still using the database ({others} connections). Stop all of them first."
+            );
+        }
+
+        var tables = new TableCopier(copy, postgres);
+        if (!replace && !tables.IsPostgresEmpty())
+        {
+            throw new InvalidDataException($"The database {NotEmptyMessage}");
+        }
+
+        tables.CopyToPostgres(cancellationToken);
+        // Give the database a new id. If a process is still running with data from before the restore, it sees the new
+        // id when it reconnects, and shuts down (see DatabaseRestoreDetector).
+        postgres.Execute("UPDATE storage_generation SET id = gen_random_uuid()");
+        transaction.Commit();
+    }
+
+    /// <summary>
+    /// Converts the backup's uploads between files and database rows, to match how this installation stores them.
+    /// </summary>
+    private async Task ConvertUploadsAsync(Tables tables, CancellationToken cancellationToken)
+    {
+        var tableStore = new TableFileStore(tables, _workFolder, time);
+        var uploads = await ListUploadsToConvertAsync(tables, cancellationToken);
+        foreach (var (name, savedAt) in uploads.Where(upload => FolderFileStore.IsSafeName(upload.Name)))
+        {
+            var path = Path.Combine(OwnerOnlyFile.CreateFolder(WorkUploadFolder), name);
+            await using (var file = OwnerOnlyFile.Open(path, FileShare.None))
+            {
+                await using var content = _uploadFolder is null
+                    ? null
+                    : await tableStore.OpenAsync(name, cancellationToken);
+                if (content is null)
+                {
+                    await tableStore.SaveAsync(name, file, savedAt, cancellationToken);
+                }
+                else
+                {
+                    await content.CopyToAsync(file, cancellationToken);
+                }
+            }
+
+            await using var stored = (await tableStore.OpenAsync(name, cancellationToken))!;
+            var storedHash = Convert.ToHexStringLower(await SHA256.HashDataAsync(stored, cancellationToken));
+            if (storedHash != BackupArchive.ComputeFileHash(path))
+            {
+                throw new InvalidDataException(
+                    $"The copy of the upload {name} differs from the original. Nothing was restored."
+                );
+            }
+
+            if (_uploadFolder is null)
+            {
+                File.Delete(path);
+            }
+            else
+            {
+                File.SetLastWriteTimeUtc(path, savedAt.UtcDateTime);
+            }
+        }
+
+        if (_uploadFolder is not null)
+        {
+            await tables.WriteAsync(
+                "DELETE FROM print_content; DELETE FROM print_chunk",
+                parameters: null,
+                cancellationToken
+            );
+        }
+    }
+
+    private async Task<ImmutableArray<(string Name, DateTimeOffset SavedAt)>> ListUploadsToConvertAsync(
+        Tables tables,
+        CancellationToken cancellationToken
+    )
+    {
+        if (_uploadFolder is null)
+        {
+            return [.. ListFileNames(WorkUploadFolder).Select(name => (name, GetLastWriteTime(name)))];
+        }
+
+        return await tables.ListAsync(
+            "SELECT name, saved_at FROM print_content",
+            parameters: null,
+            (UploadRow row) => (row.Name, row.SavedAt),
+            cancellationToken
+        );
+
+        DateTimeOffset GetLastWriteTime(string name) =>
+            new(File.GetLastWriteTimeUtc(Path.Combine(WorkUploadFolder, name)));
+    }
+
+    private sealed record UploadRow(string Name, DateTimeOffset SavedAt);
+}

@@ -1,0 +1,95 @@
+namespace Actors.Storage;
+
+/// <summary>Stores the audit log of successful and attempted actions. It never contains secrets.</summary>
+public sealed class AuditStore : IDisposable
+{
+    private const string ColumnsWithTypes = "who text, address text, what text, about text, outcome text";
+    private static readonly string s_columns = Tables.GetColumnNames(ColumnsWithTypes);
+
+    private readonly Tables _tables;
+    private readonly TimeProvider _time;
+    private readonly Batcher<AuditEvent, bool> _events;
+
+    public AuditStore(Tables tables, TimeProvider time)
+    {
+        _tables = tables;
+        _time = time;
+        _events = new Batcher<AuditEvent, bool>(WriteAsync);
+    }
+
+    /// <summary>Adds an event. The event is durable when the task completes.</summary>
+    public Task AddAsync(AuditEvent auditEvent) => _events.AddAsync(auditEvent);
+
+    /// <summary>Returns events in log order, starting after a cursor.</summary>
+    /// <param name="after">The log position of the last event already read, or 0 to start at the beginning.</param>
+    public ValueTask<ImmutableArray<(long Position, AuditEvent Event)>> ReadAsync(
+        long after,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
+        _tables.ListAsync(
+            $"SELECT id, {s_columns} FROM audit_event WHERE id > @after ORDER BY id LIMIT @limit",
+            new { after, limit },
+            (EventRow row) => row.ToEntry(),
+            cancellationToken
+        );
+
+    /// <summary>Searches the events in a time range, newest first by default.</summary>
+    /// <param name="failedOnly">Whether to return only events that did not succeed.</param>
+    public Task<ListPage<(long Position, AuditEvent Event)>> SearchAsync(
+        ListQuery query,
+        DateTimeOffset? from,
+        DateTimeOffset? before,
+        bool failedOnly,
+        CancellationToken cancellationToken
+    ) =>
+        _tables.PageAsync(
+            new($"id, {s_columns}", "audit_event", "id DESC")
+            {
+                Where = "id >= @from AND id < @before" + (failedOnly ? " AND outcome NOT LIKE '2%'" : ""),
+                TextSearchSql = "who || ' ' || address || ' ' || what || ' ' || about || ' ' || outcome",
+                Sorts = { ["time"] = "id", ["who"] = "who" },
+            },
+            query,
+            new
+            {
+                from = LogPositionCounter.GetPositionAt(from ?? DateTimeOffset.UnixEpoch),
+                before = LogPositionCounter.GetPositionAt(before ?? DateTimeOffset.MaxValue),
+            },
+            (EventRow row) => row.ToEntry(),
+            cancellationToken
+        );
+
+    public async ValueTask DeleteBeforeAsync(DateTimeOffset before, CancellationToken cancellationToken) =>
+        await _tables.WriteAsync(
+            "DELETE FROM audit_event WHERE id < @before",
+            new { before = LogPositionCounter.GetPositionAt(before) },
+            cancellationToken
+        );
+
+    public void Dispose() => _events.Dispose();
+
+    private async Task<bool[]> WriteAsync(List<AuditEvent> events)
+    {
+        var values = events.ConvertAll(auditEvent =>
+            new object?[] { auditEvent.Who, auditEvent.Address, auditEvent.What, auditEvent.About, auditEvent.Outcome }
+        );
+        var now = LogPositionCounter.GetPositionAt(_time.GetUtcNow());
+        var batch = new AppendBatch(
+            LogPositionCounter.Audit,
+            now,
+            "audit_event",
+            "id",
+            ColumnsWithTypes,
+            "ON CONFLICT DO NOTHING",
+            values
+        );
+        var result = await _tables.InsertAsync(batch);
+        return result.IsRowStored;
+    }
+
+    private sealed record EventRow(long Id, string Who, string Address, string What, string About, string Outcome)
+    {
+        public (long Position, AuditEvent Event) ToEntry() => (Id, new AuditEvent(Who, Address, What, About, Outcome));
+    }
+}

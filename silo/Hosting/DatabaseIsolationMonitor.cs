@@ -1,0 +1,110 @@
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+
+namespace Actors.Silo.Hosting;
+
+/// <summary>
+/// Stops this silo if it cannot reach the database but another silo can. Its grains then move to a silo where their
+/// writes succeed. Orleans would not do this, because it checks only the connections between silos. If no silo can
+/// reach the database, they all keep running.
+/// </summary>
+internal sealed partial class DatabaseIsolationMonitor(
+    PostgresDatabase database,
+    DatabaseWitnessClient witnesses,
+    IClusterMembershipService membership,
+    ILocalSiloDetails self,
+    IHostApplicationLifetime lifetime,
+    ILogger<DatabaseIsolationMonitor> logger
+) : BackgroundService, IHealthCheck
+{
+    private static readonly TimeSpan s_interval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_outageTimeout = TimeSpan.FromSeconds(5);
+
+    private long _lastSuccessAt;
+
+    /// <summary>Whether a database check has succeeded within the last 2.5 seconds.</summary>
+    public bool IsDatabaseReachable =>
+        TimeProvider.System.GetElapsedTime(Volatile.Read(ref _lastSuccessAt)) < s_interval * 2.5;
+
+    /// <summary>
+    /// Reports whether the recent background pings reached the database. This method does not access the database
+    /// itself.
+    /// </summary>
+    public Task<HealthCheckResult> CheckHealthAsync(
+        HealthCheckContext context,
+        CancellationToken cancellationToken = default
+    ) =>
+        Task.FromResult(
+            IsDatabaseReachable
+                ? HealthCheckResult.Healthy()
+                : HealthCheckResult.Unhealthy("The database is unreachable.")
+        );
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        // Start the outage timer now. Otherwise a slow startup would count as time without the database.
+        Volatile.Write(ref _lastSuccessAt, TimeProvider.System.GetTimestamp());
+        using var timer = new PeriodicTimer(s_interval, TimeProvider.System);
+        while (await timer.WaitForNextTickAsync(stoppingToken))
+        {
+            if (await SucceedsInTimeAsync(PingAsync(stoppingToken)))
+            {
+                Volatile.Write(ref _lastSuccessAt, TimeProvider.System.GetTimestamp());
+            }
+            else if (
+                TimeProvider.System.GetElapsedTime(_lastSuccessAt) >= s_outageTimeout
+                && await IsReachableFromOtherSiloAsync()
+            )
+            {
+                LogIsolated(logger, database.Health.Problem);
+                ProcessShutdown.Begin(lifetime);
+                return;
+            }
+        }
+    }
+
+    /// <summary>
+    /// Pings the database through the connection pool for cluster membership. The other pools can fill up with queries
+    /// that wait for a lock. A ping through them would then fail and stop a healthy silo.
+    /// </summary>
+    private async Task<bool> PingAsync(CancellationToken cancellationToken)
+    {
+        await using var command = database.MembershipPool.CreateCommand("SELECT 1");
+        await command.ExecuteScalarAsync(cancellationToken);
+        return true;
+    }
+
+    private async Task<bool> IsReachableFromOtherSiloAsync()
+    {
+        var others = membership
+            .CurrentSnapshot.Members.Values.Where(member =>
+                member.Status is SiloStatus.Active && !member.SiloAddress.Equals(self.SiloAddress)
+            )
+            .Select(member => member.SiloAddress)
+            .ToImmutableArray();
+        var results = await Task.WhenAll(
+            others.Select(silo => SucceedsInTimeAsync(witnesses.CanReachDatabaseAsync(silo)))
+        );
+        return results.Contains(true);
+    }
+
+    private static async Task<bool> SucceedsInTimeAsync(Task<bool> check)
+    {
+        try
+        {
+            return await check.WaitAsync(s_interval, TimeProvider.System);
+        }
+#pragma warning disable CA1031 // Any exception counts as a failed check.
+        catch (Exception)
+#pragma warning restore CA1031
+        {
+            return false;
+        }
+    }
+
+    [LoggerMessage(
+        Level = LogLevel.Critical,
+        Message = "This silo has lost the database connection while other silos still have theirs. "
+            + "It is stopping so that it can be restarted. {Problem}"
+    )]
+    private static partial void LogIsolated(ILogger logger, string? problem);
+}

@@ -1,0 +1,127 @@
+using System.Reflection;
+using Actors.Api.Auth;
+using Actors.Api.StaffConsole;
+using Microsoft.AspNetCore.Components;
+
+namespace Actors.Api.Tests.StaffConsole;
+
+[Collection(nameof(ConsoleHost))]
+public sealed class ConsoleNavigationTests(ConsoleHost host)
+{
+    public static TheoryData<string> RouteTemplates =>
+        [
+            .. typeof(ConsoleState)
+                .Assembly.GetTypes()
+                .SelectMany(type => type.GetCustomAttributes<RouteAttribute>())
+                .Select(route => route.Template),
+        ];
+
+    [Theory]
+    [MemberData(nameof(RouteTemplates))]
+    public async Task Page_ForAnAdministrator_RendersInEnglishAndFrench(string template)
+    {
+        var path = (await host.GetSampleDataAsync()).FillRoute(template);
+
+        await using var english = await host.OpenPageAsync(path, "en");
+        await using var french = await host.OpenPageAsync(path, "fr");
+
+        Assert.All([english, french], page =>
+        {
+            Assert.Empty(page.GetTexts("[role=alert]"));
+            Assert.NotEmpty(Assert.Single(page.GetTexts("h1")));
+        });
+        Assert.False(english.ShowsText("This page is restricted"));
+        Assert.NotEqual(
+            Assert.Single(english.GetTexts("main[lang=en]")),
+            Assert.Single(french.GetTexts("main[lang=fr]"))
+        );
+    }
+
+    [Fact]
+    public async Task UserWithoutConsoleScopes_CanOpenOnlyTheStartPage()
+    {
+        var samples = await host.GetSampleDataAsync();
+        var program = await host.SignInWithScopesAsync(Scopes.PushUser);
+        var unrestricted = new List<string>();
+
+        foreach (var template in RouteTemplates.Select(row => row.Data))
+        {
+            await using var page = await host.OpenPageAsync(samples.FillRoute(template), user: program);
+            if (!page.ShowsText("This page is restricted"))
+            {
+                unrestricted.Add(template);
+            }
+        }
+
+        Assert.Equal(["/console"], unrestricted);
+    }
+
+    [Theory]
+    [InlineData("tallying", "Campaigns")]
+    [InlineData("printing", "Files, Members, Terminals")]
+    [InlineData("meetings", "Meetings")]
+    [InlineData("notifications", "Notifications, Status")]
+    [InlineData("permits", "Work permits")]
+    [InlineData("auditor", "Security log")]
+    [InlineData(
+        "admin",
+        "Campaigns, Files, Members, Terminals, Meetings, Notifications, Work permits, Status, Settings, Tokens, Webhooks, Security log"
+    )]
+    public async Task Menu_ForARole_OffersOnlyPagesThatItCanOpen(string role, string entries)
+    {
+        var user = await host.SignInWithScopesAsync(Role.All.Single(known => known.Name == role).GrantedScopes);
+        await using var start = await host.OpenPageAsync("/console", user: user);
+
+        Assert.Equal($"Start, {entries}", string.Join(", ", start.GetTexts("#menu a")));
+        Assert.Equal(entries, string.Join(", ", start.GetTexts("a.card strong")));
+        foreach (var entry in MenuGroup.GetVisibleGroups(Caller.From(user)).SelectMany(group => group.Entries))
+        {
+            await using var page = await host.OpenPageAsync($"/console/{entry.Path}", user: user);
+            Assert.False(page.ShowsText("This page is restricted"), entry.Path);
+            Assert.Empty(page.GetTexts("[role=alert]"));
+        }
+    }
+
+    [Theory]
+    [InlineData("/console/print/members", "ru", "Пользователи")]
+    [InlineData("/console/audit", "en", "Security log")]
+    public async Task Page_InRussian_FallsBackToEnglishExceptOnPrintingPages(string path, string language, string title)
+    {
+        await using var page = await host.OpenPageAsync(path, "ru");
+
+        Assert.Equal([title], page.GetTexts($"main[lang={language}] h1"));
+        Assert.Contains("Главная", page.GetTexts("#menu a"));
+    }
+
+    [Theory]
+    [InlineData("/console/print/members", "en", "Français, Русский")]
+    [InlineData("/console/print/members", "ru", "English, Français")]
+    [InlineData("/console/audit", "en", "Français")]
+    [InlineData("/console/audit", "fr", "English")]
+    public async Task TopBar_OffersTheOtherLanguagesOfTheCurrentPage(string path, string language, string names)
+    {
+        await using var page = await host.OpenPageAsync(path, language);
+
+        Assert.Equal(names, string.Join(", ", page.GetTexts("[data-language]")));
+    }
+
+    [Theory]
+    [InlineData("de-DE", "en", "Sign in to the console")]
+    [InlineData("de-DE, fr;q=0.8", "fr", "Connexion à la console")]
+    [InlineData("ru-RU", "ru", "Вход в консоль")]
+    public async Task SignInPage_UsesTheBrowsersFirstSupportedLanguage(string accepted, string language, string title)
+    {
+        var html = await host.GetSignInPageAsync(accepted);
+
+        Assert.Contains($"<html lang=\"{language}\">", html, StringComparison.Ordinal);
+        Assert.Contains(title, WebUtility.HtmlDecode(html), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Page_ForAnUnknownId_ShowsANotFoundError()
+    {
+        await using var page = await host.OpenPageAsync("/console/webhooks/unknown", "fr");
+
+        Assert.Contains("n’existe pas", Assert.Single(page.GetTexts("[role=alert]")), StringComparison.Ordinal);
+    }
+}

@@ -1,0 +1,119 @@
+namespace Actors.Api.Tests.Meetings;
+
+/// <summary>Tests the status check for BigBlueButton servers, which reports each problem and how to fix it.</summary>
+public sealed class BbbServerCheckTests(SharedApiFactory shared)
+{
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Check_ForEachFault_ReportsTheProblemAndRemedy()
+    {
+        await using var good = await BbbDouble.StartAsync();
+        await using var old = await BbbDouble.StartAsync();
+        await using var slow = await BbbDouble.StartAsync();
+        await using var late = await BbbDouble.StartAsync();
+        await using var page = await BbbDouble.StartAsync();
+        old.RequiredChecksumLength = 40;
+        late.ClockSkew = TimeSpan.FromMinutes(10);
+        page.Fault = BbbFault.HtmlErrorPage;
+        var gone = await BbbDouble.StartAsync();
+        await gone.DisposeAsync();
+        var timeouts = new ManualBbbTimeouts();
+        await using var api = await ApiServer.StartAsync(
+            timeouts.RegisterServices,
+            [
+                .. BuildServerSettings("a-good", good, good.Secret),
+                "--Bbb:Servers:a-good:Weight=0",
+                .. BuildServerSettings("b-wrong", good, "another"),
+                .. BuildServerSettings("c-rolling", good, "the-next"),
+                $"--Bbb:Servers:c-rolling:PreviousSecret={good.Secret}",
+                .. BuildServerSettings("d-old", old, old.Secret),
+                .. BuildServerSettings("e-slow", slow, slow.Secret),
+                .. BuildServerSettings("f-late", late, late.Secret),
+                .. BuildServerSettings("g-page", page, page.Secret),
+                .. BuildServerSettings("h-gone", gone, gone.Secret),
+            ]
+        );
+        using var admin = api.CreateClient();
+
+        using var response = await admin.GetAsync("/api/meetings/servers".ToUri(), Cancellation);
+
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        var servers = await ReadServersAsync(response);
+        Assert.Equal(
+            [
+                ("a-good", true),
+                ("b-wrong", false),
+                ("c-rolling", true),
+                ("d-old", false),
+                ("e-slow", true),
+                ("f-late", false),
+                ("g-page", false),
+                ("h-gone", false),
+            ],
+            servers.Values.Select(server => ((string)server["name"]!, (bool)server["good"]!))
+        );
+        Assert.Equal(
+            ("3.0.4", true, "current"),
+            (
+                (string)servers["a-good"]["version"]!,
+                (bool)servers["a-good"]["drained"]!,
+                (string)servers["a-good"]["secret"]!
+            )
+        );
+        Assert.Equal("previous", (string)servers["c-rolling"]["secret"]!);
+        AssertDiagnosis("b-wrong", "secret is wrong", "bbb-conf --secret");
+        AssertDiagnosis("d-old", "does not support sha256", "Algorithm to sha1");
+        AssertDiagnosis("f-late", "clock differs", "NTP");
+        AssertDiagnosis("g-page", "not a valid BigBlueButton response", "before /api");
+        AssertDiagnosis("h-gone", "cannot be reached", "Bbb:Servers:h-gone:Url");
+        Assert.DoesNotContain(
+            good.Secret,
+            await response.Content.ReadAsStringAsync(Cancellation),
+            StringComparison.Ordinal
+        );
+
+        slow.Fault = BbbFault.NoResponse;
+        var checking = admin.GetAsync("/api/meetings/servers".ToUri(), Cancellation);
+        await timeouts.TimeOutCallsUntilAsync(() => checking.IsCompleted);
+        using var timedOut = await checking;
+        servers = await ReadServersAsync(timedOut);
+        Assert.False((bool)servers["e-slow"]["good"]!);
+        AssertDiagnosis("e-slow", "timed out", "Bbb:Servers:e-slow:Url");
+
+        slow.Fault = BbbFault.RedirectToHttps;
+        page.Fault = BbbFault.RedirectToMaintenancePage;
+        using var again = await admin.GetAsync("/api/meetings/servers".ToUri(), Cancellation);
+        servers = await ReadServersAsync(again);
+        AssertDiagnosis(
+            "e-slow",
+            $"redirects to https://{slow.Address.Authority}/bigbluebutton/",
+            "Set Bbb:Servers:e-slow:Url"
+        );
+        AssertDiagnosis("g-page", $"redirects to http://{page.Address.Authority}/maintenance", "bbb-conf --status");
+
+        void AssertDiagnosis(string server, string problem, string remedy)
+        {
+            Assert.Contains(problem, (string)servers[server]["problem"]!, StringComparison.Ordinal);
+            Assert.Contains(remedy, (string)servers[server]["remedy"]!, StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
+    public async Task Check_WithoutAToken_IsRefused()
+    {
+        using var anonymous = shared.CreateClient();
+
+        using var response = await anonymous.GetAsync("/api/meetings/servers".ToUri(), Cancellation);
+
+        Assert.Equal(HttpStatusCode.Unauthorized, response.StatusCode);
+    }
+
+    private static async Task<Dictionary<string, JsonNode>> ReadServersAsync(HttpResponseMessage response) =>
+        (await response.ReadJsonAsync())
+            .AsArray()
+            .ToDictionary(server => (string)server!["name"]!, server => server!, StringComparer.Ordinal);
+
+    private static IEnumerable<string> BuildServerSettings(string name, BbbDouble server, string secret) =>
+        [$"--Bbb:Servers:{name}:Url={server.Address}", $"--Bbb:Servers:{name}:Secret={secret}"];
+}

@@ -1,0 +1,38 @@
+using Actors.Api.Meetings;
+using Microsoft.AspNetCore.Http;
+
+namespace Actors.Api.Tests.Meetings;
+
+public sealed class VisitorCookieTests
+{
+    [Theory]
+    [InlineData("https", "__Host-actors-visitor=")]
+    [InlineData("http", "actors-visitor=")]
+    public void Cookie_OverHttps_CannotBeSetByASiblingDomain(string scheme, string name)
+    {
+        var http = new DefaultHttpContext { Request = { Scheme = scheme, Path = "/bbb/x/meeting/1/join/link/a" } };
+
+        var visitor = VisitorCookie.GetHash(http);
+
+        var cookie = http.Response.Headers.SetCookie.ToString();
+        Assert.StartsWith(name, cookie, StringComparison.Ordinal);
+        Assert.Contains("path=/;", cookie, StringComparison.Ordinal);
+        Assert.DoesNotContain("domain", cookie, StringComparison.OrdinalIgnoreCase);
+        Assert.Equal(scheme == "https", cookie.Contains("secure", StringComparison.Ordinal));
+
+        // The cookie yields the same visitor ID for the same link, and a different ID for another link.
+        Assert.Equal(visitor, VisitorCookie.GetHash(CreateRequestWithCookie("/bbb/x/meeting/1/join/link/a")));
+        Assert.NotEqual(visitor, VisitorCookie.GetHash(CreateRequestWithCookie("/bbb/x/meeting/1/join/link/b")));
+
+        DefaultHttpContext CreateRequestWithCookie(string path) =>
+            new()
+            {
+                Request =
+                {
+                    Scheme = scheme,
+                    Path = path,
+                    Headers = { Cookie = cookie.Split(';')[0] },
+                },
+            };
+    }
+}

@@ -1,0 +1,249 @@
+namespace Actors.Api.Tests.Permits;
+
+/// <summary>Tests the staff routes for dossiers, alerts, reports and schedules.</summary>
+[Collection(PermitCollection.Name)]
+public sealed class PermitStaffTests(PermitApi api)
+{
+    private static readonly DateOnly s_permitStart = new(2026, 1, 15);
+    private static readonly DateTimeOffset s_decisionTime = new(2026, 1, 6, 10, 0, 0, TimeSpan.Zero);
+
+    [Fact]
+    public async Task Dossier_WithInvalidFields_IsStoredAndListed()
+    {
+        var dossier = new SampleDossier().WithNumber(400_001).WithState("closed", s_decisionTime);
+        dossier.Json["ds_data"]!["champs_private"]![0]!["value"] = "2026-02-31";
+
+        var saved = await api.PutDossierAsync(dossier);
+
+        Assert.True((bool)saved["changed"]!);
+        Assert.Contains(
+            "n’est pas une date",
+            (string?)Assert.Single(saved["faults"]!.AsArray()),
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "123-400001",
+            (await api.GetJsonAsync("/api/dossiers?faulty=true&limit=1000"))["items"]!
+                .AsArray()
+                .Select(item => (string?)item!["dossier"])
+        );
+        Assert.Equal(1, (int)(await api.GetJsonAsync("/api/dossiers/problems?search=400001"))["total"]!);
+        var english = await api.GetJsonAsync("/api/dossiers/123-400001?language=en");
+        Assert.Equal(100, (int)english["alerts"]![0]!["code"]!);
+        Assert.Equal("accepted, permit start date missing", (string?)english["alerts"]![0]!["message"]);
+        Assert.EndsWith("is not a date", (string?)english["record"]!["faults"]![0], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Alerts_ArePaged_AndCanBeMarkedHandled()
+    {
+        foreach (var number in Enumerable.Range(400_100, 5))
+        {
+            var dossier = new SampleDossier()
+                .WithNumber(number)
+                .WithState("closed", s_decisionTime)
+                .WithDates(s_permitStart, s_permitStart.AddDays(-1));
+            dossier.Json["metadata"]!["group"]!["id"] = "13";
+            await api.PutDossierAsync(dossier);
+        }
+
+        var found = new List<string?>();
+        for (var next = ""; next is not null; )
+        {
+            var page = await api.GetJsonAsync($"/api/alerts?group=13&code=102&open=true&limit=2{next}");
+            found.AddRange(page["items"]!.AsArray().Select(item => (string?)item!["dossier"]));
+            next = page["cursor"] is { } cursor ? $"&after={cursor}" : null;
+        }
+
+        Assert.Equal(
+            ["123-400100", "123-400101", "123-400102", "123-400103", "123-400104"],
+            found.Order(StringComparer.Ordinal)
+        );
+        using var handled = await api.SendAsync(
+            HttpMethod.Patch,
+            "/api/alerts/123-400100/102",
+            """{"handled":true,"comment":"Relancé"}"""
+        );
+        Assert.Equal(
+            ("Relancé", true),
+            (
+                (string?)(await handled.ReadJsonAsync())["comment"],
+                (await api.GetJsonAsync("/api/dossiers/123-400100"))["alerts"]![0]!["handledAt"] is not null
+            )
+        );
+        var left = await api.GetJsonAsync(
+            "/api/alerts/search?group=13&code=102&open=true&handled=false&snoozed=false&sort=dossier&limit=1"
+        );
+        Assert.Equal((4, "123-400101"), ((int)left["total"]!, (string?)left["items"]![0]!["dossier"]));
+    }
+
+    [Theory]
+    [InlineData("/api/alerts/search?code=7")]
+    [InlineData("/api/alerts/search?sort=record")]
+    [InlineData("/api/dossiers/problems?limit=0")]
+    public async Task Search_WithAnInvalidParameter_IsRefused(string path)
+    {
+        using var response = await api.SendAsync(HttpMethod.Get, path);
+        await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
+    }
+
+    [Fact]
+    public async Task Import_ReportsTheOutcomeOfEachLine()
+    {
+        var lines = string.Join(
+            '\n',
+            new SampleDossier().WithNumber(400_201),
+            "",
+            "{",
+            """{"ds_key":7}""",
+            new SampleDossier().WithNumber(400_202),
+            new SampleDossier().WithNumber(400_201)
+        );
+
+        using var response = await api.SendAsync(
+            HttpMethod.Post,
+            "/api/dossiers/import",
+            lines,
+            "application/x-ndjson"
+        );
+
+        var report = await response.ReadJsonAsync();
+        Assert.Equal((2, 1, 2), ((int)report["saved"]!, (int)report["unchanged"]!, (int)report["refusedCount"]!));
+        Assert.Equal("""[{"line":6,"key":"123-400201","firstLine":1}]""", report["repeated"]!.ToJsonString());
+        Assert.Equal([3, 4], report["refused"]!.AsArray().Select(line => (int)line!["line"]!).Order());
+    }
+
+    [Theory]
+    [InlineData(400_211, "POST", "import", "windows-1252")]
+    [InlineData(400_212, "POST", "import", "utf-16")]
+    [InlineData(400_213, "PUT", "123-400213", "windows-1252")]
+    public async Task Dossier_InAnotherCharset_KeepsItsAccentedFields(
+        int number,
+        string method,
+        string path,
+        string charset
+    )
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Parse(method), $"/api/dossiers/{path}");
+        request.Content = HttpTestExtensions.CreateEncodedContent(
+            System.Text.RegularExpressions.Regex.Unescape(new SampleDossier().WithNumber(number).ToString()),
+            "application/json",
+            charset
+        );
+
+        using var response = await api.StaffClient.SendAsync(request, TestContext.Current.CancellationToken);
+
+        Assert.Equal("Ada", (string?)(await api.GetJsonAsync($"/api/dossiers/123-{number}"))["record"]!["firstName"]);
+    }
+
+    [Fact]
+    public async Task Download_RequiresAToken_AndAcceptsItAsABasicPassword()
+    {
+        using var browser = api.CreateClient();
+        using var challenged = await browser.GetAsync(
+            $"{PermitApi.LegacyRoutePrefix}/alerts/download".ToUri(),
+            TestContext.Current.CancellationToken
+        );
+        Assert.Equal(HttpStatusCode.Unauthorized, challenged.StatusCode);
+        Assert.Contains(challenged.Headers.WwwAuthenticate, challenge => challenge.Scheme == "Basic");
+
+        browser.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue(
+            "Basic",
+            Convert.ToBase64String(Encoding.UTF8.GetBytes($"anybody:{ApiFactory.AdminToken}"))
+        );
+        using var workbook = await browser.GetAsync(
+            $"{PermitApi.LegacyRoutePrefix}/alerts/download".ToUri(),
+            TestContext.Current.CancellationToken
+        );
+
+        Assert.Equal(HttpStatusCode.OK, workbook.StatusCode);
+        Assert.Equal(
+            "WIF_dossiers-en-souffrance.xlsx",
+            workbook.Content.Headers.ContentDisposition?.FileNameStar
+                ?? workbook.Content.Headers.ContentDisposition?.FileName
+        );
+        Assert.Equal(
+            "PK"u8.ToArray(),
+            (await workbook.Content.ReadAsByteArrayAsync(TestContext.Current.CancellationToken))[..2]
+        );
+    }
+
+    [Fact]
+    public async Task MonthlyReport_CanBeDownloadedWhenEmpty_ButNotForAnInvalidMonthOrGroup()
+    {
+        await api.PutDossierAsync(new SampleDossier().WithNumber(400_301).WithState("closed", s_decisionTime));
+
+        using var empty = await api.SendAsync(
+            HttpMethod.Get,
+            $"{PermitApi.LegacyRoutePrefix}/monthly-reports/2020/2/75/download"
+        );
+        Assert.Equal("WIF_2020-02_ud75.xlsx", empty.Content.Headers.ContentDisposition?.FileNameStar);
+        foreach (
+            var path in (string[])["2020/13/75", "2020/0/75", "x/1/75", "2020/1/999", "2199/1/75", "2020/1/%2e%2e"]
+        )
+        {
+            using var none = await api.SendAsync(
+                HttpMethod.Get,
+                $"{PermitApi.LegacyRoutePrefix}/monthly-reports/{path}/download"
+            );
+            Assert.Equal(HttpStatusCode.NotFound, none.StatusCode);
+        }
+    }
+
+    [Fact]
+    public async Task Schedule_CanBeRunOnDemand()
+    {
+        using var unknown = await api.SendAsync(HttpMethod.Post, "/api/schedules/nothing/run");
+        await unknown.ShouldBeProblemAsync(HttpStatusCode.NotFound, "schedule_unknown");
+
+        using var started = await api.SendAsync(HttpMethod.Post, "/api/schedules/validity-cleaning/run");
+
+        Assert.Equal(HttpStatusCode.Accepted, started.StatusCode);
+        var run = (string?)(await started.ReadJsonAsync())["run"];
+        await api.StaffClient.GetUntilAsync("/api/schedules", schedules =>
+        {
+            var cleaning = schedules.AsArray().Single(schedule => (string?)schedule!["name"] == "validity-cleaning")!;
+            return cleaning["runs"]!.AsArray().Any(one => (string?)one!["id"] == run && one["ended"] is not null);
+        });
+    }
+
+    [Theory]
+    [InlineData("PUT", "/api/dossiers/123-1", "{", HttpStatusCode.BadRequest, "malformed")]
+    [InlineData("PUT", "/api/dossiers/123-1", "{}", HttpStatusCode.BadRequest, "invalid")]
+    [InlineData("PUT", "/api/dossiers/123-1", """{"ds_key":"123-2"}""", HttpStatusCode.BadRequest, "invalid")]
+    [InlineData("GET", "/api/dossiers/123-999999", null, HttpStatusCode.NotFound, "dossier_unknown")]
+    [InlineData("GET", "/api/dossiers/%2e%2e%2fx", null, HttpStatusCode.NotFound, "dossier_unknown")]
+    [InlineData("DELETE", "/api/dossiers/123-999999", null, HttpStatusCode.NotFound, "dossier_unknown")]
+    [InlineData(
+        "POST",
+        "/api/dossiers/123-999999/certificate",
+        """{"campaign":"x"}""",
+        HttpStatusCode.NotFound,
+        "dossier_unknown"
+    )]
+    [InlineData("GET", "/api/alerts?code=7", null, HttpStatusCode.BadRequest, "invalid")]
+    [InlineData("GET", "/api/alerts?after=%00", null, HttpStatusCode.BadRequest, "invalid")]
+    [InlineData("GET", "/api/alerts?after=AAAA", null, HttpStatusCode.BadRequest, "invalid")]
+    [InlineData(
+        "PATCH",
+        "/api/alerts/123-999999/100",
+        """{"handled":true}""",
+        HttpStatusCode.NotFound,
+        "alert_unknown"
+    )]
+    [InlineData("PATCH", "/api/alerts/123-999999/7", """{"handled":true}""", HttpStatusCode.NotFound, "alert_unknown")]
+    [InlineData("GET", "/api/permits/reports?from=2026-13", null, HttpStatusCode.BadRequest, "invalid")]
+    [InlineData("GET", "/api/permits/reports?from=2000-01&until=2026-01", null, HttpStatusCode.BadRequest, "invalid")]
+    public async Task InvalidRequest_ReturnsAProblemCode(
+        string method,
+        string path,
+        string? body,
+        HttpStatusCode status,
+        string code
+    )
+    {
+        using var response = await api.SendAsync(new HttpMethod(method), path, body);
+
+        await response.ShouldBeProblemAsync(status, code);
+    }
+}

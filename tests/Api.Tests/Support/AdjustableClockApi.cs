@@ -1,0 +1,43 @@
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.TestHost;
+using Orleans.TestingHost;
+
+namespace Actors.Api.Tests.Support;
+
+/// <summary>An API fixture whose current time a test can move forward. Timers still run in real time.</summary>
+public class AdjustableClockApi : ApiFactory
+{
+    private readonly OffsetClock _clock = new();
+
+    public DateTimeOffset Now => _clock.GetUtcNow();
+
+    public void AdvanceClock(TimeSpan time) => _clock.Offset += time;
+
+    public void ResetClock() => _clock.Offset = TimeSpan.Zero;
+
+    /// <summary>
+    /// Advances the clock to the next multiple of <paramref name="period"/>. For example, a period of one day advances
+    /// it to midnight UTC. The test then has a whole period before the next boundary.
+    /// </summary>
+    public void AdvanceClockToNextMultipleOf(TimeSpan period) =>
+        AdvanceClock(period - TimeSpan.FromTicks(Now.Ticks % period.Ticks));
+
+    protected override void ConfigureWebHost(IWebHostBuilder builder)
+    {
+        base.ConfigureWebHost(builder);
+        builder.ConfigureTestServices(services =>
+        {
+            services.AddSingleton<TimeProvider>(_clock);
+            // Keep Orleans' background work on real time. With a clock that is hours ahead, Orleans would declare its
+            // own silo dead and end the process.
+            services.UseTimeProviderForBackgroundAreas(TimeProvider.System);
+        });
+    }
+
+    private sealed class OffsetClock : TimeProvider
+    {
+        public TimeSpan Offset { get; set; }
+
+        public override DateTimeOffset GetUtcNow() => base.GetUtcNow() + Offset;
+    }
+}

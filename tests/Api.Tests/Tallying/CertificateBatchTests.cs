@@ -1,0 +1,238 @@
+namespace Actors.Api.Tests.Tallying;
+
+/// <summary>Tests saving certificates in batches.</summary>
+public sealed class CertificateBatchTests(SharedApiFactory api)
+{
+    private const string CertificateUuid = "6f9619ff-8b86-d011-b42d-00c04fc964ff";
+
+    [Fact]
+    public async Task JsonArray_SavesValidRowsAndReportsInvalidOnes()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var own = Guid.NewGuid().ToString();
+
+        var report = await PostBatchAndReadReportAsync(
+            campaign,
+            "application/json; charset=utf-8",
+            $$$"""
+            [{"uuid":"{{{own}}}","data":{"name":"Ada"},"validity_end":"2200-01-01"},
+             {"data":{"name":7}}, {"uuid":"x"}, 5, {"data":[]}, {"validity_start":"soon"}]
+            """
+        );
+
+        Assert.Equal((2, 4, true), ((int)report["saved"]!, (int)report["refusedCount"]!, (bool)report["complete"]!));
+        Assert.Equal([1, 2], report["certificates"]!.AsArray().Select(line => (int)line!["line"]!));
+        Assert.Equal(own, (string?)report["certificates"]![0]!["uuid"]);
+        Assert.Equal([3, 4, 5, 6], report["refused"]!.AsArray().Select(line => (int)line!["line"]!));
+        Assert.All(report["refused"]!.AsArray(), line => Assert.False(string.IsNullOrEmpty((string?)line!["reason"])));
+        using var saved = await campaign.StaffClient.GetAsync(
+            $"/api/campaigns/{campaign.Slug}/certificates/{own}".ToUri(),
+            TestContext.Current.CancellationToken
+        );
+        Assert.Equal("Ada", (string?)(await saved.ReadJsonAsync())["data"]!["name"]);
+    }
+
+    [Fact]
+    public async Task JsonLines_WithOneMalformedLine_SavesTheOtherLines()
+    {
+        using var campaign = await api.NewCampaignAsync();
+
+        var report = await PostBatchAndReadReportAsync(
+            campaign,
+            "application/x-ndjson",
+            "{\"data\":{\"a\":\"1\"}}\n{\"data\":{\"a\":\"2\"}}\n{oops\n{\"data\":{}}\n \r\n" + new string('x', 200_000)
+        );
+
+        Assert.Equal([1, 2, 4], report["certificates"]!.AsArray().Select(line => (int)line!["line"]!));
+        Assert.Equal([3, 6], report["refused"]!.AsArray().Select(line => (int)line!["line"]!));
+    }
+
+    [Fact]
+    public async Task Csv_WithQuotesAndEmptyFields_IsRead()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var csv =
+            "\uFEFFuuid,data.name,data.note,metadata.seat,validity_end\r\n"
+            + $"{CertificateUuid},\"Lovelace, Ada\",\"two\r\nlines \"\"quoted\"\"\",12,2200-01-01\r\n"
+            + ",Grace,,,\r\n"
+            + "\r\n"
+            + "x,Bad,,,\r\n"
+            + "too,few\r\n";
+
+        var report = await PostBatchAndReadReportAsync(campaign, "text/csv", csv);
+
+        Assert.Equal([2, 4], report["certificates"]!.AsArray().Select(line => (int)line!["line"]!));
+        Assert.Equal([6, 7], report["refused"]!.AsArray().Select(line => (int)line!["line"]!));
+        using var saved = await campaign.StaffClient.GetAsync(
+            $"/api/campaigns/{campaign.Slug}/certificates/{CertificateUuid}".ToUri(),
+            TestContext.Current.CancellationToken
+        );
+        var certificate = await saved.ReadJsonAsync();
+        Assert.Equal(
+            ("Lovelace, Ada", "two\r\nlines \"quoted\"", "12"),
+            (
+                (string)certificate["data"]!["name"]!,
+                (string)certificate["data"]!["note"]!,
+                (string)certificate["metadata"]!["seat"]!
+            )
+        );
+    }
+
+    [Fact]
+    public async Task Csv_WithUuids_IsIdempotent()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var csv =
+            "uuid;data.name\n" + string.Join('\n', Enumerable.Range(0, 500).Select(i => $"{Guid.NewGuid()};Guest {i}"));
+
+        var first = await PostBatchAndReadReportAsync(campaign, "text/csv", csv);
+        var again = await PostBatchAndReadReportAsync(campaign, "text/csv", csv);
+
+        Assert.Equal(500, (int)first["saved"]!);
+        Assert.Equal(first["certificates"]!.ToJsonString(), again["certificates"]!.ToJsonString());
+    }
+
+    [Fact]
+    public async Task Csv_WithARepeatedUuid_KeepsTheLastRowAndReportsTheOthers()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var id = Guid.NewGuid();
+
+        var report = await PostBatchAndReadReportAsync(
+            campaign,
+            "text/csv",
+            "uuid,data.name\n" + string.Join('\n', Enumerable.Range(2, 99).Select(line => $"{id},Line {line}"))
+        );
+
+        Assert.Equal((1, "Line 100"), ((int)report["saved"]!, await GetAttendeeNameAsync(campaign, id)));
+        Assert.Equal(
+            Enumerable.Range(2, 98).Select(line => (line, 100)),
+            report["replaced"]!.AsArray().Select(line => ((int)line!["line"]!, (int)line["byLine"]!))
+        );
+    }
+
+    [Theory]
+    [InlineData("text/csv", "windows-1252", "Zoé d’Œuf à 5 €")]
+    [InlineData("text/csv; charset=ISO-8859-1", "windows-1252", "d’Été")]
+    [InlineData("text/csv; charset=ISO-8859-1", "utf-8", "Zoé")]
+    [InlineData("text/csv; charset=\"cp1251\"", "windows-1251", "Королёв")]
+    [InlineData("text/csv; charset=shift_jis", "shift_jis", "山田")]
+    [InlineData("text/csv", "utf-16", "Королёв")]
+    [InlineData("application/x-ndjson", "utf-8", "Zoé")]
+    [InlineData("application/x-ndjson", "utf-16BE", "Zoé")]
+    [InlineData("application/x-ndjson", "windows-1252", "Conceição")]
+    [InlineData("application/json", "windows-1252", "Größe")]
+    public async Task Text_InAnotherCharset_IsDecodedCorrectly(string type, string charset, string name)
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var id = Guid.NewGuid();
+        var row = $$$"""{"uuid":"{{{id}}}","data":{"name":"{{{name}}}"}}""";
+
+        await PostBatchAndReadReportAsync(
+            campaign,
+            type,
+            type switch
+            {
+                "application/json" => $"[{row}]",
+                "application/x-ndjson" => row,
+                _ => $"UUID \tData.name\r\n{id}\t{name}",
+            },
+            charset
+        );
+
+        Assert.Equal(name, await GetAttendeeNameAsync(campaign, id));
+    }
+
+    [Theory]
+    [InlineData("text/csv", "windows-1251", "Королёв")]
+    [InlineData("text/csv", "windows-1250", "Wałęsa")]
+    [InlineData("text/csv", "macintosh", "René")]
+    [InlineData("text/csv", "macintosh", "Émilie")]
+    [InlineData("text/csv", "macintosh", "Jürgen")]
+    [InlineData("text/csv", "windows-1250", "Łukasz")]
+    [InlineData("text/csv", "windows-1250", "Michał")]
+    [InlineData("text/csv", "ibm850", "René")]
+    [InlineData("text/csv; charset=utf-8", "windows-1252", "René")]
+    public async Task Csv_WithAnUndecodableLine_RejectsOnlyThatLine(string type, string charset, string name)
+    {
+        using var campaign = await api.NewCampaignAsync();
+
+        var report = await PostBatchAndReadReportAsync(campaign, type, $"data.name\nAda\n{name}\nGrace", charset);
+
+        Assert.Equal(
+            (2, 3, Charset.UnreadableMessage.English),
+            ((int)report["saved"]!, (int)report["refused"]![0]!["line"]!, (string?)report["refused"]![0]!["reason"])
+        );
+    }
+
+    [Theory]
+    [InlineData("application/json", "{", HttpStatusCode.BadRequest, "malformed")]
+    [InlineData("application/json", "", HttpStatusCode.BadRequest, "malformed")]
+    [InlineData("text/csv", "", HttpStatusCode.BadRequest, "malformed")]
+    [InlineData("text/csv", "name,uuid\n", HttpStatusCode.BadRequest, "malformed")]
+    [InlineData("text/csv", "uuid,uuid\n", HttpStatusCode.BadRequest, "malformed")]
+    [InlineData("text/csv", "uuid\n\"open", HttpStatusCode.BadRequest, "malformed")]
+    [InlineData("text/plain", "uuid\n", HttpStatusCode.UnsupportedMediaType, "unsupported_type")]
+    public async Task Body_MalformedOrUnsupported_ReturnsAProblem(
+        string type,
+        string body,
+        HttpStatusCode status,
+        string code
+    )
+    {
+        using var campaign = await api.NewCampaignAsync();
+        using var response = await PostBatchAsync(campaign, type, body);
+        await response.ShouldBeProblemAsync(status, code);
+    }
+
+    [Fact]
+    public async Task UnknownCampaign_ReturnsNotFound()
+    {
+        using var client = api.CreateClientWithToken();
+        using var response = await client.PostAsync(
+            "/api/campaigns/none/certificates".ToUri(),
+            TallyCampaign.CreateJsonContent("[]"),
+            TestContext.Current.CancellationToken
+        );
+        await response.ShouldBeProblemAsync(HttpStatusCode.NotFound, "campaign_unknown");
+    }
+
+    private static async Task<JsonNode> PostBatchAndReadReportAsync(TallyCampaign campaign, string type, string body)
+    {
+        using var response = await PostBatchAsync(campaign, type, body);
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        return await response.ReadJsonAsync();
+    }
+
+    private static Task<HttpResponseMessage> PostBatchAsync(TallyCampaign campaign, string type, string body) =>
+        campaign.StaffClient.PostAsync(
+            $"/api/campaigns/{campaign.Slug}/certificates".ToUri(),
+            TallyCampaign.CreateJsonContent(body, type),
+            TestContext.Current.CancellationToken
+        );
+
+    private static async Task<JsonNode> PostBatchAndReadReportAsync(
+        TallyCampaign campaign,
+        string type,
+        string body,
+        string charset
+    )
+    {
+        using var content = HttpTestExtensions.CreateEncodedContent(body, type, charset);
+        using var response = await campaign.StaffClient.PostAsync(
+            $"/api/campaigns/{campaign.Slug}/certificates".ToUri(),
+            content,
+            TestContext.Current.CancellationToken
+        );
+        return await response.EnsureSuccessStatusCode().ReadJsonAsync();
+    }
+
+    private static async Task<string?> GetAttendeeNameAsync(TallyCampaign campaign, Guid id)
+    {
+        using var saved = await campaign.StaffClient.GetAsync(
+            $"/api/campaigns/{campaign.Slug}/certificates/{id}".ToUri(),
+            TestContext.Current.CancellationToken
+        );
+        return (string?)(await saved.ReadJsonAsync())["data"]?["name"];
+    }
+}

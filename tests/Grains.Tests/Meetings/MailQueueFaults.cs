@@ -1,0 +1,39 @@
+namespace Actors.Grains.Tests.Meetings;
+
+/// <summary>Injects failures into the mail queue.</summary>
+internal sealed class MailQueueFaults
+{
+    /// <summary>Whether enqueuing fails without storing the mail.</summary>
+    public bool ShouldFailEnqueue { get; set; }
+
+    /// <summary>Whether a mail is stored but then reported as failed.</summary>
+    public bool ShouldFailAfterStoring { get; set; }
+
+    /// <summary>Replaces the mail store with the fault-injecting one.</summary>
+    public void Install(IServiceCollection services) =>
+        services.AddSingleton<MailStore>(provider => new Store(provider.GetRequiredService<Tables>(), this));
+
+    private sealed class Store(Tables tables, MailQueueFaults faults) : MailStore(tables)
+    {
+        public override async ValueTask<bool> EnqueueAsync(
+            string id,
+            byte[] payload,
+            DateTimeOffset dueAt,
+            CancellationToken cancellationToken
+        )
+        {
+            ThrowIf(faults.ShouldFailEnqueue);
+            var isNew = await base.EnqueueAsync(id, payload, dueAt, cancellationToken);
+            ThrowIf(faults.ShouldFailAfterStoring);
+            return isNew;
+        }
+
+        private static void ThrowIf(bool fails)
+        {
+            if (fails)
+            {
+                throw new DependencyUnavailableException("No space left on device.");
+            }
+        }
+    }
+}

@@ -1,0 +1,119 @@
+using System.Collections.Concurrent;
+
+namespace Actors.Grains.Tests.Tallying;
+
+/// <summary>Injects failures into the scan log, the certificate store and grain state storage.</summary>
+internal sealed class StorageFaults : StorageInterceptor
+{
+    /// <summary>Whether appending to the log fails.</summary>
+    public bool ShouldFailLogAppend { get; set; }
+
+    /// <summary>Whether an append is committed but then reported as failed.</summary>
+    public bool ShouldFailAfterLogAppend { get; set; }
+
+    /// <summary>The number of upcoming log reads that fail.</summary>
+    public int LogReadsToFail { get; set; }
+
+    /// <summary>Whether looking up an event fails.</summary>
+    public bool ShouldFailLogLookup { get; set; }
+
+    /// <summary>The ID of a certificate whose reads fail.</summary>
+    public Guid? UnreadableCertificateId { get; set; }
+
+    /// <summary>The name of a grain state whose reads and writes fail.</summary>
+    public string? StateNameToFail { get; set; }
+
+    /// <summary>The name of a grain state whose writes are committed but then reported as failed.</summary>
+    public string? StateNameToFailAfterWrite { get; set; }
+
+    /// <summary>The cutoff time passed to each <c>DeleteBeforeAsync</c> call on the scan log, from all silos.</summary>
+    public ConcurrentQueue<DateTimeOffset> LogDeletionCutoffs { get; } = new();
+
+    /// <summary>Wraps the registered stores with the fault-injecting ones.</summary>
+    public new void Install(IServiceCollection services)
+    {
+        services.AddSingleton<ITallyLog>(new FaultyLog(GetRegisteredInstance<ITallyLog>(services), this));
+        services.AddSingleton<CertificateStore>(provider =>
+            ActivatorUtilities.CreateInstance<FaultyCertificateStore>(provider, this)
+        );
+        base.Install(services);
+    }
+
+    protected override void BeforeAccess(string state, bool writes) => ThrowIf(state == StateNameToFail);
+
+    protected override void AfterWrite(string state) => ThrowIf(state == StateNameToFailAfterWrite);
+
+    private static T GetRegisteredInstance<T>(IServiceCollection services) =>
+        (T)services.Last(service => service.ServiceType == typeof(T)).ImplementationInstance!;
+
+    private static void ThrowIf(bool fails)
+    {
+        if (fails)
+        {
+            throw new DependencyUnavailableException("No space left on device.");
+        }
+    }
+
+    private sealed class FaultyLog(ITallyLog log, StorageFaults faults) : ITallyLog
+    {
+        public async Task<long?> AppendAsync(TallyRow row)
+        {
+            ThrowIf(faults.ShouldFailLogAppend);
+            var position = await log.AppendAsync(row);
+            ThrowIf(faults.ShouldFailAfterLogAppend);
+            return position;
+        }
+
+        public Task<TallyRow?> FindAsync(Guid eventId)
+        {
+            ThrowIf(faults.ShouldFailLogLookup);
+            return log.FindAsync(eventId);
+        }
+
+        public Task SaveLastSyncAsync(Guid reader, DateTimeOffset at) => log.SaveLastSyncAsync(reader, at);
+
+        public Task<DateTimeOffset?> FindLastSyncAsync(Guid reader) => log.FindLastSyncAsync(reader);
+
+        public Task<EventPage> ReadAsync(string campaign, long after, int limit, CancellationToken cancellationToken)
+        {
+            var fails = faults.LogReadsToFail > 0;
+            if (fails)
+            {
+                faults.LogReadsToFail--;
+            }
+
+            ThrowIf(fails);
+            return log.ReadAsync(campaign, after, limit, cancellationToken);
+        }
+
+        public Task<ConflictPage> ReadConflictsAsync(
+            string campaign,
+            long after,
+            int limit,
+            TimeSpan lateAfter,
+            Guid? certificate = null
+        ) => log.ReadConflictsAsync(campaign, after, limit, lateAfter, certificate);
+
+        public Task<long> FindCursorBeforeNewestAsync(string campaign, long after, int newest) =>
+            log.FindCursorBeforeNewestAsync(campaign, after, newest);
+
+        public Task<long> GetLastPositionAsync(CancellationToken cancellationToken) =>
+            log.GetLastPositionAsync(cancellationToken);
+
+        public Task<long> DeleteBeforeAsync(DateTimeOffset before, CancellationToken cancellationToken)
+        {
+            faults.LogDeletionCutoffs.Enqueue(before);
+            return log.DeleteBeforeAsync(before, cancellationToken);
+        }
+    }
+
+    private sealed class FaultyCertificateStore(Tables tables, TimeProvider time, StorageFaults faults)
+        : CertificateStore(tables, time)
+    {
+        public override Task<StoredCertificate> FindAsync(Guid certificate)
+        {
+            ThrowIf(certificate == faults.UnreadableCertificateId);
+            return base.FindAsync(certificate);
+        }
+    }
+}
