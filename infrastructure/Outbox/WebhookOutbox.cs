@@ -19,7 +19,8 @@ public static class WebhookOutbox
                 INSERT INTO webhook_delivery (hook, id, type, at, body)
                   SELECT webhook.id, item.id, item.type, item.at, item.body
                   FROM webhook CROSS JOIN {tables.JsonRowsSql("@events", "id text, type text, at bigint, body text")}
-                  WHERE webhook.events || ' {WebhookEvent.TestType}' LIKE '%' || item.type || '%' AND {condition}
+                  WHERE ' ' || webhook.events || ' {WebhookEvent.TestType} ' LIKE '% ' || item.type || ' %'
+                    AND {condition}
                   ON CONFLICT DO NOTHING;
                 """;
 }

@@ -1,4 +1,5 @@
 using Actors.Api.Webhooks;
+using Actors.Outbox;
 using Actors.Webhooks;
 
 namespace Actors.Api.StaffConsole.Webhooks;
@@ -15,7 +16,8 @@ internal static class WebhookTexts
             WebhookEventTypes.MeetingEnded => state.L("Meeting ended"),
             WebhookEventTypes.MessageFailed => state.L("Message failed"),
             WebhookEventTypes.AlertOpened => state.L("Alert opened"),
-            _ => state.PageLanguage.P("webhook event", "Test"),
+            WebhookEvent.TestType => state.PageLanguage.P("webhook event", "Test"),
+            _ => type,
         };
 
     public static (string Tone, string Text) DescribeStatus(this ConsoleState state, WebhookInfo hook) =>

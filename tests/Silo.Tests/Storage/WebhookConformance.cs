@@ -21,7 +21,7 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
         var print = new PrintLogEntry(Guid.NewGuid(), Guid.NewGuid(), Member: null, "hall", Now, 1);
         await Storage.GetService<PrintLog>().AddAsync(print with { Id = Guid.NewGuid() }, Cancellation);
         await AddWebhookAsync("prints", WebhookEventTypes.Printed);
-        await AddWebhookAsync("alerts", WebhookEventTypes.AlertOpened);
+        await AddWebhookAsync("alerts", $"{WebhookEventTypes.Printed}_twice {WebhookEventTypes.AlertOpened}");
 
         foreach (var code in (AlertCode[])[AlertCode.TooLong, AlertCode.EndMissing])
         {
