@@ -6,4 +6,19 @@ namespace Actors.Api.Importing;
 /// <param name="Headers">
 /// The column headers that are recognised as this field, separated by commas, best match first.
 /// </param>
-public sealed record ImportField(string Name, LocalizableText Label, string Headers, bool IsDate = false);
+public sealed record ImportField(string Name, LocalizableText Label, string Headers, bool IsDate = false)
+{
+    /// <summary>The field's header in the attendance export, if it differs from <see cref="Label"/>.</summary>
+    internal LocalizableText? ExportHeader { get; init; }
+
+    /// <summary>
+    /// Returns the headers that are recognised as this field, best match first: <see cref="Headers"/>, and then the
+    /// label and the export header in every language.
+    /// </summary>
+    internal IEnumerable<string> GetKnownHeaders()
+    {
+        LocalizableText[] labels = [Label, ExportHeader ?? Label];
+        var translations = labels.SelectMany(label => Languages.All.Select(language => language.Translate(label)));
+        return Headers.Split(',').Union(translations, StringComparer.Ordinal);
+    }
+}

@@ -27,7 +27,7 @@ public sealed record ImportResult(ImportTable Table, IReadOnlyList<ImportRow> Ro
                 var options = new WorksheetOptions { FrozenRows = 1 };
                 options.Column(2).Width = 70;
                 await book.StartWorksheetAsync(
-                    language.P("worksheet name", "Rejected rows"),
+                    SheetNames.Create(language.P("worksheet name", "Rejected rows")),
                     options,
                     cancellationToken
                 );

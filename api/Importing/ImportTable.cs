@@ -178,7 +178,7 @@ public sealed partial record ImportTable(
             field => field,
             field =>
                 field
-                    .Headers.Split(',')
+                    .GetKnownHeaders()
                     .Select(name => keys.IndexOf(NormalizeHeader(name)) + 1)
                     .FirstOrDefault(taken.Add)
         );

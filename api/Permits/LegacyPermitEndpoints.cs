@@ -66,8 +66,9 @@ internal static class LegacyPermitEndpoints
     )
     {
         var open = permits.OpenAlertsAsync(caller, cancellationToken).SelectMany(page => page);
+        var language = http.GetDocumentLanguage(PermitLanguage.TranslationArea);
         return Results.Stream(
-            output => AlertWorkbook.WriteAsync(open, http.GetStaffLanguage(), output, cancellationToken),
+            output => AlertWorkbook.WriteAsync(open, language, output, cancellationToken),
             Workbook.ContentType,
             AlertWorkbook.FileName
         );
@@ -109,8 +110,9 @@ internal static class LegacyPermitEndpoints
         }
 
         var report = await permits.GetReportAsync(caller, group, reportMonth, cancellationToken);
+        var language = http.GetDocumentLanguage(PermitLanguage.TranslationArea);
         return Results.Stream(
-            output => ReportWorkbook.WriteAsync(report, http.GetStaffLanguage(), output, cancellationToken),
+            output => ReportWorkbook.WriteAsync(report, language, output, cancellationToken),
             Workbook.ContentType,
             ReportWorkbook.GetFileName(report.Report)
         );

@@ -39,7 +39,7 @@ internal static class MailPreviewEndpoint
             );
         }
 
-        var language = http.GetLanguage("permit");
+        var language = http.GetDocumentLanguage("permit");
         var mail = templates.Render(kind.Name, kind.CreateExampleValues(language), language);
         http.Response.Headers.ContentSecurityPolicy = ContentSecurityPolicy;
         return format == "html"

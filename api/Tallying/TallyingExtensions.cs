@@ -23,6 +23,7 @@ internal static class TallyingExtensions
         services.AddSingleton<TallySync>();
         services.AddSingleton<PeerService>();
         services.AddSingleton<PollCache>();
+        services.AddSingleton<AttendanceExportLimiter>();
         services.AddSingleton<AttendanceService>();
         services.AddSingleton<ReaderService>();
         services.AddSingleton<TallyService>();

@@ -41,20 +41,19 @@ internal static class AttendeeLists
     {
         var certificates = Enumerable.Range(0, size).Select(_ => Guid.NewGuid()).ToArray();
         await MeasureAsync(door, $"import of {size:N0} tickets", () => ImportAsync(door, certificates));
-        await MeasureAsync(door, "first page, requested as the import ends", () => GetAsync(door, "certificates"));
+        await MeasureRequestAsync(door, "first page, requested as the import ends", "certificates");
         await MeasureAsync(door, "a scan of every ticket", () => Task.Run(() => ScanAll(door, certificates)));
-        await MeasureAsync(door, "first page, requested as the scans end", () => GetAsync(door, "certificates"));
+        await MeasureRequestAsync(door, "first page, requested as the scans end", "certificates");
         await door.RestartAsync();
-        await MeasureAsync(door, "first page after a restart", () => GetAsync(door, "certificates"));
+        await MeasureRequestAsync(door, "first page after a restart", "certificates");
         foreach (var query in s_queries)
         {
-            await MeasureAsync(door, query, () => GetAsync(door, $"certificates?{query}"));
+            await MeasureRequestAsync(door, query, $"certificates?{query}");
         }
 
-        await MeasureAsync(door, "totals", () => GetAsync(door, "attendance"));
-        await MeasureAsync(door, "export as a workbook", () => GetAsync(door, "attendance.xlsx"));
-        byte[] csv = [];
-        await MeasureAsync(door, "export as CSV", async () => csv = await GetAsync(door, "attendance.csv"));
+        await MeasureRequestAsync(door, "totals", "attendance");
+        await MeasureRequestAsync(door, "export as a workbook", "attendance.xlsx");
+        var csv = await MeasureRequestAsync(door, "export as CSV", "attendance.csv");
         Console.WriteLine($"the CSV file has {csv.AsSpan().Count((byte)'\n') - 1:N0} attendees");
     }
 
@@ -95,15 +94,34 @@ internal static class AttendeeLists
         );
     }
 
-    /// <summary>Requests a route of the campaign, and retries while the attendee list is being updated.</summary>
-    private static async Task<byte[]> GetAsync(TallyBenchFixture door, string route)
+    /// <summary>
+    /// Measures a request for a route of the campaign. It retries while the attendee list is being updated, and prints
+    /// how many 503 responses the measured time includes.
+    /// </summary>
+    private static async Task<byte[]> MeasureRequestAsync(TallyBenchFixture door, string label, string route)
     {
-        while (true)
+        byte[] body = [];
+        var unavailableCount = 0;
+        await MeasureAsync(door, label, GetWithRetriesAsync);
+        if (unavailableCount > 0)
         {
-            using var response = await door.Client.GetAsync($"{CampaignPath}/{route}");
-            if (response.StatusCode != HttpStatusCode.ServiceUnavailable)
+            Console.WriteLine($"  503 responses before it succeeded: {unavailableCount:N0}");
+        }
+
+        return body;
+
+        async Task GetWithRetriesAsync()
+        {
+            while (true)
             {
-                return await response.EnsureSuccessStatusCode().Content.ReadAsByteArrayAsync();
+                using var response = await door.Client.GetAsync($"{CampaignPath}/{route}");
+                if (response.StatusCode != HttpStatusCode.ServiceUnavailable)
+                {
+                    body = await response.EnsureSuccessStatusCode().Content.ReadAsByteArrayAsync();
+                    return;
+                }
+
+                unavailableCount++;
             }
         }
     }

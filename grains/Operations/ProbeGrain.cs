@@ -50,10 +50,13 @@ internal sealed class ProbeGrain(
         catch (Exception exception) when (exception is IOException or OperationCanceledException)
         {
             var server = $"{mail.Host}:{mail.EffectivePort}";
+            var isTimeout = exception is OperationCanceledException;
             return Findings.Create(
                 ProcessName,
                 Error,
-                Translatable("The connection to {server} failed.", server),
+                isTimeout
+                    ? Translatable("{server} did not respond within {seconds} s.", server, s_timeout.TotalSeconds)
+                    : Translatable("The connection to {server} failed.", server),
                 exception.InnerException switch
                 {
                     MailKit.Security.AuthenticationException or MailKit.ServiceNotAuthenticatedException =>
@@ -61,7 +64,7 @@ internal sealed class ProbeGrain(
                     MailKit.Security.SslHandshakeException or NotSupportedException => s_encryptionRemedy,
                     _ => s_connectionRemedy,
                 },
-                exception is IOException ? exception.Message : $"no response within {s_timeout.TotalSeconds} s"
+                isTimeout ? null : exception.Message
             );
         }
     }

@@ -10,7 +10,7 @@ namespace Actors;
 public sealed class TimeConverter : JsonConverter<DateTimeOffset?>
 {
     public static readonly LocalizableText FormatHint = Translatable(
-        "A time is ISO 8601, such as 2027-07-01T10:00:00+02:00."
+        "Use ISO 8601 for times, such as 2027-07-01T10:00:00+02:00."
     );
 
     private TimeZoneInfo Zone { get; init; } = TimeZoneInfo.Utc;

@@ -13,9 +13,9 @@ internal static class LanguageCulture
         culture.NumberFormat.NumberDecimalSeparator = language.P("decimal separator", ".");
 
         var dates = culture.DateTimeFormat;
-        dates.ShortDatePattern = language.P(".NET format of a short date", "d MMM yyyy");
-        dates.LongDatePattern = language.P(".NET format of a long date", "dddd d MMMM yyyy");
-        dates.ShortTimePattern = language.P(".NET format of a time", "HH:mm");
+        dates.ShortDatePattern = GetPattern(language, TranslatableIn(".NET format of a short date", "d MMM yyyy"));
+        dates.LongDatePattern = GetPattern(language, TranslatableIn(".NET format of a long date", "dddd d MMMM yyyy"));
+        dates.ShortTimePattern = GetPattern(language, TranslatableIn(".NET format of a time", "HH:mm"));
 
         var days = language.P("day names", "Sunday,Monday,Tuesday,Wednesday,Thursday,Friday,Saturday").Split(',');
         if (days.Length == 7)
@@ -43,6 +43,21 @@ internal static class LanguageCulture
         }
 
         return CultureInfo.ReadOnly(culture);
+    }
+
+    /// <summary>Translates a date or time pattern. Returns the English pattern if the translation is invalid.</summary>
+    private static string GetPattern(Language language, LocalizableText pattern)
+    {
+        var translated = language.Translate(pattern);
+        try
+        {
+            _ = DateTimeOffset.UnixEpoch.ToString(translated, CultureInfo.InvariantCulture);
+            return translated;
+        }
+        catch (FormatException)
+        {
+            return pattern.English;
+        }
     }
 
     /// <summary>

@@ -10,6 +10,7 @@ namespace Actors.Api.Tallying;
 /// <summary>The attendance export: one row per attendee who checked in, one column per certificate field.</summary>
 internal sealed class AttendanceFile(
     CheckedInSnapshot attendees,
+    IDisposable lease,
     TimeZoneInfo zone,
     Language language,
     List<(bool IsData, string Key)> fields
@@ -22,34 +23,50 @@ internal sealed class AttendanceFile(
             AttendanceLabels.GetFieldLabel(Attendee.NameField, language),
             language.L("First entry ({timeZone})", zone.Id),
             language.P("export column", "Gate"),
-            language.P("export column", "Status"),
+            language.Translate(AttendanceLabels.StatusHeader),
             .. fields.Select(column => AttendanceLabels.GetFieldLabel(column.Key, language)),
             "uuid",
         ];
 
     /// <summary>Creates the export, reading the attendance list once to determine its columns.</summary>
+    /// <returns>A file that holds a lease of <paramref name="limiter"/> until it is disposed.</returns>
     public static async Task<AttendanceFile> CreateAsync(
         AttendanceStore store,
+        AttendanceExportLimiter limiter,
         string slug,
         TimeZoneInfo zone,
         Language language,
         CancellationToken cancellationToken
     )
     {
-        var attendees = await store.GetCheckedInAsync(slug, cancellationToken);
+        var lease = await limiter.AcquireAsync(cancellationToken);
+        CheckedInSnapshot? attendees = null;
         try
         {
+            attendees = await store.GetCheckedInAsync(slug, cancellationToken);
             var fields = ListFields(attendees, cancellationToken);
-            return new AttendanceFile(attendees, zone, language, fields);
+            return new AttendanceFile(attendees, lease, zone, language, fields);
         }
         catch
         {
-            attendees.Dispose();
+            attendees?.Dispose();
+            lease.Dispose();
             throw;
         }
     }
 
-    public void Dispose() => attendees.Dispose();
+    /// <summary>Returns the language's CSV delimiter, or a comma if its catalog has an unusable one.</summary>
+    public static string GetCsvDelimiter(Language language)
+    {
+        var delimiter = language.P("CSV delimiter", ",");
+        return delimiter is ";" or "\t" ? delimiter : ",";
+    }
+
+    public void Dispose()
+    {
+        attendees.Dispose();
+        lease.Dispose();
+    }
 
     /// <summary>
     /// Writes a CSV file for Excel, in UTF-8 with a byte order mark. The delimiter depends on the language.
@@ -59,7 +76,7 @@ internal sealed class AttendanceFile(
     {
         var format = new CsvConfiguration(CultureInfo.InvariantCulture)
         {
-            Delimiter = language.P("CSV delimiter", ","),
+            Delimiter = GetCsvDelimiter(language),
             ShouldQuote = static _ => true,
         };
         await using var csv = new CsvWriter(new StreamWriter(output, Encoding.UTF8, leaveOpen: true), format);
@@ -95,7 +112,7 @@ internal sealed class AttendanceFile(
                     sheet.Column(column).Width = 28;
                 }
 
-                var sheetName = language.P("worksheet name", "Attendance");
+                var sheetName = SheetNames.Create(language.P("worksheet name", "Attendance"));
                 await book.StartWorksheetAsync(sheetName, sheet, cancellationToken);
                 await book.AddRowAsync(
                     Array.ConvertAll(Header, name => Workbook.CreateTextCell(name, title)),

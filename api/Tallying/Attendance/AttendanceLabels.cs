@@ -3,10 +3,14 @@ namespace Actors.Api.Tallying;
 /// <summary>Localised labels shared by the console and the attendance export.</summary>
 internal static class AttendanceLabels
 {
+    public static LocalizableText NameHeader { get; } = TranslatableIn("attendee field", "Name");
+
+    public static LocalizableText StatusHeader { get; } = TranslatableIn("export column", "Status");
+
     public static string GetFieldLabel(string key, Language language) =>
         key switch
         {
-            Attendee.NameField => language.P("attendee field", "Name"),
+            Attendee.NameField => language.Translate(NameHeader),
             Attendee.EmailField => language.L("Email"),
             Attendee.ReferenceField => language.L("Ticket number"),
             _ => key,

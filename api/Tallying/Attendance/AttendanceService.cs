@@ -7,6 +7,7 @@ internal sealed class AttendanceService(
     IGrainFactory grains,
     AttendanceStore store,
     AttendanceIndex index,
+    AttendanceExportLimiter exportLimiter,
     CertificateStore certificates,
     CertificateSecrets secrets,
     PollCache cache,
@@ -98,17 +99,38 @@ internal sealed class AttendanceService(
 
     /// <summary>Prepares the attendance export. It is audited because it contains personal data.</summary>
     /// <returns>A file that the caller must dispose.</returns>
-    public Task<AttendanceFile> ExportAttendanceAsync(
+    public async Task<AttendanceFile> ExportAttendanceAsync(
         Caller caller,
         string slug,
         Language language,
         CancellationToken cancellationToken
-    ) => audit.DoAsync(caller, Scopes.TallyRead, slug, async () =>
+    )
+    {
+        AttendanceFile? file = null;
+        try
         {
-            await EnsureCampaignExistsAsync(slug);
-            await WaitForCurrentListsAsync(slug, options.Value.AttendeeListTimeout, cancellationToken);
-            return await AttendanceFile.CreateAsync(store, slug, organisation.Zone, language, cancellationToken);
-        });
+            return await audit.DoAsync(caller, Scopes.TallyRead, slug, async () =>
+            {
+                await EnsureCampaignExistsAsync(slug);
+                await WaitForCurrentListsAsync(slug, options.Value.AttendeeListTimeout, cancellationToken);
+                file = await AttendanceFile.CreateAsync(
+                    store,
+                    exportLimiter,
+                    slug,
+                    organisation.Zone,
+                    language,
+                    cancellationToken
+                );
+                return file;
+            });
+        }
+        catch
+        {
+            // Writing the audit event can fail after the file was created. Its lease would then never be released.
+            file?.Dispose();
+            throw;
+        }
+    }
 
     /// <summary>
     /// Returns the attendee who holds a certificate. If the certificate was replaced, the result has the attendee's
@@ -252,7 +274,7 @@ internal sealed class AttendanceService(
         caller.EnsureScope(Scopes.TallyRead);
         await EnsureCampaignExistsAsync(slug);
 
-        // A console page does not wait. It shows that the list is being updated, and polls again.
+        // A console page makes one attempt per poll. Meanwhile, it shows that the list is being updated.
         var timeout = caller.IsConsole ? TimeSpan.Zero : options.Value.AttendeeListTimeout;
         return await cache.ReadAsync(
             caller,
@@ -267,8 +289,8 @@ internal sealed class AttendanceService(
     }
 
     /// <summary>
-    /// Waits until the lists of attendees and conflicts are up to date. A small backlog is indexed right away. A large
-    /// one is left to the background job.
+    /// Waits until the lists of attendees and conflicts are up to date. Each attempt indexes a bounded part of the
+    /// backlog, unless the background job is already doing so. There is one attempt even if the timeout is zero.
     /// </summary>
     /// <exception cref="ProblemException">The lists are still incomplete after the timeout.</exception>
     private async Task WaitForCurrentListsAsync(string slug, TimeSpan timeout, CancellationToken cancellationToken)

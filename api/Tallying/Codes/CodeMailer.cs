@@ -32,7 +32,7 @@ internal sealed class CodeMailer(
                     $"the email of ticket {new MaskedUuid(mail.Holder.Id)}",
                     exception
                 );
-                var reason = $"The email could not be queued ({exception.GetType().Name}).";
+                var reason = $"{CodeMail.NotQueuedErrorPrefix} ({exception.GetType().Name}).";
                 await mails.MarkFailedAsync(mail, reason, cancellationToken);
             }
         }

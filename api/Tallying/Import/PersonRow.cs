@@ -15,7 +15,10 @@ internal sealed class PersonRow
             + "full name, nom complet, nom et prénom, prénom et nom, nom prénom, prénom nom, "
             + "last name, surname, family name, nom de famille, nom, name, data.name, фио, фамилия, "
             + "nom acheteur, nom payeur, invoice address name"
-    );
+    )
+    {
+        ExportHeader = AttendanceLabels.NameHeader,
+    };
 
     private static readonly ImportField s_firstName = new(
         "firstName",
@@ -54,7 +57,10 @@ internal sealed class PersonRow
         Translatable("Order status"),
         "attendee status, void status, approval status, supprimé, statut du billet, statut du participant, "
             + "order status, statut de la commande, annulé, cancelled, canceled, status, statut, état"
-    );
+    )
+    {
+        ExportHeader = AttendanceLabels.StatusHeader,
+    };
 
     private static readonly ImportField s_validityStart = new(
         "validityStart",

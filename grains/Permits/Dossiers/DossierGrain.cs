@@ -263,14 +263,14 @@ internal sealed partial class DossierGrain(
 
     private async Task<SaveCertificateStatus> SaveCertificateAsync(DossierCertificate certificate, Permit permit)
     {
-        // The labels are signed as part of the QR code and cannot be translated later. Use the default language.
-        var language = organisation.Value.DefaultLanguage;
+        // These keys and the date format are a signed data format, so they are not translated. The scanner and the
+        // attendee list find the holder's name by its keys.
         ImmutableArray<TextPair> data =
         [
-            new(language.P("permit QR code", "Permit"), $"{permit.Number}"),
-            new(language.P("permit QR code", "First name"), permit.FirstName),
-            new(language.P("permit QR code", "Last name"), permit.LastName),
-            new(language.P("permit QR code", "Born"), language.FormatDate(permit.BirthDate)),
+            new("Autorisation", $"{permit.Number}"),
+            new("Prénom", permit.FirstName),
+            new("Nom", permit.LastName),
+            new("Naissance", $"{permit.BirthDate:dd/MM/yyyy}"),
         ];
         var command = new SaveCertificate(
             certificate.Campaign,

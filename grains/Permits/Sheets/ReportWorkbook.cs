@@ -36,12 +36,15 @@ public static class ReportWorkbook
     )
     {
         var styles = new ReportStyles(book);
-        var summaryName = language.P("permit workbook", "{month} - Summary", FormatMonth(report));
+        var summaryName = SheetNames.Create(language.P("permit workbook", "{month} - Summary", FormatMonth(report)));
         var linksName = language.P("permit workbook", "{month} - Refused", FormatMonth(report));
-        await summary.WriteAsync(book, styles, SheetNames.Create(summaryName), cancellationToken);
+        await summary.WriteAsync(book, styles, summaryName, cancellationToken);
+
+        // Worksheet names must be unique, but two long translations can be equal after truncation.
+        var firstNumber = summaryName.Equals(SheetNames.Create(linksName), StringComparison.OrdinalIgnoreCase) ? 2 : 1;
         foreach (var (index, keys) in report.Refused.Keys.Chunk(Workbook.MaxRows - FirstLinkRow).Index())
         {
-            var name = SheetNames.Create(linksName, index + 1);
+            var name = SheetNames.Create(linksName, firstNumber + index);
             await WriteRefusedDossiersSheetAsync(book, styles, name, keys, language, cancellationToken);
         }
     }

@@ -18,8 +18,8 @@ public sealed class AttendanceIndex(
 )
 {
     /// <summary>
-    /// The most scans and certificate changes that <see cref="TryCatchUpAsync"/> indexes. A larger backlog is left to
-    /// the background job.
+    /// The most scans and certificate changes that <see cref="TryCatchUpAsync"/> always indexes itself. It works on a
+    /// larger backlog only while nothing else does.
     /// </summary>
     internal const int MaxCatchUpBacklog = 2_000;
 
@@ -36,16 +36,24 @@ public sealed class AttendanceIndex(
 
     private readonly ConcurrentDictionary<string, SemaphoreSlim> _campaignLocks = new(StringComparer.Ordinal);
 
+    /// <summary>The cursor of each campaign with a large backlog, when a query last looked at it.</summary>
+    private readonly ConcurrentDictionary<string, AttendanceCursor> _lastSeenCursors = new(StringComparer.Ordinal);
+
     /// <summary>
-    /// Brings the campaign's lists of attendees and conflicts up to date, unless the backlog is large.
+    /// Brings the campaign's lists of attendees and conflicts up to date, or does a bounded part of that work.
     /// </summary>
+    /// <remarks>
+    /// A large backlog is left to the background job as long as the cursor moves between calls, because two writers
+    /// would discard each other's batches. The cursor stands still while the job is paused, and during an upgrade in
+    /// which no silo runs the job yet.
+    /// </remarks>
     /// <param name="campaign">The slug of an existing campaign.</param>
     /// <param name="lateAfter">
     /// A duplicate scan counts as a conflict if it was uploaded more than this long after it was made.
     /// </param>
     /// <returns>
-    /// True if the lists reflect everything that was stored before the call. False if they are too far behind, and must
-    /// not be shown until the background job has caught up.
+    /// True if the lists reflect everything that was stored before the call. False if they are still behind and must
+    /// not be shown. In that case, call this method again later.
     /// </returns>
     public async Task<bool> TryCatchUpAsync(string campaign, TimeSpan lateAfter, CancellationToken cancellationToken)
     {
@@ -57,8 +65,9 @@ public sealed class AttendanceIndex(
             MaxCatchUpBacklog + 1,
             cancellationToken
         );
-        if (pending > MaxCatchUpBacklog)
+        if (pending > MaxCatchUpBacklog && _lastSeenCursors.TryGetValue(campaign, out var seen) && seen != cursor)
         {
+            _lastSeenCursors[campaign] = cursor;
             return false;
         }
 
@@ -66,6 +75,16 @@ public sealed class AttendanceIndex(
         for (var batch = 0; !isCurrent && batch < MaxCatchUpBatches; batch++)
         {
             isCurrent = await IndexNextBatchAsync(update, lateAfter, cancellationToken);
+        }
+
+        if (isCurrent)
+        {
+            _lastSeenCursors.TryRemove(campaign, out _);
+        }
+        else
+        {
+            // The next call must not mistake this call's progress for the work of the background job.
+            _lastSeenCursors[campaign] = await GetIndexedPositionsAsync(update, cancellationToken);
         }
 
         return isCurrent;

@@ -27,8 +27,14 @@ internal sealed class AttendanceIndexer(
     {
         var startedAt = Time.GetTimestamp();
         var head = await backlog.GetNewestPositionsAsync(cancellationToken);
-        if (await _burstDetector.IsBurstAsync(head.Position, cancellationToken) || head == _indexedPositions)
+        if (await _burstDetector.IsBurstAsync(head.Position, cancellationToken))
         {
+            return;
+        }
+
+        if (head == _indexedPositions)
+        {
+            _burstDetector.AllowNextPause();
             return;
         }
 
@@ -41,8 +47,11 @@ internal sealed class AttendanceIndexer(
         if (campaigns.Count == 0)
         {
             _indexedPositions = head;
+            _burstDetector.AllowNextPause();
             return;
         }
+
+        var continuesEarlierRun = _updates.Count > 0;
 
         // Index one batch per campaign in turn, so that a large or failing campaign does not delay the others. Stop
         // after one interval, so that the next run can pick up other campaigns that have changed.
@@ -61,6 +70,13 @@ internal sealed class AttendanceIndexer(
             && Time.GetElapsedTime(startedAt) < Interval
             && !await _burstDetector.IsBurstAsync(head.Position, cancellationToken)
         );
+
+        // An update ignores the scans that arrive after it starts. So the backlog counts as cleared only if all updates
+        // started and ended in this run. A failing campaign is ignored, or it would prevent every later pause.
+        if (!continuesEarlierRun && _updates.Count == 0)
+        {
+            _burstDetector.AllowNextPause();
+        }
 
         calls.GetCountOrThrow();
     }

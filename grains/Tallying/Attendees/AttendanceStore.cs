@@ -124,7 +124,7 @@ public sealed class AttendanceStore(Tables tables)
     /// <summary>Returns the attendees who have checked in, with their data and metadata.</summary>
     /// <returns>A snapshot that the caller must dispose.</returns>
     public Task<CheckedInSnapshot> GetCheckedInAsync(string campaign, CancellationToken cancellationToken) =>
-        CheckedInSnapshot.CreateAsync(tables, campaign, cancellationToken);
+        CheckedInSnapshot.CreateAsync(tables, campaign, CheckedInSnapshot.CreateTemporaryFile, cancellationToken);
 
     public async Task<Attendance> GetAttendanceAsync(string campaign, CancellationToken cancellationToken)
     {

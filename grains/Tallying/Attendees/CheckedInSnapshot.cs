@@ -19,15 +19,11 @@ public sealed class CheckedInSnapshot : IDisposable
     private readonly Dictionary<Guid, FieldsLocation> _locations;
     private readonly FileStream _file;
 
-    private CheckedInSnapshot(ImmutableArray<CheckIn> checkIns)
+    private CheckedInSnapshot(ImmutableArray<CheckIn> checkIns, Func<FileStream> createFile)
     {
         _checkIns = checkIns;
         _locations = checkIns.ToDictionary(checkIn => checkIn.Certificate, _ => default(FieldsLocation));
-
-        // Delete the file while it is open, so that no personal data is left behind if the process is killed.
-        var path = Path.Combine(Path.GetTempPath(), $"actors-export-{Guid.NewGuid():N}");
-        _file = OwnerOnlyFile.Open(path, FileShare.Delete);
-        File.Delete(path);
+        _file = createFile();
     }
 
     /// <summary>Streams the attendees. It can be called more than once.</summary>
@@ -57,9 +53,23 @@ public sealed class CheckedInSnapshot : IDisposable
 
     public void Dispose() => _file.Dispose();
 
+    /// <summary>Creates an unbuffered file that only this process can reach, and that is gone once closed.</summary>
+    internal static FileStream CreateTemporaryFile()
+    {
+        // Delete the file while it is open, so that no personal data is left behind if the process is killed.
+        var path = Path.Combine(Path.GetTempPath(), $"actors-export-{Guid.NewGuid():N}");
+        var file = OwnerOnlyFile.Open(path, FileShare.Delete);
+        File.Delete(path);
+        return file;
+    }
+
+    /// <summary>
+    /// Takes a snapshot. The whole file is written here, so a full disk fails an export before its response starts.
+    /// </summary>
     internal static async Task<CheckedInSnapshot> CreateAsync(
         Tables tables,
         string campaign,
+        Func<FileStream> createFile,
         CancellationToken cancellationToken
     )
     {
@@ -72,7 +82,7 @@ public sealed class CheckedInSnapshot : IDisposable
             new { campaign },
             cancellationToken
         );
-        var snapshot = new CheckedInSnapshot(checkIns);
+        var snapshot = new CheckedInSnapshot(checkIns, createFile);
         try
         {
             await snapshot.CopyFieldsAsync(tables, campaign, cancellationToken);

@@ -15,10 +15,14 @@ internal sealed class ScanBurstDetector(AttendanceBacklog backlog, TimeProvider 
     private static readonly TimeSpan s_maxSamplePeriod = TimeSpan.FromSeconds(10);
 
     private Sample? _previousSample;
+    private bool _isHighRate;
+
+    /// <summary>When the first burst since the last <see cref="AllowNextPause"/> started.</summary>
     private long? _burstStartedAt;
 
     /// <summary>
-    /// How long a burst can pause indexing. After this time, indexing resumes even if the scan rate is still high.
+    /// How long a burst can pause indexing, counted from its start. A dip in the scan rate does not restart this time.
+    /// Afterwards, indexing continues at any scan rate until <see cref="AllowNextPause"/> takes effect.
     /// </summary>
     public static TimeSpan MaxDuration { get; } = TimeSpan.FromMinutes(1);
 
@@ -34,14 +38,30 @@ internal sealed class ScanBurstDetector(AttendanceBacklog backlog, TimeProvider 
             var threshold = (int)(
                 MinBurstScansPerSecond * Math.Min(period.TotalSeconds, s_maxSamplePeriod.TotalSeconds)
             );
-            var isHighRate =
+            _isHighRate =
                 position != _previousSample.Position
                 && await backlog.CountScansAsync(_previousSample.Position, threshold, cancellationToken) == threshold;
-            _burstStartedAt = isHighRate ? _burstStartedAt ?? now : null;
+            if (_isHighRate)
+            {
+                _burstStartedAt ??= now;
+            }
+
             _previousSample = new Sample(now, position);
         }
 
-        return _burstStartedAt is { } startedAt && time.GetElapsedTime(startedAt, now) < MaxDuration;
+        return _isHighRate && _burstStartedAt is { } startedAt && time.GetElapsedTime(startedAt, now) < MaxDuration;
+    }
+
+    /// <summary>
+    /// Lets the next burst pause indexing again. Call this only when the backlog has been cleared. It has no effect
+    /// while the scan rate is still high, so that a long busy period pauses indexing only once.
+    /// </summary>
+    public void AllowNextPause()
+    {
+        if (!_isHighRate)
+        {
+            _burstStartedAt = null;
+        }
     }
 
     private sealed record Sample(long Timestamp, long Position);

@@ -7,6 +7,7 @@ namespace Actors.Api.Tests.StaffConsole;
 public sealed class ComponentTests(ConsoleHost host)
 {
     private readonly List<string> _rows = [.. Enumerable.Range(10, 21).Select(number => $"row {number}")];
+    private bool _isLoadFailing;
 
     [Fact]
     public async Task ActionButton_WithAConfirmationPrompt_RunsOnlyAfterConfirmation()
@@ -138,6 +139,24 @@ public sealed class ComponentTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task DataTable_WhenLoadingFails_KeepsItsRowsOnlyForTheSameQuery()
+    {
+        await using var page = await RenderTableAsync();
+
+        _isLoadFailing = true;
+        await page.RefreshAsync();
+        Assert.Equal(_rows.Take(20), page.GetTexts("tbody tr"));
+
+        await page.FillAsync("Search", "17");
+        Assert.Empty(page.GetTexts("tbody tr"));
+        Assert.False(page.ShowsText("Nothing matches."));
+
+        _isLoadFailing = false;
+        await page.RefreshAsync();
+        Assert.Equal(["row 17"], page.GetTexts("tbody tr"));
+    }
+
+    [Fact]
     public async Task BarChart_WithAZeroValue_DrawsNoBarForIt()
     {
         IReadOnlyList<(string Name, long Value)> bars = [("Mon", 1_200), ("Tue", 0), ("Wed", 3)];
@@ -150,6 +169,11 @@ public sealed class ComponentTests(ConsoleHost host)
         page.ShouldShow("highest: 1,200");
     }
 
+    private Task<ListPage<string>> LoadRowsAsync(ListQuery query) =>
+        _isLoadFailing
+            ? Task.FromException<ListPage<string>>(new TimeoutException())
+            : Task.FromResult(_rows.Page(query, row => row, ("name", row => row)));
+
     private Task<ConsolePage> RenderTableAsync() =>
         host.RenderAsync<DataTable<string>>(table =>
             table
@@ -157,7 +181,7 @@ public sealed class ComponentTests(ConsoleHost host)
                 .Add(x => x.Search, "Name")
                 .Add(x => x.Empty, "No rows yet.")
                 .Add(x => x.Key, row => row)
-                .Add(x => x.Load, query => Task.FromResult(_rows.Page(query, row => row, ("name", row => row))))
+                .Add(x => x.Load, LoadRowsAsync)
                 .Add<Column<string>>(
                     x => x.Columns,
                     column =>

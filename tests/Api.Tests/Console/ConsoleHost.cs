@@ -111,6 +111,10 @@ public sealed class ConsoleHost : IAsyncLifetime, ICollectionFixture<ConsoleHost
         return await browser.GetStringAsync(SessionService.SignInPath.ToUri(), Cancellation);
     }
 
+    internal Task FreezeAttendeeListAsync(string campaign) => _api.FreezeAttendeeListAsync(campaign);
+
+    internal Task UnfreezeAttendeeListAsync() => _api.UnfreezeAttendeeListAsync();
+
     internal Task<SampleData> GetSampleDataAsync() => _sampleData ??= SampleData.CreateAsync(this);
 
     internal Task<JsonNode> GetAsync(string path) => SendAsync(HttpMethod.Get, path, body: null);

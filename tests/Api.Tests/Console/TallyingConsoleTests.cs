@@ -85,6 +85,26 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task LivePage_WhileTheAttendeeListIsBehind_StillShowsTheOccupancyAndGates()
+    {
+        await host.FreezeAttendeeListAsync("behind");
+        try
+        {
+            var campaign = await SampleCampaign.CreateAsync(host, "behind");
+            await campaign.ScanAsync();
+
+            await using var page = await host.OpenPageAsync("/console/campaigns/behind");
+
+            await page.RefreshUntilAsync(() => page.ShowsText("By gate") && page.GetDefinitionValue("Inside") == "1");
+            Assert.Equal("–", page.GetDefinitionValue("Came"));
+        }
+        finally
+        {
+            await host.UnfreezeAttendeeListAsync();
+        }
+    }
+
+    [Fact]
     public async Task Conflict_MarkedAsResolved_IsClosed()
     {
         var campaign = await SampleCampaign.CreateAsync(host, "conflict");

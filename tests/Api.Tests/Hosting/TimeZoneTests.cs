@@ -29,7 +29,7 @@ public sealed class TimeZoneTests
         foreach (var (route, member, more, shownBy) in cases)
         {
             Assert.Contains(
-                $"{member}. A time is ISO 8601",
+                $"{member}. Use ISO 8601 for times",
                 await SendAsync(route, $$"""{"{{member}}":"01/07/2127 10:00",{{more}}}"""),
                 StringComparison.Ordinal
             );

@@ -22,6 +22,22 @@ public sealed class MailPreviewTests(SharedApiFactory api)
     }
 
     [Theory]
+    [InlineData("", "Subject: Erreur sur votre")]
+    [InlineData("&language=en", "Subject: Error in your")]
+    public async Task Preview_FollowsTheQuery_ButNotTheBrowsersLanguage(string query, string expected)
+    {
+        using var client = api.CreateClientWithToken();
+        client.DefaultRequestHeaders.AcceptLanguage.ParseAdd("de");
+
+        var mail = await client.GetStringAsync(
+            $"/api/mails/alert-103/preview?format=text{query}".ToUri(),
+            Cancellation
+        );
+
+        Assert.StartsWith(expected, mail, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("alert-104/preview", HttpStatusCode.NotFound, "alert-103")]
     [InlineData("..%2Falert-103/preview", HttpStatusCode.NotFound, "alert-103")]
     [InlineData("alert-103/preview?format=pdf", HttpStatusCode.BadRequest, "html or text")]

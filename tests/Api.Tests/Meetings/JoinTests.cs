@@ -98,7 +98,7 @@ public sealed class JoinTests(MeetingApi api)
         using var browser = await api.RequestJoinLinkAsync(meeting["join_user_url"]!);
 
         Assert.Contains(
-            "not_before. A time is ISO 8601",
+            "not_before. Use ISO 8601 for times",
             await ambiguousDate.Content.ReadAsStringAsync(Cancellation),
             StringComparison.Ordinal
         );

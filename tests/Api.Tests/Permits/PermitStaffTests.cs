@@ -1,3 +1,5 @@
+using System.IO.Compression;
+
 namespace Actors.Api.Tests.Permits;
 
 /// <summary>Tests the staff routes for dossiers, alerts, reports and schedules.</summary>
@@ -166,6 +168,26 @@ public sealed class PermitStaffTests(PermitApi api)
             "PK"u8.ToArray(),
             (await workbook.Content.ReadAsByteArrayAsync(TestContext.Current.CancellationToken))[..2]
         );
+    }
+
+    [Theory]
+    [InlineData("", false)]
+    [InlineData("?language=en", true)]
+    public async Task Download_FollowsTheQuery_ButNotTheBrowsersLanguage(string query, bool isEnglish)
+    {
+        var cancellation = TestContext.Current.CancellationToken;
+        using var browser = api.CreateClientWithToken();
+        browser.DefaultRequestHeaders.AcceptLanguage.ParseAdd("en");
+
+        var file = await browser.GetByteArrayAsync(
+            $"{PermitApi.LegacyRoutePrefix}/alerts/download{query}".ToUri(),
+            cancellation
+        );
+
+        await using var archive = new ZipArchive(new MemoryStream(file));
+        using var reader = new StreamReader(await archive.GetEntry("xl/workbook.xml")!.OpenAsync(cancellation));
+        var sheetList = await reader.ReadToEndAsync(cancellation);
+        Assert.Equal(isEnglish, sheetList.Contains("Open alerts", StringComparison.Ordinal));
     }
 
     [Fact]

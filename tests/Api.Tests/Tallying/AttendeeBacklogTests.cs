@@ -7,13 +7,12 @@ public sealed class AttendeeBacklogTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task AttendeeListsAndExports_WithALargeIndexBacklog_WaitForTheIndexerOrReturn503()
+    public async Task AttendeeListsAndExports_WithALargeIndexBacklog_CatchUpOrReturn503()
     {
         await using var api = new TallyApi { Settings = { ["Tally:AttendeeListTimeout"] = "00:00:00" } };
         using var campaign = await api.NewCampaignAsync();
         var path = $"/api/campaigns/{campaign.Slug}";
-        // Keep the background job from reducing the backlog.
-        await api.RejectInsertsAsync("tally_person");
+        await api.FreezeAttendeeListAsync(campaign.Slug);
         await api.ExecuteSqlAsync(
             $"""
             WITH RECURSIVE numbers (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM numbers WHERE n < {BacklogSize})
@@ -33,7 +32,7 @@ public sealed class AttendeeBacklogTests
         }
 
         api.Services.GetRequiredService<IOptions<TallyingOptions>>().Value.AttendeeListTimeout = Poll.Timeout;
-        await api.StopRejectingInsertsAsync("tally_person");
+        await api.UnfreezeAttendeeListAsync();
 
         var list = await campaign.StaffClient.GetFromJsonAsync<JsonNode>($"{path}/certificates", Cancellation);
         Assert.Equal(BacklogSize, (int)list!["total"]!);

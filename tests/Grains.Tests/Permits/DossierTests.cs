@@ -118,6 +118,22 @@ public sealed class DossierTests
     }
 
     [Fact]
+    public async Task PermitQrCode_WithAnotherPublicLanguage_KeepsItsDataKeys()
+    {
+        await using var world = await PermitWorld.StartAsync(language: "de");
+        var dossier = new SampleDossier()
+            .WithState("closed", world.Now)
+            .WithDates(s_firstOfJanuary, s_firstOfJanuary.AddDays(300));
+        await world.SaveDossierAsync(dossier);
+        await world.Cluster.Grains.GetCampaignGrain("permits").SaveAsync("Permis");
+
+        var issued = await world.GetDossierGrain(dossier).IssueCertificateAsync("permits");
+
+        var certificate = await world.Cluster.Grains.GetCertificateGrain(issued.Certificate!.Id).GetAsync();
+        Assert.Equal("Autorisation Prénom Nom Naissance", string.Join(' ', certificate!.Data.Select(pair => pair.Key)));
+    }
+
+    [Fact]
     public async Task IssuePermitQrCode_InAnUnknownCampaign_KeepsTheExistingQrCode()
     {
         await using var world = await PermitWorld.StartAsync();

@@ -27,7 +27,8 @@ internal sealed class PermitWorld : IAsyncDisposable
     public static async Task<PermitWorld> StartAsync(
         Action<PermitOptions>? configure = null,
         bool usesKinto = false,
-        StorageInterceptor? storage = null
+        StorageInterceptor? storage = null,
+        string? language = null
     )
     {
         var (mails, source) = (new RecordedMails(), new ScriptedDossierSource());
@@ -40,6 +41,11 @@ internal sealed class PermitWorld : IAsyncDisposable
                 services.AddSingleton(Options.Create(settings));
                 services.AddSingleton<IPermitMailer>(mails);
                 storage?.Install(services);
+                if (language is not null)
+                {
+                    services.AddSingleton(Options.Create(new PublicOptions { Language = language }));
+                }
+
                 if (!usesKinto)
                 {
                     services.AddSingleton<IDossierSource>(source);

@@ -90,13 +90,35 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
     }
 
     [Fact]
-    public async Task TryCatchUp_LargeBacklog_IndexesNothingAndReturnsFalse()
+    public async Task TryCatchUp_LargeBacklog_IndexesAPartUnlessTheJobIsMakingProgress()
     {
-        await SaveCertificatesAsync(AttendanceIndex.MaxCatchUpBacklog + 1);
+        const int ScanCount = 3_500;
+        await SaveCertificateAsync(Guid.NewGuid());
+        await UpdateIndexAsync(Index);
+        await Task.WhenAll(Enumerable.Range(0, ScanCount).Select(_ => ScanAsync(Guid.NewGuid(), TallyEventType.Seen)));
 
         Assert.False(await Index.TryCatchUpAsync("expo", TimeSpan.Zero, Cancellation));
+        Assert.InRange(await CountPendingScansAsync(), 1, ScanCount - 1);
 
-        Assert.Equal(0, (await Store.GetAttendanceAsync("expo", Cancellation)).People);
+        var jobUpdate = await Index.StartUpdateAsync("expo", Cancellation);
+        await Index.IndexNextBatchAsync(jobUpdate, TimeSpan.Zero, Cancellation);
+        var leftByJob = await CountPendingScansAsync();
+        Assert.False(await Index.TryCatchUpAsync("expo", TimeSpan.Zero, Cancellation));
+        Assert.Equal(leftByJob, await CountPendingScansAsync());
+
+        // The job has stopped, so the queries finish the work.
+        Assert.False(await Index.TryCatchUpAsync("expo", TimeSpan.Zero, Cancellation));
+        Assert.True(await Index.TryCatchUpAsync("expo", TimeSpan.Zero, Cancellation));
+        Assert.Equal(0, await CountPendingScansAsync());
+
+        ValueTask<long> CountPendingScansAsync() =>
+            Storage
+                .GetService<Tables>()
+                .FindAsync<long>(
+                    "SELECT count(*) FROM tally_event WHERE id > (SELECT place FROM tally_person_cursor)",
+                    parameters: null,
+                    Cancellation
+                );
     }
 
     [Fact]
@@ -144,7 +166,7 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
     }
 
     [Fact]
-    public async Task IsBurst_HighScanRate_IsTrueForALimitedTime()
+    public async Task IsBurst_HighScanRateWithDips_IsTrueForALimitedTimeUntilTheBacklogIsCleared()
     {
         var backlog = Storage.GetService<AttendanceBacklog>();
         var bursts = new ScanBurstDetector(backlog, Storage.Clock);
@@ -155,11 +177,20 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
 
         Assert.False(await IsBurstAfterAsync(BurstSize - 1, quarterSecond));
         Assert.True(await IsBurstAfterAsync(BurstSize, quarterSecond));
-        Assert.False(await IsBurstAfterAsync(scans: 0, quarterSecond));
+
+        // A dip in the rate does not restart the time limit.
+        Assert.False(await IsBurstAfterAsync(scans: 0, ScanBurstDetector.MaxDuration - 2 * quarterSecond));
         Assert.True(await IsBurstAfterAsync(BurstSize, quarterSecond));
-        Assert.False(
-            await IsBurstAfterAsync(10 * ScanBurstDetector.MinBurstScansPerSecond, ScanBurstDetector.MaxDuration)
-        );
+        Assert.False(await IsBurstAfterAsync(BurstSize, quarterSecond));
+        Assert.False(await IsBurstAfterAsync(scans: 0, quarterSecond));
+        Assert.False(await IsBurstAfterAsync(BurstSize, quarterSecond));
+
+        // The next pause needs both a cleared backlog and a low rate.
+        bursts.AllowNextPause();
+        Assert.False(await IsBurstAfterAsync(BurstSize, quarterSecond));
+        Assert.False(await IsBurstAfterAsync(scans: 0, quarterSecond));
+        bursts.AllowNextPause();
+        Assert.True(await IsBurstAfterAsync(BurstSize, quarterSecond));
 
         async Task<bool> IsBurstAfterAsync(int scans, TimeSpan period)
         {
@@ -186,6 +217,33 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
         var attendees = snapshot.Read(Cancellation).ToList();
         Assert.Equal(["Émile", "Zoé"], attendees.Select(attendee => attendee.Name));
         Assert.All(attendees, attendee => Assert.Equal(new TextPair("seat", "A 12"), Assert.Single(attendee.Metadata)));
+    }
+
+    [Fact]
+    public async Task Export_DiskIsFull_FailsAsAnOutageBeforeAnythingIsRead()
+    {
+        await ScanAsync(await SaveCertificateAsync(Guid.NewGuid()), TallyEventType.Seen);
+        await UpdateIndexAsync(Index);
+        await using var file = new FullDiskFile();
+
+        var exception = await Assert.ThrowsAsync<IOException>(() =>
+            CheckedInSnapshot.CreateAsync(Storage.GetService<Tables>(), "expo", () => file, Cancellation)
+        );
+
+        Assert.True(Failures.IsDependencyUnavailable(exception));
+        Assert.False(file.CanWrite, "The file must be closed, so that its space is freed.");
+    }
+
+    [Fact]
+    public void Export_TemporaryFile_IsPrivateAndAlreadyDeleted()
+    {
+        using var file = CheckedInSnapshot.CreateTemporaryFile();
+
+        Assert.False(File.Exists(file.Name));
+        if (!OperatingSystem.IsWindows())
+        {
+            Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(file.SafeFileHandle));
+        }
     }
 
     [Fact]

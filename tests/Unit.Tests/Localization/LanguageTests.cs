@@ -86,6 +86,19 @@ public sealed class LanguageTests
         );
     }
 
+    [Theory]
+    [InlineData("d 'de MMM", "3 Mar 2027")]
+    [InlineData("d MMM %", "3 Mar 2027")]
+    [InlineData("d 'de' MMM", "3 de Mar")]
+    public void FormatDate_UsesTheCatalogsPattern_OnlyIfItIsValid(string pattern, string expected)
+    {
+        using var catalog = new StringReader(
+            $"msgctxt \".NET format of a short date\"\nmsgid \"d MMM yyyy\"\nmsgstr \"{pattern}\""
+        );
+
+        Assert.Equal(expected, new Language("es", catalog).FormatDate(new DateOnly(2027, 3, 3)));
+    }
+
     [Fact]
     public void EveryCatalog_HasItsOwnNameAndValidDateFormats()
     {

@@ -29,8 +29,14 @@ const call = new RegExp(String.raw`(?<![\w$])(${Object.keys(functions).join('|')
 const literal = String.raw`"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'`;
 const literals = new RegExp(String.raw`^(?:${literal})(?:\s*\+\s*(?:${literal}))*$`);
 const token = new RegExp(String.raw`${literal}|\x60(?:[^\x60\\]|\\.)*\x60|[()[\]{},]`, 'g');
-const liquidFilter = new RegExp(String.raw`(${literal})\s*\|\s*translate\b`, 'g');
-const htmlText = /<(\w+)\s[^>]*?\bdata-text\b[^>]*>([^<]*)<\/\1\s*>|\bdata-label="([^"]*)"/g;
+const liquidArguments = String.raw`(?:${literal}|[^|}%"'])*`;
+const liquidFilter = new RegExp(
+  String.raw`(${literal})\s*\|\s*translate\b(?:\s*:(${liquidArguments}))?`,
+  'g',
+);
+/** Matches a start tag with `data-text`. It captures the content only if that is text without child elements. */
+const htmlText = /<(\w+)\s[^>]*?\bdata-text(?![\w-])[^>]*>(?:(?<text>[^<]*)<\/\1\s*>)?/g;
+const htmlLabel = /\bdata-label="(?<text>[^"]*)"/g;
 
 /** Returns the distinct placeholders of a text, such as `{name}`. */
 export const findPlaceholders = (/** @type {string} */ text) => [
@@ -74,30 +80,49 @@ export function extractAll(root) {
  */
 export function extract(file, source) {
   const locate = (/** @type {number} */ index) => ({ file, line: source.slice(0, index).split('\n').length });
-  if (file.includes('/Templates/')) {
-    const messages = [...source.matchAll(liquidFilter)].map((match) => ({
-      english: parseLiterals(match[1] ?? ''),
-      ...locate(match.index),
-    }));
-    return { messages, problems: [] };
-  }
-  if (file.endsWith('.html')) {
-    const messages = [...source.matchAll(htmlText)].map((match) => ({
-      english: parseHtmlText(match[2] ?? match[3] ?? ''),
-      ...locate(match.index),
-    }));
-    return {
-      messages: messages.filter((message) => message.english !== ''),
-      problems: messages
-        .filter((message) => message.english === '')
-        .map(({ line }) => ({
-          file,
-          line,
-          text: 'An element with data-text must contain its English text.',
-        })),
-    };
-  }
+  if (file.includes('/Templates/')) return extractLiquid(source, locate);
+  if (file.endsWith('.html')) return extractHtml(source, locate);
   return extractCalls(source, locate);
+}
+
+/**
+ * @param {string} source
+ * @param {(index: number) => { file: string, line: number }} locate
+ * @returns {Extraction}
+ */
+function extractLiquid(source, locate) {
+  /** @type {Extraction} */
+  const result = { messages: [], problems: [] };
+  for (const match of source.matchAll(liquidFilter)) {
+    const location = locate(match.index);
+    const message = { english: parseLiterals(match[1] ?? ''), ...location };
+    result.messages.push(message);
+    const problem = checkValues(message, splitArguments(`(${match[2] ?? ''})`, 1));
+    if (problem) result.problems.push({ ...location, text: problem });
+  }
+  return result;
+}
+
+/**
+ * @param {string} source
+ * @param {(index: number) => { file: string, line: number }} locate
+ * @returns {Extraction}
+ */
+function extractHtml(source, locate) {
+  /** @type {Extraction} */
+  const result = { messages: [], problems: [] };
+  const matches = [...source.matchAll(htmlText), ...source.matchAll(htmlLabel)];
+  for (const match of matches.sort((first, second) => first.index - second.index)) {
+    const location = locate(match.index);
+    const english = parseHtmlText(match.groups?.['text'] ?? '');
+    if (english === '') {
+      const text = 'data-text and data-label need an English text, without child elements.';
+      result.problems.push({ ...location, text });
+    } else {
+      result.messages.push({ english, ...location });
+    }
+  }
+  return result;
 }
 
 /**
@@ -134,7 +159,8 @@ function extractCalls(source, locate) {
 }
 
 /**
- * Checks that a call supplies the values of its placeholders: by position in C#, and as an object in TypeScript.
+ * Checks that a call supplies the values of its placeholders: by position in C# and Liquid, and as an object in
+ * TypeScript.
  * @param {Message} message
  * @param {string[]} args The arguments after the texts.
  */

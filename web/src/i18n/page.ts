@@ -15,21 +15,32 @@ let latestRequestId = 0;
  * page has a `#language` element, a language selector is added to it.
  * @param languages The default export of `virtual:catalogs/<area>`.
  * @param onChange Called whenever the language changes later, to redraw the texts that are set from code.
+ * @param options `isPrintPage` marks the pages for which version 0.1.0 saved a separate language.
  */
 export async function setUpLanguage(
   languages: readonly OfferedLanguage[],
   onChange: () => void = () => {},
+  options: { readonly isPrintPage?: boolean } = {},
 ): Promise<void> {
   offeredLanguages = languages;
   selector = createSelector();
   document.getElementById('language')?.replaceChildren(selector);
-  await loadLanguage(chooseLanguage(languages, getPreferredLanguages()));
+  await loadLanguage(chooseLanguage(languages, getPreferredLanguages(options)));
   translatePage();
   delete document.documentElement.dataset['untranslated'];
   onLanguageChange = onChange;
 }
 
 export const getOfferedLanguages = (): readonly OfferedLanguage[] => offeredLanguages;
+
+/**
+ * Downloads all catalogs, and returns the codes of those that failed. A page that stays open for a long time
+ * needs this, because an upgrade removes the files of the previous version.
+ */
+export async function preloadCatalogs(): Promise<string[]> {
+  const results = await Promise.allSettled(offeredLanguages.map(async ({ load }) => load?.()));
+  return offeredLanguages.filter((_, index) => results[index]?.status === 'rejected').map(({ code }) => code);
+}
 
 /**
  * Switches the page to another language. If its catalog cannot be downloaded, the language does not change.

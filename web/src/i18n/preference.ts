@@ -10,18 +10,21 @@ const queryParameter = 'language';
 
 /**
  * The local storage keys in which version 0.1.0 saved the chosen language. They are read but never written.
+ * The print and terminal pages had their own key.
  */
-const legacyStorageKeys = ['actors.language', 'actors.print.language'];
+const legacyKey = 'actors.language';
+const legacyPrintKey = 'actors.print.language';
 
 /**
  * Returns the visitor's languages as BCP 47 tags, in order of priority: the `language` query parameter, the
  * saved choice, and the browser's languages.
  */
-export function getPreferredLanguages(): string[] {
+export function getPreferredLanguages({ isPrintPage = false } = {}): string[] {
   return [
     new URLSearchParams(location.search).get(queryParameter),
     readCookie(),
-    ...legacyStorageKeys.map((key) => localData.getItem(key)),
+    isPrintPage ? localData.getItem(legacyPrintKey) : null,
+    localData.getItem(legacyKey),
     ...navigator.languages,
   ].filter((tag) => tag !== null);
 }

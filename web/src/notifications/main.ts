@@ -12,14 +12,14 @@ import type { NotificationClient } from './api';
 import { DevicesView } from './devices-view';
 import { NotificationListView } from './notification-list-view';
 import { PreferencesView } from './preferences-view';
-import { describePushState } from './texts';
+import { describePushState, describeSubscriptionError } from './texts';
 
 const pollIntervalMs = 15_000;
 const tokenStorageKey = 'actors.user-token';
 
 const token = takeUserToken();
 let pushState: PushState | 'loading' = 'loading';
-/** Returns the error message in the current language. Null if there is no error. */
+/** A function that translates the current error message, or null if there is no error. */
 let describeError: (() => string) | null = null;
 let isHubConnected = false;
 let isOffline = false;
@@ -85,11 +85,7 @@ async function changeSubscription(action: () => Promise<unknown>): Promise<void>
   try {
     await action();
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
-    if ((await state()) !== 'denied') {
-      describeError = () =>
-        L('Notification settings could not be changed ({reason}). Try again in a moment.', { reason });
-    }
+    if ((await state()) !== 'denied') describeError = () => describeSubscriptionError(error);
   }
   pushState = await state();
   show();
@@ -109,8 +105,8 @@ async function refreshList(): Promise<void> {
 }
 
 /**
- * Reloads the list and closes a notification's pop-up after it was read or deleted elsewhere. Chromium gets a
- * push message that closes the pop-up, but in Firefox and Safari the page must do it.
+ * Handles a notification that was read or deleted elsewhere: reloads the list and closes the pop-up. Firefox
+ * and Safari rely on this, because only Chromium gets a push message that closes the pop-up.
  */
 async function onNotificationRemoved(id: string): Promise<void> {
   await refreshList();

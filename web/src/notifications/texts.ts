@@ -1,5 +1,6 @@
 import { L } from '../i18n';
 import type { PushState } from '../push/client';
+import { ApiError } from '../ui/http';
 import type { Delivery } from './api';
 
 /** What is known about a test notification. `shown` means that the device has confirmed displaying it. */
@@ -27,6 +28,25 @@ export function describePushState(state: PushState | 'loading'): string {
       return L(
         'This browser does not support notifications, or blocks the site data they need. You can still read them on this page.',
       );
+  }
+}
+
+/**
+ * Describes why subscribing or unsubscribing failed. The push client's own errors have English messages for
+ * developers, so they are described by their code. Messages from the API or the browser are quoted.
+ */
+export function describeSubscriptionError(error: unknown): string {
+  switch (error instanceof ApiError ? error.code : null) {
+    case 'offline':
+      return L('No connection. Try again in a moment.');
+    case 'denied':
+      return L('Notifications are still off. Try again, and allow them when your browser asks.');
+    case 'unsupported':
+      return L('Your browser blocks site data. Allow it for this site to get notifications.');
+    default: {
+      const reason = error instanceof Error ? error.message : String(error);
+      return L('Notification settings could not be changed ({reason}). Try again in a moment.', { reason });
+    }
   }
 }
 

@@ -158,7 +158,7 @@ function enqueueUpload(file: FileUpload): void {
   uploadQueue = uploadQueue.then(() => file.upload());
 }
 
-/** Retries the files that failed for one of these reasons, after the current upload completes. */
+/** After the current upload completes, retries the files that failed for any of the given reasons. */
 function retryUploads(...reasons: readonly ProblemKey[]): void {
   uploadQueue = uploadQueue.then(async () => {
     for (const { file } of cards) {
@@ -308,7 +308,7 @@ async function setUpInstallableApp(): Promise<void> {
     },
     hide: () => (byId('install').hidden = true),
   });
-  // The print page has its own service worker, because the main one would download the reader page's files.
+  // Use a separate service worker. The main one (/sw.js) would download all of the reader page's files.
   await navigator.serviceWorker?.register('/print-worker.js', { scope: '/print' });
 }
 
@@ -323,10 +323,12 @@ function localiseApp(): void {
   document.head.append(link);
 }
 
-await setUpLanguage(catalogs, () => {
+function onLanguageChanged(): void {
   localiseApp();
   show();
-});
+}
+
+await setUpLanguage(catalogs, onLanguageChanged, { isPrintPage: true });
 byId('forget').addEventListener('click', () => {
   if (
     !window.confirm(
@@ -337,7 +339,7 @@ byId('forget').addEventListener('click', () => {
   )
     return;
   clearDeviceStorage();
-  // Delete the saved data again when the page unloads, because a request still in progress may save more.
+  // Clear the storage again when the page unloads, because a request still in progress may write to it.
   window.addEventListener('pagehide', clearDeviceStorage);
   location.reload();
 });

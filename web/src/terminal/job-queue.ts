@@ -32,6 +32,10 @@ export class JobQueue {
     private readonly printedJobs: PrintedJobs,
   ) {}
 
+  get isIdle(): boolean {
+    return this.currentItemId === null;
+  }
+
   /** Drops the waiting jobs and commands. The API sends them again when the terminal reconnects. */
   clear(): void {
     this.queuedItems = [];

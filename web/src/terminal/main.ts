@@ -1,10 +1,11 @@
 import catalogs from 'virtual:catalogs/terminal';
 import { getLanguage, L } from '../i18n';
-import { getOfferedLanguages, setLanguage, setUpLanguage } from '../i18n/page';
+import { getOfferedLanguages, preloadCatalogs, setLanguage, setUpLanguage } from '../i18n/page';
 import type { PrintConfiguration } from '../printing/jobs';
 import { request, getUntilSuccessful, sleep } from '../ui/http';
 import { button, byId, setText } from '../ui/dom';
 import { BrowserPrinter } from './browser-printer';
+import { CatalogRecovery } from './catalog-recovery';
 import { IdleTimer } from './idle-timer';
 import { JobQueue } from './job-queue';
 import { PinView } from './pin-view';
@@ -50,6 +51,9 @@ let pinView: PinView | undefined;
  * undefined until the first request ends.
  */
 let pairingCode: string | null | undefined;
+/** Returns whether no job or command is running. It returns false until the terminal has started. */
+let isIdle = (): boolean => false;
+const catalogRecovery = new CatalogRecovery(() => connectionState === 'connected' && isIdle());
 
 /** Switches the language without saving it, because the terminal is shared. */
 function switchLanguage(code: string): void {
@@ -69,8 +73,21 @@ function setUpLanguageButtons(): void {
   }
   const defaultLanguage = getLanguage();
   const resetTimer = new IdleTimer(languageResetMs, () => switchLanguage(defaultLanguage));
-  for (const event of ['pointerdown', 'keydown'])
-    document.addEventListener(event, () => resetTimer.restart());
+  for (const event of ['pointerdown', 'keydown']) {
+    document.addEventListener(event, () => {
+      resetTimer.restart();
+      catalogRecovery.postpone();
+    });
+  }
+}
+
+/** Downloads all catalogs. The button of a language that fails is disabled until the page reloads. */
+async function loadAllLanguages(): Promise<void> {
+  const missingLanguages = await preloadCatalogs();
+  for (const choice of byId('languages').querySelectorAll('button')) {
+    choice.disabled = missingLanguages.includes(choice.lang);
+  }
+  catalogRecovery.start(missingLanguages);
 }
 
 function render(): void {
@@ -143,6 +160,7 @@ function startTerminal(
         hub.reportProgress(report);
         pinView?.clearAcceptedMessage();
         statusView.show(report, job, waiting);
+        catalogRecovery.postpone();
       },
       restart: async () => {
         await hub.waitUntilReportsSent();
@@ -177,6 +195,7 @@ function startTerminal(
     },
   );
   pinView = new PinView(configuration, (typed) => void printByPin(hub, typed));
+  isIdle = () => queue.isIdle && !isRebootRequested;
 }
 
 async function printByPin(hub: TerminalHub, typed: string): Promise<void> {
@@ -233,6 +252,7 @@ async function run(): Promise<void> {
   render();
 }
 
-await setUpLanguage(catalogs, render);
+await setUpLanguage(catalogs, render, { isPrintPage: true });
 setUpLanguageButtons();
+void loadAllLanguages();
 void run();

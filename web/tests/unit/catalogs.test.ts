@@ -25,8 +25,16 @@ describe('extracting texts', () => {
     ['a.ts', 'L(`Hello ${name}`)'],
     ['a.ts', "L('Hello {name}', { nmae })"],
     ['a.html', '<p data-text></p>'],
+    ['a.html', '<p data-text>Hi <b>x</b></p>'],
+    ['Mail/Templates/a.txt', '{{ "Hi {name}" | translate }}'],
+    ['Mail/Templates/a.txt', '{{ "Hi {name}" | translate: name, other | append: "!" }}'],
   ])('rejects in %s the call %j', (file, source) => {
     expect(extract(file, source).problems).toMatchObject([{ file, line: 1 }]);
+  });
+
+  it('finds the label and the text of one element', () => {
+    const { messages } = extract('a.html', '<a data-label="Help" data-text>More</a>');
+    expect(messages).toMatchObject([{ english: 'More' }, { english: 'Help' }]);
   });
 
   it('rejects a text that is used with and without a plural', () => {

@@ -1,9 +1,10 @@
-namespace Actors.Permits;
+namespace Actors.Spreadsheets;
 
-/// <summary>Converts a title to a valid Excel worksheet name.</summary>
-internal static class SheetNames
+/// <summary>Converts a title to a valid Excel worksheet name. Every translated name must go through it.</summary>
+public static class SheetNames
 {
     private const int MaxLength = 31;
+    private const string FallbackName = "Sheet";
 
     // Excel forbids these characters. An apostrophe is allowed inside a name, but would need escaping in formulas.
     private const string ForbiddenCharacters = @"\/?*[]:'";
@@ -15,7 +16,9 @@ internal static class SheetNames
         var suffix = number == 1 ? "" : $" ({number})";
         var characters = title
             .Where(character => !ForbiddenCharacters.Contains(character, StringComparison.Ordinal))
+            .Where(character => !char.IsControl(character))
             .Take(MaxLength - suffix.Length);
-        return string.Concat(characters) + suffix;
+        var name = string.Concat(characters);
+        return (string.IsNullOrWhiteSpace(name) ? FallbackName : name) + suffix;
     }
 }

@@ -1,0 +1,46 @@
+using Actors.Api.Tallying;
+
+namespace Actors.Api.Tests.Tallying;
+
+public sealed class AttendanceExportLimitTests
+{
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Export_WhileOthersAreOpen_IsQueuedOrRefusedUntilTheyAreDisposed()
+    {
+        await using var api = new TallyApi();
+        using var campaign = await api.NewCampaignAsync();
+        var uri = $"/api/campaigns/{campaign.Slug}/attendance.csv".ToUri();
+        var store = api.Services.GetRequiredService<AttendanceStore>();
+        var limiter = api.Services.GetRequiredService<AttendanceExportLimiter>();
+        var exports = Enumerable
+            .Range(0, AttendanceExportLimiter.MaxRunning + AttendanceExportLimiter.MaxQueued)
+            .Select(_ =>
+                AttendanceFile.CreateAsync(
+                    store,
+                    limiter,
+                    campaign.Slug,
+                    TimeZoneInfo.Utc,
+                    Language.English,
+                    Cancellation
+                )
+            )
+            .ToList();
+        await Task.WhenAll(exports.Take(AttendanceExportLimiter.MaxRunning));
+
+        using var refused = await campaign.StaffClient.GetAsync(uri, Cancellation);
+        await refused.ShouldBeProblemAsync(HttpStatusCode.ServiceUnavailable, "busy");
+
+        foreach (var export in exports)
+        {
+            (await export.WaitAsync(Poll.Timeout, Cancellation)).Dispose();
+        }
+
+        // The last of these downloads can start only if an earlier one has released its lease.
+        for (var download = 0; download <= AttendanceExportLimiter.MaxRunning; download++)
+        {
+            Assert.NotEmpty(await campaign.StaffClient.GetByteArrayAsync(uri, Cancellation));
+        }
+    }
+}

@@ -1,0 +1,43 @@
+using Actors.Api.Importing;
+using Actors.Api.Tallying;
+
+namespace Actors.Api.Tests.Tallying;
+
+public sealed class AttendanceLanguageTests
+{
+    [Fact]
+    public void ExportHeaders_InEveryLanguage_AreRecognisedByTheImport() => Assert.All(Languages.All, language =>
+        {
+            string[] keys = [Attendee.NameField, Attendee.EmailField, Attendee.ReferenceField];
+            var header = new SheetRow(1, [.. keys.Select(key => AttendanceLabels.GetFieldLabel(key, language))]);
+            var sheet = new Sheet("Sheet", [header, new SheetRow(2, ["Ada", "ada@example.org", "A1"])]);
+
+            var table = ImportTable.FromBestSheet([sheet], PersonRow.Fields);
+
+            var columns = table.Columns.ToDictionary(pair => pair.Key.Name, pair => pair.Value, StringComparer.Ordinal);
+            Assert.Equal((1, 2, 3), (columns["name"], columns["email"], columns["reference"]));
+        });
+
+    [Theory]
+    [InlineData(";", ";")]
+    [InlineData(@"\t", "\t")]
+    [InlineData(@"\n", ",")]
+    [InlineData("punto y coma", ",")]
+    public void CsvDelimiter_ComesFromTheCatalog_OnlyIfItIsUsable(string translation, string expected)
+    {
+        using var catalog = new StringReader($"msgctxt \"CSV delimiter\"\nmsgid \",\"\nmsgstr \"{translation}\"");
+
+        Assert.Equal(expected, AttendanceFile.GetCsvDelimiter(new Language("es", catalog)));
+    }
+
+    [Fact]
+    public void StoredQueueError_IsTranslated()
+    {
+        const string Stored = "The email could not be queued (FormatException).";
+        var mail = new CodeMail(Guid.Empty, "Ada", "ada@example.org", MailState.Failed, Stored);
+
+        var text = Languages.Find("fr")!.Translate(mail.DescribeError()!);
+
+        Assert.StartsWith("Impossible", text, StringComparison.Ordinal);
+    }
+}

@@ -1,0 +1,14 @@
+using Actors.Spreadsheets;
+
+namespace Actors.Unit.Tests.Documents;
+
+public sealed class SheetNamesTests
+{
+    [Theory]
+    [InlineData("'Entradas/salidas?'\n", 1, "Entradassalidas")]
+    [InlineData("Filas rechazadas durante la importación", 1, "Filas rechazadas durante la imp")]
+    [InlineData("Filas rechazadas durante la importación", 2, "Filas rechazadas durante la (2)")]
+    [InlineData("[?]", 1, "Sheet")]
+    public void Create_ReturnsANameThatExcelAccepts(string title, int number, string expected) =>
+        Assert.Equal(expected, SheetNames.Create(title, number));
+}
