@@ -115,8 +115,8 @@ internal sealed class MemberImport(PrintService print, MemberDirectory directory
     }
 
     /// <summary>
-    /// Keeps the number that the spreadsheet has no column for. For example, if it has only union numbers, each
-    /// member's student number is copied from the database. Otherwise the import would erase it.
+    /// If the spreadsheet has no column for union numbers or for student numbers, copies the missing numbers from the
+    /// existing members, so that the import does not erase them.
     /// </summary>
     private async Task<ImmutableArray<NewMember>> FillMissingNumbersAsync(
         ImmutableArray<NewMember> members,

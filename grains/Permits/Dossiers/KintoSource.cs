@@ -387,11 +387,11 @@ internal sealed partial class KintoSource(
     [LoggerMessage(Level = LogLevel.Warning, Message = "Skipped a Kinto record that is not a valid dossier: {Reason}")]
     private partial void LogRecordSkipped(string reason);
 
-    /// <summary>What a synchronization remembers while it imports pages, to apply deletions at the end.</summary>
+    /// <summary>The state of one synchronization. It is used to apply deletions after all pages are imported.</summary>
     /// <param name="DeletedRecordIds">The ids of the deleted Kinto records.</param>
     /// <param name="OutdatedRecordsByKey">
-    /// The fetched records that were ignored because the stored dossier is newer, by dossier key. If the stored
-    /// dossier's own record turns out to be deleted, the ignored record is saved in its place.
+    /// Records that were skipped because the stored dossier is newer, by dossier key. Kinto can hold several records
+    /// for one dossier. If the newer record was deleted, the skipped one replaces it.
     /// </param>
     private sealed record SyncRun(
         HashSet<string> DeletedRecordIds,

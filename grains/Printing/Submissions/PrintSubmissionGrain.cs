@@ -99,7 +99,7 @@ internal sealed partial class PrintSubmissionGrain(
 
     private async Task StorePendingSubmissionAsync(QueuePrintJob command)
     {
-        // Register the reminder before saving the submission, so that recovery runs even after a crash in between.
+        // Register the reminder first. Otherwise a crash could leave a saved submission with no reminder to recover it.
         if (!_isReminderRegistered)
         {
             await this.RegisterOrUpdateReminder(RecoveryReminder, s_recoveryInterval, s_recoveryInterval);

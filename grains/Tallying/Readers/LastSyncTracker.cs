@@ -5,9 +5,9 @@ namespace Actors.Tallying;
 /// before that time.
 /// </summary>
 /// <remarks>
-/// A large upload is split into batches, and <see cref="LastSyncAt"/> advances only after the last one. Otherwise, the
-/// offline scans in the second batch would look backdated. For the same reason, it does not advance if a scan is
-/// unconfirmed and must be uploaded again. An upload is treated as finished once it has lasted <c>maxSpan</c>.
+/// An upload can have several batches. <see cref="LastSyncAt"/> advances only after the last batch, and only if every
+/// scan was confirmed. If it advanced earlier, the scans still to be uploaded would look backdated. An upload that
+/// lasts longer than <c>maxSpan</c> is treated as finished.
 /// </remarks>
 internal sealed class LastSyncTracker(TimeSpan maxSpan)
 {

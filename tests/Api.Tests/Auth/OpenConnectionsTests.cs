@@ -29,7 +29,7 @@ public sealed class OpenConnectionsTests
         _clock.Advance(s_tokenLifetime);
         await Eventually.TrueAsync(() =>
         {
-            // Advance the clock on every poll. ConnectionRevalidator creates its one-second timer in the background, and the
+            // Advance the clock on every poll. The revalidator creates its one-second timer in the background, and the
             // timer may not have existed yet when the clock was first advanced.
             _clock.Advance(TimeSpan.FromSeconds(1));
             return expired.Task.IsCompleted;

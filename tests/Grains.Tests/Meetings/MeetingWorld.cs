@@ -171,7 +171,7 @@ internal sealed class MeetingWorld : IAsyncDisposable
                 is not null
         );
 
-    /// <summary>Deletes sent mails from the queue, which then no longer rejects their IDs as duplicates.</summary>
+    /// <summary>Deletes sent mails from the queue, so that a mail with the same ID can be queued again.</summary>
     public async Task DeleteSentMailsAsync() =>
         await Cluster
             .Services.GetRequiredService<MailStore>()

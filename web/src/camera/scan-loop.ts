@@ -4,7 +4,7 @@ const fallbackFrameIntervalMs = 100;
 const minAbsenceMs = 1_000;
 const minAbsentFrames = 3;
 
-/** Two frames in three are scaled down to this size (longest side, in pixels) and decoded quickly. */
+/** Two out of three frames are scaled down to this size (longest side), so that they decode quickly. */
 const quickPassSizePixels = 720;
 /** Every third frame is decoded thoroughly at this larger size, to find small or blurred codes. */
 const thoroughPassSizePixels = 1080;
@@ -50,7 +50,6 @@ export class ScanLoop {
       if (generation !== this.generation) return;
       for (const text of this.deduplicator.recordFrame(texts, performance.now())) this.onCode(text);
     } catch (error) {
-      // Skip a frame that fails to decode.
       console.warn(error);
     }
     if (generation === this.generation) this.scheduleNextFrame(generation);

@@ -9,8 +9,8 @@ const webSocketsTransport = 1;
 const rootClasses = document.documentElement.classList;
 
 /**
- * Reconnects to the API and resumes the Blazor circuit (the page's server-side state). If the circuit is gone
- * or the user is signed out, reloads the page.
+ * Retries until the API answers, then reconnects Blazor. Reloads the page instead if the user is signed out
+ * or the server has lost the page's state.
  */
 async function reconnect(): Promise<void> {
   if (rootClasses.contains('offline')) return;
@@ -23,7 +23,7 @@ async function reconnect(): Promise<void> {
     if (!response || response.status >= 500) continue;
     if (!response.ok || !(await Blazor.reconnect().catch(() => false))) return location.reload();
     rootClasses.remove('offline');
-    // Tell Blazor about the dialogs that were closed and the input that was typed while disconnected.
+    // Blazor missed what the user did while offline. Tell it which dialogs were closed and what was typed.
     for (const dialog of document.querySelectorAll('dialog:not([open])'))
       dialog.dispatchEvent(new Event('close'));
     return restoreDrafts(true);
@@ -31,12 +31,14 @@ async function reconnect(): Promise<void> {
 }
 
 export function startBlazor(): Promise<void> {
-  // Blazor does not report a failure of the first connection, so detect it with a timeout.
+  // Blazor does not report it when its first connection fails. If the page has no `<main>` after 30 seconds,
+  // assume that it failed.
   setTimeout(() => document.querySelector('main') ?? void reconnect(), 30_000);
   return Blazor.start({
     ssr: { disableDomPreservation: true },
     circuit: {
-      // Skip SignalR's negotiation request, so that a load balancer does not need sticky sessions.
+      // Open the WebSocket directly. SignalR normally sends a negotiation request first. Both would have to
+      // reach the same server, so a load balancer would need sticky sessions.
       configureSignalR: (builder: { withUrl(url: string, options: object): void }) =>
         builder.withUrl('/_blazor', { skipNegotiation: true, transport: webSocketsTransport }),
       reconnectionHandler: { onConnectionDown: reconnect, onConnectionUp: () => undefined },

@@ -1,11 +1,11 @@
-// Form input is saved in session storage until the form is submitted or cancelled, and is restored after a
-// reload or a lost connection. Passwords and files are not saved.
+// A draft is what the user has typed into a form so far. It is kept in session storage, so that the form can
+// be filled in again after a reload or a lost connection. Passwords and files are not saved.
 import { sessionData } from '../ui/site-data';
 
 type Drafts = Record<string, Record<string, string | boolean> | undefined>;
 
 const draftFieldSelector = 'form[data-draft] [name]:not([type=password], [type=file])';
-/** The extra key in a draft that records that its form was submitted. */
+/** A draft gets this key, next to its field names, when its form is submitted. */
 const submittedMarker = '(sent)';
 const seenElements = new WeakSet<Element>();
 
@@ -15,8 +15,9 @@ const storeDrafts = (drafts: Drafts): boolean => sessionData.setItem(getStorageK
 const getDraftName = (field: HTMLInputElement): string => field.form?.dataset['draft'] ?? '';
 
 /**
- * Saves a field's value in its form's draft. The order of the edits is saved too, and fields are restored in
- * that order, because changing one field may reset another.
+ * Saves a field's value in its form's draft. The field moves to the end of the draft, so the draft lists the
+ * fields in the order they were edited. They are restored in that order, because changing one field may reset
+ * another.
  */
 export function saveDraft({ target }: Event): void {
   const field = target as HTMLInputElement;
@@ -27,7 +28,9 @@ export function saveDraft({ target }: Event): void {
   storeDrafts({ ...drafts, [getDraftName(field)]: Object.fromEntries([...others, [field.name, value]]) });
 }
 
-/** Marks a form's draft as submitted. If the response is lost, the restored form then shows a warning. */
+/**
+ * Marks a form's draft as submitted. If the draft is restored later, the form warns that it was already sent.
+ */
 export function markDraftSubmitted({ target }: Event): void {
   const drafts = loadDrafts();
   const form = target as HTMLElement;
@@ -47,12 +50,12 @@ export function forgetDrafts(): void {
 
 /**
  * Fills newly rendered form fields from the saved drafts.
- * @param resend Whether to also send Blazor the saved values of the fields that were already on the page.
+ * @param resend Pass true after a reconnection. Blazor is then also told the values of the older fields.
  */
 export function restoreDrafts(resend = false): void {
   const drafts = loadDrafts();
   for (const button of document.querySelectorAll<HTMLElement>('[data-opens]')) {
-    // Do not reopen a dialog while the user is typing.
+    // Reopen a dialog that has a draft by clicking its button, unless the user is typing elsewhere.
     const isTyping = document.activeElement?.matches('input, textarea, dialog *');
     if (markIfNew(button) && drafts[button.dataset['opens'] ?? ''] && !isTyping) button.click();
   }
@@ -68,7 +71,7 @@ export function restoreDrafts(resend = false): void {
 }
 
 function restoreField(field: HTMLElement, value: string | boolean | undefined, resend: boolean): void {
-  // Wait to restore a drop-down list until Blazor has rendered the option that was selected.
+  // Skip a drop-down list that does not have the saved option yet. Blazor may add the option later.
   if (
     value &&
     field instanceof HTMLSelectElement &&
@@ -81,7 +84,7 @@ function restoreField(field: HTMLElement, value: string | boolean | undefined, r
   for (const type of ['input', 'change']) field.dispatchEvent(new Event(type, { bubbles: true }));
 }
 
-/** Remembers an element, and returns true if it had not been seen before. */
+/** Returns true the first time it is called for an element, and false after that. */
 function markIfNew(element: Element): boolean {
   const isKnown = seenElements.has(element);
   seenElements.add(element);

@@ -1,5 +1,5 @@
-// The functions that the console's Razor components (api/Console) call through JavaScript interop, for
-// example as `staffConsole.saveFile`.
+// The console's Razor components (api/Console) call the functions exported here, for example as
+// `staffConsole.saveFile`.
 import { saveLanguage } from '../i18n/preference';
 import { startBlazor } from './connection';
 import './console.css';
@@ -7,7 +7,7 @@ import { forgetDraft, forgetDrafts, markDraftSubmitted, restoreDrafts, saveDraft
 
 export { forgetDraft };
 
-/** Saves a `DotNetStreamReference` as a file. */
+/** Makes the browser download `content` as a file. Blazor passes it as a `DotNetStreamReference`. */
 export async function saveFile(
   name: string,
   content: { arrayBuffer(): Promise<ArrayBuffer> },
@@ -20,7 +20,7 @@ export async function saveFile(
 /** Maps each open dialog to the element that had the focus before it opened. */
 const dialogOpeners = new Map<HTMLDialogElement, Element | null>();
 
-/** Opens the dialogs that Blazor has added to the page, and restores the focus for those it has removed. */
+/** Opens the dialogs that Blazor has added to the page. When Blazor removes a dialog, restores the focus. */
 function updateDialogs(): void {
   for (const [dialog, opener] of dialogOpeners) {
     if (dialog.isConnected) continue;
@@ -47,8 +47,7 @@ async function copyToClipboard(button: Element, text: Element): Promise<void> {
 }
 
 /**
- * Ignores the second click of a double click on an action button. The action often completes between the
- * clicks and would otherwise run twice.
+ * Ignores the second click of a double click on an action button. Otherwise a fast action would run twice.
  */
 function ignoreSecondClick(event: MouseEvent): void {
   if (event.detail < 2 || !(event.target as Element).closest('[type=submit], [data-action]')) return;

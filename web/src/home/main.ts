@@ -17,7 +17,7 @@ async function showSavedReaders(): Promise<void> {
   byId('known').hidden = items.length === 0;
 }
 
-/** Returns the path of a pasted reader link for this origin, or null. */
+/** Returns the path of a pasted link. Returns null unless the link opens a reader on this site. */
 function parsePastedReaderLink(pasted: string): string | null {
   try {
     const url = new URL(pasted.trim(), location.origin);

@@ -1,9 +1,10 @@
 import { getLanguage } from './translate';
 
 /**
- * Returns the locale for dates and times: the page's language plus the visitor's region, such as `fr-CA`. For
- * English, the default is `en-GB`. `en-US` is used only if it is the browser's first language, because many
- * browsers outside the US list it as a fallback.
+ * Returns the locale for dates and times: the page's language plus the browser's region, such as `fr-CA`.
+ * English without a region becomes `en-GB`.
+ *
+ * `en-US` counts only if it is the browser's first language. Many browsers outside the US also list it.
  */
 export function getLocale(): string {
   const language = getLanguage();

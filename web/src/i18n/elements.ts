@@ -1,8 +1,9 @@
 import { L } from './translate';
 
 /**
- * Translates the elements under `root`. `data-text` marks an element whose content is an English text to
- * translate. `data-label` holds an English text to use as the tooltip and `aria-label`.
+ * Translates the marked elements under `root`.
+ * - `<p data-text>Hello</p>`: translates the content.
+ * - `<button data-label="Close">`: sets the tooltip and `aria-label` to the translation of "Close".
  */
 export function translateElements(root: ParentNode): void {
   for (const element of root.querySelectorAll<HTMLElement>('[data-text]')) {

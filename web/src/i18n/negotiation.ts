@@ -1,9 +1,9 @@
 import type { OfferedLanguage } from './catalog';
 
 /**
- * Returns the first of a person's preferred languages that is offered, or else English.
- * infrastructure/Localization/Languages.cs applies the same rule in the API.
- * @param preferred BCP 47 tags, the most preferred first.
+ * Returns the first language in `preferred` that the page offers, or English if there is none. The API uses
+ * the same rule (infrastructure/Localization/Languages.cs).
+ * @param preferred Language tags, best first, such as `['fr-CA', 'en']`.
  */
 export function chooseLanguage(
   offered: readonly OfferedLanguage[],

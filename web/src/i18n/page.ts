@@ -14,8 +14,9 @@ let latestRequestId = 0;
  * Translates the page into the visitor's language. The page is invisible until then (see base.css). If the
  * page has a `#language` element, a language selector is added to it.
  * @param languages The default export of `virtual:catalogs/<area>`.
- * @param onChange Called whenever the language changes later, to redraw the texts that are set from code.
- * @param options `isPrintPage` marks the pages for which version 0.1.0 saved a separate language.
+ * @param onChange Called after each later language change. It should redraw the texts that scripts have set.
+ * @param options Set `isPrintPage` on the print and terminal pages. Version 0.1.0 saved their language under
+ *   a separate storage key.
  */
 export async function setUpLanguage(
   languages: readonly OfferedLanguage[],
@@ -34,8 +35,8 @@ export async function setUpLanguage(
 export const getOfferedLanguages = (): readonly OfferedLanguage[] => offeredLanguages;
 
 /**
- * Downloads all catalogs, and returns the codes of those that failed. A page that stays open for a long time
- * needs this, because an upgrade removes the files of the previous version.
+ * Downloads every language's catalog now, and returns the codes of the languages that failed. Use it on a
+ * page that stays open for a long time. After a server upgrade, that page's catalog files no longer exist.
  */
 export async function preloadCatalogs(): Promise<string[]> {
   const results = await Promise.allSettled(offeredLanguages.map(async ({ load }) => load?.()));

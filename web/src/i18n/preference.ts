@@ -9,8 +9,8 @@ const cookieLifetimeSeconds = 365 * 86_400;
 const queryParameter = 'language';
 
 /**
- * The local storage keys in which version 0.1.0 saved the chosen language. They are read but never written.
- * The print and terminal pages had their own key.
+ * Version 0.1.0 saved the chosen language under these local storage keys. They are now only read. The second
+ * key is for the print and terminal pages.
  */
 const legacyKey = 'actors.language';
 const legacyPrintKey = 'actors.print.language';
@@ -39,8 +39,8 @@ export function saveLanguage(code: string): void {
     url.searchParams.delete(queryParameter);
     history.replaceState(history.state, '', url);
   }
-  // Delete the cookie that version 0.1.0 set for `/console`. It has the same name and would override the new
-  // one in the console.
+  // Version 0.1.0 set a cookie with the same name for `/console`. Delete it, or the console would keep using
+  // it.
   document.cookie = `${cookieName}=; path=/console; max-age=0`;
   document.cookie = `${cookieName}=${code}; path=/; max-age=${cookieLifetimeSeconds}; samesite=lax`;
 }

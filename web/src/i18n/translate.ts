@@ -1,6 +1,6 @@
 import type { Catalog } from './catalog';
 
-/** The values of a text's placeholders: `{ name: 'Ada' }` for `{name}`. */
+/** The values to insert into a text. For example, `{ name: 'Ada' }` turns "Hello {name}" into "Hello Ada". */
 export type PlaceholderValues = Readonly<Record<string, string | number>>;
 
 let language = 'en';
@@ -15,19 +15,21 @@ export function activateLanguage(code: string, texts: Catalog | undefined): void
   catalog = texts;
 }
 
-/** Translates a text (gettext). The text must be a literal, because the build extracts it. */
+/**
+ * Translates a text. Pass a string literal, because the build finds the texts by scanning the source code.
+ */
 export function L(english: string, values: PlaceholderValues = {}): string {
   return fillPlaceholders(findTranslations(english)?.[0] ?? english, values);
 }
 
-/** Translates a text with plural forms (ngettext), and fills in `{count}`. */
+/** Translates a text that has a singular and a plural: `N('{count} file', '{count} files', 3)`. */
 export function N(singular: string, plural: string, count: number, values: PlaceholderValues = {}): string {
   const translation = catalog && findTranslations(singular)?.[catalog.selectPluralForm(Math.abs(count))];
   const english = count === 1 ? singular : plural;
   return fillPlaceholders(translation ?? english, { ...values, count: formatNumber(count) });
 }
 
-/** Translates a text whose meaning depends on a context (pgettext), such as "Open" as a verb. */
+/** Translates an ambiguous text. `context` tells translators which meaning is meant: `P('verb', 'Open')`. */
 export function P(context: string, english: string, values: PlaceholderValues = {}): string {
   return fillPlaceholders(findTranslations(`${context}\u0004${english}`)?.[0] ?? english, values);
 }

@@ -1,6 +1,6 @@
 /**
- * A module that the build generates. It lists the languages offered in one area, such as `print`. Their
- * catalogs contain only the texts used by the importing module and its imports.
+ * The build generates these modules. For example, `virtual:catalogs/print` lists the languages of the print
+ * page. Each catalog holds only the texts that the importing page uses.
  */
 declare module 'virtual:catalogs/*' {
   const languages: readonly import('./catalog').OfferedLanguage[];

@@ -1,4 +1,4 @@
-/** The data of a meeting's lobby page, where visitors wait until they can join, as returned by the API. */
+/** The API's data for a meeting's lobby page, where visitors wait until they can join. */
 export interface Lobby {
   readonly name: string;
   readonly start: string | null;
@@ -15,9 +15,9 @@ export interface Lobby {
   /** Whether the page asks visitors to enter their name. */
   readonly asksName: boolean;
   readonly joinUrl: string;
-  /** The name under which the visitor joins, if the join link was issued to one person. Otherwise null. */
+  /** The visitor's name if they came through a personal join link, otherwise null. */
   readonly person: string | null;
-  /** Whether the visitor must wait for the opening time even if the meeting is already running. */
+  /** If true, the visitor cannot join before `opens`, even when the meeting is already running. */
   readonly opensStrictly: boolean;
   readonly now: string;
 }
@@ -33,7 +33,7 @@ export type LobbyChange = Pick<Lobby, 'running' | 'participants' | 'opens' | 'cl
  */
 export type LobbyState = 'other-day' | 'early' | 'waiting' | 'running' | 'over';
 
-/** Returns the lobby state at `now` (API clock). Day boundaries use the visitor's time zone. */
+/** Returns the lobby state at `now`, a time on the API's clock. "Today" is in the visitor's time zone. */
 export function getLobbyState(lobby: Lobby, now: number): LobbyState {
   const opensLater = lobby.opens !== null && now < Date.parse(lobby.opens);
   if (lobby.running && !(lobby.opensStrictly && opensLater)) return 'running';
@@ -44,7 +44,6 @@ export function getLobbyState(lobby: Lobby, now: number): LobbyState {
   return isSameDay(day, new Date(now)) ? 'early' : 'other-day';
 }
 
-/** Returns whether the visitor may join. */
 export const canJoin = (state: LobbyState): boolean => state === 'waiting' || state === 'running';
 
 /** Formats the remaining time as `1:05:09` or `5:09`, stopping at `0:00`. */
@@ -57,8 +56,8 @@ export function formatCountdown(ms: number): string {
 }
 
 /**
- * Applies a live update to the lobby. A personal join link has its own opening and closing times, so the
- * update does not change those.
+ * Applies a live update to the lobby. A personal join link has its own `opens` and `closes`, so the update
+ * does not change them.
  */
 export const applyLobbyChange = (lobby: Lobby, change: LobbyChange): Lobby =>
   lobby.person === null
@@ -78,7 +77,10 @@ export function buildJoinUrl(joinUrl: string, fullName: string): string {
   return link.toString();
 }
 
-/** Returns whether the meeting was on an earlier day and has ended. Used when it has no closing time. */
+/**
+ * Returns true if the meeting's planned end has passed and it did not start today. This decides when a
+ * meeting with no closing time is over.
+ */
 function endedOnEarlierDay({ start, duration }: Lobby, now: number): boolean {
   if (start === null) return false;
   const end = Date.parse(start) + (duration ?? 0) * 60_000;

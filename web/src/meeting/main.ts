@@ -29,7 +29,7 @@ let lobby: Lobby | null = null;
 let linkError: LinkError | null = null;
 let isHubConnected = false;
 let isOffline = false;
-/** The API clock minus the device clock, in milliseconds. */
+/** Add this to `Date.now()` to get the time on the API's clock. */
 let clockOffsetMs = 0;
 
 function show(): void {

@@ -23,7 +23,7 @@ export interface Device {
   readonly name: string | null;
   readonly label: string;
   readonly lastSuccess: string | null;
-  /** The number of deliveries that the push service rejected. It is 0 if a later delivery succeeded. */
+  /** How many deliveries the push service has rejected. It is 0 if the latest delivery succeeded. */
   readonly strikes: number;
   readonly lastStatus: number | null;
   /** False if the user has paused notifications for this device. */
@@ -35,7 +35,7 @@ export interface Preferences {
   readonly quiet: { readonly from: string; readonly to: string; readonly timeZone: string } | null;
 }
 
-/** The state of sending one notification to one device. */
+/** The progress of one notification on its way to one device. */
 export interface Delivery {
   readonly device: string;
   readonly state: 'pending' | 'retrying' | 'sent' | 'failed' | 'expired' | 'gone';
@@ -43,7 +43,7 @@ export interface Delivery {
   readonly shown: string | null;
 }
 
-/** Gives the views access to the API on behalf of the current user. */
+/** The views call the API through this interface. Requests carry the current user's token. */
 export interface NotificationClient {
   /** Sends a request to a path under /push/. Throws if it fails. */
   request<T>(method: string, path: string, body?: unknown): Promise<T>;

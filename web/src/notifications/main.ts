@@ -19,13 +19,14 @@ const tokenStorageKey = 'actors.user-token';
 
 const token = takeUserToken();
 let pushState: PushState | 'loading' = 'loading';
-/** A function that translates the current error message, or null if there is no error. */
+/** Returns the current error message. It is a function, so that the message follows a language change. */
 let describeError: (() => string) | null = null;
 let isHubConnected = false;
 let isOffline = false;
 
 const service: NotificationClient = {
-  // `keepalive` lets a POST finish even if the user leaves the page, as when opening a notification's link.
+  // `keepalive` lets a POST finish after the user leaves the page. For example, opening a notification's link
+  // leaves the page while "mark as read" is still being sent.
   request: (method, path, body) =>
     requestOrThrow(`/push/${path}`, { method, body, token, keepalive: method === 'POST' }),
   runAndShowErrors,
@@ -34,7 +35,7 @@ const list = new NotificationListView(service);
 const devices = new DevicesView(service, (device) => void onDeviceRemoved(device));
 const preferences = new PreferencesView(service, () => setText(byId('connection'), L('Preferences saved.')));
 
-/** Returns the user token, moving it from the URL fragment to session storage. */
+/** Returns the user token. If the URL has one (`#token=…`), first moves it to session storage. */
 function takeUserToken(): string {
   const linkToken = new URLSearchParams(location.hash.replace(/^#/, '')).get('token');
   if (linkToken) {
@@ -105,8 +106,8 @@ async function refreshList(): Promise<void> {
 }
 
 /**
- * Handles a notification that was read or deleted elsewhere: reloads the list and closes the pop-up. Firefox
- * and Safari rely on this, because only Chromium gets a push message that closes the pop-up.
+ * Called when a notification was read or deleted elsewhere. Reloads the list and closes the notification's
+ * pop-up. Chromium also gets a push message that closes the pop-up, but Firefox and Safari do not.
  */
 async function onNotificationRemoved(id: string): Promise<void> {
   await refreshList();

@@ -4,7 +4,9 @@ import { createActionButton } from '../ui/action-button';
 import { byId, create, setText } from '../ui/dom';
 import { fetchNotifications, type NotificationClient, type NotificationItem } from './api';
 
-/** Lists unread or all notifications, newest first. */
+/**
+ * Lists the user's notifications, newest first. A filter shows either all of them or only the unread ones.
+ */
 export class NotificationListView {
   private showsUnreadOnly = true;
   private items: readonly NotificationItem[] = [];

@@ -2,10 +2,12 @@ import { L } from '../i18n';
 import { byId, create, setText } from '../ui/dom';
 import { fetchNotifications, type NotificationClient, type NotificationItem, type Preferences } from './api';
 
-/** The sender name (`origin`) of test notifications. It is left out of the senders that a user can mute. */
+/** Test notifications come from this sender. The form does not offer to mute it. */
 const testOrigin = 'test';
 
-/** Returns the sorted names of the senders of `notifications`, plus the senders that the user has muted. */
+/**
+ * Returns the senders to list in the form, sorted: those found in `notifications` and those already muted.
+ */
 export function listSenders(notifications: readonly NotificationItem[], muted: readonly string[]): string[] {
   return [...new Set([...notifications.map((notification) => notification.origin), ...muted])]
     .filter((origin) => origin !== testOrigin)

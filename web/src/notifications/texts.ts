@@ -3,7 +3,7 @@ import type { PushState } from '../push/client';
 import { ApiError } from '../ui/http';
 import type { Delivery } from './api';
 
-/** What is known about a test notification. `shown` means that the device has confirmed displaying it. */
+/** The result of a test notification so far. `shown` means that the device confirmed displaying it. */
 export type TestOutcome = Delivery['state'] | 'shown' | 'rate-limited';
 
 export function describePushState(state: PushState | 'loading'): string {
@@ -32,8 +32,8 @@ export function describePushState(state: PushState | 'loading'): string {
 }
 
 /**
- * Describes why subscribing or unsubscribing failed. The push client's own errors have English messages for
- * developers, so they are described by their code. Messages from the API or the browser are quoted.
+ * Returns the message to show when subscribing or unsubscribing fails. A known error code gets its own
+ * translated text. For any other error, the text quotes the error's message.
  */
 export function describeSubscriptionError(error: unknown): string {
   switch (error instanceof ApiError ? error.code : null) {

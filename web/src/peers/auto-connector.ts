@@ -15,20 +15,20 @@ const targetLinkCount = 3;
 const maxLinks = 12;
 const maxPendingOffers = 3;
 /**
- * How many connection offers this phone answers at a time for any one reader. Without this limit, one reader
- * URL opened on many phones could take up all of this phone's links.
+ * The maximum number of unfinished incoming connections per reader. Otherwise, someone could open one
+ * reader's URL on many phones and use up all of this phone's links.
  */
 const maxPendingAnswersPerReader = 2;
 const maxLinksPerReader = maxLinks / 2;
 /**
- * When this phone has had no news of another phone for this long, it connects to that phone directly, even if
- * it already has enough links.
+ * After this long without news of another phone, this phone connects to it directly, even if that exceeds
+ * `targetLinkCount`.
  */
 const staleAfterSeconds = 90;
 
 /**
- * Sets up links to other phones while the API is reachable, so that they are ready for an outage. It polls
- * the API, which renews this phone's pass and forwards connection offers and answers between phones.
+ * Sets up links to other phones while the API is reachable, so that the links are ready for an outage. Each
+ * poll of the API renews this phone's pass and exchanges connection offers and answers with other phones.
  */
 export class AutoConnector {
   /** The latest connection attempt for each phone. */
@@ -121,7 +121,7 @@ export class AutoConnector {
 
   /**
    * Opens a link and queues its link code for the API to forward to another phone.
-   * @param answers When answering an offer, the link code in that offer. Omit it to make a new offer.
+   * @param answers The link code of the offer to answer. Omit it to make a new offer.
    */
   private async queueOfferOrAnswer(phone: string, answers?: string): Promise<Link> {
     const link = await this.mesh.openLink(offerTimeoutMs);

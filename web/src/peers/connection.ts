@@ -3,8 +3,8 @@ import { buildSdpAnswer, buildCandidates, extractLinkCode, type LinkCode } from 
 /** The longest wait for the browser to find this phone's IP addresses (ICE candidates). */
 const addressLookupTimeoutMs = 3_000;
 /**
- * The interval at which the other phone's addresses (ICE candidates) are added again while connecting.
- * Firefox gives up permanently after 5 seconds without a new candidate.
+ * While connecting, give the browser the other phone's addresses again at this interval. Firefox gives up for
+ * good if it gets no new address (ICE candidate) for 5 seconds.
  */
 const candidateRetryMs = 2_000;
 
@@ -51,7 +51,7 @@ export class Connection {
     await new Promise<void>((resolve) => {
       const check = () => this.rtcConnection.iceGatheringState === 'complete' && resolve();
       this.rtcConnection.onicegatheringstatechange = check;
-      // Without a network, Chromium never finishes gathering candidates.
+      // Stop waiting after a timeout. Without a network, Chromium never finishes gathering ICE candidates.
       self.setTimeout(resolve, addressLookupTimeoutMs);
       check();
     });

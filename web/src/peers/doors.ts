@@ -1,7 +1,7 @@
 import type { ReaderLastSeen } from '../shared/reader-api';
 import { keptSeconds } from '../shared/tally';
 
-/** Another reader of the campaign, and how current this phone's copy of its scans is. */
+/** Another reader of the same campaign, as seen from this phone. */
 export interface Door {
   readonly reader: string;
   readonly name: string;
@@ -14,7 +14,7 @@ export interface Door {
    * - `silent`: no scans are arriving.
    */
   readonly route: 'linked' | 'broken' | 'relayed' | 'server' | 'silent';
-  /** The time up to which this phone has all of the door's scans, in Unix seconds (API clock). */
+  /** This phone has every scan that the door made up to this time, in Unix seconds (API clock). */
   readonly upToDateAt: number;
 }
 
@@ -27,16 +27,16 @@ export interface PeerPhone {
 }
 
 /**
- * A door counts as reachable if this phone's copy of its scans is at most this old. The value must exceed the
- * update intervals: 20 seconds between phones and 30 seconds from the API.
+ * A door counts as reachable for this long after the last news of it. Keep this longer than the gaps between
+ * updates: 20 seconds from other phones and 30 seconds from the API.
  */
 const reachableWithinSeconds = 70;
-/** A door that has not been heard from for this long is hidden. It was probably used on an earlier day. */
+/** A door is hidden after 12 hours without news, because it is probably no longer in use. */
 const hideAfterSeconds = keptSeconds / 2;
 
 /**
  * Lists the other doors, worst connected first.
- * @param lastSync When this phone last read the campaign log from the API.
+ * @param lastSync When this phone last downloaded the scan log from the API.
  */
 export function listDoors(
   phones: readonly PeerPhone[],
@@ -51,8 +51,8 @@ export function listDoors(
     doors.set(door.reader, { ...best, upToDateAt: Math.max(door.upToDateAt, known?.upToDateAt ?? 0) });
   };
   for (const { reader, name, upToDateAt, linkState } of phones) {
-    // Recent data without a direct link must have come through other phones. The exception is a link that has
-    // just gone down, because the data that came over it is still recent.
+    // Recent news of a phone with no direct link must have come through other phones. A link that has just
+    // gone down is the exception: the news may have come over that link before it failed.
     const isRelayed = hasLink && upToDateAt > now - (linkState === 'down' ? 0 : reachableWithinSeconds);
     addOrMerge({ reader, name, route: getPeerRoute(linkState, isRelayed), upToDateAt });
   }

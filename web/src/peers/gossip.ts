@@ -36,13 +36,13 @@ const scansPerMessage = 200;
 const headsPerMessage = 50;
 const maxMessageLength = 262_144;
 /**
- * The maximum number of received messages that await processing. A well-behaved peer stays below it, because
- * it waits for an acknowledgement before sending more scans.
+ * The session ends if more messages than this are waiting to be handled. A well-behaved peer stays below the
+ * limit, because it sends only one batch of scans at a time.
  */
 const maxQueuedMessages = 100;
 /**
- * A gap this long between two heads (signed scan counts) of a phone means that the phone was out of reach.
- * Its new head is then forwarded immediately instead of with the next heartbeat.
+ * If a phone's new head (signed scan count) is over 60 seconds newer than its previous one, the phone has
+ * just come back into reach. That head is forwarded at once, without waiting for the next heartbeat.
  */
 const outOfReachSeconds = 60;
 
@@ -64,9 +64,9 @@ export class Gossip {
   lastReceivedAt = performance.now();
   /** How many scans the peer holds from each phone, or null until the peer has accepted this phone. */
   private peerScanCounts: Map<string, number> | null = null;
-  /** For each phone ID, the issue time of the pass last sent to the peer. It avoids sending a pass twice. */
+  /** The `issued` time of the last pass sent to the peer, by phone ID. Avoids sending a pass twice. */
   private readonly sentPassTimes = new Map<string, number>();
-  /** For each phone ID, the time of the newest head that the peer is known to have. */
+  /** The time of the newest head that the peer already has, by phone ID. */
   private readonly peerHeadTimes = new Map<string, number>();
   /** The revocation list that was last sent to the peer, as comma-separated reader IDs. */
   private sentRevocations = '';
@@ -184,8 +184,8 @@ export class Gossip {
 
   private async handleHello({ pass, proof, revocations }: JsonObject): Promise<void> {
     const { ledger, transport } = this;
-    // Apply the peer's revocation list before checking its pass. If staff have restored the peer's reader,
-    // this phone's older list would still reject it.
+    // Apply the peer's revocation list before checking the peer's pass. Otherwise, this phone's older list
+    // could reject a reader that staff have since restored.
     await ledger.acceptRevocations(revocations);
     const log = await ledger.acceptPass(pass);
     const payload = log && (await verifyMessage(log.key, 'proof', proof))?.payload;
@@ -218,8 +218,7 @@ export class Gossip {
       const scans = rows.map(({ signed }) => signed);
       return this.send({ kind: 'scans', ...this.getPhoneFields(log), first: rows[0].number, scans });
     }
-    // This phone has already deleted the scans that the peer lacks. Skip them as if the peer had acknowledged
-    // them.
+    // The scans that the peer needs were already deleted here. Mark them as acknowledged and move on.
     this.handleAcknowledgement({ count });
   }
 
@@ -261,7 +260,7 @@ export class Gossip {
     if (hasUpdate) this.transport.onUpdate('doors');
   }
 
-  /** Returns the message fields that identify a phone: its ID and, unless it was already sent, its pass. */
+  /** Returns a phone's ID for use in a message. Adds the phone's pass if it has not been sent yet. */
   private getPhoneFields({ pass: { phone, issued }, signedPass }: PhoneLog): JsonObject {
     const isKnown = this.sentPassTimes.get(phone) === issued;
     this.sentPassTimes.set(phone, issued);

@@ -25,7 +25,7 @@ export interface PeerPass {
   readonly issued: number;
   readonly expires: number;
   readonly direction?: StoredReader['direction'];
-  /** When the reader was created. A scan with an earlier timestamp is treated as made at this time. */
+  /** When the reader was created. A scan dated before this time is moved forward to it. */
   readonly notBefore?: number | null;
 }
 
@@ -38,9 +38,9 @@ export interface PhoneLog {
   count: number;
   /** The time of the newest scan stored here, in Unix seconds. */
   last: number;
-  /** This copy has every scan that the phone made before this time, in Unix seconds. */
+  /** This copy has every scan that the phone made up to this time, in Unix seconds. */
   knownAt: number;
-  /** The phone's latest signed statement of how many scans it had made by a given time. */
+  /** The phone's latest signed scan count, meaning "I had made `count` scans by `time`". */
   head: { readonly signed: Signed; readonly count: number; readonly time: number } | null;
 }
 
@@ -55,7 +55,7 @@ interface SharedScan {
   readonly timestamp: number;
   readonly type: string;
   readonly related?: string | undefined;
-  /** Whether the scan was made without a decision from the API. */
+  /** True if the API had not confirmed the scan when the phone signed it. */
   readonly offline: boolean;
 }
 
@@ -78,34 +78,35 @@ export interface ReaderContext {
 
 export const maxPhones = 500;
 /**
- * The maximum number of phones stored per reader. Without it, anyone who has one reader's URL could register
- * enough phones to reach `maxPhones` and lock out the other readers.
+ * The maximum number of phones stored per reader. Without this limit, anyone who has one reader's URL could
+ * register enough phones to reach `maxPhones` and lock out the other readers.
  */
 const maxPhonesPerReader = 50;
 /** The maximum length of one signed scan's JSON text. */
 const maxScanTextLength = 500;
 /**
- * A new scan is held back from peers for this long, to give the API time to decide it. It must be shorter
- * than `shareAfterMs` in reader/reader-session.ts, the timer that triggers the sending.
+ * A new scan waits this long for the API's decision before it can be shared with peers.
+ * Keep it shorter than `shareAfterMs` in reader/reader-session.ts, or the scan will not be ready when that
+ * timer fires.
  */
 const decisionWaitSeconds = 0.2;
 /**
- * A gap in a phone's scan numbers is accepted only if it is at least this old, because the peer may have
- * deleted those scans. The value is the retention period minus one hour for clock differences.
+ * Scans older than this may be missing from what a peer forwards, because phones delete scans after 24 hours.
+ * It is one hour less than that, because clocks differ.
  */
 const minGapAgeSeconds = keptSeconds - 3600;
 /**
- * How long this phone waits for a scan to appear in the scan log, when a peer says that the API already has
- * it. After that, this phone uploads the scan itself.
+ * A scan that a peer made online should already have reached the API. If it is still missing from the scan
+ * log at this age, this phone uploads it.
  */
 const relayAfterSeconds = 120;
-/** How far in the future a head's time may be. The margin allows for clock differences between phones. */
+/** A head (signed scan count) may be dated up to this far ahead, because phones' clocks differ. */
 const maxClockSkewSeconds = 300;
 /** How long a scan is kept if it may not have reached the API. */
 const undeliveredRetentionSeconds = 30 * 86_400;
 /**
- * The API issues a new pass at every poll. This phone ignores it until less than this fraction of the current
- * pass's lifetime remains. That saves traffic, because each new pass must be sent to every phone.
+ * This phone switches to a new pass once its current one has less than 98% of its lifetime left. The API
+ * offers a new pass at every poll, but each switch must be sent to all the other phones.
  */
 const passRenewalFraction = 0.98;
 
@@ -124,10 +125,7 @@ export class Ledger {
     private identity: PhoneIdentity,
   ) {}
 
-  /**
-   * Loads the ledger from the database. If this phone has no key pair, creates one, which gives it a new
-   * phone ID.
-   */
+  /** Loads the ledger from the database. Creates a key pair if this phone has none yet. */
   static async open(context: ReaderContext, database = openDatabase): Promise<Ledger> {
     const db = await database();
     const stored = (await db.get('meta', `identity-${context.reader.uuid}`)) as PhoneIdentity | undefined;
@@ -188,10 +186,10 @@ export class Ledger {
   }
 
   /**
-   * Verifies and stores a phone's pass, and returns the local copy of that phone's scans. If the phone is new
-   * and its reader is revoked, nothing is stored.
-   * @returns Null if the pass is not for this campaign, expired over 24 hours ago, or exceeds the limit on
-   * phones.
+   * Verifies and stores a phone's pass, and returns that phone's log. A new phone of a revoked reader gets an
+   * empty log that is not stored.
+   * @returns Null if the signature is invalid, the pass expired over 24 hours ago, or there is no room for
+   * another phone.
    */
   acceptPass(value: unknown): Promise<PhoneLog | null> {
     return this.enqueue(async () => {
@@ -225,8 +223,9 @@ export class Ledger {
   }
 
   /**
-   * Gives each of this phone's new scans a sequence number and a signature. Returns whether there were any.
-   * The result is stored before it is sent to peers, so that a crash cannot cause a number to be used twice.
+   * Gives each of this phone's new scans a sequence number and a signature. The signed scans are stored
+   * before they are sent to peers, so that no number is reused after a crash.
+   * @returns Whether any scans were signed.
    */
   signNewScans(): Promise<boolean> {
     return this.enqueue(async () => {
@@ -272,8 +271,8 @@ export class Ledger {
   }
 
   /**
-   * Signs this phone's scan count and the current time (its head). Peers use it to tell how current their
-   * copy of this phone's scans is.
+   * Signs this phone's head, a statement such as "I had made 42 scans by 10:15". A peer that holds all 42
+   * then knows that it is up to date as of 10:15.
    */
   async signHead(): Promise<void> {
     const { ownLog } = this;
@@ -313,8 +312,8 @@ export class Ledger {
           verified && verified.signed.text.length <= maxScanTextLength && parseScan(verified.payload);
         if (!scan || scan.phone !== log.pass.phone) break;
         if (scan.number <= next.count) continue;
-        // Stop if scan numbers were skipped, unless the skipped scans are old enough to have been deleted.
-        // Otherwise, a phone that forwards scans could hide some of them.
+        // A gap in the numbers, such as scan 7 right after scan 4, could mean that the peer is hiding scans.
+        // Allow the gap only if the missing scans are old enough to have been deleted.
         if (scan.number > next.count + 1 && scan.after > this.context.now - minGapAgeSeconds) break;
         scans.push({ scan, signed: verified.signed });
         Object.assign(next, { count: scan.number, last: Math.min(scan.timestamp, this.context.now) });
@@ -338,8 +337,8 @@ export class Ledger {
   }
 
   /**
-   * Deletes old scans. A scan that may not have reached the API is kept until it is 30 days old. Then deletes
-   * each phone that has no scans left and whose pass expired more than 24 hours ago.
+   * Deletes scans after 24 hours, or after 30 days if they may not have reached the API. Also deletes a phone
+   * once it has no scans left and its pass has been expired for 24 hours.
    */
   deleteOldData(): Promise<void> {
     return this.enqueue(async () => {
@@ -375,7 +374,7 @@ export class Ledger {
   private canAcceptDataFrom = (log: PhoneLog): boolean =>
     log !== this.ownLog && !this.isRevoked(log.pass.reader);
 
-  /** Returns the time up to which a log contains all of its phone's scans, in Unix seconds. */
+  /** Returns how recent a log is, in Unix seconds: it has every scan that its phone made until then. */
   private getUpToDateTime({ knownAt, last, count, head }: PhoneLog): number {
     const headTime = head && head.count <= count ? head.time : 0;
     return Math.min(this.context.now, Math.max(knownAt, last, headTime));
@@ -403,8 +402,8 @@ export class Ledger {
     const writes: Promise<unknown>[] = [this.putPhone(tx.objectStore('phones'), log), tx.done];
     for (const { scan, signed } of scans) {
       writes.push(tx.objectStore('peerScans').put(this.toPeerScan(scan, signed)));
-      // Ignore the scan locally if its direction is not allowed, such as an exit from an entry-only reader.
-      // Still relay it, because only the API knows which direction the reader had when the scan was made.
+      // Do not count a scan in the wrong direction, such as an exit at an entry-only reader. It is still
+      // forwarded and uploaded, because the reader's direction may have changed since the scan.
       if (!allowsScanType(log.pass, scan.type)) continue;
       const known = byCertificate.get(scan.certificate)!;
       const isUndoTargetOfSameReader = ({ event_uuid, reader: by }: TallyRecord) =>
@@ -446,8 +445,10 @@ export class Ledger {
 
   private toPeerScan({ phone, number, event, timestamp, offline }: SharedScan, signed: Signed): PeerScan {
     const time = Math.min(timestamp, this.context.now);
-    // `due` is when to upload the scan to the API. An offline scan is due immediately. A peer's online scan
-    // is due two minutes later, in case the peer's claim that the API has it is false.
+    // `due` is when this phone should upload the scan to the API:
+    // - An offline scan: at once.
+    // - Another phone's online scan: after two minutes, in case it never reached the API.
+    // - This phone's online scan: never, because the API already has it.
     const dueIfOnline = phone === this.identity.phone ? undefined : time + relayAfterSeconds;
     const due = offline ? time : dueIfOnline;
     return { phone, number, campaign: this.campaignSlug, event, time, signed, due };

@@ -2,7 +2,7 @@
 export interface LinkCode {
   /** The SHA-256 hash of the DTLS certificate, in base64 without padding. */
   readonly fingerprint: string;
-  /** The ICE username fragment. With `password`, it authenticates the connection attempts. */
+  /** The user name that WebRTC (ICE) uses with `password` to authenticate connection attempts. */
   readonly ufrag: string;
   readonly password: string;
   /**
@@ -15,8 +15,9 @@ export interface LinkCode {
 /** The maximum number of IP addresses in a link code. More would make its QR code hard to scan. */
 const maxAddresses = 3;
 
-// Matches a formatted link code. The fields are later inserted into a WebRTC session description (SDP), so
-// they must not contain spaces or line breaks. RFC 8839 §5.4 gives the lengths.
+// Matches "AL1:<fingerprint> <ufrag> <password>", followed by up to three "<host> <port>" pairs. The fields
+// are copied into a WebRTC session description (SDP), so they must not contain spaces or line breaks. The
+// minimum lengths come from RFC 8839 §5.4.
 const linkCodePattern =
   /^AL1:([A-Za-z\d+/]{43}) ([A-Za-z\d+/]{4,64}) ([A-Za-z\d+/]{22,64})((?: (?:[\da-f.:]{2,45}|[\da-f-]{36}\.local) \d{1,5}){0,3})$/;
 
@@ -34,9 +35,9 @@ export function parseLinkCode(text: unknown): LinkCode | null {
 }
 
 /**
- * Returns the text of the QR code that this phone shows for pairing, which is its own link code. Once this
- * phone has scanned the other, `=` and a tag are appended. The tag is the start of the scanned fingerprint,
- * and tells the other phone which of its link codes was scanned.
+ * Returns the text of this phone's pairing QR code: its link code.
+ * Once this phone has scanned the other phone, it adds a tag such as `=Ab3x`, the first four characters of
+ * the scanned fingerprint. The tag tells the other phone which of its codes was scanned.
  */
 export const formatPairingCode = (own: LinkCode, scanned: LinkCode | null): string =>
   scanned ? `${formatLinkCode(own)}=${getFingerprintTag(scanned)}` : formatLinkCode(own);
@@ -57,8 +58,8 @@ export function decidePairingAction(
   const isUsable = tag === undefined || (own !== null && tag === getFingerprintTag(own.ownCode));
   if (isUsable && code.fingerprint === own?.peerCode?.fingerprint) return null;
   const renew = !own || own.peerCode !== null;
-  // Do not connect if the tag shows that the other phone scanned an outdated code of this phone. The other
-  // phone must scan the new code first.
+  // A tag means that the other phone has scanned one of this phone's codes. If that code is out of date, do
+  // not connect yet. The other phone must scan the current code first.
   return { code, renew, connect: tag === undefined || (isUsable && !renew) };
 }
 
@@ -108,8 +109,8 @@ export function buildSdpAnswer(own: LinkCode, other: LinkCode): string {
 
 /**
  * Builds the ICE candidates for the addresses in a link code.
- * @param round The retry number. A new number gives new candidate IDs, so the browser tries failed addresses
- * again.
+ * @param round The retry number. Each round uses new candidate IDs, which makes the browser retry addresses
+ * that failed.
  */
 export const buildCandidates = ({ addresses }: LinkCode, round: number): RTCIceCandidateInit[] =>
   addresses.map(({ host, port }, index) => ({

@@ -5,14 +5,14 @@ import { Gossip, type LinkRejection } from './gossip';
 import type { Ledger, PhoneLog } from './ledger';
 
 /**
- * A link counts as down after this long without a message (two missed heartbeats). The connection state is
- * not enough, because a suspended page stays connected but sends nothing.
+ * A link counts as down after this long without a message (two missed heartbeats). Checking the WebRTC
+ * connection state is not enough, because a suspended page stays connected but sends nothing.
  */
 const idleTimeoutMs = 50_000;
 /** The delay before an ended link is closed, so that its last message can still be sent. */
 const closeDelayMs = 1_000;
 const networkProbeIntervalMs = 5_000;
-/** How long a replacement link gets to finish its handshake after it is no longer needed. */
+/** When a reconnection is cancelled, its unfinished links get this much longer to connect. */
 const replacementGraceMs = 10_000;
 
 /** What a link needs from the `Mesh` that manages it. */
@@ -25,13 +25,13 @@ export interface LinkOwner {
 /** The two spare connections that a phone prepares, so that it can reconnect to a peer without the API. */
 interface SpareConnections<T> {
   /**
-   * The spare connection that opens its ports in advance. Its IP addresses are sent to the peer while the
-   * link still works.
+   * The spare that waits at this phone's current IP address. The peer is told that address in advance, while
+   * the link still works.
    */
   readonly home: T;
   /**
-   * The spare connection that opens its ports only after the link is lost, so it works even if this phone's
-   * IP address has changed. It connects to the peer's `home` connection.
+   * The spare that calls the peer's `home`. It opens its ports only after the link is lost, so it works even
+   * if this phone has a new IP address by then.
    */
   readonly away: T;
 }
@@ -46,21 +46,18 @@ export class Link {
   isEnded = false;
   /** The `performance.now()` time at which the link went down, or null while it is up. */
   downSince: number | null = null;
-  /**
-   * The links that try to replace this one over its spare connections, or null if no reconnection has
-   * started.
-   */
+  /** The new links that `reconnect` opened to replace this one, or null if it is not reconnecting. */
   replacementLinks: Link[] | null = null;
   private spares: SpareConnections<Connection> | null = null;
   private peerSpares: SpareConnections<LinkCode> | null = null;
-  /** Counts the renewals of the spare connections. Only spares of the same generation can connect. */
+  /** The number of times the spare connections were renewed. Both phones must agree on it to reconnect. */
   private spareGeneration = 0;
   private isRenewingSpares = false;
 
   /**
    * Creates a link over a connection that may not be open yet.
-   * @param handshakeDeadline The `performance.now()` time by which the handshake must finish, or the link is
-   * dropped.
+   * @param handshakeDeadline The link is dropped if its handshake is not done by this time
+   * (`performance.now()`).
    */
   constructor(
     private readonly owner: LinkOwner,
@@ -86,8 +83,8 @@ export class Link {
   }
 
   /**
-   * Replaces this link's spare connections and sends their link codes to the peer. The peer then replaces its
-   * spares too, because its old ones may already be tied to this phone's old ones.
+   * Creates new spare connections and sends their link codes to the peer, which then renews its own. This is
+   * needed after every reconnection attempt, because a spare can be used only once.
    */
   async renewSpares(generation = this.spareGeneration + 1): Promise<void> {
     this.dropSpares();
@@ -164,7 +161,7 @@ export class Link {
 
   private dropSpares(): void {
     if (this.spares) closeSpares(this.spares);
-    // Give the replacement links 10 more seconds before they are dropped. The peer may already be using one.
+    // Do not close the replacement links at once, because the peer may already be using one.
     for (const link of this.replacementLinks ?? [])
       link.handshakeDeadline = performance.now() + replacementGraceMs;
     this.spares = this.peerSpares = this.replacementLinks = null;
@@ -177,8 +174,8 @@ function closeSpares({ home, away }: SpareConnections<Connection>): void {
 }
 
 /**
- * Returns whether this phone appears to be on the same network as the peer. It uses a throwaway connection to
- * find this phone's IP addresses, because a spare connection can look them up only once.
+ * Guesses whether this phone is on the peer's network. A connection can look up this phone's IP addresses
+ * only once, so this uses a throwaway connection instead of a spare.
  */
 async function isOnSameNetwork(other: LinkCode): Promise<boolean> {
   const probe = await Connection.createListening();

@@ -4,7 +4,7 @@ import { Link, type LinkOwner } from './link';
 
 const linkCheckIntervalMs = 1_000;
 const heartbeatIntervalMs = 20_000;
-/** How long a link must be down before its spare connections are used. Most interruptions end sooner. */
+/** How long a link must be down before its spare connections are used. Most links recover before then. */
 const reconnectAfterMs = 3_000;
 const dropAfterDownMs = 3_600_000;
 

@@ -3,7 +3,7 @@ import { isJsonObject } from '../shared/reader-api';
 
 const curve = { name: 'ECDSA', namedCurve: 'P-256' };
 const algorithm = { name: 'ECDSA', hash: 'SHA-256' };
-/** The maximum length of a signed text. The longest one is the list of revoked readers. */
+/** The maximum length of a signed text. It must fit the longest payload, the list of revoked readers. */
 const maxSignedTextLength = 100_000;
 
 const toBase64 = (bytes: ArrayBuffer): string => btoa(String.fromCharCode(...new Uint8Array(bytes)));
@@ -21,8 +21,8 @@ export const importPublicKey = (publicKey: string): Promise<CryptoKey> =>
 
 /**
  * Serialises and signs a JSON payload.
- * @param kind The payload type. It is signed too, so that one type of payload cannot be passed off as
- * another.
+ * @param kind The payload type, such as `scan`. It is signed too, so a `scan` cannot be passed off as a
+ * `head`.
  */
 export async function signMessage(key: CryptoKey, kind: string, fields: object): Promise<Signed> {
   const text = JSON.stringify({ kind, ...fields });

@@ -13,7 +13,7 @@ import {
 } from './input';
 import { describeCheckResult, type ResultTexts } from './result-texts';
 
-/** The SVG icon path for each outcome, so that outcomes do not differ by colour alone. */
+/** The icon for each result, as an SVG path. Icons help people who cannot tell the colours apart. */
 const iconPaths: Readonly<Record<CheckResult['kind'], string>> = {
   valid: 'M4 13l5 5L20 6',
   invalid: 'M5 5l14 14M19 5L5 19',
@@ -79,7 +79,8 @@ async function runCheck(query: PermitQuery): Promise<void> {
   isChecking = false;
   lastCheck = { query, outcome, at: new Date() };
   show();
-  // Focus the result for screen readers and scroll to it, because on a phone it is above the form.
+  // Focus the result, so that screen readers announce it. Also scroll to it, because on a phone it is above
+  // the form.
   byId('verdict').focus();
   byId('answer').scrollIntoView({ block: 'start' });
 }

@@ -2,9 +2,11 @@ import { request } from '../ui/http';
 import type { PermitQuery } from './input';
 
 /**
- * A currently valid work permit, as returned by the API. The property names are French: `nom` is the surname,
- * `prenom` the given name, and `champs` the fields of the application form. `ds_id` is the permit number, and
- * `siret` the employer's registration number.
+ * A currently valid work permit, as returned by the API.
+ * - `ds_id`: the permit number.
+ * - `siret`: the employer's registration number.
+ * - `prenom`, `nom`: the holder's given name and surname.
+ * - `champs`: the fields of the application form.
  */
 export interface Permit {
   readonly type: 'autorisation' | 'introduction';
@@ -21,7 +23,7 @@ export interface Permit {
   }[];
 }
 
-/** The result of checking a permit. Any kind other than `valid` and `invalid` means that the check failed. */
+/** The result of checking a permit. `limited`, `busy` and `offline` mean that it could not be checked. */
 export type CheckResult =
   | { readonly kind: 'valid'; readonly permit: Permit }
   | { readonly kind: 'invalid' }

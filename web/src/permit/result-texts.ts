@@ -2,7 +2,7 @@ import { formatCalendarDate, getLocale, L, P } from '../i18n';
 import type { PermitQuery } from './input';
 import type { CheckResult, Permit } from './permit-check';
 
-/** The texts displayed for an outcome. */
+/** The texts that show the result of a check. */
 export interface ResultTexts {
   readonly verdict: string;
   readonly explanation: string;
@@ -14,7 +14,7 @@ export interface ResultTexts {
 export interface PermitDetail {
   readonly name: string;
   readonly value: string;
-  /** The language of a value that is copied from the permit application. Such a value is not translated. */
+  /** The language of `value`. It is set only for values copied untranslated from the permit application. */
   readonly language?: string;
 }
 
@@ -105,9 +105,7 @@ function listPermitDetails(permit: Permit): readonly PermitDetail[] {
   ].filter((fact) => fact.value.trim() !== '');
 }
 
-/**
- * Translates the known fields of a permit application, which the API identifies only by their French labels.
- */
+/** Translates the French label of an application field. An unknown label stays in French. */
 function translateFieldLabel(label: string): string {
   switch (label.trim().replace('’', "'")) {
     case 'Lieu de naissance':

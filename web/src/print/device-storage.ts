@@ -55,7 +55,7 @@ export function loadPrinterSecret(): string | null {
 }
 
 /**
- * Returns whether the saved personal printer was opened from a link instead of being created on this device.
+ * Returns true if the saved personal printer came from a link, and false if it was created on this device.
  */
 export function isPrinterFromLink(): boolean {
   return readJson(printerFromLinkKey) === true;

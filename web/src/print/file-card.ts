@@ -32,8 +32,8 @@ export class FileCard {
   private readonly preview: Preview;
   private isCopied = false;
   /**
-   * The `storedName` of the last upload whose preview opened automatically. Remembering it prevents the
-   * preview from opening again after the user closes it.
+   * The preview opens by itself once per upload. This is the `storedName` of the upload that it last opened
+   * for, so that it stays closed after the user closes it.
    */
   private lastPreviewedName: string | null = null;
 

@@ -36,14 +36,14 @@ const retryableProblemKeys: readonly ProblemKey[] = [
 /** Returns a file's polling interval in milliseconds, or null while the page is hidden. */
 export function getPollIntervalMs(job: PrintJob | null, isHidden: boolean): number | null {
   if (isHidden) return null;
-  // Poll every second while the job is queued or printing. The exception is `taken` (sent to the terminal):
-  // if the terminal does not report progress, the job stays in that state forever.
+  // Poll every second while the job is in progress. The exception is `taken` (sent to the terminal). Some
+  // terminals never report progress, so their jobs stay `taken` forever.
   if (isJobInProgress(job) && job?.state !== 'taken') return 1_000;
-  // Otherwise poll slowly, because the user may type the PIN at a terminal at any time.
+  // Keep polling at a slower rate. The user may still start a job by typing the PIN at a terminal.
   return job?.state === 'done' ? 15_000 : 3_000;
 }
 
-/** Tracks one file from selection through upload and printing until it is deleted. */
+/** One file on the print page, from the moment the user picks it until it is deleted. */
 export class FileUpload {
   phase: UploadPhase;
   /** The upload progress, from 0 to 1. */
@@ -54,9 +54,11 @@ export class FileUpload {
   job: PrintJob | null = null;
   expiresAt: number | null = null;
   isSelected = false;
-  /** Whether the converted document awaits the user's approval. The PIN is hidden until then. */
+  /**
+   * True if the file was converted to PDF and the user has not approved it yet. The PIN is hidden meanwhile.
+   */
   needsApproval = false;
-  /** Whether a photo is cropped to fill the page instead of being scaled to fit inside it. */
+  /** If true, a photo is cropped to fill the page. If false, the whole photo is fitted on the page. */
   fill = false;
   /** The name under which the API stores the content. */
   storedName: string | null = null;
@@ -70,7 +72,10 @@ export class FileUpload {
   constructor(
     private readonly context: PrintContext,
     readonly name: string,
-    /** The local file, or null if it was not selected during this page visit. */
+    /**
+     * The file that the user picked. It is null for a file from an earlier visit or from the personal
+     * printer.
+     */
     readonly file: File | null,
     public pin: string | null = null,
   ) {
@@ -106,7 +111,7 @@ export class FileUpload {
       return createProblem('copies-form', { sheets: maxSheets });
     const numbers = expandPageRange(pages, this.pageCount);
     if (numbers === 'form') return createProblem('pages-form');
-    // Report a page number beyond the last page only if the page count is known, which is after the upload.
+    // The page count is unknown until the file is uploaded. Until then, accept any page number.
     if (numbers === 'beyond' && this.pageCount > 0) return createProblem('beyond', { pages: this.pageCount });
     return (this.sheetCount ?? 0) > maxSheets
       ? createProblem('too-many-sheets', { sheets: maxSheets })
@@ -121,7 +126,7 @@ export class FileUpload {
       : countSheets(numbers.length, this.options);
   }
 
-  /** Registers and uploads the file. Can be called again to retry after a failure. */
+  /** Gets a PIN for the file, then uploads it. Call it again to retry after a failure. */
   async upload(): Promise<void> {
     if (!this.file || this.phase === 'removed' || this.phase === 'ready') return;
     const validationError = this.validate(this.file);
@@ -156,8 +161,8 @@ export class FileUpload {
   }
 
   /**
-   * Sets whether a photo is cropped to fill the page. This deletes the uploaded file and its PIN, because an
-   * upload cannot be changed. The caller must then call `upload` again.
+   * Sets whether a photo is cropped to fill the page. An uploaded file cannot be changed, so this deletes the
+   * file and its PIN. The caller must then call `upload` again.
    */
   setPhotoFill(fill: boolean): void {
     this.deleteUpload();
@@ -253,7 +258,8 @@ export class FileUpload {
     if (info.job && info.job.id !== this.job?.id) this.isSelected = false;
     this.job = info.job;
     this.expiresAt = Date.parse(info.expiresAt);
-    // Adopt the API's print options, unless the user has unsaved changes or made changes during the request.
+    // `savedBefore` holds the options that were saved when this poll started. If the user has changed the
+    // options since that save, keep the user's. Otherwise use the API's.
     if (this.options === savedBefore) this.options = this.savedOptions = info.options;
     // Add the file to the list in local storage only once. Adding it at every poll would bring it back after
     // the user clears the list.
@@ -264,8 +270,8 @@ export class FileUpload {
 
   private handleDeleted(pin: string): void {
     removeSavedFile(pin, Date.now());
-    // If the file was uploaded during this visit, show an error. If it is from an earlier visit, just remove
-    // it.
+    // The API no longer has the file. If the user uploaded it during this visit, show an error. Otherwise
+    // remove it silently.
     if (this.file) this.setPhase('refused', createProblem('pin-gone'));
     else this.markRemoved();
   }

@@ -1,6 +1,6 @@
 /**
- * Formats with several file extensions. For any other format, the extension is its name. The page uses
- * extensions only as a quick check before the upload. The API checks the content.
+ * The formats that have several file extensions. For any other format, such as `pdf`, the name is the
+ * extension.
  */
 const extensionsByFormat: Readonly<Record<string, readonly string[]>> = {
   jpeg: ['jpg', 'jpeg'],
@@ -12,7 +12,7 @@ export const allFormats = ['pdf', ...photoFormats, 'docx', 'odt', 'xlsx', 'ods',
 
 export const isPhoto = (format: string | null): boolean => photoFormats.includes(format ?? '');
 
-/** Returns the extensions and MIME types for a file picker or share target. */
+/** Returns the extensions and MIME types of the formats. For `pdf`, they are `.pdf` and `application/pdf`. */
 export const getAcceptedTypes = (formats: readonly string[]): string[] =>
   formats.flatMap((format) => [
     ...(extensionsByFormat[format] ?? [format]).map((extension) => `.${extension}`),
@@ -24,7 +24,10 @@ function getMimeTypes(format: string): string[] {
   return format === 'pdf' ? ['application/pdf'] : [];
 }
 
-/** Returns the format that matches a file's MIME type or extension, or null. */
+/**
+ * Returns the format that matches a file's MIME type or extension, or null. This is only a quick check before
+ * the upload. The API checks the file's content.
+ */
 export function detectFormat(
   file: { name: string; type: string },
   formats: readonly string[],

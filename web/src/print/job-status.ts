@@ -2,13 +2,12 @@ import { L } from '../i18n';
 import type { PrintJob } from '../printing/jobs';
 import { describePrintFault } from '../printing/fault-messages';
 
-/** Describes a job's state, preceded by the name of its terminal if it has one. */
+/** Describes a job, such as "Hall · Printing sheet 2 of 5". "Hall" is the terminal's name, if it has one. */
 export function describeJob(job: PrintJob): string {
   const status = describeState(job).join(' ');
   return job.terminal ? `${job.terminal} · ${status}` : status;
 }
 
-/** Returns the sentences that describe a job's state. */
 function describeState({ state, sheet, of: total, reason }: PrintJob): string[] {
   const explanation = reason ? [describePrintFault(reason)] : [];
   switch (state) {

@@ -158,7 +158,7 @@ function enqueueUpload(file: FileUpload): void {
   uploadQueue = uploadQueue.then(() => file.upload());
 }
 
-/** After the current upload completes, retries the files that failed for any of the given reasons. */
+/** Retries the uploads that failed for one of these reasons. They wait their turn in the upload queue. */
 function retryUploads(...reasons: readonly ProblemKey[]): void {
   uploadQueue = uploadQueue.then(async () => {
     for (const { file } of cards) {
@@ -346,6 +346,6 @@ byId('forget').addEventListener('click', () => {
 byId('owner').addEventListener('submit', (event) => event.preventDefault());
 localiseApp();
 show();
-// A failure is not fatal, because only receiving shared files needs the service worker.
+// Only log a failure. The page works without the service worker, but cannot receive shared files.
 setUpInstallableApp().catch(console.warn);
 void initialise();

@@ -9,7 +9,9 @@ const thumbnailsPerView = 12;
 const thumbnailDpi = 22;
 const approvalDpi = 40;
 
-/** Loads and unloads PDFs one at a time, because all previews share one pdf.js worker. */
+/**
+ * PDFs are loaded and unloaded one at a time through this queue, because all previews share a pdf.js worker.
+ */
 let loadQueue: Promise<void> = Promise.resolve();
 
 /** Shows page thumbnails, twelve at a time. Tapping one includes or excludes that page. */
@@ -147,8 +149,8 @@ export function formatPageRanges(numbers: readonly number[]): string {
 }
 
 /**
- * Selects or deselects a page. Returns the new selection as a page range such as `1-3,7`, an empty string if
- * all pages are selected, or null if none are.
+ * Selects or deselects a page, and returns the new selection, such as `1-3,7`. Returns an empty string if all
+ * pages are selected. Returns null if no page is selected.
  */
 export function togglePage(numbers: readonly number[], page: number, count: number): string | null {
   // Insert before the first larger number, so that a sorted list stays sorted.

@@ -22,8 +22,9 @@ export interface FileOwner {
 }
 
 /**
- * The client for the printing API. Requests are authorised by a file's PIN, not by a token. They also include
- * the owner's surname, which the API requires when it suspects that PINs are being guessed.
+ * The client for the printing API. It needs no token, because a file's PIN gives access to that file.
+ * Requests also carry the owner's surname. The API requires it when it suspects that someone is guessing
+ * PINs.
  */
 export class PrintApi {
   constructor(
@@ -70,7 +71,7 @@ export class PrintApi {
   /** Downloads a file for the preview. Returns null on failure. */
   async downloadContent(storedName: string): Promise<Uint8Array | null> {
     try {
-      // The content is immutable, so allow the HTTP cache.
+      // The content never changes, so use plain `fetch`. `request` would bypass the HTTP cache.
       const response = await fetch(`${this.prefix}/static/${encodeURIComponent(storedName)}`);
       return response.ok ? new Uint8Array(await response.arrayBuffer()) : null;
     } catch {
@@ -92,7 +93,7 @@ export class PrintApi {
     return new Promise((resolve) => {
       const xhr = new XMLHttpRequest();
       const form = new FormData();
-      // Files picked on a phone may have no MIME type.
+      // Set the MIME type here, because a file picked on a phone may not have one.
       form.append('file', new File([file], file.name, { type: 'application/pdf' }));
       xhr.upload.addEventListener('progress', ({ loaded, total }) => onProgress(loaded / total));
       // `loadend` fires on success, error and abort.
@@ -103,8 +104,8 @@ export class PrintApi {
         else resolve(parseErrorResponse(status, responseText, xhr.getResponseHeader('retry-after')));
       });
       signal.addEventListener('abort', () => xhr.abort());
-      // Ask for error messages in English, because the page recognises some of them by their wording. The
-      // legacy upload route always uses English.
+      // Ask for error messages in English, because the page recognises some errors by their wording. The
+      // legacy upload route already answers in English.
       const query = { ...conversion, language: 'en' };
       if (conversion) xhr.open('PUT', this.buildUrl('/api/print/files', pin, '/document', query));
       else xhr.open('POST', this.buildUrl(`${this.prefix}/file`, pin));
@@ -128,6 +129,9 @@ const toApiOptions = ({ pages, copies, twoSided }: PrintOptions): object => ({
   two_sided: twoSided,
 });
 
-/** Returns whether a retried upload was rejected only because an earlier attempt succeeded. */
+/**
+ * Returns true if the API refused an upload because it already has the file. This happens when an upload
+ * succeeded, but its response was lost and the page retried.
+ */
 export const isFileAlreadyUploaded = (result: ApiResult<unknown>): boolean =>
   result.kind === 'refused' && result.status === 415 && result.message.includes('already');

@@ -17,7 +17,9 @@ export class PrintDialog {
   private readonly codeField = byId<HTMLInputElement>('code');
   private isSubmitting = false;
   private scanner: CodeScanner | null = null;
-  /** Counts camera stops. If it changes while the camera is starting, the camera is turned off again. */
+  /**
+   * Goes up by one at each `stopCamera`. It tells `startCamera` whether it was stopped while it was waiting.
+   */
   private cameraGeneration = 0;
 
   /**
@@ -98,8 +100,8 @@ export class PrintDialog {
 }
 
 /**
- * Normalises a terminal code. A scanned code, which starts with `prefix`, is only trimmed. A typed code is
- * converted to upper case, and its spaces and hyphens are removed.
+ * Cleans up a terminal code. A typed code such as `ab1-2cd` becomes `AB12CD`. The full text of a QR code,
+ * which starts with `prefix`, is only trimmed.
  */
 export function normaliseTerminalCode(text: string, prefix: string): string {
   const trimmed = text.trim();

@@ -10,9 +10,9 @@ import { createProblem, createProblemFromCode, toProblem } from './problems';
 interface PrinterMail {
   /** The email address to which the member sends documents. */
   readonly to: string;
-  /** The member's confirmed sender address, or null if there is none. */
+  /** The address that the member sends documents from, or null if they have not confirmed one. */
   readonly from: string | null;
-  /** The sender address that awaits confirmation, or null if there is none or its code has expired. */
+  /** An address that the member has entered but not confirmed yet. It becomes null when its code expires. */
   readonly pending: string | null;
 }
 
@@ -124,7 +124,8 @@ export class PrinterPanel {
   }
 
   /**
-   * Sends a form's only field to the API when the form is submitted. `path` is relative to the printer's URL.
+   * Sets up a form with one field, so that submitting it sends the field to the API.
+   * @param path The route below the printer's URL, such as `mail/codes`.
    */
   private setUpMailForm(id: string, method: string, path: string, field: 'address' | 'code'): void {
     const input = byId<HTMLInputElement>(`mail-${field}`);
@@ -157,8 +158,8 @@ export class PrinterPanel {
   }
 
   /**
-   * If the URL ends in `#printer=…`, saves that personal printer on this device. The user is first asked to
-   * confirm the owner's surname, because the printer's owner can read everything that is printed through it.
+   * If the URL ends in `#printer=…`, saves that personal printer on this device. It first shows the owner's
+   * surname and asks the user to confirm. Whoever created the printer can read everything sent to it.
    */
   private async importPrinterFromLink(): Promise<void> {
     const linked = /^#printer=(\w+)$/.exec(location.hash)?.[1];

@@ -28,7 +28,7 @@ export interface ProblemValues {
   readonly status?: number;
 }
 
-/** A retry delay of at least this long is displayed in minutes instead of seconds. */
+/** From this many seconds on, a wait is shown in minutes. */
 const longWaitSeconds = 100;
 
 const messages = {

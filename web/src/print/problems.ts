@@ -3,7 +3,8 @@ import { joinFormatNames } from './formats';
 import type { Problem, ProblemKey, ProblemValues } from './problem-messages';
 
 /**
- * What a request was trying to do. The same HTTP status gets a different error message for each operation.
+ * What a request was trying to do. It affects the error message. For example, a 403 means "not a member" for
+ * `register`, but "quota used up" for `print`.
  */
 export type PrintOperation = 'register' | 'upload' | 'change' | 'print' | 'cancel' | 'remove' | 'printer';
 
@@ -23,7 +24,7 @@ export const getLimitMessageValues = ({ maxSize, maxSheets, formats }: FileLimit
   formats: joinFormatNames(formats),
 });
 
-/** Returns the problem to display for a document that the personal printer rejected with this error code. */
+/** Returns the problem to display for a document that the personal printer rejected with `code`. */
 export const createProblemFromCode = (code: string, limits: FileLimits): Problem =>
   createProblem(problemKeys[code] ?? 'not-converted', getLimitMessageValues(limits));
 
@@ -39,7 +40,7 @@ export function toProblem(
 ): Problem | null {
   if (result.kind === 'ok') return null;
   if (result.kind === 'offline') return createProblem('offline');
-  // Read the number of sheets left in the quota from the error message. The legacy API has no field for it.
+  // The legacy API gives the remaining quota only inside its error message, as in "3 are left".
   const sheetsLeft = /(\d+) are left/.exec(result.message)?.[1];
   return createProblem(getProblemKey(operation, result), {
     ...getLimitMessageValues(limits),
@@ -51,8 +52,8 @@ export function toProblem(
 }
 
 /**
- * Maps API errors to the keys of the messages in problem-messages.ts. An entry is looked up first by error
- * code, then by operation and HTTP status, and finally by HTTP status alone.
+ * Maps API errors to the messages in problem-messages.ts. The lookup tries three keys in order: the error
+ * code (`file_format`), the operation and HTTP status (`print 403`), and the status alone (`403`).
  */
 const problemKeys: Readonly<Record<string, ProblemKey>> = {
   file_format: 'wrong-format',

@@ -27,8 +27,8 @@ export async function claimTerminal(qrToken: string): Promise<ApiResult<unknown>
   });
   if (result.kind === 'ok')
     setClaim({ ...result.value, expiresAt: Date.now() + result.value.expiresIn * 1_000 });
-  // Remove the QR token from the URL only after a permanent rejection. After a transient failure, a reload
-  // can retry it.
+  // The API rejected the QR token for good, so remove it from the URL. After a temporary failure it stays
+  // there, so that a reload can try again.
   else if (result.kind === 'refused' && result.status < 500 && result.status !== 429) setClaim(null);
   return result;
 }

@@ -1,8 +1,8 @@
 import { L } from '../i18n';
 
 /**
- * Returns a sentence that explains why a job stopped or failed. An unknown reason is quoted as it was
- * reported.
+ * Returns a sentence that explains why a job stopped or failed. For an unknown reason, the sentence quotes
+ * `reason`.
  */
 export function describePrintFault(reason: string): string {
   switch (reason) {

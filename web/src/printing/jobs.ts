@@ -14,7 +14,6 @@ export interface PrintJob {
   readonly queuedAt: string;
 }
 
-/** Returns whether a job has not reached a final state. */
 export function isJobInProgress(job: PrintJob | null): boolean {
   return job !== null && !['done', 'failed', 'unknown', 'cancelled'].includes(job.state);
 }

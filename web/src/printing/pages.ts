@@ -1,18 +1,19 @@
 export interface PrintOptions {
   /**
-   * The pages to print, such as `1-3,7`. Any order and repeats are allowed. An empty string means all pages.
+   * The pages to print, such as `1-3,7`. Pages can repeat and be in any order, as in `7,1,1`. An empty string
+   * means all pages.
    */
   readonly pages: string;
   readonly copies: number;
   readonly twoSided: boolean;
 }
 
-/** Why a page range is invalid: bad syntax (`form`), or a page number above the page count (`beyond`). */
+/** Why a page range is invalid. `form` means bad syntax. `beyond` means a page past the end of the file. */
 export type PageRangeError = 'form' | 'beyond';
 
 const rangePattern = /^([1-9]\d{0,8})(?:-([1-9]\d{0,8}))?$/;
 
-/** Expands a page range such as `1-3,7` into page numbers in print order, or returns why it is invalid. */
+/** Turns a page range such as `1-3,7` into `[1, 2, 3, 7]`. Returns an error if the range is invalid. */
 export function expandPageRange(text: string, count: number): readonly number[] | PageRangeError {
   const parts = text.replace(/\s/g, '');
   if (parts === '') return Array.from({ length: count }, (_, i) => i + 1);

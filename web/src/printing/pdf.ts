@@ -1,7 +1,7 @@
 import type { PDFDocumentProxy } from 'pdfjs-dist';
 
 const pointsPerInch = 72;
-/** The maximum canvas area. Browsers reject a larger canvas, or it exhausts a phone's memory. */
+/** The maximum canvas area. A larger canvas may be rejected by the browser or exhaust a phone's memory. */
 const maxPixels = 16_000_000;
 
 /** Opens a PDF, loading pdf.js on first use. Rejects if the file is unreadable. */
@@ -29,7 +29,7 @@ export interface RenderedPage {
   readonly height: number;
 }
 
-/** Renders a page at the given resolution, reduced if the canvas would be too large. */
+/** Renders a page at `dotsPerInch`. Uses a lower resolution if the canvas would exceed `maxPixels`. */
 export async function renderPage(
   pdf: PDFDocumentProxy,
   number: number,

@@ -30,12 +30,12 @@ export interface Subscribed {
   readonly id: string;
 }
 
-/** If this browser is subscribed for another user than the current one, its device ID. Otherwise null. */
+/** `update` sets this to the browser's device ID when it finds that another user subscribed this browser. */
 let otherUsersDeviceId: string | null = null;
 
 /**
- * Returns whether this browser receives notifications for the user whose token was last passed to `update`.
- * `install` means that the site must first be added to the home screen (iOS).
+ * Returns whether this browser receives notifications for the current user. Call `update` first, to say who
+ * that user is. The result `install` means that the site must first be added to the home screen (iOS).
  */
 export async function state(): Promise<PushState> {
   if (!('serviceWorker' in navigator) || !('Notification' in window) || !('PushManager' in window)) {
@@ -55,14 +55,17 @@ export async function subscribe(options: PushOptions): Promise<Subscribed> {
   if (!(await isStorageAvailable())) throw new ApiError('unsupported', 'The browser blocks site data.');
   const own = await loadDeviceRegistration();
   if (own && (await fetchDeviceStatus(own.id, options)) !== 'listed') {
-    // This browser has a subscription that is not registered for this user. End it first, so that messages
-    // meant for the previous user do not arrive.
+    // This browser has an old subscription, perhaps another user's. End it first, so that their messages stop
+    // arriving here.
     await endSubscription(options);
   }
   return registerSubscription(options);
 }
 
-/** Renews this user's subscription, or returns undefined if there is none. Call it on every page load. */
+/**
+ * Renews this user's subscription. Call it on every page load. Returns undefined if the user is not
+ * subscribed in this browser.
+ */
 export async function update(options: PushOptions): Promise<Subscribed | undefined> {
   otherUsersDeviceId = null;
   const own = await loadDeviceRegistration();
@@ -74,8 +77,9 @@ export async function update(options: PushOptions): Promise<Subscribed | undefin
   await flushOutbox();
   const status = await fetchDeviceStatus(own.id, options);
   if (status === 'listed') return registerSubscription(options);
-  // The API no longer lists this device. Subscribe again if the subscription expired. Otherwise the user
-  // removed this device on purpose, so unsubscribe.
+  // The API no longer lists this device. There are two cases:
+  // - The subscription has expired or is gone. Subscribe again.
+  // - The subscription is still active, so the user removed this device on purpose. Unsubscribe.
   const subscription = await (await getWorkerRegistration(options)).pushManager.getSubscription();
   if (!subscription || status === 'expired') {
     await subscription?.unsubscribe();
@@ -102,8 +106,8 @@ const getWorkerRegistration = async (options: Partial<PushOptions>) =>
   options.worker ?? navigator.serviceWorker.ready;
 
 /**
- * Returns the user ID from a user token. It is the third line of the decoded payload (see UserTokens in
- * api/Notifications).
+ * Reads the user ID from a user token, `usr_<payload>.<signature>`. The ID is the third line of the decoded
+ * payload (see UserTokens in api/Notifications).
  */
 const parseUserId = (token: string): string | undefined =>
   new TextDecoder().decode(decodeBase64Url(token.slice('usr_'.length, token.indexOf('.')))).split('\n')[2];
@@ -136,8 +140,10 @@ async function registerSubscription(options: PushOptions): Promise<Subscribed> {
 }
 
 /**
- * Returns `listed` if the device is registered for this user, `expired` if the push service ended its
- * subscription, and otherwise `unknown`.
+ * Asks the API about a device.
+ * - `listed`: it is registered for this user.
+ * - `expired`: the push service has ended its subscription.
+ * - `unknown`: neither of these.
  */
 async function fetchDeviceStatus(
   id: string,
@@ -156,8 +162,8 @@ async function endSubscription(options: Partial<PushOptions>): Promise<void> {
   await (await worker.pushManager.getSubscription())?.unsubscribe();
   await closeNotifications(worker);
   const own = await loadDeviceRegistration();
-  // Tell the API, but ignore a failure. The API also finds out from the push service when it next sends a
-  // message.
+  // Tell the API to remove the device. If this fails, the API finds out anyway when the push service rejects
+  // its next delivery.
   if (own)
     await request(`${own.base}/push/subscriptions/${encodeURIComponent(own.id)}`, {
       method: 'DELETE',

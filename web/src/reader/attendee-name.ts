@@ -14,8 +14,8 @@ export function splitNameFromData(data: Readonly<Record<string, string>> | null 
 }
 
 /**
- * Returns the first eight characters of a certificate's UUID, to display when the attendee has no name. The
- * full UUID is not shown, because it is a credential.
+ * Returns the start of a certificate's UUID, such as "3f2a9c1e…", for an attendee with no name. The full UUID
+ * is a credential, so it is not shown.
  */
 export const formatShortId = ({ certificate }: { readonly certificate: string }): string =>
   `${certificate.slice(0, 8)}…`;

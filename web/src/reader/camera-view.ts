@@ -20,7 +20,7 @@ export class CameraView {
   private decoder: Promise<QrDecoder> | null = null;
   private scanLoop: ScanLoop | null = null;
   private isStarting = false;
-  /** Why the camera last failed to start, or null. It is kept so that the message can be translated again. */
+  /** The error from the last camera start, or null. `render` describes it in the current language. */
   private startError: unknown = null;
   private checkingHintTimer = 0;
   private wakeLock: WakeLockSentinel | null = null;

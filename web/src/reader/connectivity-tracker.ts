@@ -10,8 +10,8 @@ const skipAfterTimeoutsMs = 15_000;
 const skipAfterNetworkErrorMs = 10_000;
 
 /**
- * Tracks whether the API is reachable. It acts as a circuit breaker: after failures, scans skip the API
- * instead of each waiting for a timeout.
+ * Tracks whether the API is reachable. After failures, scans skip the API for a while, so that the operator
+ * does not wait for a timeout on every scan.
  */
 export class ConnectivityTracker {
   private timeoutCount = 0;
@@ -29,7 +29,6 @@ export class ConnectivityTracker {
     return !navigator.onLine || performance.now() < this.skipApiUntil;
   }
 
-  /** Records the result of a request. */
   recordResult(result: SyncResult['kind'] | 'ok'): void {
     if (result === 'busy') return;
     if (result === 'offline') {

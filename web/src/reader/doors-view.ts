@@ -7,12 +7,12 @@ import { PeerManager } from './peer-manager';
 import type { ReaderSession } from './reader-session';
 import { formatAgo } from './time-format';
 
-/** The number of doors on the main screen. The dialog lists all of them. */
+/** The maximum number of doors on the main screen. The details dialog lists every door. */
 const maxVisibleDoors = 3;
 /** A door counts as active if this phone has had news of it within this time. */
 const activeWithinSeconds = 600;
 
-/** Shows the connection to each other door and how recent its data is, in a summary and a details dialog. */
+/** Shows how the other doors are connected to this phone, and when each was last heard from. */
 export class DoorsView {
   readonly peers: PeerManager;
   readonly pairing: PairingPanel;
@@ -58,10 +58,7 @@ export class DoorsView {
     return doors.some(({ route }) => route === 'linked') && !doors.some(isMissing);
   }
 
-  /**
-   * The time up to which this phone has the scans of all other doors. Null if no door is linked to this
-   * phone.
-   */
+  /** This phone has every other door's scans up to this time. Null if no door is connected phone to phone. */
   get allDoorsUpToDateAt(): number | null {
     if (!this.doors.some(({ route }) => route !== 'server' && route !== 'silent')) return null;
     return Math.min(...this.doors.map((door) => door.upToDateAt));

@@ -20,7 +20,7 @@ export function describeApiError(code: string): string {
 
 /**
  * Returns why a ticket was refused.
- * @param time The end of validity for `expired`, or the start of validity for `early`, in Unix seconds.
+ * @param time When the ticket expired (`expired`) or becomes valid (`early`), in Unix seconds.
  */
 export function describeScanProblem(reason: RejectionReason, time: number | null): string {
   switch (reason) {

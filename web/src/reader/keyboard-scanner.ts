@@ -20,7 +20,8 @@ export interface KeyboardScan {
 }
 
 /**
- * The longest pause allowed between two characters of one code. Wireless scanners and busy phones can stall.
+ * The longest pause allowed between two characters of one code. It is generous, because wireless scanners and
+ * busy phones can stall.
  */
 const maxPauseMs = 5_000;
 /** Keystrokes that are at most this far apart are assumed to come from a scanner, not a person. */
@@ -47,16 +48,16 @@ export class KeyboardScanDetector {
     if (pauseMs > maxPauseMs || this.characters.length >= maxScanLength) this.characters = [];
     let usLayout = getUsLayoutCharacter(code, shiftKey);
     if (altKey && /^Numpad\d$/.test(code)) {
-      // Some scanners type a character as Alt plus its decimal code, such as Alt+6, Alt+5 for "A". The
-      // smallest code in use is 13 (Enter), so wait for another digit while the value is below that.
+      // Some scanners hold Alt and type a character's decimal code: 6 then 5 gives "A" (65). No code is below
+      // 13 (Enter), so a smaller value means that another digit will follow.
       this.altCode = this.altCode * 10 + Number(usLayout);
       if (this.altCode < carriageReturn) return null;
       key = usLayout = String.fromCharCode(this.altCode);
     }
     this.altCode = 0;
     if (['Enter', 'Tab', '\r'].includes(key) || code === 'Enter') return this.finishScan(time);
-    // If `key` is a name such as "Dead" instead of a character, use the US keyboard's character. Certificates
-    // are in upper case, so convert letters in case Caps Lock has inverted them.
+    // Certificates are upper case, so convert the letter in case Caps Lock changed it. If `key` is a name
+    // such as "Dead" (an accent key), use the character from the US layout.
     const typed = key.length === 1 ? key.toUpperCase().charAt(0) : usLayout;
     if (typed) this.characters.push({ typed, usLayout: usLayout ?? typed, time, previousFieldValue });
     return null;
@@ -78,8 +79,8 @@ export class KeyboardScanDetector {
   }
 
   /**
-   * Returns each part of the typed text that could be a certificate: from an `AC1:` prefix to the end. Both
-   * keyboard layouts are tried. Characters before the prefix, such as an interrupted scan, are dropped.
+   * Returns the possible certificates in the typed text. Each runs from an `AC1:` prefix to the end, which
+   * skips leftovers from an interrupted scan. Tries both the device's keyboard layout and the US layout.
    */
   private findCertificateCandidates(): KeyboardScan[] {
     return (['typed', 'usLayout'] as const).flatMap((layout) => {
@@ -112,14 +113,13 @@ export function listenToKeyboardScanner(onScan: (text: string) => void): void {
   document.addEventListener(
     'keydown',
     (event) => {
-      // Ignore shortcuts and repeats. Ctrl+Alt is let through, because that is how Windows reports AltGr.
+      // Ignore shortcuts and held-down keys. Allow Ctrl+Alt, because Windows reports the AltGr key that way.
       if (event.metaKey || (event.ctrlKey && !event.altKey) || event.repeat) return;
       const field = event.target instanceof HTMLInputElement ? event.target : null;
       const scan = detector.handleKey(event, field?.value);
       if (!scan) {
-        // While a scanner is typing, block the keys that trigger browser actions. Space presses the focused
-        // button, and a slash or apostrophe opens Firefox's quick find. In the language switch, letters
-        // select a language.
+        // While a scanner is typing, block the keys that trigger browser actions. For example, Space presses
+        // the focused button, a slash opens Firefox's quick find, and letters change a drop-down list.
         const triggersBrowserAction =
           event.target instanceof HTMLSelectElement ||
           event.code === 'Space' ||

@@ -38,8 +38,8 @@ export class KioskModeLock {
     if (stored === null) return 'unlocked';
     const lock = JSON.parse(stored) as StoredLock;
     const remainingMs = lock.waitUntil - Date.now();
-    // Enforce the wait after wrong codes. A remaining time above the maximum means that the clock was set
-    // back, so ignore the wait in that case.
+    // After too many wrong codes, the user must wait. A wait longer than `maxWaitMs` means that the device
+    // clock was set back, so ignore it.
     if (remainingMs > 0 && remainingMs <= maxWaitMs) return { waitSeconds: Math.ceil(remainingMs / 1000) };
     if ((await hashUnlockCode(code, lock.salt)) === lock.hash) {
       localData.removeItem(kioskStorageKey);

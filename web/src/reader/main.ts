@@ -64,7 +64,7 @@ function showUpdateNotice(apply: () => void): void {
   });
 }
 
-/** Opens the reader from the stored configuration, if any, and then refreshes it from the API. */
+/** Opens the reader with its stored configuration. On the first visit, fetches it from the API. */
 async function openReader(uuid: string): Promise<void> {
   try {
     const stored = await (await openStorage()).get('readers', uuid);

@@ -2,7 +2,7 @@ import { L } from '../i18n';
 import { button, byId, create } from '../ui/dom';
 import { offerInstallWhenAvailable } from '../ui/install-offer';
 
-/** The severity of each notice. The notices are listed in order of display priority. */
+/** The severity of each notice. If there is not room for all, those higher in this list are shown. */
 const noticeLevels = {
   database: 'error',
   refused: 'error',
@@ -31,8 +31,8 @@ export interface Notice {
 type NoticeAction = readonly [label: () => string, run: () => void];
 
 /**
- * Shows notices above the camera view. To leave room for the camera, at most two are visible, and at most one
- * of those has the `info` level.
+ * Shows notices above the camera view. To leave room for the camera, it shows at most two at a time, and
+ * never two `info` notices.
  */
 class Notices {
   private readonly activeNotices = new Map<NoticeId, Notice>();

@@ -30,8 +30,8 @@ export class OccupancyView {
 
   /**
    * Renders the occupancy, and shows a notice when the capacity is reached.
-   * @param doorsKnownAt The time up to which this phone has every other door's scans, or null if it is not
-   * linked to any phone.
+   * @param doorsKnownAt This phone has every other door's scans up to this time. Null if no door is connected
+   * phone to phone.
    */
   render(counters: KnownCounters | null, doorsKnownAt: number | null): void {
     this.counters = counters;
@@ -66,7 +66,7 @@ export class OccupancyView {
     });
   }
 
-  /** Renders the cached readers immediately, then refreshes them from the API. */
+  /** Shows the list of other readers from the cache at once, then updates it from the API. */
   private async refreshReaders(): Promise<void> {
     await this.renderReaders();
     if (await this.session.refreshReadersLastSeen()) await this.renderReaders();

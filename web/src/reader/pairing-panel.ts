@@ -9,7 +9,7 @@ import { playFeedback } from './feedback';
 import type { PeerManager } from './peer-manager';
 
 const connectTimeoutMs = 15_000;
-/** How long the panel stays open after pairing, because the other phone may still be scanning this screen. */
+/** How long the panel stays open after pairing, so that the other phone can finish scanning this screen. */
 const closeAfterPairingMs = 4_000;
 
 type PairingState =
@@ -37,8 +37,8 @@ export class PairingPanel {
   private isRescanNeeded = false;
   private queue: Promise<void> = Promise.resolve();
   /**
-   * The fingerprint of the last pairing code that led to a link or a rejection. Further scans of that code
-   * are ignored, because it may still be in front of the camera.
+   * Identifies the last pairing code that was accepted or rejected. The camera may still be pointing at that
+   * code, so further scans of it are ignored.
    */
   private handledFingerprint: string | null = null;
 

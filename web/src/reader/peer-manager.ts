@@ -17,8 +17,8 @@ const reconnectGraceMs = 20_000;
 const lastSeenRefreshIntervalMs = 25_000;
 const pruneIntervalMs = 3_600_000;
 /**
- * The maximum random delay before uploading other phones' scans. Without it, every phone would upload the
- * same scan. With it, one phone goes first, and the others find the scan in the scan log and skip it.
+ * Each phone waits a random time, up to this long, before it uploads other phones' scans. That way one phone
+ * goes first, and the others see the scans in the scan log and skip them.
  */
 const maxRelayJitterMs = 3_000;
 
@@ -46,8 +46,9 @@ export class PeerManager {
 
   /**
    * Starts or refreshes the links to other phones. Called when the network returns or the tab becomes
-   * visible. Taking over from another tab closes that tab's links, so it happens only if the API is reachable
-   * to set up new ones.
+   * visible.
+   * This tab takes the links over from another tab only if the API is reachable. Taking over closes them, and
+   * reopening them needs the API.
    */
   async startOrRefreshLinks(): Promise<void> {
     this.autoConnector?.pollNow();
@@ -97,13 +98,11 @@ export class PeerManager {
         let linkState: 'up' | 'down' | null = null;
         if (links.some(({ isUp }) => isUp)) linkState = 'up';
         else if (links.some(isReconnecting)) linkState = 'down';
-        // A linked phone's data is current if this phone has received as many scans as that phone has
-        // announced.
+        // A linked phone is up to date once all the scans that it announced have arrived here.
         const isLive = linkState === 'up' && log.count >= (log.head?.count ?? 0);
         return { ...log.pass, upToDateAt: isLive ? now : log.knownAt, linkState } as const;
       })
-      // Hide unlinked phones that use the same reader as this one. Such an entry is usually this phone, under
-      // an ID that it had earlier.
+      // An unlinked phone with the same reader as this one is usually this phone under an old ID. Hide it.
       .filter((phone) => phone.linkState !== null || !isOwn(reader, phone.reader));
     const contacts = this.readersLastSeen.filter((contact) => !isOwn(reader, contact.reader));
     const doors = listDoors(phones, contacts, {

@@ -24,8 +24,8 @@ import { setUpTabs } from './tabs';
 const renderIntervalMs = 1_000;
 const undoNoticeMs = 4_000;
 /**
- * The reasons for rejecting a code that are reported to the API. `malformed` is left out, because the camera
- * often sees QR codes that are not tickets.
+ * A rejected code is reported to the API only for these reasons. `malformed` is not reported, because the
+ * camera often sees QR codes that are not tickets.
  */
 const reportedRejectionReasons: readonly string[] = ['forged', 'foreign', 'expired', 'early', 'revoked'];
 
@@ -137,7 +137,6 @@ export class ReaderController {
     await this.refresh();
   }
 
-  /** Renders the page again after a language change. */
   renderAfterLanguageChange(): void {
     for (const part of [this.cameraView, this.kioskMode, this.lastScanView, this.reviewList, this])
       part.render();

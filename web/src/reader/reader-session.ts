@@ -58,11 +58,11 @@ export type SessionSnapshot = Awaited<ReturnType<ReaderSession['loadSnapshot']>>
 
 export type ShortCodeProblem = 'invalid' | 'not-found' | 'offline' | 'limited';
 
-// The timeout for a scan sent over SignalR, after which it is sent again over HTTP. It is short because a
-// dead connection gives no error. Sending twice is safe, because both requests have the same event ID.
+// How long to wait for SignalR's response before sending a scan again over HTTP. The wait is short, because a
+// dead connection gives no error. Sending twice is safe: both requests have the same event ID.
 const hubTimeoutMs = 800;
 const httpTimeoutMs = 2_000;
-/** The longest time to wait for the API's response to a scan before sending the scan to peers. */
+/** If the API has not answered a scan within this time, the scan is shared with peers anyway. */
 const shareAfterMs = 250;
 const certificateSyncIntervalMs = 60_000;
 const pruneIntervalMs = 3_600_000;
@@ -84,8 +84,8 @@ export class ReaderSession {
   private readonly hub: ReconnectingHub;
   private readonly clockJumpDetector = new ClockJumpDetector();
   /**
-   * The forward jumps of the device clock, in seconds, that were assumed to be the phone waking from sleep.
-   * The list is cleared whenever the time is fetched from the API.
+   * Forward jumps of the device clock that were treated as the phone waking from sleep, in seconds. Cleared
+   * each time the API supplies the real time.
    */
   private ignoredJumps: number[] = [];
   private pendingClockCorrection: Promise<unknown> = Promise.resolve();
@@ -282,8 +282,8 @@ export class ReaderSession {
 
   private async sendScan(db: ActorsDb, record: TallyRecord): Promise<SubmitResult> {
     if (this.connectivity.isKnownToBeDown || (await awaitsRelay(db, record))) return { kind: 'offline' };
-    // Use HTTP instead of SignalR if older scans are still unsent. Only the HTTP request has a field (`more`)
-    // to tell the API that older scans will follow.
+    // If other scans are still unsent, skip SignalR and use HTTP. Only an HTTP request can tell the API that
+    // older scans will follow (`more`).
     const hasOtherUnsent = (await countPending(db, this.reader.uuid)) > 1;
     const decision = hasOtherUnsent ? null : await this.sendScanOverHub(record);
     if (decision) {
@@ -295,8 +295,8 @@ export class ReaderSession {
     if (reply.kind !== 'refused') this.connectivity.recordResult(reply.kind);
     if (reply.kind === 'offline') return reply;
     if (reply.kind === 'ok' && reply.value.more) this.syncLoop.requestSync();
-    // The request got no usable response, perhaps because the Wi-Fi has no internet access. If linked phones
-    // supply every door's scans, this phone can detect duplicates itself, so decide the scan offline.
+    // The API did not answer, perhaps because the Wi-Fi has no internet access. If every door's scans still
+    // arrive phone to phone, this phone can detect duplicates itself, so treat the scan as offline.
     if (reply.kind === 'unknown' && this.doors?.areAllReachable) return { kind: 'offline' };
     const outcome = reply.kind === 'ok' ? reply.value.outcomes.get(record.event_uuid) : undefined;
     return outcome ? { kind: 'decided', outcome } : { kind: 'unknown' };
@@ -342,8 +342,7 @@ export class ReaderSession {
     const result: SyncResult = tally ? await sync(db, this.reader) : { kind: 'synced', unconfirmedCount: 0 };
     if (result.kind !== 'synced') return result;
     if (this.needsConfigurationRefresh) await this.refreshConfiguration();
-    // Delete old scans only after a successful sync. While offline, they are the only way to detect
-    // duplicates.
+    // Delete old scans only here, after a successful sync. An offline phone needs them to detect duplicates.
     if (performance.now() - this.prunedAt >= pruneIntervalMs) {
       this.prunedAt = performance.now();
       await pruneScans(db, this.now);

@@ -13,8 +13,8 @@ import { formatTime } from './time-format';
 
 const minRefreshDelayMs = 250;
 /**
- * The pause between refreshes, as a multiple of the last refresh's duration. With a large database, the list
- * is refreshed less often, so that scanning does not slow down.
+ * The pause between refreshes, as a multiple of the last refresh's duration. A large database therefore gets
+ * longer pauses, which keeps scanning fast.
  */
 const pauseToRefreshRatio = 20;
 const maxRows = 200;

@@ -38,10 +38,7 @@ interface CheckedCertificate {
 
 interface RecordedScan extends CheckedCertificate {
   readonly event: string;
-  /**
-   * If the ticket was scanned again because its first scan was unconfirmed, the time of that first scan.
-   * Otherwise null.
-   */
+  /** When this ticket was first scanned, if the operator is retrying an unconfirmed scan. Otherwise null. */
   readonly unconfirmedScanAt: number | null;
   /** Whether this is a re-entry after an exit. */
   readonly returning: boolean;
@@ -84,8 +81,8 @@ export const isAcceptedScan = (
   result.tone === 'first' || result.tone === 'left';
 
 /**
- * Returns whether the attendee was accepted without the API, while this device was still missing some scans
- * or revocations. The ticket may then be used or revoked.
+ * Returns true if this phone accepted a ticket by itself before it had downloaded all scans and revocations.
+ * Such a ticket might already be used or revoked.
  */
 export function isAcceptedWithIncompleteData(result: ScanResult): boolean {
   const isLocalAccept = result.tone === 'valid' || (result.tone === 'first' && result.local);
@@ -114,7 +111,6 @@ export class ScanEvaluator {
   private cachedVerifier: { keys: readonly SigningKey[]; verifier: CertificateVerifier } | null = null;
 
   constructor(
-    /** The reader's `ReaderSession`, limited to the members that this class uses. */
     private readonly session: ReaderSessionView,
     private readonly getDatabase: () => Promise<ActorsDb> = openDatabase,
   ) {}
@@ -143,9 +139,8 @@ export class ScanEvaluator {
    * verified QR code, a short code lookup or a name search.
    */
   async evaluateCertificate(presented: StoredCertificate): Promise<ScanResult> {
-    // First check whether the download of scans and revocations is complete, then read them. In the opposite
-    // order, the download could finish in between, and a result based on partial data would count as
-    // reliable.
+    // Do this check first. If it came last, a download could finish in between, and a decision based on
+    // partial data would look reliable.
     const incomplete = await this.isLocalDataIncomplete();
     const certificate = await this.saveCertificate(presented);
     const { reader, direction } = this.session;
@@ -217,7 +212,7 @@ export class ScanEvaluator {
   }
 }
 
-/** Returns the API's decision on a scan if it is stored on this device, or null. */
+/** Returns the API's decision on a scan, or null if this device has not received one yet. */
 export function getStoredOutcome({
   sent,
   outcome,
@@ -272,9 +267,8 @@ function createResultFromDecision(
 }
 
 /**
- * Returns the result to show when the API gave no decision. If the phone is offline and the scan is new, the
- * attendee is accepted. After a timeout, or if the scan repeats an unconfirmed one, the result is
- * `unconfirmed`.
+ * Returns the result to show when the API gave no decision. The attendee is accepted only if the phone is
+ * offline and the scan is new. In all other cases, such as a timeout, the result is `unconfirmed`.
  */
 function createResultWithoutApi(
   event: RecordedScan,
@@ -295,7 +289,7 @@ const createRefusedResult = (reason: RejectionReason, context?: CheckedCertifica
   ...context,
 });
 
-/** Returns the end of validity for `expired`, the start of validity for `early`, and otherwise null. */
+/** Returns when the ticket expired (`expired`) or becomes valid (`early`). Null for other reasons. */
 export function getViolatedValidityTime(
   reason: RejectionReason,
   certificate?: StoredCertificate | null,

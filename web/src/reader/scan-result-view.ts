@@ -98,8 +98,9 @@ export class ScanResultView {
   }
 
   /**
-   * Adds a certificate's metadata (fields that are not in the QR code) to the displayed result, and keeps the
-   * result on the screen for longer. If `metadata` is null, shows that it is unavailable.
+   * Adds a certificate's metadata (fields that are not in the QR code) to the result on the screen, and
+   * allows more time to read it.
+   * @param metadata Null if it could not be fetched. The screen then says so.
    */
   showMetadata(certificate: string, metadata: Readonly<Record<string, string>> | null): void {
     if (this.result?.certificate?.certificate !== certificate) return;
@@ -126,7 +127,7 @@ export class ScanResultView {
 const createDefinitionRows = (entries: readonly (readonly [string, string])[]): HTMLElement[] =>
   entries.flatMap(([key, value]) => [create('dt', '', key), create('dd', '', value)]);
 
-/** @param isThisDeviceOnly Whether the scan was accepted without the API and without any linked phone. */
+/** @param isThisDeviceOnly True if this phone accepted the scan alone, with no API and no linked phone. */
 function getTitle(result: ScanResult, isThisDeviceOnly: boolean): string {
   if (isAcceptedWithIncompleteData(result)) return L('Not fully checked');
   switch (result.tone) {

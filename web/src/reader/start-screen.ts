@@ -5,7 +5,7 @@ import { formatTime } from './time-format';
 
 type StartScreenState =
   | { readonly kind: 'loading' | 'insecure' | 'unknown' | 'offline' | 'storage' }
-  /** `time` is the end or the start of the reader's validity, in Unix seconds. */
+  /** `time` is when the reader expired or becomes valid, in Unix seconds. */
   | { readonly kind: 'expired' | 'early'; readonly time: number }
   /** `code` is the API's error code. */
   | { readonly kind: 'refused'; readonly code: string };
@@ -53,7 +53,7 @@ export class StartScreen {
 /** Moves the page's only language switch to the visible screen. */
 function moveLanguageSwitch(parent: HTMLElement): void {
   const languageSwitch = byId('language');
-  // Appending it to the same parent again would close its list and remove the focus.
+  // Move it only if needed. `append` closes its drop-down list and removes the focus.
   if (languageSwitch.parentElement !== parent) parent.append(languageSwitch);
 }
 

@@ -9,7 +9,7 @@ export function formatAgo(seconds: number): string {
   return format.format(-value, unit);
 }
 
-/** Formats a Unix time in seconds, omitting the date if it is today. */
+/** Formats a Unix timestamp. Shows only the time if it is today, and otherwise the date and time. */
 export function formatTime(seconds: number, now = new Date()): string {
   const date = new Date(seconds * 1000);
   const isToday = date.toDateString() === now.toDateString();

@@ -16,8 +16,8 @@ const maxDepth = 8;
 const maxItems = 1024;
 
 /**
- * Decodes one CBOR item. Returns null if it is malformed, is followed by more bytes, or does not use the
- * shortest encoding (RFC 8949 §4.2.1). Map keys may be in any order.
+ * Decodes one CBOR item. Returns null if it is malformed or has trailing bytes. Numbers and lengths must use
+ * their shortest encoding (RFC 8949 §4.2.1), but map keys may be in any order.
  */
 export function decodeCbor(bytes: Uint8Array): CborValue | null {
   if (bytes.length > maxBytes) return null;

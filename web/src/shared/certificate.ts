@@ -84,7 +84,7 @@ async function importKeys(jwks: readonly SigningKey[]): Promise<{ kid: string; k
       const key = await crypto.subtle.importKey('jwk', { kty, crv, x, y }, algorithm, false, ['verify']);
       return { kid, key };
     } catch {
-      // Skip a key whose point is not on the curve.
+      // Skip an invalid key.
       return null;
     }
   });
@@ -133,8 +133,8 @@ export function parseCoseSign1(bytes: Uint8Array) {
   }
   const header = decodeCbor(protectedHeader);
   if (!(header instanceof Map) || header.get(cose.algorithm) !== cose.es256) return null;
-  // Reject headers other than the algorithm and key ID. The signer may have marked such a header as critical,
-  // and a verifier must not ignore critical headers (RFC 9052 §3.1).
+  // Allow only the algorithm and key ID headers. Any other header could be a "critical" one, which RFC 9052
+  // §3.1 forbids a verifier to ignore.
   if ([...header.keys()].some((label) => label !== cose.algorithm && label !== cose.keyId)) return null;
   const keyId = header.get(cose.keyId);
   return keyId instanceof Uint8Array ? { protectedHeader, keyId, payload, signature } : null;
@@ -185,8 +185,8 @@ function parseDataClaim(value: CborValue | undefined): Record<string, string> | 
 }
 
 /**
- * Normalises a typed short code, or returns null if it is invalid. Ignores case, hyphens and spaces, and
- * reads I and L as 1 and O as 0.
+ * Normalises a typed short code: `7k2m-9qxd` becomes `7K2M9QXD`. The letters I and L become the digit 1, and
+ * the letter O becomes 0. Returns null if the code is invalid.
  */
 export function parseShortCode(typed: string): string | null {
   const code = typed.replace(/[-\s]/g, '').toUpperCase().replace(/[IL]/g, '1').replace(/O/g, '0');

@@ -1,20 +1,20 @@
 import type { StoredReader } from './database';
 
-/** A smaller change of the device clock is ignored. */
+/** The smallest change of the device clock that counts as a jump. */
 const minJumpSeconds = 2;
-/** A user who corrects the device clock by hand is assumed to be accurate to within this many seconds. */
+/** When a user sets the device clock by hand, it may still be off by this much. */
 const manualClockAccuracySeconds = 120;
 
 /** Returns the estimated API time, in Unix seconds. */
 export const estimateApiTime = (reader: StoredReader): number => Date.now() / 1000 + reader.clockOffset;
 
 /**
- * Returns the clock origin: the device clock's time minus the time since this page or worker started, in
- * seconds. It stays constant unless the device clock jumps, which makes jumps detectable.
+ * Returns the clock origin: when this page or worker started, in Unix seconds by the device clock. The value
+ * changes only if the device clock jumps.
  */
 export const getClockOrigin = (): number => (Date.now() - performance.now()) / 1000;
 
-/** Returns whether a saved clock origin still matches. It does not after a page reload or a clock jump. */
+/** Returns true if the page has not reloaded and the clock has not jumped since `savedOrigin` was saved. */
 export const isCurrentOrigin = (savedOrigin: number | undefined): boolean =>
   savedOrigin !== undefined && Math.abs(getClockOrigin() - savedOrigin) < minJumpSeconds;
 
@@ -22,7 +22,10 @@ export const isCurrentOrigin = (savedOrigin: number | undefined): boolean =>
 export class ClockJumpDetector {
   private origin = getClockOrigin();
 
-  /** Returns the clock jump since the last detected one, in seconds, or 0 if there is none. */
+  /**
+   * Returns how many seconds the device clock has jumped (negative if backwards). Each jump is reported only
+   * once. Returns 0 if the clock has not jumped by at least `minJumpSeconds`.
+   */
   takeJumpSeconds(): number {
     const jump = getClockOrigin() - this.origin;
     if (Math.abs(jump) < minJumpSeconds) return 0;
@@ -32,12 +35,13 @@ export class ClockJumpDetector {
 }
 
 /**
- * Estimates the clock offset (API clock minus device clock) after the device clock jumps. All values are in
+ * Returns the new clock offset (API clock minus device clock) after the device clock jumps. All values are in
  * seconds.
- * - A forward jump usually means that the phone woke from sleep, which does not affect the offset. However, a
- *   jump of about the size of the offset means that the user corrected the clock.
- * - A backward jump changes the offset, unless it cancels out one of `ignoredJumps`.
- * @param ignoredJumps Earlier forward jumps that did not change the offset.
+ * - A forward jump usually means that the phone woke from sleep, so the offset stays the same.
+ * - A forward jump close to the offset means that the user fixed a slow clock. For example, an offset of 3600
+ *   and a jump of 3590 give a new offset of 10.
+ * - A backward jump increases the offset by the same amount, unless it just undoes one of `ignoredJumps`.
+ * @param ignoredJumps Earlier forward jumps that were treated as sleep.
  */
 export function estimateOffsetAfterJump(
   offset: number,

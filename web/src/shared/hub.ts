@@ -45,8 +45,8 @@ export class ReconnectingHub {
   }
 
   /**
-   * Invokes a hub method. Throws if the hub is disconnected. Unlike `activeConnection`, this also works from
-   * a message handler that runs before `start` has completed.
+   * Invokes a hub method, or throws if the hub is disconnected. Use this in message handlers: they can run
+   * before `start` has finished, when `activeConnection` is still null.
    */
   async invoke<T>(method: string, value: unknown): Promise<T> {
     if (!this.connection) throw new Error('not connected');

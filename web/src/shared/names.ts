@@ -15,8 +15,8 @@ export const splitNameIntoWords = (text: string): string[] =>
     .filter(Boolean);
 
 /**
- * Returns whether each typed word is the beginning of a word in `text`. Case, accents and the spaces inside a
- * name are ignored, so `obrien` finds "O'Brien" and `Mc Donald` finds "McDonald".
+ * Returns whether every typed word matches the start of a word in `text`. Case, accents and word breaks are
+ * ignored: "obrien" finds "O'Brien", and "Mc Donald" finds "McDonald".
  */
 export function matchesName(text: string, typed: readonly string[]): boolean {
   const words = splitNameIntoWords(text);

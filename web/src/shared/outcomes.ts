@@ -10,8 +10,8 @@ const scanProblems = [
 ] as const;
 
 /**
- * The API's possible decisions on a scan, undo or resolve event. `unconfirmed` is left out, because it means
- * that there is no decision yet.
+ * The decisions that the API can make on a scan, an undo or a "mark as resolved". `unconfirmed` is not
+ * listed, because it means "no decision yet".
  */
 export const finalOutcomes = [
   ...scanProblems,

@@ -46,7 +46,7 @@ export async function openPushDatabase(): Promise<IDBPDatabase<PushSchema>> {
   return databasePromise;
 }
 
-/** Returns false if the browser blocks site data. */
+/** Returns whether IndexedDB works. It does not if the browser blocks site data. */
 export const isStorageAvailable = (): Promise<boolean> => openPushDatabase().then(Boolean, () => false);
 
 export const loadDeviceRegistration = async (): Promise<DeviceRegistration | undefined> =>
@@ -132,7 +132,7 @@ async function postOutboxRequest(
   }
 }
 
-/** Closes the notification with this ID, or all pushed notifications if there is no ID. */
+/** Closes the Actors notification with this ID. If `id` is omitted, closes all of them. */
 export async function closeNotifications(worker: ServiceWorkerRegistration, id?: string): Promise<void> {
   for (const notification of await worker.getNotifications()) {
     const data: unknown = notification.data;

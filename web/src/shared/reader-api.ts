@@ -25,7 +25,8 @@ export interface EventOutcome {
 export type LoggedEvent = Omit<TallyRecord, 'campaign'>;
 
 /**
- * The response to a sync: new events from the scan log, and the outcomes of the uploaded scans by event ID.
+ * The response to a sync. `events` are new in the scan log. `outcomes` holds the API's decision on each
+ * uploaded scan, by event ID.
  */
 export interface SyncResponse {
   readonly cursor: string;
@@ -67,8 +68,8 @@ export interface SyncOptions {
   /** The maximum number of log events in the response. */
   readonly limit: number;
   /**
-   * Whether this device has more unsent scans. If so, the API expects further requests with older scans, and
-   * does not treat those as late.
+   * Tells the API that more scans will follow. They may be older than the scans in this request, and the API
+   * should not treat them as late.
    */
   readonly more: boolean;
   /** The number of unsent scans that are not in this request. It is shown to staff. */
@@ -157,7 +158,7 @@ export async function postSync(
       type,
       related,
       reason: reason || undefined,
-      // `offline` tells the API that the operator was shown a result before the API had decided the scan.
+      // True if the operator saw a result before the API had made its decision.
       offline: answer === 'local' || answer === 'unconfirmed' || undefined,
     }),
   );
@@ -299,8 +300,8 @@ function parseReaderConfiguration(body: unknown, deviceNow: number): StoredReade
 }
 
 /**
- * Returns the outcome of a scan from the API's JSON. For compatibility with older pages, the API sends the
- * outcome `direction` as `{ outcome: 'absent', reason: 'direction' }`.
+ * Reads a scan's outcome, turning `{ outcome: 'absent', reason: 'direction' }` into `direction`. The API uses
+ * that longer form so that older pages still understand it.
  */
 const getRawOutcome = ({ outcome, reason }: JsonObject): unknown =>
   reason === 'direction' ? reason : outcome;

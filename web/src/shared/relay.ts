@@ -5,18 +5,15 @@ import { postRelay } from './reader-api';
 const batchSize = 500;
 const maxBatches = 400;
 /**
- * How long to wait before relaying a scan again, by outcome. Other outcomes are final. `reader_ended` (the
- * reader is no longer valid) is retried because staff may make the reader valid again.
+ * If the API answers with one of these outcomes, the scan is uploaded again after this many seconds.
+ * `reader_ended` means that the scan's reader is no longer valid. Staff may still restore it.
  */
 const retrySecondsByOutcome = { reader_ended: 600, unconfirmed: 20 } as Readonly<Record<string, number>>;
 
 const getDueScansKeyRange = (reader: StoredReader) =>
   IDBKeyRange.bound([reader.campaign.slug, 0], [reader.campaign.slug, estimateApiTime(reader)]);
 
-/**
- * Returns the database keys of the scans that should be relayed (uploaded to the API) now. `own` is the
- * subset that this phone made.
- */
+/** Returns the database keys of the scans to upload now. `own` lists only this phone's scans. */
 async function listScansDueForRelay(db: ActorsDb, reader: StoredReader) {
   const own = (await db.get('meta', `identity-${reader.uuid}`)) as { phone?: string } | undefined;
   const due = await db.getAllKeysFromIndex('peerScans', 'due', getDueScansKeyRange(reader));
@@ -43,10 +40,10 @@ export async function dequeueDeliveredScans(db: ActorsDb, reader: StoredReader):
 }
 
 /**
- * Uploads the scans that phones have exchanged but that the API lacks, oldest first. Returns whether any were
- * uploaded.
- * This phone's own scans are included, so that an exit at one door cannot reach the API before the matching
- * entry at another door.
+ * Uploads the scans that phones have shared with each other but not yet with the API, oldest first. This
+ * phone's own scans are included to keep the order. Otherwise, an exit at another door could reach the API
+ * before the entry at this one.
+ * @returns Whether any scans were uploaded.
  */
 export async function relayScans(db: ActorsDb, reader: StoredReader): Promise<boolean> {
   let hasSent = false;
@@ -67,9 +64,9 @@ export async function relayScans(db: ActorsDb, reader: StoredReader): Promise<bo
       const retryDelaySeconds = retrySecondsByOutcome[outcome];
       const due = retryDelaySeconds === undefined ? undefined : estimateApiTime(reader) + retryDelaySeconds;
       await tx.objectStore('peerScans').put({ ...row, due });
-      // If the API did not record the scan, remove it from the local occupancy count (`peerChange`). Also
-      // stop holding back later scans of the same certificate (`awaited`). For a recorded scan, the next sync
-      // clears both fields.
+      // A peer's scan normally stays pending until it appears in the scan log. If the API did not record it,
+      // that will not happen, so clear its pending fields here. Otherwise, `peerChange` would keep affecting
+      // the occupancy, and `awaited` would hold back later scans of the same ticket.
       const record =
         outcome === '' || outcome === 'reader_ended' ? await tx.objectStore('pointage').get(row.event) : null;
       if (record?.peerChange !== undefined)

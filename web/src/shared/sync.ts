@@ -21,7 +21,7 @@ import {
   updateRecord,
 } from './tally';
 
-/** The result of a sync. `unconfirmedCount` is the number of sent scans that the API could not decide yet. */
+/** The result of a sync. `unconfirmedCount` counts the uploaded scans that still await a decision. */
 export type SyncResult =
   | { readonly kind: 'synced'; readonly unconfirmedCount: number }
   | ApiFailure
@@ -29,7 +29,7 @@ export type SyncResult =
   | { readonly kind: 'busy' };
 
 const batchSize = 500;
-/** The maximum number of requests in one loop of a sync. It guarantees that the loop ends. */
+/** The maximum number of requests that each loop in this file sends, so that a sync always ends. */
 const maxRequestsPerLoop = 400;
 /**
  * A scan's timestamp is corrected only if it is off by more than this. A smaller error may be network delay.
@@ -54,9 +54,7 @@ export async function syncReader(db: ActorsDb, reader: StoredReader): Promise<Sy
   );
 }
 
-/**
- * Syncs like `syncReader`, but without taking the Web Lock. Use it only if no other tab shares the database.
- */
+/** Like `syncReader`, but takes no Web Lock. Safe only if no other tab shares the database. */
 export async function syncWithoutLock(db: ActorsDb, reader: StoredReader): Promise<SyncResult> {
   const correctionResult = await correctTimestamps(db, reader.uuid);
   if (correctionResult.kind === 'offline' || correctionResult.kind === 'unknown') return correctionResult;
@@ -126,8 +124,8 @@ async function correctTimestamps(db: ActorsDb, reader: string): Promise<ApiReply
 }
 
 /**
- * Removes from a batch each undo or resolve event that would reach the API before the scan it refers to. The
- * event is sent later.
+ * Removes the events that must wait for a later batch. An undo or a "mark as resolved" must not reach the API
+ * before the scan that it refers to.
  */
 async function withoutPrematureEvents(db: ActorsDb, batch: readonly TallyRecord[]): Promise<TallyRecord[]> {
   const sent = new Set(batch.map(({ event_uuid }) => event_uuid));
@@ -141,10 +139,10 @@ async function withoutPrematureEvents(db: ActorsDb, batch: readonly TallyRecord[
 }
 
 /**
- * Finds out why the API rejected a sync request as invalid, by repeating the request without its scan. If
- * that succeeds, the scan was at fault and is marked as rejected. If it is rejected too, or there was no
- * scan, the log cursor is assumed to be at fault and is reset.
- * @returns Whether something was changed, so that the sync is worth retrying.
+ * Finds out why the API rejected a sync request as invalid, by repeating it without the scan.
+ * - If that works, the scan was at fault. It is marked as rejected.
+ * - If that is rejected too, or the request had no scan, the cursor may be at fault. It is reset.
+ * @returns True if the sync should be retried.
  */
 async function recoverFromInvalidRequest(
   db: ActorsDb,

@@ -40,7 +40,7 @@ self.addEventListener('fetch', (event) => {
   if (request.mode === 'navigate' && parseReaderPath(pathname)) {
     // Serve the page from the cache, so that it opens immediately and offline.
     event.respondWith(cacheFirst('/reader.html', request));
-    // Send unsent scans whenever a reader page opens, because some browsers lack Background Sync.
+    // Some browsers lack Background Sync, so also upload waiting scans whenever a reader page opens.
     event.waitUntil(sendUnsentScans());
   } else if (request.mode === 'navigate' && pathname === '/') {
     event.respondWith(networkFirst('/index.html', request));
@@ -64,7 +64,7 @@ async function precache(): Promise<void> {
   await cache.addAll(__PRECACHE__.urls.map((url) => new Request(url, { cache: 'no-cache' })));
 }
 
-/** Deletes the precaches of older versions, leaving unrelated caches alone. */
+/** Deletes the caches of older versions of the app. Other caches stay. */
 async function dropOldCaches(): Promise<void> {
   const old = (await caches.keys()).filter((name) => name.startsWith(cacheNamePrefix) && name !== cacheName);
   await Promise.all(old.map((name) => caches.delete(name)));
@@ -87,8 +87,8 @@ async function networkFirst(path: string, request: Request): Promise<Response> {
 }
 
 /**
- * Sends the unsent scans of every reader on this device. With `failIfPending`, throws if any remain, so that
- * Background Sync retries.
+ * Uploads the waiting scans of every reader on this device.
+ * @param options With `failIfPending`, throws if scans are still waiting. Background Sync then tries again.
  */
 async function sendUnsentScans({ failIfPending = false } = {}): Promise<void> {
   const db = await openDatabase();
@@ -98,7 +98,7 @@ async function sendUnsentScans({ failIfPending = false } = {}): Promise<void> {
     if ((await countPending(db, reader.uuid)) === 0 && !(await hasScansToRelay(db, reader))) continue;
     const result = await syncReader(db, reader);
     if (result.kind === 'synced') broadcastDatabaseChange();
-    // Retrying does not help if the API rejects the reader.
+    // Do not count the scans of a reader that the API rejects. A retry would fail too.
     if (result.kind !== 'refused') unsentCount += await countPending(db, reader.uuid);
   }
   if (failIfPending && unsentCount > 0) throw new Error(`${unsentCount} scans are still unsent.`);

@@ -1,4 +1,4 @@
 import { listenToPushMessages } from './push';
 
-// A portal on another site loads this into its service worker with importScripts('https://…/push/sw.js').
+// This file is served as /push/sw.js. A portal's own service worker loads it with `importScripts`.
 listenToPushMessages();

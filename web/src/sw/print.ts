@@ -3,7 +3,7 @@ import type { RoutedInstallEvent } from './push';
 
 declare const self: ServiceWorkerGlobalScope;
 
-// The print page's service worker. It only receives shared files and precaches nothing.
+// The print page's service worker. Its only job is to receive the files that other apps share with the page.
 self.addEventListener('install', (event) => {
   // Let GET requests bypass the service worker, in browsers that support `addRoutes`.
   void (event as RoutedInstallEvent).addRoutes?.({ condition: { requestMethod: 'GET' }, source: 'network' });

@@ -54,14 +54,15 @@ async function onPush(text: string): Promise<void> {
 }
 
 /**
- * Closes a notification in response to a `remove` push message. Browsers other than Chromium require every
- * push message to display something, so they show "Notification read". This is rare, because the API sends
- * `remove` only to browsers that appear to be Chromium.
+ * Closes a notification when a `remove` push message arrives.
+ *
+ * Only Chromium allows a push message that displays nothing, so the API sends `remove` only to Chromium. If
+ * another browser gets one by mistake, this function displays "Notification read".
  */
 async function handleRemovePush(id: string): Promise<void> {
   await closeNotifications(self.registration, id);
   if (navigator.userAgent.includes('Chrome/')) return;
-  // A service worker cannot read the language cookie, so only the browser's languages count.
+  // A service worker cannot read the language cookie, so use the browser's languages.
   const { code, load } = chooseLanguage(languages, navigator.languages);
   activateLanguage(code, await load?.());
   const title = L('Notification read');
@@ -108,8 +109,8 @@ async function focusOrOpenWindow(url: string): Promise<void> {
 }
 
 /**
- * Sends the device's new push subscription to the API. If the browser did not create one, subscribes again
- * first.
+ * Sends the device's new push subscription to the API. If the browser did not supply a new subscription,
+ * creates one first.
  */
 async function onSubscriptionChange(event: PushSubscriptionChangeEvent): Promise<void> {
   const device = await loadDeviceRegistration();
@@ -123,7 +124,7 @@ async function onSubscriptionChange(event: PushSubscriptionChangeEvent): Promise
   await retryIfUnsent(reportSubscription(subscription.toJSON()));
 }
 
-/** Schedules a Background Sync to send the outbox again if `report` resolves to false (not delivered). */
+/** Waits for a report to the API. If it was not delivered, asks Background Sync to retry it later. */
 async function retryIfUnsent(report: Promise<boolean>): Promise<void> {
   if (await report) return;
   try {

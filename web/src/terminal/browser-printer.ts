@@ -5,7 +5,7 @@ const printTimeoutMs = 180_000;
 
 /** Prints through `window.print()`. A browser started with --kiosk-printing shows no dialog. */
 export class BrowserPrinter implements PrintTarget {
-  /** The number of sheets per `window.print()` call. It limits the rendered images held in memory. */
+  /** The number of sheets per `window.print()` call. Small batches keep few page images in memory. */
   readonly sheetsPerBatch = 10;
   readonly dotsPerInch = 200;
 
@@ -43,7 +43,9 @@ export class BrowserPrinter implements PrintTarget {
   }
 }
 
-/** Creates `@page` rules that match the paper to each page's size, without margins. */
+/**
+ * Creates a CSS `@page` rule for each page size, so that every page prints at its own size with no margin.
+ */
 function createPageRules(sides: readonly SheetSide[]): CSSStyleSheet {
   const rules = new CSSStyleSheet();
   const sizes = new Map(sides.map((side) => [getCssPageName(side), `${side.width}pt ${side.height}pt`]));

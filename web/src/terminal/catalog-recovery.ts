@@ -6,24 +6,24 @@ const maxReloads = 3;
 const reloadCountKey = 'actors.terminal.catalog-reloads';
 
 /**
- * Reloads the idle terminal after a catalog failed to download. Browsers remember a failed dynamic import, so
- * only a reload can retry it.
+ * If a language's catalog failed to download, reloads the page once the terminal is idle. A reload is the
+ * only way to retry, because browsers remember a failed `import()`.
  */
 export class CatalogRecovery {
   private readonly idleTimer = new IdleTimer(idleMs, () => this.reloadIfIdle());
   private isReloadNeeded = false;
 
-  /** @param canReload Returns whether the API is reachable and a reload would interrupt nothing. */
+  /** @param canReload Returns true if the API is reachable and the terminal is idle. */
   constructor(private readonly canReload: () => boolean) {}
 
-  /** Records the result of downloading the catalogs, and schedules a reload if any is missing. */
+  /** Schedules a reload if any language failed to download. Otherwise resets the count of reloads. */
   start(missingLanguages: readonly string[]): void {
     this.isReloadNeeded = missingLanguages.length > 0;
     if (this.isReloadNeeded) this.idleTimer.restart();
     else sessionData.removeItem(reloadCountKey);
   }
 
-  /** Postpones the reload, because the terminal is in use. */
+  /** Call this when the terminal is used. It restarts the wait before the reload. */
   postpone(): void {
     if (this.isReloadNeeded) this.idleTimer.restart();
   }
@@ -32,7 +32,7 @@ export class CatalogRecovery {
     if (!this.canReload()) return this.postpone();
     const count = Number(sessionData.getItem(reloadCountKey));
     if (count >= maxReloads) return;
-    // If the count cannot be stored, a reload could repeat forever.
+    // Reload only if the count was stored. Without the count, the page could reload forever.
     const isCounted = sessionData.setItem(reloadCountKey, String(count + 1));
     if (isCounted) location.reload();
   }

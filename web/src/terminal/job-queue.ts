@@ -4,7 +4,7 @@ import type { PrintedJobs } from './printed-jobs';
 
 /** The operations that the job queue depends on. */
 export interface QueueHandlers {
-  /** Acknowledges a job or command and returns whether to execute it. */
+  /** Tells the API that the terminal is taking a job or command. Returns false if it must not run. */
   readonly acknowledge: (id: string) => Promise<boolean>;
   readonly execute: (command: KioskCommand) => void;
   /** Prints a job, calling `onSheet` with the number of sheets printed so far. */
@@ -12,8 +12,7 @@ export interface QueueHandlers {
   /** Reports progress to the API and on the screen. */
   readonly report: (report: ProgressReport, job: KioskJob, waiting: number) => void;
   /**
-   * Restarts the page after a print timeout, when the printer's state is unknown. The next job waits for the
-   * returned promise.
+   * Reloads the page after printing has timed out. The queue starts no other job until the promise resolves.
    */
   readonly restart: () => Promise<void>;
 }
@@ -51,7 +50,7 @@ export class JobQueue {
     this.queuedItems = this.queuedItems.filter((item) => item.id !== id);
   }
 
-  /** Records why the printer has stopped, or null when it resumes. */
+  /** Records why the printer has stopped. Pass null when it resumes. */
   setPrinterFault(reason: string | null): void {
     this.printerFault = reason;
     this.reportCurrentJob?.('printing');

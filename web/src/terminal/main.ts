@@ -47,11 +47,15 @@ let printerFault: string | null = null;
 let terminalName = '';
 let pinView: PinView | undefined;
 /**
- * The code that staff enter to register this terminal. It is null if the API could not be reached, and
- * undefined until the first request ends.
+ * The code that staff enter to register this terminal.
+ * - undefined: the page has not received an answer yet.
+ * - null: the request for a code failed.
  */
 let pairingCode: string | null | undefined;
-/** Returns whether no job or command is running. It returns false until the terminal has started. */
+/**
+ * Returns true if the terminal is idle: no job or command is running and no reboot is pending.
+ * `startTerminal` replaces this placeholder.
+ */
 let isIdle = (): boolean => false;
 const catalogRecovery = new CatalogRecovery(() => connectionState === 'connected' && isIdle());
 
@@ -81,7 +85,7 @@ function setUpLanguageButtons(): void {
   }
 }
 
-/** Downloads all catalogs. The button of a language that fails is disabled until the page reloads. */
+/** Downloads all catalogs. If one fails, its language button stays disabled until the page reloads. */
 async function loadAllLanguages(): Promise<void> {
   const missingLanguages = await preloadCatalogs();
   for (const choice of byId('languages').querySelectorAll('button')) {
@@ -136,8 +140,8 @@ function startTerminal(
     render();
   });
   let isRebootRequested = false;
-  // The launcher script in deploy/kiosk calls this to report the printer's status and check for a reboot
-  // request. A web page can neither query the printer nor reboot the machine.
+  // A web page cannot query the printer or reboot the machine, so the launcher script in deploy/kiosk does
+  // both. The script calls this function with the printer's status, and reboots if the answer is `reboot`.
   window.actorsMachine = (alerts, waiting = 0, newest = 0) => {
     if (alerts !== undefined) printer.recordStatus(alerts, waiting, newest);
     return isRebootRequested ? 'reboot' : '';
@@ -220,7 +224,10 @@ async function fetchFile(prefix: string, token: string, { filename }: JobFile): 
   }
 }
 
-/** Pairs this terminal. The printer settings come from the URL fragment. */
+/**
+ * Shows a pairing code and waits until staff confirm it. Then saves the new token, along with the printer
+ * settings in `hash`, such as `#duplex`.
+ */
 async function runPairing(hash: string): Promise<TerminalIdentity> {
   byId('pairing').hidden = false;
   const confirmed = await pairTerminal((code) => {

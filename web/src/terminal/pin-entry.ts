@@ -1,6 +1,6 @@
 /**
- * Matches any letter or digit. It is not limited to the PIN_SYMBOLS setting, because a PIN may have been
- * issued before that setting was changed.
+ * Matches any letter or digit, even one that is not in the PIN_SYMBOLS setting. PINs issued before that
+ * setting changed must still work.
  */
 export const pinSymbolPattern = /^[a-z0-9]$/i;
 

@@ -7,7 +7,7 @@ import { PinEntry, pinSymbolPattern } from './pin-entry';
 const idleResetMs = 30_000;
 const allSymbols = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ';
 
-/** The messages below the PIN. Those for errors are keyed by the hub's error code. */
+/** The messages shown below the PIN. Errors are listed under the hub's error code, such as `pin_unknown`. */
 const messages = {
   asking: () => L('Please wait…'),
   accepted: () => L('Preparing your file…'),
@@ -25,8 +25,8 @@ type PinMessage = keyof typeof messages;
 const isPinMessage = (code: string): code is PinMessage => Object.hasOwn(messages, code);
 
 /**
- * Returns the Latin letter or digit for a key press. Russian layouts and AZERTY's top row produce other
- * characters, so the key's position is used in those cases.
+ * Lets users type a PIN on any keyboard layout. A Latin letter or digit is returned as it is. Other keys are
+ * read as on a US keyboard: Russian "ф" gives "A", and AZERTY "é" gives "2".
  */
 const getLatinKey = ({ key, code }: KeyboardEvent): string =>
   pinSymbolPattern.test(key) ? key : (/^(?:Key|Digit|Numpad)(.)$/.exec(code)?.[1] ?? key);
@@ -76,7 +76,7 @@ export class PinView {
     this.idleTimer.restart();
   }
 
-  /** Shows the message for an error code, or a general message if the code has none. */
+  /** Shows the message for an error code. An unknown code gets a general message. */
   showError(code: string): void {
     this.showMessage(isPinMessage(code) ? code : 'refused');
   }
@@ -88,7 +88,8 @@ export class PinView {
   }
 
   /**
-   * Clears the "accepted" status message. Other messages stay, because they may be meant for the next user.
+   * Clears the message only if it is `accepted`. Any other message may belong to the next user, who is
+   * already entering a PIN.
    */
   clearAcceptedMessage(): void {
     if (this.message === 'accepted') this.showMessage(null);

@@ -39,8 +39,8 @@ export function toBatches<T>(all: readonly T[], size: number): readonly (readonl
 }
 
 /**
- * Lists the page to print on each side of the sheets, with null for a blank side. On a printer that always
- * prints both sides, a one-sided sheet gets a blank back, so that the next page starts on a new sheet.
+ * Lists the page for each side of the sheets. Null is a blank side. A duplex printer always uses both sides,
+ * so one-sided pages 1, 2 and 3 become `[1, null, 2, null, 3]`.
  */
 export function listPagesBySide(sheets: readonly Sheet[], isDuplex: boolean): readonly (number | null)[] {
   const sides = sheets.flatMap(({ front, back }) => (isDuplex || back !== null ? [front, back] : [front]));
@@ -64,7 +64,7 @@ export interface PrintTarget {
   print(sides: readonly SheetSide[]): Promise<void>;
 }
 
-/** Prints a job's files in order, in batches of sheets to bound memory use. */
+/** Prints a job's files in order. It renders only a few sheets at a time, to save memory. */
 export async function printJob(
   job: KioskJob,
   fetchFile: (file: JobFile) => Promise<Uint8Array>,

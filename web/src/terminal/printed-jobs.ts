@@ -3,7 +3,7 @@ import { localData } from '../ui/site-data';
 const storageKey = 'actors.terminal.printed';
 const maxStoredJobs = 200;
 
-/** Persists the IDs of started jobs across reloads, so that no job is printed twice. */
+/** Remembers which jobs have started, even after a reload, so that no job is printed twice. */
 export class PrintedJobs {
   private ids: readonly string[] = [];
 

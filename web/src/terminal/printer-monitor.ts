@@ -3,18 +3,20 @@ import { PrintFailure } from './print-job';
 declare global {
   interface Window {
     /**
-     * Receives the printer's status. The launcher script, deploy/kiosk/actors-kiosk, calls it every few
-     * seconds, without arguments if there is no printer. If it returns `reboot`, the script restarts the
-     * machine.
+     * Receives the printer's status. The launcher script, deploy/kiosk/actors-kiosk, calls this function
+     * every few seconds. The arguments are omitted if there is no printer.
+     * @returns `reboot` to make the script restart the machine.
      */
     actorsMachine?: (alerts?: string, waiting?: number, newest?: number) => 'reboot' | '';
   }
 }
 
 /**
- * Maps alerts from CUPS (the Linux print system) to the reason shown to the user. An alert can end in a
- * severity, such as `-report` or `-error`. Most patterns accept both, because some printers send fatal alerts
- * as `-report`. The exception is `media-empty-report`, which can mean that only one tray is empty.
+ * Maps alerts from CUPS (the Linux print system) to the reason shown to the user.
+ *
+ * The suffix `-report` should mean a minor alert, but some printers use it for serious ones. So
+ * `media-jam-report` counts as a jam. The exception is `media-empty-report`, which can mean that only one of
+ * several trays is empty.
  */
 const stopReasonsByAlert: readonly (readonly [RegExp, string])[] = [
   [/^(offline|paused|shutdown|timed-out)/, 'offline'],
@@ -24,7 +26,7 @@ const stopReasonsByAlert: readonly (readonly [RegExp, string])[] = [
   [/^(cover|door|interlock)-open/, 'cover-open'],
 ];
 
-/** Returns why a printer has stopped, given the alerts from `lpstat -l -p`, or null if it has not. */
+/** Returns why the printer has stopped, or null if it has not. `alerts` comes from `lpstat -l -p`. */
 export function parseStopReason(alerts: string): string | null {
   const blockingAlerts = alerts.split(/[\s,]+/).filter((alert) => !alert.endsWith('-warning'));
   return (
@@ -75,8 +77,8 @@ export class PrinterMonitor {
    * @param previousJobNumber The newest job number before printing, or null if it was unknown.
    */
   async waitUntilPrinted(previousJobNumber: number | null): Promise<void> {
-    // Wait for two status updates with an empty queue, because the first may be from before the job was
-    // submitted. Also wait until CUPS reports a new job number.
+    // The job is done when CUPS shows a new job number and two updates in a row show an empty queue. One
+    // update is not enough, because it may date from before the job was submitted.
     for (
       let idleUpdates = 0;
       idleUpdates < 2 || (previousJobNumber !== null && this.newestJobNumber === previousJobNumber);

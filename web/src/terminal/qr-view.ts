@@ -2,9 +2,7 @@ import { byId, setText } from '../ui/dom';
 import { createQrSvg } from '../ui/qr-svg';
 import type { QrToken } from './terminal-hub';
 
-/**
- * How long a QR code stays on the screen after its expiry time. The API still accepts it during this period.
- */
+/** A QR code stays on the screen this long after it expires. The API still accepts it during that time. */
 const expiryGraceMs = 3_000;
 const maxLifetimeMs = 600_000;
 
@@ -16,8 +14,8 @@ export class QrView {
   private animation: Animation | null = null;
 
   /**
-   * @param typedCodeLength The length of the code that users can type instead of scanning. That code is the
-   * end of the QR token.
+   * @param typedCodeLength Instead of scanning, users can type this many characters from the end of the
+   *   token.
    */
   constructor(private readonly typedCodeLength: number) {}
 
@@ -26,7 +24,8 @@ export class QrView {
     this.container.replaceChildren(createQrSvg(qrToken));
     this.container.dataset['token'] = qrToken;
     setText(byId('code'), groupCharactersInThrees(qrToken.slice(-this.typedCodeLength)));
-    // Use a default lifetime if the remaining time is implausible, because the device clock may be wrong.
+    // If the time left is under a second or over ten minutes, the device clock is probably wrong. Assume 30
+    // seconds.
     const remainingMs = Date.parse(expires) - Date.now();
     const lifetimeMs = remainingMs > 1_000 && remainingMs < maxLifetimeMs ? remainingMs : 30_000;
     this.animation = this.countdownRing.animate([{ strokeDashoffset: 0 }, { strokeDashoffset: 1 }], {

@@ -41,7 +41,7 @@ export function describeProgress({ state, sheet, of: total, reason = '' }: Progr
 export const describeStoppedPrinter = (reason: string): string =>
   explainFault(L('Printing is paused.'), reason);
 
-/** Follows a summary with sentences that say what went wrong and what to do. */
+/** Returns `summary` followed by sentences that say what went wrong and what to do. */
 function explainFault(summary: string, reason: string): string {
   const sentences = [summary];
   if (reason !== '') sentences.push(describePrintFault(reason));

@@ -5,7 +5,7 @@ import type { KioskJob, ProgressReport } from './terminal-hub';
 
 const resultDisplayMs = 15_000;
 
-/** Shows the current job's progress, and its result for a short time afterwards. */
+/** Shows the current job's progress. When the job ends, its result stays on the screen for a short time. */
 export class StatusView {
   private current: {
     readonly report: ProgressReport;

@@ -87,7 +87,9 @@ export class TerminalHub {
     await this.hub.invoke('Print', pin);
   }
 
-  /** Queues a job's latest progress report. It is retried until delivered, across reconnections. */
+  /**
+   * Sends a progress report, and retries until it is delivered. A newer report for the same job replaces it.
+   */
   reportProgress(report: ProgressReport): void {
     this.unsentReports.set(report.id, report);
     void this.sendReports();

@@ -38,8 +38,8 @@ function loadIdentity(): TerminalIdentity | null {
 }
 
 /**
- * Reads the terminal's token and settings from a URL fragment: `#token=…&name=…&simulate&duplex`. A setting
- * that is omitted keeps its previous value. To turn a flag off, use `=no`, as in `&duplex=no`.
+ * Reads the terminal's token and settings from a URL fragment: `#token=…&name=…&simulate&duplex`. An omitted
+ * setting keeps its previous value, unless the token has changed. `duplex=no` turns that flag off.
  */
 export function parseIdentity(hash: string, previous: TerminalIdentity | null): TerminalIdentity | null {
   const parameters = new URLSearchParams(hash.replace(/^#/, ''));
@@ -57,8 +57,8 @@ export function parseIdentity(hash: string, previous: TerminalIdentity | null): 
 }
 
 /**
- * Returns the terminal's token and settings, from the URL fragment or from storage. Saves them and clears the
- * fragment, so that the token is not visible on the screen.
+ * Returns the terminal's token and settings from the URL fragment or from storage, and saves them. Also
+ * removes the fragment from the URL, so that nobody can read the token on the screen.
  */
 export function resolveIdentity(): TerminalIdentity | null {
   const identity = parseIdentity(location.hash, (history.state as TerminalIdentity | null) ?? loadIdentity());

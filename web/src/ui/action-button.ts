@@ -2,7 +2,7 @@ import { create } from './dom';
 
 /**
  * Creates a button for a list item.
- * @param ariaLabel The accessible label, which names both the action and the item.
+ * @param ariaLabel The label for screen readers. It names the action and the item, as in "Remove: My phone".
  */
 export function createActionButton(text: string, ariaLabel: string, onClick: () => void): HTMLButtonElement {
   const button = create('button', 'button button-quiet', text);

@@ -1,11 +1,11 @@
-/** The result of an API request. Error responses and outages are returned as values. */
+/** The result of an API request: success (`ok`), an error response (`refused`) or no response (`offline`). */
 export type ApiResult<T> =
   { readonly kind: 'ok'; readonly value: T } | ErrorResponse | { readonly kind: 'offline' };
 
 export interface ErrorResponse {
   readonly kind: 'refused';
   readonly status: number;
-  /** The error code from the problem details, or an empty string. */
+  /** The API's error code, such as `file_too_large`. It is empty if the response has none. */
   readonly code: string;
   /** The API's error message, in the visitor's language. Legacy routes answer in English. */
   readonly message: string;

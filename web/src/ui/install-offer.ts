@@ -26,7 +26,7 @@ export function offerInstallWhenAvailable(storageKey: string, offer: InstallBann
     };
     const install = async () => {
       offer.hide();
-      // The prompt can be shown only once, so treat a dismissal as "later".
+      // The browser's prompt cannot be shown twice. If the user dismisses it, act as if they chose "later".
       if ((await (event as InstallPromptEvent).prompt()).outcome === 'dismissed') later();
     };
     offer.show(() => void install(), later);

@@ -27,8 +27,8 @@ export async function registerServiceWorker(
   const watch = (worker: ServiceWorker | null): void =>
     worker?.addEventListener('statechange', () => {
       if (worker.state === 'installed' && isControlled) offerUpdate(worker);
-      // The first installation failed, perhaps because one file could not be downloaded. Retry it, because
-      // the browser would wait until the next visit.
+      // The first installation failed, perhaps because one file could not be downloaded. Retry it here,
+      // because the browser does not retry until the next visit.
       if (worker.state === 'redundant' && !isControlled) reinstall();
     });
   const register = () => container.register('/sw.js', { scope: '/', updateViaCache: 'none' });
@@ -44,8 +44,8 @@ export async function registerServiceWorker(
   };
   container.addEventListener('controllerchange', () => {
     if (isUpdateAccepted) reload();
-    // Another tab applied the update. Offer a reload instead of forcing one, because this tab may be
-    // scanning.
+    // Another tab applied the update. This tab may be scanning tickets, so let the user choose when to
+    // reload.
     else if (isControlled) handlers.onUpdate(reload);
     else handlers.onOfflineReady();
     isControlled = true;
