@@ -27,14 +27,8 @@ internal sealed class AttendanceIndexer(
     {
         var startedAt = Time.GetTimestamp();
         var head = await backlog.GetNewestPositionsAsync(cancellationToken);
-        if (await _burstDetector.IsBurstAsync(head.Position, cancellationToken))
+        if (await _burstDetector.IsBurstAsync(head.Position, cancellationToken) || head == _indexedPositions)
         {
-            return;
-        }
-
-        if (head == _indexedPositions)
-        {
-            _burstDetector.AllowNextPause();
             return;
         }
 
@@ -47,38 +41,33 @@ internal sealed class AttendanceIndexer(
         if (campaigns.Count == 0)
         {
             _indexedPositions = head;
-            _burstDetector.AllowNextPause();
             return;
         }
 
-        var continuesEarlierRun = _updates.Count > 0;
-
         // Index one batch per campaign in turn, so that a large or failing campaign does not delay the others. Stop
-        // after one interval, so that the next run can pick up other campaigns that have changed.
+        // after one interval, so that the next run can pick up other campaigns that have changed. Check for a burst
+        // before every batch, because one round over many campaigns can take seconds.
         var calls = new FanOut(limit: 1);
         do
         {
             await calls.RunAsync(
                 campaigns,
-                campaign => IndexNextBatchAsync(campaign, cancellationToken),
+                async campaign =>
+                    !await IsBurstAsync(cancellationToken) && await IndexNextBatchAsync(campaign, cancellationToken),
                 cancellationToken
             );
             campaigns = [.. _updates.Keys];
-            head = await backlog.GetNewestPositionsAsync(cancellationToken);
         } while (
-            campaigns.Count > 0
-            && Time.GetElapsedTime(startedAt) < Interval
-            && !await _burstDetector.IsBurstAsync(head.Position, cancellationToken)
+            campaigns.Count > 0 && Time.GetElapsedTime(startedAt) < Interval && !await IsBurstAsync(cancellationToken)
         );
 
-        // An update ignores the scans that arrive after it starts. So the backlog counts as cleared only if all updates
-        // started and ended in this run. A failing campaign is ignored, or it would prevent every later pause.
-        if (!continuesEarlierRun && _updates.Count == 0)
-        {
-            _burstDetector.AllowNextPause();
-        }
-
         calls.GetCountOrThrow();
+    }
+
+    private async Task<bool> IsBurstAsync(CancellationToken cancellationToken)
+    {
+        var head = await backlog.GetNewestPositionsAsync(cancellationToken);
+        return await _burstDetector.IsBurstAsync(head.Position, cancellationToken);
     }
 
     /// <summary>Indexes one batch, and returns whether the campaign's lists are now up to date.</summary>

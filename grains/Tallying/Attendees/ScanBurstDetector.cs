@@ -4,6 +4,10 @@ namespace Actors.Tallying;
 /// Detects bursts of scans, during which <see cref="AttendanceIndexer"/> pauses. Indexing a scan takes more work than
 /// processing it, so indexing during a burst would slow down check-in.
 /// </summary>
+/// <remarks>
+/// The lists stay available during a long burst, because <see cref="AttendanceIndex.TryCatchUpAsync"/> then indexes
+/// the campaigns that staff are looking at.
+/// </remarks>
 internal sealed class ScanBurstDetector(AttendanceBacklog backlog, TimeProvider time)
 {
     /// <summary>The lowest rate that counts as a burst, summed over all campaigns.</summary>
@@ -16,15 +20,6 @@ internal sealed class ScanBurstDetector(AttendanceBacklog backlog, TimeProvider 
 
     private Sample? _previousSample;
     private bool _isHighRate;
-
-    /// <summary>When the first burst since the last <see cref="AllowNextPause"/> started.</summary>
-    private long? _burstStartedAt;
-
-    /// <summary>
-    /// How long a burst can pause indexing, counted from its start. A dip in the scan rate does not restart this time.
-    /// Afterwards, indexing continues at any scan rate until <see cref="AllowNextPause"/> takes effect.
-    /// </summary>
-    public static TimeSpan MaxDuration { get; } = TimeSpan.FromMinutes(1);
 
     /// <summary>Returns whether a burst is in progress.</summary>
     /// <param name="position">The current end of the scan log.</param>
@@ -41,27 +36,10 @@ internal sealed class ScanBurstDetector(AttendanceBacklog backlog, TimeProvider 
             _isHighRate =
                 position != _previousSample.Position
                 && await backlog.CountScansAsync(_previousSample.Position, threshold, cancellationToken) == threshold;
-            if (_isHighRate)
-            {
-                _burstStartedAt ??= now;
-            }
-
             _previousSample = new Sample(now, position);
         }
 
-        return _isHighRate && _burstStartedAt is { } startedAt && time.GetElapsedTime(startedAt, now) < MaxDuration;
-    }
-
-    /// <summary>
-    /// Lets the next burst pause indexing again. Call this only when the backlog has been cleared. It has no effect
-    /// while the scan rate is still high, so that a long busy period pauses indexing only once.
-    /// </summary>
-    public void AllowNextPause()
-    {
-        if (!_isHighRate)
-        {
-            _burstStartedAt = null;
-        }
+        return _isHighRate;
     }
 
     private sealed record Sample(long Timestamp, long Position);

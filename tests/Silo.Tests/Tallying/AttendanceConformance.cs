@@ -166,7 +166,7 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
     }
 
     [Fact]
-    public async Task IsBurst_HighScanRateWithDips_IsTrueForALimitedTimeUntilTheBacklogIsCleared()
+    public async Task IsBurst_FollowsTheScanRate()
     {
         var backlog = Storage.GetService<AttendanceBacklog>();
         var bursts = new ScanBurstDetector(backlog, Storage.Clock);
@@ -177,20 +177,9 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
 
         Assert.False(await IsBurstAfterAsync(BurstSize - 1, quarterSecond));
         Assert.True(await IsBurstAfterAsync(BurstSize, quarterSecond));
-
-        // A dip in the rate does not restart the time limit.
-        Assert.False(await IsBurstAfterAsync(scans: 0, ScanBurstDetector.MaxDuration - 2 * quarterSecond));
         Assert.True(await IsBurstAfterAsync(BurstSize, quarterSecond));
-        Assert.False(await IsBurstAfterAsync(BurstSize, quarterSecond));
         Assert.False(await IsBurstAfterAsync(scans: 0, quarterSecond));
-        Assert.False(await IsBurstAfterAsync(BurstSize, quarterSecond));
-
-        // The next pause needs both a cleared backlog and a low rate.
-        bursts.AllowNextPause();
-        Assert.False(await IsBurstAfterAsync(BurstSize, quarterSecond));
-        Assert.False(await IsBurstAfterAsync(scans: 0, quarterSecond));
-        bursts.AllowNextPause();
-        Assert.True(await IsBurstAfterAsync(BurstSize, quarterSecond));
+        Assert.False(await IsBurstAfterAsync(BurstSize, TimeSpan.FromSeconds(2)));
 
         async Task<bool> IsBurstAfterAsync(int scans, TimeSpan period)
         {

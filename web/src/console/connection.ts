@@ -37,8 +37,8 @@ export function startBlazor(): Promise<void> {
   return Blazor.start({
     ssr: { disableDomPreservation: true },
     circuit: {
-      // Open the WebSocket directly. SignalR normally sends a negotiation request first. Both would have to
-      // reach the same server, so a load balancer would need sticky sessions.
+      // Open the WebSocket directly. SignalR normally sends a negotiation request first. That request and the
+      // WebSocket would have to reach the same server, so a load balancer would need sticky sessions.
       configureSignalR: (builder: { withUrl(url: string, options: object): void }) =>
         builder.withUrl('/_blazor', { skipNegotiation: true, transport: webSocketsTransport }),
       reconnectionHandler: { onConnectionDown: reconnect, onConnectionUp: () => undefined },

@@ -50,7 +50,8 @@ export function forgetDrafts(): void {
 
 /**
  * Fills newly rendered form fields from the saved drafts.
- * @param resend Pass true after a reconnection. Blazor is then also told the values of the older fields.
+ * @param resend Pass true after a reconnection. Blazor is then also told the values of the fields that were
+ * already on the page.
  */
 export function restoreDrafts(resend = false): void {
   const drafts = loadDrafts();

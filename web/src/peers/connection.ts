@@ -24,7 +24,7 @@ export class Connection {
     this.ownCode = extractLinkCode(offer.sdp!);
   }
 
-  /** Creates a connection without opening ports. Call `listen` to add the addresses to its `ownCode`. */
+  /** Creates a connection whose `ownCode` has no IP addresses yet. Call `listen` to add them. */
   static async createWithoutListening(): Promise<Connection> {
     const peer = new RTCPeerConnection();
     const channel = peer.createDataChannel('gossip', { negotiated: true, id: 0 });
@@ -45,7 +45,7 @@ export class Connection {
     return this.channel.readyState === 'closed' || this.rtcConnection.signalingState === 'closed';
   }
 
-  /** Opens ports on the networks that the phone is currently connected to. */
+  /** Gathers ICE candidates on the phone's current networks, and adds their addresses to `ownCode`. */
   async listen(): Promise<void> {
     await this.rtcConnection.setLocalDescription(this.offer);
     await new Promise<void>((resolve) => {
@@ -73,7 +73,8 @@ export class Connection {
       if (this.isClosed) return;
       this.candidateRetryTimer = self.setTimeout(addCandidates, candidateRetryMs);
       if (['connected', 'completed'].includes(this.rtcConnection.iceConnectionState)) return;
-      // Chromium gives up after 15 seconds without a response. Change the candidate IDs to make it try again.
+      // Chromium gives up after 15 seconds without a response. A new `round` changes the candidate IDs, which
+      // makes Chromium try again.
       if (this.rtcConnection.connectionState === 'failed') round++;
       // Ignore candidates that this browser rejects.
       for (const candidate of buildCandidates(other, round))

@@ -27,7 +27,7 @@ export interface GossipTransport {
    * phones (heads or a revocation list).
    */
   onUpdate(kind: 'scans' | 'doors'): void;
-  /** Called when the peer sends the link codes of its spare connections. */
+  /** Called when the peer sends the link codes of the spare connections that it keeps for reconnecting. */
   onSpares(message: JsonObject): void;
 }
 

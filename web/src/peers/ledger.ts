@@ -25,7 +25,7 @@ export interface PeerPass {
   readonly issued: number;
   readonly expires: number;
   readonly direction?: StoredReader['direction'];
-  /** When the reader was created. A scan dated before this time is moved forward to it. */
+  /** When the reader was created. A scan with an earlier timestamp gets this time instead. */
   readonly notBefore?: number | null;
 }
 
@@ -92,7 +92,7 @@ const maxScanTextLength = 500;
 const decisionWaitSeconds = 0.2;
 /**
  * Scans older than this may be missing from what a peer forwards, because phones delete scans after 24 hours.
- * It is one hour less than that, because clocks differ.
+ * The value is 23 hours, to allow for differences between clocks.
  */
 const minGapAgeSeconds = keptSeconds - 3600;
 /**

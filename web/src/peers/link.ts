@@ -30,8 +30,8 @@ interface SpareConnections<T> {
    */
   readonly home: T;
   /**
-   * The spare that calls the peer's `home`. It opens its ports only after the link is lost, so it works even
-   * if this phone has a new IP address by then.
+   * The spare that connects to the peer's `home`. It looks up this phone's IP address only after the link is
+   * lost, so it works even if the address has changed by then.
    */
   readonly away: T;
 }
@@ -161,7 +161,7 @@ export class Link {
 
   private dropSpares(): void {
     if (this.spares) closeSpares(this.spares);
-    // Do not close the replacement links at once, because the peer may already be using one.
+    // Do not close the replacement links immediately, because the peer may already be using one.
     for (const link of this.replacementLinks ?? [])
       link.handshakeDeadline = performance.now() + replacementGraceMs;
     this.spares = this.peerSpares = this.replacementLinks = null;

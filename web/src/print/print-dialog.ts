@@ -18,7 +18,8 @@ export class PrintDialog {
   private isSubmitting = false;
   private scanner: CodeScanner | null = null;
   /**
-   * Goes up by one at each `stopCamera`. It tells `startCamera` whether it was stopped while it was waiting.
+   * Goes up by one at each `stopCamera`. `startCamera` reads it before and after opening the camera, to
+   * detect that `stopCamera` was called between the two reads.
    */
   private cameraGeneration = 0;
 

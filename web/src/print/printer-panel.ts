@@ -12,7 +12,10 @@ interface PrinterMail {
   readonly to: string;
   /** The address that the member sends documents from, or null if they have not confirmed one. */
   readonly from: string | null;
-  /** An address that the member has entered but not confirmed yet. It becomes null when its code expires. */
+  /**
+   * An address that the member has entered but not confirmed yet. It becomes null when the confirmation code
+   * sent to that address expires.
+   */
   readonly pending: string | null;
 }
 

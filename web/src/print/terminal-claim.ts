@@ -17,7 +17,7 @@ export function getCurrentClaim(): TerminalClaim | null {
   return claim && claim.expiresAt > Date.now() ? claim : null;
 }
 
-/** Stores the claim and removes the QR token from the URL. */
+/** Stores the claim and shortens the URL to its path, which removes the QR token (`#qr=…`). */
 export const setClaim = (claim: TerminalClaim | null): void =>
   history.replaceState(claim, '', location.pathname);
 

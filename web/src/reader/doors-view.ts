@@ -58,7 +58,9 @@ export class DoorsView {
     return doors.some(({ route }) => route === 'linked') && !doors.some(isMissing);
   }
 
-  /** This phone has every other door's scans up to this time. Null if no door is connected phone to phone. */
+  /**
+   * This phone has the scans of all other doors up to this time. Null if no door is connected phone to phone.
+   */
   get allDoorsUpToDateAt(): number | null {
     if (!this.doors.some(({ route }) => route !== 'server' && route !== 'silent')) return null;
     return Math.min(...this.doors.map((door) => door.upToDateAt));

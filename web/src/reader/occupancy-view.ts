@@ -30,8 +30,8 @@ export class OccupancyView {
 
   /**
    * Renders the occupancy, and shows a notice when the capacity is reached.
-   * @param doorsKnownAt This phone has every other door's scans up to this time. Null if no door is connected
-   * phone to phone.
+   * @param doorsKnownAt This phone has the scans of all other doors up to this time. Null if no door is
+   * connected phone to phone.
    */
   render(counters: KnownCounters | null, doorsKnownAt: number | null): void {
     this.counters = counters;

@@ -121,7 +121,8 @@ export class PairingPanel {
     this.showCamera();
     this.render();
     byId('pairing-title').focus();
-    // Browsers reveal the local IP address only to pages with camera permission.
+    // Start the camera before opening the link, because browsers reveal the local IP address only to pages
+    // with camera permission.
     await Promise.all([this.cameraView.startIfOff(), this.peers.startLinksWithLock({ steal: true })]);
     const link = await this.peers.mesh!.openLink(Infinity);
     if (!this.isOpen) return link.close();

@@ -79,7 +79,7 @@ export class ReaderSession {
   selectedDirection: Direction = 'entry';
   /** The error with which the API last rejected this reader, or null if the API accepts the reader. */
   readerRejection: Extract<ApiFailure, { kind: 'refused' }> | null = null;
-  /** The links to other phones, or null until that module has loaded. */
+  /** The links to other phones, or null until `DoorsView`, which is loaded lazily, sets this field. */
   doors: { shareNewScans(): void; readonly areAllReachable: boolean } | null = null;
   private readonly hub: ReconnectingHub;
   private readonly clockJumpDetector = new ClockJumpDetector();
@@ -275,7 +275,8 @@ export class ReaderSession {
     const submission = await this.sendScan(db, record).finally(() => self.clearTimeout(shareTimer));
     broadcastDatabaseChange();
     if (submission.kind === 'decided') return submission;
-    // A background sync may have received the API's decision in the meantime, so check the database.
+    // A background sync may have received the API's decision while `sendScan` was running, so check the
+    // database.
     const stored = await db.get('pointage', record.event_uuid);
     return (stored && getStoredOutcome(stored)) ?? submission;
   }

@@ -139,8 +139,8 @@ export class ScanEvaluator {
    * verified QR code, a short code lookup or a name search.
    */
   async evaluateCertificate(presented: StoredCertificate): Promise<ScanResult> {
-    // Do this check first. If it came last, a download could finish in between, and a decision based on
-    // partial data would look reliable.
+    // Check for missing scans and revocations before deciding. If they finished downloading after the
+    // decision but before this check, the result would not be flagged as `incomplete`.
     const incomplete = await this.isLocalDataIncomplete();
     const certificate = await this.saveCertificate(presented);
     const { reader, direction } = this.session;

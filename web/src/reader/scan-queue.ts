@@ -25,7 +25,10 @@ export class ScanQueue {
     if (!this.isRunning) void this.processQueue();
   }
 
-  /** If the screen shows an unconfirmed scan and the API's decision has now arrived, shows that decision. */
+  /**
+   * If the screen shows an unconfirmed scan and the API's decision has now arrived, queues the certificate
+   * again. Its new evaluation finds the stored decision, which is then shown.
+   */
   async refreshUnconfirmedResult(): Promise<void> {
     const { result } = this.view;
     if (this.isRunning || result?.tone !== 'unconfirmed') return;

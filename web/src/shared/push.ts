@@ -11,7 +11,7 @@ export interface DeviceRegistration {
   readonly key: string;
 }
 
-/** A POST request waiting in the outbox. */
+/** A POST request in the outbox, the IndexedDB store where requests wait to be sent to the API. */
 interface OutboxRequest {
   readonly path: string;
   readonly body: string | null;

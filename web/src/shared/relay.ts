@@ -26,7 +26,10 @@ export async function hasScansToRelay(db: ActorsDb, reader: StoredReader): Promi
   return all.length > own.length;
 }
 
-/** Removes this phone's own scans from the relay queue if a normal sync has already sent them to the API. */
+/**
+ * Clears `due` on this phone's own scans that a normal sync has already sent to the API, so that `relayScans`
+ * does not pick them up.
+ */
 export async function dequeueDeliveredScans(db: ActorsDb, reader: StoredReader): Promise<void> {
   const { own } = await listScansDueForRelay(db, reader);
   if (own.length === 0) return;

@@ -76,7 +76,8 @@ export async function syncWithoutLock(db: ActorsDb, reader: StoredReader): Promi
     const more = untried.length > size;
     const reply = await sendSyncRequest(db, reader, batch, { limit: batchSize, more });
     if (reply.kind === 'refused' && [400, 413, 422].includes(reply.status)) {
-      // One invalid scan must not block the outbox. Retry with smaller batches until that scan is found.
+      // One invalid scan must not block the other unsent scans. Retry with smaller batches until that scan is
+      // found.
       if (batch.length > 1) {
         size = Math.ceil(batch.length / 4);
         continue;

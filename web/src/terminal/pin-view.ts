@@ -7,7 +7,7 @@ import { PinEntry, pinSymbolPattern } from './pin-entry';
 const idleResetMs = 30_000;
 const allSymbols = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ';
 
-/** The messages shown below the PIN. Errors are listed under the hub's error code, such as `pin_unknown`. */
+/** The messages shown below the PIN. For a hub error, the key is its error code, such as `pin_unknown`. */
 const messages = {
   asking: () => L('Please wait…'),
   accepted: () => L('Preparing your file…'),
