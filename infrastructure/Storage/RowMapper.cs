@@ -23,7 +23,12 @@ internal static class RowMapper
     {
         var rows = ImmutableArray.CreateBuilder<T>();
         var command = new CommandDefinition(sql, parameters, cancellationToken: cancellationToken);
-        await using var reader = await connection.ExecuteReaderAsync(command);
+
+        // Dapper's reader disposes its command in Dispose, but not in DisposeAsync. Undisposed commands would pile up
+        // on SQLite's long-lived write connection, and slow down every later statement.
+#pragma warning disable MA0042
+        using var reader = await connection.ExecuteReaderAsync(command);
+#pragma warning restore MA0042
         do
         {
             // The columns are checked even if there are no rows, so any test that runs a query also checks its names.
