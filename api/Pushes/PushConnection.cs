@@ -4,7 +4,7 @@ namespace Actors.Api.Pushes;
 
 /// <summary>
 /// A bounded queue of outgoing messages for one web page's hub connection. If the page reads too slowly, messages are
-/// dropped and the page is told to reload its data (see <see cref="IPushWriter.ReloadMessage"/>).
+/// dropped and the page receives a message to reload its data (see <see cref="IPushWriter.ReloadMessage"/>).
 /// </summary>
 internal sealed class PushConnection(
     string id,

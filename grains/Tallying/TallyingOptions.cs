@@ -53,7 +53,7 @@ public sealed class TallyingOptions : ISettings
     public TimeSpan PushInterval { get; set; } = TimeSpan.FromMilliseconds(10);
 
     /// <summary>
-    /// The maximum number of scan events in one push. If there are more, readers are told to fetch them instead.
+    /// The maximum number of scan events in one push. If there are more, readers fetch them themselves.
     /// Default: 500.
     /// </summary>
     [Range(1, 1_000)]

@@ -50,8 +50,8 @@ export function forgetDrafts(): void {
 
 /**
  * Fills newly rendered form fields from the saved drafts.
- * @param resend Pass true after a reconnection. Blazor is then also told the values of the fields that were
- * already on the page.
+ * @param resend If true, also fires `input` and `change` on existing fields that have a draft value. Use it
+ * after a reconnection, so that Blazor receives what the user typed while offline.
  */
 export function restoreDrafts(resend = false): void {
   const drafts = loadDrafts();

@@ -23,8 +23,9 @@ export interface GossipTransport {
    */
   onEnded(rejection: LinkRejection | null): void;
   /**
-   * Called when the peer sends something new. `kind` is `scans` for scans, and `doors` for news about other
-   * phones (heads or a revocation list).
+   * Called after data from the peer has been handled. `kind` says what arrived:
+   * - `scans`: scans that this phone did not have.
+   * - `doors`: a revocation list, or the signed scan count of a phone that has come back into reach.
    */
   onUpdate(kind: 'scans' | 'doors'): void;
   /** Called when the peer sends the link codes of the spare connections that it keeps for reconnecting. */
@@ -218,7 +219,8 @@ export class Gossip {
       const scans = rows.map(({ signed }) => signed);
       return this.send({ kind: 'scans', ...this.getPhoneFields(log), first: rows[0].number, scans });
     }
-    // The scans that the peer needs were already deleted here. Mark them as acknowledged and move on.
+    // This phone has already deleted the scans that the peer lacks. Act as if the peer had acknowledged
+    // them, so that `shareScans` does not try to send them again.
     this.handleAcknowledgement({ count });
   }
 
