@@ -11,7 +11,10 @@ const readJson = (file) => JSON.parse(readFileSync(file, 'utf8'));
 const run = (program, ...args) => execFileSync(program, args, { encoding: 'utf8' });
 
 /** Packages whose metadata names no licence. */
-const missingLicences = new Map([['SourceGear.sqlite3', 'blessing']]);
+const missingLicences = new Map([
+  ['NGettext', 'MIT'],
+  ['SourceGear.sqlite3', 'blessing'],
+]);
 
 /** Software that a package bundles without declaring it as a dependency. */
 const bundled = [
