@@ -20,7 +20,7 @@ internal sealed class SqliteTables : Tables, IDisposable
     private readonly string _connectionString;
     private readonly SemaphoreSlim _writeLock = new(1);
     private readonly SqliteConnection _writeConnection;
-    private readonly Dictionary<string, SqliteInsert> _preparedInserts = new(StringComparer.Ordinal);
+    private readonly Dictionary<(string Table, string Columns), SqliteInsert> _preparedInserts = [];
 
     /// <param name="maxPages">A limit on the file's size, for tests of a full disk.</param>
     public SqliteTables(string connectionString, StorageHealth health, int? maxPages = null)
@@ -167,10 +167,10 @@ internal sealed class SqliteTables : Tables, IDisposable
 
     private SqliteInsert GetOrPrepareInsert(AppendBatch rows)
     {
-        if (!_preparedInserts.TryGetValue(rows.Table, out var insert))
+        if (!_preparedInserts.TryGetValue((rows.Table, rows.Columns), out var insert))
         {
             insert = new SqliteInsert(_writeConnection.Handle!, BuildInsertSql(rows));
-            _preparedInserts[rows.Table] = insert;
+            _preparedInserts[(rows.Table, rows.Columns)] = insert;
         }
 
         return insert;
