@@ -14,8 +14,15 @@ Scenario[] scenarios =
     new(
         "tally-http",
         "durable tally events acknowledged per second over HTTP, 50 readers, batches of 1 and of 100, in one "
-            + "campaign and in 20 (arguments: rounds; postgres, for an API process and a silo on PostgreSQL)",
+            + "campaign and in 20, refused and admitted (arguments: rounds; postgres, for an API process and a silo "
+            + "on PostgreSQL)",
         TallyOverHttp.RunAsync
+    ),
+    new(
+        "tally-history",
+        "cost of an entry, an exit, a late scan, an undo and the first scan after a restart, for a new pass and for "
+            + "a pass with 10,000 scans (argument: postgres)",
+        TallyHistory.RunAsync
     ),
     new("tally-growth", "cost per event when the log holds 1,000, 10,000 and 100,000 events", _ =>
         TallyGrowth.RunAsync()
@@ -55,7 +62,7 @@ Scenario[] scenarios =
     new(
         "chaos",
         "random faults under load: silos killed, frozen and partitioned, database restarts; exits with 1 if a "
-            + "scan was lost or a ticket was admitted twice (arguments: --kills N, --seed S)",
+            + "scan was lost or an answer, count or conflict breaks the entry rules (arguments: --kills N, --seed S)",
         Chaos.RunAsync
     ),
     new(

@@ -33,6 +33,12 @@ public static class GrainKeys
     public static ICampaignAdminGrain GetCampaignAdminGrain(this IGrainFactory grains, string slug) =>
         grains.GetGrain<ICampaignAdminGrain>(GrainId.Create("campaign", "campaign:" + slug));
 
+    public static ICampaignCapacityGrain GetCampaignCapacityGrain(this IGrainFactory grains, string slug) =>
+        grains.GetGrain<ICampaignCapacityGrain>(GrainId.Create("campaign", "campaign:" + slug));
+
+    public static IEntryRulesGrain GetEntryRulesGrain(this IGrainFactory grains, string slug) =>
+        grains.GetGrain<IEntryRulesGrain>(GrainId.Create("entryrules", "campaign:" + slug));
+
     /// <summary>Gets the grain that lists a campaign's readers.</summary>
     public static IReaderDirectoryGrain GetReaderDirectoryGrain(this IGrainFactory grains, string slug) =>
         grains.GetGrain<IReaderDirectoryGrain>("campaign:" + slug);
@@ -47,8 +53,19 @@ public static class GrainKeys
     public static ICertificateGrain GetCertificateGrain(this IGrainFactory grains, Guid id) =>
         grains.GetGrainCached<ICertificateGrain>($"certificate:{id:N}");
 
+    public static ICertificateAdminGrain GetCertificateAdminGrain(this IGrainFactory grains, Guid id) =>
+        grains.GetGrain<ICertificateAdminGrain>(GrainId.Create("certificate", $"certificate:{id:N}"));
+
     public static IAttendeeGrain GetAttendeeGrain(this IGrainFactory grains, Guid certificate) =>
         grains.GetGrain<IAttendeeGrain>(GrainId.Create("attendee", $"certificate:{certificate:N}"));
+
+    /// <summary>Gets the grain that voids a reader's scans. Pass the reader's public ID.</summary>
+    public static IBulkScanGrain GetVoidGrain(this IGrainFactory grains, string slug, Guid readerId) =>
+        grains.GetGrain<IBulkScanGrain>(GrainId.Create("bulkscan", $"void:{slug}:{readerId:N}"));
+
+    /// <summary>Gets the grain that checks everybody out of a zone, or out of all zones if it is null.</summary>
+    public static IBulkScanGrain GetCheckOutGrain(this IGrainFactory grains, string slug, string? zone) =>
+        grains.GetGrain<IBulkScanGrain>(GrainId.Create("bulkscan", $"check-out:{slug}:{zone}"));
 
     public static IProbeGrain GetProbeGrain(this IGrainFactory grains, Guid id) =>
         grains.GetGrain<IProbeGrain>($"probe:{id:N}");

@@ -6,7 +6,8 @@ namespace Actors.Api.Chaos;
 
 /// <summary>
 /// The <c>api chaos</c> command. It keeps sending scans to a deployment while it runs the operator's shell commands,
-/// which inject faults such as killing a silo. It then checks every response against the scan log.
+/// which inject faults such as killing a silo. It then checks every response against the scan log and
+/// the entry rules.
 /// </summary>
 internal static class ChaosCommand
 {
@@ -36,7 +37,7 @@ internal static class ChaosCommand
     );
     private static readonly Option<int> s_readerCount = CreateNumberOption(
         "--doors",
-        "Number of concurrent readers. Each scans up to 60 times per second.",
+        "Number of doors that scan concurrently. Each scans up to 60 times per second.",
         8,
         500
     );
@@ -49,6 +50,10 @@ internal static class ChaosCommand
     private static readonly Option<bool> s_strict = new("--strict")
     {
         Description = "Also fail if any request had to be retried.",
+    };
+    private static readonly Option<bool> s_noZones = new("--no-zones")
+    {
+        Description = "Send only entry scans, without zones. Use it if an upgrade from 0.1.0 has already begun.",
     };
 
     public static Command Command { get; } =
@@ -63,6 +68,7 @@ internal static class ChaosCommand
             s_readerCount,
             s_timeoutSeconds,
             s_strict,
+            s_noZones,
         };
 
     public static async Task<int> RunAsync(Silo.Hosting.ParsedCommandLine arguments)
@@ -118,14 +124,12 @@ internal static class ChaosCommand
     private static async Task<int> RunAsync(ParseResult parsed, IReadOnlyList<Uri> servers, string token)
     {
         var campaign = $"chaos-{TimeProvider.System.GetUtcNow():yyyyMMdd-HHmmss}";
-        var venue = await TestCampaign.CreateAsync(
-            servers[0],
-            token,
-            campaign,
-            parsed.GetValue(s_readerCount),
-            CancellationToken.None
-        );
-        Console.WriteLine($"Scanning with {venue.Readers.Length} readers in the campaign {campaign}.");
+        var doors = parsed.GetValue(s_readerCount);
+        var venue = parsed.GetValue(s_noZones)
+            ? await TestCampaign.CreateAsync(servers[0], token, campaign, doors, CancellationToken.None)
+            : await TestCampaign.CreateWithZonesAsync(servers[0], token, campaign, doors, CancellationToken.None);
+        var zones = venue.Rules is null ? "without zones" : $"with {TestRules.Zones.Length} zones";
+        Console.WriteLine($"Scanning at {doors} doors in the campaign {campaign}, {zones}.");
         var history = new ScanHistory();
         var gaps = new List<TimeSpan>();
         string? problem;
@@ -143,7 +147,13 @@ internal static class ChaosCommand
             await Console.Error.WriteLineAsync(problem);
         }
 
-        var violations = history.FindViolations(await venue.ReadLogAsync(servers, CancellationToken.None));
+        using var client = venue.CreateClient(servers);
+        var log = await new CampaignResults(client, campaign).ReadLogAsync(CancellationToken.None);
+
+        // After an aborted run, scans in flight may still change the counts, so check only the log.
+        var violations = problem is null
+            ? await CampaignChecker.FindViolationsAsync(venue, servers, history, log, CancellationToken.None)
+            : history.FindViolations(log, venue.Rules);
         var failedStrictCheck = parsed.GetValue(s_strict) && history.Failures.Count > 0;
         var passed = problem is null && violations.IsEmpty && !failedStrictCheck;
         Console.WriteLine($"\n{history.FormatReport(violations, gaps.Max())}\n{(passed ? "PASSED" : "FAILED")}");

@@ -2,12 +2,15 @@ namespace Actors.Api.Chaos;
 
 /// <summary>Compares the responses that clients received with the scan log.</summary>
 /// <remarks>
-/// It checks three invariants. At most one scan of each certificate has the outcome "first". Every acknowledged scan is
-/// in the log exactly once. A retried scan keeps its outcome.
+/// Every acknowledged scan must be in the log exactly once, and must keep its outcome and its answer. For the entry
+/// rules of a campaign with zones, see <see cref="AdmissionChecker"/>.
 /// </remarks>
 internal static class HistoryChecker
 {
-    /// <summary>Returns the violations of the invariants.</summary>
+    /// <summary>
+    /// Returns the violations in a campaign without zones. It has only entry scans, so in addition at most one scan of
+    /// each certificate may have the outcome "first". This also holds in version 0.1.0, and during an upgrade from it.
+    /// </summary>
     /// <param name="responses">
     /// The responses that clients received, except those with the outcome "unconfirmed".
     /// </param>
@@ -15,10 +18,7 @@ internal static class HistoryChecker
     public static ImmutableArray<Violation> FindViolations(
         IReadOnlyCollection<ObservedScan> responses,
         IReadOnlyCollection<StoredScan> log
-    )
-    {
-        var stored = log.ToLookup(scan => scan.Event);
-        return
+    ) =>
         [
             .. FindDoubleAdmissions(
                 "the responses",
@@ -27,16 +27,26 @@ internal static class HistoryChecker
                     .Select(response => (response.Certificate, response.Event, response.Outcome))
             ),
             .. FindDoubleAdmissions("the log", log.Select(scan => (scan.Certificate, scan.Event, scan.Outcome))),
-            .. stored
-                .Where(rows => rows.Count() > 1)
-                .Select(rows => new Violation(
-                    ViolationKind.StoredTwice,
-                    $"Scan {rows.Key} is in the log {rows.Count()} times."
-                )),
-            .. responses
-                .GroupBy(response => response.Event)
-                .SelectMany(scan => CheckScan([.. scan], [.. stored[scan.Key]])),
+            .. CheckDurability(responses, log),
         ];
+
+    /// <summary>Finds the scans that were lost, stored twice or changed. This applies to every campaign.</summary>
+    public static IEnumerable<Violation> CheckDurability(
+        IReadOnlyCollection<ObservedScan> responses,
+        IReadOnlyCollection<StoredScan> log
+    )
+    {
+        var stored = log.ToLookup(scan => scan.Event);
+        var storedTwice = stored
+            .Where(rows => rows.Skip(1).Any())
+            .Select(rows => new Violation(
+                ViolationKind.StoredTwice,
+                $"Scan {rows.Key} is in the log {rows.Count()} times."
+            ));
+        var lostOrChanged = responses
+            .GroupBy(response => response.Event)
+            .SelectMany(scan => CheckScan([.. scan], [.. stored[scan.Key]]));
+        return storedTwice.Concat(lostOrChanged);
     }
 
     private static IEnumerable<Violation> FindDoubleAdmissions(
@@ -65,8 +75,10 @@ internal static class HistoryChecker
             );
         }
 
-        var returned = responses.Select(response => response.Outcome).Distinct().ToList();
-        var stored = rows.Select(row => row.Outcome).Distinct().ToList();
+        // The log has answers even for clients that did not record them.
+        var hasAnswer = Array.Exists(responses, response => response.Answer is not null);
+        var returned = responses.Select(response => Describe(response.Outcome, response.Answer)).Distinct().ToList();
+        var stored = rows.Select(row => Describe(row.Outcome, hasAnswer ? row.Answer : null)).Distinct().ToList();
         if (returned.Count > 1 || stored.Except(returned).Any())
         {
             yield return new Violation(
@@ -76,4 +88,7 @@ internal static class HistoryChecker
             );
         }
     }
+
+    private static string Describe(string outcome, string? answer) =>
+        answer is null ? outcome : $"{outcome} ({answer})";
 }

@@ -5,10 +5,14 @@ namespace Actors.Api.Chaos;
 /// <summary>Collects the responses and failures that the simulated readers observe. It is thread-safe.</summary>
 internal sealed class ScanHistory
 {
+    private readonly ConcurrentDictionary<Guid, SimulatedScan> _sent = new();
     private readonly ConcurrentQueue<ObservedScan> _responses = new();
     private readonly ConcurrentQueue<Violation> _violations = new();
     private readonly ConcurrentQueue<string> _failures = new();
     private long _requestCount;
+
+    /// <summary>The scans sent so far, by event ID, whether or not they were acknowledged.</summary>
+    public IReadOnlyDictionary<Guid, SimulatedScan> Sent => _sent;
 
     /// <summary>The scan responses received so far, except those with the outcome "unconfirmed".</summary>
     public IReadOnlyCollection<ObservedScan> Responses => _responses;
@@ -23,6 +27,8 @@ internal sealed class ScanHistory
     public GapTracker Gaps { get; } = new();
 
     public void CountRequest() => Interlocked.Increment(ref _requestCount);
+
+    public void RecordSent(SimulatedScan scan) => _sent[scan.Event] = scan;
 
     /// <summary>Records a failed request.</summary>
     /// <param name="violation">
@@ -51,18 +57,23 @@ internal sealed class ScanHistory
         return true;
     }
 
-    /// <summary>
-    /// Compares the responses with the scan log and returns all violations. The caller must have read <paramref
-    /// name="log"/> after the last response arrived.
-    /// </summary>
-    public ImmutableArray<Violation> FindViolations(IEnumerable<(Guid Certificate, Guid Event, string Outcome)> log) =>
+    /// <summary>Compares the responses with the scan log and returns all violations.</summary>
+    /// <param name="log">Every scan in the order of the log, read after the last response arrived.</param>
+    /// <param name="rules">The campaign's entry rules, or null if it has no zones.</param>
+    public ImmutableArray<Violation> FindViolations(IReadOnlyCollection<StoredScan> log, TestRules? rules = null)
+    {
+        if (rules is null)
+        {
+            return [.. HistoryChecker.FindViolations(_responses, log), .. _violations];
+        }
+
+        return
         [
-            .. HistoryChecker.FindViolations(
-                _responses,
-                [.. log.Select(row => new StoredScan(row.Certificate, row.Event, row.Outcome))]
-            ),
+            .. HistoryChecker.CheckDurability(_responses, log),
+            .. new AdmissionChecker(rules, _sent, log).CheckAnswers(),
             .. _violations,
         ];
+    }
 
     /// <summary>Formats the totals and the first few violations and failures.</summary>
     public string FormatReport(ImmutableArray<Violation> violations, TimeSpan longestGap)
@@ -76,6 +87,9 @@ internal sealed class ScanHistory
             admitted twice   {Count(ViolationKind.DoubleFirst), 9}
             stored twice     {Count(ViolationKind.StoredTwice), 9}
             changed outcomes {Count(ViolationKind.OutcomeChanged), 9}
+            wrong answers    {Count(ViolationKind.WrongAnswer), 9}
+            wrong counts     {Count(ViolationKind.WrongCount), 9}
+            wrong conflicts  {Count(ViolationKind.WrongConflict), 9}
             errors, timeouts {Count(ViolationKind.BadResponse) + Count(ViolationKind.NoResponse), 9}
             longest gap      {longestGap.TotalSeconds, 9:0.00} s
             """;
@@ -85,9 +99,22 @@ internal sealed class ScanHistory
                 .Take(Shown)
                 .Select(violation => violation.ToString())
                 .Concat(Failures.Take(Shown))
-                .Prepend(totals)
+                .Prepend(totals + FormatAnswerCounts())
         );
 
         int Count(ViolationKind kind) => violations.Count(violation => violation.Kind == kind);
+    }
+
+    /// <summary>Formats how often each answer was given, to show which rules the test has exercised.</summary>
+    private string FormatAnswerCounts()
+    {
+        var counts = _responses
+            .Where(response => response.Answer is not null)
+            .DistinctBy(response => response.Event)
+            .CountBy(response => response.Answer!)
+            .OrderByDescending(count => count.Value)
+            .Select(count => $"{count.Value} {count.Key}")
+            .ToList();
+        return counts.Count == 0 ? "" : $"\nanswers: {string.Join(", ", counts)}";
     }
 }

@@ -16,7 +16,13 @@ internal sealed class ScanLoad : IAsyncDisposable
         _readers =
         [
             .. campaign.Readers.Select(
-                (reader, i) => new SimulatedReader(campaign, reader, new LoadClient(servers, i, history), history)
+                (reader, i) =>
+                    new SimulatedReader(
+                        reader,
+                        campaign.CreateScanSource(i),
+                        new LoadClient(servers, i, history),
+                        history
+                    )
             ),
         ];
         _loadTask = Task.WhenAll(

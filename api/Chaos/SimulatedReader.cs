@@ -1,10 +1,13 @@
 namespace Actors.Api.Chaos;
 
 /// <summary>Simulates a reader page, which retries each scan with the same event ID until it is acknowledged.</summary>
-internal sealed class SimulatedReader(TestCampaign campaign, Guid reader, LoadClient client, ScanHistory history)
+/// <param name="doorId">Identifies this client in <see cref="ScanHistory.Gaps"/>.</param>
+internal sealed class SimulatedReader(Guid doorId, IScanSource source, LoadClient client, ScanHistory history)
 {
-    private const int OfflineBatchSize = 3;
     private const int MaxRecentScans = 50;
+
+    /// <summary>The share of requests that repeat a recent scan, as a page does after a lost response.</summary>
+    private const int RepeatPercent = 10;
 
     /// <summary>The delay between two scans.</summary>
     private static readonly TimeSpan s_scanInterval = TimeSpan.FromMilliseconds(15);
@@ -16,8 +19,6 @@ internal sealed class SimulatedReader(TestCampaign campaign, Guid reader, LoadCl
     public int AcknowledgedCount => Volatile.Read(ref _acknowledgedCount);
 
     public LoadClient Client => client;
-
-    private static double NowInUnixSeconds => TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000.0;
 
     /// <summary>Scans in a loop.</summary>
     /// <param name="stopToken">Stops the loop after the current scan is acknowledged.</param>
@@ -31,46 +32,20 @@ internal sealed class SimulatedReader(TestCampaign campaign, Guid reader, LoadCl
         }
     }
 
-    // Chooses the scans for the next request: a new online scan (85%), a repeat of a recent scan (10%), or a batch of
-    // offline scans (5%). A repeat simulates a retry after a lost response.
     private SimulatedScan[] ChooseScans() =>
-        Random.Shared.Next(20) switch
-        {
-            0 or 1 when _recentScans.Count > 0 => [_recentScans[Random.Shared.Next(_recentScans.Count)]],
-            2 =>
-            [
-                .. Enumerable
-                    .Range(0, OfflineBatchSize)
-                    .Select(_ => new SimulatedScan(
-                        campaign.NextCertificate(),
-                        Guid.NewGuid(),
-                        NowInUnixSeconds - Random.Shared.Next(60),
-                        IsOnline: false
-                    )),
-            ],
-            _ => [new SimulatedScan(campaign.NextCertificate(), Guid.NewGuid(), NowInUnixSeconds, IsOnline: true)],
-        };
+        _recentScans.Count > 0 && Random.Shared.Next(100) < RepeatPercent
+            ? [_recentScans[Random.Shared.Next(_recentScans.Count)]]
+            : source.GetNextScans();
 
     private async Task SubmitAsync(SimulatedScan[] scans, CancellationToken cancellationToken)
     {
-        var events = Array.ConvertAll(scans, scan => new
-        {
-            certificate = scan.Certificate,
-            @event = scan.Event,
-            timestamp = scan.Time,
-        });
+        Array.ForEach(scans, history.RecordSent);
         while (true)
         {
-            var body = new
-            {
-                events,
-                now = NowInUnixSeconds,
-                limit = 1,
-            };
             var response = await client.TrySendAsync(
                 HttpMethod.Post,
-                $"pointage/?uuid={reader}",
-                body,
+                $"pointage/?uuid={scans[0].Reader}",
+                CreateBody(scans),
                 cancellationToken
             );
             if (response is null)
@@ -82,8 +57,7 @@ internal sealed class SimulatedReader(TestCampaign campaign, Guid reader, LoadCl
             var allAcknowledged = true;
             foreach (var scan in scans)
             {
-                var outcome = outcomes.GetProperty(scan.Event.ToString()).GetProperty("outcome").GetString()!;
-                allAcknowledged &= RecordOutcome(scan, outcome);
+                allAcknowledged &= RecordResult(scan, outcomes.GetProperty(scan.Event.ToString()));
             }
 
             if (allAcknowledged)
@@ -95,14 +69,38 @@ internal sealed class SimulatedReader(TestCampaign campaign, Guid reader, LoadCl
         }
     }
 
-    private bool RecordOutcome(SimulatedScan scan, string outcome)
+    private Dictionary<string, object> CreateBody(SimulatedScan[] scans)
     {
-        if (!history.RecordResponse(new ObservedScan(scan.Certificate, scan.Event, outcome, scan.IsOnline)))
+        var body = new Dictionary<string, object>
+        {
+            ["events"] = Array.ConvertAll(scans, scan => scan.ToRequestProperties()),
+            ["now"] = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000.0,
+            ["limit"] = 1,
+        };
+        if (scans[0].Zone is not null)
+        {
+            body["protocol"] = 2;
+
+            // Without this flag, the scans in the backlog would be dated no earlier than this request.
+            body["more"] = source.HasBacklog(scans[0].Reader);
+        }
+
+        return body;
+    }
+
+    private bool RecordResult(SimulatedScan scan, JsonElement result)
+    {
+        var outcome = result.GetProperty("outcome").GetString()!;
+
+        // Without zones, the cluster may be upgrading from version 0.1.0, so only some responses have answers.
+        var hasZones = scan.Zone is not null;
+        var answer = hasZones && result.TryGetProperty("answer", out var value) ? value.GetString() : null;
+        if (!history.RecordResponse(new ObservedScan(scan.Certificate, scan.Event, outcome, scan.IsOnline, answer)))
         {
             return false;
         }
 
-        if (outcome is not (ObservedScan.FirstOutcome or "duplicate"))
+        if (!hasZones && outcome is not (ObservedScan.FirstOutcome or "duplicate"))
         {
             history.RecordFailure(
                 $"Certificate {scan.Certificate} was saved, but scanning it returned {outcome}.",
@@ -110,7 +108,12 @@ internal sealed class SimulatedReader(TestCampaign campaign, Guid reader, LoadCl
             );
         }
 
-        history.Gaps.RecordSuccess(reader);
+        if (scan.Answer is not null && answer is null)
+        {
+            history.RecordFailure($"The response to scan {scan.Event} has no answer.", ViolationKind.BadResponse);
+        }
+
+        history.Gaps.RecordSuccess(doorId);
         Interlocked.Increment(ref _acknowledgedCount);
         if (_recentScans.Count == MaxRecentScans)
         {
@@ -120,6 +123,4 @@ internal sealed class SimulatedReader(TestCampaign campaign, Guid reader, LoadCl
         _recentScans.Add(scan);
         return true;
     }
-
-    private sealed record SimulatedScan(Guid Certificate, Guid Event, double Time, bool IsOnline);
 }

@@ -34,6 +34,9 @@ public abstract class ConsoleComponent : ComponentBase, IHandleEvent, IDisposabl
         }
     }
 
+    /// <summary>The time zone in which the page shows times: the event's on its pages, else the organisation's.</summary>
+    protected TimeZoneInfo PageTimeZone => State.TimeZoneOverride ?? Organisation.Zone;
+
     private bool IsUsEnglish => State.UsesUsFormats && Language == Language.English;
 
     public virtual void Dispose()
@@ -85,14 +88,14 @@ public abstract class ConsoleComponent : ComponentBase, IHandleEvent, IDisposabl
         return IsUsEnglish ? value.ToString("MMM d, yyyy", Language.Culture) : Language.FormatDate(value);
     }
 
-    /// <summary>Formats the time of day in the organisation's time zone.</summary>
+    /// <summary>Formats the time of day in the page's time zone.</summary>
     protected string FormatTime(DateTimeOffset time)
     {
-        var local = TimeOnly.FromDateTime(Organisation.Zone.ToLocalTime(time));
+        var local = TimeOnly.FromDateTime(PageTimeZone.ToLocalTime(time));
         return IsUsEnglish ? local.ToString("h:mm tt", Language.Culture) : Language.FormatTime(local);
     }
 
-    /// <summary>Formats a date and time in the organisation's time zone, or returns a dash for null.</summary>
+    /// <summary>Formats a date and time in the page's time zone, or returns a dash for null.</summary>
     protected string FormatDateTime(DateTimeOffset? time)
     {
         const char NonBreakingSpace = '\u00a0';
@@ -101,7 +104,7 @@ public abstract class ConsoleComponent : ComponentBase, IHandleEvent, IDisposabl
             return "–";
         }
 
-        var date = DateOnly.FromDateTime(Organisation.Zone.ToLocalTime(value));
+        var date = DateOnly.FromDateTime(PageTimeZone.ToLocalTime(value));
         return $"{FormatDate(date).Replace(' ', NonBreakingSpace)} {FormatTime(value).Replace(' ', NonBreakingSpace)}";
     }
 }

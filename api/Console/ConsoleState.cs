@@ -43,6 +43,7 @@ internal sealed partial class ConsoleState(
     private ClaimsPrincipal _user = new();
     private bool _isConnected;
     private DateTimeOffset _activityRecordedAt;
+    private (string Path, TimeZoneInfo Zone)? _timeZoneScope;
 
     /// <summary>
     /// Called when <see cref="Notice"/> or a component's load error changes, so that the layout can render again.
@@ -72,6 +73,12 @@ internal sealed partial class ConsoleState(
 
     /// <summary>The language of the current page, including its tables and forms.</summary>
     public Language PageLanguage => GetLanguage(PageArea);
+
+    /// <summary>The time zone of the current page, or null if it uses the organisation's.</summary>
+    public TimeZoneInfo? TimeZoneOverride =>
+        _timeZoneScope is { } scope && $"{Path}/".StartsWith($"{scope.Path}/", StringComparison.OrdinalIgnoreCase)
+            ? scope.Zone
+            : null;
 
     public Caller Caller =>
         Caller.From(_user) with
@@ -124,6 +131,9 @@ internal sealed partial class ConsoleState(
         _isConnected = false;
         return Task.CompletedTask;
     }
+
+    /// <summary>Sets the time zone of the pages at and below a path, such as the pages of one campaign.</summary>
+    public void SetTimeZone(string path, TimeZoneInfo zone) => _timeZoneScope = (path, zone);
 
     public Language GetLanguage(string area) => area == PrintArea ? PrintLanguage : GeneralLanguage;
 

@@ -11,6 +11,9 @@ public sealed record ImportField(string Name, LocalizableText Label, string Head
     /// <summary>The field's header in the attendance export, if it differs from <see cref="Label"/>.</summary>
     internal LocalizableText? ExportHeader { get; init; }
 
+    /// <summary>Whether the field can be read from a column that is also used for something else.</summary>
+    internal bool SharesColumn { get; init; }
+
     /// <summary>
     /// Returns the headers that are recognised as this field, best match first: <see cref="Headers"/>, and then the
     /// label and the export header in every language.

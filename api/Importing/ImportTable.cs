@@ -180,7 +180,7 @@ public sealed partial record ImportTable(
                 field
                     .GetKnownHeaders()
                     .Select(name => keys.IndexOf(NormalizeHeader(name)) + 1)
-                    .FirstOrDefault(taken.Add)
+                    .FirstOrDefault(column => field.SharesColumn ? column > 0 : taken.Add(column))
         );
     }
 

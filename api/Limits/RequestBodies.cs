@@ -103,14 +103,16 @@ internal static class RequestBodies
         );
 
     /// <summary>Deserializes and validates a snake_case JSON object.</summary>
+    /// <param name="timeZone">The time zone for times without an offset. The default is the organisation's.</param>
     /// <exception cref="ProblemException">The body is malformed or fails validation.</exception>
-    public static Task<T> BindAsync<T>(HttpContext http, int maxBytes)
+    public static Task<T> BindAsync<T>(HttpContext http, int maxBytes, TimeZoneInfo? timeZone = null)
         where T : class => ReadAsync(http, maxBytes, body =>
         {
             try
             {
                 var reader = new Utf8JsonReader(body);
-                var value = JsonSerializer.Deserialize<T>(ref reader, SnakeCaseOptions.WithTimeZone(http.GetTimeZone()))
+                var options = SnakeCaseOptions.WithTimeZone(timeZone ?? http.GetTimeZone());
+                var value = JsonSerializer.Deserialize<T>(ref reader, options)
                     ?? throw new ProblemException(Problem.Invalid, Translatable("The body must be a JSON object."));
                 if (reader.Read())
                 {

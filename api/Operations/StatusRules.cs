@@ -5,11 +5,12 @@ namespace Actors.Api.Operations;
 /// <summary>Detects problems in a status report and suggests remedies.</summary>
 internal static class StatusRules
 {
-    /// <summary>The subject of findings about processes. The next three constants are the other subjects.</summary>
+    /// <summary>The subject of findings about processes. The next four constants are the other subjects.</summary>
     public const string Processes = "processes";
     public const string Storage = "storage";
     public const string Queues = "queues";
     public const string Backup = "backup";
+    public const string Readers = "readers";
 
     private const int MaxClockSkewSeconds = 5;
     private const long MinFreeBytes = 1_000_000_000;
@@ -21,6 +22,7 @@ internal static class StatusRules
             .. CheckProcesses(status),
             .. status.Stored is { } stored ? CheckQueues(status, stored).Concat(CheckBackup(status, stored)) : [],
             .. GetRunningProcesses(status).SelectMany(process => process.JobProblems ?? [], DescribeJobProblem),
+            .. (status.Stored?.SpeedWarnings ?? []).Select(DescribeSpeedWarning),
         ];
 
     private static bool IsStandalone(StatusReport status) => status.Processes[0].Role is ProcessRole.Standalone;
@@ -228,6 +230,21 @@ internal static class StatusRules
         var detail = problem.Error is null ? null : $"{problem.Count} × {problem.Error}";
         return Findings.Create(Queues, Warning, message, remedy, detail);
     }
+
+    private static Finding DescribeSpeedWarning(SpeedWarning warning) =>
+        Findings.Create(
+            Readers,
+            Warning,
+            Translatable(
+                "The scanner “{name}” of the event {slug} scanned faster than people can walk.",
+                warning.ReaderName,
+                warning.Campaign
+            ),
+            Translatable(
+                "Its link may have leaked. In the event’s list of scanners, void its scans or dismiss the warning."
+            ),
+            $"/console/campaigns/{warning.Campaign}/readers"
+        );
 
     private static IEnumerable<Finding> CheckBackup(StatusReport status, StoredStatus stored)
     {

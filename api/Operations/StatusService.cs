@@ -12,6 +12,7 @@ internal sealed partial class StatusService(
     ProcessStore processes,
     StatusStore store,
     ScheduleRunStore runs,
+    SpeedWarningStore speedWarnings,
     DatabaseHealthCheck database,
     DataOptions data,
     AuditTrail audit,
@@ -19,6 +20,8 @@ internal sealed partial class StatusService(
     ILogger<StatusService> logger
 )
 {
+    private const int MaxSpeedWarnings = 20;
+
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(5);
 
     public async Task<StatusReport> GetStatusAsync(Caller caller, CancellationToken cancellationToken)
@@ -102,6 +105,7 @@ internal sealed partial class StatusService(
         )
         {
             TicketMails = await store.ReadTicketMailQueueAsync(cancellationToken),
+            SpeedWarnings = await speedWarnings.ListNewestAsync(MaxSpeedWarnings, cancellationToken),
         };
     }
 

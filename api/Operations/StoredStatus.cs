@@ -13,4 +13,7 @@ internal sealed record StoredStatus(
 {
     /// <summary>Ticket emails that were requested but have not entered the mail queue yet.</summary>
     public QueueInfo TicketMails { get; init; } = new(Waiting: 0, Retrying: 0, Overdue: 0, Failed: null);
+
+    /// <summary>The readers that scanned faster than people can walk in the last 24 hours, newest first.</summary>
+    public IReadOnlyList<SpeedWarning> SpeedWarnings { get; init; } = [];
 }

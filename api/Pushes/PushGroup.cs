@@ -7,6 +7,8 @@ internal sealed class PushGroup(IWatchedGrain grain, IPushWriter writer) : IPush
 {
     public IWatchedGrain Grain => grain;
 
+    public int ProtocolVersion => writer.ProtocolVersion;
+
     public ConcurrentDictionary<string, PushConnection> Pages { get; } = new(StringComparer.Ordinal);
 
     public IPushObserver? ObserverReference { get; set; }

@@ -10,23 +10,25 @@ internal sealed partial class PushGroups(IGrainFactory grains, SubscriptionRenew
     : BackgroundService
 {
     private readonly Lock _lock = new();
-    private readonly Dictionary<GrainId, PushGroup> _groups = [];
+    private readonly Dictionary<(GrainId Grain, int ProtocolVersion), PushGroup> _groups = [];
     private readonly ConcurrentDictionary<string, PushGroup> _byConnection = new(StringComparer.Ordinal);
 
     /// <summary>
     /// Subscribes a page's hub connection to a grain, which immediately pushes its current state. If another page in
-    /// this process already watches the grain, <paramref name="writer"/> is not used to serialize pushes.
+    /// this process already watches the grain with the same protocol version, <paramref name="writer"/> is not used to
+    /// serialize pushes.
     /// </summary>
     public async Task SubscribeAsync(HubConnectionContext page, IWatchedGrain grain, IPushWriter writer)
     {
         var connection = new PushConnection(page.ConnectionId, page.WriteAsync, writer.ReloadMessage);
+        var key = (grain.GetGrainId(), writer.ProtocolVersion);
         PushGroup group;
         lock (_lock)
         {
-            if (!_groups.TryGetValue(grain.GetGrainId(), out group!))
+            if (!_groups.TryGetValue(key, out group!))
             {
                 group = new PushGroup(grain, writer);
-                _groups[grain.GetGrainId()] = group;
+                _groups[key] = group;
                 group.ObserverReference = grains.CreateObjectReference<IPushObserver>(group);
             }
 
@@ -52,7 +54,7 @@ internal sealed partial class PushGroups(IGrainFactory grains, SubscriptionRenew
                 connection.Close();
             }
 
-            if (!group.Pages.IsEmpty || !_groups.Remove(group.Grain.GetGrainId()))
+            if (!group.Pages.IsEmpty || !_groups.Remove((group.Grain.GetGrainId(), group.ProtocolVersion)))
             {
                 return;
             }

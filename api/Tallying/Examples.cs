@@ -5,35 +5,40 @@ internal static class Examples
 {
     public const string SyncRequest = """
         {"events":[{"certificate":"1b4e28ba-2fa1-4d2e-883f-b9a761bde3fb","event":"11111111-1111-4111-8111-111111111111",
-        "timestamp":1795350018.25}],"since":"","now":1795350020.5,"limit":500}
+        "timestamp":1795350018.25,"answer":"ask"}],"since":"","now":1795350020.5,"limit":500}
         """;
 
     public const string SyncResponse = """
         {"err":0,"data":{"timestamp":"phoeceurj71","more":false,
         "events":[{"certificate":"1b4e28ba-2fa1-4d2e-883f-b9a761bde3fb","event":"11111111-1111-4111-8111-111111111111",
         "reader":"3d5c9e0a-7b21-4f6d-8e90-1a2b3c4d5e6f","reader_name":"Door A","timestamp":1795350018.25,"type":"seen",
-        "outcome":"first"}],
-        "outcomes":{"11111111-1111-4111-8111-111111111111":{"outcome":"first","first":{
+        "outcome":"first","answer":"admitted","zone":"main"}],
+        "outcomes":{"11111111-1111-4111-8111-111111111111":{"outcome":"first","answer":"admitted","first":{
         "event":"11111111-1111-4111-8111-111111111111","reader":"3d5c9e0a-7b21-4f6d-8e90-1a2b3c4d5e6f",
         "reader_name":"Door A","timestamp":1795350018.25}}}}}
         """;
 
     public const string ConfigurationResponse = """
         {"reader":{"uuid":"3d5c9e0a-7b21-4f6d-8e90-1a2b3c4d5e6f","name":"Door A","tally":true,
-        "readableMetadata":["seat"],"validityStart":null,"validityEnd":null},
+        "readableMetadata":["seat"],"validityStart":null,"validityEnd":null,"zone":"main","supervisor":false},
         "campaign":{"slug":"fair","name":"The fair"},"keys":[{"kty":"EC","crv":"P-256","kid":"ugpsPf-Oa44","x":"…",
-        "y":"…"}],"now":1795350020.5}
+        "y":"…"}],"now":1795350020.5,
+        "rules":{"timeZone":"Europe/Paris","zones":{"main":{"name":null,"policy":"afterExit","max":null,"types":null,
+        "windows":null,"dayEnds":"00:00","checkOut":false,"capacity":null,"refuseWhenFull":false}},
+        "types":{"saturday":{"name":"Saturday","colour":null,
+        "windows":[["2027-07-02T22:00:00Z","2027-07-03T22:00:00Z"]]}}}}
         """;
 
     public const string CertificateChangesResponse = """
         {"err":0,"data":{"cursor":"n1","more":false,"certificates":[{
         "certificate":"1b4e28ba-2fa1-4d2e-883f-b9a761bde3fb","revoked":false,"version":1795350000,"validityStart":null,
-        "validityEnd":null}]}}
+        "validityEnd":null,"type":"saturday","blocked":false,"note":null,"revision":1}]}}
         """;
 
     public const string ShortCodeLookupResponse = """
         {"err":0,"data":{"certificate":"1b4e28ba-2fa1-4d2e-883f-b9a761bde3fb","data":{"name":"Ada"},
-        "validityStart":null,"validityEnd":null,"revoked":false,"version":1795350000}}
+        "validityStart":null,"validityEnd":null,"revoked":false,"version":1795350000,"type":"saturday","blocked":false,
+        "note":null,"revision":1}}
         """;
 
     public const string ReaderContactsResponse = """
@@ -62,7 +67,8 @@ internal static class Examples
     public const string MetadataResponse = """{"err":0,"data":{"seat":"A2"}}""";
 
     public const string SaveCertificate = """
-        {"data":{"name":"Ada"},"metadata":{"seat":"A2"},"validity_start":null,"validity_end":"2036-01-01T00:00:00Z"}
+        {"data":{"name":"Ada"},"metadata":{"seat":"A2"},"validity_start":null,"validity_end":"2036-01-01T00:00:00Z",
+        "type":"saturday"}
         """;
 
     public const string CertificateSaved = """
@@ -75,11 +81,12 @@ internal static class Examples
         "https://actors.example.org/qrcode/fair/get-qrcode/1b4e28ba-2fa1-4d2e-883f-b9a761bde3fb?key=pX2v0cVdTnq1m4i3sZ8yQw",
         "qrcode_text":"AC1:…","data":{"name":"Ada"},
         "metadata":{"seat":"A2"},"validity_start":null,"validity_end":"2036-01-01T00:00:00Z","revoked":false,
-        "version":1795350000,"code":"7Q2M-X0FD"}}
+        "version":1795350000,"code":"7Q2M-X0FD","type":"saturday","blocked":false,"note":null}}
         """;
 
     public const string SaveReader = """
-        {"name":"Door A","readable_metadatas":"seat","enable_tallying":true,"validity_start":null,"validity_end":null}
+        {"name":"Door A","readable_metadatas":"seat","enable_tallying":true,"validity_start":null,"validity_end":null,
+        "zone":"main","supervisor":false}
         """;
 
     public const string ReaderSaved = """
@@ -92,6 +99,6 @@ internal static class Examples
         "https://actors.example.org/qrcode/fair/open-reader/3d5c9e0a-7b21-4f6d-8e90-1a2b3c4d5e6f","name":"Door A",
         "readable_metadatas":"seat",
         "enable_tallying":true,"offline_roster":false,"gate":"North","direction":"entry","validity_start":null,
-        "validity_end":null}}
+        "validity_end":null,"zone":"main","supervisor":false}}
         """;
 }

@@ -18,10 +18,20 @@ internal static class TallyProblems
         404,
         Translatable("This scan does not exist for this attendee.")
     );
-    public static readonly Problem ScanNotLast = new(
-        "scan_not_last",
+    public static readonly Problem ScanNotUndoable = new(
+        "scan_not_undoable",
         409,
-        Translatable("Only an attendee's last check-in or check-out can be undone. Undo the later ones first.")
+        Translatable("Only a check-in or a check-out can be undone, and only until it expires from the scan log.")
+    );
+    public static readonly Problem EventIdInUse = new(
+        "event_id_in_use",
+        409,
+        Translatable("This 'eventId' belongs to another scan. Use a new random UUID.")
+    );
+    public static readonly Problem OperationUnknown = new(
+        "operation_unknown",
+        404,
+        Translatable("This operation has not been started.")
     );
     public static readonly Problem CertificateUnknown = new(
         "certificate_unknown",
@@ -84,6 +94,11 @@ internal static class TallyProblems
         400,
         Translatable("The ticket has too much data for its QR code, too much metadata, or the same field twice.")
     );
+    public static readonly Problem UpgradeInProgress = new(
+        "upgrade_in_progress",
+        503,
+        Translatable("Actors is being upgraded, and part of this change was not saved. Try again in a few minutes.")
+    );
     public static readonly Problem TooManySigningKeys = new(
         "too_many_keys",
         409,
@@ -110,6 +125,22 @@ internal static class TallyProblems
             SaveCertificateStatus.Changed => CertificateChanged,
             _ => null,
         };
+
+    /// <summary>Returns why a certificate was not saved as requested, or null if it was.</summary>
+    public static Problem? FromOutcome(SaveCertificate command, SaveCertificateOutcome outcome)
+    {
+        if (command.Ticket is not { } change || outcome.Certificate is not { } saved)
+        {
+            return FromStatus(outcome.Status);
+        }
+
+        // A silo of version 0.1.0 ignores the ticket type, the note and the block.
+        var wasApplied =
+            (change.Type is null || change.Type == (saved.Type ?? ""))
+            && (change.Note is null || change.Note == (saved.Note ?? ""))
+            && (change.Blocked is null || change.Blocked == saved.Blocked);
+        return wasApplied ? null : UpgradeInProgress;
+    }
 
     public static Problem? FromStatus(SaveReaderStatus status) =>
         status switch

@@ -9,11 +9,6 @@ internal sealed class TallyService(
     AuditTrail audit
 )
 {
-    /// <summary>
-    /// The cursor that reads the scan log from its beginning. It is 1 because 0 means "only the last 24 hours".
-    /// </summary>
-    private const long LogStartCursor = 1;
-
     public async Task<ListPage<CampaignLine>> ListCampaignsAsync(
         Caller caller,
         ListQuery query,
@@ -39,8 +34,12 @@ internal sealed class TallyService(
             {
                 var slug = TextRules.ToSlug(campaign.Name);
                 ThrowIfInvalidSlug(slug);
-                return await grains.GetCampaignAdminGrain(slug).CreateAsync(Guid.NewGuid(), ToChange(campaign))
+                var change = ToChange(campaign);
+                var details = await ParseEventDetailsAsync(slug, campaign);
+                var created = await grains.GetCampaignAdminGrain(slug).CreateAsync(Guid.NewGuid(), change)
                     ?? throw new ProblemException(TallyProblems.CampaignExists);
+                await UpdateEntryRulesAsync(slug, details, campaign.Capacity);
+                return created;
             },
             static created => created.Slug
         );
@@ -102,13 +101,13 @@ internal sealed class TallyService(
     public async Task<EventPage> ReadEventsAsync(Caller caller, string slug, long after, int limit)
     {
         caller.EnsureScope(Scopes.TallyRead);
-        var page = await GetCampaignGrain(slug).ReadEventsAsync(Math.Max(LogStartCursor, after), limit)
+        var page = await GetCampaignGrain(slug).ReadEventsAsync(Math.Max(SyncRequest.LogStartCursor, after), limit)
             ?? throw new ProblemException(TallyProblems.CampaignUnknown);
         await audit.AddAccessAsync(caller, slug);
         return page;
     }
 
-    /// <summary>Reads a page of conflicts (certificates admitted twice), in the order detected.</summary>
+    /// <summary>Reads a page of conflicts, in the order detected.</summary>
     public async Task<ConflictPage> ReadConflictsAsync(Caller caller, string slug, long after, int limit)
     {
         caller.EnsureScope(Scopes.TallyRead);
@@ -151,9 +150,10 @@ internal sealed class TallyService(
             ThrowIfInvalidSlug(campaign);
             ProblemException.ThrowIfInvalid(certificate);
             var id = ParseUuid(uuid, TallyProblems.CertificateUnknown);
-            var outcome = await grains.GetCertificateGrain(id).SaveAsync(certificate.ToCommand(campaign, expected));
+            var command = certificate.ToCommand(campaign, expected);
+            var outcome = await grains.GetCertificateGrain(id).SaveAsync(command);
             cache.Invalidate(caller);
-            if (TallyProblems.FromStatus(outcome.Status) is { } problem)
+            if (TallyProblems.FromOutcome(command, outcome) is { } problem)
             {
                 throw new ProblemException(problem);
             }
@@ -229,12 +229,19 @@ internal sealed class TallyService(
         var id = ParseUuid(uuid, TallyProblems.ReaderUnknown);
         return audit.DoAsync(caller, Scopes.TallyWrite, $"reader {ReaderRules.GetPublicId(id)}", async () =>
         {
-            var status = await grains
-                .GetReaderGrain(id)
-                .SaveAsync(reader.ToReader(campaign, $"Reader {id.ToString()[..8]}"));
+            var grain = grains.GetReaderGrain(id);
+            var zone = await grains.ValidateReaderZoneAsync(campaign, reader.Zone);
+            var status = await grain.SaveAsync(reader.ToReader(campaign, $"Reader {id.ToString()[..8]}", zone));
             if (TallyProblems.FromStatus(status) is { } problem)
             {
                 throw new ProblemException(problem);
+            }
+
+            // A silo of version 0.1.0 ignores both settings, which leaves an ordinary reader in the main zone.
+            var needsNewSilo = zone is not (null or Zone.MainId) || reader.Supervisor is true;
+            if (needsNewSilo && await grain.GetAsync() is { Zone: null, Supervisor: null })
+            {
+                throw new ProblemException(TallyProblems.UpgradeInProgress);
             }
 
             return id;
@@ -270,7 +277,32 @@ internal sealed class TallyService(
             throw new ProblemException(new Dictionary<string, LocalizableText[]> { ["slug"] = [error] });
         }
 
-        return await grains.GetCampaignAdminGrain(slug).ApplyAsync(ToChange(campaign));
+        var change = ToChange(campaign);
+        var details = await ParseEventDetailsAsync(slug, campaign);
+        var saved = await grains.GetCampaignAdminGrain(slug).ApplyAsync(change);
+        await UpdateEntryRulesAsync(slug, details, campaign.Capacity);
+        return saved;
+    }
+
+    /// <summary>Returns the new time zone, dates and place, or null if the request changes none of them.</summary>
+    private async Task<EventDetails?> ParseEventDetailsAsync(string slug, SaveCampaign campaign)
+    {
+        if (campaign is { TimeZone: null, StartDate: null, EndDate: null, Place: null })
+        {
+            return null;
+        }
+
+        var history = await grains.GetEntryRulesGrain(slug).GetAsync();
+        return EntryRulesParser.ParseEventDetails(campaign, history.GetCurrent().Event);
+    }
+
+    /// <summary>Saves the settings that belong to the entry rules. The campaign's capacity is the main zone's.</summary>
+    private async Task UpdateEntryRulesAsync(string slug, EventDetails? details, int? capacity)
+    {
+        if (details is not null || capacity is not null)
+        {
+            await grains.GetEntryRulesGrain(slug).ChangeAsync(new(Event: details, MainCapacity: capacity));
+        }
     }
 
     private static CampaignChange ToChange(SaveCampaign campaign)

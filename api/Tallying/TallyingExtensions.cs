@@ -20,12 +20,18 @@ internal static class TallyingExtensions
             services.AddHostedService<CodeMailer>();
         }
 
+        services.AddSingleton<EntryRulesLookup>();
         services.AddSingleton<TallySync>();
         services.AddSingleton<PeerService>();
         services.AddSingleton<PollCache>();
         services.AddSingleton<AttendanceExportLimiter>();
         services.AddSingleton<AttendanceService>();
         services.AddSingleton<ReaderService>();
+        services.AddSingleton<EntryRulesService>();
+        services.AddSingleton<AdmissionCheckService>();
+        services.AddSingleton<StaffZones>();
+        services.AddSingleton<TicketService>();
+        services.AddSingleton<BulkScanService>();
         services.AddSingleton<TallyService>();
     }
 
@@ -37,7 +43,9 @@ internal static class TallyingExtensions
         app.MapCodes();
         app.MapReaders();
         app.MapCampaigns();
+        app.MapEntryRules();
         app.MapAttendance();
+        app.MapStaffActions();
         app.MapStatistics();
         app.MapCertificateBatch();
         ReadersHub.Map(app);

@@ -24,6 +24,30 @@ internal static class WireNames
         "resolved",
     ];
 
+    private static readonly string[] s_answers =
+    [
+        "ask",
+        "admitted",
+        "left",
+        "absent",
+        "unconfirmed",
+        "revoked",
+        "blocked",
+        "expired",
+        "early",
+        "wrong-type",
+        "wrong-time",
+        "closed",
+        "duplicate",
+        "full",
+        "declined",
+        "unknown",
+        "foreign",
+        "forged",
+        "direction",
+    ];
+
+    private static readonly string[] s_policies = ["afterExit", "once", "limited", "daily", "unlimited"];
     private static readonly string[] s_types = ["", "seen", "reorder", "exit", "undo", "refused", "revoked", "resolve"];
     private static readonly string[] s_directions = ["entry", "exit", "both"];
 
@@ -32,6 +56,43 @@ internal static class WireNames
     public static string Format(TallyEventType type) => s_types[(int)type];
 
     public static string Format(ReaderDirection direction) => s_directions[(int)direction];
+
+    public static string Format(ScanAnswer answer) => s_answers[(int)answer];
+
+    public static string Format(EntryPolicy policy) => s_policies[(int)policy];
+
+    /// <summary>Parses an answer. Returns null for a missing or unknown name.</summary>
+    public static ScanAnswer? ParseAnswer(string? name)
+    {
+        var index = Array.IndexOf(s_answers, name);
+        return index >= 0 ? (ScanAnswer)index : null;
+    }
+
+    /// <summary>Parses a JSON string as an answer, without allocating. Returns null for any other value.</summary>
+    public static ScanAnswer? ReadAnswer(JsonElement value)
+    {
+        if (value.ValueKind != JsonValueKind.String)
+        {
+            return null;
+        }
+
+        for (var index = 0; index < s_answers.Length; index++)
+        {
+            if (value.ValueEquals(s_answers[index]))
+            {
+                return (ScanAnswer)index;
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>Parses a policy. Returns null for a missing or unknown name.</summary>
+    public static EntryPolicy? ParsePolicy(string? name)
+    {
+        var index = Array.IndexOf(s_policies, name);
+        return index >= 0 ? (EntryPolicy)index : null;
+    }
 
     /// <summary>Parses a direction. Returns <c>Entry</c> for a missing name and null for an unknown one.</summary>
     public static ReaderDirection? ParseDirection(string? name)

@@ -2,7 +2,8 @@ namespace Actors.Bench.Cluster;
 
 /// <summary>
 /// Runs a cluster under scan load and injects random faults: killed, frozen or partitioned silos, killed API processes
-/// and database restarts. Afterwards, checks every response that the clients received against the scan log.
+/// and database restarts. Afterwards, checks every response that the clients received against the scan log and the
+/// entry rules. The campaign has a zone for each entry policy.
 /// </summary>
 internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pages, ChaosFaults faults)
 {
@@ -22,19 +23,17 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
         var seed = GetIntOption(arguments, "--seed") ?? Random.Shared.Next();
         Console.WriteLine($"{kills} rounds of faults, --seed {seed}");
         await using var cluster = await ProcessCluster.StartAsync(SiloCount, ApiCount, CancellationToken.None);
-        var venue = await TestCampaign.CreateAsync(
+        var venue = await TestCampaign.CreateWithZonesAsync(
             cluster.Apis[0].Process.BaseAddress,
             ApiProcess.AdminToken,
             CampaignSlug,
             ReaderCount,
             CancellationToken.None
         );
+        Check.That(venue.Rules is not null);
+        Uri[] servers = [.. cluster.Apis.Select(api => api.Process.BaseAddress)];
         var started = TimeProvider.System.GetTimestamp();
-        await using var load = ScanLoad.Start(
-            venue,
-            [.. cluster.Apis.Select(api => api.Process.BaseAddress)],
-            new ScanHistory()
-        );
+        await using var load = ScanLoad.Start(venue, servers, new ScanHistory());
         await using var pages = ChaosPages.Open(venue, [.. cluster.Apis.Select(api => api.Process)]);
         var chaos = new Chaos(cluster, load, pages, new ChaosFaults(cluster, new Random(seed)));
         await chaos.RunAsync(kills);
@@ -44,8 +43,12 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
             ChaosLog.Write(folder, cluster, chaos.Timeline);
         }
 
-        var violations = load.History.FindViolations(
-            await StoredScanLog.ReadAsync(cluster.DatabaseConnectionString, CampaignSlug, CancellationToken.None)
+        var violations = await CampaignChecker.FindViolationsAsync(
+            venue,
+            servers,
+            load.History,
+            await StoredScanLog.ReadAsync(cluster.DatabaseConnectionString, CampaignSlug, CancellationToken.None),
+            CancellationToken.None
         );
         Console.WriteLine(
             $"in {TimeProvider.System.GetElapsedTime(started).TotalSeconds:N0} s: "

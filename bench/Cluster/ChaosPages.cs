@@ -55,7 +55,7 @@ internal sealed class ChaosPages : IAsyncDisposable
             try
             {
                 await using var page = await HubClient.ConnectAsync(
-                    new Uri(apis[server % apis.Count].BaseAddress, $"/hubs/readers?reader={reader}"),
+                    new Uri(apis[server % apis.Count].BaseAddress, $"/hubs/readers?reader={reader}&protocol=2"),
                     _stop.Token
                 );
                 await foreach (var message in page.Events.ReadAllAsync(_stop.Token))

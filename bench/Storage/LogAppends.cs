@@ -62,14 +62,22 @@ internal static class LogAppends
     private static TallyRow CreateRow()
     {
         var now = TimeProvider.System.GetUtcNow();
-        var scan = new Scan(Guid.NewGuid(), Guid.NewGuid(), "Porte 1", "bench", now, ReaderTime: now, ReceivedAt: now);
-        var first = new FirstScan(scan.EventId, scan.ReaderId, scan.ReaderName, now);
-        return new TallyRow(
+        var scan = new Scan(
             Guid.NewGuid(),
-            SequenceNumber: 1,
-            scan,
-            new ScanDecision(ScanOutcome.First, first, Displaced: null),
-            new VisitState { OpenedBy = scan.EventId, First = first }
+            Guid.NewGuid(),
+            "Porte 1",
+            "bench",
+            now,
+            ReaderTime: now,
+            ReceivedAt: now,
+            Answer: ScanAnswer.Admitted,
+            Terms: new EntryTerms(EntryPolicy.AfterExit, Max: null, now.AddHours(1), Until: null, Objection: null)
         );
+        var visit = new ZoneVisit(Zone.MainId).Append(scan);
+        var decision = new ScanDecision(ScanOutcome.First, visit.GetFirstScan(), Displaced: null);
+        return new TallyRow(Guid.NewGuid(), SequenceNumber: 1, scan, decision, new AdmissionState([visit]))
+        {
+            Counts = CountChanges.Of(visit),
+        };
     }
 }

@@ -91,14 +91,16 @@ internal static class LinkedPhones
         {
             var (id, code) = guests.Dequeue();
             var scan = $"({Phone.TypeAsScannerScript})({JsonSerializer.Serialize(code)})";
+            // Wait for the entry itself. The undo of a question that the API never received may arrive before it.
+            var countEntries = BuildCountScript(
+                $"store.index('passages').count(IDBKeyRange.bound(['{id}'], ['{id}', []]))"
+            );
             await second.EvaluateAsync(
                 $$"""
                 void (self.answered = new Promise((resolve, reject) => {
                   const changes = new BroadcastChannel('actors'), answer = document.getElementById('answer');
                   changes.onmessage = async () => {
-                    if (!await {{BuildCountScript(
-                    $"store.index('certificate_uuid').count('{id}')"
-                )}} || !changes.onmessage) return;
+                    if (!await {{countEntries}} || !changes.onmessage) return;
                     changes.onmessage = null;
                     new MutationObserver((_, shown) => {
                       shown.disconnect();
@@ -156,7 +158,8 @@ internal static class LinkedPhones
             $$"""
             new Promise(resolve => indexedDB.open('actors').onsuccess = ({ target }) => {
               const tx = target.result.transaction('pointage', 'readwrite'), store = tx.objectStore('pointage');
-              store.index('outbox').get([location.pathname.split('/').pop(), 0]).onsuccess = ({ target: { result: like } }) => {
+              store.index('outbox').getAll([location.pathname.split('/').pop(), 0]).onsuccess = ({ target: { result: unsent } }) => {
+                const like = unsent.find(({ passage }) => passage === 'entry');
                 for (let i = 0; i < {{MissedScanCount}}; i++) store.add({ ...like, event_uuid: crypto.randomUUID(), certificate_uuid: crypto.randomUUID(), unshared: like.reader });
               };
               tx.oncomplete = () => resolve(new BroadcastChannel('actors').postMessage('events'));
@@ -179,14 +182,14 @@ internal static class LinkedPhones
     }
 
     /// <summary>
-    /// Polls the number of scans that the phone has received from peers but not yet from the API. Returns the seconds
-    /// until that number meets the condition, such as <c>&gt;= 10</c>.
+    /// Polls the number of scans on the phone that the API has not counted yet. Returns the seconds until that number
+    /// meets the condition, such as <c>&gt;= 10</c>.
     /// </summary>
     private static async Task<double> MeasureSecondsUntilPeerScanCountAsync(DoorPhone phone, string condition)
     {
         var began = Stopwatch.GetTimestamp();
         while (
-            await phone.EvaluateAsync($"await {BuildCountScript("store.index('peerChange').count()")} {condition}")
+            await phone.EvaluateAsync($"await {BuildCountScript("store.index('uncountedIn').count()")} {condition}")
             != "true"
         )
         {

@@ -36,7 +36,7 @@ internal sealed class TallyBenchFixture(
     public static async Task<TallyBenchFixture> StartAsync(int readerCount)
     {
         var api = await ApiProcess.StartAsync(CancellationToken.None);
-        return await CreateWithCampaignsAndReadersAsync(api, readerCount, [CampaignSlug], api);
+        return await CreateWithCampaignsAndReadersAsync(api, readerCount, [CampaignSlug], "entry", api);
     }
 
     /// <summary>Starts an API process and a silo on PostgreSQL.</summary>
@@ -46,7 +46,7 @@ internal sealed class TallyBenchFixture(
         var database = await postgres.CreateDatabaseAsync();
         var silo = await SiloProcess.StartAsync(database, CancellationToken.None);
         var api = await ApiProcess.StartAsync(CancellationToken.None, "--ConnectionStrings:Actors", database);
-        var door = await CreateWithCampaignsAndReadersAsync(api, readerCount, [CampaignSlug]);
+        var door = await CreateWithCampaignsAndReadersAsync(api, readerCount, [CampaignSlug], "entry");
         return new(api, door.Client, [CampaignSlug], door.Readers, api, new DeferredDisposable(() => silo), postgres)
         {
             RestartAsync = async () =>
@@ -66,13 +66,19 @@ internal sealed class TallyBenchFixture(
         CreateWithCampaignsAndReadersAsync(
             api,
             readers.Length,
-            [.. Enumerable.Range(0, count).Select(i => $"{CampaignSlug}-{i}")]
+            [.. Enumerable.Range(0, count).Select(i => $"{CampaignSlug}-{i}")],
+            "entry"
         );
+
+    /// <summary>Creates a fixture on the same API process, with a new campaign and two-way readers.</summary>
+    public Task<TallyBenchFixture> CreateTwoWayCampaignAsync() =>
+        CreateWithCampaignsAndReadersAsync(api, readers.Length, [$"{CampaignSlug}-two-way"], "both");
 
     private static async Task<TallyBenchFixture> CreateWithCampaignsAndReadersAsync(
         ApiProcess api,
         int readerCount,
         string[] campaigns,
+        string direction,
         params IAsyncDisposable[] parts
     )
     {
@@ -94,6 +100,7 @@ internal sealed class TallyBenchFixture(
                     name = $"Door {i}",
                     readable_metadatas = "",
                     enable_tallying = true,
+                    direction,
                 }
             );
             response.EnsureSuccessStatusCode();

@@ -37,13 +37,39 @@ internal sealed class TallyLoad : IDisposable
     /// <param name="maxDuration">The maximum duration.</param>
     /// <param name="maxScans">The maximum number of scans.</param>
     /// <param name="certificate">Returns the certificate to scan next, given the index of the reader.</param>
-    public string MeasureSyncs(string label, int batch, TimeSpan maxDuration, int maxScans, Func<int, Guid> certificate)
+    /// <param name="usesNumericCursor">Whether to send the scans as the oldest clients do.</param>
+    public string MeasureSyncs(
+        string label,
+        int batch,
+        TimeSpan maxDuration,
+        int maxScans,
+        Func<int, Guid> certificate,
+        bool usesNumericCursor = false
+    )
+    {
+        var posts = _fixture
+            .Readers.Select(reader => new PrebuiltSyncRequest(
+                _fixture.Api.BaseAddress,
+                reader,
+                batch,
+                usesNumericCursor
+            ))
+            .ToArray();
+        return Measure(label, Math.Max(1, batch), maxDuration, maxScans, (caller, connection) =>
+            posts[caller].Send(connection, () => certificate(caller))
+        );
+    }
+
+    /// <summary>Posts entries and exits that are all accepted, and returns the result line.</summary>
+    /// <param name="batch">The number of scans per request. It must divide the size of a group.</param>
+    /// <param name="groups">One group of attendees for each reader.</param>
+    public string MeasurePassages(string label, int batch, TimeSpan maxDuration, AttendeeGroup[] groups)
     {
         var posts = _fixture
             .Readers.Select(reader => new PrebuiltSyncRequest(_fixture.Api.BaseAddress, reader, batch))
             .ToArray();
-        return Measure(label, Math.Max(1, batch), maxDuration, maxScans, (caller, connection) =>
-            posts[caller].Send(connection, () => certificate(caller))
+        return Measure(label, batch, maxDuration, int.MaxValue, (caller, connection) =>
+            posts[caller].SendPassages(connection, groups[caller].TakeNext, groups[caller].IsLeaving)
         );
     }
 

@@ -11,6 +11,7 @@ internal static class TallyOverHttp
 {
     private const int ReaderCount = 50;
     private const int CampaignCount = 20;
+    private const int GroupSize = 100;
     private const int ColdCertificateCount = 80_000;
     private const int ColdWarmUpScans = 30_000;
     private static readonly TimeSpan s_measurementDuration = TimeSpan.FromSeconds(5);
@@ -118,12 +119,51 @@ internal static class TallyOverHttp
             }
         }
 
+        await MeasurePassagesAsync(door, rounds);
         await MeasureColdCertificatesAsync(door, warm);
+        MeasureNumericCursor(door, warm);
 
         Guid PickCertificateOfReadersCampaign(int reader) =>
             spreadWarm[
                 (Random.Shared.Next(spreadWarm.Length / CampaignCount) * CampaignCount) + (reader % CampaignCount)
             ];
+    }
+
+    /// <summary>Measures scans that are all accepted. In the other lines, nearly all scans are duplicates.</summary>
+    private static async Task MeasurePassagesAsync(TallyBenchFixture door, int rounds)
+    {
+        await using var twoWay = await door.CreateTwoWayCampaignAsync();
+        using var load = new TallyLoad(twoWay);
+        foreach (var batch in (int[])[1, GroupSize])
+        {
+            var certificates = await twoWay.CreateCertificatesAsync(ReaderCount * GroupSize);
+            AttendeeGroup[] groups = [.. certificates.Chunk(GroupSize).Select(group => new AttendeeGroup(group))];
+            _ = load.MeasurePassages("warm-up", batch, s_measurementDuration, groups);
+            for (var round = 1; round <= rounds; round++)
+            {
+                var label = $"batches of {batch}, entries and exits ({round})";
+                Console.WriteLine(load.MeasurePassages(label, batch, s_measurementDuration, groups));
+            }
+        }
+    }
+
+    /// <summary>
+    /// Measures repeated scans from the oldest clients. Each one opens a conflict, so this runs last: indexing the
+    /// conflicts would slow down later measurements.
+    /// </summary>
+    private static void MeasureNumericCursor(TallyBenchFixture door, Guid[] warm)
+    {
+        using var load = new TallyLoad(door);
+        Console.WriteLine(
+            load.MeasureSyncs(
+                "batches of 1, numeric cursor",
+                1,
+                s_measurementDuration,
+                int.MaxValue,
+                _ => PickRandom(warm),
+                usesNumericCursor: true
+            )
+        );
     }
 
     /// <summary>

@@ -3,11 +3,12 @@ namespace Actors.Tallying;
 /// <summary>A campaign's occupancy counters, computed from its scan log.</summary>
 /// <param name="Cursor">The position of the last scan log row that these counts include.</param>
 /// <param name="Entries">
-/// The number of check-ins that were not undone. An attendee who leaves and returns counts again.
+/// The number of check-ins in the main zone that were not undone. An attendee who is admitted twice counts twice.
 /// </param>
-/// <param name="Exits">The number of check-outs, excluding those that were undone.</param>
-/// <param name="Capacity">The maximum number of attendees inside, or null for no limit.</param>
+/// <param name="Exits">The number of check-outs from the main zone, excluding those that were undone.</param>
+/// <param name="Capacity">The capacity of the main zone, or null for no limit.</param>
 /// <param name="Gates">The counts per gate, for at most 256 gates.</param>
+/// <param name="Zones">The counts per zone, starting with the main zone. Null if a silo of version 0.1.0 counted.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.campaign-counters")]
 public sealed record CampaignCounters(
     long Cursor,
@@ -15,10 +16,12 @@ public sealed record CampaignCounters(
     long Entries,
     long Exits,
     int? Capacity,
-    ImmutableArray<GateCount> Gates
+    ImmutableArray<GateCount> Gates,
+    ZoneCount[]? Zones = null
 )
 {
-    public long Inside => Entries - Exits;
+    /// <summary>The number of attendees in the main zone at <see cref="CountedAt"/>.</summary>
+    public long Inside => Zones is [var main, ..] ? main.GetInsideAt(CountedAt) : Entries - Exits;
 
     /// <summary>Whether the campaign has a capacity and has reached it.</summary>
     public bool IsFull => Inside >= Capacity;
@@ -29,5 +32,14 @@ public sealed record CampaignCounters(
         && Entries == other.Entries
         && Exits == other.Exits
         && Capacity == other.Capacity
-        && Gates.SequenceEqual(other.Gates);
+        && Gates.SequenceEqual(other.Gates)
+        && Zones?.Length == other.Zones?.Length
+        && (Zones ?? []).Zip(other.Zones ?? []).All(pair => pair.First.HasSameValues(pair.Second));
+
+    /// <summary>Returns these counters with the automatic check-outs up to a later time applied.</summary>
+    public CampaignCounters WithCheckOutsUntil(DateTimeOffset now)
+    {
+        var hasCheckOuts = Zones?.Any(zone => zone.Stays.Any(stay => stay.Until <= now)) is true;
+        return hasCheckOuts && now > CountedAt ? this with { CountedAt = now } : this;
+    }
 }

@@ -1,6 +1,9 @@
 namespace Actors.Tallying;
 
 /// <summary>A certificate that was created, updated or revoked, as readers download it for offline use.</summary>
+/// <param name="Revision">See <see cref="CertificateInfo.Revision"/>.</param>
+/// <param name="Type">The ID of the ticket type, or null.</param>
+/// <param name="Note">The text that the door must confirm, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.certificate-change")]
 public sealed record CertificateChange(
     Guid Id,
@@ -8,5 +11,9 @@ public sealed record CertificateChange(
     bool Revoked,
     DateTimeOffset? ValidityStart,
     DateTimeOffset? ValidityEnd,
-    ImmutableArray<TextPair> Data
+    ImmutableArray<TextPair> Data,
+    long Revision = 0,
+    string? Type = null,
+    bool Blocked = false,
+    string? Note = null
 );

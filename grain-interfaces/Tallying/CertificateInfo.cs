@@ -2,8 +2,13 @@ namespace Actors.Tallying;
 
 /// <summary>The current content of a certificate and the text of its QR code.</summary>
 /// <param name="Version">
-/// The time of signing (the <c>iat</c> claim), in seconds since the Unix epoch. It increases with every update.
+/// The time of signing (the <c>iat</c> claim), in seconds since the Unix epoch. It increases with every new QR code.
 /// </param>
+/// <param name="Revision">A number that increases with every change, including those that keep the QR code.</param>
+/// <param name="Type">The ID of the ticket type, or null.</param>
+/// <param name="Blocked">Whether staff have blocked the certificate.</param>
+/// <param name="Note">The text that the door must confirm, or null.</param>
+/// <param name="PastTerms">The most recent former terms, oldest first, or null if the terms have never changed.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.certificate-info")]
 public sealed record CertificateInfo(
     Guid Id,
@@ -14,5 +19,23 @@ public sealed record CertificateInfo(
     DateTimeOffset? ValidityEnd,
     long Version,
     bool Revoked,
-    string QrText
-);
+    string QrText,
+    long Revision = 0,
+    string? Type = null,
+    bool Blocked = false,
+    string? Note = null,
+    PastTicketTerms[]? PastTerms = null
+)
+{
+    public TicketTerms GetCurrentTerms() => new(Type, ValidityStart, ValidityEnd, Revoked, Blocked);
+
+    public TicketTerms GetTermsAt(DateTimeOffset time) =>
+        PastTerms?.FirstOrDefault(past => time < past.Until)?.Terms ?? GetCurrentTerms();
+
+    /// <summary>Returns when the current terms took effect, or the Unix epoch if they have never changed.</summary>
+    public DateTimeOffset GetTermsChangedAt() => PastTerms is [.., var last] ? last.Until : DateTimeOffset.UnixEpoch;
+
+    /// <summary>Returns what every reader of the campaign may know about the certificate.</summary>
+    public CertificateChange ToChangeWithoutData() =>
+        new(Id, Version, Revoked, ValidityStart, ValidityEnd, Data: [], Revision, Type, Blocked, Note);
+}

@@ -8,4 +8,12 @@ namespace Actors.Tallying;
 /// unavailable and the page comes from a silo's cache.
 /// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.event-page")]
-public sealed record EventPage(long Cursor, bool More, ImmutableArray<TallyEvent> Events, bool HasGap = false);
+public sealed record EventPage(long Cursor, bool More, ImmutableArray<TallyEvent> Events, bool HasGap = false)
+{
+    /// <summary>Returns the page without the events that are not listed to clients.</summary>
+    public EventPage WithoutRevocations() =>
+        this with
+        {
+            Events = Events.RemoveAll(static logged => logged.Type == TallyEventType.Revoked),
+        };
+}

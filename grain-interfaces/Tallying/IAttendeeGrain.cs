@@ -11,8 +11,8 @@ namespace Actors.Tallying;
 public interface IAttendeeGrain : IGrainWithStringKey
 {
     /// <summary>
-    /// Revokes the certificate and creates a replacement with the same content. If the attendee is inside, their
-    /// check-in is moved to the replacement.
+    /// Revokes the certificate and creates a replacement with the same content, ticket type, block and note. The
+    /// entries and exits are moved to the replacement. For a long history, that continues after the call returns.
     /// </summary>
     /// <returns>
     /// The replacement's UUID, which is the same for every call, or null if the certificate does not exist in this
@@ -23,11 +23,17 @@ public interface IAttendeeGrain : IGrainWithStringKey
 
     /// <summary>Undoes a check-in or check-out.</summary>
     /// <remarks>
-    /// Undoing a check-out puts the attendee back inside. If the certificate was replaced after that check-out, the
-    /// restored check-in is moved to the replacement.
+    /// If the scan has been copied to a replacement certificate, the copy is undone too.
     /// </remarks>
     /// <param name="undoId">A random ID for the undo event. It is the idempotency key.</param>
     /// <param name="scan">The stored scan to undo.</param>
     [Alias("undo"), Idempotent]
     Task UndoAsync(Guid undoId, Scan scan);
+
+    /// <summary>
+    /// If the certificate has been replaced, moves its entries and exits to the replacement. It is called when an offline
+    /// scan of a revoked certificate is uploaded.
+    /// </summary>
+    [Alias("move-passages"), Idempotent, OneWay]
+    Task MovePassagesAsync(string campaign);
 }

@@ -1,8 +1,8 @@
 namespace Actors.Tallying;
 
 /// <summary>
-/// A certificate (ticket), keyed by its UUID. The grain owns the certificate's data, validity and check-in state. If
-/// several readers scan the certificate, this grain decides which scan counts as the check-in.
+/// A certificate (ticket), keyed by its UUID. The grain owns the certificate's data, validity and check-in state,
+/// and answers the readers that ask whether the certificate may enter.
 /// </summary>
 [Alias("actors.tallying.certificate")]
 public interface ICertificateGrain : IGrainWithStringKey

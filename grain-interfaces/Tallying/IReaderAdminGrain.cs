@@ -15,9 +15,17 @@ public interface IReaderAdminGrain : IGrainWithStringKey
     [Alias("create"), Idempotent]
     Task<SaveReaderStatus> CreateAsync(ReaderInfo reader);
 
-    /// <summary>Sets the reader's name, gate and direction.</summary>
+    /// <summary>Sets the reader's name, gate, direction, zone and right to override refusals.</summary>
+    /// <param name="zone">The ID of an existing zone, or null to keep the zone.</param>
+    /// <param name="supervisor">Whether the reader may override refusals, or null to keep that setting.</param>
     [Alias("update"), Idempotent]
-    Task<ReaderInfo?> UpdateAsync(string name, string? gate, ReaderDirection direction);
+    Task<ReaderInfo?> UpdateAsync(
+        string name,
+        string? gate,
+        ReaderDirection direction,
+        string? zone = null,
+        bool? supervisor = null
+    );
 
     /// <summary>Makes the reader expire now. Does nothing if it has already expired.</summary>
     [Alias("end"), Idempotent]
@@ -31,4 +39,8 @@ public interface IReaderAdminGrain : IGrainWithStringKey
     /// <returns>The new reader. A repeated call returns the same new reader, unless that one has expired too.</returns>
     [Alias("replace"), Idempotent]
     Task<ReaderInfo?> ReplaceAsync();
+
+    /// <summary>Deletes the warning that the reader scanned too fast. Further scans can raise a new one.</summary>
+    [Alias("dismiss-speed-warning"), Idempotent]
+    Task DismissSpeedWarningAsync();
 }

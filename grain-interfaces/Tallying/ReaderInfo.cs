@@ -23,6 +23,13 @@ namespace Actors.Tallying;
 /// When the reader was created. Its scans cannot be backdated to before this time. Set by the grain. Null for a reader
 /// that was created by an older release.
 /// </param>
+/// <param name="Zone">
+/// The ID of the reader's zone. Null means the main zone for a new reader, and no change when a reader is saved again.
+/// </param>
+/// <param name="Supervisor">
+/// Whether the reader may override refusals. Null means false for a new reader, and no change when it is saved again.
+/// </param>
+/// <param name="PastZones">The reader's former zones, oldest first, or null. Set by the grain.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.reader-info")]
 public sealed record ReaderInfo(
     string Campaign,
@@ -37,5 +44,12 @@ public sealed record ReaderInfo(
     [property: JsonIgnore] Guid Id = default,
     bool FollowsCampaign = false,
     PastDirection[]? PastDirections = null,
-    DateTimeOffset? CreatedAt = null
-);
+    DateTimeOffset? CreatedAt = null,
+    string? Zone = null,
+    bool? Supervisor = null,
+    PastZone[]? PastZones = null
+)
+{
+    [JsonIgnore]
+    public string ZoneId => Zone ?? Tallying.Zone.MainId;
+}

@@ -16,6 +16,7 @@ namespace Actors.Tallying;
 /// For optimistic concurrency, the content that the caller last read. If the stored content differs from it, the edit
 /// is rejected. Null skips this check.
 /// </param>
+/// <param name="Ticket">Changes to the ticket type, the block and the note, or null to keep all three.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.save-certificate")]
 public sealed record SaveCertificate(
     string Campaign,
@@ -23,5 +24,6 @@ public sealed record SaveCertificate(
     ImmutableArray<TextPair> Metadata,
     DateTimeOffset? ValidityStart,
     DateTimeOffset? ValidityEnd,
-    CertificateContent? Expected = null
+    CertificateContent? Expected = null,
+    TicketChange? Ticket = null
 );

@@ -12,6 +12,9 @@ namespace Actors.Tallying;
 /// the conflicting scan.
 /// </param>
 /// <param name="Problem">For a refused scan, the reason why the reader page rejected the QR code.</param>
+/// <param name="Answer">What the door said or <see cref="ScanAnswer.Ask"/>. Null if the client does not report it.</param>
+/// <param name="Zone">The zone for which the page decided the scan, or null if the client does not report it.</param>
+/// <param name="Override">The refusals to waive, or null. They are ignored unless the reader is a supervisor.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.scan-report")]
 public sealed record ScanReport(
     Guid EventId,
@@ -20,5 +23,8 @@ public sealed record ScanReport(
     bool Offline = false,
     TallyEventType Type = TallyEventType.Seen,
     Guid? RelatedEventId = null,
-    ScanOutcome Problem = ScanOutcome.Unconfirmed
+    ScanOutcome Problem = ScanOutcome.Unconfirmed,
+    ScanAnswer? Answer = null,
+    string? Zone = null,
+    ScanAnswer[]? Override = null
 );

@@ -5,9 +5,16 @@ namespace Actors.Tallying;
 /// The outcome. If it is <see cref="ScanOutcome.Unconfirmed"/>, the client must keep the scan and retry.
 /// </param>
 /// <param name="First">The scan that counts as the attendee's check-in, or null if there is none.</param>
-/// <param name="Returning">Whether the scan readmits an attendee who had checked out.</param>
+/// <param name="Returning">Whether the scan admits an attendee who had entered the zone before.</param>
 /// <param name="WrongDirection">
 /// Whether the scan was rejected as an entry at an exit-only reader, or an exit at an entry-only reader.
+/// </param>
+/// <param name="Stored">
+/// The scan as it was stored, with its answer, zone, time and terms. Null if it is unconfirmed, or if a silo of version
+/// 0.1.0 decided it.
+/// </param>
+/// <param name="Certificate">
+/// The certificate's current state without its data, or null if it was not looked up or is not in this campaign.
 /// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.scan-result")]
 public sealed record ScanResult(
@@ -15,5 +22,7 @@ public sealed record ScanResult(
     ScanOutcome Outcome,
     FirstScan? First,
     bool Returning = false,
-    bool WrongDirection = false
+    bool WrongDirection = false,
+    Scan? Stored = null,
+    CertificateChange? Certificate = null
 );

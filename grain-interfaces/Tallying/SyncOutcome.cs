@@ -6,10 +6,12 @@ namespace Actors.Tallying;
 /// <param name="Events">
 /// The campaign's scan events, if <see cref="SyncScans.List"/> asked for them. Otherwise null.
 /// </param>
+/// <param name="Zone">The ID of the reader's zone. Null means the main zone.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.sync-outcome")]
 public sealed record SyncOutcome(
     ReaderStatus Status,
     ImmutableArray<ScanResult> Results,
     CampaignCounters? Counters = null,
-    EventPage? Events = null
+    EventPage? Events = null,
+    string? Zone = null
 );

@@ -16,6 +16,10 @@ namespace Actors.Tallying;
 /// <param name="WinnerEventId">For a <see cref="TallyEventType.Reorder"/> event, the new first scan.</param>
 /// <param name="Offline">Whether the reader page decided the scan locally, without a response from the API.</param>
 /// <param name="Gate">The reader's gate when the scan was received, or null if it had none.</param>
+/// <param name="Zone">The ID of the zone. Null means the main zone.</param>
+/// <param name="Answer">What the door said. Null for other events than scans, and if an older silo listed the event.</param>
+/// <param name="Override">The refusals that a supervisor waived, or null.</param>
+/// <param name="Terms">See <see cref="Scan.Terms"/>.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.event")]
 public sealed record TallyEvent(
     long Position,
@@ -32,5 +36,19 @@ public sealed record TallyEvent(
     Guid? RelatedEventId,
     Guid? WinnerEventId,
     bool Offline = false,
-    string? Gate = null
-);
+    string? Gate = null,
+    string? Zone = null,
+    ScanAnswer? Answer = null,
+    ScanAnswer[]? Override = null,
+    EntryTerms? Terms = null
+)
+{
+    public string ZoneId => Zone ?? Tallying.Zone.MainId;
+
+    /// <summary>
+    /// What the event adds to its zone's counts, or null. It is set only by a read of the scan log, and is not sent to
+    /// other processes.
+    /// </summary>
+    [field: NonSerialized]
+    public CountChange? Counts { get; init; }
+}

@@ -19,8 +19,8 @@ public enum TallyEventType
     Undo = 4,
 
     /// <summary>
-    /// A scan that was rejected without calling the certificate grain. Either the reader page rejected the QR code, for
-    /// example as forged or expired, or the reader does not accept scans in that direction.
+    /// A scan that was refused without calling the certificate grain. Either the door refused it by itself, or the
+    /// reader does not accept scans in that direction.
     /// </summary>
     Refused = 5,
 
@@ -28,6 +28,10 @@ public enum TallyEventType
     /// The certificate was revoked. Lists of scan events omit this type, because readers get revocations from
     /// <see cref="CertificateChanges"/>.
     /// </summary>
+    /// <remarks>
+    /// With the outcome <see cref="ScanOutcome.Unchanged"/>, the row instead marks a block, or corrects the counts of
+    /// scans that version 0.1.0 stored. It has this type because silos of that version already omit it from their lists.
+    /// </remarks>
     Revoked = 6,
 
     /// <summary>

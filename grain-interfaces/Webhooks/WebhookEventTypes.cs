@@ -6,7 +6,7 @@ public static class WebhookEventTypes
     /// <summary>A certificate was admitted for the first time.</summary>
     public const string FirstEntry = "tally.first_entry";
 
-    /// <summary>A certificate was admitted twice, typically because a reader was offline.</summary>
+    /// <summary>An entry was admitted although it should have been refused, typically by an offline reader.</summary>
     public const string Conflict = "tally.conflict";
 
     /// <summary>A file was printed.</summary>

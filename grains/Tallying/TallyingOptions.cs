@@ -5,7 +5,7 @@ public sealed class TallyingOptions : ISettings
 {
     public static string Section => "Tally";
 
-    /// <summary>How much scan history a reader receives on its first sync. Default: 24 hours.</summary>
+    /// <summary>How much scan history an older client receives on its first sync. Default: 24 hours.</summary>
     [Range(typeof(TimeSpan), "00:01:00", "365.00:00:00")]
     public TimeSpan RecentWindow { get; set; } = TimeSpan.FromHours(24);
 
@@ -42,8 +42,8 @@ public sealed class TallyingOptions : ISettings
     public TimeSpan SyncSpan { get; set; } = TimeSpan.FromMinutes(10);
 
     /// <summary>
-    /// A scan that is uploaded more than this long after it was made is treated as an offline scan. If it is a
-    /// duplicate, the attendee was admitted twice, and both readers are notified of the conflict. Default: 5 seconds.
+    /// For clients that do not report what the door answered: a scan that is uploaded more than this long after it was
+    /// made is assumed to have been admitted offline. Default: 5 seconds.
     /// </summary>
     [Range(typeof(TimeSpan), "00:00:00", "01:00:00")]
     public TimeSpan LateAfter { get; set; } = TimeSpan.FromSeconds(5);
@@ -80,6 +80,19 @@ public sealed class TallyingOptions : ISettings
     /// </summary>
     [Range(typeof(TimeSpan), "00:00:00", "00:10:00")]
     public TimeSpan AttendeeListTimeout { get; set; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>
+    /// How many admitted entries and exits one reader can record per minute without raising a warning. Default: 120.
+    /// </summary>
+    [Range(1, 1_000_000)]
+    public int MaxPassagesPerMinute { get; set; } = 120;
+
+    /// <summary>
+    /// How long a request to void scans or to check everybody out waits for the result. After this time, the response
+    /// is 202 and the work continues in the background. Default: 15 seconds.
+    /// </summary>
+    [Range(typeof(TimeSpan), "00:00:00", "00:01:00")]
+    public TimeSpan BulkScanWait { get; set; } = TimeSpan.FromSeconds(15);
 
     /// <summary>How long scans are kept in the scan log. Default: 365 days.</summary>
     [Range(typeof(TimeSpan), "1.00:00:00", "36500.00:00:00")]

@@ -10,9 +10,12 @@ internal static class TallyingServiceCollectionExtensions
         services.TryAddSingleton(TimeProvider.System);
         services.TryAddSingleton<CertificateSecrets>();
         services.AddSingleton<TallyingInstruments>();
+        services.AddSingleton<EntryRulesCache>();
+        services.AddSingleton<ScanServices>();
         services.AddSingleton<GossipService>();
         services.AddHostedService(provider => provider.GetRequiredService<GossipService>());
         services.AddHostedService<AttendanceIndexer>();
+        services.AddHostedService<LegacyScanMigrator>();
         return services.AddHostedService<LogRetention>();
     }
 
@@ -20,11 +23,15 @@ internal static class TallyingServiceCollectionExtensions
     public static IServiceCollection AddTallyingStores(this IServiceCollection services) =>
         services
             .AddSingleton<ITallyLog, TallyLog>()
+            .AddSingleton<PassageStore>()
+            .AddSingleton<BulkScanStore>()
+            .AddSingleton<SpeedWarningStore>()
             .AddSingleton<CertificateStore>()
             .AddSingleton<CampaignStore>()
             .AddSingleton<ListMigration>()
             .AddHostedService(provider => provider.GetRequiredService<ListMigration>())
             .AddSingleton<AttendanceStore>()
+            .AddSingleton<ConflictStore>()
             .AddSingleton<AttendanceBacklog>()
             .AddSingleton<AttendanceIndex>()
             .AddSingleton<HolderStore>()

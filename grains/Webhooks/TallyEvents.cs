@@ -6,21 +6,18 @@ namespace Actors.Webhooks;
 /// <summary>Reads the scan log from a cursor and creates webhook events for first check-ins and conflicts.</summary>
 internal sealed class TallyEvents(Tables tables, SkippedItemTracker skipped)
 {
-    private const int FirstOutcome = (int)ScanOutcome.First;
-    private const int DuplicateOutcome = (int)ScanOutcome.Duplicate;
-    private const int LeftOutcome = (int)ScanOutcome.Left;
-
     /// <summary>
-    /// The SQL condition that is true if the attendee checked in earlier with a certificate that has since been
-    /// replaced. There are two cases: the scan <c>e</c> is a copy of that check-in, or the attendee had already checked
-    /// out.
+    /// The SQL condition that the attendee checked in before the row <c>e</c> with another of their certificates. The
+    /// test for a check-out finds the visits of version 0.1.0 that are not in the passage index yet.
     /// </summary>
     private static readonly string s_hasEarlierVisitSql = $"""
         EXISTS (SELECT 1 FROM tally_replacement r CROSS JOIN tally_event earlier
           WHERE r.replacement = coalesce(
               (SELECT replacement FROM tally_replacement own WHERE own.certificate = e.certificate), e.certificate)
-            AND earlier.certificate = r.certificate AND earlier.id < e.id
-            AND (e.related_event IS NOT NULL OR earlier.outcome = {LeftOutcome}))
+            AND earlier.certificate IN (r.certificate, r.replacement) AND earlier.certificate <> e.certificate
+            AND earlier.id < e.id
+            AND (earlier.passage = {PassageSql.Entry}
+              OR (earlier.zone IS NULL AND earlier.outcome = {(int)ScanOutcome.Left})))
         """;
 
     /// <summary>
@@ -28,28 +25,26 @@ internal sealed class TallyEvents(Tables tables, SkippedItemTracker skipped)
     /// next call.
     /// </summary>
     /// <param name="end">The last log position to read. It must not be beyond the current end of the log.</param>
-    /// <param name="lateAfter">
-    /// A duplicate scan counts as a conflict if it was uploaded more than this long after it was made.
-    /// </param>
+    /// <param name="limit">The maximum number of log rows to convert. One row can produce several events.</param>
     public async Task<(WebhookEvent[] Events, long Cursor)> ReadAsync(
         long after,
         long end,
         int limit,
-        TimeSpan lateAfter,
         CancellationToken cancellationToken
     )
     {
-        List<(long Place, WebhookEvent? Event)> rows = [];
+        List<ScanRow> rows = [];
         foreach (var campaign in await ListCampaignsAsync(after, cancellationToken))
         {
-            var found = await tables.ListAsync(
+            // The condition on related_event omits the passages that were copied to a replacement certificate.
+            var found = await tables.ListAsync<ScanRow>(
                 $"""
-                SELECT id, event_id, campaign, certificate, reader_name, gate, time, outcome, first, displaced, visit,
+                SELECT {TallyLog.Columns}, id, {s_hasEarlierVisitSql} AS has_earlier_visit,
                   (SELECT data FROM tally_certificate c WHERE c.certificate = e.certificate) AS data
                 FROM tally_event e WHERE campaign = @campaign AND id > @after AND id <= @end
-                  AND ((outcome = {FirstOutcome} AND NOT {s_hasEarlierVisitSql})
-                    OR (outcome = {DuplicateOutcome}
-                      AND (displaced IS NOT NULL OR offline OR received_at - time > @late)))
+                  AND (related_event IS NULL OR type = {PassageSql.Undo})
+                  AND (conflicts IS NOT NULL OR outcome = {(int)ScanOutcome.First}
+                    OR (type = {PassageSql.Entry} AND counts IS NOT NULL) OR {OpenedConflicts.LegacyCandidateSql})
                 ORDER BY id LIMIT @limit
                 """,
                 new
@@ -58,82 +53,77 @@ internal sealed class TallyEvents(Tables tables, SkippedItemTracker skipped)
                     after,
                     end,
                     limit,
-                    late = lateAfter.Ticks,
                 },
-                (ScanRow row) => (Place: row.Id, Event: CreateEventOrSkip(row)),
                 cancellationToken
             );
-            rows = [.. rows.Concat(found).OrderBy(row => row.Place).Take(limit)];
-            end = rows.Count == limit ? rows[^1].Place : end;
+            rows = [.. rows.Concat(found).OrderBy(row => row.Id).Take(limit)];
+            end = rows.Count == limit ? rows[^1].Id : end;
         }
 
-        return ([.. rows.Select(row => row.Event).OfType<WebhookEvent>()], end);
+        var events = new List<WebhookEvent>();
+        foreach (var row in rows)
+        {
+            try
+            {
+                events.AddRange(CreateEvents(row));
+            }
+            catch (Exception exception) when (Failures.IsCausedByInvalidItem(exception))
+            {
+                skipped.RecordSkippedItem(nameof(TallyEvents), $"the scan at position {row.Id}", exception);
+            }
+        }
+
+        return ([.. events], end);
     }
 
-    private WebhookEvent? CreateEventOrSkip(ScanRow row)
+    private static List<WebhookEvent> CreateEvents(ScanRow stored)
     {
-        var position = row.Id;
-        try
-        {
-            return CreateEvent(row);
-        }
-        catch (Exception exception) when (Failures.IsCausedByInvalidItem(exception))
-        {
-            skipped.RecordSkippedItem(nameof(TallyEvents), $"the scan at position {position}", exception);
-            return null;
-        }
-    }
-
-    /// <summary>Creates the webhook event for a scan log row. Returns null for a re-entry after a check-out.</summary>
-    private static WebhookEvent? CreateEvent(ScanRow row)
-    {
-        var recorded = DateTimeOffset.UnixEpoch.AddTicks(row.Id * TimeSpan.TicksPerMicrosecond);
-        var campaign = row.Campaign;
-        var certificate = row.Certificate;
-        var scan = new PublicScan(row.EventId, row.ReaderName, row.Time);
-        var decision = new ScanDecision(
-            row.Outcome,
-            ColumnTypes.FromJsonOrNull<FirstScan>(row.First),
-            ColumnTypes.FromJsonOrNull<FirstScan>(row.Displaced)
-        );
-        var holder = (ColumnTypes.FromJsonOrNull<TextPair[]>(row.Data) ?? [])
+        var row = stored.ToTallyRow();
+        var recorded = DateTimeOffset.UnixEpoch.AddTicks(row.Position * TimeSpan.TicksPerMicrosecond);
+        var scan = row.Scan;
+        var holder = (ColumnTypes.FromJsonOrNull<TextPair[]>(stored.Data) ?? [])
             .DistinctBy(pair => pair.Key)
             .ToDictionary(pair => pair.Key, pair => pair.Value);
-        if (decision.Outcome is ScanOutcome.Duplicate)
+        var events = new List<WebhookEvent>();
+        if (IsFirstEntryOfCertificate(row) && !stored.HasEarlierVisit)
         {
-            var first = PublicScan.From(decision.First);
-            var later = PublicScan.From(decision.Displaced) ?? scan;
-            return WebhookEvent.Create(
-                WebhookEventTypes.Conflict,
-                $"{scan.Id}",
-                recorded,
-                new
-                {
-                    campaign,
-                    certificate,
-                    holder,
-                    first,
-                    later,
-                }
-            );
+            var payload = new
+            {
+                scan.Campaign,
+                row.Certificate,
+                holder,
+                scan.Gate,
+                Scan = new PublicScan(scan.EventId, scan.ReaderName, scan.Time),
+                Zone = scan.ZoneId,
+            };
+            events.Add(WebhookEvent.Create(WebhookEventTypes.FirstEntry, $"{scan.EventId}", recorded, payload));
         }
 
-        return VisitRules.IsReturn(decision, ColumnTypes.FromJsonOrNull<VisitState>(row.Visit))
-            ? null
-            : WebhookEvent.Create(
-                WebhookEventTypes.FirstEntry,
-                $"{scan.Id}",
-                recorded,
-                new
-                {
-                    campaign,
-                    certificate,
-                    holder,
-                    gate = row.Gate,
-                    scan,
-                }
-            );
+        foreach (var conflict in OpenedConflicts.GetAll(row))
+        {
+            var payload = new
+            {
+                scan.Campaign,
+                row.Certificate,
+                holder,
+                First = PublicScan.From(conflict.Earlier ?? conflict.Entry),
+                Later = PublicScan.From(conflict.Entry),
+                conflict.Zone,
+                Reason = JsonNamingPolicy.KebabCaseLower.ConvertName(conflict.Reason.ToString()),
+            };
+            var key = $"{scan.EventId} {conflict.Entry.EventId}";
+            events.Add(WebhookEvent.Create(WebhookEventTypes.Conflict, key, recorded, payload));
+        }
+
+        return events;
     }
+
+    /// <summary>Returns whether the row added an entry, and the certificate had none in any zone.</summary>
+    private static bool IsFirstEntryOfCertificate(TallyRow row) =>
+        row.State is null
+            ? row.Decision.Outcome == ScanOutcome.First && !row.IsReturn
+            : row is { Scan.Type: TallyEventType.Seen, Counts.Entries: > 0 }
+                && row.State.Zones.Sum(visit => visit.Entries) == 1;
 
     /// <summary>
     /// Lists the campaigns that have scans after a log position. The scan log must be read one campaign at a time,
@@ -158,22 +148,13 @@ internal sealed class TallyEvents(Tables tables, SkippedItemTracker skipped)
     /// </summary>
     private sealed record PublicScan(Guid Id, string Reader, DateTimeOffset Time)
     {
-        public static PublicScan? From(FirstScan? scan) =>
-            scan is null ? null : new(scan.EventId, scan.ReaderName, scan.Time);
+        public static PublicScan From(FirstScan scan) => new(scan.EventId, scan.ReaderName, scan.Time);
     }
 
-    private sealed record ScanRow(
-        long Id,
-        Guid EventId,
-        string Campaign,
-        Guid Certificate,
-        string ReaderName,
-        string? Gate,
-        DateTimeOffset Time,
-        ScanOutcome Outcome,
-        string? First,
-        string? Displaced,
-        string? Visit,
-        string? Data
-    );
+    private sealed record ScanRow : TallyEventRow
+    {
+        public required string? Data { get; init; }
+
+        public required bool HasEarlierVisit { get; init; }
+    }
 }

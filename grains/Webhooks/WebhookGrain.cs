@@ -16,7 +16,6 @@ internal sealed partial class WebhookGrain(
     MailQueue mails,
     IHostApplicationLifetime lifetime,
     IOptions<WebhookOptions> options,
-    IOptions<TallyingOptions> tallying,
     IOptions<PublicOptions> organisation,
     WebhookInstruments instruments,
     SkippedItemTracker skipped,
@@ -103,7 +102,7 @@ internal sealed partial class WebhookGrain(
         var cursor = hook.TallyCursor;
         while (cursor < end)
         {
-            var batch = await scans.ReadAsync(cursor, end, BatchSize, tallying.Value.LateAfter, _stopping);
+            var batch = await scans.ReadAsync(cursor, end, BatchSize, _stopping);
             cursor = batch.Cursor;
             await queue.AddAsync(hook.Id, batch.Events, cursor, _stopping);
         }

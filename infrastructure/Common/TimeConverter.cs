@@ -7,11 +7,14 @@ namespace Actors;
 /// Reads and writes ISO 8601 times in JSON, using <see cref="Times"/>. A time without an offset is read as UTC, unless
 /// <see cref="WithTimeZone"/> sets another zone.
 /// </summary>
-public sealed class TimeConverter : JsonConverter<DateTimeOffset?>
+public class TimeConverter : JsonConverter<DateTimeOffset?>
 {
     public static readonly LocalizableText FormatHint = Translatable(
         "Use ISO 8601 for times, such as 2027-07-01T10:00:00+02:00."
     );
+
+    /// <summary>Whether a date without a time means the end of that day instead of its start.</summary>
+    private protected bool IsEnd { get; init; }
 
     private TimeZoneInfo Zone { get; init; } = TimeZoneInfo.Utc;
 
@@ -19,15 +22,18 @@ public sealed class TimeConverter : JsonConverter<DateTimeOffset?>
     public static IJsonTypeInfoResolver WithTimeZone(TimeZoneInfo zone, IJsonTypeInfoResolver contracts) =>
         contracts.WithAddedModifier(type =>
         {
-            foreach (var property in type.Properties.Where(property => property.CustomConverter is TimeConverter))
+            foreach (var property in type.Properties)
             {
-                property.CustomConverter = new TimeConverter { Zone = zone };
+                if (property.CustomConverter is TimeConverter converter)
+                {
+                    property.CustomConverter = new TimeConverter { Zone = zone, IsEnd = converter.IsEnd };
+                }
             }
         });
 
     public override DateTimeOffset? Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
     {
-        if (reader.TokenType is not JsonTokenType.String || !Times.TryParse(reader.GetString(), Zone, out var time))
+        if (reader.TokenType is not JsonTokenType.String || !TryParse(reader.GetString(), out var time))
         {
             throw new JsonException(FormatHint.English);
         }
@@ -37,4 +43,7 @@ public sealed class TimeConverter : JsonConverter<DateTimeOffset?>
 
     public override void Write(Utf8JsonWriter writer, DateTimeOffset? value, JsonSerializerOptions options) =>
         writer.WriteStringValue(Times.Format(value));
+
+    private bool TryParse(string? text, out DateTimeOffset? time) =>
+        IsEnd ? Times.TryParseEnd(text, Zone, out time) : Times.TryParse(text, Zone, out time);
 }

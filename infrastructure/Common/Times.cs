@@ -54,6 +54,23 @@ public static class Times
     }
 
     /// <summary>
+    /// Parses the exclusive end of a period, like <see cref="TryParse"/>. A date without a time includes that whole
+    /// day, so the result is the following midnight.
+    /// </summary>
+    public static bool TryParseEnd(string? text, TimeZoneInfo zone, out DateTimeOffset? time)
+    {
+        var culture = CultureInfo.InvariantCulture;
+        var isDate = DateOnly.TryParseExact(text?.Trim(), "yyyy-MM-dd", culture, DateTimeStyles.None, out var date);
+        if (!isDate || date.Year < DateTime.UnixEpoch.Year || date == DateOnly.MaxValue)
+        {
+            return TryParse(text, zone, out time);
+        }
+
+        time = zone.ToInstant(date.AddDays(1).ToDateTime(TimeOnly.MinValue));
+        return true;
+    }
+
+    /// <summary>
     /// Parses an ISO 8601 time from 1970 onwards. A date without a time means midnight, and empty text yields null.
     /// </summary>
     /// <param name="zone">The time zone to assume if the text has no offset.</param>

@@ -21,6 +21,17 @@ public static class TimeZones
         TimeZoneInfo.TryFindSystemTimeZoneById(id, out zone)
         || (OperatingSystem.IsWindows() && TryFindOnWindows(id, out zone));
 
+    /// <summary>
+    /// Returns whether this is an IANA id that this machine knows. Unlike <see cref="TryFind"/>, it rejects Windows ids
+    /// and file names such as <c>localtime</c>, which browsers do not understand.
+    /// </summary>
+    public static bool IsIanaId(string id) =>
+        TzdbDateTimeZoneSource.Default.CanonicalIdMap.ContainsKey(id) && TryFind(id, out _);
+
+    /// <summary>Returns the IANA ids that a person can choose from: UTC, and one for each region of each country.</summary>
+    public static IEnumerable<string> ListIanaIds() =>
+        (TzdbDateTimeZoneSource.Default.ZoneLocations ?? []).Select(location => location.ZoneId).Append("UTC");
+
     private static bool TryFindOnWindows(string id, [NotNullWhen(true)] out TimeZoneInfo? zone)
     {
         if (

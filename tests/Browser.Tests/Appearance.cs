@@ -21,7 +21,12 @@ internal static class Appearance
     /// not scroll horizontally on a desktop, portrait or landscape screen. If ACTORS_PICTURES names a folder, saves
     /// screenshots there.
     /// </summary>
-    public static async Task AssertAccessibleAndResponsiveAsync(this IPage page, string name)
+    /// <param name="savesWholePage">Whether the screenshots include what is below the visible area.</param>
+    public static async Task AssertAccessibleAndResponsiveAsync(
+        this IPage page,
+        string name,
+        bool savesWholePage = false
+    )
     {
         await Assertions.Expect(page.Locator(".list[aria-busy]")).ToHaveCountAsync(0);
         if (!await page.EvaluateAsync<bool>("'axe' in window"))
@@ -41,9 +46,8 @@ internal static class Appearance
                 await page.SetViewportSizeAsync(width, height);
                 if (folder is not null)
                 {
-                    await page.ScreenshotAsync(
-                        new() { Path = Path.Combine(folder, $"{name}-{width}x{height}-{scheme}.png") }
-                    );
+                    var path = Path.Combine(folder, $"{name}-{width}x{height}-{scheme}.png");
+                    await page.ScreenshotAsync(new() { Path = path, FullPage = savesWholePage });
                 }
 
                 Assert.True(

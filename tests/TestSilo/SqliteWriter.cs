@@ -61,15 +61,10 @@ public static class SqliteWriter
             now,
             now,
             Offline: true,
-            "North"
+            "North",
+            Answer: ScanAnswer.Left
         );
         var decision = new ScanDecision(ScanOutcome.Left, first, Displaced: null);
-        return new TallyRow(
-            Guid.NewGuid(),
-            1,
-            scan,
-            decision,
-            new VisitState { OpenedBy = first.EventId, First = first }
-        );
+        return new TallyRow(Guid.NewGuid(), 1, scan, decision, AdmissionFold.Create([scan]).State);
     }
 }

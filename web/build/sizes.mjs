@@ -14,9 +14,9 @@ const budgets = new Map([
   ['notifications.html', 19_800],
   ['permit.html', 13_800],
   ['print.html', 33_400],
-  ['reader.html', 56_000],
+  ['reader.html', 59_000],
   ['terminal.html', 30_700],
-  ['sw.js', 9_900],
+  ['sw.js', 12_500],
 ]);
 /** The budget of a page that is not listed above. */
 const otherPage = 25_000;

@@ -5,6 +5,14 @@ namespace Actors.Api.Tallying;
 /// <summary>Endpoints for a campaign's attendees, their scans and the attendance exports.</summary>
 internal static class AttendanceEndpoints
 {
+    private const string FiltersDescription =
+        "`type` is the ID of a ticket type. `zone` (an ID) and `day` (such as `2026-06-12`) select the attendees who "
+        + "are entitled to enter there and then, and those who did. Statuses and first entries then refer to that zone "
+        + "and day. A day is in the campaign's time zone, and ends at the zone's `dayEnds`.";
+
+    private const string ExportStatusDescription =
+        "`status` is `came` (the default), `no-show`, `all`, or another status of the attendee list. ";
+
     public static void MapAttendance(this IEndpointRouteBuilder app)
     {
         var campaign = app.MapGroup("/api/campaigns/{slug}")
@@ -14,22 +22,14 @@ internal static class AttendanceEndpoints
             .MapGroup("")
             .RequireScope(Scopes.TallyRead)
             .ProducesProblem(StatusCodes.Status400BadRequest);
-        read.MapGet(
-                "certificates",
-                (
-                    Caller caller,
-                    AttendanceService people,
-                    string slug,
-                    [AsParameters] ListQuery query,
-                    string? status,
-                    HttpContext http
-                ) => people.ListCertificatesAsync(caller, slug, query, status, http.RequestAborted)
-            )
+        read.MapGet("certificates", ListCertificatesAsync)
             .WithName("listCertificates")
             .WithSummary("Searches the campaign's attendees.")
             .WithDescription(
                 "`status` is one of `expected` (never checked in), `came` (checked in at least once), `inside`, "
-                    + "`left` or `revoked`. Sort by `name`, `status` or `firstEntry`."
+                    + "`left`, `revoked` or `no-show` (entitled to enter, but never checked in). Sort by `name`, "
+                    + "`status`, `firstEntry` or `type`. "
+                    + FiltersDescription
             );
         read.MapGet(
                 "certificates/{uuid}/scans",
@@ -44,41 +44,37 @@ internal static class AttendanceEndpoints
             )
             .WithName("listScans")
             .WithSummary("Lists an attendee's scans, newest first, including scans of their earlier certificates.");
-        read.MapGet(
-                "conflicts/open",
-                (
-                    Caller caller,
-                    AttendanceService people,
-                    string slug,
-                    [AsParameters] ListQuery query,
-                    HttpContext http
-                ) => people.ListOpenConflictsAsync(caller, slug, query, http.RequestAborted)
-            )
+        read.MapGet("conflicts/open", ListOpenConflictsAsync)
             .WithName("listOpenConflicts")
-            .WithSummary("Lists unresolved conflicts (certificates admitted twice), newest first.");
+            .WithSummary("Lists unresolved conflicts (entries that should have been refused), newest first.");
         read.MapGet("metadata-names", (Caller caller, AttendanceService people, string slug, HttpContext http) =>
                 people.ListMetadataNamesAsync(caller, slug, http.RequestAborted)
             )
             .WithName("listMetadataNames")
             .WithSummary("Lists the metadata keys used by the 1,000 most recently changed certificates.");
-        read.MapGet("attendance", (Caller caller, AttendanceService people, string slug, HttpContext http) =>
-                people.GetAttendanceAsync(caller, slug, http.RequestAborted)
-            )
+        read.MapGet("attendance", GetAttendanceAsync)
             .WithName("getAttendance")
-            .WithSummary("Returns attendance totals and the number of new arrivals in each 15-minute interval.");
+            .WithSummary("Returns attendance totals, arrivals per 15 minutes, and counts by zone, day and ticket type.")
+            .WithDescription(FiltersDescription);
         read.MapGet("attendance.csv", ExportCsvAsync)
             .Produces(StatusCodes.Status200OK, contentType: "text/csv")
             .WithName("exportAttendanceCsv")
             .WithSummary("Exports the attendance list as CSV.")
             .WithDescription(
                 "`language` is any available language, such as `en` (the default) or `fr`. It also selects the "
-                    + "delimiter: a comma in English, and a semicolon in languages that use a decimal comma."
+                    + "delimiter: a comma in English, and a semicolon in languages that use a decimal comma. "
+                    + ExportStatusDescription
+                    + FiltersDescription
             );
         read.MapGet("attendance.xlsx", ExportWorkbookAsync)
             .Produces(StatusCodes.Status200OK, contentType: Workbook.ContentType)
             .WithName("exportAttendanceXlsx")
             .WithSummary("Exports the attendance list as an Excel workbook.")
-            .WithDescription("`language` is any available language, such as `en` (the default) or `fr`.");
+            .WithDescription(
+                "`language` is any available language, such as `en` (the default) or `fr`. "
+                    + ExportStatusDescription
+                    + FiltersDescription
+            );
 
         var write = campaign.MapGroup("certificates/{uuid}").RequireScope(Scopes.TallyWrite);
         write
@@ -86,11 +82,53 @@ internal static class AttendanceEndpoints
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("undoScan")
-            .WithSummary("Undoes an attendee's last entry or exit.");
+            .WithSummary("Undoes one of an attendee's entries or exits.");
         write
             .MapPost("replace", ReplaceAsync)
             .WithName("replaceCertificate")
             .WithSummary("Revokes a lost certificate and returns a replacement with the same content.");
+    }
+
+    private static Task<ListPage<AttendeeLine>> ListCertificatesAsync(
+        Caller caller,
+        AttendanceService people,
+        string slug,
+        [AsParameters] ListQuery query,
+        string? status,
+        string? zone,
+        string? day,
+        string? type,
+        CancellationToken cancellationToken
+    ) =>
+        people.ListCertificatesAsync(
+            caller,
+            slug,
+            query,
+            new AttendeeQuery(status, zone, day, type),
+            cancellationToken
+        );
+
+    private static async Task<ListPage<OpenConflictLine>> ListOpenConflictsAsync(
+        Caller caller,
+        AttendanceService people,
+        string slug,
+        [AsParameters] ListQuery query,
+        CancellationToken cancellationToken
+    ) => (await people.ListOpenConflictsAsync(caller, slug, query, cancellationToken)).Select(OpenConflictLine.From);
+
+    private static async Task<Attendance> GetAttendanceAsync(
+        Caller caller,
+        AttendanceService people,
+        string slug,
+        string? zone,
+        string? day,
+        string? type,
+        CancellationToken cancellationToken
+    )
+    {
+        var filters = new AttendeeQuery(Status: null, zone, day, type);
+        var totals = await people.GetAttendanceAsync(caller, slug, filters, cancellationToken);
+        return totals with { Breakdown = await people.GetBreakdownAsync(caller, slug, filters, cancellationToken) };
     }
 
     private static async Task<IResult> ExportCsvAsync(
@@ -98,11 +136,22 @@ internal static class AttendanceEndpoints
         AttendanceService people,
         string slug,
         string? language,
+        string? status,
+        string? zone,
+        string? day,
+        string? type,
         HttpResponse response,
         CancellationToken cancellationToken
     )
     {
-        var file = await people.ExportAttendanceAsync(caller, slug, ParseLanguage(language), cancellationToken);
+        var filters = new AttendeeQuery(status, zone, day, type);
+        var file = await people.ExportAttendanceAsync(
+            caller,
+            slug,
+            filters,
+            ParseLanguage(language),
+            cancellationToken
+        );
         response.RegisterForDispose(file);
         return Results.Stream(
             output => file.WriteCsvAsync(output, cancellationToken),
@@ -116,11 +165,22 @@ internal static class AttendanceEndpoints
         AttendanceService people,
         string slug,
         string? language,
+        string? status,
+        string? zone,
+        string? day,
+        string? type,
         HttpResponse response,
         CancellationToken cancellationToken
     )
     {
-        var file = await people.ExportAttendanceAsync(caller, slug, ParseLanguage(language), cancellationToken);
+        var filters = new AttendeeQuery(status, zone, day, type);
+        var file = await people.ExportAttendanceAsync(
+            caller,
+            slug,
+            filters,
+            ParseLanguage(language),
+            cancellationToken
+        );
         response.RegisterForDispose(file);
         return Results.Stream(
             output => file.WriteWorkbookAsync(output, cancellationToken),

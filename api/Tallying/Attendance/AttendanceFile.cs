@@ -7,21 +7,30 @@ using SpreadCheetah.Worksheets;
 
 namespace Actors.Api.Tallying;
 
-/// <summary>The attendance export: one row per attendee who checked in, one column per certificate field.</summary>
+/// <summary>The attendance export: one row per attendee, one column per certificate field.</summary>
 internal sealed class AttendanceFile(
-    CheckedInSnapshot attendees,
+    AttendeeSnapshot attendees,
     IDisposable lease,
-    TimeZoneInfo zone,
+    EntryRules rules,
     Language language,
     List<(bool IsData, string Key)> fields
 ) : IDisposable
 {
     private const int MaxFields = 256;
 
-    private string[] Header =>
+    private readonly TimeZoneInfo _timeZone = TimeZones.Find(rules.Event.TimeZone);
+
+    /// <summary>
+    /// The ticket type is the last column, so that the other columns do not depend on whether it exists.
+    /// </summary>
+    private readonly bool _hasTypeColumn = !rules.Types.IsEmpty || attendees.HasTicketTypes;
+
+    private string[] Header => _hasTypeColumn ? [.. CommonHeader, language.L("Ticket type")] : CommonHeader;
+
+    private string[] CommonHeader =>
         [
             AttendanceLabels.GetFieldLabel(Attendee.NameField, language),
-            language.L("First entry ({timeZone})", zone.Id),
+            language.L("First entry ({timeZone})", _timeZone.Id),
             language.P("export column", "Gate"),
             language.Translate(AttendanceLabels.StatusHeader),
             .. fields.Select(column => AttendanceLabels.GetFieldLabel(column.Key, language)),
@@ -34,18 +43,18 @@ internal sealed class AttendanceFile(
         AttendanceStore store,
         AttendanceExportLimiter limiter,
         string slug,
-        TimeZoneInfo zone,
+        AttendeeFilter filter,
         Language language,
         CancellationToken cancellationToken
     )
     {
         var lease = await limiter.AcquireAsync(cancellationToken);
-        CheckedInSnapshot? attendees = null;
+        AttendeeSnapshot? attendees = null;
         try
         {
-            attendees = await store.GetCheckedInAsync(slug, cancellationToken);
+            attendees = await store.TakeSnapshotAsync(slug, filter, cancellationToken);
             var fields = ListFields(attendees, cancellationToken);
-            return new AttendanceFile(attendees, lease, zone, language, fields);
+            return new AttendanceFile(attendees, lease, filter.Rules, language, fields);
         }
         catch
         {
@@ -131,7 +140,7 @@ internal sealed class AttendanceFile(
         );
 
     private static List<(bool IsData, string Key)> ListFields(
-        CheckedInSnapshot attendees,
+        AttendeeSnapshot attendees,
         CancellationToken cancellationToken
     ) =>
         attendees
@@ -151,15 +160,17 @@ internal sealed class AttendanceFile(
             var values = fields.Select(column =>
                 (column.IsData ? line.Data : line.Metadata).FirstOrDefault(pair => pair.Key == column.Key)?.Value
             );
-            yield return
+            object?[] row =
             [
                 line.Name,
-                zone.ToLocalTime(line.FirstEntry),
+                line.FirstEntry is { } firstEntry ? _timeZone.ToLocalTime(firstEntry) : null,
                 line.Gate,
                 AttendanceLabels.GetStatusLabel(line.Status, language),
                 .. values,
                 line.Uuid,
             ];
+            var typeName = line.Type is null ? null : AdmissionTexts.GetTypeName(rules, line.Type);
+            yield return _hasTypeColumn ? [.. row, typeName] : row;
         }
     }
 }

@@ -19,10 +19,11 @@ internal static class AttendanceLabels
     public static string GetStatusLabel(string status, Language language) =>
         status switch
         {
-            "expected" => language.P("attendee status", "Expected"),
-            AttendanceStore.EverCheckedInFilter => language.P("attendee status", "Checked in"),
-            "inside" => language.P("attendee status", "Inside"),
-            "left" => language.P("attendee status", "Left"),
+            AttendeeStatuses.Expected => language.P("attendee status", "Expected"),
+            AttendeeStatuses.Came => language.P("attendee status", "Checked in"),
+            AttendeeStatuses.Inside => language.P("attendee status", "Inside"),
+            AttendeeStatuses.Left => language.P("attendee status", "Left"),
+            AttendeeStatuses.NoShow => language.P("attendee status", "No-show"),
             _ => language.P("attendee status", "Ticket revoked"),
         };
 }

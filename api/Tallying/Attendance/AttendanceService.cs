@@ -14,52 +14,71 @@ internal sealed class AttendanceService(
     AuditTrail audit,
     TimeProvider time,
     IOptions<TallyingOptions> options,
-    PublicOptions organisation
+    EntryRulesLookup rules
 )
 {
     private static readonly TimeSpan s_catchUpRetryDelay = TimeSpan.FromMilliseconds(100);
-
-    public static IReadOnlyList<string> StatusFilters { get; } =
-    ["expected", AttendanceStore.EverCheckedInFilter, "inside", "left", "revoked"];
 
     /// <summary>
     /// Searches attendees by their certificate's UUID, data (the fields in the QR code) or metadata (the fields stored
     /// only on the server). Callers with the <c>tally.write</c> scope can also search by short code.
     /// </summary>
-    /// <param name="status">One of <see cref="StatusFilters"/>, or null or empty for all attendees.</param>
     public async Task<ListPage<AttendeeLine>> ListCertificatesAsync(
         Caller caller,
         string slug,
         ListQuery query,
-        string? status,
+        AttendeeQuery filters,
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.TallyRead);
-        await EnsureCampaignExistsAsync(slug);
-        status = status is "" ? null : status;
-        if (status is not null && !StatusFilters.Contains(status))
-        {
-            throw new ProblemException(
-                Problem.Invalid,
-                Translatable("'status' must be one of: {values}.", string.Join(", ", StatusFilters))
-            );
-        }
-
+        var filter = await CreateFilterAsync(caller, slug, filters);
         var exact = await FindExactMatchAsync(caller, slug, query.Search, cancellationToken);
         query = exact is null ? query : query with { Search = null };
         await audit.AddAccessAsync(caller, slug);
         return await ReadCachedAsync(
             caller,
             slug,
-            (query, status, exact),
-            cancel => store.ListAsync(slug, query, status, exact, cancel),
+            (query, filters, exact),
+            cancel => store.ListAsync(slug, query, filter, exact, cancel),
             cancellationToken
         );
     }
 
-    public Task<Attendance> GetAttendanceAsync(Caller caller, string slug, CancellationToken cancellationToken) =>
-        ReadCachedAsync(caller, slug, key: null, cancel => store.GetAttendanceAsync(slug, cancel), cancellationToken);
+    /// <summary>Returns the totals and the arrivals, without the breakdown.</summary>
+    public async Task<Attendance> GetAttendanceAsync(
+        Caller caller,
+        string slug,
+        AttendeeQuery filters,
+        CancellationToken cancellationToken
+    )
+    {
+        var filter = await CreateFilterAsync(caller, slug, filters);
+        return await ReadCachedAsync(
+            caller,
+            slug,
+            filters,
+            cancel => store.GetAttendanceAsync(slug, filter, cancel),
+            cancellationToken
+        );
+    }
+
+    /// <summary>Returns the attendance by zone, day and ticket type.</summary>
+    public async Task<IReadOnlyList<AttendanceCount>> GetBreakdownAsync(
+        Caller caller,
+        string slug,
+        AttendeeQuery filters,
+        CancellationToken cancellationToken
+    )
+    {
+        var filter = await CreateFilterAsync(caller, slug, filters);
+        return await ReadCachedAsync(
+            caller,
+            slug,
+            filters,
+            cancel => store.GetBreakdownAsync(slug, filter, cancel),
+            cancellationToken
+        );
+    }
 
     public async Task<ListPage<OpenConflict>> ListOpenConflictsAsync(
         Caller caller,
@@ -98,10 +117,12 @@ internal sealed class AttendanceService(
     }
 
     /// <summary>Prepares the attendance export. It is audited because it contains personal data.</summary>
+    /// <param name="filters">Without a status, the export lists the attendees who came.</param>
     /// <returns>A file that the caller must dispose.</returns>
     public async Task<AttendanceFile> ExportAttendanceAsync(
         Caller caller,
         string slug,
+        AttendeeQuery filters,
         Language language,
         CancellationToken cancellationToken
     )
@@ -111,13 +132,13 @@ internal sealed class AttendanceService(
         {
             return await audit.DoAsync(caller, Scopes.TallyRead, slug, async () =>
             {
-                await EnsureCampaignExistsAsync(slug);
+                var filter = await CreateFilterAsync(caller, slug, filters, AttendeeStatuses.Came);
                 await WaitForCurrentListsAsync(slug, options.Value.AttendeeListTimeout, cancellationToken);
                 file = await AttendanceFile.CreateAsync(
                     store,
                     exportLimiter,
                     slug,
-                    organisation.Zone,
+                    filter,
                     language,
                     cancellationToken
                 );
@@ -159,61 +180,34 @@ internal sealed class AttendanceService(
     )
     {
         var person = await GetAttendeeAsync(caller, slug, uuid, cancellationToken);
-        var undone = person.GetUndoneEventIds();
-        var moved = person.GetMovedEventIds();
-        var undoable = person.UndoableScan?.EventId;
         return person
-            .Rows.Where(row => row.Scan.Campaign == slug && !IsPartOfMove(row.Scan))
+            .Rows.Where(row => row.Scan.Campaign == slug && !IsBookkeeping(row, person.History))
             .Reverse()
             .Page(query, row => $"{row.Scan.ReaderName} {row.Scan.Gate}")
-            .Select(ToScanLine);
-
-        bool IsPartOfMove(Scan scan) =>
-            scan is { Type: TallyEventType.Undo, RelatedEventId: { } entry } && moved.Contains(entry);
-
-        ScanLine ToScanLine(TallyRow row)
-        {
-            var scan = row.Scan;
-            var isMoved = scan is { Type: TallyEventType.Seen, RelatedEventId: not null };
-            var type = isMoved ? "moved" : WireNames.Format(scan.Type);
-            var reader = isMoved ? "" : scan.ReaderName;
-            return new(
-                scan.EventId,
-                row.Certificate,
-                scan.Time,
-                scan.ReceivedAt,
-                type,
-                WireNames.Format(row.Decision.Outcome),
-                reader,
-                scan.Gate,
-                scan.Offline,
-                undone.Contains(scan.EventId),
-                scan.EventId == undoable
-            );
-        }
+            .Select(row => ToScanLine(row, person.History));
     }
 
-    /// <summary>Undoes an attendee's last entry or exit. Returns false if the scan was already undone.</summary>
+    /// <summary>
+    /// Undoes one of an attendee's entries or exits. If it was moved to a replacement certificate, undoes the copy.
+    /// </summary>
+    /// <returns>False if the scan was already undone.</returns>
     public Task<bool> UndoScanAsync(Caller caller, string slug, string uuid, string eventId) =>
         audit.DoAsync(caller, Scopes.TallyWrite, eventId, async () =>
         {
-            var person = await GetAttendeeOrThrowAsync(slug, uuid, CancellationToken.None);
-            if (
-                !Uuids.TryParse(eventId, out var id)
-                || person.Rows.FirstOrDefault(row => row.Scan.EventId == id) is not { } target
-            )
+            var history = (await GetAttendeeOrThrowAsync(slug, uuid, CancellationToken.None)).History;
+            if (!Uuids.TryParse(eventId, out var id) || history.FindCurrentRow(id) is not { } target)
             {
                 throw new ProblemException(TallyProblems.ScanUnknown);
             }
 
-            if (person.GetUndoneEventIds().Contains(id))
+            if (history.IsUndone(target.Scan))
             {
                 return false;
             }
 
-            if (person.UndoableScan?.EventId != id)
+            if (!CanUndo(target.Scan, history))
             {
-                throw new ProblemException(TallyProblems.ScanNotLast);
+                throw new ProblemException(TallyProblems.ScanNotUndoable);
             }
 
             await grains.GetAttendeeGrain(target.Certificate).UndoAsync(Guid.NewGuid(), target.Scan);
@@ -240,6 +234,56 @@ internal sealed class AttendanceService(
             cache.Invalidate(caller);
             return replacement;
         });
+
+    /// <summary>
+    /// Returns whether a row only corrects counts, or removes a passage that was moved to a replacement.
+    /// </summary>
+    private static bool IsBookkeeping(TallyRow row, AttendeeHistory history) =>
+        row.Scan switch
+        {
+            { Type: TallyEventType.Undo, RelatedEventId: { } target } => history.IsMoved(target),
+            { Type: TallyEventType.Revoked } => row.Decision.Outcome == ScanOutcome.Unchanged,
+            _ => false,
+        };
+
+    private ScanLine ToScanLine(TallyRow row, AttendeeHistory history)
+    {
+        var scan = row.Scan;
+        var isCopy = AttendeeHistory.IsCopy(scan);
+        return new ScanLine(
+            scan.EventId,
+            row.Certificate,
+            scan.Time,
+            scan.ReceivedAt,
+            isCopy ? "moved" : WireNames.Format(scan.Type),
+            WireNames.Format(row.Decision.Outcome),
+            isCopy ? "" : scan.ReaderName,
+            scan.Gate,
+            scan.Offline,
+            history.IsUndone(scan),
+            CanUndo(scan, history),
+            scan.ZoneId,
+            scan.Answer is { } answer ? WireNames.Format(answer) : null,
+            scan.Override?.Select(refusal => WireNames.Format(refusal)).ToList()
+        );
+    }
+
+    /// <remarks>The certificate grain rejects the undo of a scan that retention may already have affected.</remarks>
+    private bool CanUndo(Scan scan, AttendeeHistory history) =>
+        history.IsLive(scan) && time.GetUtcNow() - scan.ReceivedAt < options.Value.LogRetention;
+
+    /// <summary>Checks the caller's scope and the campaign, and validates the filters against its rules.</summary>
+    private async Task<AttendeeFilter> CreateFilterAsync(
+        Caller caller,
+        string slug,
+        AttendeeQuery filters,
+        string defaultStatus = AttendeeStatuses.All
+    )
+    {
+        caller.EnsureScope(Scopes.TallyRead);
+        await EnsureCampaignExistsAsync(slug);
+        return filters.ToFilter(await rules.GetCurrentAsync(slug), time.GetUtcNow(), defaultStatus);
+    }
 
     /// <summary>Returns the certificate whose UUID or short code equals the search text, or null.</summary>
     private async Task<Guid?> FindExactMatchAsync(
@@ -296,7 +340,7 @@ internal sealed class AttendanceService(
     private async Task WaitForCurrentListsAsync(string slug, TimeSpan timeout, CancellationToken cancellationToken)
     {
         var startedAt = time.GetTimestamp();
-        while (!await index.TryCatchUpAsync(slug, options.Value.LateAfter, cancellationToken))
+        while (!await index.TryCatchUpAsync(slug, cancellationToken))
         {
             if (time.GetElapsedTime(startedAt) >= timeout)
             {

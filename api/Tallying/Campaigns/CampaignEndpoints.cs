@@ -73,14 +73,14 @@ internal static class CampaignEndpoints
             .MapGet("conflicts", ListConflictsAsync)
             .RequireScope(Scopes.TallyRead)
             .WithName("campaignConflicts")
-            .WithSummary("Lists conflicts (certificates admitted twice), both open and resolved.")
+            .WithSummary("Lists conflicts (entries that should have been refused), both open and resolved.")
             .Produces<ConflictsResponse>()
             .ProducesProblem(StatusCodes.Status404NotFound);
         campaigns
             .MapPost("conflicts/{eventId}/resolve", ResolveAsync)
             .RequireScope(Scopes.TallyWrite)
             .WithName("resolveConflict")
-            .WithSummary("Marks a conflict (a certificate admitted twice) as resolved for all readers.")
+            .WithSummary("Marks a conflict as resolved for all readers.")
             .Produces<ConflictView>()
             .ProducesProblem(StatusCodes.Status404NotFound);
         campaigns
@@ -99,21 +99,31 @@ internal static class CampaignEndpoints
             .ProducesProblem(StatusCodes.Status404NotFound);
     }
 
-    private static async Task<IResult> CreateAsync(Caller caller, TallyService tally, SaveCampaign body)
+    private static async Task<IResult> CreateAsync(
+        Caller caller,
+        TallyService tally,
+        EntryRulesService rules,
+        SaveCampaign body
+    )
     {
         var campaign = await tally.CreateCampaignAsync(caller, body);
-        return Results.Created($"/api/campaigns/{campaign.Slug}", ToResponse(campaign));
+        return Results.Created($"/api/campaigns/{campaign.Slug}", await ToResponseAsync(campaign, rules));
     }
 
     private static async Task<CampaignResponse> SaveAsync(
         Caller caller,
         TallyService tally,
+        EntryRulesService rules,
         string slug,
         SaveCampaign body
-    ) => ToResponse(await tally.SaveCampaignAsync(caller, slug, body));
+    ) => await ToResponseAsync(await tally.SaveCampaignAsync(caller, slug, body), rules);
 
-    private static async Task<CampaignResponse> GetAsync(Caller caller, TallyService tally, string slug) =>
-        ToResponse(await tally.GetCampaignAsync(caller, slug));
+    private static async Task<CampaignResponse> GetAsync(
+        Caller caller,
+        TallyService tally,
+        EntryRulesService rules,
+        string slug
+    ) => await ToResponseAsync(await tally.GetCampaignAsync(caller, slug), rules);
 
     private static async Task<IResult> GetKeysAsync(HttpContext http, TallyService tally, string slug)
     {
@@ -122,8 +132,16 @@ internal static class CampaignEndpoints
         return Envelope.UnwrappedJson(new { Keys = JwkSet.Create(keys) });
     }
 
-    private static async Task<IResult> RotateKeyAsync(Caller caller, TallyService tally, string slug) =>
-        Results.Created($"/api/campaigns/{slug}/keys", ToResponse(await tally.RotateKeyAsync(caller, slug)));
+    private static async Task<IResult> RotateKeyAsync(
+        Caller caller,
+        TallyService tally,
+        EntryRulesService rules,
+        string slug
+    )
+    {
+        var campaign = await tally.RotateKeyAsync(caller, slug);
+        return Results.Created($"/api/campaigns/{slug}/keys", await ToResponseAsync(campaign, rules));
+    }
 
     private static async Task<EventsResponse> ListEventsAsync(
         Caller caller,
@@ -197,16 +215,23 @@ internal static class CampaignEndpoints
     public static Func<Guid, Guid> GetReaderIdMapper(Caller caller) =>
         caller.HasScope(Scopes.TallyWrite) ? static reader => reader : static reader => ReaderRules.GetPublicId(reader);
 
-    private static CampaignResponse ToResponse(CampaignInfo campaign) =>
-        new(
+    private static async Task<CampaignResponse> ToResponseAsync(CampaignInfo campaign, EntryRulesService service)
+    {
+        var rules = await service.FindRulesAsync(campaign.Slug);
+        return new CampaignResponse(
             campaign.Slug,
             campaign.Name,
             [.. campaign.Keys.Select(key => key.KeyId)],
-            campaign.Capacity,
+            rules?.Zones[0].Capacity ?? campaign.Capacity,
             campaign.Doors?.Gates ?? [],
             campaign.Doors?.ReadableMetadata,
-            campaign.Doors?.OfflineRoster
+            campaign.Doors?.OfflineRoster,
+            rules?.Event.TimeZone,
+            rules?.Event.StartDate,
+            rules?.Event.EndDate,
+            rules?.Event.Place
         );
+    }
 
     private static LoggedEvent ToResponse(TallyEvent tallied, Func<Guid, Guid> readerId) =>
         new(
@@ -223,7 +248,10 @@ internal static class CampaignEndpoints
             tallied.RelatedEventId,
             tallied.WinnerEventId,
             tallied.Offline,
-            tallied.Gate
+            tallied.Gate,
+            tallied.ZoneId,
+            tallied.Answer is { } answer ? WireNames.Format(answer) : null,
+            tallied.Override?.Select(refusal => WireNames.Format(refusal)).ToArray()
         );
 
     private static ConflictView ToResponse(ConflictInfo conflict) =>
@@ -235,7 +263,9 @@ internal static class CampaignEndpoints
             conflict.First.EventId,
             conflict.First.ReaderName,
             conflict.First.Time,
-            conflict.ResolvedAt
+            conflict.ResolvedAt,
+            WireNames.Format(conflict.Reason ?? ScanAnswer.Duplicate),
+            conflict.Zone ?? Zone.MainId
         );
 
     public static CertificateView ToResponse((CertificateInfo Certificate, CertificateLink? Link) found) =>
@@ -248,13 +278,20 @@ internal static class CampaignEndpoints
             found.Certificate.Version,
             found.Certificate.Revoked,
             found.Link?.ShortCode,
-            found.Link?.QrCodeUrl
+            found.Link?.QrCodeUrl,
+            found.Certificate.Type,
+            found.Certificate.Blocked,
+            found.Certificate.Note
         );
 }
 
 /// <summary>A campaign and its settings.</summary>
 /// <param name="Keys">The IDs of its signing keys, oldest first.</param>
-/// <param name="Capacity">The maximum occupancy, or null if none is set.</param>
+/// <param name="Capacity">The capacity of the zone <c>main</c>, or null if none is set.</param>
+/// <param name="TimeZone">
+/// The IANA time zone. If no silo can provide the entry rules, such as during an upgrade from version 0.1.0, the time
+/// zone, the dates and the place are null.
+/// </param>
 public sealed record CampaignResponse(
     string Slug,
     string Name,
@@ -262,7 +299,11 @@ public sealed record CampaignResponse(
     int? Capacity,
     IReadOnlyList<string> Gates,
     IReadOnlyList<string>? ReadableMetadata,
-    bool? OfflineRoster
+    bool? OfflineRoster,
+    string? TimeZone,
+    DateOnly? StartDate,
+    DateOnly? EndDate,
+    string? Place
 );
 
 /// <summary>A page of a campaign's conflicts, in the order detected.</summary>
@@ -270,10 +311,13 @@ public sealed record CampaignResponse(
 /// <param name="More">Whether more conflicts are already available.</param>
 public sealed record ConflictsResponse(IReadOnlyList<ConflictView> Conflicts, string Cursor, bool More);
 
-/// <summary>A conflict: two scans that both admitted the same attendee.</summary>
-/// <param name="EventId">The ID of the later scan. Use it to resolve the conflict.</param>
-/// <param name="ReaderName">The reader that made the later scan.</param>
-/// <param name="Time">When the later scan was made.</param>
+/// <summary>A conflict: an entry that was admitted although it should have been refused.</summary>
+/// <param name="EventId">The ID of the entry. Use it to resolve the conflict.</param>
+/// <param name="FirstEventId">
+/// For a duplicate, the entry that had already used the certificate. Otherwise the same as <paramref name="EventId"/>.
+/// </param>
+/// <param name="Reason">The refusal that the entry should have received, such as <c>duplicate</c>.</param>
+/// <param name="Zone">The ID of the zone.</param>
 /// <param name="ResolvedTime">When the conflict was resolved, or null if it is open.</param>
 public sealed record ConflictView(
     Guid EventId,
@@ -283,5 +327,7 @@ public sealed record ConflictView(
     Guid FirstEventId,
     string FirstReaderName,
     DateTimeOffset FirstTime,
-    DateTimeOffset? ResolvedTime
+    DateTimeOffset? ResolvedTime,
+    string Reason,
+    string Zone
 );

@@ -11,20 +11,28 @@ namespace Actors.Api.Tallying;
 /// </param>
 /// <param name="ReaderTime">The scan time according to the reader's clock.</param>
 /// <param name="Type">
-/// <c>seen</c> (an entry scan), <c>exit</c>, <c>undo</c>, <c>resolve</c> (a conflict was resolved), <c>refused</c> or
-/// <c>reorder</c> (a scan that was uploaded late became the visit's first scan).
+/// <c>seen</c> (an entry scan), <c>exit</c>, <c>undo</c>, <c>resolve</c> (a conflict was resolved), <c>refused</c> (the
+/// door refused by itself) or <c>reorder</c> (an entry that was uploaded late turned a later one into a conflict).
 /// </param>
-/// <param name="Outcome">The outcome decided when the event was received. It never changes.</param>
+/// <param name="Outcome">
+/// The effect of the event when it was received, in the words of version 0.1.0. It never changes.
+/// </param>
 /// <param name="Offset">
 /// How many seconds the reader's clock was behind the server's when the event was uploaded.
 /// </param>
 /// <param name="RelatedEventId">
 /// For <c>reorder</c>, the scan that is no longer the first scan. For <c>undo</c> or <c>resolve</c>, the scan that was
-/// undone or whose conflict was resolved.
+/// undone or whose conflict was resolved. For an entry or exit that a replacement certificate inherited, the original.
 /// </param>
 /// <param name="WinnerEventId">For <c>reorder</c>, the new first scan.</param>
 /// <param name="Offline">Whether the reader admitted or rejected the attendee without a response from the API.</param>
 /// <param name="Gate">The reader's gate when the event was received.</param>
+/// <param name="Zone">The ID of the zone in which the event counts.</param>
+/// <param name="Answer">
+/// What the visitor was told: <c>admitted</c>, <c>left</c>, <c>absent</c>, <c>unconfirmed</c> or a refusal such as
+/// <c>wrong-type</c>. Null for an undo, a resolution or a reorder.
+/// </param>
+/// <param name="Override">The refusals that a supervisor waived for this entry, or null.</param>
 public sealed record LoggedEvent(
     Guid EventId,
     Guid CertificateId,
@@ -39,5 +47,8 @@ public sealed record LoggedEvent(
     Guid? RelatedEventId,
     Guid? WinnerEventId,
     bool Offline,
-    string? Gate
+    string? Gate,
+    string Zone,
+    string? Answer,
+    IReadOnlyList<string>? Override
 );

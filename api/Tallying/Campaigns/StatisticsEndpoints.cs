@@ -23,7 +23,8 @@ internal static class StatisticsEndpoints
             .WithDescription(
                 "The columns are `start` (UTC), `seen` (entry scans, whatever their outcome), `entries` "
                     + "(check-ins), `exits` (check-outs), `refused` (rejected scans) and `inside` (occupancy at the "
-                    + "end of the interval). The file has at most 672 rows, which is one week of intervals."
+                    + "end of the interval). Entries, exits and occupancy are those of the main zone. The file has at "
+                    + "most 672 rows, which is one week of intervals."
             )
             .Produces(StatusCodes.Status200OK, contentType: "text/csv")
             .ProducesProblem(StatusCodes.Status404NotFound);
@@ -36,16 +37,18 @@ internal static class StatisticsEndpoints
         Results.Text(FormatCsv(await tally.GetStatisticsAsync(caller, slug)), "text/csv", Encoding.UTF8);
 
     /// <summary>
-    /// Formats the statistics as CSV (RFC 4180), with one row per 15 minutes. The "inside" column is the occupancy at
-    /// the end of each interval. It is calculated backwards from the current occupancy.
+    /// Formats the statistics as CSV (RFC 4180), with one row per 15 minutes. The "inside" column is the main zone's
+    /// occupancy at the end of each interval.
     /// </summary>
     private static string FormatCsv(CampaignStatistics counts)
     {
         var csv = new StringBuilder("start,seen,entries,exits,refused,inside\r\n");
+
+        // A silo of version 0.1.0 does not report the occupancy of an interval. Calculate it from the current one.
         var inside = counts.Counters.Inside - counts.Quarters.Sum(quarter => quarter.Entries - quarter.Exits);
         foreach (var quarter in counts.Quarters)
         {
-            inside += quarter.Entries - quarter.Exits;
+            inside = quarter.Inside ?? inside + quarter.Entries - quarter.Exits;
             var start = $"{quarter.Start:yyyy-MM-ddTHH:mm:ssZ}";
             csv.Append(
                 CultureInfo.InvariantCulture,
@@ -78,31 +81,49 @@ internal static class StatisticsEndpoints
             counts.Counters.Exits,
             counts.Counters.Capacity,
             counts.Counters.Gates,
-            counts.Quarters
+            counts.Quarters,
+            GetZoneStatistics(counts.Counters)
         );
+
+    private static Dictionary<string, ZoneStatistics> GetZoneStatistics(CampaignCounters counters)
+    {
+        if (counters.Zones is not { } zones)
+        {
+            // A silo of version 0.1.0 counts only the main zone.
+            return new() { [Zone.MainId] = new(counters.Inside, counters.Entries, counters.Exits, counters.Capacity) };
+        }
+
+        return zones.ToDictionary(
+            zone => zone.Zone,
+            zone => new ZoneStatistics(zone.GetInsideAt(counters.CountedAt), zone.Entries, zone.Exits, zone.Capacity)
+        );
+    }
 }
 
 /// <summary>The scan statistics of a campaign.</summary>
 /// <param name="Cursor">The scan log position of the last scan included in the counts.</param>
-/// <param name="Seen">The number of all entry scans, including duplicates and rejected ones.</param>
-/// <param name="Certificates">
-/// Despite its name, the number of successful check-in scans, including those undone later. A re-entry after a
-/// check-out counts again.
+/// <param name="Seen">
+/// The number of entry scans in all zones, including those that the API refused but not those that a door refused.
 /// </param>
-/// <param name="Reordered">How many times a late upload changed which scan counts as an attendee's check-in.</param>
+/// <param name="Certificates">
+/// Despite its name, the number of check-ins in all zones that opened no conflict, including those undone later. A
+/// re-entry counts again.
+/// </param>
+/// <param name="Reordered">How many times a late upload turned a later check-in into a conflict.</param>
 /// <param name="Outcomes">The number of scans by outcome name.</param>
 /// <param name="Readers">The counts by reader, for at most 1,000 readers.</param>
 /// <param name="Hours">
 /// The scan counts per hour, by upload time. Hours without scans are omitted, and at most 168 hours are listed.
 /// </param>
-/// <param name="Inside">The number of certificates that are currently checked in.</param>
+/// <param name="Inside">The number of certificates that are currently checked in to the main zone.</param>
 /// <param name="Entries">
-/// The number of successful check-ins, excluding undone ones. Unlike <c>Certificates</c>, it decreases when a check-in
-/// is undone. Entries minus exits is the number of attendees inside.
+/// The number of check-ins to the main zone, excluding undone ones. It includes tickets that were admitted twice, so
+/// entries minus exits can be more than the number of attendees inside.
 /// </param>
-/// <param name="Exits">The number of exits, excluding undone ones.</param>
-/// <param name="Capacity">The maximum occupancy, or null if none is set.</param>
+/// <param name="Exits">The number of check-outs from the main zone, excluding undone and automatic ones.</param>
+/// <param name="Capacity">The capacity of the main zone, or null if none is set.</param>
 /// <param name="Quarters">The counts in 15-minute intervals, by scan time. At most 672 intervals are included.</param>
+/// <param name="Zones">The counts of each zone, by zone ID.</param>
 public sealed record StatisticsResponse(
     string Cursor,
     long Seen,
@@ -116,8 +137,16 @@ public sealed record StatisticsResponse(
     long Exits,
     int? Capacity,
     IReadOnlyList<GateCount> Gates,
-    IReadOnlyList<QuarterCount> Quarters
+    IReadOnlyList<QuarterCount> Quarters,
+    IReadOnlyDictionary<string, ZoneStatistics> Zones
 );
+
+/// <summary>The counts of one zone.</summary>
+/// <param name="Inside">The number of certificates that are currently checked in.</param>
+/// <param name="Entries">The number of check-ins, including conflicts and excluding undone ones.</param>
+/// <param name="Exits">The number of check-outs, excluding undone and automatic ones.</param>
+/// <param name="Capacity">The number of places, or null for no limit.</param>
+public sealed record ZoneStatistics(long Inside, long Entries, long Exits, int? Capacity);
 
 /// <summary>The scan counts of one reader.</summary>
 /// <param name="ReaderId">The reader's UUID if the token has the tally.write scope, otherwise its public ID.</param>

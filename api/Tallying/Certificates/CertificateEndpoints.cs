@@ -15,8 +15,10 @@ internal static class CertificateEndpoints
             .WithTags("Certificates");
         var staff = passerelle.MapGroup("").RequireScope(Scopes.TallyWrite);
         staff
-            .MapPost("save-certificate", (HttpContext http, Caller caller, TallyService tally, string campaign) =>
-                SaveAsync(http, caller, tally, campaign, Guid.NewGuid().ToString())
+            .MapPost(
+                "save-certificate",
+                (HttpContext http, Caller caller, TallyService tally, EntryRulesLookup rules, string campaign) =>
+                    SaveAsync(http, caller, tally, rules, campaign, Guid.NewGuid().ToString())
             )
             .WithExample(Examples.SaveCertificate, Examples.CertificateSaved)
             .ProducesProblem(StatusCodes.Status409Conflict)
@@ -28,7 +30,11 @@ internal static class CertificateEndpoints
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("saveCertificate")
             .WithSummary("Creates or updates the certificate with this UUID.")
-            .WithDescription("After an update, earlier QR codes remain valid, but readers mark them as outdated.");
+            .WithDescription(
+                "After an update, earlier QR codes remain valid, but readers mark them as outdated. The properties "
+                    + "`type`, `note` and `blocked` are not part of the QR code, and keep their values if omitted. A "
+                    + "date without a time in `validity_end` includes that whole day in the campaign's time zone."
+            );
         staff
             .MapGet("get-certificate/{uuid}", GetAsync)
             .WithExample(response: Examples.CertificateResponse)
@@ -52,11 +58,13 @@ internal static class CertificateEndpoints
         HttpContext http,
         Caller caller,
         TallyService tally,
+        EntryRulesLookup rules,
         string campaign,
         string uuid
     )
     {
-        var body = await RequestBodies.BindAsync<CertificateBody>(http, RequestBodies.MaxEntityBytes);
+        var timeZone = await rules.GetTimeZoneAsync(campaign);
+        var body = await RequestBodies.BindAsync<CertificateBody>(http, RequestBodies.MaxEntityBytes, timeZone);
         var (id, link) = await tally.SaveCertificateAsync(caller, campaign, uuid, body);
         return Envelope.Success(new { Uuid = id, QrcodeUrl = link.QrCodeUrl }, SnakeJson.Options);
     }

@@ -24,6 +24,10 @@ internal static class CertificateResponses
                 change.Version,
                 Times.Format(change.ValidityStart),
                 Times.Format(change.ValidityEnd),
+                change.Type,
+                change.Blocked,
+                change.Note,
+                change.Revision,
                 withData ? ToDictionary(change.Data) : null
             )),
         };
@@ -37,6 +41,10 @@ internal static class CertificateResponses
             ValidityEnd = Times.Format(certificate.ValidityEnd),
             certificate.Revoked,
             certificate.Version,
+            certificate.Type,
+            certificate.Blocked,
+            certificate.Note,
+            certificate.Revision,
         };
 
     /// <summary>Builds the response of the <c>get-certificate</c> endpoint, which includes the metadata.</summary>
@@ -53,6 +61,9 @@ internal static class CertificateResponses
             certificate.Revoked,
             certificate.Version,
             Code = link.ShortCode,
+            certificate.Type,
+            certificate.Blocked,
+            certificate.Note,
         };
 
     public static Dictionary<string, string> ToDictionary(ImmutableArray<TextPair> texts) =>
@@ -64,6 +75,10 @@ internal static class CertificateResponses
         long Version,
         string? ValidityStart,
         string? ValidityEnd,
+        string? Type,
+        bool Blocked,
+        string? Note,
+        long Revision,
         [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] Dictionary<string, string>? Data
     );
 }

@@ -12,6 +12,9 @@ namespace Actors.Api.Tallying;
 /// The short code, to type instead of scanning. Null unless the caller has the tally.write scope.
 /// </param>
 /// <param name="QrcodeUrl">The URL of the QR code image. Null unless the caller has the tally.write scope.</param>
+/// <param name="Type">The ID of the ticket type, or null.</param>
+/// <param name="Blocked">Whether the certificate is blocked. Unlike a revocation, a block can be lifted.</param>
+/// <param name="Note">The text that the door must confirm, or null.</param>
 public sealed record CertificateView(
     Guid Uuid,
     IReadOnlyDictionary<string, string> Data,
@@ -21,5 +24,8 @@ public sealed record CertificateView(
     long Version,
     bool Revoked,
     string? Code,
-    string? QrcodeUrl
+    string? QrcodeUrl,
+    string? Type,
+    bool Blocked,
+    string? Note
 );

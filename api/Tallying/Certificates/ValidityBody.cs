@@ -10,7 +10,7 @@ internal abstract class ValidityBody : IValidatableObject
     [JsonConverter(typeof(TimeConverter)), AlternativeNames("validityStart")]
     public DateTimeOffset? ValidityStart { get; set; }
 
-    [JsonConverter(typeof(TimeConverter)), AlternativeNames("validityEnd")]
+    [JsonConverter(typeof(EndTimeConverter)), AlternativeNames("validityEnd")]
     public DateTimeOffset? ValidityEnd { get; set; }
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)

@@ -5,6 +5,7 @@ internal sealed class CodeService(
     IGrainFactory grains,
     HolderStore holders,
     CodeMailStore mails,
+    EntryRulesService entryRules,
     MailOptions mailOptions,
     BulkLimiter limiter,
     AuditTrail audit
@@ -73,13 +74,15 @@ internal sealed class CodeService(
             var people = request.Certificate is { } id
                 ? [await GetHolderAsync(slug, id, cancellationToken)]
                 : await holders.ListAsync(slug, request.Since, cancellationToken);
+            var rules = await entryRules.FindRulesAsync(slug);
             Holder?[] labels =
             [
                 .. new Holder?[request.LabelsToSkip],
                 .. people
                     .Where(holder => !holder.Revoked)
                     .OrderBy(holder => NameKey.From(holder.Name), StringComparer.Ordinal)
-                    .ThenBy(holder => holder.Id),
+                    .ThenBy(holder => holder.Id)
+                    .Select(holder => WithCurrentCategory(holder, rules)),
             ];
             var part = labels.Chunk(format.LabelsPerFile).ElementAtOrDefault(request.Part - 1);
             if (part is null || part[^1] is null)
@@ -222,5 +225,25 @@ internal sealed class CodeService(
         caller.EnsureScope(Scopes.TallyWrite);
         var campaign = TextRules.IsSlug(slug) ? await grains.GetCampaignGrain(slug).GetAsync() : null;
         return campaign ?? throw new ProblemException(TallyProblems.CampaignUnknown);
+    }
+
+    /// <summary>
+    /// Makes a badge show the ticket type, unless the attendee has a category of its own. A category that names another
+    /// ticket type is out of date, because an upgrade does not change the data in the QR code.
+    /// </summary>
+    private static Holder WithCurrentCategory(Holder holder, EntryRules? rules)
+    {
+        if (rules?.FindType(holder.Type) is not { } type)
+        {
+            return holder;
+        }
+
+        var hasOwnCategory = holder.Category.Length > 0 && RuleIds.FindType(rules, holder.Category) is null;
+        return hasOwnCategory
+            ? holder
+            : holder with
+            {
+                Data = Holder.SetField(holder.Data, Holder.CategoryField, type.Name ?? type.Id),
+            };
     }
 }

@@ -31,6 +31,7 @@ internal static class BatchEndpoint
         HttpContext http,
         Caller caller,
         TallyService tally,
+        EntryRulesLookup rules,
         TimeProvider time,
         string slug
     )
@@ -42,7 +43,7 @@ internal static class BatchEndpoint
             var charset = RequestBodies.GetCharset(http);
             http.HoldBodyBytes(Math.Min(http.Request.ContentLength ?? MaxBodyBytes, BatchRow.MaxBytes));
             await using var body = await charset.OpenAsync(http.Request.Body, linked.Token);
-            var zone = http.GetTimeZone();
+            var zone = await rules.GetTimeZoneAsync(slug);
             var mediaType = http.Request.ContentType?.Split(';')[0].Trim().ToLowerInvariant();
             var rows = mediaType switch
             {

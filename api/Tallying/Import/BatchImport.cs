@@ -82,7 +82,7 @@ internal sealed class BatchImport(IGrainFactory grains, CertificateLinks links, 
     private async Task SaveAsync(BatchRow row)
     {
         var outcome = await grains.GetCertificateGrain(row.Id).SaveAsync(row.Command!);
-        if (TallyProblems.FromStatus(outcome.Status) is { } problem)
+        if (TallyProblems.FromOutcome(row.Command!, outcome) is { } problem)
         {
             Reject(new RefusedLine(row.Line, problem.Code, language.Translate(problem.Title)), isComplete: true);
             return;

@@ -6,7 +6,8 @@ namespace Actors.Api.Tallying;
 
 /// <summary>
 /// Reads a batch of certificates from CSV. The header names the columns: <c>uuid</c>, <c>validity_start</c>,
-/// <c>validity_end</c>, and one <c>data.{key}</c> or <c>metadata.{key}</c> column per field. Empty cells are ignored.
+/// <c>validity_end</c>, <c>type</c>, <c>note</c>, <c>blocked</c>, and one <c>data.{key}</c> or <c>metadata.{key}</c>
+/// column per field. Empty cells are ignored.
 /// </summary>
 internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset charset)
 {
@@ -14,7 +15,15 @@ internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset
     private const string MetadataPrefix = "metadata.";
     private const int MaxFieldLength = 16_384;
 
-    private static readonly string[] s_standardColumns = ["uuid", "validity_start", "validity_end"];
+    private static readonly string[] s_standardColumns =
+    [
+        "uuid",
+        "validity_start",
+        "validity_end",
+        "type",
+        "note",
+        "blocked",
+    ];
     private static readonly CsvConfiguration s_format = new(CultureInfo.InvariantCulture)
     {
         DetectDelimiter = true,
@@ -148,7 +157,7 @@ internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset
         )
         {
             return Translatable(
-                "Column names must be uuid, validity_start, validity_end, data.<key> or metadata.<key>."
+                "Column names must be uuid, validity_start, validity_end, type, note, blocked, data.<key> or metadata.<key>."
             );
         }
 
@@ -187,9 +196,15 @@ internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset
             return BatchRow.Invalid(line, Translatable("'validity_start' must be an ISO 8601 time."));
         }
 
-        if (!Times.TryParse(Value("validity_end"), zone, out var end))
+        if (!Times.TryParseEnd(Value("validity_end"), zone, out var end))
         {
             return BatchRow.Invalid(line, Translatable("'validity_end' must be an ISO 8601 time."));
+        }
+
+        bool? blocked = bool.TryParse(Value("blocked"), out var isBlocked) ? isBlocked : null;
+        if (blocked is null && Value("blocked") is not null)
+        {
+            return BatchRow.Invalid(line, Translatable("'blocked' must be true or false."));
         }
 
         var body = new CertificateBody
@@ -198,6 +213,9 @@ internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset
             Metadata = Entries(MetadataPrefix),
             ValidityStart = start,
             ValidityEnd = end,
+            Type = Value("type")?.Trim(),
+            Note = Value("note"),
+            Blocked = blocked,
         };
         return BatchRow.Create(line, id, body, campaign);
 

@@ -62,6 +62,15 @@ internal sealed class PeopleImport(
         )
     );
 
+    private static readonly ImportProblem s_ticketTypeNotCreated = new(
+        EntryRulesProblems.TooManyTicketTypes.Code,
+        Translatable(
+            "An event can have at most {max} ticket types. This ticket is imported, but its type is not listed in "
+                + "the entry rules.",
+            EntryRules.MaxTypes
+        )
+    );
+
     /// <summary>Returns what an import would do, without saving anything.</summary>
     public async Task<ImportResult> PreviewAsync(
         Caller caller,
@@ -72,7 +81,7 @@ internal sealed class PeopleImport(
     {
         caller.EnsureScope(Scopes.TallyWrite);
         using var lease = await limiter.AcquireAsync(table.Rows.Count, cancellationToken);
-        var rows = await PlanImportAsync(slug, table, cancellationToken);
+        var (rows, _) = await PlanImportAsync(slug, table, cancellationToken);
         await audit.AddAccessAsync(caller, slug);
         return new(table, rows.ConvertAll(row => row.Result));
     }
@@ -97,7 +106,12 @@ internal sealed class PeopleImport(
             async () =>
             {
                 using var lease = await limiter.AcquireAsync(table.Rows.Count, cancellationToken);
-                var rows = await PlanImportAsync(slug, table, cancellationToken);
+                var (rows, typesToAdd) = await PlanImportAsync(slug, table, cancellationToken);
+                if (typesToAdd.Length > 0)
+                {
+                    await AddTicketTypesAsync(slug, typesToAdd);
+                }
+
                 var done = 0;
                 foreach (var batch in rows.Chunk(BatchSize))
                 {
@@ -110,6 +124,15 @@ internal sealed class PeopleImport(
             },
             result => string.Join(", ", result.Counts.Select(count => $"{count.Value} {count.Key}".ToLowerInvariant()))
         );
+
+    private async Task AddTicketTypesAsync(string slug, TicketType[] types)
+    {
+        var outcome = await grains.GetEntryRulesGrain(slug).ChangeAsync(new EntryRulesChange(TypesToAdd: types));
+        if (EntryRulesProblems.FromStatus(outcome.Status) is { } problem)
+        {
+            throw new ProblemException(problem);
+        }
+    }
 
     private async Task SaveAsync(Caller caller, string slug, PersonRow[] rows)
     {
@@ -148,7 +171,7 @@ internal sealed class PeopleImport(
         }
     }
 
-    private async Task<List<PersonRow>> PlanImportAsync(
+    private async Task<(List<PersonRow> Rows, TicketType[] TypesToAdd)> PlanImportAsync(
         string slug,
         ImportTable table,
         CancellationToken cancellationToken
@@ -157,7 +180,12 @@ internal sealed class PeopleImport(
         var secret = (TextRules.IsSlug(slug) ? await secrets.FindAsync(slug) : null)
             ?? throw new ProblemException(TallyProblems.CampaignUnknown);
         var known = await holders.ListAsync(slug, since: null, cancellationToken);
-        var rows = table.Rows.Select(row => new PersonRow(table, row, organisation.Zone)).ToList();
+        var rules = PersonRow.NeedsEntryRules(table)
+            ? (await grains.GetEntryRulesGrain(slug).GetAsync()).GetCurrent()
+            : EntryRules.CreateDefault(organisation.TimeZone);
+        var timeZone = TimeZones.Find(rules.Event.TimeZone);
+        var types = new TicketTypeMatcher(rules);
+        var rows = table.Rows.Select(row => new PersonRow(table, row, timeZone, types)).ToList();
         var people = WithoutDuplicates(rows);
         MatchRowsToCertificates(people, known, secret);
         var absent = known
@@ -171,7 +199,26 @@ internal sealed class PeopleImport(
             row.Result = row.Result with { Warning = GetWarning(row, absent) };
         }
 
-        return rows;
+        return (rows, PlanTicketTypes(people, types));
+    }
+
+    /// <summary>Returns the ticket types to create, and adds a warning to the rows whose type does not fit.</summary>
+    private static TicketType[] PlanTicketTypes(List<PersonRow> rows, TicketTypeMatcher types)
+    {
+        var imported = rows.FindAll(row =>
+            row.Result.Outcome is ImportOutcome.New or ImportOutcome.Updated or ImportOutcome.Unchanged
+        );
+        var typesToAdd = types.GetTypesToAdd(imported.Select(row => row.Type).OfType<TicketType>());
+        var addedIds = typesToAdd.Select(type => type.Id).ToHashSet();
+        foreach (var row in imported)
+        {
+            if (row.Type is { } type && types.IsMissing(type) && !addedIds.Contains(type.Id))
+            {
+                row.Result = row.Result with { Warning = row.Result.Warning ?? s_ticketTypeNotCreated };
+            }
+        }
+
+        return typesToAdd;
     }
 
     /// <summary>
@@ -386,7 +433,8 @@ internal sealed class PeopleImport(
             known.Data.SequenceEqual(body.Data)
             && known.Metadata.SequenceEqual(body.Metadata)
             && known.ValidityStart == body.ValidityStart
-            && known.ValidityEnd == body.ValidityEnd;
+            && known.ValidityEnd == body.ValidityEnd
+            && (body.Type is null || body.Type == known.Type);
         return result with { Outcome = isUnchanged ? ImportOutcome.Unchanged : ImportOutcome.Updated };
     }
 }

@@ -52,6 +52,15 @@ internal sealed class PersonRow
         "ticket type, ticket name, type de billet, tarif, product, produit, category, catégorie"
     );
 
+    private static readonly ImportField s_ticketType = new(
+        "type",
+        Translatable("Ticket type"),
+        "ticket type, type de billet, ticket name, product name, tarif, product, produit"
+    )
+    {
+        SharesColumn = true,
+    };
+
     private static readonly ImportField s_status = new(
         "status",
         Translatable("Order status"),
@@ -97,7 +106,7 @@ internal sealed class PersonRow
     private readonly DateTimeOffset? _validityStart;
     private readonly DateTimeOffset? _validityEnd;
 
-    public PersonRow(ImportTable table, SheetRow row, TimeZoneInfo zone)
+    public PersonRow(ImportTable table, SheetRow row, TimeZoneInfo zone, TicketTypeMatcher types)
     {
         _table = table;
         var first = table.GetCell(row, s_firstName);
@@ -112,10 +121,14 @@ internal sealed class PersonRow
         var hasDates =
             table.TryReadTime(table.GetCell(row, s_validityStart), zone, isEnd: false, out _validityStart)
             && table.TryReadTime(table.GetCell(row, s_validityEnd), zone, isEnd: true, out _validityEnd);
+        var category = table.GetCell(row, s_category);
+        var typeLabel = table.GetCell(row, s_ticketType);
+        Type = types.Match(typeLabel);
         var details = ImportRow.JoinDetails(
             _email,
             reference,
-            table.GetCell(row, s_category),
+            category,
+            typeLabel == category ? null : typeLabel,
             (_validityStart ?? _validityEnd) is null ? null : $"{Local(_validityStart)} → {Local(_validityEnd)}"
         );
         Key = PersonKey.Create(reference, _email, name);
@@ -140,7 +153,21 @@ internal sealed class PersonRow
 
     /// <summary>The fields that can be imported. The first one is required.</summary>
     public static IReadOnlyList<ImportField> Fields { get; } =
-    [s_name, s_firstName, s_email, s_buyerEmail, s_ticketNumber, s_category, s_status, s_validityStart, s_validityEnd];
+    [
+        s_name,
+        s_firstName,
+        s_email,
+        s_buyerEmail,
+        s_ticketNumber,
+        s_ticketType,
+        s_category,
+        s_status,
+        s_validityStart,
+        s_validityEnd,
+    ];
+
+    /// <summary>The row's ticket type, or null to keep the attendee's current type.</summary>
+    public TicketType? Type { get; }
 
     public PersonKey Key { get; }
 
@@ -153,6 +180,10 @@ internal sealed class PersonRow
 
     public Guid CertificateId { get; set; }
 
+    /// <summary>Returns whether a table has columns that depend on the event's ticket types or time zone.</summary>
+    public static bool NeedsEntryRules(ImportTable table) =>
+        table.Columns.Any(column => column.Value > 0 && (column.Key.IsDate || column.Key == s_ticketType));
+
     /// <summary>
     /// Builds the certificate to save. If the attendee already has one, the fields that are not in the file are kept.
     /// An empty cell does not clear an existing email address or ticket number.
@@ -160,17 +191,23 @@ internal sealed class PersonRow
     public CertificateBody ToCertificateBody()
     {
         var row = Result.Source;
-        var data =
-            ExistingCertificate is { } known && known.Name == Result.Name
-                ? known.Data
-                : Holder.SetField(ExistingCertificate?.Data ?? [], Attendee.NameField, Result.Name);
-        if (_table.Columns[s_category] > 0)
+        var data = ExistingCertificate?.Data ?? [];
+        var keepsName = ExistingCertificate?.Name == Result.Name;
+        if (!keepsName)
+        {
+            data = Holder.SetField(data, Attendee.NameField, Result.Name);
+        }
+
+        // The category is part of the QR code. If it only repeats the ticket type, an upgrade must not change it.
+        var keepsCategory = keepsName && _table.Columns[s_category] == _table.Columns[s_ticketType];
+        if (_table.Columns[s_category] > 0 && !keepsCategory)
         {
             data = Holder.SetField(data, Holder.CategoryField, _table.GetCell(row, s_category));
         }
 
+        var usedColumns = _table.Columns.Where(column => !column.Key.SharesColumn).Select(column => column.Value);
         var extraFields = _table
-            .MetadataColumns.Except(_table.Columns.Values)
+            .MetadataColumns.Except(usedColumns)
             .Select(column => new TextPair(
                 string.Concat(_table.Headers[column - 1].EnumerateRunes().Take(MaxHeaderLength)),
                 row[column]
@@ -190,6 +227,7 @@ internal sealed class PersonRow
         {
             Data = data,
             Metadata = metadata,
+            Type = Type?.Id,
             ValidityStart = _table.Columns[s_validityStart] > 0 ? _validityStart : ExistingCertificate?.ValidityStart,
             ValidityEnd = _table.Columns[s_validityEnd] > 0 ? _validityEnd : ExistingCertificate?.ValidityEnd,
         };

@@ -14,6 +14,8 @@ namespace Actors.Api.Tallying;
 /// <param name="NotBefore">
 /// When the reader was created, if known. If a scan claims an earlier time, other phones use this time instead.
 /// </param>
+/// <param name="Zone">The ID of the reader's zone. Other phones accept its scans only for this zone.</param>
+/// <param name="Supervisor">Whether the reader may override refusals.</param>
 internal sealed record PeerPass(
     string Kind,
     Guid Phone,
@@ -23,7 +25,9 @@ internal sealed record PeerPass(
     decimal Issued,
     decimal Expires,
     string? Direction = null,
-    decimal? NotBefore = null
+    decimal? NotBefore = null,
+    string? Zone = null,
+    bool? Supervisor = null
 )
 {
     public const string PassKind = "pass";
@@ -75,7 +79,7 @@ internal sealed record PeerPass(
 
     /// <summary>
     /// Parses the text of a signed scan. It has the same JSON as a scan in a sync request, plus the properties
-    /// <c>kind</c> and <c>phone</c>.
+    /// <c>kind</c> and <c>phone</c>. Its <c>terms</c> are ignored, because the certificate grain computes them.
     /// </summary>
     private static (Guid Phone, ScanReport Scan)? ReadScan(string text)
     {

@@ -67,7 +67,9 @@ internal sealed class PeerService(
             Times.ToUnixSeconds(now),
             Times.ToUnixSeconds(expires),
             WireNames.Format(reader.Direction),
-            reader.CreatedAt is { } created ? Times.ToUnixSeconds(created) : null
+            reader.CreatedAt is { } created ? Times.ToUnixSeconds(created) : null,
+            reader.ZoneId,
+            reader.Supervisor is true
         );
         return new(
             SignedPayload.Create(pass, key),
@@ -105,8 +107,8 @@ internal sealed class PeerService(
         var unconfirmedCertificates = new HashSet<Guid>();
         foreach (var batch in CreateBatches(verified))
         {
-            // If a scan was not confirmed as stored, skip the later scans of the same certificate. Otherwise an exit
-            // could be processed before its entry.
+            // If a scan was not confirmed as stored, skip the later scans of the same certificate. They would probably
+            // time out too, and delay the other certificates.
             var request = new SyncRequest(
                 [.. batch.Where(scan => !unconfirmedCertificates.Contains(scan.CertificateId))],
                 AfterPosition: 0,
@@ -161,6 +163,10 @@ internal sealed class PeerService(
     /// Splits scans into batches of one reader each, ordered so that each certificate's scans are processed in time
     /// order. For example, if readers A, B and A scanned a certificate in turn, there are three batches.
     /// </summary>
+    /// <remarks>
+    /// Any order gives the same check-in state. However, a scan that arrives in order needs no read, and does not open
+    /// a conflict that the next batch closes again.
+    /// </remarks>
     private static IEnumerable<IGrouping<(int Round, Guid Reader), ScanReport>> CreateBatches(
         IEnumerable<(Guid Reader, ScanReport Scan)> scans
     )

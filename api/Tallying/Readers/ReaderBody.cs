@@ -23,7 +23,14 @@ internal sealed class ReaderBody : ValidityBody
 
     public string? Direction { get; set; }
 
-    public ReaderInfo ToReader(string campaign, string defaultName) =>
+    /// <summary>The ID of an existing zone, or null to keep the reader's zone.</summary>
+    public string? Zone { get; set; }
+
+    /// <summary>Whether the reader may override refusals, or null to keep that setting.</summary>
+    public bool? Supervisor { get; set; }
+
+    /// <param name="zone">The validated <see cref="Zone"/>.</param>
+    public ReaderInfo ToReader(string campaign, string defaultName, string? zone) =>
         new(
             campaign,
             Name ?? defaultName,
@@ -33,7 +40,9 @@ internal sealed class ReaderBody : ValidityBody
             ValidityStart,
             ValidityEnd,
             Gate is "" ? null : Gate,
-            WireNames.ParseDirection(Direction)!.Value
+            WireNames.ParseDirection(Direction)!.Value,
+            Zone: zone,
+            Supervisor: Supervisor
         );
 
     protected override IEnumerable<LocalizableText> GetErrors()

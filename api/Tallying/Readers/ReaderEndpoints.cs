@@ -16,8 +16,10 @@ internal static class ReaderEndpoints
             .WithTags("Readers");
         var staff = passerelle.MapGroup("").RequireScope(Scopes.TallyWrite);
         staff
-            .MapPost("save-reader", (HttpContext http, Caller caller, TallyService tally, string campaign) =>
-                SaveAsync(http, caller, tally, campaign, Guid.NewGuid().ToString())
+            .MapPost(
+                "save-reader",
+                (HttpContext http, Caller caller, TallyService tally, EntryRulesLookup rules, string campaign) =>
+                    SaveAsync(http, caller, tally, rules, campaign, Guid.NewGuid().ToString())
             )
             .WithExample(Examples.SaveReader, Examples.ReaderSaved)
             .ProducesProblem(StatusCodes.Status409Conflict)
@@ -81,7 +83,7 @@ internal static class ReaderEndpoints
             )
             .ProducesValidationProblem()
             .WithName("updateReader")
-            .WithSummary("Sets a reader's name, gate and direction.");
+            .WithSummary("Sets a reader's name, gate, direction, zone and right to override refusals.");
         one.MapGet("link", (Caller caller, ReaderService readers, string slug, string readerId) =>
                 readers.GetReaderLinkAsync(caller, slug, readerId)
             )
@@ -109,11 +111,13 @@ internal static class ReaderEndpoints
         HttpContext http,
         Caller caller,
         TallyService tally,
+        EntryRulesLookup rules,
         string campaign,
         string uuid
     )
     {
-        var body = await RequestBodies.BindAsync<ReaderBody>(http, RequestBodies.MaxEntityBytes);
+        var timeZone = await rules.GetTimeZoneAsync(campaign);
+        var body = await RequestBodies.BindAsync<ReaderBody>(http, RequestBodies.MaxEntityBytes, timeZone);
         var id = await tally.SaveReaderAsync(caller, campaign, uuid, body);
         return Envelope.Success(new { Uuid = id, Url = GetUrl(caller, campaign, id) });
     }
@@ -134,6 +138,8 @@ internal static class ReaderEndpoints
                 Direction = WireNames.Format(reader.Direction),
                 ValidityStart = Times.Format(reader.ValidityStart),
                 ValidityEnd = Times.Format(reader.ValidityEnd),
+                Zone = reader.ZoneId,
+                Supervisor = reader.Supervisor is true,
             },
             SnakeJson.Options
         );

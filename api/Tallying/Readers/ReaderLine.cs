@@ -9,6 +9,12 @@ namespace Actors.Api.Tallying;
 /// <param name="Unsent">How many scans the phone had yet to upload when it was last online, or null if unknown.</param>
 /// <param name="Entries">The number of this reader's scans that checked an attendee in.</param>
 /// <param name="Scans">The number of this reader's entry scans, including duplicates and rejected ones.</param>
+/// <param name="Zone">The ID of the reader's zone.</param>
+/// <param name="Supervisor">Whether the reader may override refusals.</param>
+/// <param name="SpeedWarningAt">
+/// When the reader last scanned faster than people can walk, or null. It is cleared after 24 hours, by voiding the
+/// reader's scans, or by dismissing the warning.
+/// </param>
 public sealed record ReaderLine(
     Guid ReaderId,
     string Name,
@@ -19,5 +25,8 @@ public sealed record ReaderLine(
     int? Unsent,
     long Scans,
     long Entries,
-    DateTimeOffset? LastScan
+    DateTimeOffset? LastScan,
+    string Zone,
+    bool Supervisor,
+    DateTimeOffset? SpeedWarningAt = null
 );

@@ -9,6 +9,7 @@ namespace Actors.Api.Tallying;
 internal sealed class ReaderService(
     IGrainFactory grains,
     CampaignStore store,
+    SpeedWarningStore speedWarnings,
     PollCache cache,
     AuditTrail audit,
     TimeProvider time
@@ -19,7 +20,7 @@ internal sealed class ReaderService(
     /// </summary>
     private static readonly TimeSpan s_onlineThreshold = TimeSpan.FromSeconds(45);
 
-    /// <summary>Lists the readers by name, with expired readers last.</summary>
+    /// <summary>Lists the readers by name. Those with a speed warning come first, and expired ones last.</summary>
     public async Task<ListPage<ReaderLine>> ListReadersAsync(
         Caller caller,
         string slug,
@@ -68,7 +69,9 @@ internal sealed class ReaderService(
                     ValidityEnd: null,
                     gate,
                     direction,
-                    FollowsCampaign: true
+                    FollowsCampaign: true,
+                    Zone: await grains.ValidateReaderZoneAsync(campaign, settings.Zone),
+                    Supervisor: settings.Supervisor
                 );
                 var id = uuid ?? Guid.NewGuid();
                 var status = await grains.GetReaderAdminGrain(id).CreateAsync(reader);
@@ -88,10 +91,11 @@ internal sealed class ReaderService(
         WithReaderAsync(caller, slug, readerId, id => grains.GetReaderGrain(id).GetAsync());
 
     public Task<ReaderLink> UpdateReaderAsync(Caller caller, string slug, string readerId, ReaderSettings settings) =>
-        WithReaderAsync(caller, slug, readerId, id =>
+        WithReaderAsync(caller, slug, readerId, async id =>
         {
             var (name, gate, direction) = ParseSettings(settings);
-            return grains.GetReaderAdminGrain(id).UpdateAsync(name, gate, direction);
+            var zone = await grains.ValidateReaderZoneAsync(slug, settings.Zone);
+            return await grains.GetReaderAdminGrain(id).UpdateAsync(name, gate, direction, zone, settings.Supervisor);
         });
 
     public Task<ReaderLink> EndReaderAsync(Caller caller, string slug, string readerId) =>
@@ -107,6 +111,13 @@ internal sealed class ReaderService(
     /// </summary>
     public Task<ReaderLink> ReplaceReaderAsync(Caller caller, string slug, string readerId) =>
         WithReaderAsync(caller, slug, readerId, id => grains.GetReaderAdminGrain(id).ReplaceAsync());
+
+    public Task<ReaderLink> DismissSpeedWarningAsync(Caller caller, string slug, string readerId) =>
+        WithReaderAsync(caller, slug, readerId, async id =>
+        {
+            await grains.GetReaderAdminGrain(id).DismissSpeedWarningAsync();
+            return await grains.GetReaderGrain(id).GetAsync();
+        });
 
     private static string FormatAuditSubject(ReaderLink link) => $"reader {link.ReaderId} {link.Name}";
 
@@ -162,7 +173,8 @@ internal sealed class ReaderService(
         );
 
     /// <summary>Returns the UUID of the campaign's reader that has this public ID or UUID, or null.</summary>
-    private async Task<Guid?> FindUuidAsync(string slug, string readerId)
+    /// <remarks>The caller checks the scope.</remarks>
+    public async Task<Guid?> FindUuidAsync(string slug, string readerId)
     {
         if (!Uuids.TryParse(readerId, out var id))
         {
@@ -190,6 +202,10 @@ internal sealed class ReaderService(
             .Concat(await store.ListContactsAsync(slug, cancellationToken))
             .ToLookup(contact => contact.Reader);
         var readers = await store.ListReadersAsync(slug, cancellationToken);
+        var warnings = (await speedWarnings.ListAsync(slug, cancellationToken)).ToDictionary(
+            warning => warning.ReaderId,
+            warning => (DateTimeOffset?)warning.DetectedAt
+        );
         return
         [
             .. readers
@@ -202,7 +218,9 @@ internal sealed class ReaderService(
                         contacts[reader.Id].MaxBy(contact => contact.At),
                         counts.GetValueOrDefault(reader.Id)
                     )
-                ),
+                )
+                .Select(line => line with { SpeedWarningAt = warnings.GetValueOrDefault(line.ReaderId) })
+                .OrderBy(line => line.SpeedWarningAt is null),
         ];
     }
 
@@ -229,7 +247,9 @@ internal sealed class ReaderService(
             contact?.Unsent,
             count?.Seen ?? 0,
             count?.First ?? 0,
-            count?.LastReceivedAt
+            count?.LastReceivedAt,
+            reader.ZoneId,
+            reader.Supervisor is true
         );
     }
 }

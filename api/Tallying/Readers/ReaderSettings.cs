@@ -2,6 +2,12 @@ namespace Actors.Api.Tallying;
 
 /// <summary>The editable settings of a reader.</summary>
 /// <param name="Direction"><c>entry</c> (the default), <c>exit</c> or <c>both</c>.</param>
+/// <param name="Zone">
+/// The ID of an existing zone. If it is omitted, a new reader belongs to <c>main</c> and an existing one is not moved.
+/// </param>
+/// <param name="Supervisor">
+/// Whether the reader may override refusals. If it is omitted, a new reader may not and an existing one is unchanged.
+/// </param>
 public sealed record ReaderSettings(
     [property:
         Required,
@@ -14,5 +20,7 @@ public sealed record ReaderSettings(
         RegularExpression(ValidationPatterns.SingleLine, ErrorMessage = ValidationPatterns.ControlCharactersMessage)
     ]
         string? Gate = null,
-    [property: RegularExpression("entry|exit|both")] string? Direction = null
+    [property: RegularExpression("entry|exit|both")] string? Direction = null,
+    string? Zone = null,
+    bool? Supervisor = null
 );

@@ -24,7 +24,11 @@ internal static class PointageEndpoints
             .WithMetadata(new RequestSizeLimitAttribute(RequestBodies.MaxSyncBytes))
             .WithExample(Examples.SyncRequest, Examples.SyncResponse)
             .WithName("synchronise")
-            .WithSummary("Uploads a reader's scans and returns the campaign's new scan events.");
+            .WithSummary("Uploads a reader's scans and returns the campaign's new scan events.")
+            .WithDescription(
+                "With `\"protocol\":2`, the response lists the events of all zones, and without a cursor it starts at "
+                    + "the beginning of the log. Other clients receive only the events of their reader's zone."
+            );
         pages
             .MapPost("/qrcode/{campaign}/tally/{reader}", (HttpContext http, TallySync sync, string reader) =>
                 SyncAsync(http, sync, reader)
@@ -37,7 +41,7 @@ internal static class PointageEndpoints
             .MapGet("/pointage/configuration", GetConfigurationAsync)
             .WithExample(response: Examples.ConfigurationResponse)
             .WithName("readerConfiguration")
-            .WithSummary("Returns the settings and public keys that a reader needs to verify certificates offline.");
+            .WithSummary("Returns the settings, entry rules and public keys that a reader needs to work offline.");
         pages
             .MapGet("/pointage/certificates", CertificatesAsync)
             .WithExample(response: Examples.CertificateChangesResponse)
@@ -84,15 +88,19 @@ internal static class PointageEndpoints
                 : throw new ProblemException(Problem.Invalid, Verbatim(error))
         );
         var outcome = await sync.RunAsync(reader, request, http.RequestAborted);
+        var recipient = SyncRecipient.Create(reader, request, outcome);
         return TallyProblems.FromStatus(outcome.Status)?.ToResult()
-            ?? Envelope.WriteSuccess(json =>
-                SyncResponseWriter.WriteProperties(json, outcome, reader, "timestamp", request.UsesNumericCursor)
-            );
+            ?? Envelope.WriteSuccess(json => SyncResponseWriter.WriteProperties(json, outcome, recipient, "timestamp"));
     }
 
-    private static Task<IResult> GetConfigurationAsync(IGrainFactory grains, TimeProvider time, string? uuid) =>
+    private static Task<IResult> GetConfigurationAsync(
+        IGrainFactory grains,
+        EntryRulesLookup rules,
+        TimeProvider time,
+        string? uuid
+    ) =>
         WithValidReaderAsync(grains, time, uuid, async reader =>
-            Envelope.UnwrappedJson(await ReaderConfiguration.CreateAsync(reader, grains, time))
+            Envelope.UnwrappedJson(await ReaderConfiguration.CreateAsync(reader, grains, rules, time))
         );
 
     private static Task<IResult> CertificatesAsync(

@@ -1,29 +1,48 @@
+using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 
 namespace Actors.Api.Tallying;
 
 /// <summary>Converts the pushes from a reader grain into SignalR messages for the reader's pages.</summary>
-internal sealed class ReaderPushes(Guid reader, IGrainFactory grains, TimeProvider time) : IPushWriter
+/// <param name="supportsZones">Whether the pages use protocol 2. Other pages get only their zone's events.</param>
+internal sealed class ReaderPushes(
+    Guid reader,
+    bool supportsZones,
+    IGrainFactory grains,
+    EntryRulesLookup rules,
+    TimeProvider time
+) : IPushWriter
 {
     private static readonly TimeSpan s_retryDelay = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>How long the reader's zone is cached. This limits the effect of a lost configuration push.</summary>
+    private static readonly TimeSpan s_zoneLifetime = TimeSpan.FromSeconds(30);
+
     private static readonly SerializedHubMessage s_syncRequiredMessage = SerializeEvents(
-        new EventsPush([], More: true)
-    );
+        new EventsPush([], More: true),
+        new SyncRecipient(Guid.Empty, OnlyZone: null)
+    )!;
 
     /// <summary>
-    /// The SignalR message for each push. All readers of a campaign receive the same push, so it is serialised only
-    /// once.
+    /// The SignalR messages for each push. All readers of a campaign receive the same push, so it is serialised once
+    /// for protocol 2, and once for each zone that has older pages.
     /// </summary>
-    private static readonly ConditionalWeakTable<EventsPush, SerializedHubMessage> s_serializedPushes = [];
+    private static readonly ConditionalWeakTable<
+        EventsPush,
+        ConcurrentDictionary<SyncRecipient, SerializedHubMessage?>
+    > s_serializedPushes = [];
 
     private int _pendingConfigurationChanges;
+    private volatile CachedZone? _zone;
+
+    public int ProtocolVersion => supportsZones ? SyncRequest.ZonesProtocol : 1;
 
     public SerializedHubMessage? ReloadMessage => s_syncRequiredMessage;
 
     public async ValueTask<SerializedHubMessage?> SerializeAsync(Push push) =>
         push switch
         {
-            EventsPush events => s_serializedPushes.GetValue(events, SerializeEvents),
+            EventsPush events => GetSharedMessage(events, supportsZones ? null : await GetZoneAsync()),
             ConflictPush { Conflict: var conflict } => HubMessages.CreateObjectInvocation("Conflict", json =>
             {
                 json.WriteString("event", conflict.EventId);
@@ -31,23 +50,52 @@ internal sealed class ReaderPushes(Guid reader, IGrainFactory grains, TimeProvid
                 SyncResponseWriter.WriteFirstScan(json, conflict.First, reader);
             }),
             CountersPush { Counters: var counters } => HubMessages.CreateObjectInvocation("Counters", json =>
-                SyncResponseWriter.WriteCounters(json, counters)
+                SyncResponseWriter.WriteCounters(json, counters, supportsZones)
             ),
             ConfigurationPush => await LoadConfigurationAsync(),
             _ => null,
         };
 
-    /// <summary>
-    /// Serialises a push of scan events. The <c>cursor</c> property is left empty on purpose: pushes can be lost, so a
-    /// page that advanced its cursor from a push could miss events.
-    /// </summary>
-    private static SerializedHubMessage SerializeEvents(EventsPush push) =>
-        HubMessages.CreateObjectInvocation("Events", json =>
+    private static SerializedHubMessage? GetSharedMessage(EventsPush push, string? onlyZone) =>
+        s_serializedPushes
+            .GetValue(push, static _ => new(concurrencyLevel: 1, capacity: 2))
+            .GetOrAdd(
+                new SyncRecipient(Guid.Empty, onlyZone),
+                static (recipient, events) => SerializeEvents(events, recipient),
+                push
+            );
+
+    /// <summary>Serialises a push of scan events. Returns null if it has nothing for the recipient.</summary>
+    /// <remarks>
+    /// The <c>cursor</c> property is left empty on purpose: pushes can be lost, so a page that advanced its cursor from
+    /// a push could miss events.
+    /// </remarks>
+    private static SerializedHubMessage? SerializeEvents(EventsPush push, SyncRecipient recipient)
+    {
+        if (!push.More && push.Events.All(logged => recipient.GetListedType(logged) is null))
+        {
+            return null;
+        }
+
+        return HubMessages.CreateObjectInvocation("Events", json =>
         {
             json.WriteString("cursor", "");
             json.WriteBoolean("more", push.More);
-            SyncResponseWriter.WriteEvents(json, push.Events);
+            SyncResponseWriter.WriteEvents(json, push.Events, recipient);
         });
+    }
+
+    private async ValueTask<string> GetZoneAsync()
+    {
+        if (_zone is { } cached && time.GetElapsedTime(cached.LoadedAt) < s_zoneLifetime)
+        {
+            return cached.Id;
+        }
+
+        var zone = (await grains.GetReaderGrain(reader).GetAsync())?.ZoneId ?? Zone.MainId;
+        _zone = new CachedZone(zone, time.GetTimestamp());
+        return zone;
+    }
 
     /// <summary>
     /// Builds the message with the reader's new configuration, or returns null if another call is already building it.
@@ -67,13 +115,15 @@ internal sealed class ReaderPushes(Guid reader, IGrainFactory grains, TimeProvid
             try
             {
                 var (opened, _) = await grains.FindValidReaderAsync(reader.ToString(), time);
+                _zone = opened is null ? null : new CachedZone(opened.ZoneId, time.GetTimestamp());
+
                 // If the reader is no longer valid, tell the page to sync. The API then rejects the sync, which is how
                 // the page finds out.
                 var configuration = opened is null
                     ? s_syncRequiredMessage
                     : HubMessages.CreateInvocation(
                         "Configuration",
-                        await ReaderConfiguration.CreateAsync(opened, grains, time)
+                        await ReaderConfiguration.CreateAsync(opened, grains, rules, time)
                     );
                 if (Interlocked.CompareExchange(ref _pendingConfigurationChanges, 0, seen) == seen)
                 {
@@ -88,4 +138,6 @@ internal sealed class ReaderPushes(Guid reader, IGrainFactory grains, TimeProvid
             await Task.Delay(s_retryDelay, TimeProvider.System);
         }
     }
+
+    private sealed record CachedZone(string Id, long LoadedAt);
 }

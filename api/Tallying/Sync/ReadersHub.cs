@@ -6,10 +6,15 @@ namespace Actors.Api.Tallying;
 /// The SignalR hub for online reader pages. It accepts scans and pushes the scans of other readers. It stores no state
 /// of its own: the grains and the scan log are the source of truth.
 /// </summary>
-internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactory grains, TimeProvider time)
-    : Microsoft.AspNetCore.SignalR.Hub
+internal sealed class ReadersHub(
+    TallySync sync,
+    PushGroups groups,
+    IGrainFactory grains,
+    EntryRulesLookup rules,
+    TimeProvider time
+) : Microsoft.AspNetCore.SignalR.Hub
 {
-    private Guid Reader => (Guid)Context.Items[typeof(ReadersHub)]!;
+    private ConnectedPage Page => (ConnectedPage)Context.Items[typeof(ReadersHub)]!;
 
     internal static void Map(IEndpointRouteBuilder app) =>
         app.MapLimitedHub<ReadersHub>("/hubs/readers").Add(RejectInvalidReaders);
@@ -17,19 +22,24 @@ internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactor
     public override async Task OnConnectedAsync()
     {
         // The reader was validated before the connection was accepted.
-        var id = Guid.Parse(Context.GetHttpContext()!.Request.Query["reader"]!);
-        Context.Items[typeof(ReadersHub)] = id;
+        var query = Context.GetHttpContext()!.Request.Query;
+        var id = Guid.Parse(query["reader"]!);
+        var supportsZones =
+            int.TryParse(query["protocol"].ToString(), CultureInfo.InvariantCulture, out var protocol)
+            && protocol >= SyncRequest.ZonesProtocol;
+        Context.Items[typeof(ReadersHub)] = new ConnectedPage(id, supportsZones);
         await groups.SubscribeAsync(
             Context.Features.GetRequiredFeature<HubConnectionContext>(),
             grains.GetReaderGrain(id),
-            new ReaderPushes(id, grains, time)
+            new ReaderPushes(id, supportsZones, grains, rules, time)
         );
     }
 
     public override Task OnDisconnectedAsync(Exception? exception) => groups.UnsubscribeAsync(Context.ConnectionId);
 
     /// <summary>
-    /// Records one scan and returns its outcome. The argument is <c>{certificate,event,timestamp,now?,more?}</c>.
+    /// Records one scan and returns its outcome. The argument is an event of a sync request, with the optional
+    /// properties <c>now</c> and <c>more</c>.
     /// </summary>
     public async Task<JsonElement> Scan(JsonElement scan)
     {
@@ -38,11 +48,11 @@ internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactor
             throw HubProblems.CreateException(Problem.Invalid, Verbatim(error));
         }
 
-        var outcome = await RunAsync(request);
+        var result = (await RunAsync(request)).Results[0];
         return BuildJsonObject(json =>
         {
-            SyncResponseWriter.WriteOutcome(json, outcome.Results[0]);
-            SyncResponseWriter.WriteFirstScan(json, outcome.Results[0].First, Reader);
+            SyncResponseWriter.WriteOutcome(json, result, request.SupportsZones || Page.SupportsZones);
+            SyncResponseWriter.WriteFirstScan(json, result.First, Page.Reader);
         });
     }
 
@@ -57,15 +67,17 @@ internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactor
             throw HubProblems.CreateException(Problem.Invalid, Verbatim(error));
         }
 
+        request = request with { SupportsZones = request.SupportsZones || Page.SupportsZones };
         var outcome = await RunAsync(request);
-        return BuildJsonObject(json =>
-            SyncResponseWriter.WriteProperties(json, outcome, Reader, "cursor", numericCursor: false)
-        );
+
+        // The hub always returns an opaque cursor, even if it was given a number.
+        var recipient = SyncRecipient.Create(Page.Reader, request, outcome) with { UsesNumericCursor = false };
+        return BuildJsonObject(json => SyncResponseWriter.WriteProperties(json, outcome, recipient, "cursor"));
     }
 
     private async Task<SyncOutcome> RunAsync(SyncRequest request)
     {
-        var outcome = await sync.RunAsync(Reader, request, Context.ConnectionAborted);
+        var outcome = await sync.RunAsync(Page.Reader, request, Context.ConnectionAborted);
         if (TallyProblems.FromStatus(outcome.Status) is { } problem)
         {
             throw HubProblems.CreateException(problem);
@@ -107,4 +119,7 @@ internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactor
             await result.ExecuteAsync(http);
         };
     }
+
+    /// <param name="SupportsZones">Whether the hub URL had <c>protocol=2</c>.</param>
+    private sealed record ConnectedPage(Guid Reader, bool SupportsZones);
 }

@@ -1,13 +1,16 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>A validated sync request from a reader page.</summary>
-/// <param name="AfterPosition">The log position after which to list events, or 0 for the last 24 hours.</param>
+/// <param name="AfterPosition">The log position after which to list events, or 0 if the client has no cursor.</param>
 /// <param name="UsesNumericCursor">Whether the sender is a legacy client, which uses a numeric cursor.</param>
 /// <param name="ReaderNow">The reader's clock when it sent the request, if provided.</param>
 /// <param name="PageSize">The maximum number of events to return, or 0 for none.</param>
 /// <param name="HasMoreScans">Whether the reader's upload continues in another request.</param>
 /// <param name="UnsentScanCount">The number of scans still queued on the device, if provided.</param>
 /// <param name="IsRelayed">Whether another reader's phone relayed the scans.</param>
+/// <param name="SupportsZones">
+/// Whether the client uses protocol 2. It then receives the events of all zones, with their terms.
+/// </param>
 internal sealed record SyncRequest(
     ImmutableArray<ScanReport> Scans,
     long AfterPosition,
@@ -16,7 +19,8 @@ internal sealed record SyncRequest(
     int PageSize,
     bool HasMoreScans,
     int? UnsentScanCount = null,
-    bool IsRelayed = false
+    bool IsRelayed = false,
+    bool SupportsZones = false
 )
 {
     /// <summary>The maximum number of scans in one request.</summary>
@@ -24,4 +28,18 @@ internal sealed record SyncRequest(
 
     public const int DefaultPageSize = 500;
     public const int MaxPageSize = 1_000;
+
+    /// <summary>The first value of the <c>protocol</c> parameter that knows about zones and entry rules.</summary>
+    public const int ZonesProtocol = 2;
+
+    /// <summary>The cursor for the whole scan log. The cursor 0 would list only the last 24 hours.</summary>
+    public const long LogStartCursor = 1;
+
+    /// <summary>Returns the query for the campaign's new events, or null if the client wants none.</summary>
+    public ListEvents? ToEventQuery()
+    {
+        // To apply a policy such as "ten entries" offline, a page needs the scans of earlier days too.
+        var after = SupportsZones ? Math.Max(AfterPosition, LogStartCursor) : AfterPosition;
+        return PageSize > 0 ? new ListEvents(after, PageSize) : null;
+    }
 }

@@ -8,6 +8,12 @@ namespace Actors.Api.Tallying;
 internal static class SyncRequestParser
 {
     private const int MaxUnsentScans = 10_000_000;
+    private const int MaxOverrides = 16;
+
+    private const string OverridableRefusals =
+        "revoked, blocked, expired, early, wrong-type, wrong-time, closed, duplicate, full";
+
+    private const string Refusals = $"{OverridableRefusals}, declined, unknown, foreign, forged, direction";
 
     private static readonly JsonDocumentOptions s_options = new() { MaxDepth = 8, AllowDuplicateProperties = false };
 
@@ -47,12 +53,13 @@ internal static class SyncRequestParser
             body,
             static scan =>
                 new(
-                    [ReadScan(scan)],
+                    [ReadScan(scan, usesNumericCursor: false)],
                     AfterPosition: 0,
                     UsesNumericCursor: false,
                     ReadTime(scan, "now"),
                     PageSize: 0,
-                    IsTrue(scan, "more")
+                    IsTrue(scan, "more"),
+                    SupportsZones: ReadProtocol(scan) >= SyncRequest.ZonesProtocol
                 ),
             out request,
             out error
@@ -92,11 +99,29 @@ internal static class SyncRequestParser
             throw new FormatException("The body must be a JSON object.");
         }
 
-        var scans = ReadScans(body);
         var (after, isNumeric) = ReadCursor(body);
-        var limit = ReadLimit(body);
-        var unsent = ReadUnsentCount(body);
-        return new SyncRequest(scans, after, isNumeric, ReadTime(body, "now"), limit, IsTrue(body, "more"), unsent);
+        return new SyncRequest(
+            ReadScans(body, isNumeric),
+            after,
+            isNumeric,
+            ReadTime(body, "now"),
+            ReadLimit(body),
+            IsTrue(body, "more"),
+            ReadUnsentCount(body),
+            SupportsZones: ReadProtocol(body) >= SyncRequest.ZonesProtocol
+        );
+    }
+
+    private static int ReadProtocol(JsonElement body)
+    {
+        if (GetOptionalProperty(body, "protocol") is not { } value)
+        {
+            return 1;
+        }
+
+        return value.ValueKind == JsonValueKind.Number && value.TryGetInt32(out var protocol)
+            ? protocol
+            : throw new FormatException("'protocol' must be a whole number, such as 2.");
     }
 
     private static int ReadLimit(JsonElement body)
@@ -132,7 +157,7 @@ internal static class SyncRequestParser
         return value.TryGetInt32(out var count) && count is >= 0 and <= MaxUnsentScans ? count : null;
     }
 
-    private static ImmutableArray<ScanReport> ReadScans(JsonElement body)
+    private static ImmutableArray<ScanReport> ReadScans(JsonElement body, bool usesNumericCursor)
     {
         if (GetOptionalProperty(body, "events") is not { } events)
         {
@@ -154,7 +179,7 @@ internal static class SyncRequestParser
         {
             foreach (var item in events.EnumerateArray())
             {
-                scans.Add(ReadScan(item));
+                scans.Add(ReadScan(item, usesNumericCursor));
             }
         }
         catch (FormatException exception)
@@ -189,7 +214,7 @@ internal static class SyncRequestParser
     /// <summary>
     /// Parses one scan event: an entry, an exit, an undo, a conflict resolution or a scan that the phone rejected.
     /// </summary>
-    private static ScanReport ReadScan(JsonElement item)
+    private static ScanReport ReadScan(JsonElement item, bool usesNumericCursor)
     {
         if (item.ValueKind != JsonValueKind.Object)
         {
@@ -197,6 +222,19 @@ internal static class SyncRequestParser
         }
 
         var type = ReadType(item);
+        var answer = ReadAnswer(item, type);
+        if (type == TallyEventType.Seen && answer is not (null or ScanAnswer.Ask or ScanAnswer.Admitted))
+        {
+            // A silo of version 0.1.0 ignores the answer, and would count this refusal as an entry.
+            type = TallyEventType.Refused;
+        }
+
+        if (answer is null && usesNumericCursor && (type is TallyEventType.Seen or TallyEventType.Exit))
+        {
+            // Such a client never waits for the API. It has already let the visitor through.
+            answer = DoorAnswers.GetAccepting(type);
+        }
+
         var certificate = ReadCertificate(item, type);
         var eventId = ReadUuid(item, "event", "event_uuid") ?? throw new FormatException("'event' must be a UUID.");
         var time = ReadTime(item, "timestamp") ?? throw new FormatException("'timestamp' must be a number of seconds.");
@@ -207,8 +245,18 @@ internal static class SyncRequestParser
                 ?? throw new FormatException("'related' must be the UUID of the event to undo or resolve.");
         }
 
-        var reason = type == TallyEventType.Refused ? ReadRejectionReason(item) : ScanOutcome.Unconfirmed;
-        return new ScanReport(eventId, certificate, time, IsTrue(item, "offline"), type, related, reason);
+        return new ScanReport(
+            eventId,
+            certificate,
+            time,
+            IsTrue(item, "offline"),
+            type,
+            related,
+            type == TallyEventType.Refused ? answer!.Value.ToOutcome() : ScanOutcome.Unconfirmed,
+            answer,
+            ReadZone(item),
+            type == TallyEventType.Seen ? ReadOverride(item) : null
+        );
     }
 
     private static TallyEventType ReadType(JsonElement item)
@@ -245,17 +293,84 @@ internal static class SyncRequestParser
         throw new FormatException("'certificate' must be a UUID.");
     }
 
-    private static ScanOutcome ReadRejectionReason(JsonElement item) =>
-        ReadString(GetOptionalProperty(item, "reason")) switch
+    /// <summary>Reads what the door said. Only a refused scan always has an answer.</summary>
+    private static ScanAnswer? ReadAnswer(JsonElement item, TallyEventType type)
+    {
+        if (GetOptionalProperty(item, "answer") is not { } value)
         {
-            "forged" => ScanOutcome.Forged,
-            "foreign" => ScanOutcome.Foreign,
-            "expired" => ScanOutcome.Expired,
-            "early" => ScanOutcome.Early,
-            "revoked" => ScanOutcome.Revoked,
-            "unknown" => ScanOutcome.Unknown,
-            _ => throw new FormatException("'reason' must be forged, foreign, expired, early, revoked or unknown."),
+            return type == TallyEventType.Refused ? ReadReason(item) : null;
+        }
+
+        var answer = WireNames.ReadAnswer(value);
+        var isTurnedAway = answer == ScanAnswer.Unconfirmed || answer?.IsRefusal() is true;
+        return type switch
+        {
+            TallyEventType.Seen when isTurnedAway || answer is ScanAnswer.Ask or ScanAnswer.Admitted => answer,
+            TallyEventType.Seen => throw new FormatException(
+                $"The 'answer' of an entry must be one of: ask, admitted, unconfirmed, {Refusals}."
+            ),
+            TallyEventType.Exit
+                when answer is ScanAnswer.Ask or ScanAnswer.Left or ScanAnswer.Absent or ScanAnswer.Unconfirmed =>
+                answer,
+            TallyEventType.Exit => throw new FormatException(
+                "The 'answer' of an exit must be one of: ask, left, absent, unconfirmed."
+            ),
+            TallyEventType.Refused when isTurnedAway => answer,
+            TallyEventType.Refused => throw new FormatException(
+                $"The 'answer' of a refused scan must be one of: unconfirmed, {Refusals}."
+            ),
+            _ => null,
         };
+    }
+
+    /// <summary>Reads the property in which pages of version 0.1.0 report a refusal.</summary>
+    private static ScanAnswer ReadReason(JsonElement item)
+    {
+        var reason = GetOptionalProperty(item, "reason") is { } value ? WireNames.ReadAnswer(value) : null;
+        return reason is { } refusal && refusal.IsRefusal()
+            ? refusal
+            : throw new FormatException($"A refused scan needs an 'answer' or a 'reason', one of: {Refusals}.");
+    }
+
+    private static string? ReadZone(JsonElement item)
+    {
+        if (GetOptionalProperty(item, "zone") is not { } value)
+        {
+            return null;
+        }
+
+        // Fast path: most scans are in the main zone, which needs no new string.
+        if (value.ValueKind == JsonValueKind.String && value.ValueEquals(Zone.MainId))
+        {
+            return Zone.MainId;
+        }
+
+        var zone = ReadString(value);
+        return TextRules.IsSlug(zone)
+            ? zone
+            : throw new FormatException("'zone' must be 1 to 64 characters from a-z, 0-9, - and _.");
+    }
+
+    /// <summary>Reads the refusals that a supervisor waived, without duplicates. Returns null for none.</summary>
+    private static ScanAnswer[]? ReadOverride(JsonElement item)
+    {
+        if (GetOptionalProperty(item, "override") is not { } list)
+        {
+            return null;
+        }
+
+        if (list.ValueKind != JsonValueKind.Array || list.GetArrayLength() > MaxOverrides)
+        {
+            throw new FormatException($"'override' must be an array of at most {MaxOverrides} refusals.");
+        }
+
+        return list.GetArrayLength() == 0 ? null : [.. list.EnumerateArray().Select(ReadOverridableRefusal).Distinct()];
+    }
+
+    private static ScanAnswer ReadOverridableRefusal(JsonElement value) =>
+        WireNames.ReadAnswer(value) is { } refusal && refusal.CanBeOverridden()
+            ? refusal
+            : throw new FormatException($"'override' may contain only: {OverridableRefusals}.");
 
     private static JsonElement? GetOptionalProperty(JsonElement item, string name) =>
         item.TryGetProperty(name, out var value) && value.ValueKind != JsonValueKind.Null ? value : null;

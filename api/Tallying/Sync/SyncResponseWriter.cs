@@ -6,18 +6,16 @@ internal static class SyncResponseWriter
     private const string WrongDirectionReason = "direction";
 
     /// <summary>Writes the properties of a sync response into the current JSON object.</summary>
-    /// <param name="recipient">The UUID of the reader that receives the response.</param>
     public static void WriteProperties(
         Utf8JsonWriter json,
         SyncOutcome outcome,
-        Guid recipient,
-        string cursorName,
-        bool numericCursor
+        SyncRecipient recipient,
+        string cursorName
     )
     {
         var page = outcome.Events!;
         json.WritePropertyName(cursorName);
-        if (numericCursor)
+        if (recipient.UsesNumericCursor)
         {
             json.WriteRawValue(Cursors.FormatSeconds(page.Cursor), skipInputValidation: true);
         }
@@ -32,11 +30,7 @@ internal static class SyncResponseWriter
             json.WriteBoolean("gap", true);
         }
 
-        // Legacy clients treat every event as an entry, so omit the other event types.
-        var events = numericCursor
-            ? page.Events.Where(tallied => tallied.Type is TallyEventType.Seen or TallyEventType.Reorder)
-            : page.Events;
-        WriteEvents(json, events, recipient);
+        WriteEvents(json, page.Events, recipient);
 
         json.WriteStartObject("outcomes");
         Span<byte> name = stackalloc byte[36];
@@ -46,8 +40,8 @@ internal static class SyncResponseWriter
         {
             result.EventId.TryFormat(name, out _);
             json.WriteStartObject(name);
-            WriteOutcome(json, result);
-            WriteFirstScan(json, result.First, recipient, "reader_name", "timestamp");
+            WriteOutcome(json, result, recipient.SupportsZones);
+            WriteFirstScan(json, result.First, recipient.Reader, "reader_name", "timestamp");
             json.WriteEndObject();
         }
 
@@ -55,15 +49,17 @@ internal static class SyncResponseWriter
         if (outcome.Counters is { } counters)
         {
             json.WriteStartObject("counters");
-            WriteCounters(json, counters);
+            WriteCounters(json, counters, recipient.SupportsZones);
             json.WriteEndObject();
         }
     }
 
     /// <summary>Writes the outcome of one scan.</summary>
-    public static void WriteOutcome(Utf8JsonWriter json, ScanResult result)
+    /// <param name="supportsZones">See <see cref="SyncRequest.SupportsZones"/>.</param>
+    public static void WriteOutcome(Utf8JsonWriter json, ScanResult result, bool supportsZones)
     {
         json.WriteString("outcome", WireNames.Format(result.Outcome));
+        WriteAnswer(json, result.Stored?.Answer);
         if (result.Returning)
         {
             json.WriteBoolean("returning", true);
@@ -73,50 +69,36 @@ internal static class SyncResponseWriter
         {
             json.WriteString("reason", WrongDirectionReason);
         }
+
+        if (!supportsZones || result.Stored is not { } stored)
+        {
+            return;
+        }
+
+        json.WriteString("zone", stored.ZoneId);
+        json.WriteNumber("timestamp", Times.ToUnixSeconds(stored.Time));
+        if (stored.Answer == ScanAnswer.Admitted)
+        {
+            WriteTerms(json, stored.Terms);
+            WriteOverride(json, stored.Override);
+        }
+
+        if (result.Certificate is { } certificate)
+        {
+            WriteTicket(json, certificate);
+        }
     }
 
-    /// <summary>Writes the <c>events</c> property.</summary>
-    /// <param name="recipient">The UUID of the reader that receives the events. Omit it if all readers receive them.</param>
-    public static void WriteEvents(Utf8JsonWriter json, IEnumerable<TallyEvent> events, Guid recipient = default)
+    /// <summary>Writes the <c>events</c> property, with the events that the recipient can interpret.</summary>
+    public static void WriteEvents(Utf8JsonWriter json, ImmutableArray<TallyEvent> events, SyncRecipient recipient)
     {
         json.WriteStartArray("events");
-        foreach (var tallied in events)
+        foreach (var logged in events)
         {
-            json.WriteStartObject();
-            json.WriteString("certificate", tallied.CertificateId);
-            json.WriteString("event", tallied.EventId);
-            json.WriteString("reader", ReaderRules.GetPublicId(tallied.ReaderId, recipient));
-            json.WriteString("reader_name", tallied.ReaderName);
-            json.WriteNumber("timestamp", Times.ToUnixSeconds(tallied.Time));
-            json.WriteNumber("received", Times.ToUnixSeconds(tallied.ReceivedAt));
-            json.WriteString("type", WireNames.Format(tallied.Type));
-            json.WriteString("outcome", WireNames.Format(tallied.Outcome));
-            if (DirectionRules.IsWrongDirection(tallied.Type, tallied.Outcome))
+            if (recipient.GetListedType(logged) is { } type)
             {
-                json.WriteString("reason", WrongDirectionReason);
+                WriteEvent(json, logged, type, recipient);
             }
-
-            if (tallied.Offline)
-            {
-                json.WriteBoolean("offline", true);
-            }
-
-            if (tallied.RelatedEventId is { } related)
-            {
-                json.WriteString("related", related);
-            }
-
-            if (tallied.WinnerEventId is { } winner)
-            {
-                json.WriteString("winner", winner);
-            }
-
-            if (tallied.Gate is { } gate)
-            {
-                json.WriteString("gate", gate);
-            }
-
-            json.WriteEndObject();
         }
 
         json.WriteEndArray();
@@ -145,21 +127,11 @@ internal static class SyncResponseWriter
         }
     }
 
-    /// <summary>Writes the occupancy counters.</summary>
-    public static void WriteCounters(Utf8JsonWriter json, CampaignCounters counters)
+    /// <summary>Writes the occupancy counters. The top-level counts are those of the main zone.</summary>
+    /// <param name="supportsZones">See <see cref="SyncRequest.SupportsZones"/>.</param>
+    public static void WriteCounters(Utf8JsonWriter json, CampaignCounters counters, bool supportsZones)
     {
-        json.WriteNumber("inside", counters.Inside);
-        json.WriteNumber("entries", counters.Entries);
-        json.WriteNumber("exits", counters.Exits);
-        if (counters.Capacity is { } capacity)
-        {
-            json.WriteNumber("limit", capacity);
-        }
-        else
-        {
-            json.WriteNull("limit");
-        }
-
+        WriteCounts(json, counters.Inside, counters.Entries, counters.Exits, counters.Capacity);
         json.WriteNumber("countedAt", Times.ToUnixSeconds(counters.CountedAt));
         json.WriteStartArray("gates");
         foreach (var gate in counters.Gates)
@@ -172,5 +144,172 @@ internal static class SyncResponseWriter
         }
 
         json.WriteEndArray();
+        if (supportsZones && counters.Zones is { } zones)
+        {
+            json.WriteStartObject("zones");
+            foreach (var zone in zones)
+            {
+                WriteZoneCount(json, zone, counters.CountedAt);
+            }
+
+            json.WriteEndObject();
+        }
+    }
+
+    private static void WriteEvent(Utf8JsonWriter json, TallyEvent logged, TallyEventType type, SyncRecipient recipient)
+    {
+        json.WriteStartObject();
+        json.WriteString("certificate", logged.CertificateId);
+        json.WriteString("event", logged.EventId);
+        json.WriteString("reader", ReaderRules.GetPublicId(logged.ReaderId, recipient.Reader));
+        json.WriteString("reader_name", logged.ReaderName);
+        json.WriteNumber("timestamp", Times.ToUnixSeconds(logged.Time));
+        json.WriteNumber("received", Times.ToUnixSeconds(logged.ReceivedAt));
+        json.WriteString("type", WireNames.Format(type));
+        json.WriteString("outcome", WireNames.Format(logged.Outcome));
+        WriteAnswer(json, logged.Answer);
+        if (logged.Zone is { } zone)
+        {
+            json.WriteString("zone", zone);
+        }
+
+        if (DirectionRules.IsWrongDirection(logged.Type, logged.Outcome))
+        {
+            json.WriteString("reason", WrongDirectionReason);
+        }
+
+        if (logged.Offline)
+        {
+            json.WriteBoolean("offline", true);
+        }
+
+        if (logged.RelatedEventId is { } related)
+        {
+            json.WriteString("related", related);
+        }
+
+        if (logged.WinnerEventId is { } winner)
+        {
+            json.WriteString("winner", winner);
+        }
+
+        if (logged.Gate is { } gate)
+        {
+            json.WriteString("gate", gate);
+        }
+
+        if (recipient.SupportsZones)
+        {
+            WriteTerms(json, logged.Answer == ScanAnswer.Admitted ? logged.Terms : null);
+            WriteOverride(json, logged.Override);
+            if (logged.ReaderId == Guid.Empty)
+            {
+                json.WriteBoolean("staff", true);
+            }
+        }
+
+        json.WriteEndObject();
+    }
+
+    private static void WriteAnswer(Utf8JsonWriter json, ScanAnswer? answer)
+    {
+        if (answer is { } given)
+        {
+            json.WriteString("answer", WireNames.Format(given));
+        }
+    }
+
+    private static void WriteTerms(Utf8JsonWriter json, EntryTerms? terms)
+    {
+        if (terms is null)
+        {
+            return;
+        }
+
+        json.WriteStartObject("terms");
+        json.WriteString("policy", WireNames.Format(terms.Policy));
+        if (terms.Max is { } max)
+        {
+            json.WriteNumber("max", max);
+        }
+
+        json.WriteNumber("dayEnd", Times.ToUnixSeconds(terms.DayEnd));
+        if (terms.Until is { } until)
+        {
+            json.WriteNumber("until", Times.ToUnixSeconds(until));
+        }
+
+        if (terms.Objection is { } objection)
+        {
+            json.WriteString("objection", WireNames.Format(objection));
+        }
+
+        json.WriteEndObject();
+    }
+
+    private static void WriteOverride(Utf8JsonWriter json, ScanAnswer[]? refusals)
+    {
+        if (refusals is null)
+        {
+            return;
+        }
+
+        json.WriteStartArray("override");
+        foreach (var refusal in refusals)
+        {
+            json.WriteStringValue(WireNames.Format(refusal));
+        }
+
+        json.WriteEndArray();
+    }
+
+    /// <summary>Writes a certificate's state, in the form of the certificates feed.</summary>
+    private static void WriteTicket(Utf8JsonWriter json, CertificateChange certificate)
+    {
+        json.WriteStartObject("ticket");
+        json.WriteString("type", certificate.Type);
+        json.WriteBoolean("blocked", certificate.Blocked);
+        json.WriteString("note", certificate.Note);
+        json.WriteBoolean("revoked", certificate.Revoked);
+        json.WriteString("validityStart", Times.Format(certificate.ValidityStart));
+        json.WriteString("validityEnd", Times.Format(certificate.ValidityEnd));
+        json.WriteNumber("version", certificate.Version);
+        json.WriteNumber("revision", certificate.Revision);
+        json.WriteEndObject();
+    }
+
+    private static void WriteZoneCount(Utf8JsonWriter json, ZoneCount count, DateTimeOffset countedAt)
+    {
+        json.WriteStartObject(count.Zone);
+        WriteCounts(json, count.GetInsideAt(countedAt), count.Entries, count.Exits, count.Capacity);
+        json.WriteStartArray("checkOuts");
+        foreach (var stay in count.Stays)
+        {
+            if (stay.Until is { } until && until > countedAt)
+            {
+                json.WriteStartObject();
+                json.WriteNumber("at", Times.ToUnixSeconds(until));
+                json.WriteNumber("count", stay.Count);
+                json.WriteEndObject();
+            }
+        }
+
+        json.WriteEndArray();
+        json.WriteEndObject();
+    }
+
+    private static void WriteCounts(Utf8JsonWriter json, long inside, long entries, long exits, int? capacity)
+    {
+        json.WriteNumber("inside", inside);
+        json.WriteNumber("entries", entries);
+        json.WriteNumber("exits", exits);
+        if (capacity is { } limit)
+        {
+            json.WriteNumber("limit", limit);
+        }
+        else
+        {
+            json.WriteNull("limit");
+        }
     }
 }

@@ -61,10 +61,7 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisp
             // Send the scans to the grain in batches. Request the campaign's new events only with the last batch.
             var batch = GetNextBatch(remaining);
             remaining = remaining[batch.Length..];
-            var list =
-                remaining.IsEmpty && request.PageSize > 0
-                    ? new ListEvents(request.AfterPosition, request.PageSize)
-                    : null;
+            var list = remaining.IsEmpty ? request.ToEventQuery() : null;
             var command = new SyncScans(
                 batch,
                 request.ReaderNow,

@@ -8,4 +8,12 @@ namespace Actors.Tallying;
 /// <param name="FirstEntries">
 /// The number of first-time arrivals in each 15-minute interval. The list covers the 24 hours up to the latest arrival.
 /// </param>
-public sealed record Attendance(long People, long Came, IReadOnlyList<FirstEntryCount> FirstEntries);
+/// <param name="NoShows">The number of attendees who are entitled to enter, but have not checked in.</param>
+/// <param name="Breakdown">The attendance by zone, day and ticket type, for at most 31 days.</param>
+public sealed record Attendance(
+    long People,
+    long Came,
+    IReadOnlyList<FirstEntryCount> FirstEntries,
+    long NoShows,
+    IReadOnlyList<AttendanceCount> Breakdown
+);

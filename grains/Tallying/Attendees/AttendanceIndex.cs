@@ -3,7 +3,7 @@ using System.Collections.Concurrent;
 namespace Actors.Tallying;
 
 /// <summary>
-/// Keeps the lists of attendees and conflicts (tables <c>tally_person</c> and <c>tally_conflict</c>) up to date with
+/// Keeps the lists of attendees and conflicts (the tables that <see cref="AttendanceWriter"/> writes) up to date with
 /// the certificates and the scan log.
 /// </summary>
 /// <remarks>
@@ -28,12 +28,9 @@ public sealed class AttendanceIndex(
     /// </summary>
     private const int MaxCatchUpBatches = 50;
     private const int ScansPerRead = 1_000;
-    private const int AdvisoryLockId = 10;
 
-    private const string PersonColumnDefinitions =
-        "certificate uuid, name text, email text, reference text, name_key text, search_key text, status text, "
-        + "first_entry bigint, gate text";
-
+    private readonly AttendeeChangeReader _reader = new(tables, store, skipped);
+    private readonly AttendanceWriter _writer = new(tables);
     private readonly ConcurrentDictionary<string, SemaphoreSlim> _campaignLocks = new(StringComparer.Ordinal);
 
     /// <summary>The cursor of each campaign with a large backlog, when a query last looked at it.</summary>
@@ -48,14 +45,11 @@ public sealed class AttendanceIndex(
     /// which no silo runs the job yet.
     /// </remarks>
     /// <param name="campaign">The slug of an existing campaign.</param>
-    /// <param name="lateAfter">
-    /// A duplicate scan counts as a conflict if it was uploaded more than this long after it was made.
-    /// </param>
     /// <returns>
     /// True if the lists reflect everything that was stored before the call. False if they are still behind and must
     /// not be shown. In that case, call this method again later.
     /// </returns>
-    public async Task<bool> TryCatchUpAsync(string campaign, TimeSpan lateAfter, CancellationToken cancellationToken)
+    public async Task<bool> TryCatchUpAsync(string campaign, CancellationToken cancellationToken)
     {
         var update = await StartUpdateAsync(campaign, cancellationToken);
         var cursor = await GetIndexedPositionsAsync(update, cancellationToken);
@@ -74,7 +68,7 @@ public sealed class AttendanceIndex(
         var isCurrent = pending == 0;
         for (var batch = 0; !isCurrent && batch < MaxCatchUpBatches; batch++)
         {
-            isCurrent = await IndexNextBatchAsync(update, lateAfter, cancellationToken);
+            isCurrent = await IndexNextBatchAsync(update, cancellationToken);
         }
 
         if (isCurrent)
@@ -101,17 +95,14 @@ public sealed class AttendanceIndex(
     }
 
     /// <summary>Indexes the next batch of an update, and returns whether the update is finished.</summary>
-    internal async Task<bool> IndexNextBatchAsync(
-        AttendanceUpdate update,
-        TimeSpan lateAfter,
-        CancellationToken cancellationToken
-    )
+    internal async Task<bool> IndexNextBatchAsync(AttendanceUpdate update, CancellationToken cancellationToken)
     {
         var campaignLock = _campaignLocks.GetOrAdd(update.Campaign, static _ => new SemaphoreSlim(1));
         await campaignLock.WaitAsync(cancellationToken);
         try
         {
             var from = await GetIndexedPositionsAsync(update, cancellationToken);
+            update.StartBatch(from);
             var changed = await ReadChangesAsync(update, from.Change, cancellationToken);
             var scanned = await ReadScansAsync(update, from.Position, cancellationToken);
             var to = new AttendanceCursor(changed.LastPosition, scanned.LastPosition);
@@ -120,44 +111,24 @@ public sealed class AttendanceIndex(
                 return true;
             }
 
-            Guid[] certificates = [.. changed.Certificates.Union(scanned.Certificates)];
-            var people = await LoadAttendeesAsync(update.Campaign, certificates, cancellationToken);
-            if (!await TryWriteBatchAsync(update.Campaign, people, from, to, lateAfter, cancellationToken))
+            var scans = await _reader.ReadScansAsync(update.Campaign, from.Position, to.Position, cancellationToken);
+            var changes = await _reader.ReadChangesAsync(
+                update.Campaign,
+                changed.Certificates,
+                [.. scans.Where(scan => scanned.Certificates.Contains(scan.Certificate))],
+                cancellationToken
+            );
+            if (!await _writer.TryWriteAsync(update.Campaign, changes, from, to, cancellationToken))
             {
                 return false;
             }
 
-            update.RecordIndexedBatch(certificates, people);
+            update.RecordIndexedBatch(to, changes);
             return changed.IsLast && scanned.IsLast;
         }
         finally
         {
             campaignLock.Release();
-        }
-    }
-
-    /// <summary>Loads a batch of attendees, skipping any whose stored JSON is corrupt.</summary>
-    private async Task<List<Attendee>> LoadAttendeesAsync(
-        string campaign,
-        Guid[] certificates,
-        CancellationToken cancellationToken
-    )
-    {
-        try
-        {
-            return await store.FindAsync(campaign, certificates, cancellationToken);
-        }
-        catch (JsonException)
-        {
-            var people = new List<Attendee>();
-            foreach (var id in certificates)
-            {
-                await skipped.RunOrSkipAsync(nameof(AttendanceIndex), $"ticket {new MaskedUuid(id)}", async () =>
-                    people.AddRange(await store.FindAsync(campaign, [id], cancellationToken))
-                );
-            }
-
-            return [.. people.DistinctBy(person => person.Certificate.Id)];
         }
     }
 
@@ -173,7 +144,7 @@ public sealed class AttendanceIndex(
         CancellationToken cancellationToken
     ) =>
         await tables.FindAsync<AttendanceCursor>(
-            "SELECT change, place AS position FROM tally_person_cursor WHERE campaign = @Campaign",
+            "SELECT change, place AS position FROM tally_attendee_cursor WHERE campaign = @Campaign",
             new { update.Campaign },
             cancellationToken
         ) ?? new AttendanceCursor(Change: 0, update.EndPosition);
@@ -189,7 +160,7 @@ public sealed class AttendanceIndex(
         CancellationToken cancellationToken
     )
     {
-        var rows = await tables.ListAsync<SourceRow>(
+        var rows = await tables.ListAsync<ChangeRow>(
             """
             SELECT certificate, change AS position FROM tally_certificate
             WHERE campaign = @Campaign AND change > @after ORDER BY change LIMIT @ChangeBatchSize
@@ -204,15 +175,15 @@ public sealed class AttendanceIndex(
         );
         var lastPosition = rows is [.., var last] ? last.Position : after;
         return new CertificateBatch(
-            rows.Select(row => row.Certificate),
+            [.. rows.Select(row => row.Certificate)],
             lastPosition,
             rows.Length < update.ChangeBatchSize
         );
     }
 
     /// <summary>
-    /// Reads the next batch of scans and returns their certificates. Skips certificates that the update has already
-    /// indexed.
+    /// Reads the next batch of scans and returns their certificates. Skips refusals, and certificates that the update
+    /// has already rebuilt.
     /// </summary>
     private async Task<CertificateBatch> ReadScansAsync(
         AttendanceUpdate update,
@@ -220,9 +191,9 @@ public sealed class AttendanceIndex(
         CancellationToken cancellationToken
     )
     {
-        var rows = await tables.ListAsync<SourceRow>(
+        var rows = await tables.ListAsync<ScanRow>(
             $"""
-            SELECT certificate, id AS position FROM tally_event
+            SELECT certificate, id AS position, {AttendeeChangeReader.HasEffectSql} AS has_effect FROM tally_event
             WHERE campaign = @Campaign AND id > @after AND id <= @EndPosition ORDER BY id LIMIT {ScansPerRead}
             """,
             new
@@ -234,7 +205,7 @@ public sealed class AttendanceIndex(
             cancellationToken
         );
         var certificates = new HashSet<Guid>();
-        foreach (var row in rows.Where(scan => !update.HasIndexed(scan.Certificate)))
+        foreach (var row in rows.Where(scan => scan.HasEffect && !update.HasRebuilt(scan.Certificate)))
         {
             certificates.Add(row.Certificate);
             if (certificates.Count == update.ScanBatchSize)
@@ -248,85 +219,9 @@ public sealed class AttendanceIndex(
             : new CertificateBatch(certificates, Math.Max(after, update.EndPosition), IsLast: true);
     }
 
-    /// <summary>
-    /// Writes a batch of attendees and their conflicts, and advances the index cursor. Does nothing and returns false
-    /// if another process has advanced the cursor in the meantime, to avoid overwriting newer rows.
-    /// </summary>
-    private async Task<bool> TryWriteBatchAsync(
-        string campaign,
-        List<Attendee> people,
-        AttendanceCursor from,
-        AttendanceCursor to,
-        TimeSpan lateAfter,
-        CancellationToken cancellationToken
-    )
-    {
-        const string CursorUnchanged = "campaign = @campaign AND change = @change AND place = @place";
-        const string IsCurrent = $"EXISTS (SELECT 1 FROM tally_person_cursor WHERE {CursorUnchanged})";
-        var columns = Tables.GetColumnNames(PersonColumnDefinitions);
-        var ids = $"SELECT certificate FROM {tables.JsonRowsSql("@ids", "certificate uuid")}";
-        var replaced = $"SELECT certificate FROM tally_replacement WHERE replacement IN ({ids})";
-        var personRows = tables.JsonRowsSql("@people", PersonColumnDefinitions);
-        var conflictRows = tables.JsonRowsSql("@conflicts", "certificate uuid, event_id uuid, first_event uuid");
-        var assignments = string.Join(", ", columns.Split(", ").Skip(1).Select(name => $"{name} = excluded.{name}"));
-        var advanced = await tables.WriteAsync<int>(
-            $"""
-            {tables.AdvisoryLockSql(AdvisoryLockId)}
-            INSERT INTO tally_person_cursor (campaign, change, place) VALUES (@campaign, @change, @place)
-            ON CONFLICT DO NOTHING;
-            DELETE FROM tally_person WHERE certificate IN ({replaced}) AND {IsCurrent};
-            INSERT INTO tally_person (campaign, {columns})
-            SELECT @campaign, {columns} FROM {personRows} WHERE {IsCurrent}
-            ON CONFLICT (certificate) DO UPDATE SET {assignments};
-            DELETE FROM tally_conflict
-            WHERE campaign = @campaign AND certificate IN ({ids} UNION {replaced}) AND {IsCurrent};
-            INSERT INTO tally_conflict (campaign, certificate, event_id, first_event)
-            SELECT @campaign, item.* FROM {conflictRows} WHERE {IsCurrent};
-            UPDATE tally_person_cursor SET change = @nextChange, place = @nextPlace WHERE {CursorUnchanged} RETURNING 1
-            """,
-            new
-            {
-                campaign,
-                change = from.Change,
-                place = from.Position,
-                nextChange = to.Change,
-                nextPlace = to.Position,
-                ids = ColumnTypes.ToJson(people.Select(person => new { Certificate = person.Certificate.Id })),
-                people = ColumnTypes.ToJson(people.Select(ToPersonRow)),
-                conflicts = ColumnTypes.ToJson(
-                    people.SelectMany(
-                        person => person.GetOpenConflicts(lateAfter),
-                        (person, conflict) =>
-                            new
-                            {
-                                Certificate = person.Certificate.Id,
-                                conflict.Later.EventId,
-                                FirstEvent = conflict.First.EventId,
-                            }
-                    )
-                ),
-            },
-            cancellationToken
-        );
-        return !advanced.IsEmpty;
-    }
+    private sealed record ChangeRow(Guid Certificate, long Position);
 
-    private static object ToPersonRow(Attendee person) =>
-        new
-        {
-            Certificate = person.Certificate.Id,
-            Name = ColumnText.Truncate(person.Name),
-            Email = person.Email is { } email ? ColumnText.Truncate(email) : null,
-            Reference = person.Reference is { } reference ? ColumnText.Truncate(reference) : null,
-            NameKey = ColumnText.Truncate(NameKey.From(person.Name)),
-            person.SearchKey,
-            person.Status,
-            FirstEntry = ColumnTypes.ToTicks(person.FirstEntry?.Time),
-            Gate = person.FirstEntryGate,
-        };
+    private sealed record ScanRow(Guid Certificate, long Position, bool HasEffect);
 
-    /// <summary>A certificate change or a scan.</summary>
-    private sealed record SourceRow(Guid Certificate, long Position);
-
-    private sealed record CertificateBatch(IEnumerable<Guid> Certificates, long LastPosition, bool IsLast);
+    private sealed record CertificateBatch(HashSet<Guid> Certificates, long LastPosition, bool IsLast);
 }

@@ -9,7 +9,6 @@ internal sealed class AttendanceIndexer(
     AttendanceBacklog backlog,
     JobScheduler scheduler,
     TimeProvider time,
-    IOptions<TallyingOptions> options,
     ILogger<AttendanceIndexer> logger
 ) : ClusterJob(Interval, scheduler, time, logger)
 {
@@ -79,7 +78,7 @@ internal sealed class AttendanceIndexer(
             update = await index.StartUpdateAsync(campaign, cancellationToken);
         }
 
-        var isFinished = await index.IndexNextBatchAsync(update, options.Value.LateAfter, cancellationToken);
+        var isFinished = await index.IndexNextBatchAsync(update, cancellationToken);
         if (!isFinished)
         {
             _updates.Add(campaign, update);

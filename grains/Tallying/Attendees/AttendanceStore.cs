@@ -6,13 +6,11 @@ namespace Actors.Tallying;
 /// </summary>
 public sealed class AttendanceStore(Tables tables)
 {
-    /// <summary>A value for the status filter that matches every attendee who has checked in at least once.</summary>
-    public const string EverCheckedInFilter = "came";
-
-    private const string ListItemColumns =
-        "p.certificate AS uuid, p.name, p.email, p.reference, p.status, p.first_entry, p.gate";
     private const long TicksPerQuarterHour = 15 * TimeSpan.TicksPerMinute;
+    private const int QuarterHoursPerDay = 96;
     private const int MetadataSampleSize = 1_000;
+
+    private string WantedIdsSql => tables.JsonRowsSql("@ids", "wanted uuid");
 
     /// <summary>
     /// Returns the attendees who hold the given certificates. A replaced certificate finds the holder of its
@@ -25,38 +23,42 @@ public sealed class AttendanceStore(Tables tables)
         CancellationToken cancellationToken
     )
     {
-        var items = tables.JsonRowsSql("@ids", "wanted uuid");
         var found = await tables.ListAsync(
             $"""
-            SELECT certificate, campaign, version, revoked, validity_start, validity_end, data, metadata, qr_text
-            FROM tally_certificate
+            SELECT {CertificateRow.Columns} FROM tally_certificate
             WHERE certificate IN (
-              SELECT coalesce(c.certificate, wanted) FROM {items}
+              SELECT coalesce(c.certificate, wanted) FROM {WantedIdsSql}
               LEFT JOIN tally_replacement r ON r.certificate = wanted
               LEFT JOIN tally_certificate c ON c.certificate = r.replacement)
             """,
-            Ids(certificates),
+            ToIdsParameter(certificates),
             (CertificateRow row) => row.ToCertificate(),
             cancellationToken
         );
         found = found.RemoveAll(certificate => certificate.Campaign != campaign);
+        var rows = await ReadRowsAsync(found.Select(certificate => certificate.Id), cancellationToken);
+        return [.. found.Select(certificate => new Attendee(certificate, [.. rows[certificate.Id]]))];
+    }
+
+    /// <summary>Returns the log rows of certificates and of all that they replaced, in log order.</summary>
+    internal async Task<ILookup<Guid, TallyRow>> ReadRowsAsync(
+        IEnumerable<Guid> certificates,
+        CancellationToken cancellationToken
+    )
+    {
         var rows = await tables.ListAsync(
             $"""
             SELECT {TallyLog.Columns}, id, holder FROM (
-              SELECT wanted AS holder, wanted AS held FROM {items}
+              SELECT wanted AS holder, wanted AS held FROM {WantedIdsSql}
               UNION ALL SELECT replacement, certificate FROM tally_replacement
-              WHERE replacement IN (SELECT wanted FROM {items})) AS codes
+              WHERE replacement IN (SELECT wanted FROM {WantedIdsSql})) AS codes
             CROSS JOIN tally_event WHERE certificate = held
             """,
-            Ids(found.Select(certificate => certificate.Id)),
+            ToIdsParameter(certificates),
             (AttendeeEventRow row) => (row.Holder, Row: row.ToTallyRow()),
             cancellationToken
         );
-        var byHolder = rows.OrderBy(row => row.Row.Position).ToLookup(row => row.Holder, row => row.Row);
-        return [.. found.Select(certificate => new Attendee(certificate, [.. byHolder[certificate.Id]]))];
-
-        static object Ids(IEnumerable<Guid> ids) =>
-            new { ids = ColumnTypes.ToJson(ids.Select(wanted => new { wanted })) };
+        return rows.OrderBy(row => row.Row.Position).ToLookup(row => row.Holder, row => row.Row);
     }
 
     /// <summary>
@@ -75,82 +77,98 @@ public sealed class AttendanceStore(Tables tables)
         );
 
     /// <summary>Returns a page of a campaign's attendees.</summary>
-    /// <param name="status">The status to filter by, <see cref="EverCheckedInFilter"/>, or null for all.</param>
     /// <param name="certificate">The certificate to filter by, or null for all.</param>
     public Task<ListPage<AttendeeLine>> ListAsync(
         string campaign,
         ListQuery query,
-        string? status,
+        AttendeeFilter filter,
         Guid? certificate,
         CancellationToken cancellationToken
     )
     {
-        // Use coalesce instead of IS NOT NULL, so that the query planner still picks the index tally_person_name. That
-        // index contains all the filtered columns.
-        var statusFilter = status switch
+        var sql = new AttendeeFilterSql(tables, campaign, filter);
+        var where = sql.Where;
+        if (certificate is { } id)
         {
-            null => "",
-            EverCheckedInFilter => "AND coalesce(first_entry, 0) <> 0",
-            _ => "AND status = @status",
-        };
-        var certificateFilter = certificate is null
-            ? ""
-            : "AND certificate = "
-                + "coalesce((SELECT replacement FROM tally_replacement r WHERE r.certificate = @id), @id)";
-        var list = new ListSql(ListItemColumns, "tally_person p", "name_key, certificate")
+            sql.Parameters["id"] = id;
+            where +=
+                " AND a.certificate = coalesce((SELECT replacement FROM tally_replacement WHERE certificate = @id), @id)";
+        }
+
+        var columns = $"""
+            a.certificate AS uuid, a.name, a.email, a.reference, {sql.Status} AS status,
+            {sql.FirstEntry} AS first_entry, {sql.Gate} AS gate, a.ticket_type AS type, a.blocked
+            """;
+        var list = new ListSql(columns, "tally_attendee a", "a.name_key, a.certificate")
         {
-            Where = $"campaign = @campaign {statusFilter} {certificateFilter}",
-            NameSearchSql = "search_key",
+            Where = where,
+            NameSearchSql = "a.search_key",
             Sorts =
             {
-                ["name"] = "name_key",
-                ["status"] = "status",
-                ["firstEntry"] = "first_entry",
+                ["name"] = "a.name_key",
+                ["status"] = sql.Status,
+                ["firstEntry"] = sql.FirstEntry,
+                ["type"] = "a.ticket_type",
             },
         };
-        return tables.PageAsync<AttendeeLine>(
-            list,
-            query,
-            new
-            {
-                campaign,
-                status,
-                id = certificate ?? Guid.Empty,
-            },
-            cancellationToken
-        );
+        return tables.PageAsync<AttendeeLine>(list, query, sql.Parameters, cancellationToken);
     }
 
-    /// <summary>Returns the attendees who have checked in, with their data and metadata.</summary>
+    /// <summary>Returns the attendees who match a filter, with their data and metadata.</summary>
     /// <returns>A snapshot that the caller must dispose.</returns>
-    public Task<CheckedInSnapshot> GetCheckedInAsync(string campaign, CancellationToken cancellationToken) =>
-        CheckedInSnapshot.CreateAsync(tables, campaign, CheckedInSnapshot.CreateTemporaryFile, cancellationToken);
+    public Task<AttendeeSnapshot> TakeSnapshotAsync(
+        string campaign,
+        AttendeeFilter filter,
+        CancellationToken cancellationToken
+    ) =>
+        AttendeeSnapshot.CreateAsync(tables, campaign, filter, AttendeeSnapshot.CreateTemporaryFile, cancellationToken);
 
-    public async Task<Attendance> GetAttendanceAsync(string campaign, CancellationToken cancellationToken)
+    /// <summary>
+    /// Returns the totals and the arrivals. Use <see cref="GetBreakdownAsync"/> to add the breakdown.
+    /// </summary>
+    public async Task<Attendance> GetAttendanceAsync(
+        string campaign,
+        AttendeeFilter filter,
+        CancellationToken cancellationToken
+    )
     {
+        // The LIMIT keeps the subquery from being merged into the outer query, which would then evaluate its conditions
+        // several times for each attendee.
+        var sql = new AttendeeFilterSql(tables, campaign, filter);
         var rows = await tables.ListAsync<Totals>(
-            """
-            SELECT count(*) AS people, count(first_entry) AS came, coalesce(max(first_entry), 0) AS last_arrival
-            FROM tally_person WHERE campaign = @campaign AND (status <> 'revoked' OR first_entry IS NOT NULL)
+            $"""
+            SELECT count(*) AS people, count(*) FILTER (WHERE has_entered) AS came,
+              count(*) FILTER (WHERE is_entitled AND NOT has_entered) AS no_shows
+            FROM (
+              SELECT a.revoked, {sql.HasEntered} AS has_entered, {sql.IsEntitled} AS is_entitled
+              FROM tally_attendee a WHERE {sql.CampaignAndType} LIMIT {int.MaxValue}) AS attendees
+            WHERE has_entered OR {(sql.HasZoneOrDay ? "is_entitled" : "NOT revoked")}
             """,
-            new { campaign },
+            sql.Parameters,
             cancellationToken
         );
         var totals = rows.Single();
-        var lastQuarterEnd = (totals.LastArrival / TicksPerQuarterHour + 1) * TicksPerQuarterHour;
-        var firstEntries = await tables.ListAsync<FirstEntryCount>(
+        var newestFirst = await tables.ListAsync<FirstEntryCount>(
             $"""
-            SELECT first_entry / {TicksPerQuarterHour} * {TicksPerQuarterHour} AS start, count(*) AS count
-            FROM tally_person WHERE campaign = @campaign AND first_entry >= @since GROUP BY 1 ORDER BY 1
+            SELECT arrival / {TicksPerQuarterHour} * {TicksPerQuarterHour} AS start, count(*) AS count
+            FROM ({sql.SelectArrivals}) AS arrivals GROUP BY 1 ORDER BY 1 DESC LIMIT {QuarterHoursPerDay}
             """,
-            new { campaign, since = lastQuarterEnd - TimeSpan.TicksPerDay },
+            sql.Parameters,
             cancellationToken
         );
-        return new Attendance(totals.People, totals.Came, firstEntries);
+        var lastDay = newestFirst.Where(quarter => newestFirst[0].Start - quarter.Start < TimeSpan.FromDays(1));
+        return new Attendance(totals.People, totals.Came, [.. lastDay.Reverse()], totals.NoShows, Breakdown: []);
     }
 
+    /// <summary>Returns the attendance by zone, day and ticket type. The filter's status is ignored.</summary>
+    public Task<IReadOnlyList<AttendanceCount>> GetBreakdownAsync(
+        string campaign,
+        AttendeeFilter filter,
+        CancellationToken cancellationToken
+    ) => new AttendanceBreakdown(tables, campaign, filter).ReadAsync(cancellationToken);
+
     /// <summary>Returns a page of a campaign's unresolved conflicts, newest first.</summary>
-    public Task<ListPage<OpenConflict>> ListConflictsAsync(
+    public async Task<ListPage<OpenConflict>> ListConflictsAsync(
         string campaign,
         ListQuery query,
         CancellationToken cancellationToken
@@ -158,21 +176,32 @@ public sealed class AttendanceStore(Tables tables)
     {
         var list = new ListSql(
             """
-            c.event_id, c.certificate AS certificate_id, p.name, later.reader_name, later.time,
-            earlier.reader_name AS first_reader_name, earlier.time AS first_time
+            c.event_id, c.certificate AS certificate_id, a.name, later.reader_name, later.time, c.first_reader_name,
+            c.first_time, c.reason, c.zone
             """,
             """
-            tally_conflict c JOIN tally_person p ON p.certificate = c.certificate
+            tally_open_conflict c JOIN tally_attendee a ON a.certificate = c.certificate
             JOIN tally_event later ON later.event_id = c.event_id
-            JOIN tally_event earlier ON earlier.event_id = c.first_event
             """,
             "later.time DESC, c.event_id"
         )
         {
             Where = "c.campaign = @campaign",
-            NameSearchSql = "p.search_key",
+            NameSearchSql = "a.search_key",
         };
-        return tables.PageAsync<OpenConflict>(list, query, new { campaign }, cancellationToken);
+        var page = await tables.PageAsync<OpenConflict>(list, query, new { campaign }, cancellationToken);
+        var duplicates = page.Items.Where(item => item.Reason == ScanAnswer.Duplicate).Select(item => item.EventId);
+        var earlierEntries = await new EarlierEntryReader(tables).ReadAsync(duplicates, cancellationToken);
+        return page.Select(WithCurrentEarlierEntry);
+
+        OpenConflict WithCurrentEarlierEntry(OpenConflict conflict) =>
+            earlierEntries.GetValueOrDefault(conflict.EventId) is { } earlier
+                ? conflict with
+                {
+                    FirstReaderName = earlier.ReaderName,
+                    FirstTime = earlier.Time,
+                }
+                : conflict;
     }
 
     /// <summary>Returns the distinct metadata keys of the 1,000 most recently changed certificates.</summary>
@@ -187,7 +216,10 @@ public sealed class AttendanceStore(Tables tables)
         return keysPerCertificate.SelectMany(keys => keys).Distinct();
     }
 
-    private sealed record Totals(long People, long Came, long LastArrival);
+    private static object ToIdsParameter(IEnumerable<Guid> ids) =>
+        new { ids = ColumnTypes.ToJson(ids.Select(wanted => new { wanted })) };
+
+    private sealed record Totals(long People, long Came, long NoShows);
 
     private sealed record AttendeeEventRow : TallyEventRow
     {

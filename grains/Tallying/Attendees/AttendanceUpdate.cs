@@ -13,12 +13,13 @@ internal sealed class AttendanceUpdate(string campaign, long endPosition)
     private const int LargeBatchSize = 200;
 
     /// <summary>
-    /// How many certificates and scans a batch should load. Each attendee is loaded with all their scans, so attendees
-    /// with long histories need smaller batches.
+    /// How many certificates and scans a batch should load. A changed certificate is loaded with all its scans, so long
+    /// histories need smaller batches.
     /// </summary>
     private const int TargetRowsPerBatch = 2_000;
 
-    private readonly HashSet<Guid> _indexedCertificates = [];
+    private readonly HashSet<Guid> _rebuiltCertificates = [];
+    private AttendanceCursor? _lastCursor;
     private int _batchCount;
 
     public string Campaign => campaign;
@@ -33,19 +34,35 @@ internal sealed class AttendanceUpdate(string campaign, long endPosition)
         _batchCount < MaxSmallBatches ? Math.Min(SmallBatchSize, ChangeBatchSize) : ChangeBatchSize;
 
     /// <summary>
-    /// Returns whether this update has already written the certificate's row in the attendee list. If so, the row
-    /// includes all of the certificate's scans up to <see cref="EndPosition"/>.
+    /// Returns whether this update has indexed the certificate from its whole history. If so, the tables already
+    /// include all of its scans up to <see cref="EndPosition"/>.
     /// </summary>
-    public bool HasIndexed(Guid certificate) => _indexedCertificates.Contains(certificate);
+    public bool HasRebuilt(Guid certificate) => _rebuiltCertificates.Contains(certificate);
+
+    /// <summary>Records the cursor from which the next batch starts.</summary>
+    public void StartBatch(AttendanceCursor from)
+    {
+        if (from != _lastCursor)
+        {
+            // Another update has written a batch. It may have applied an old scan again, and then the scans that follow
+            // it must not be skipped.
+            _rebuiltCertificates.Clear();
+        }
+    }
 
     /// <summary>Records a batch that has been written.</summary>
-    public void RecordIndexedBatch(IEnumerable<Guid> certificates, List<Attendee> attendees)
+    public void RecordIndexedBatch(AttendanceCursor to, List<AttendeeChange> changes)
     {
-        _indexedCertificates.UnionWith(certificates);
+        _lastCursor = to;
         _batchCount++;
-        if (attendees.Count > 0)
+        foreach (var attendee in changes.Where(change => change.IsRebuild).Select(change => change.Attendee))
         {
-            var rowsPerAttendee = 1 + attendees.Average(attendee => attendee.Rows.Count);
+            _rebuiltCertificates.UnionWith(attendee.Rows.Select(row => row.Certificate));
+        }
+
+        if (changes.Count > 0)
+        {
+            var rowsPerAttendee = 1 + changes.Average(change => change.Attendee.Rows.Count);
             ChangeBatchSize = Math.Clamp((int)(TargetRowsPerBatch / rowsPerAttendee), 1, LargeBatchSize);
         }
     }

@@ -5,17 +5,35 @@ namespace Actors.Tallying;
 /// The grain stores the pending operation (its intent) before it starts. After a failure, a reminder runs all steps
 /// again, which is safe because they are idempotent. This is not part of <see cref="CertificateGrain"/>, because
 /// loading the intent there would slow down that grain's activation, and with it scans.
+/// <para>
+/// The grain moves only its own certificate's passages, and only to the direct replacement. If that has been replaced
+/// too, its grain moves them on. A passage therefore has one owner and cannot be copied twice.
+/// </para>
 /// </remarks>
 internal sealed class AttendeeGrain(
     [PersistentState("attendee-intent")] IPersistentState<AttendeeIntent> intent,
     AttendanceStore attendance,
     CertificateStore certificates,
+    PassageStore passages,
     CertificateSecrets secrets,
     TimeProvider time
 ) : Grain, IAttendeeGrain, IRemindable, IMayBeEmpty
 {
+    /// <summary>
+    /// The most events that one call stores. A longer history is moved by further calls to this grain.
+    /// </summary>
+    internal const int MaxEventsPerCall = 100;
+
     private const string ResumeReminder = "resume";
     private static readonly TimeSpan s_retryInterval = TimeSpan.FromMinutes(1);
+
+    /// <summary>The planned events that have not been sent yet.</summary>
+    private readonly Queue<PassageMoves.Step> _steps = new();
+
+    /// <summary>
+    /// The IDs of the events sent for the current intent. One that was rejected must not be planned forever.
+    /// </summary>
+    private readonly HashSet<Guid> _sentIds = [];
 
     private Guid Id => Guid.ParseExact(this.GetId(), "N");
 
@@ -30,19 +48,42 @@ internal sealed class AttendeeGrain(
         }
 
         await StoreIntentAsync(new AttendeeIntent(campaign, IsReplacement: true));
-        await CompleteIntentAsync();
+        await ContinueIntentAsync();
         return await GetReplacementIdAsync(campaign);
     }
 
     public async Task UndoAsync(Guid undoId, Scan scan)
     {
-        var isReplacementPending = intent.RecordExists && intent.State.IsReplacement;
-        await StoreIntentAsync(new AttendeeIntent(scan.Campaign, isReplacementPending));
-        await RecordUndoAsync(Id, undoId, scan);
-        await CompleteIntentAsync();
+        // The scan may have been copied since the caller read it. The copy must then be undone too.
+        if (!intent.RecordExists && await HasReplacementAsync(scan.Campaign))
+        {
+            await StoreIntentAsync(new AttendeeIntent(scan.Campaign, IsReplacement: false));
+        }
+
+        // Readers are not notified here, because their silos poll the scan log.
+        await GrainFactory.GetCertificateGrain(Id).ScanAsync(PassageMoves.CreateUndo(undoId, scan, GetNow()));
+        if (intent.RecordExists)
+        {
+            await ContinueIntentAsync();
+        }
     }
 
-    public Task ReceiveReminder(string reminderName, TickStatus status) => CompleteIntentAsync();
+    public async Task MovePassagesAsync(string campaign)
+    {
+        if (!intent.RecordExists)
+        {
+            if (!await HasReplacementAsync(campaign) || !await HasStepsAsync(campaign))
+            {
+                return;
+            }
+
+            await StoreIntentAsync(new AttendeeIntent(campaign, IsReplacement: false));
+        }
+
+        await ContinueIntentAsync();
+    }
+
+    public Task ReceiveReminder(string reminderName, TickStatus status) => ContinueIntentAsync();
 
     private async Task StoreIntentAsync(AttendeeIntent next)
     {
@@ -52,18 +93,27 @@ internal sealed class AttendeeGrain(
         await this.StoreAsync(intent, next);
     }
 
-    private async Task CompleteIntentAsync()
+    private async Task ContinueIntentAsync()
     {
         if (intent.RecordExists)
         {
             var (campaign, isReplacement) = intent.State;
-            if (isReplacement)
+            if (isReplacement && !await HasReplacementAsync(campaign))
             {
                 await RevokeAndReissueAsync(campaign);
             }
 
-            await MoveCheckInAsync(campaign);
+            if (!await TryFinishMovingAsync(campaign))
+            {
+                // Continue in a new call, so that the current caller does not time out.
+                await this.AsReference<IAttendeeGrain>().MovePassagesAsync(campaign);
+                return;
+            }
+
+            // If the replacement has been replaced too, its grain must pass on what has changed.
+            await GrainFactory.GetAttendeeGrain(await GetReplacementIdAsync(campaign)).MovePassagesAsync(campaign);
             await this.WriteOrDeactivateAsync(intent.ClearStateAsync);
+            _sentIds.Clear();
         }
 
         if (await this.GetReminder(ResumeReminder) is { } reminder)
@@ -77,21 +127,63 @@ internal sealed class AttendeeGrain(
         var lost = await GrainFactory.GetCertificateGrain(Id).RevokeAsync(campaign)
             ?? throw new InvalidOperationException("The certificate to replace does not exist.");
         var replacementId = await GetReplacementIdAsync(campaign);
-        var replacement = GrainFactory.GetCertificateGrain(replacementId);
-        if (await replacement.GetAsync() is not null)
-        {
-            return;
-        }
-
         await attendance.SaveReplacementAsync(Id, replacementId, CancellationToken.None);
-        var saved = await replacement.SaveAsync(
-            new SaveCertificate(campaign, lost.Data, lost.Metadata, lost.ValidityStart, lost.ValidityEnd)
+        var command = new SaveCertificate(
+            campaign,
+            lost.Data,
+            lost.Metadata,
+            lost.ValidityStart,
+            lost.ValidityEnd,
+            Ticket: new TicketChange(lost.Type, lost.Blocked, lost.Note)
         );
+        var saved = await GrainFactory.GetCertificateGrain(replacementId).SaveAsync(command);
         if (saved.Status != SaveCertificateStatus.Saved)
         {
             throw new InvalidOperationException($"The replacement certificate was rejected: {saved.Status}.");
         }
     }
+
+    /// <summary>Sends the next events of the move, and returns whether the move is complete.</summary>
+    private async Task<bool> TryFinishMovingAsync(string campaign)
+    {
+        for (var sent = 0; sent < MaxEventsPerCall; sent++)
+        {
+            if (!await HasStepsAsync(campaign))
+            {
+                return true;
+            }
+
+            var (certificate, scan) = _steps.Peek();
+            await GrainFactory.GetCertificateGrain(certificate).ScanAsync(scan);
+            _sentIds.Add(scan.EventId);
+            _steps.Dequeue();
+        }
+
+        return false;
+    }
+
+    /// <summary>
+    /// Returns whether there are events to send. If none are planned, it reads both histories to plan more.
+    /// </summary>
+    private async Task<bool> HasStepsAsync(string campaign)
+    {
+        if (_steps.Count == 0)
+        {
+            var replacement = await GetReplacementIdAsync(campaign);
+            var replacedRows = await passages.ReadHistoryAsync(Id, CancellationToken.None);
+            var replacementRows = await passages.ReadHistoryAsync(replacement, CancellationToken.None);
+            var plan = PassageMoves.Plan(replacedRows, replacement, replacementRows, GetNow());
+            foreach (var step in plan.Where(planned => !_sentIds.Contains(planned.Scan.EventId)))
+            {
+                _steps.Enqueue(step);
+            }
+        }
+
+        return _steps.Count > 0;
+    }
+
+    private async Task<bool> HasReplacementAsync(string campaign) =>
+        (await certificates.FindAsync(await GetReplacementIdAsync(campaign))).Content is not null;
 
     private async Task<Guid> GetReplacementIdAsync(string campaign)
     {
@@ -100,58 +192,5 @@ internal sealed class AttendeeGrain(
         return secret.GetReplacementId(Id);
     }
 
-    /// <summary>
-    /// If the attendee is checked in with a replaced certificate, moves the check-in to their current certificate. The
-    /// attendee can then check out with the new QR code, but cannot use it to admit a second person.
-    /// </summary>
-    private async Task MoveCheckInAsync(string campaign)
-    {
-        // One undo may not be enough. If the undone scan had displaced another scan, that scan becomes the check-in
-        // again and must be undone too.
-        for (var step = 0; step <= VisitState.MaxDisplacements; step++)
-        {
-            var people = await attendance.FindAsync(campaign, [Id], CancellationToken.None);
-            if (people is not [{ Certificate.Revoked: false, OpenEntryOnReplacedCertificate: { } open } person])
-            {
-                return;
-            }
-
-            var current = person.Certificate.Id;
-            var entry = open.Scan;
-            if ((await certificates.FindAsync(current)).Visit is { First: null, Closed: [] })
-            {
-                // The event ID is deterministic, so retries and concurrent callers create a single event.
-                var id = HashedUuid.Create(Encoding.UTF8.GetBytes($"moved:{entry.EventId}:{current}"));
-                var moved = entry with { EventId = id, RelatedEventId = entry.EventId, ReceivedAt = time.GetUtcNow() };
-                if ((await GrainFactory.GetCertificateGrain(current).ScanAsync(moved)).Decision.First is null)
-                {
-                    return;
-                }
-            }
-
-            await RecordUndoAsync(open.Certificate, Guid.NewGuid(), entry);
-        }
-    }
-
-    /// <summary>
-    /// Undoes a scan. The undo gets the scan's time and gate, so that it decrements the same counters that the scan
-    /// incremented. Readers are not notified here, because their silos poll the scan log.
-    /// </summary>
-    private Task<ScanResponse> RecordUndoAsync(Guid certificate, Guid undoId, Scan scan) =>
-        GrainFactory
-            .GetCertificateGrain(certificate)
-            .ScanAsync(
-                new Scan(
-                    undoId,
-                    Guid.Empty,
-                    "",
-                    scan.Campaign,
-                    scan.Time,
-                    TallyEventType.Undo,
-                    scan.EventId,
-                    scan.Time,
-                    ReceivedAt: time.GetUtcNow(),
-                    Gate: scan.Gate
-                )
-            );
+    private DateTimeOffset GetNow() => TimeCorrection.TruncateToMicroseconds(time.GetUtcNow());
 }

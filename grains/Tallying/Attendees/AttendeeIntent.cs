@@ -5,8 +5,8 @@ namespace Actors.Tallying;
 /// resume it after a crash.
 /// </summary>
 /// <param name="IsReplacement">
-/// True if the certificate must be revoked and replaced. False if the attendee's check-in only has to be moved to their
-/// current certificate.
+/// True if the certificate must be revoked and replaced. False if only its passages have to be moved to its
+/// replacement.
 /// </param>
 [GenerateSerializer, Alias("actors.tallying.attendee-intent")]
 internal sealed record AttendeeIntent(string Campaign, bool IsReplacement);

@@ -1,10 +1,15 @@
 namespace Actors.Tallying;
 
-/// <summary>An item in the list of a campaign's attendees.</summary>
+/// <summary>
+/// An item in the list of a campaign's attendees. If the list is filtered by zone or day, the status, the first entry
+/// and the gate refer to that zone and day.
+/// </summary>
 /// <param name="Uuid">The UUID of the attendee's certificate.</param>
 /// <param name="Status"><c>expected</c> (never checked in), <c>inside</c>, <c>left</c> or <c>revoked</c>.</param>
 /// <param name="FirstEntry">The time of the first check-in, or null if the attendee has not checked in.</param>
 /// <param name="Gate">The gate of the first check-in, or null.</param>
+/// <param name="Type">The ID of the ticket type, or null.</param>
+/// <param name="Blocked">Whether staff have blocked the certificate.</param>
 public sealed record AttendeeLine(
     Guid Uuid,
     string Name,
@@ -12,5 +17,7 @@ public sealed record AttendeeLine(
     string? Reference,
     string Status,
     DateTimeOffset? FirstEntry,
-    string? Gate
+    string? Gate,
+    string? Type,
+    bool Blocked
 );

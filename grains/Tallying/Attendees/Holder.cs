@@ -7,6 +7,7 @@ namespace Actors.Tallying;
 /// <param name="Change">
 /// A number that increases whenever the certificate changes. It is the cursor for listing changed certificates.
 /// </param>
+/// <param name="Type">The ID of the ticket type, or null.</param>
 public sealed record Holder(
     Guid Id,
     ImmutableArray<TextPair> Data,
@@ -16,7 +17,8 @@ public sealed record Holder(
     bool Revoked,
     string Code,
     string QrText,
-    long Change
+    long Change,
+    string? Type = null
 )
 {
     public const string CategoryField = "category";

@@ -21,6 +21,8 @@ internal record HolderRow
 
     public required long Change { get; init; }
 
+    public required string? TicketType { get; init; }
+
     public Holder ToHolder() =>
         new(
             Certificate,
@@ -31,6 +33,7 @@ internal record HolderRow
             Revoked,
             ShortCode.Format(Code),
             QrText,
-            Change
+            Change,
+            TicketType
         );
 }

@@ -7,7 +7,8 @@ public sealed class HolderStore(Tables tables)
     /// The SQL column list of a <see cref="HolderRow"/>. The query must alias <c>tally_certificate</c> as <c>c</c>.
     /// </summary>
     public const string Columns =
-        "c.certificate, c.data, c.metadata, c.validity_start, c.validity_end, c.revoked, c.code, c.qr_text, c.change";
+        "c.certificate, c.data, c.metadata, c.validity_start, c.validity_end, c.revoked, c.code, c.qr_text, c.change, "
+        + "c.ticket_type";
 
     private const int RowsPerRead = 2_000;
 

@@ -1,10 +1,14 @@
 namespace Actors.Tallying;
 
-/// <summary>An unresolved conflict between two scans that admitted the same certificate.</summary>
-/// <param name="EventId">The ID of the later scan. Use it to resolve the conflict.</param>
+/// <summary>
+/// An entry that was admitted although it should have been refused, and that staff have not resolved.
+/// </summary>
+/// <param name="EventId">The ID of the entry. Use it to resolve the conflict.</param>
+/// <param name="CertificateId">The attendee's current certificate.</param>
 /// <param name="Name">The attendee's name.</param>
-/// <param name="ReaderName">The reader that made the later scan.</param>
-/// <param name="Time">When the later scan was made.</param>
+/// <param name="FirstReaderName">For a duplicate, the reader of the earlier entry. Otherwise the entry's own.</param>
+/// <param name="FirstTime">For a duplicate, the time of the earlier entry. Otherwise the entry's own.</param>
+/// <param name="Reason">The refusal that the entry should have received.</param>
 public sealed record OpenConflict(
     Guid EventId,
     Guid CertificateId,
@@ -12,5 +16,7 @@ public sealed record OpenConflict(
     string ReaderName,
     DateTimeOffset Time,
     string FirstReaderName,
-    DateTimeOffset FirstTime
+    DateTimeOffset FirstTime,
+    ScanAnswer Reason,
+    string Zone
 );

@@ -3,7 +3,10 @@ namespace Actors.Tallying;
 /// <inheritdoc cref="ICampaignGrain"/>
 internal sealed partial class CampaignGrain(
     [PersistentState("campaign")] IPersistentState<CampaignState> state,
-    [PersistentState("campaign-counts")] IPersistentState<CampaignCounts> counts,
+    [PersistentState("campaign-zone-counts")] IPersistentState<CampaignCounts> counts,
+    [PersistentState("campaign-counts")] IPersistentState<CampaignCounts> legacyCounts,
+    EntryRulesCache rules,
+    ConflictStore conflicts,
     ITallyLog tallyLog,
     CertificateStore certificates,
     CampaignStore campaigns,
@@ -11,10 +14,8 @@ internal sealed partial class CampaignGrain(
     IOptions<TallyingOptions> options,
     TallyingInstruments instruments,
     ILogger<CampaignGrain> logger
-) : Grain, ICampaignGrain, ICampaignAdminGrain, IMayBeEmpty
+) : Grain, ICampaignGrain, ICampaignAdminGrain, ICampaignCapacityGrain, IMayBeEmpty
 {
-    private const int MaxConflictsPerCertificate = 1_000;
-
     /// <summary>
     /// The state as last saved. Interleaved calls read this copy, so they never see a change that is still being
     /// written.
@@ -34,7 +35,10 @@ internal sealed partial class CampaignGrain(
     public override async Task OnActivateAsync(CancellationToken cancellationToken)
     {
         ApplyState(state.RecordExists ? state.State : null);
-        _scanCounter = new CampaignScanCounter(counts.RecordExists ? counts.State : null);
+
+        // The counts have their own state name, because a silo of version 0.1.0 would drop the zones from a shared one.
+        var snapshot = counts.RecordExists ? counts : legacyCounts;
+        _scanCounter = new CampaignScanCounter(snapshot.RecordExists ? snapshot.State : null);
         try
         {
             // The campaign's row in the campaign list may be stale: its last write may have failed, or an older silo
@@ -109,23 +113,11 @@ internal sealed partial class CampaignGrain(
             : await tallyLog.ReadSinceAsync(Slug, after, limit, time.GetUtcNow() - options.Value.RecentWindow);
 
     public async Task<ConflictPage?> ReadConflictsAsync(long after, int limit) =>
-        _savedState is null ? null : await tallyLog.ReadConflictsAsync(Slug, after, limit, options.Value.LateAfter);
+        _savedState is null ? null : await conflicts.ReadAsync(Slug, after, limit, CancellationToken.None);
 
     public async Task<ConflictInfo?> ResolveConflictAsync(Guid eventId)
     {
-        if (await tallyLog.FindAsync(eventId) is not { } row)
-        {
-            return null;
-        }
-
-        var page = await tallyLog.ReadConflictsAsync(
-            Slug,
-            after: 0,
-            MaxConflictsPerCertificate,
-            options.Value.LateAfter,
-            row.Certificate
-        );
-        var conflict = page.Conflicts.FirstOrDefault(found => found.Later.EventId == eventId);
+        var conflict = await conflicts.FindAsync(Slug, eventId, CancellationToken.None);
         if (conflict is not { ResolvedAt: null })
         {
             return conflict;
@@ -133,21 +125,10 @@ internal sealed partial class CampaignGrain(
 
         // There is no need to notify the readers. Their silos poll the scan log and will find the resolution there.
         var now = TimeCorrection.TruncateToMicroseconds(time.GetUtcNow());
+        var resolution = Scan.CreateForStaff(Guid.NewGuid(), Slug, TallyEventType.Resolve, now);
         await GrainFactory
-            .GetCertificateGrain(row.Certificate)
-            .ScanAsync(
-                new Scan(
-                    Guid.NewGuid(),
-                    Guid.Empty,
-                    "",
-                    Slug,
-                    now,
-                    TallyEventType.Resolve,
-                    eventId,
-                    ReaderTime: now,
-                    ReceivedAt: now
-                )
-            );
+            .GetCertificateGrain(conflict.CertificateId)
+            .ScanAsync(resolution with { RelatedEventId = eventId });
         return conflict with { ResolvedAt = now };
     }
 
@@ -164,8 +145,9 @@ internal sealed partial class CampaignGrain(
             return null;
         }
 
+        var current = (await rules.GetAsync(Slug)).GetCurrent();
         await UpdateCountsAsync();
-        return _scanCounter.GetStatistics(_savedState.Capacity, time.GetUtcNow());
+        return _scanCounter.GetStatistics(current, _savedState.Capacity, time.GetUtcNow());
     }
 
     public async Task<CampaignCounters?> GetCountersAsync()
@@ -175,8 +157,9 @@ internal sealed partial class CampaignGrain(
             return null;
         }
 
+        var current = (await rules.GetAsync(Slug)).GetCurrent();
         await UpdateCountsAsync();
-        var counters = _scanCounter.GetCounters(_savedState.Capacity, time.GetUtcNow());
+        var counters = _scanCounter.GetCounters(current, _savedState.Capacity, time.GetUtcNow());
         if (counters.IsFull && !_wasFull)
         {
             instruments.CapacityReached.Add(1);
@@ -185,6 +168,12 @@ internal sealed partial class CampaignGrain(
 
         _wasFull = counters.IsFull;
         return counters;
+    }
+
+    public async Task<long> ReservePlaceAsync(string zone, int capacity, Guid eventId)
+    {
+        await UpdateCountsAsync();
+        return _scanCounter.ReservePlace(zone, capacity, eventId, time.GetUtcNow());
     }
 
     /// <summary>Adds new scans from the scan log to the counts. Concurrent callers share one update.</summary>

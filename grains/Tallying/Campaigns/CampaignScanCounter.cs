@@ -11,42 +11,64 @@ internal sealed class CampaignScanCounter
     private const int MaxQuarterHours = 672;
     private const int MaxGates = 256;
 
+    private static readonly TimeSpan s_quarterHour = TimeSpan.FromMinutes(15);
+
     private readonly Dictionary<ScanOutcome, long> _outcomes = [];
     private readonly Dictionary<Guid, ReaderCount> _readers = [];
     private readonly SortedDictionary<DateTimeOffset, HourCount> _hours = [];
     private readonly SortedDictionary<DateTimeOffset, QuarterCount> _quarters = [];
     private readonly SortedDictionary<string, GateCount> _gates = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<DateTimeOffset, long> _insideChanges = [];
+    private readonly ZoneCounter _zones;
+    private readonly PlaceReservations _reservations = new();
     private long _entryScanCount;
     private long _reorderCount;
-    private long _entries;
-    private long _exits;
+
+    /// <summary>Whether the counts come from version 0.1.0, and may include newer rows that it counted by its own rules.</summary>
+    private bool _needsCorrection;
 
     public CampaignScanCounter(CampaignCounts? stored)
     {
-        if (stored is not null)
+        if (stored is null)
         {
-            Cursor = stored.Cursor;
-            _entryScanCount = stored.Seen;
-            _reorderCount = stored.Reordered;
-            _entries = stored.Entries;
-            _exits = stored.Exits;
-            stored.Outcomes.ForEach(count => _outcomes[count.Outcome] = count.Count);
-            stored.Readers.ForEach(count => _readers[count.ReaderId] = count);
-            stored.Hours.ForEach(count => _hours[count.Start] = count);
-            stored.Quarters.ForEach(count => _quarters[count.Start] = count);
-            stored.Gates.ForEach(count => _gates[count.Gate] = count);
+            _zones = new ZoneCounter([]);
+            return;
         }
+
+        Cursor = stored.Cursor;
+        _entryScanCount = stored.Seen;
+        _reorderCount = stored.Reordered;
+        _needsCorrection = stored.Zones is null;
+        ImmutableArray<InsideCount> legacyInside = [new InsideCount(Until: null, stored.Entries - stored.Exits)];
+        _zones = new ZoneCounter(
+            stored.Zones ?? [new ZoneCount(Zone.MainId, stored.Entries, stored.Exits, Capacity: null, legacyInside)]
+        );
+        _insideChanges = new(
+            stored.InsideChanges
+                ?? stored.Quarters.ToDictionary(count => count.Start, count => count.Entries - count.Exits)
+        );
+        stored.Outcomes.ForEach(count => _outcomes[count.Outcome] = count.Count);
+        stored.Readers.ForEach(count => _readers[count.ReaderId] = count);
+        stored.Hours.ForEach(count => _hours[count.Start] = count);
+        stored.Quarters.ForEach(count => _quarters[count.Start] = count);
+        stored.Gates.ForEach(count => _gates[count.Gate] = count);
     }
 
     public long Cursor { get; private set; }
 
     public async Task CatchUpAsync(ITallyLog tallyLog, string campaign)
     {
+        if (_needsCorrection)
+        {
+            await CorrectLegacyCountsAsync(tallyLog, campaign);
+            _needsCorrection = false;
+        }
+
         EventPage page;
         do
         {
             page = await tallyLog.ReadAsync(campaign, Cursor, PageSize, CancellationToken.None);
-            foreach (var tallyEvent in page.Events.Where(tallyEvent => tallyEvent.Type != TallyEventType.Resolve))
+            foreach (var tallyEvent in page.Events)
             {
                 CountEvent(tallyEvent);
             }
@@ -55,45 +77,24 @@ internal sealed class CampaignScanCounter
         } while (page.More);
     }
 
-    private void CountEvent(TallyEvent tallyEvent)
+    /// <inheritdoc cref="ICampaignCapacityGrain.ReservePlaceAsync"/>
+    public long ReservePlace(string zone, int capacity, Guid eventId, DateTimeOffset now) =>
+        _reservations.Reserve(zone, capacity, _zones.Get(zone).GetInsideAt(now), eventId, now);
+
+    /// <param name="capacity">The campaign's capacity, which applies if the main zone has none.</param>
+    public CampaignCounters GetCounters(EntryRules rules, int? capacity, DateTimeOffset now)
     {
-        if (tallyEvent.Type == TallyEventType.Reorder)
-        {
-            _reorderCount++;
-            return;
-        }
+        var zones = _zones.GetCurrent(rules, capacity, now);
+        var main = zones[0];
 
-        var (entries, exits) = tallyEvent.Outcome switch
-        {
-            ScanOutcome.First => (1, 0),
-            ScanOutcome.Undone => (-1, 0),
-            ScanOutcome.Left => (0, 1),
-            ScanOutcome.Reinstated => (0, -1),
-            _ => (0, 0),
-        };
-        _entries += entries;
-        _exits += exits;
-        CountGate(tallyEvent.Gate, entries, exits);
-        CountQuarterHour(tallyEvent, entries, exits);
-        if (tallyEvent is { Type: TallyEventType.Seen, RelatedEventId: not null })
-        {
-            // This check-in was only copied from a lost certificate to its replacement. Nothing was scanned.
-            return;
-        }
-
-        CollectionsMarshal.GetValueRefOrAddDefault(_outcomes, tallyEvent.Outcome, out _)++;
-        if (tallyEvent.Type == TallyEventType.Seen)
-        {
-            _entryScanCount++;
-            CountReader(tallyEvent, entries);
-            CountHour(tallyEvent, entries);
-        }
+        // Version 0.1.0 did not count offline duplicates by gate, so undoing them can take a gate below zero.
+        var gates = _gates
+            .Values.Select(gate => gate with { Entries = Math.Max(0, gate.Entries), Exits = Math.Max(0, gate.Exits) })
+            .Where(gate => gate is not { Entries: 0, Exits: 0 });
+        return new CampaignCounters(Cursor, now, main.Entries, main.Exits, main.Capacity, [.. gates], zones);
     }
 
-    public CampaignCounters GetCounters(int? capacity, DateTimeOffset now) =>
-        new(Cursor, now, _entries, _exits, capacity, [.. _gates.Values]);
-
-    public CampaignStatistics GetStatistics(int? capacity, DateTimeOffset now) =>
+    public CampaignStatistics GetStatistics(EntryRules rules, int? capacity, DateTimeOffset now) =>
         new(
             Cursor,
             _entryScanCount,
@@ -101,8 +102,8 @@ internal sealed class CampaignScanCounter
             [.. GetOutcomeCounts().OrderBy(count => count.Outcome)],
             [.. _readers.Values.OrderByDescending(count => count.Seen).ThenBy(count => count.ReaderId)],
             [.. _hours.Values],
-            GetCounters(capacity, now),
-            [.. _quarters.Values]
+            GetCounters(rules, capacity, now),
+            [.. GetQuartersWithOccupancy(now)]
         );
 
     public CampaignCounts ToState() =>
@@ -110,14 +111,145 @@ internal sealed class CampaignScanCounter
             Cursor,
             _entryScanCount,
             _reorderCount,
-            _entries,
-            _exits,
+            _zones.Get(Zone.MainId).Entries,
+            _zones.Get(Zone.MainId).Exits,
             [.. GetOutcomeCounts()],
             [.. _readers.Values],
             [.. _hours.Values],
             [.. _gates.Values],
-            [.. _quarters.Values]
+            [.. _quarters.Values],
+            [.. _zones.All],
+            new(_insideChanges)
         );
+
+    /// <summary>
+    /// Recounts the rows that newer silos wrote while a silo of version 0.1.0 kept the counts. This happens only in a
+    /// rolling upgrade.
+    /// </summary>
+    private async Task CorrectLegacyCountsAsync(ITallyLog tallyLog, string campaign)
+    {
+        if (await tallyLog.FindFirstStatePositionAsync(campaign, Cursor) is not { } first)
+        {
+            return;
+        }
+
+        // Read everything before changing the counts, so that a failed read can be retried.
+        var events = new List<TallyEvent>();
+        var page = new EventPage(first - 1, More: true, []);
+        while (page.More && page.Cursor < Cursor)
+        {
+            page = await tallyLog.ReadAsync(campaign, page.Cursor, PageSize, CancellationToken.None);
+            events.AddRange(page.Events.Where(tallyEvent => tallyEvent.Position <= Cursor));
+        }
+
+        foreach (var tallyEvent in events)
+        {
+            if (LegacyScans.GetCounts(tallyEvent.Outcome) is { } counted)
+            {
+                CountPassage(tallyEvent, CountChanges.Negate(counted));
+            }
+
+            if (tallyEvent.Counts is { } change)
+            {
+                CountPassage(tallyEvent, change);
+            }
+        }
+    }
+
+    private void CountEvent(TallyEvent tallyEvent)
+    {
+        _reservations.Release(tallyEvent.EventId);
+        if (tallyEvent.Counts is { } change)
+        {
+            CountPassage(tallyEvent, change);
+        }
+
+        switch (tallyEvent)
+        {
+            case { Type: TallyEventType.Reorder }:
+                _reorderCount++;
+                break;
+            case { Type: TallyEventType.Resolve or TallyEventType.Revoked }:
+                break;
+            case { Type: TallyEventType.Seen or TallyEventType.Exit, RelatedEventId: not null }:
+                // This passage was only copied from a lost certificate to its replacement. Nothing was scanned.
+                break;
+            default:
+                CountScan(tallyEvent);
+                break;
+        }
+    }
+
+    private void CountPassage(TallyEvent tallyEvent, CountChange change)
+    {
+        _zones.Add(change, tallyEvent.ReceivedAt);
+        CountGate(tallyEvent.Gate, change.Entries, change.Exits);
+        if (change.Zone == Zone.MainId)
+        {
+            var count = GetQuarter(change.PassageTime ?? tallyEvent.Time);
+            SetQuarter(count with { Entries = count.Entries + change.Entries, Exits = count.Exits + change.Exits });
+            CountOccupancy(count.Start, change);
+        }
+    }
+
+    private void CountOccupancy(DateTimeOffset quarter, CountChange change)
+    {
+        // An attendee who was checked out automatically is not inside, so entering again does not end that stay.
+        var stays = change.Inside.Where(stay => !(stay.Until <= quarter));
+        _insideChanges[quarter] = _insideChanges.GetValueOrDefault(quarter) + stays.Sum(stay => stay.Count);
+        foreach (var stay in stays)
+        {
+            if (stay.Until is { } until)
+            {
+                var checkOut = RoundDown(until, s_quarterHour.Ticks);
+                _insideChanges[checkOut] = _insideChanges.GetValueOrDefault(checkOut) - stay.Count;
+            }
+        }
+
+        DropOldest(_insideChanges, 2 * MaxQuarterHours);
+    }
+
+    private void CountScan(TallyEvent tallyEvent)
+    {
+        CollectionsMarshal.GetValueRefOrAddDefault(_outcomes, tallyEvent.Outcome, out _)++;
+        var isEntryScan = tallyEvent.Type == TallyEventType.Seen;
+        if (isEntryScan)
+        {
+            var checkIns = tallyEvent.Outcome == ScanOutcome.First ? 1 : 0;
+            _entryScanCount++;
+            CountReader(tallyEvent, checkIns);
+            CountHour(tallyEvent, checkIns);
+        }
+
+        var isRefused = tallyEvent.Answer is { } answer && answer.IsRefusal() && answer != ScanAnswer.Duplicate;
+        var count = GetQuarter(tallyEvent.Time);
+        SetQuarter(
+            count with
+            {
+                Seen = count.Seen + (isEntryScan ? 1 : 0),
+                Refused = count.Refused + (isRefused ? 1 : 0),
+            }
+        );
+    }
+
+    /// <summary>Adds the occupancy at the end of each interval, calculated backwards from the current occupancy.</summary>
+    private IEnumerable<QuarterCount> GetQuartersWithOccupancy(DateTimeOffset now)
+    {
+        var changes = new Queue<KeyValuePair<DateTimeOffset, long>>(_insideChanges.Where(change => change.Key <= now));
+        var inside = _zones.Get(Zone.MainId).GetInsideAt(now) - changes.Sum(change => change.Value);
+        foreach (var quarter in _quarters.Values)
+        {
+            while (changes.TryPeek(out var change) && change.Key <= quarter.Start)
+            {
+                inside += changes.Dequeue().Value;
+            }
+
+            yield return quarter with
+            {
+                Inside = Math.Max(0, inside),
+            };
+        }
+    }
 
     private IEnumerable<OutcomeCount> GetOutcomeCounts() =>
         _outcomes.Select(count => new OutcomeCount(count.Key, count.Value));
@@ -153,28 +285,15 @@ internal sealed class CampaignScanCounter
         }
     }
 
-    private void CountQuarterHour(TallyEvent tallyEvent, int entries, int exits)
+    private QuarterCount GetQuarter(DateTimeOffset time)
     {
-        var start = RoundDown(tallyEvent.Time, 15 * TimeSpan.TicksPerMinute);
-        var count = _quarters.GetValueOrDefault(start) ?? new QuarterCount(start, 0, 0, 0, 0);
-        var refused =
-            tallyEvent.Type != TallyEventType.Undo
-            && tallyEvent.Outcome
-                is ScanOutcome.Unknown
-                    or ScanOutcome.Foreign
-                    or ScanOutcome.Expired
-                    or ScanOutcome.Early
-                    or ScanOutcome.Revoked
-                    or ScanOutcome.Forged;
-        refused |= DirectionRules.IsWrongDirection(tallyEvent.Type, tallyEvent.Outcome);
-        var seen = tallyEvent is { Type: TallyEventType.Seen, RelatedEventId: null } ? 1 : 0;
-        _quarters[start] = new QuarterCount(
-            start,
-            count.Seen + seen,
-            count.Entries + entries,
-            count.Exits + exits,
-            count.Refused + (refused ? 1 : 0)
-        );
+        var start = RoundDown(time, s_quarterHour.Ticks);
+        return _quarters.GetValueOrDefault(start) ?? new QuarterCount(start, 0, 0, 0, 0);
+    }
+
+    private void SetQuarter(QuarterCount count)
+    {
+        _quarters[count.Start] = count;
         DropOldest(_quarters, MaxQuarterHours);
     }
 
@@ -183,7 +302,7 @@ internal sealed class CampaignScanCounter
 
     private static void DropOldest<TCount>(SortedDictionary<DateTimeOffset, TCount> counts, int max)
     {
-        if (counts.Count > max)
+        while (counts.Count > max)
         {
             counts.Remove(counts.Keys.First());
         }

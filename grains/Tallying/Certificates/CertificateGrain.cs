@@ -2,7 +2,7 @@ using Orleans.Storage;
 
 namespace Actors.Tallying;
 
-/// <summary>Decides the outcome of each scan of one certificate, and appends the scan to the scan log.</summary>
+/// <summary>Owns one certificate: stores its content, decides its scans, and appends them to the scan log.</summary>
 /// <remarks>
 /// The grain decides from cached state and relies on optimistic concurrency. Each log row carries the certificate's
 /// next sequence number. If a duplicate activation has already used that number, the write fails. The grain then
@@ -10,13 +10,13 @@ namespace Actors.Tallying;
 /// </remarks>
 internal sealed partial class CertificateGrain(
     CertificateStore store,
-    ITallyLog tallyLog,
+    ScanServices services,
     CertificateSecrets secrets,
     TimeProvider time,
     ILogger<CertificateGrain> logger
-) : Grain, ICertificateGrain, IMayBeEmpty
+) : Grain, ICertificateGrain, ICertificateAdminGrain, IMayBeEmpty
 {
-    private const int MaxAttempts = 5;
+    private const int MaxPastTerms = 32;
 
     private StoredCertificate _cached = null!;
 
@@ -55,6 +55,7 @@ internal sealed partial class CertificateGrain(
             return new(problem, Certificate: null);
         }
 
+        var next = _cached.Content;
         if (!HasContent(new(command.Data, command.Metadata, command.ValidityStart, command.ValidityEnd)))
         {
             if (command.Expected is { } expected && !HasContent(expected))
@@ -62,14 +63,31 @@ internal sealed partial class CertificateGrain(
                 return new(SaveCertificateStatus.Changed, Certificate: null);
             }
 
-            if (await SignAsync(command) is not { } next)
-            {
-                return new(SaveCertificateStatus.UnknownCampaign, Certificate: null);
-            }
-
-            await StoreAsync(next);
+            next = await SignAsync(command);
         }
 
+        if (next is null)
+        {
+            return new(SaveCertificateStatus.UnknownCampaign, Certificate: null);
+        }
+
+        await StoreIfChangedAsync(command.Ticket is { } change ? Apply(next, change) : next);
+        return new(SaveCertificateStatus.Saved, _cached.Content);
+    }
+
+    public async Task<SaveCertificateOutcome> ChangeAsync(string campaign, TicketChange change)
+    {
+        if (_cached.Content is not { } certificate || certificate.Campaign != campaign)
+        {
+            return new(SaveCertificateStatus.OtherCampaign, Certificate: null);
+        }
+
+        if (certificate.Revoked)
+        {
+            return new(SaveCertificateStatus.Revoked, Certificate: null);
+        }
+
+        await StoreIfChangedAsync(Apply(certificate, change));
         return new(SaveCertificateStatus.Saved, _cached.Content);
     }
 
@@ -80,138 +98,28 @@ internal sealed partial class CertificateGrain(
             return null;
         }
 
-        if (!certificate.Revoked)
+        if (certificate.Revoked)
         {
-            await StoreAsync(certificate with { Revoked = true });
+            // An earlier attempt may have failed before it notified the readers.
+            NotifyReaders(campaign);
+        }
+        else
+        {
+            await StoreIfChangedAsync(certificate with { Revoked = true });
             LogRevoked(new MaskedUuid(Id));
         }
 
-        while (!_cached.Visit.Revoked)
-        {
-            var now = time.GetUtcNow();
-            var scan = new Scan(
-                Guid.NewGuid(),
-                Guid.Empty,
-                "",
-                campaign,
-                now,
-                TallyEventType.Revoked,
-                ReaderTime: now,
-                ReceivedAt: now
-            );
-            var decision = new ScanDecision(ScanOutcome.Revoked, First: null, Displaced: null);
-            var position = await AppendAsync(scan, decision, _cached.Visit with { Revoked = true });
-            if (position is null)
-            {
-                _cached = await store.FindAsync(Id);
-            }
-        }
-
-        GrainFactory.GetReaderDirectoryGrain(campaign).NotifyConfigurationAsync().Ignore();
+        await StopDuplicateActivationsAsync(campaign, isRevocation: true);
         return _cached.Content;
     }
 
-    public async Task<ScanResponse> ScanAsync(Scan scan)
-    {
-        if (
-            scan is { Type: not TallyEventType.Seen, RelatedEventId: { } related }
-            && !await MayUndoOrResolveAsync(scan, related)
-        )
+    private static CertificateInfo Apply(CertificateInfo certificate, TicketChange change) =>
+        certificate with
         {
-            scan = scan with { RelatedEventId = null };
-        }
-
-        for (var attempt = 0; attempt < MaxAttempts; attempt++)
-        {
-            if (VisitRules.ExceedsUndoLimit(_cached.Visit, scan))
-            {
-                // This reader has reached its undo limit for the certificate. Log the undo without the ID of its target
-                // scan. Otherwise, code that reads the log would treat that scan as undone.
-                scan = scan with { RelatedEventId = null };
-            }
-
-            var decision = await DecideAsync(scan);
-            if (await AppendAsync(scan, decision.Result, decision.Next ?? _cached.Visit) is { } position)
-            {
-                LogDecided(new MaskedUuid(Id), scan.EventId, decision.Result.Outcome);
-                return new ScanResponse(decision.Result, position, VisitRules.IsReturn(decision.Result, _cached.Visit));
-            }
-
-            if (await tallyLog.FindAsync(scan.EventId) is { } stored)
-            {
-                // The event ID is already in the log. Return the stored decision only if it is for this certificate.
-                // Otherwise a reused ID could admit a second ticket.
-                var storedDecision =
-                    stored.Certificate == Id
-                        ? stored.Decision
-                        : new ScanDecision(ScanOutcome.Unknown, First: null, Displaced: null);
-                return new ScanResponse(storedDecision, Place: null, VisitRules.IsReturn(storedDecision, stored.Visit));
-            }
-
-            _cached = await store.FindAsync(Id);
-        }
-
-        throw new InconsistentStateException($"Write conflict after {MaxAttempts} attempts.");
-    }
-
-    /// <summary>Decides the outcome of a scan.</summary>
-    /// <remarks>
-    /// The cached certificate is stale if a duplicate activation of this grain created or edited it. The certificate is
-    /// therefore reloaded before it is rejected as unknown, from another campaign, expired or not valid yet.
-    /// </remarks>
-    private async Task<VisitDecision> DecideAsync(Scan scan)
-    {
-        var decision = VisitRules.Decide(_cached.Content, _cached.Visit, scan);
-        if (
-            decision.Result.Outcome
-            is ScanOutcome.Unknown
-                or ScanOutcome.Foreign
-                or ScanOutcome.Early
-                or ScanOutcome.Expired
-        )
-        {
-            _cached = await store.FindAsync(Id);
-            decision = VisitRules.Decide(_cached.Content, _cached.Visit, scan);
-        }
-
-        return decision;
-    }
-
-    private async Task<long?> AppendAsync(Scan scan, ScanDecision decision, VisitState visit)
-    {
-        var number = _cached.LastSequenceNumber + 1;
-        var position = await tallyLog.AppendAsync(new TallyRow(Id, number, scan, decision, visit));
-        if (position is not null)
-        {
-            _cached = _cached with { LastSequenceNumber = number, Visit = visit };
-        }
-
-        return position;
-    }
-
-    /// <summary>
-    /// Returns whether the sender of <paramref name="scan"/> may undo the earlier scan <paramref name="related"/>, or
-    /// resolve its conflict.
-    /// </summary>
-    /// <remarks>
-    /// The earlier scan must be an entry or exit of this certificate. A reader may undo only its own scans, but may
-    /// resolve any conflict in its campaign. Staff (an empty reader ID) may do both for any scan in the campaign.
-    /// </remarks>
-    private async Task<bool> MayUndoOrResolveAsync(Scan scan, Guid related)
-    {
-        var target = await tallyLog.FindAsync(related);
-        if (target is not { Scan.Type: TallyEventType.Seen or TallyEventType.Exit } || target.Certificate != Id)
-        {
-            return false;
-        }
-
-        if (scan.Type == TallyEventType.Resolve || scan.ReaderId == Guid.Empty)
-        {
-            return target.Scan.Campaign == scan.Campaign;
-        }
-
-        return target.Scan.ReaderId == scan.ReaderId;
-    }
+            Type = change.Type is "" ? null : change.Type ?? certificate.Type,
+            Blocked = change.Blocked ?? certificate.Blocked,
+            Note = change.Note is "" ? null : change.Note ?? certificate.Note,
+        };
 
     private SaveCertificateStatus? Validate(SaveCertificate command) =>
         _cached.Content switch
@@ -254,9 +162,51 @@ internal sealed partial class CertificateGrain(
             command.ValidityEnd,
             version,
             Revoked: false,
-            qrText
+            qrText,
+            Type: _cached.Content?.Type,
+            Blocked: _cached.Content?.Blocked ?? false,
+            Note: _cached.Content?.Note
         );
     }
+
+    /// <summary>Stores a new revision, and keeps the previous terms for scans that were made before the change.</summary>
+    private async Task StoreIfChangedAsync(CertificateInfo next)
+    {
+        if (_cached.Content is not { } previous)
+        {
+            await StoreAsync(next with { Revision = 1 });
+            return;
+        }
+
+        if (next == previous)
+        {
+            return;
+        }
+
+        var pastTerms = previous.PastTerms;
+        var haveTermsChanged = next.GetCurrentTerms() != previous.GetCurrentTerms();
+        if (haveTermsChanged)
+        {
+            var replaced = new PastTicketTerms(previous.GetCurrentTerms(), GetNow());
+            pastTerms = [.. (pastTerms ?? []).TakeLast(MaxPastTerms - 1), replaced];
+        }
+
+        await StoreAsync(next with { Revision = previous.Revision + 1, PastTerms = pastTerms });
+        if (haveTermsChanged || next.Note != previous.Note)
+        {
+            NotifyReaders(next.Campaign);
+        }
+
+        if (next.Blocked && !previous.Blocked)
+        {
+            await StopDuplicateActivationsAsync(next.Campaign, isRevocation: false);
+        }
+    }
+
+    private void NotifyReaders(string campaign) =>
+        GrainFactory.GetReaderDirectoryGrain(campaign).NotifyConfigurationAsync().Ignore();
+
+    private DateTimeOffset GetNow() => TimeCorrection.TruncateToMicroseconds(time.GetUtcNow());
 
     /// <summary>
     /// Stores the certificate. A failed or conflicting write deactivates the grain, because its cache may be stale.

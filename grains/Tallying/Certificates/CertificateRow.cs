@@ -10,9 +10,18 @@ internal sealed record CertificateRow(
     DateTimeOffset? ValidityEnd,
     string Data,
     string Metadata,
-    string QrText
+    string QrText,
+    long Revision,
+    string? TicketType,
+    bool Blocked,
+    string? Note,
+    string? PastTerms
 )
 {
+    public const string Columns =
+        "certificate, campaign, version, revoked, validity_start, validity_end, data, metadata, qr_text, revision, "
+        + "ticket_type, blocked, note, past_terms";
+
     public CertificateInfo ToCertificate() =>
         new(
             Certificate,
@@ -23,6 +32,11 @@ internal sealed record CertificateRow(
             ValidityEnd,
             Version,
             Revoked,
-            QrText
+            QrText,
+            Revision,
+            TicketType,
+            Blocked,
+            Note,
+            ColumnTypes.FromJsonOrNull<PastTicketTerms[]>(PastTerms)
         );
 }

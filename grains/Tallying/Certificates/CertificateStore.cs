@@ -5,7 +5,8 @@ public class CertificateStore : IDisposable
 {
     private const string ColumnDefinitions =
         "certificate uuid, campaign text, code text, version bigint, revoked boolean, validity_start bigint, "
-        + "validity_end bigint, data text, metadata text, qr_text text";
+        + "validity_end bigint, data text, metadata text, qr_text text, revision bigint, ticket_type text, "
+        + "blocked boolean, note text, past_terms text";
 
     private static readonly string s_columns = Tables.GetColumnNames(ColumnDefinitions);
 
@@ -46,7 +47,9 @@ public class CertificateStore : IDisposable
     {
         var rows = await _tables.ListAsync<ChangeRow>(
             """
-            SELECT change, certificate, version, revoked, validity_start, validity_end, data FROM tally_certificate
+            SELECT change, certificate, version, revoked, validity_start, validity_end, data, revision, ticket_type,
+              blocked, note
+            FROM tally_certificate
             WHERE campaign = @campaign AND change > @after ORDER BY change LIMIT @limit
             """,
             new
@@ -98,7 +101,8 @@ public class CertificateStore : IDisposable
             .ListAsync<CertificateLookupRow>(
                 $"""
                 SELECT item.certificate, c.campaign, c.version, c.revoked, c.validity_start, c.validity_end, c.data,
-                  c.metadata, c.qr_text, newest.number, newest.visit
+                  c.metadata, c.qr_text, c.revision, c.ticket_type, c.blocked, c.note, c.past_terms, newest.number,
+                  newest.state
                 FROM {_tables.JsonRowsSql("@certificates", "certificate uuid")}
                 LEFT JOIN tally_certificate c ON c.certificate = item.certificate
                 LEFT JOIN tally_event newest ON newest.certificate = item.certificate
@@ -126,7 +130,8 @@ public class CertificateStore : IDisposable
                 $"""
                 ON CONFLICT (certificate) DO UPDATE SET ({s_columns}, change) = ({newValues}, excluded.change)
                   WHERE NOT tally_certificate.revoked
-                    AND (tally_certificate.version < excluded.version OR excluded.revoked)
+                    AND (excluded.revoked OR (tally_certificate.revision < excluded.revision
+                      AND tally_certificate.version <= excluded.version))
                 """,
                 [.. rows.Select(row => ToColumnValues(row.Certificate, row.Code))]
             )
@@ -146,6 +151,11 @@ public class CertificateStore : IDisposable
             certificate.Data,
             certificate.Metadata,
             certificate.QrText,
+            certificate.Revision,
+            certificate.Type,
+            certificate.Blocked,
+            certificate.Note,
+            certificate.PastTerms is null ? null : ColumnTypes.ToJson(certificate.PastTerms),
         ];
 
     private sealed record ChangeRow(
@@ -155,7 +165,11 @@ public class CertificateStore : IDisposable
         bool Revoked,
         DateTimeOffset? ValidityStart,
         DateTimeOffset? ValidityEnd,
-        string Data
+        string Data,
+        long Revision,
+        string? TicketType,
+        bool Blocked,
+        string? Note
     )
     {
         public CertificateChange ToChange() =>
@@ -165,7 +179,11 @@ public class CertificateStore : IDisposable
                 Revoked,
                 ValidityStart,
                 ValidityEnd,
-                ColumnTypes.FromJson<ImmutableArray<TextPair>>(Data)
+                ColumnTypes.FromJson<ImmutableArray<TextPair>>(Data),
+                Revision,
+                TicketType,
+                Blocked,
+                Note
             );
     }
 
@@ -183,15 +201,20 @@ public class CertificateStore : IDisposable
         string? Data,
         string? Metadata,
         string? QrText,
+        long? Revision,
+        string? TicketType,
+        bool? Blocked,
+        string? Note,
+        string? PastTerms,
         int? Number,
-        string? Visit
+        string? State
     )
     {
         public StoredCertificate ToStored() =>
             new(
                 ToCertificateRow()?.ToCertificate(),
                 Number ?? 0,
-                ColumnTypes.FromJsonOrNull<VisitState>(Visit) ?? new VisitState()
+                Number is null ? AdmissionState.Empty : ColumnTypes.FromJsonOrNull<AdmissionState>(State)
             );
 
         private CertificateRow? ToCertificateRow() =>
@@ -206,7 +229,12 @@ public class CertificateStore : IDisposable
                     ValidityEnd,
                     Data!,
                     Metadata!,
-                    QrText!
+                    QrText!,
+                    Revision!.Value,
+                    TicketType,
+                    Blocked!.Value,
+                    Note,
+                    PastTerms
                 );
     }
 }

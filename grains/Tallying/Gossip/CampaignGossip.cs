@@ -17,6 +17,9 @@ internal sealed partial class CampaignGossip
     private const int PageSize = 1_000;
     private const int MaxContacts = 1_000;
 
+    /// <summary>Only a certificate's latest events are indexed, so that a much-used pass costs no more than a new one.</summary>
+    private const int MaxEventsPerCertificate = 16;
+
     /// <summary>
     /// Sets the pause between two pages while loading old events. If a page took 100 ms to load, a factor of 3 adds a
     /// pause of 300 ms.
@@ -71,7 +74,7 @@ internal sealed partial class CampaignGossip
     }
 
     /// <summary>The cached occupancy counters, or null if they have not been loaded yet.</summary>
-    public CampaignCounters? Counters => _counters.Counters;
+    public CampaignCounters? Counters => _counters.Counters?.WithCheckOutsUntil(_services.Time.GetUtcNow());
 
     /// <summary>Whether none of the campaign's readers is active on this silo.</summary>
     public bool IsIdle => _readers.Count == 0;
@@ -143,7 +146,14 @@ internal sealed partial class CampaignGossip
     /// </summary>
     public void Publish(ImmutableArray<TallyEvent> events) => AddEvents(events, isFromLog: false);
 
-    public void PushToPages(Push push)
+    /// <summary>Tells reader pages to reload their configuration, and refreshes the counters for new zones and capacities.</summary>
+    public void PushConfiguration()
+    {
+        PushToPages(new ConfigurationPush());
+        _counters.RequestRefresh();
+    }
+
+    private void PushToPages(Push push)
     {
         var now = _services.Time.GetUtcNow();
         foreach (var (observer, until) in _observers)
@@ -188,17 +198,16 @@ internal sealed partial class CampaignGossip
     }
 
     /// <summary>
-    /// Returns the scan that checked the attendee in, according to the cache. The cache may be incomplete, so null does
+    /// Returns the scan that checked the attendee in to a zone, according to the cache. The cache may be incomplete, so null does
     /// not prove that the attendee is outside.
     /// </summary>
-    public FirstScan? FindFirstScan(Guid certificate)
+    public FirstScan? FindFirstScan(Guid certificate, string zone)
     {
         lock (_lock)
         {
             FirstScan? first = null;
-            foreach (
-                var cached in _eventsByCertificate.GetValueOrDefault(certificate, []).OrderBy(cached => cached.Position)
-            )
+            var events = _eventsByCertificate.GetValueOrDefault(certificate, []);
+            foreach (var cached in events.Where(cached => cached.ZoneId == zone).OrderBy(cached => cached.Position))
             {
                 first = cached switch
                 {
@@ -271,7 +280,13 @@ internal sealed partial class CampaignGossip
         {
             var startedAt = _services.Time.GetTimestamp();
             var page = await ReadNextPageAsync();
-            AddEvents(page.Events, isFromLog: true);
+            AddEvents(page.WithoutRevocations().Events, isFromLog: true);
+            if (page.Events.Any(logged => logged.Type == TallyEventType.Revoked))
+            {
+                // These rows are not pushed, but they can correct the counts.
+                _counters.RequestRefresh();
+            }
+
             _cursor = page.Cursor;
             if (!page.More)
             {
@@ -329,11 +344,11 @@ internal sealed partial class CampaignGossip
             foreach (var tallyEvent in events)
             {
                 _evictionQueue.Enqueue(tallyEvent.EventId);
-                if (tallyEvent.Type != TallyEventType.Refused)
+                if (CanChangeFirstScan(tallyEvent))
                 {
-                    _eventsByCertificate[tallyEvent.CertificateId] = _eventsByCertificate
-                        .GetValueOrDefault(tallyEvent.CertificateId, [])
-                        .Add(tallyEvent);
+                    var known = _eventsByCertificate.GetValueOrDefault(tallyEvent.CertificateId, []);
+                    known = known.Length < MaxEventsPerCertificate ? known : known.RemoveAt(0);
+                    _eventsByCertificate[tallyEvent.CertificateId] = known.Add(tallyEvent);
                 }
             }
 
@@ -348,6 +363,10 @@ internal sealed partial class CampaignGossip
             _outgoingEvents.Writer.TryWrite((toPush, toPassOn));
         }
     }
+
+    private static bool CanChangeFirstScan(TallyEvent tallyEvent) =>
+        tallyEvent.Type == TallyEventType.Reorder
+        || tallyEvent.Outcome is ScanOutcome.First or ScanOutcome.Left or ScanOutcome.Undone;
 
     /// <summary>Shrinks the cache to its configured size. The caller must hold the lock.</summary>
     private void EvictOldest()

@@ -29,7 +29,10 @@ internal interface ITallyLog
     /// <summary>Returns the stored time of a reader's last complete sync, or null if there is none.</summary>
     Task<DateTimeOffset?> FindLastSyncAsync(Guid reader);
 
-    /// <summary>Returns a page of a campaign's events, in log order.</summary>
+    /// <summary>
+    /// Returns a page of a campaign's events, in log order. It includes <see cref="TallyEventType.Revoked"/> events,
+    /// which must not be listed to clients.
+    /// </summary>
     /// <param name="campaign">The campaign's slug.</param>
     /// <param name="after">The position after which to start.</param>
     /// <param name="limit">
@@ -39,8 +42,8 @@ internal interface ITallyLog
     Task<EventPage> ReadAsync(string campaign, long after, int limit, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Returns a page of the events after the cursor <paramref name="after"/>. If the cursor is 0, returns the events
-    /// from the time <paramref name="since"/> instead.
+    /// Returns a page of the events that clients see, after the cursor <paramref name="after"/>. If the cursor is 0,
+    /// returns the events from the time <paramref name="since"/> instead.
     /// </summary>
     /// <remarks>
     /// After the database is restored from a backup, a client may hold a cursor beyond the end of the log. That cursor
@@ -48,33 +51,20 @@ internal interface ITallyLog
     /// </remarks>
     async Task<EventPage> ReadSinceAsync(string campaign, long after, int limit, DateTimeOffset since)
     {
-        if (after > 0)
+        var page = after > 0 ? await ReadAsync(campaign, after, limit, CancellationToken.None) : null;
+        if (page is null || (page.Events.IsEmpty && after > await GetLastPositionAsync(CancellationToken.None)))
         {
-            var page = await ReadAsync(campaign, after, limit, CancellationToken.None);
-            if (!page.Events.IsEmpty || after <= await GetLastPositionAsync(CancellationToken.None))
-            {
-                return page;
-            }
+            page = await ReadAsync(campaign, LogPositionCounter.GetPositionAt(since), limit, CancellationToken.None);
         }
 
-        return await ReadAsync(campaign, LogPositionCounter.GetPositionAt(since), limit, CancellationToken.None);
+        return page.WithoutRevocations();
     }
 
     /// <summary>
-    /// Returns a page of a campaign's conflicts (certificates admitted twice), in log order. A conflict is omitted if
-    /// either of its scans was undone.
+    /// Returns the position of a campaign's first row that has an <see cref="AdmissionState"/>, or null if there is none
+    /// up to the given position. It reads all of those rows, and is meant only for a migration.
     /// </summary>
-    /// <param name="lateAfter">
-    /// A duplicate scan counts as a conflict if it was uploaded more than this long after it was made.
-    /// </param>
-    /// <param name="certificate">The certificate to filter by, or null for all.</param>
-    Task<ConflictPage> ReadConflictsAsync(
-        string campaign,
-        long after,
-        int limit,
-        TimeSpan lateAfter,
-        Guid? certificate = null
-    );
+    Task<long?> FindFirstStatePositionAsync(string campaign, long upTo);
 
     /// <summary>Returns the cursor from which to read only a campaign's most recent rows.</summary>
     /// <param name="campaign">The campaign's slug.</param>
@@ -86,9 +76,14 @@ internal interface ITallyLog
     Task<long> GetLastPositionAsync(CancellationToken cancellationToken);
 
     /// <summary>
-    /// Deletes the rows stored before a given time, in small batches. Each certificate's newest row is kept, because it
-    /// holds the current check-in state.
+    /// Deletes the rows stored before a given time, in small batches. The rows that later answers depend on are kept
+    /// (see <see cref="RetentionSql"/>).
     /// </summary>
+    /// <param name="getHighestLimit">Returns the <see cref="EntryRulesHistory.HighestLimit"/> of a campaign.</param>
     /// <returns>The number of deleted rows.</returns>
-    Task<long> DeleteBeforeAsync(DateTimeOffset before, CancellationToken cancellationToken);
+    Task<long> DeleteBeforeAsync(
+        DateTimeOffset before,
+        Func<string, Task<int>> getHighestLimit,
+        CancellationToken cancellationToken
+    );
 }

@@ -3,6 +3,7 @@ namespace Actors.Tallying;
 /// <summary>Deletes expired scan log rows every hour. Check-in states and campaign counts are preserved.</summary>
 internal sealed partial class LogRetention(
     ITallyLog tallyLog,
+    EntryRulesCache rules,
     JobScheduler scheduler,
     TimeProvider time,
     IOptions<TallyingOptions> options,
@@ -12,7 +13,11 @@ internal sealed partial class LogRetention(
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
         var cutoff = Time.GetUtcNow() - options.Value.LogRetention;
-        var deleted = await tallyLog.DeleteBeforeAsync(cutoff, cancellationToken);
+        var deleted = await tallyLog.DeleteBeforeAsync(
+            cutoff,
+            async campaign => (await rules.GetAsync(campaign)).HighestLimit,
+            cancellationToken
+        );
         if (deleted > 0)
         {
             LogDeleted(Logger, deleted, options.Value.LogRetention);

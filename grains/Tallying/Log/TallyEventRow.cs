@@ -43,7 +43,22 @@ internal record TallyEventRow
 
     public required string? Visit { get; init; }
 
-    public TallyRow ToTallyRow()
+    public required string? Zone { get; init; }
+
+    public required ScanAnswer? Answer { get; init; }
+
+    public required string? Terms { get; init; }
+
+    public required string? Waived { get; init; }
+
+    public required string? State { get; init; }
+
+    public required string? Counts { get; init; }
+
+    public required string? Conflicts { get; init; }
+
+    /// <summary>Returns the row's scan. A scan of version 0.1.0 gets the answer and the terms that it implies.</summary>
+    public Scan ToScan()
     {
         var scan = new Scan(
             EventId,
@@ -58,13 +73,42 @@ internal record TallyEventRow
             ReceivedAt,
             NotBefore,
             Offline,
-            Gate
+            Gate,
+            EntryOnly: false,
+            Zone,
+            Answer,
+            ColumnTypes.FromJsonOrNull<ScanAnswer[]>(Waived),
+            ColumnTypes.FromJsonOrNull<EntryTerms>(Terms)
         );
-        var decision = new ScanDecision(
-            Outcome,
-            ColumnTypes.FromJsonOrNull<FirstScan>(First),
-            ColumnTypes.FromJsonOrNull<FirstScan>(Displaced)
-        );
-        return new TallyRow(Certificate, Number, scan, decision, ColumnTypes.FromJsonOrNull<VisitState>(Visit), Id);
+        return Answer is null ? LegacyScans.Complete(scan, ToDecision()) : scan;
     }
+
+    public TallyRow ToTallyRow()
+    {
+        var row = new TallyRow(
+            Certificate,
+            Number,
+            ToScan(),
+            ToDecision(),
+            ColumnTypes.FromJsonOrNull<AdmissionState>(State),
+            Id
+        );
+        if (State is null && Number is not null)
+        {
+            return row with
+            {
+                Counts = LegacyScans.GetCounts(Outcome),
+                LegacyVisit = ColumnTypes.FromJsonOrNull<LegacyVisitState>(Visit),
+            };
+        }
+
+        return row with
+        {
+            Counts = ColumnTypes.FromJsonOrNull<CountChange>(Counts),
+            Conflicts = ColumnTypes.FromJsonOrNull<ConflictChange>(Conflicts),
+        };
+    }
+
+    private ScanDecision ToDecision() =>
+        new(Outcome, ColumnTypes.FromJsonOrNull<FirstScan>(First), ColumnTypes.FromJsonOrNull<FirstScan>(Displaced));
 }

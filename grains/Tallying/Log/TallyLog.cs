@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Actors.Tallying;
 
 /// <inheritdoc cref="ITallyLog"/>
@@ -7,19 +9,19 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     private const int RowsPerCommit = 1_000;
     private const int DeleteBatchSize = 1_000;
 
-    /// <summary>
-    /// The event type of a revocation, as an integer for SQL. Lists of scan events omit revocations. See
-    /// <see cref="VisitState.Revoked"/> for why they are logged.
-    /// </summary>
-    private const int RevokedEventType = (int)TallyEventType.Revoked;
-
-    private const string ColumnDefinitions =
+    private const string RowColumnDefinitions =
         "certificate uuid, number int, event_id uuid, campaign text, type int, related_event uuid, reader uuid, "
         + "reader_name text, gate text, offline boolean, reader_time bigint, clock_offset bigint, not_before bigint, "
-        + "received_at bigint, time bigint, outcome int, first text, displaced text, visit text";
+        + "received_at bigint, time bigint, outcome int, first text, displaced text, visit text, "
+        + "zone text, answer int, terms text, waived text, state text, counts text, conflicts text";
+
+    private const string ColumnDefinitions = RowColumnDefinitions + ", passage int";
 
     private static readonly TimeSpan s_maxTailStaleness = TimeSpan.FromMilliseconds(10);
-    public static readonly string Columns = Tables.GetColumnNames(ColumnDefinitions);
+    public static readonly string Columns = Tables.GetColumnNames(RowColumnDefinitions);
+
+    /// <summary>The JSON of the states that grains have cached. A refusal stores the same state again.</summary>
+    private static readonly ConditionalWeakTable<AdmissionState, StateJson> s_stateJson = [];
 
     private readonly Tables _tables;
     private readonly TimeProvider _time;
@@ -80,7 +82,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         var rows = await _tables.ListAsync(
             $"""
             SELECT {Columns}, id FROM tally_event
-            WHERE campaign = @campaign AND id > @after AND type <> {RevokedEventType} ORDER BY id LIMIT @limit
+            WHERE campaign = @campaign AND id > @after ORDER BY id LIMIT @limit
             """,
             new
             {
@@ -100,51 +102,15 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         );
     }
 
-    public async Task<ConflictPage> ReadConflictsAsync(
-        string campaign,
-        long after,
-        int limit,
-        TimeSpan lateAfter,
-        Guid? certificate = null
-    )
-    {
-        const int Duplicate = (int)ScanOutcome.Duplicate;
-        var certificateFilter = certificate is null ? "" : "AND certificate = @certificate";
-
-        // Select the duplicate scans that may have let an attendee in a second time: those that were made offline,
-        // uploaded late, or made before the first scan. Also select the rows that undo or resolve scans of those
-        // certificates.
-        var rows = await _tables.ListAsync(
-            $"""
-            WITH found AS (
-              SELECT {Columns}, id FROM tally_event
-              WHERE campaign = @campaign AND id > @after {certificateFilter}
-                AND outcome = {Duplicate} AND (displaced IS NOT NULL OR offline OR received_at - time > @late)
-              ORDER BY id LIMIT @limit)
-            SELECT * FROM found
-            UNION ALL SELECT {Columns}, id FROM tally_event
-            WHERE certificate IN (SELECT certificate FROM found) AND related_event IS NOT NULL
-            ORDER BY id
+    public async Task<long?> FindFirstStatePositionAsync(string campaign, long upTo) =>
+        await _tables.FindAsync<long?>(
+            """
+            SELECT id FROM tally_event
+            WHERE campaign = @campaign AND id <= @upTo AND state IS NOT NULL ORDER BY id LIMIT 1
             """,
-            new
-            {
-                campaign,
-                after,
-                certificate = certificate ?? Guid.Empty,
-                late = lateAfter.Ticks,
-                limit = limit + 1,
-            },
-            (TallyEventRow row) => row.ToTallyRow(),
+            new { campaign, upTo },
             CancellationToken.None
         );
-        var byRelated = rows.ToLookup(row => row.Scan.RelatedEventId);
-        var page = byRelated[null].Take(limit).ToList();
-        return new ConflictPage(
-            page is [.., var last] ? last.Position : after,
-            byRelated[null].Count() > limit,
-            [.. page.Select(row => Conflicts.FromDuplicate(row, byRelated)).OfType<ConflictInfo>()]
-        );
-    }
 
     public async Task<long> FindCursorBeforeNewestAsync(string campaign, long after, int newest) =>
         await _tables.FindAsync<long?>(
@@ -166,7 +132,11 @@ internal sealed class TallyLog : ITallyLog, IDisposable
             ? _tail.EndPosition
             : await _tables.FindAsync<long>(LogPositionCounter.ScanLog.SelectSql, parameters: null, cancellationToken);
 
-    public async Task<long> DeleteBeforeAsync(DateTimeOffset before, CancellationToken cancellationToken)
+    public async Task<long> DeleteBeforeAsync(
+        DateTimeOffset before,
+        Func<string, Task<int>> getHighestLimit,
+        CancellationToken cancellationToken
+    )
     {
         var deleted = 0L;
         foreach (var campaign in await ListCampaignsAsync(cancellationToken))
@@ -183,16 +153,18 @@ internal sealed class TallyLog : ITallyLog, IDisposable
             )
             {
                 deleted += await _tables.WriteAsync(
-                    """
-                    DELETE FROM tally_event WHERE campaign = @campaign AND id > @from AND id <= @to
-                    AND (number IS NULL OR number < (
-                      SELECT max(number) FROM tally_event newer WHERE newer.certificate = tally_event.certificate))
+                    $"""
+                    DELETE FROM tally_event
+                    WHERE campaign = @campaign AND id > @from AND id <= @to AND {RetentionSql.CanDelete}
                     """,
                     new
                     {
                         campaign,
                         from,
                         to,
+                        cutoff = before,
+                        limit = await getHighestLimit(campaign),
+                        staff = Guid.Empty,
                     },
                     cancellationToken
                 );
@@ -261,7 +233,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
             written.PreviousPosition,
             written.LastPosition,
             rows.Zip(positions, (row, position) => row.Row with { Position = position ?? 0 })
-                .Where(row => row.Position > 0 && row.Scan.Type != TallyEventType.Revoked)
+                .Where(row => row.Position > 0)
         );
         SetTailCurrent(isCurrent: true, _time.GetTimestamp());
         return positions;
@@ -270,6 +242,8 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     private static object?[] ToColumnValues(TallyRow row)
     {
         var scan = row.Scan;
+        var state = row.State is null ? null : s_stateJson.GetValue(row.State, StateJson.From);
+        var isIndexedPassage = scan.IsPassage && row.Counts is not null;
         return
         [
             row.Certificate,
@@ -290,7 +264,15 @@ internal sealed class TallyLog : ITallyLog, IDisposable
             (int)row.Decision.Outcome,
             Json(row.Decision.First),
             Json(row.Decision.Displaced),
-            Json(row.Visit),
+            state?.Legacy,
+            scan.ZoneId,
+            (int?)scan.Answer,
+            Json(scan.Terms),
+            Json(scan.Override),
+            state?.Current,
+            Json(row.Counts),
+            Json(row.Conflicts),
+            isIndexedPassage ? (int)scan.Type : null,
         ];
 
         static string? Json<T>(T? value) => value is null ? null : ColumnTypes.ToJson(value);
@@ -333,4 +315,11 @@ internal sealed class TallyLog : ITallyLog, IDisposable
             },
             cancellationToken
         );
+
+    /// <summary>The values of the columns <c>state</c> and <c>visit</c>.</summary>
+    private sealed record StateJson(string Current, string Legacy)
+    {
+        public static StateJson From(AdmissionState state) =>
+            new(ColumnTypes.ToJson(state), ColumnTypes.ToJson(LegacyVisitState.From(state)));
+    }
 }

@@ -7,17 +7,33 @@ namespace Actors.Tallying;
 /// The row's sequence number among the rows of its certificate, starting at 1. Null for a refused scan, which is
 /// written without calling the certificate grain.
 /// </param>
-/// <param name="Visit">The check-in state after this scan. Null if the row has no sequence number.</param>
+/// <param name="State">
+/// The check-in state after this scan. Null if the row has no sequence number, or was written by version 0.1.0.
+/// </param>
 /// <param name="Position">The row's position in the log, assigned when it is stored.</param>
 public sealed record TallyRow(
     Guid Certificate,
     int? SequenceNumber,
     Scan Scan,
     ScanDecision Decision,
-    VisitState? Visit,
+    AdmissionState? State,
     long Position = 0
 )
 {
+    /// <summary>What the row adds to its zone's counts, or null if it adds nothing.</summary>
+    public CountChange? Counts { get; init; }
+
+    /// <summary>The conflicts that the row opens and closes. Null if there are none, or if version 0.1.0 wrote it.</summary>
+    public ConflictChange? Conflicts { get; init; }
+
+    /// <summary>The check-in state in a row of version 0.1.0. Null in other rows.</summary>
+    internal LegacyVisitState? LegacyVisit { get; init; }
+
+    /// <summary>Whether the row admits an attendee who had entered the zone before.</summary>
+    internal bool IsReturn =>
+        Decision.Outcome == ScanOutcome.First
+        && (State is null ? LegacyVisit?.Closed?.Count > 0 : State.GetVisit(Scan.ZoneId).Entries > 1);
+
     /// <summary>
     /// Converts the row to its scan event. If the scan displaced the visit's first scan, also returns a
     /// <see cref="TallyEventType.Reorder"/> event.
@@ -39,8 +55,15 @@ public sealed record TallyRow(
             Scan.RelatedEventId,
             WinnerEventId: null,
             Scan.Offline,
-            Scan.Gate
-        );
+            Scan.Gate,
+            Scan.ZoneId,
+            Scan.Answer,
+            Scan.Override,
+            Scan.Terms
+        )
+        {
+            Counts = Counts,
+        };
         yield return scanned;
         if (Decision.Displaced is { EventId: var displaced })
         {
@@ -50,6 +73,10 @@ public sealed record TallyRow(
                 Type = TallyEventType.Reorder,
                 RelatedEventId = displaced,
                 WinnerEventId = Scan.EventId,
+                Answer = null,
+                Override = null,
+                Terms = null,
+                Counts = null,
             };
         }
     }

@@ -22,9 +22,16 @@ internal sealed class LastSyncTracker(TimeSpan maxSpan)
     /// <summary>The time of the last complete sync, or null if there has been none.</summary>
     public DateTimeOffset? LastSyncAt { get; private set; }
 
+    /// <summary>
+    /// Like <see cref="LastSyncAt"/>, but it ignores uploads that were only treated as finished. It is the limit for
+    /// scans that report the door's answer. After an interrupted upload, yesterday's entries must keep their day.
+    /// </summary>
+    public DateTimeOffset? LastFinishedSyncAt { get; private set; }
+
     public void SetLastSync(DateTimeOffset? last)
     {
         LastSyncAt = last;
+        LastFinishedSyncAt = last;
         IsInitialized = true;
     }
 
@@ -36,7 +43,9 @@ internal sealed class LastSyncTracker(TimeSpan maxSpan)
     {
         if (_firstBatchAt is { } begun && received - begun > maxSpan)
         {
-            EndBatch(begun, hasMoreBatches: false, areAllScansConfirmed: true);
+            LastSyncAt = _areAllScansConfirmed ? begun : LastSyncAt;
+            _firstBatchAt = null;
+            _areAllScansConfirmed = true;
         }
 
         _firstBatchAt ??= received;

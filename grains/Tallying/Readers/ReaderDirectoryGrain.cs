@@ -10,11 +10,14 @@ internal sealed class ReaderDirectoryGrain(CampaignStore store, TimeProvider tim
     /// </summary>
     private static readonly TimeSpan s_siloTimeout = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan s_saveInterval = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_notificationInterval = TimeSpan.FromMilliseconds(250);
 
     private readonly Dictionary<Guid, (ReaderNode Node, DateTimeOffset Until)> _silos = [];
     private readonly Dictionary<Guid, ReaderContact> _contacts = [];
     private readonly HashSet<Guid> _readersWithUnsavedContact = [];
     private DateTimeOffset _contactsSavedAt;
+    private bool _hasConfigurationChanged;
+    private bool _isNotifying;
 
     public Task<ImmutableArray<ReaderNode>> ReportAsync(ReaderReport report)
     {
@@ -46,11 +49,33 @@ internal sealed class ReaderDirectoryGrain(CampaignStore store, TimeProvider tim
         return Task.FromResult(GetRegisteredSilos(now));
     }
 
-    public Task NotifyConfigurationAsync() =>
-        Task.WhenAll(
-            GetRegisteredSilos(time.GetUtcNow())
-                .Select(node => GrainFactory.GetReaderGrain(node.Readers[0]).OnConfigurationChangedAsync())
-        );
+    /// <inheritdoc/>
+    /// <remarks>
+    /// An import can change thousands of certificates. The first notification is sent at once, and those that follow
+    /// within a short time are combined.
+    /// </remarks>
+    public async Task NotifyConfigurationAsync()
+    {
+        _hasConfigurationChanged = true;
+        if (_isNotifying)
+        {
+            return;
+        }
+
+        _isNotifying = true;
+        while (_hasConfigurationChanged)
+        {
+            _hasConfigurationChanged = false;
+            foreach (var node in GetRegisteredSilos(time.GetUtcNow()))
+            {
+                GrainFactory.GetReaderGrain(node.Readers[0]).OnConfigurationChangedAsync().Ignore();
+            }
+
+            await Task.Delay(s_notificationInterval, TimeProvider.System);
+        }
+
+        _isNotifying = false;
+    }
 
     public Task<ImmutableArray<ReaderContact>> ReadContactsAsync() =>
         Task.FromResult<ImmutableArray<ReaderContact>>([.. _contacts.Values]);

@@ -15,8 +15,23 @@ internal sealed partial class ReaderGrain
         return await SaveAsync(reader);
     }
 
-    public Task<ReaderInfo?> UpdateAsync(string name, string? gate, ReaderDirection direction) =>
-        ChangeAsync(reader => reader with { Name = name, Gate = gate, Direction = direction });
+    public Task<ReaderInfo?> UpdateAsync(
+        string name,
+        string? gate,
+        ReaderDirection direction,
+        string? zone = null,
+        bool? supervisor = null
+    ) =>
+        ChangeAsync(reader =>
+            reader with
+            {
+                Name = name,
+                Gate = gate,
+                Direction = direction,
+                Zone = zone,
+                Supervisor = supervisor,
+            }
+        );
 
     public Task<ReaderInfo?> EndAsync() => ChangeAsync(WithValidityEnded);
 

@@ -9,6 +9,7 @@ internal sealed partial class ReaderGrain(
     ITallyLog tallyLog,
     CampaignStore campaigns,
     CertificateSecrets secrets,
+    SpeedWarningStore speedWarnings,
     GossipService gossip,
     TimeProvider time,
     IOptions<TallyingOptions> options,
@@ -84,6 +85,9 @@ internal sealed partial class ReaderGrain(
         {
             PastDirections = DirectionRules.GetPastDirectionsAfterSave(_reader, reader.Direction, now),
             CreatedAt = _reader is null ? now : _reader.CreatedAt,
+            Zone = reader.Zone ?? _reader?.Zone,
+            Supervisor = reader.Supervisor ?? _reader?.Supervisor,
+            PastZones = ReaderZones.GetPastZonesAfterSave(_reader, reader.Zone, now),
         };
         await this.StoreAsync(state, reader);
         ApplyState(reader);
@@ -133,7 +137,7 @@ internal sealed partial class ReaderGrain(
             .ToImmutableArray();
         var counters = _gossip!.Counters;
         var events = command.List is { } list ? await ReadEventsAsync(_reader!, list) : null;
-        return new(status, results, counters, events);
+        return new(status, results, counters, events, _reader!.ZoneId);
     }
 
     public async Task<Guid> WatchAsync(IPushObserver observer, Guid knownActivationId)
@@ -177,7 +181,7 @@ internal sealed partial class ReaderGrain(
 
     public Task OnConfigurationChangedAsync()
     {
-        _gossip?.PushToPages(new ConfigurationPush());
+        _gossip?.PushConfiguration();
         return Task.CompletedTask;
     }
 
@@ -227,19 +231,18 @@ internal sealed partial class ReaderGrain(
         if (!_syncTracker.IsInitialized && !command.Events.IsEmpty)
         {
             _syncTracker.SetLastSync(await tallyLog.FindLastSyncAsync(Id));
+            _speedRule.MarkCaughtUp(_syncTracker.LastSyncAt ?? DateTimeOffset.MinValue);
         }
 
         var offset = TimeCorrection.GetClockOffset(now, command.ReaderNow);
-        var notBefore = command.Relayed ? _syncTracker.LastSyncAt : _syncTracker.BeginBatch(now);
-        if (notBefore is null || notBefore < reader.CreatedAt)
-        {
-            notBefore = reader.CreatedAt;
-        }
-
+        var lastSync = command.Relayed ? _syncTracker.LastSyncAt : _syncTracker.BeginBatch(now);
         var scans = command
             .Events.DistinctBy(report => (report.EventId, report.CertificateId))
-            .Select(report => ReceivedScan.Create(reader, report, now, offset, notBefore))
+            .Select(report =>
+                ReceivedScan.Create(reader, report, now, offset, GetEarliestTime(reader, report, lastSync))
+            )
             .ToList();
+        TimeCorrection.SeparateClampedScans(scans);
         var responses = await new ScanDispatcher(GrainFactory, tallyLog, time, options.Value, logger).DispatchAsync(
             scans
         );
@@ -248,10 +251,10 @@ internal sealed partial class ReaderGrain(
             _syncTracker.EndBatch(now, command.More, areAllScansConfirmed: responses.Count == scans.Count);
         }
 
-        if (scans.Count > 0 && _syncTracker.LastSyncAt - _savedLastSync >= s_lastSyncSaveInterval)
+        if (scans.Count > 0 && _syncTracker.LastFinishedSyncAt - _savedLastSync >= s_lastSyncSaveInterval)
         {
             // Save the last sync time, at most every 10 seconds, so that it survives this grain's deactivation.
-            _savedLastSync = _syncTracker.LastSyncAt!.Value;
+            _savedLastSync = _syncTracker.LastFinishedSyncAt!.Value;
             tallyLog.SaveLastSyncAsync(Id, _savedLastSync).Ignore();
         }
 
@@ -260,16 +263,24 @@ internal sealed partial class ReaderGrain(
             .Select(scan => new TallyRow(
                 scan.Certificate,
                 SequenceNumber: null,
-                scan.Scan,
+                responses[scan.Key].Stored ?? scan.Scan,
                 responses[scan.Key].Decision,
-                Visit: null,
+                State: null,
                 responses[scan.Key].Place!.Value
             ))
             .OrderBy(row => row.Position)
             .ToList();
         _gossip!.Publish([.. decided.SelectMany(row => row.ToEvents())]);
-        NotifyConflicts(decided);
+        NotifyConflicts(responses);
+        CheckSpeed(command, scans, responses, now);
         return responses;
+    }
+
+    /// <summary>Returns the time before which a scan cannot have been made, or null if there is no limit.</summary>
+    private DateTimeOffset? GetEarliestTime(ReaderInfo reader, ScanReport report, DateTimeOffset? lastSync)
+    {
+        var earliest = report is { Offline: true, Answer: not null } ? _syncTracker.LastFinishedSyncAt : lastSync;
+        return earliest is null || earliest < reader.CreatedAt ? reader.CreatedAt : earliest;
     }
 
     /// <summary>
@@ -280,19 +291,36 @@ internal sealed partial class ReaderGrain(
     {
         var outcome = response?.Decision.Outcome ?? ScanOutcome.Unconfirmed;
         instruments.Scans.Increment(outcome.ToString());
-        var first = response is null ? _gossip!.FindFirstScan(report.CertificateId) : response.Decision.First;
-        var returning = response?.Returning ?? false;
-        return new ScanResult(report.EventId, outcome, first, returning, response?.WrongDirection ?? false);
+        if (response is null)
+        {
+            return new ScanResult(
+                report.EventId,
+                outcome,
+                _gossip!.FindFirstScan(report.CertificateId, _reader!.ZoneId)
+            );
+        }
+
+        return new ScanResult(
+            report.EventId,
+            outcome,
+            response.Decision.First,
+            response.Returning,
+            response.WrongDirection,
+            response.Stored,
+            response.Certificate
+        );
     }
 
     /// <summary>
     /// Notifies the readers that are involved in a conflict, without waiting. If a notification is lost, the conflict
     /// can still be found in the scan log.
     /// </summary>
-    private void NotifyConflicts(IEnumerable<TallyRow> decided)
+    private void NotifyConflicts(Dictionary<(Guid Event, Guid Certificate), ScanResponse> responses)
     {
-        var conflictsByReader = decided
-            .SelectMany(row => Conflicts.GetNotifications(row, options.Value.LateAfter))
+        var conflictsByReader = responses
+            .Where(response => response.Value is { Place: not null, Opened: not null })
+            .SelectMany(response => GetConflictNotices(response.Key.Certificate, response.Value.Opened!))
+            .Where(notice => notice.Reader != Guid.Empty)
             .GroupBy(notice => notice.Reader, notice => notice.Conflict);
         foreach (var group in conflictsByReader)
         {
@@ -305,6 +333,22 @@ internal sealed partial class ReaderGrain(
             else
             {
                 GrainFactory.GetReaderGrain(group.Key).OnConflictsAsync(conflicts).Ignore();
+            }
+        }
+    }
+
+    /// <summary>For each certificate that two different readers admitted, returns a notice for both readers.</summary>
+    private static IEnumerable<(Guid Reader, ScanConflict Conflict)> GetConflictNotices(
+        Guid certificate,
+        EntryConflict[] conflicts
+    )
+    {
+        foreach (var conflict in conflicts)
+        {
+            if (conflict.Earlier is { } first && first.ReaderId != conflict.Entry.ReaderId)
+            {
+                yield return (first.ReaderId, new ScanConflict(first.EventId, certificate, first));
+                yield return (conflict.Entry.ReaderId, new ScanConflict(conflict.Entry.EventId, certificate, first));
             }
         }
     }

@@ -3,8 +3,7 @@ namespace Actors.Tallying;
 /// <summary>
 /// An uploaded scan, after its time has been corrected and it has been checked against the reader's direction.
 /// </summary>
-/// <param name="RejectionReason">For a refused scan, the reason why it was rejected.</param>
-internal sealed record ReceivedScan(Guid Certificate, Scan Scan, ScanOutcome RejectionReason)
+internal sealed record ReceivedScan(Guid Certificate, Scan Scan)
 {
     /// <summary>
     /// Identifies the scan within a batch. The certificate is included because a faulty page may reuse an event ID.
@@ -19,14 +18,15 @@ internal sealed record ReceivedScan(Guid Certificate, Scan Scan, ScanOutcome Rej
         DateTimeOffset? notBefore
     )
     {
+        var time = TimeCorrection.TruncateToMicroseconds(
+            TimeCorrection.CorrectScanTime(report.ReaderTime, offset, now, notBefore)
+        );
         var scan = new Scan(
             report.EventId,
             reader.Id,
             reader.Name,
             reader.Campaign,
-            TimeCorrection.TruncateToMicroseconds(
-                TimeCorrection.CorrectScanTime(report.ReaderTime, offset, now, notBefore)
-            ),
+            time,
             report.Type,
             report.RelatedEventId,
             TimeCorrection.TruncateToMicroseconds(report.ReaderTime),
@@ -35,17 +35,36 @@ internal sealed record ReceivedScan(Guid Certificate, Scan Scan, ScanOutcome Rej
             notBefore,
             report.Offline,
             reader.Gate,
-            EntryOnly: reader.Direction == ReaderDirection.Entry
+            EntryOnly: reader.Direction == ReaderDirection.Entry,
+            ReaderZones.GetScanZone(reader, report, time, notBefore),
+            GetAnswer(report),
+            reader.Supervisor is true && report.Type == TallyEventType.Seen ? report.Override : null
         );
-        return DirectionRules.AllowsScan(reader, scan.Type, scan.Time)
-            ? new(report.CertificateId, scan, report.Problem)
-            : new(
-                report.CertificateId,
-                scan with
-                {
-                    Type = TallyEventType.Refused,
-                },
-                DirectionRules.WrongDirectionOutcome
-            );
+
+        // A question takes effect now, so it must not benefit from a direction that the reader no longer has.
+        var mayAsk = DirectionRules.AllowsScan(reader, scan.Type, now);
+        if (!mayAsk && scan.Answer is null)
+        {
+            scan = scan with { Answer = DoorAnswers.GetAccepting(scan.Type) };
+        }
+
+        if (!DirectionRules.AllowsScan(reader, scan.Type, scan.Time) || (!mayAsk && scan.Answer == ScanAnswer.Ask))
+        {
+            scan = scan with { Type = TallyEventType.Refused, Answer = ScanAnswer.Direction };
+        }
+        else if (scan is { Type: TallyEventType.Seen, Answer: not (null or ScanAnswer.Ask or ScanAnswer.Admitted) })
+        {
+            scan = scan with { Type = TallyEventType.Refused };
+        }
+
+        return new ReceivedScan(report.CertificateId, scan);
     }
+
+    private static ScanAnswer? GetAnswer(ScanReport report) =>
+        report.Type switch
+        {
+            TallyEventType.Seen or TallyEventType.Exit => report.Answer,
+            TallyEventType.Refused => report.Answer ?? report.Problem.ToAnswer(),
+            _ => null,
+        };
 }

@@ -2,7 +2,7 @@ namespace Actors.Tallying;
 
 /// <summary>
 /// Sends a batch of scans to their certificate grains. Different certificates are processed concurrently. Scans of the
-/// same certificate are sent one at a time, oldest first, so that an undo arrives after the scan that it cancels.
+/// same certificate are sent one at a time, oldest first, because a scan that arrives in order needs no read.
 /// </summary>
 internal sealed partial class ScanDispatcher(
     IGrainFactory grains,
@@ -107,23 +107,19 @@ internal sealed partial class ScanDispatcher(
     /// </summary>
     private async Task<ScanResponse> AppendRefusedAsync(ReceivedScan received)
     {
-        var decision = new ScanDecision(received.RejectionReason, First: null, Displaced: null);
-        var row = new TallyRow(received.Certificate, SequenceNumber: null, received.Scan, decision, Visit: null);
+        var decision = ScanDecisions.FromOutcome(received.Scan.Answer!.Value.ToOutcome());
+        var row = new TallyRow(received.Certificate, SequenceNumber: null, received.Scan, decision, State: null);
         var position = await tallyLog.AppendAsync(row);
-        var wrongDirection = DirectionRules.IsWrongDirection(received.Scan.Type, received.RejectionReason);
-        if (wrongDirection && position is null)
+        if (position is null)
         {
-            // This is a retry of a stored scan. The first attempt may have passed the direction check, for example if
-            // the reader's direction was changed in between. If so, return the original decision.
+            // This is a retry of a stored scan. The first attempt may have had another answer, for example if the
+            // reader's direction was changed in between. An answer never changes, so return the original one.
             var original = await tallyLog.FindAsync(received.Scan.EventId);
-            if (original is { SequenceNumber: not null } && original.Certificate == received.Certificate)
-            {
-                var returning = VisitRules.IsReturn(original.Decision, original.Visit);
-                return new ScanResponse(original.Decision, Place: null, returning);
-            }
+            row = original is not null && original.Certificate == received.Certificate ? original : row;
         }
 
-        return new ScanResponse(decision, position, WrongDirection: wrongDirection);
+        var wrongDirection = DirectionRules.IsWrongDirection(row.Scan.Type, row.Decision.Outcome);
+        return new ScanResponse(row.Decision, position, row.IsReturn, wrongDirection, row.Scan);
     }
 
     [LoggerMessage(

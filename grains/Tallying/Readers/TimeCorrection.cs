@@ -23,6 +23,37 @@ internal static class TimeCorrection
         return new DateTimeOffset(Math.Min(Math.Max(ticks, floor), received.UtcTicks), TimeSpan.Zero);
     }
 
+    /// <summary>
+    /// Restores the order of a certificate's scans that the correction has moved to the same instant. Otherwise their
+    /// IDs would decide whether an entry comes before its exit.
+    /// </summary>
+    public static void SeparateClampedScans(List<ReceivedScan> scans)
+    {
+        if (scans.Count(IsClamped) < 2)
+        {
+            return;
+        }
+
+        var groups = Enumerable
+            .Range(0, scans.Count)
+            .Where(index => IsClamped(scans[index]))
+            .GroupBy(index => (scans[index].Certificate, scans[index].Scan.Time));
+        foreach (var group in groups)
+        {
+            var statedTimes = group.Select(index => scans[index].Scan.ReaderTime).Distinct().Order().ToList();
+            foreach (var index in group)
+            {
+                var scan = scans[index].Scan;
+                var time = scan.Time.AddMilliseconds(statedTimes.BinarySearch(scan.ReaderTime));
+                scans[index] = scans[index] with { Scan = scan with { Time = time } };
+            }
+        }
+
+        static bool IsClamped(ReceivedScan received) =>
+            received.Scan.Type is TallyEventType.Seen or TallyEventType.Exit
+            && (received.Scan.Time == received.Scan.NotBefore || received.Scan.Time == received.Scan.ReceivedAt);
+    }
+
     /// <summary>Truncates a time to microseconds, so that it is unchanged after being stored and read back.</summary>
     public static DateTimeOffset TruncateToMicroseconds(DateTimeOffset time) =>
         new(time.UtcTicks - time.UtcTicks % TimeSpan.TicksPerMicrosecond, TimeSpan.Zero);

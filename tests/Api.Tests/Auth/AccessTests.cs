@@ -48,10 +48,16 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         tally.read                GET    /api/campaigns/{slug}/certificates
         tally.write               POST   /api/campaigns/{slug}/certificates
         tally.read                GET    /api/campaigns/{slug}/certificates/{uuid}
+        tally.read                GET    /api/campaigns/{slug}/certificates/{uuid}/admission
+        tally.write               PATCH  /api/campaigns/{slug}/certificates/{uuid}
+        tally.write               POST   /api/campaigns/{slug}/certificates/{uuid}/check-in
+        tally.write               POST   /api/campaigns/{slug}/certificates/{uuid}/check-out
         tally.write               POST   /api/campaigns/{slug}/certificates/{uuid}/replace
         tally.write               POST   /api/campaigns/{slug}/certificates/{uuid}/revoke
         tally.read                GET    /api/campaigns/{slug}/certificates/{uuid}/scans
         tally.write               POST   /api/campaigns/{slug}/certificates/{uuid}/scans/{eventId}/undo
+        tally.write               GET    /api/campaigns/{slug}/check-out
+        tally.write               POST   /api/campaigns/{slug}/check-out
         tally.write               GET    /api/campaigns/{slug}/codes.pdf
         tally.read                GET    /api/campaigns/{slug}/conflicts
         tally.read                GET    /api/campaigns/{slug}/conflicts/open
@@ -66,6 +72,8 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         tally.write               GET    /api/campaigns/{slug}/mails
         tally.write               POST   /api/campaigns/{slug}/mails/{uuid}
         tally.read                GET    /api/campaigns/{slug}/metadata-names
+        tally.read                GET    /api/campaigns/{slug}/presets
+        tally.admin               POST   /api/campaigns/{slug}/presets/{preset}
         tally.read                GET    /api/campaigns/{slug}/readers
         tally.write               POST   /api/campaigns/{slug}/readers
         tally.write               PUT    /api/campaigns/{slug}/readers/{readerId}/
@@ -73,8 +81,18 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         tally.write               GET    /api/campaigns/{slug}/readers/{readerId}/link
         tally.write               POST   /api/campaigns/{slug}/readers/{readerId}/reopen
         tally.write               POST   /api/campaigns/{slug}/readers/{readerId}/replace
+        tally.write               DELETE /api/campaigns/{slug}/readers/{readerId}/speed-warning
+        tally.write               GET    /api/campaigns/{slug}/readers/{readerId}/void
+        tally.write               POST   /api/campaigns/{slug}/readers/{readerId}/void
         tally.read                GET    /api/campaigns/{slug}/statistics
         tally.read                GET    /api/campaigns/{slug}/statistics.csv
+        tally.read                GET    /api/campaigns/{slug}/ticket-types
+        tally.admin               DELETE /api/campaigns/{slug}/ticket-types/{type}
+        tally.read                GET    /api/campaigns/{slug}/ticket-types/{type}
+        tally.admin               PUT    /api/campaigns/{slug}/ticket-types/{type}
+        tally.read                GET    /api/campaigns/{slug}/zones
+        tally.read                GET    /api/campaigns/{slug}/zones/{zone}
+        tally.admin               PUT    /api/campaigns/{slug}/zones/{zone}
         permits.read              GET    /api/dossiers/
         permits.write             POST   /api/dossiers/import
         permits.read              GET    /api/dossiers/problems
@@ -201,6 +219,7 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         tally.read                GET    /console/campaigns/{slug}/people
         tally.read                GET    /console/campaigns/{slug}/people/{uuid}
         tally.read                GET    /console/campaigns/{slug}/readers
+        tally.read                GET    /console/campaigns/{slug}/rules
         tally.admin               GET    /console/campaigns/{slug}/settings
         meetings.manage           GET    /console/meetings
         meetings.manage           GET    /console/meetings/servers

@@ -11,6 +11,7 @@ public sealed class AuditCoverageTests(AuditApi api) : IClassFixture<AuditApi>
     [InlineData("/api/campaigns/{slug}/certificates?search=Lovelace")]
     [InlineData("/api/campaigns/{slug}/certificates/{ticket}")]
     [InlineData("/api/campaigns/{slug}/certificates/{ticket}/scans")]
+    [InlineData("/api/campaigns/{slug}/certificates/{ticket}/admission")]
     [InlineData("/api/campaigns/{slug}/conflicts/open")]
     [InlineData("/api/campaigns/{slug}/conflicts")]
     [InlineData("/api/campaigns/{slug}/events")]

@@ -123,6 +123,31 @@ public sealed class HistoryCheckerTests
             )
         );
 
+    [Theory]
+    [InlineData("wrong-time", "closed")]
+    [InlineData("closed", "wrong-time")]
+    [InlineData("closed", null)]
+    public void CheckDurability_SameOutcomeWithAnotherAnswer_ReportsOutcomeChanged(string retried, string? stored)
+    {
+        var response = CreateAcknowledgedScan(s_firstEventId, "early") with { Answer = "closed" };
+
+        var violations = HistoryChecker.CheckDurability(
+            [response, response with { Answer = retried }],
+            [CreateStoredScan(s_firstEventId, "early") with { Answer = stored }]
+        );
+
+        Assert.Equal(ViolationKind.OutcomeChanged, Assert.Single(violations).Kind);
+    }
+
+    [Fact]
+    public void Check_AnswerOnlyInTheLogAfterAnUpgrade_ReportsNothing() =>
+        Assert.Empty(
+            GetViolationKinds(
+                [CreateAcknowledgedScan(s_firstEventId, "duplicate")],
+                [CreateStoredScan(s_firstEventId, "duplicate") with { Answer = "admitted" }]
+            )
+        );
+
     private static ObservedScan CreateAcknowledgedScan(Guid id, string outcome) =>
         new(s_certificateId, id, outcome, IsOnline: true);
 

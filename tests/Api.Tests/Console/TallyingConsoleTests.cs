@@ -105,6 +105,25 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task EventWithZones_ShowsTheCountsOfEachZone_AndListsItsNoShows()
+    {
+        var campaign = await SampleCampaign.CreateAsync(host, "by-zone");
+        await host.PutAsync("/api/campaigns/by-zone/zones/lounge", new { name = "Lounge", capacity = 30 });
+        await campaign.ScanAsync();
+        await using var page = await host.OpenPageAsync("/console/campaigns/by-zone");
+        await page.RefreshUntilAsync(() => page.ShowsText("No-shows"));
+        page.ShouldHaveRow("Lounge", "30");
+
+        await page.ClickAsync("People");
+        await page.SelectAsync("Status", "No-show");
+        await page.RefreshUntilAsync(() => page.ShowsText("No attendees match"));
+        await page.SelectAsync("Zone", "Lounge");
+
+        await page.RefreshUntilAsync(() => page.ShowsText("Ada Lovelace"));
+        page.ShouldHaveRow("Ada Lovelace", "Expected");
+    }
+
+    [Fact]
     public async Task Conflict_MarkedAsResolved_IsClosed()
     {
         var campaign = await SampleCampaign.CreateAsync(host, "conflict");

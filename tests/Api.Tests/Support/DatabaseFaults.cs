@@ -24,7 +24,7 @@ internal static class DatabaseFaults
     public static Task FreezeAttendeeListAsync(this ApiFactory api, string campaign) =>
         api.ExecuteSqlAsync(
             $"""
-            CREATE TRIGGER freeze_attendee_list BEFORE UPDATE ON tally_person_cursor WHEN old.campaign = '{campaign}'
+            CREATE TRIGGER freeze_attendee_list BEFORE UPDATE ON tally_attendee_cursor WHEN old.campaign = '{campaign}'
             BEGIN SELECT RAISE(IGNORE); END
             """
         );

@@ -14,17 +14,11 @@ public sealed class AttendanceExportLimitTests
         var uri = $"/api/campaigns/{campaign.Slug}/attendance.csv".ToUri();
         var store = api.Services.GetRequiredService<AttendanceStore>();
         var limiter = api.Services.GetRequiredService<AttendanceExportLimiter>();
+        var filter = new AttendeeFilter(EntryRules.CreateDefault("UTC"), DateTimeOffset.UnixEpoch);
         var exports = Enumerable
             .Range(0, AttendanceExportLimiter.MaxRunning + AttendanceExportLimiter.MaxQueued)
             .Select(_ =>
-                AttendanceFile.CreateAsync(
-                    store,
-                    limiter,
-                    campaign.Slug,
-                    TimeZoneInfo.Utc,
-                    Language.English,
-                    Cancellation
-                )
+                AttendanceFile.CreateAsync(store, limiter, campaign.Slug, filter, Language.English, Cancellation)
             )
             .ToList();
         await Task.WhenAll(exports.Take(AttendanceExportLimiter.MaxRunning));

@@ -30,6 +30,10 @@ public sealed partial class CampaignRouteTests
 
     [Theory]
     [InlineData("GET", "/certificates?status=away", "", 400, "invalid")]
+    [InlineData("GET", "/certificates?zone=moon", "", 400, "invalid")]
+    [InlineData("GET", "/certificates?type=a%00", "", 400, "invalid")]
+    [InlineData("GET", "/attendance?day=0001-01-01", "", 400, "invalid")]
+    [InlineData("GET", "/attendance.csv?day=monday", "", 400, "invalid")]
     [InlineData("GET", "/certificates?sort=code", "", 400, "invalid")]
     [InlineData("GET", "/attendance.csv?language=xx", "", 400, "invalid")]
     [InlineData("GET", "-none/attendance.xlsx", "", 404, "campaign_unknown")]
@@ -138,7 +142,7 @@ public sealed partial class CampaignRouteTests
     }
 
     [Fact]
-    public async Task UndoScan_IsAllowedOnlyForTheLatestScan_AndReducesTheGateCounts()
+    public async Task UndoScan_OfAnyEntryOrExit_IsIdempotent_AndReducesTheGateCounts()
     {
         using var campaign = await api.NewCampaignAsync();
         var certificate = await campaign.NewCertificateAsync();
@@ -164,7 +168,7 @@ public sealed partial class CampaignRouteTests
         };
         await campaign.SyncAsync(reader, new { events });
 
-        foreach (var (scan, status) in new[] { ("x", 404), (entry, 409), (exit, 204), (exit, 204), (entry, 204) })
+        foreach (var (scan, status) in new[] { ("x", 404), (entry, 204), (exit, 204), (exit, 204), (entry, 204) })
         {
             using var response = await campaign.StaffClient.PostAsync(
                 $"/api/campaigns/{campaign.Slug}/certificates/{certificate}/scans/{scan}/undo".ToUri(),
@@ -175,13 +179,12 @@ public sealed partial class CampaignRouteTests
         }
 
         Assert.Equal(
-            ["undone", "reinstated", "left", "first"],
+            ["unchanged", "unchanged", "left", "first"],
             GetPropertyOfEachItem(await GetAsync(campaign, $"certificates/{certificate}/scans"), "outcome")
         );
-        Assert.Equal(
-            """[{"gate":"North","entries":0,"exits":0}]""",
-            (await GetAsync(campaign, "statistics"))["gates"]!.ToJsonString()
-        );
+        var counts = await GetAsync(campaign, "statistics");
+        Assert.Equal((0, 0, 0), ((int)counts["inside"]!, (int)counts["entries"]!, (int)counts["exits"]!));
+        Assert.Empty(counts["gates"]!.AsArray());
     }
 
     [Fact]
@@ -216,6 +219,114 @@ public sealed partial class CampaignRouteTests
             GetPropertyOfEachItem(await GetAsync(campaign, $"certificates/{replacement}/scans"), "outcome")[0]
         );
         Assert.Equal(1, (int)(await GetAsync(campaign, "statistics"))["inside"]!);
+    }
+
+    [Fact]
+    public async Task ReplaceCertificate_OfAUsedUpPassWithALongHistory_DoesNotRefillIt()
+    {
+        const int Entries = AttendeeGrain.MaxEventsPerCall / 2 + 1;
+        using var campaign = await api.NewCampaignAsync();
+        await campaign.PutAsync("/zones/main", new { policy = "limited", max = Entries });
+        var lost = await campaign.NewCertificateAsync();
+        var reader = await campaign.NewReaderAsync();
+        var events = Enumerable.Range(0, Entries).Select(_ => TallyCampaign.CreateScan(lost));
+        await campaign.SyncAsync(reader, new { events });
+
+        var replacement = (string)(await PostAsync(campaign, $"certificates/{lost}/replace"))["uuid"]!;
+        await campaign.StaffClient.GetUntilAsync($"/api/campaigns/{campaign.Slug}/statistics", counts =>
+            (int)counts["entries"]! == Entries && (int)counts["inside"]! == 1
+        );
+        await campaign.SyncAsync(reader, new { events = new[] { TallyCampaign.CreateScan(replacement) } });
+
+        var refusal = (await GetAsync(campaign, $"certificates/{replacement}/scans"))["items"]![0]!;
+        Assert.Equal("duplicate", (string?)refusal["answer"]);
+        Assert.Empty(GetPropertyOfEachItem(await GetAsync(campaign, "conflicts/open"), "eventId"));
+        using var undo = await campaign.StaffClient.PostAsync(
+            $"/api/campaigns/{campaign.Slug}/certificates/{replacement}/scans/{refusal["eventId"]}/undo".ToUri(),
+            content: null,
+            Cancellation
+        );
+        await undo.ShouldBeProblemAsync(HttpStatusCode.Conflict, "scan_not_undoable");
+    }
+
+    [Fact]
+    public async Task ReplaceCertificate_KeepsTheTypeTheBlockAndTheNote()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var lost = Guid.Parse(await campaign.NewCertificateAsync());
+        var grains = api.Services.GetRequiredService<IGrainFactory>();
+        await grains.GetCertificateAdminGrain(lost).ChangeAsync(campaign.Slug, new("vip", Blocked: true, "Check ID"));
+
+        var replacement = (Guid)(await PostAsync(campaign, $"certificates/{lost}/replace"))["uuid"]!;
+
+        Assert.True(
+            await grains.GetCertificateGrain(replacement).GetAsync() is { Type: "vip", Blocked: true, Note: "Check ID" }
+        );
+        var line = Assert.Single((await GetAsync(campaign, "certificates?type=vip"))["items"]!.AsArray())!;
+        Assert.True((bool)line["blocked"]!);
+    }
+
+    [Fact]
+    public async Task OfflineEntryAndItsUndo_UploadedAfterTheReplacement_AreMovedToTheNewTicket()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var lost = await campaign.NewCertificateAsync();
+        var reader = await campaign.NewLegacyReaderAsync();
+        var entry = Guid.NewGuid().ToString();
+        var inside = $"/api/campaigns/{campaign.Slug}/certificates?status=inside";
+        await PostAsync(campaign, $"certificates/{lost}/replace");
+
+        var scan = TallyCampaign.CreateScan(lost, entry, TallyCampaign.UnixSecondsNow - 600);
+        await campaign.SyncAsync(reader, new { events = new[] { scan } });
+        await campaign.StaffClient.GetUntilAsync(inside, page => (int)page["total"]! == 1);
+
+        var undo = new
+        {
+            certificate = lost,
+            @event = Guid.NewGuid(),
+            timestamp = TallyCampaign.UnixSecondsNow,
+            type = "undo",
+            related = entry,
+        };
+        await campaign.SyncAsync(reader, new { events = new[] { undo } });
+        await campaign.StaffClient.GetUntilAsync(inside, page => (int)page["total"]! == 0);
+
+        Assert.Equal(["expected"], GetPropertyOfEachItem(await GetAsync(campaign, "certificates"), "status"));
+    }
+
+    [Fact]
+    public async Task Attendance_WithAnEntryOfTheWrongType_ReportsTheConflictAndTheNoShow()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        await campaign.PutAsync("/ticket-types/vip", new { name = "VIP" });
+        await campaign.PutAsync("/zones/main", new { types = new List<string> { "vip" } });
+        var intruder = await campaign.NewCertificateAsync();
+        var absent = Guid.Parse(await campaign.NewCertificateAsync());
+        var grains = api.Services.GetRequiredService<IGrainFactory>();
+        await grains.GetCertificateAdminGrain(absent).ChangeAsync(campaign.Slug, new("vip"));
+        var scan = new
+        {
+            certificate = intruder,
+            @event = Guid.NewGuid(),
+            timestamp = TallyCampaign.UnixSecondsNow + 1,
+            offline = true,
+        };
+
+        await campaign.SyncAsync(await campaign.NewReaderAsync(), new { events = new[] { scan } });
+
+        Assert.Equal(["wrong-type"], GetPropertyOfEachItem(await GetAsync(campaign, "conflicts/open"), "reason"));
+        Assert.Equal("main", (string?)(await GetAsync(campaign, "conflicts"))["conflicts"]![0]!["zone"]);
+        var breakdown = (await GetAsync(campaign, "attendance?zone=main"))["breakdown"]!.AsArray();
+        Assert.Equal(
+            [" 0 1 0", "vip 1 0 1"],
+            breakdown.Select(count => $"{count!["type"]} {count["expected"]} {count["came"]} {count["noShows"]}")
+        );
+        var csv = await campaign.StaffClient.GetStringAsync(
+            $"/api/campaigns/{campaign.Slug}/attendance.csv?status=no-show".ToUri(),
+            Cancellation
+        );
+        Assert.EndsWith($"\"{absent}\",\"VIP\"\r\n", csv, StringComparison.Ordinal);
+        Assert.DoesNotContain(intruder, csv, StringComparison.Ordinal);
     }
 
     [Fact]

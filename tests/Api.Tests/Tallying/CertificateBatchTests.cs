@@ -79,6 +79,23 @@ public sealed class CertificateBatchTests(SharedApiFactory api)
     }
 
     [Fact]
+    public async Task Csv_WithTypeNoteAndBlock_SavesThem()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var id = Guid.NewGuid();
+        var csv = $"uuid,type,note,blocked,validity_end\n{id},vip,Check ID,TRUE,2030-01-01\n,vip,,maybe,";
+
+        var report = await PostBatchAndReadReportAsync(campaign, "text/csv", csv);
+
+        Assert.Equal([3], report["refused"]!.AsArray().Select(line => (int)line!["line"]!));
+        var saved = await campaign.GetAsync($"/certificates/{id}");
+        Assert.Equal("vip", (string?)saved["type"]);
+        Assert.Equal("Check ID", (string?)saved["note"]);
+        Assert.True((bool)saved["blocked"]!);
+        Assert.Equal(new DateTimeOffset(2030, 1, 1, 23, 0, 0, TimeSpan.Zero), (DateTimeOffset)saved["validityEnd"]!);
+    }
+
+    [Fact]
     public async Task Csv_WithUuids_IsIdempotent()
     {
         using var campaign = await api.NewCampaignAsync();

@@ -34,10 +34,60 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
         );
         read = await GetAsync(campaign, uuid);
         Assert.Equal(
-            ("""{"name":"Grace"}""", null, "2199-12-31T23:00:00Z"),
+            ("""{"name":"Grace"}""", null, "2200-01-01T23:00:00Z"),
             (read["data"]!.ToJsonString(), (string?)read["validity_start"], (string?)read["validity_end"])
         );
         Assert.True((long)read["version"]! > version);
+    }
+
+    [Fact]
+    public async Task SaveCertificate_TypeNoteAndBlock_AreKeptUntilClearedExplicitly()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var uuid = await campaign.NewCertificateAsync(
+            new
+            {
+                type = "vip",
+                note = "Check ID",
+                blocked = true,
+            }
+        );
+
+        Assert.Equal(("vip", "Check ID", true), await SaveAndReadAsync("""{"data":{"name":"Ada"},"type":null}"""));
+        Assert.Equal((null, null, false), await SaveAndReadAsync("""{"type":"","note":"","blocked":false}"""));
+
+        async Task<(string?, string?, bool)> SaveAndReadAsync(string body)
+        {
+            await SaveCertificateAsync(campaign, uuid, body);
+            var read = await GetAsync(campaign, uuid);
+            return ((string?)read["type"], (string?)read["note"], (bool)read["blocked"]!);
+        }
+    }
+
+    [Fact]
+    public void FromOutcome_WhenAnOlderSiloIgnoredTheType_AsksForARetry()
+    {
+        var command = new SaveCertificate("fair", [], [], null, null, Ticket: new TicketChange("vip"));
+        var saved = new CertificateInfo(Guid.NewGuid(), "fair", [], [], null, null, 1, Revoked: false, "AC1:");
+
+        var problem = Api.Tallying.TallyProblems.FromOutcome(command, new(SaveCertificateStatus.Saved, saved));
+
+        Assert.Equal(503, problem?.Status);
+    }
+
+    [Fact]
+    public async Task SaveCertificate_ValidForOneDate_IncludesThatDayInTheCampaignsTimeZone()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        await campaign.PutAsync("", new { name = "The fair", timeZone = "America/New_York" });
+
+        var uuid = await campaign.NewCertificateAsync(
+            new { validity_start = "2030-07-01", validityEnd = "2030-07-01" }
+        );
+
+        var read = await GetAsync(campaign, uuid);
+        Assert.Equal("2030-07-01T04:00:00Z", (string?)read["validity_start"]);
+        Assert.Equal("2030-07-02T04:00:00Z", (string?)read["validity_end"]);
     }
 
     [Theory]
@@ -50,6 +100,9 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
     [InlineData("""{"data":{"a":"\u0007"}}""")]
     [InlineData("""{"data":{"a\nb":"x"}}""")]
     [InlineData("""{"data":{"a":"\ud800"}}""")]
+    [InlineData("""{"type":"Day 1"}""")]
+    [InlineData("""{"note":"two\nlines"}""")]
+    [InlineData("""{"blocked":"yes"}""")]
     [InlineData("""{"validity_start":"tomorrow"}""")]
     [InlineData("""{"validity_start":5}""")]
     [InlineData("""{"validity_start":"1950-01-01"}""")]
@@ -203,6 +256,8 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
     [InlineData("""{"gate":7}""")]
     [InlineData("""{"gate":"two\nlines"}""")]
     [InlineData("""{"direction":"sideways"}""")]
+    [InlineData("""{"zone":"nowhere"}""")]
+    [InlineData("""{"supervisor":"yes"}""")]
     [InlineData("""{"validity_end":"x"}""")]
     public async Task SaveReader_WithAnInvalidBody_ReturnsAJsonError(string body)
     {

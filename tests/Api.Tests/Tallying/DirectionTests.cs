@@ -118,6 +118,23 @@ public sealed class DirectionTests(SharedApiFactory api)
     }
 
     [Fact]
+    public async Task Sync_ExitQuestionBackdatedToAFormerDirection_IsRefused()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var attacker = await TestDoor.CreateAsync(campaign);
+        var door = await TestDoor.CreateAsync(campaign);
+        var ticket = await campaign.NewCertificateAsync();
+        var backdated = new DoorEvent(ticket, "ask", "exit");
+        await SetDirectionAsync(campaign, attacker.Reader, "entry");
+        await door.AskAsync(ticket);
+
+        var outcome = await attacker.SendAsync(backdated);
+
+        Assert.Equal("direction", (string?)outcome["answer"]);
+        Assert.Equal("duplicate", await door.AskAsync(ticket));
+    }
+
+    [Fact]
     public async Task Sync_UndoingTwoBackdatedEntries_CannotCancelACheckInAtAnotherReader()
     {
         using var campaign = await api.NewCampaignAsync();

@@ -184,6 +184,32 @@ public sealed class PeerTests(SharedApiFactory api)
     }
 
     [Fact]
+    public async Task Relay_ScanThatClaimsAnotherZoneAndItsOwnTerms_IsJudgedByItsReadersZone()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        await campaign.PutAsync("/zones/lounge", new { policy = "once" });
+        var door = await TestDoor.CreateAsync(campaign, "lounge");
+        using var phone = new SimulatedPhone(campaign, door.Reader);
+        var pass = (await phone.SendHeartbeatAsync())["pass"]!;
+        var ada = await campaign.NewCertificateAsync();
+        var phoneId = (string?)ParsePayload(pass)["phone"];
+        var scan = ParsePayload(phone.Sign(ada, TallyCampaign.UnixSecondsNow, phone: phoneId));
+        scan["answer"] = "admitted";
+        scan["zone"] = "main";
+        scan["override"] = new JsonArray("duplicate");
+        scan["terms"] = new JsonObject { ["policy"] = "unlimited" };
+
+        await phone.RelayAsync([pass], [phone.Sign(scan)]);
+
+        Assert.Equal("lounge", (string?)ParsePayload(pass)["zone"]);
+        Assert.False((bool)ParsePayload(pass)["supervisor"]!);
+        var logged = Assert.Single(await door.ListAsync());
+        Assert.Equal("lounge", (string?)logged["zone"]);
+        Assert.Equal("once", (string?)logged["terms"]!["policy"]);
+        Assert.Null(logged["override"]);
+    }
+
+    [Fact]
     public async Task Relay_ExitFromAnEntryReader_IsRefusedWhicheverReaderRelaysIt()
     {
         using var campaign = await api.NewCampaignAsync();

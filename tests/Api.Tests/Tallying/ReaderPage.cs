@@ -13,11 +13,12 @@ internal sealed class ReaderPage : IAsyncDisposable
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     /// <summary>Connects to the readers' hub and waits until the connection is subscribed to live updates.</summary>
-    public static async Task<ReaderPage> ConnectAsync(TallyApi api, string reader)
+    public static async Task<ReaderPage> ConnectAsync(TallyApi api, string reader, int? protocol = null)
     {
+        var query = protocol is null ? $"reader={reader}" : $"reader={reader}&protocol={protocol}";
         var page = new ReaderPage(
             await HubClient.ConnectAsync(
-                new Uri($"http://localhost/hubs/readers?reader={reader}"),
+                new Uri($"http://localhost/hubs/readers?{query}"),
                 Cancellation,
                 api.Server.CreateWebSocketClient().ConnectAsync
             )

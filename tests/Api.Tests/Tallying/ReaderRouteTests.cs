@@ -35,7 +35,7 @@ public sealed class ReaderRouteTests(TallyApi api) : IClassFixture<TallyApi>
                 (string)outcome["first"]!["reader_name"]!
             )
         );
-        Assert.Equal(at, (double)outcome["first"]!["timestamp"]!, tolerance: 1);
+        Assert.InRange((double)outcome["first"]!["timestamp"]!, at - 1, TallyCampaign.UnixSecondsNow + 1);
 
         var events = again["events"]!.AsArray();
         Assert.Equal([first, second], events.Select(e => (string)e!["event"]!));
@@ -223,6 +223,7 @@ public sealed class ReaderRouteTests(TallyApi api) : IClassFixture<TallyApi>
     [InlineData("{\"since\":\"yesterday\"}", "invalid")]
     [InlineData("{\"since\":[]}", "invalid")]
     [InlineData("{\"now\":\"x\"}", "invalid")]
+    [InlineData("{\"protocol\":\"two\"}", "invalid")]
     [InlineData("{\"limit\":0}", "invalid")]
     [InlineData("{\"limit\":1001}", "invalid")]
     [InlineData("{\"a\":[[[[[[[[[[]]]]]]]]]]}", "invalid")]
@@ -342,7 +343,7 @@ public sealed class ReaderRouteTests(TallyApi api) : IClassFixture<TallyApi>
         var configuration = await response.ReadJsonAsync();
 
         Assert.Equal(
-            $$"""{"uuid":"{{reader}}","id":"{{await campaign.GetPublicIdAsync(reader)}}","name":"Gate","tally":true,"readableMetadata":["seat"],"gate":null,"direction":"entry","validityStart":null,"validityEnd":"2199-12-31T23:00:00Z"}""",
+            $$"""{"uuid":"{{reader}}","id":"{{await campaign.GetPublicIdAsync(reader)}}","name":"Gate","tally":true,"readableMetadata":["seat"],"gate":null,"direction":"entry","validityStart":null,"validityEnd":"2200-01-01T23:00:00Z","zone":"main","supervisor":false}""",
             configuration["reader"]!.ToJsonString()
         );
         Assert.Equal($$"""{"slug":"{{campaign.Slug}}","name":"The fair"}""", configuration["campaign"]!.ToJsonString());
@@ -382,7 +383,7 @@ public sealed class ReaderRouteTests(TallyApi api) : IClassFixture<TallyApi>
         Assert.Null(page["certificates"]![0]!["data"]);
         page = await GetAsync(plain, $"&cursor={(string)page["cursor"]!}");
         Assert.Equal(
-            (two, "2199-12-31T23:00:00Z"),
+            (two, "2200-01-01T23:00:00Z"),
             (
                 (string)Assert.Single(page["certificates"]!.AsArray())!["certificate"]!,
                 (string)page["certificates"]![0]!["validityEnd"]!

@@ -10,7 +10,8 @@ namespace Actors.Api.Tests.Tallying;
 public sealed class SyncBodyTests
 {
     private const string ValidBody = """
-        {"events":[{"certificate":"00112233-4455-6677-8899-aabbccddeeff","event":"ffeeddccbbaa99887766554433221100","timestamp":1706137620.5,"type":"seen"},
+        {"events":[{"certificate":"00112233-4455-6677-8899-aabbccddeeff","event":"ffeeddccbbaa99887766554433221100","timestamp":1706137620.5,"type":"seen",
+        "answer":"admitted","zone":"vip","override":["full"]},
         {"certificate_uuid":"00112233-4455-6677-8899-aabbccddeeff","event_uuid":"ffeeddcc-bbaa-9988-7766-554433221101","sent":0,"timestamp":1e9}],
         "since":"p9zxyw1a","now":1706137621.25,"limit":100,"more":true}
         """;
@@ -25,6 +26,54 @@ public sealed class SyncBodyTests
         );
         Assert.Equal((100, true, false), (request.PageSize, request.HasMoreScans, request.UsesNumericCursor));
         Assert.Equal(1706137621.25m, Times.ToUnixSeconds(request.ReaderNow!.Value));
+    }
+
+    [Theory]
+    [InlineData("\"type\":\"seen\"", "\"\"", TallyEventType.Seen, null)]
+    [InlineData("\"type\":\"seen\"", "0", TallyEventType.Seen, ScanAnswer.Admitted)]
+    [InlineData("\"type\":\"exit\"", "0", TallyEventType.Exit, ScanAnswer.Left)]
+    [InlineData("\"answer\":\"ask\"", "0", TallyEventType.Seen, ScanAnswer.Ask)]
+    [InlineData("\"answer\":\"wrong-type\"", "\"\"", TallyEventType.Refused, ScanAnswer.WrongType)]
+    [InlineData("\"answer\":\"unconfirmed\"", "\"\"", TallyEventType.Refused, ScanAnswer.Unconfirmed)]
+    [InlineData("\"type\":\"refused\",\"answer\":\"full\"", "\"\"", TallyEventType.Refused, ScanAnswer.Full)]
+    [InlineData("\"type\":\"refused\",\"reason\":\"duplicate\"", "0", TallyEventType.Refused, ScanAnswer.Duplicate)]
+    public void TryParse_Event_HasTheAnswerThatTheDoorGave(
+        string members,
+        string cursor,
+        TallyEventType type,
+        ScanAnswer? answer
+    )
+    {
+        Assert.True(SyncRequestParser.TryParse(CreateBody(members, cursor), out var request, out _));
+
+        var scan = Assert.Single(request.Scans);
+        Assert.Equal((type, answer), (scan.Type, scan.Answer));
+        Assert.Equal(type == TallyEventType.Refused, scan.Problem != ScanOutcome.Unconfirmed);
+    }
+
+    [Theory]
+    [InlineData("\"answer\":\"left\"", "answer")]
+    [InlineData("\"answer\":1", "answer")]
+    [InlineData("\"type\":\"exit\",\"answer\":\"admitted\"", "answer")]
+    [InlineData("\"type\":\"refused\",\"answer\":\"ask\"", "answer")]
+    [InlineData("\"type\":\"refused\",\"reason\":\"admitted\"", "reason")]
+    [InlineData("\"zone\":\"VIP lounge\"", "zone")]
+    [InlineData("\"override\":\"full\"", "override")]
+    [InlineData("\"override\":[\"forged\"]", "override")]
+    public void TryParse_InvalidAnswerZoneOrOverride_NamesTheProperty(string members, string property)
+    {
+        Assert.False(SyncRequestParser.TryParse(CreateBody(members, "null"), out _, out var error));
+        Assert.Contains($"'{property}'", error, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("{}", 0)]
+    [InlineData("""{"protocol":2}""", 1)]
+    [InlineData("""{"protocol":2,"since":"pz"}""", 35)]
+    public void ToEventQuery_WithoutACursor_ReadsTheWholeLogOnlyForProtocol2(string body, long after)
+    {
+        Assert.True(SyncRequestParser.TryParse(ToSequence(Encoding.UTF8.GetBytes(body)), out var request, out _));
+        Assert.Equal(after, request.ToEventQuery()!.After);
     }
 
     [Fact]
@@ -119,6 +168,13 @@ public sealed class SyncBodyTests
     [InlineData("now")]
     public void TryParse_InvalidTimes_AreRejected(string text) =>
         Assert.False(Times.TryParse(text, TimeZoneInfo.Utc, out _));
+
+    private static ReadOnlySequence<byte> CreateBody(string eventMembers, string cursor)
+    {
+        var id = Guid.NewGuid();
+        var scan = $"\"certificate\":\"{id}\",\"event\":\"{id}\",\"timestamp\":1,{eventMembers}";
+        return ToSequence(Encoding.UTF8.GetBytes($$"""{"since":{{cursor}},"events":[{ {{scan}} }]}"""));
+    }
 
     private static byte[] CorruptRandomly(Random random, byte[] good)
     {

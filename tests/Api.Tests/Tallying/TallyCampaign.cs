@@ -93,6 +93,23 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
         Assert.Equal(HttpStatusCode.OK, response.StatusCode);
     }
 
+    /// <summary>Sends a PUT request as staff, and asserts that it succeeds.</summary>
+    /// <param name="path">The path below the campaign's own, such as <c>/zones/vip</c>.</param>
+    public async Task PutAsync(string path, object body)
+    {
+        var token = TestContext.Current.CancellationToken;
+        using var response = await StaffClient.PutAsJsonAsync($"/api/campaigns/{Slug}{path}".ToUri(), body, token);
+        Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync(token));
+    }
+
+    /// <summary>Sends a GET request as staff, and returns the body of its successful response.</summary>
+    /// <param name="path">The path below the campaign's own, such as <c>/statistics</c>.</param>
+    public async Task<JsonNode> GetAsync(string path)
+    {
+        var token = TestContext.Current.CancellationToken;
+        return (await StaffClient.GetFromJsonAsync<JsonNode>($"/api/campaigns/{Slug}{path}".ToUri(), token))!;
+    }
+
     public Task<HttpResponseMessage> PostSyncAsync(string reader, string json) =>
         AnonymousClient.PostAsync(
             $"/pointage/?uuid={reader}".ToUri(),

@@ -19,7 +19,7 @@ public sealed class BackgroundSyncTests
         await api.StopAsync();
         await page.ScanWithHandScannerAsync(code);
         await page.ExpectResultAsync("first");
-        await page.ExpectTextAsync("#pending", "1 scan");
+        await page.ExpectTextAsync("#pending", "à envoyer");
 
         var empty = await phone.Browser.NewPageAsync();
         var worker = await ServiceWorkerControls.AttachAsync(phone.Browser, empty);
@@ -38,7 +38,9 @@ public sealed class BackgroundSyncTests
         timeout.CancelAfter(TimeSpan.FromMinutes(4));
         while (true)
         {
-            if (await door.ReadEventsAsync(timeout.Token) is [var seen, ..])
+            // The log may also hold the undo of a question that the page tried to send before it answered by itself.
+            var log = await door.ReadEventsAsync(timeout.Token);
+            if (log.Where(row => row.GetProperty("type").GetString() == "seen").ToList() is [var seen, ..])
             {
                 return seen;
             }

@@ -133,7 +133,7 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
         await Expect(desk.DetailValue("Déjà venus")).ToHaveTextAsync("2 sur 2");
         await Expect(desk.DetailValue("À l’intérieur")).ToHaveTextAsync("1 sur 1");
         await Expect(desk.MainContent).ToContainTextAsync("La capacité est atteinte");
-        await Expect(desk.Row("Sud").Locator("td")).ToHaveTextAsync(["Sud", "0", "1"]);
+        await Expect(desk.Row("Sud").Locator("td")).ToHaveTextAsync(["Sud", "1", "1"]);
         await Expect(desk.MainContent.Locator("figure").First.Locator("rect").First).ToBeVisibleAsync();
         await Expect(desk.Row("Ada Lovelace")).ToContainTextAsync("Paul");
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-campaign");
@@ -207,8 +207,8 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
         await desk.Field("Status").SelectOptionAsync("came");
         await Expect(desk.Row().Locator("a")).ToHaveTextAsync(["Zoé Müller"]);
 
-        var csv = Encoding.UTF8.GetString(await desk.DownloadAsync("Who came (CSV)"));
-        await using var book = new ZipArchive(new MemoryStream(await desk.DownloadAsync("Who came (Excel)")));
+        var csv = Encoding.UTF8.GetString(await desk.DownloadAsync("This list (CSV)"));
+        await using var book = new ZipArchive(new MemoryStream(await desk.DownloadAsync("This list (Excel)")));
         using var sheet = new StreamReader(await book.GetEntry("xl/worksheets/sheet1.xml")!.OpenAsync(Cancellation));
         foreach (var file in new[] { csv, WebUtility.HtmlDecode(await sheet.ReadToEndAsync(Cancellation)) })
         {

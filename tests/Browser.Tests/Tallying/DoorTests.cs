@@ -49,7 +49,8 @@ public sealed class DoorTests : IAsyncLifetime
         await _readerPage.ExpectTextAsync("#notices", "Gardez cette page ouverte");
         await _readerPage.SaveScreenshotAsync("site-data-blocked");
         await ReconnectAsync();
-        Assert.Equal(2, (await _campaign.ReadEventsAsync(Cancellation)).Count);
+        var log = await _campaign.ReadEventsAsync(Cancellation);
+        Assert.Equal(["first", "duplicate", "first"], log.Select(row => row.GetProperty("outcome").GetString()));
     }
 
     [Fact]
@@ -112,7 +113,10 @@ public sealed class DoorTests : IAsyncLifetime
         await _readerPage.OpenAsync(address);
         await ReconnectAsync();
 
-        var scan = Assert.Single(await _campaign.ReadEventsAsync(Cancellation));
+        // The log may also hold the undo of a question that the page tried to send before it answered by itself.
+        var scan = Assert.Single(await _campaign.ReadEventsAsync(Cancellation), row =>
+            row.GetProperty("type").GetString() == "seen"
+        );
         Assert.Equal(
             TimeProvider.System.GetUtcNow(),
             scan.GetProperty("readerTime").GetDateTimeOffset(),
@@ -223,7 +227,7 @@ public sealed class DoorTests : IAsyncLifetime
         await _readerPage.ExpectTextAsync("#counter", "environ 1 sur 800 (autres portes");
         await Page.Locator("#direction-exit").ClickAsync();
         await _readerPage.ScanAsync(ada, "left");
-        await _readerPage.ScanAsync(ada, "left");
+        await _readerPage.ScanAsync(ada, "refused");
         await _readerPage.ExpectTextAsync("#counter", "environ 0 sur");
         await Page.Locator("#direction-entry").ClickAsync();
         await _readerPage.ScanAsync(ada, "first");

@@ -55,7 +55,7 @@ public sealed class FirstEventTests
         await desk.ClickAsync("People");
         await desk.Field("Status").SelectOptionAsync("came");
         await Expect(desk.Row().Locator("a")).ToHaveTextAsync(["Zoé Müller 001", "Zoé Müller 500"]);
-        var list = Encoding.UTF8.GetString(await desk.DownloadAsync("Who came (CSV)"));
+        var list = Encoding.UTF8.GetString(await desk.DownloadAsync("This list (CSV)"));
         Assert.Matches(@"^.+\n.*Zoé Müller 001.+zoe1@.+\n.*Zoé Müller 500.+zoe500@.+$", list);
     }
 

@@ -31,7 +31,7 @@ public sealed class OfflineTests
         await north.OpenAsync();
         northPage = new ReaderPage(north);
         await northPage.OpenAsync(northAddress);
-        await northPage.ExpectTextAsync("#pending", "1 scan");
+        await northPage.ExpectTextAsync("#pending", "à envoyer");
         await northPage.SaveScreenshotAsync("reader-offline");
 
         await api.RestartAsync();

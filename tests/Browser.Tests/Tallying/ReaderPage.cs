@@ -47,6 +47,16 @@ public sealed class ReaderPage(Phone phone)
         await Expect(ScanResult).Not.ToBeVisibleAsync();
     }
 
+    /// <summary>Scans a QR code, waits for a refusal with the given explanation and dismisses it.</summary>
+    public async Task ScanAndExpectRefusalAsync(string code, string explanation, string screenshotName)
+    {
+        await ScanWithHandScannerAsync(code);
+        await ExpectResultAsync("refused");
+        await ExpectTextAsync("#answer-reason", explanation);
+        await SaveScreenshotAsync(screenshotName);
+        await DismissResultAsync();
+    }
+
     /// <summary>Enters the short code that is printed under a QR code.</summary>
     public async Task TypeShortCodeAsync(string code)
     {
@@ -79,8 +89,8 @@ public sealed class ReaderPage(Phone phone)
 
     /// <summary>Waits until the page shows a scan result of the given kind.</summary>
     /// <param name="resultKind">
-    /// The kind of result: first (checked in), seen (already checked in), left (checked out), refused, unconfirmed or
-    /// valid.
+    /// The kind of result: first (checked in), seen (already checked in), left (checked out), refused, unconfirmed,
+    /// note (the ticket's note awaits confirmation) or valid.
     /// </param>
     public async Task ExpectResultAsync(string resultKind)
     {

@@ -59,6 +59,11 @@ internal sealed class Venue : IAsyncDisposable
                 .Select(row =>
                     $"{row.GetProperty("readerName")} {row.GetProperty("type")} {row.GetProperty("outcome")}"
                 )
+                // Leave out recorded refusals, and the undos of questions that never reached the API.
+                .Where(line =>
+                    !line.Contains(" refused ", StringComparison.Ordinal)
+                    && !line.EndsWith(" undo unknown", StringComparison.Ordinal)
+                )
                 .Order(StringComparer.Ordinal),
         ];
 

@@ -54,7 +54,12 @@ internal static class CompatibilityContracts
         )
     )
     {
-        ["stored row visit"] = (typeof(VisitState), GetSerializerOptions(typeof(ColumnTypes))),
+        ["stored row visit"] = (typeof(LegacyVisitState), GetSerializerOptions(typeof(ColumnTypes))),
+        ["stored row admission-state"] = (typeof(AdmissionState), GetSerializerOptions(typeof(ColumnTypes))),
+        ["stored row entry-terms"] = (typeof(EntryTerms), GetSerializerOptions(typeof(ColumnTypes))),
+        ["stored row counts"] = (typeof(CountChange), GetSerializerOptions(typeof(ColumnTypes))),
+        ["stored row conflicts"] = (typeof(ConflictChange), GetSerializerOptions(typeof(ColumnTypes))),
+        ["stored row past-terms"] = (typeof(PastTicketTerms), GetSerializerOptions(typeof(ColumnTypes))),
         ["stored row text"] = (typeof(TextPair), GetSerializerOptions(typeof(ColumnTypes))),
         ["stored row conference"] = (typeof(MeetingEndedPayload), GetSerializerOptions(typeof(ColumnTypes))),
         ["stored row bbb-server"] = (typeof(BbbServerOptions), GetSerializerOptions(typeof(ColumnTypes))),

@@ -11,7 +11,7 @@ public sealed class AttendanceIndexerTests
         var tables = world.Cluster.Services.GetRequiredService<Tables>();
         await tables.WriteAsync(
             """
-            CREATE TRIGGER reject_broken BEFORE INSERT ON tally_person WHEN new.campaign = 'broken'
+            CREATE TRIGGER reject_broken BEFORE INSERT ON tally_attendee WHEN new.campaign = 'broken'
             BEGIN SELECT RAISE(ABORT, 'rejected'); END
             """,
             parameters: null,
@@ -38,5 +38,7 @@ public sealed class AttendanceIndexerTests
         );
 
     private static Task<Attendance> CountAsync(TallyWorld world, string campaign) =>
-        world.Cluster.Services.GetRequiredService<AttendanceStore>().GetAttendanceAsync(campaign, Cancellation);
+        world
+            .Cluster.Services.GetRequiredService<AttendanceStore>()
+            .GetAttendanceAsync(campaign, new AttendeeFilter(EntryRules.CreateDefault("UTC"), world.Now), Cancellation);
 }

@@ -53,7 +53,12 @@ public sealed class CertificateTests
         await using var world = await TallyWorld.StartAsync();
         var certificate = world.GetCertificateGrain(Guid.NewGuid());
         var first = (await certificate.SaveAsync(s_saveCommand)).Certificate!;
-        var newer = first with { Data = [new("name", "Grace")], Version = first.Version + 1 };
+        var newer = first with
+        {
+            Data = [new("name", "Grace")],
+            Version = first.Version + 1,
+            Revision = first.Revision + 1,
+        };
         Assert.True(await world.Cluster.Services.GetRequiredService<CertificateStore>().SaveAsync(newer, "ABCD1234"));
         var expected = new CertificateContent(newer.Data, newer.Metadata, ValidityStart: null, ValidityEnd: null);
 

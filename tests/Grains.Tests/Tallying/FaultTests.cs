@@ -157,7 +157,7 @@ public sealed class FaultTests
             .Cluster.Services.GetRequiredService<CertificateStore>()
             .FindAsync(secret.GetReplacementId(lost));
         Assert.False(replacement.Content!.Revoked);
-        Assert.NotNull(replacement.Visit.First);
+        Assert.True(replacement.State!.GetVisit(Zone.MainId).EndsWithEntry);
     }
 
     [Fact]
@@ -217,31 +217,42 @@ public sealed class FaultTests
     {
         await using var one = await TallyWorld.StartAsync();
         await using var two = await TallyWorld.StartAsync(options => options.ShareStorageWith = one.Cluster);
+        var rules = await one.Cluster.Grains.GetEntryRulesGrain(TallyWorld.CampaignSlug).GetAsync();
         var random = new Random(42);
         for (var history = 0; history < 30; history++)
         {
             var id = await one.CreateCertificateAsync();
-            var definition = await one.GetCertificateGrain(id).GetAsync();
-            var (visit, reader, previousScans) = (new VisitState(), Guid.NewGuid(), new List<Scan>());
+            var certificate = (await one.GetCertificateGrain(id).GetAsync())!;
+            var reader = Guid.NewGuid();
+            var sent = new List<Scan>();
+            var stored = new Dictionary<Guid, Scan>();
             for (var i = 0; i < 12; i++)
             {
-                var isRepeat = previousScans.Count > 0 && random.Next(6) == 0;
-                var scan = isRepeat
-                    ? previousScans[random.Next(previousScans.Count)]
-                    : CreateRandomScan(random, reader, one.Now, previousScans);
-                var known = previousScans.Contains(scan);
-                var expected = VisitRules.Decide(definition, visit, scan);
+                var isRepeat = sent.Count > 0 && random.Next(6) == 0;
+                var scan = isRepeat ? sent[random.Next(sent.Count)] : CreateRandomScan(random, reader, one.Now, sent);
                 var world = random.Next(2) == 0 ? one : two;
-                var answer = (await world.GetCertificateGrain(id).ScanAsync(scan)).Decision;
-                if (known)
+
+                var response = await world.GetCertificateGrain(id).ScanAsync(scan);
+
+                if (isRepeat)
                 {
+                    Assert.Equal(stored[scan.EventId].Answer, response.Stored!.Answer);
                     continue;
                 }
 
-                Assert.Equal(expected.Result, answer);
-                visit = expected.Next ?? visit;
-                previousScans.Add(scan);
+                if (scan is { Type: not TallyEventType.Undo, Offline: false })
+                {
+                    var visit = AdmissionFold.Create(stored.Values).State.GetVisit(Zone.MainId);
+                    var expected = AdmissionRules.Decide(rules, certificate.GetTermsAt, visit, scan, scan.Time);
+                    Assert.Equal(expected.Answer, response.Stored!.Answer);
+                }
+
+                sent.Add(scan);
+                stored.Add(scan.EventId, response.Stored!);
             }
+
+            var saved = await one.Cluster.Services.GetRequiredService<CertificateStore>().FindAsync(id);
+            Assert.Equal(AdmissionFold.Create(stored.Values).State.Zones.ToList(), saved.State!.Zones.ToList());
         }
     }
 
@@ -267,7 +278,8 @@ public sealed class FaultTests
             related,
             now,
             TimeSpan.Zero,
-            now
+            now,
+            Offline: random.Next(2) == 0
         );
 
         static bool CanBeUndone(Scan scan) => scan.Type is TallyEventType.Seen or TallyEventType.Exit;

@@ -50,7 +50,7 @@ public sealed class StayTests
             world.AdvanceSeconds(5);
             var again = await world.ScanAsync(north, first);
             Assert.True(again.Outcome == results.North.Outcome, when);
-            Assert.Equal(results.South, await world.ScanAsync(south, second));
+            Assert.Equal(Summarize(results.South), Summarize(await world.ScanAsync(south, second)));
         }
     }
 
@@ -115,7 +115,7 @@ public sealed class StayTests
 
         // Resending a scan returns its original outcome, but new scans report the offline scan as the first.
         Assert.Equal(ScanOutcome.First, (await world.ScanAsync(online, late)).Outcome);
-        Assert.Equal(result, await world.ScanAsync(offline, early));
+        Assert.Equal(Summarize(result), Summarize(await world.ScanAsync(offline, early)));
         Assert.Equal(early.EventId, (await world.ScanAsync(online, world.CreateScan(certificate))).First!.EventId);
         Assert.Equal(4, (await world.ReadScanLogAsync()).Count);
     }
@@ -158,7 +158,7 @@ public sealed class StayTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task Sync_TwoScansWithTheSameTime_TreatsTheLowerEventIdAsFirst(bool newcomerIsSmaller)
+    public async Task Sync_TwoOfflineScansWithTheSameTime_TreatsTheLowerEventIdAsFirst(bool newcomerIsSmaller)
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, north, south) = (
@@ -168,13 +168,10 @@ public sealed class StayTests
         );
         var small = Guid.Parse("01000000-0000-4000-8000-0000000000ff");
         var large = Guid.Parse("01000000-0000-4000-8000-0100000000fe");
-        var at = world.Now;
+        var offline = world.CreateScan(certificate) with { Offline = true };
 
-        await world.ScanAsync(north, world.CreateScan(certificate, at, newcomerIsSmaller ? large : small));
-        var newcomer = await world.ScanAsync(
-            south,
-            world.CreateScan(certificate, at, newcomerIsSmaller ? small : large)
-        );
+        await world.ScanAsync(north, offline with { EventId = newcomerIsSmaller ? large : small });
+        var newcomer = await world.ScanAsync(south, offline with { EventId = newcomerIsSmaller ? small : large });
 
         Assert.Equal((ScanOutcome.Duplicate, small), (newcomer.Outcome, newcomer.First!.EventId));
         Assert.Equal(newcomerIsSmaller ? 3 : 2, (await world.ReadScanLogAsync()).Count);
@@ -221,7 +218,7 @@ public sealed class StayTests
         var results = await world.SyncAsync(reader, reports);
 
         Assert.Equal(scans.Select(scan => scan.Outcome), results.Select(result => result.Outcome));
-        Assert.Equal(results, await world.SyncAsync(reader, reports));
+        Assert.Equal(results.Select(Summarize), (await world.SyncAsync(reader, reports)).Select(Summarize));
         var log = await world.ReadScanLogAsync();
         Assert.Equal(
             scans.OrderBy(scan => scan.Certificate).Select(scan => scan.Outcome),
@@ -264,7 +261,7 @@ public sealed class StayTests
     }
 
     [Fact]
-    public async Task Sync_OldScanUploadedAfterRevocation_ReturnsRevoked()
+    public async Task Sync_BackdatedQuestionAfterRevocation_ReturnsRevoked()
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, north, south) = (
@@ -303,7 +300,11 @@ public sealed class StayTests
             scans.Select(scan => scan.EventId).Order(),
             log.Where(e => e.Type == TallyEventType.Seen).Select(e => e.EventId).Order()
         );
-        Assert.Equal(log.Select(e => e.Position).Order().Distinct(), log.Select(e => e.Position));
+        var positions = log.Where(e => e.Type == TallyEventType.Seen).Select(e => e.Position).ToList();
+        Assert.Equal(positions.Order().Distinct(), positions);
         Assert.Single(log, e => e.Outcome == ScanOutcome.First);
     }
+
+    private static (ScanOutcome, FirstScan?, ScanAnswer?, DateTimeOffset?) Summarize(ScanResult result) =>
+        (result.Outcome, result.First, result.Stored?.Answer, result.Stored?.Time);
 }

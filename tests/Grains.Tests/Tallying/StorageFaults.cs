@@ -86,13 +86,8 @@ internal sealed class StorageFaults : StorageInterceptor
             return log.ReadAsync(campaign, after, limit, cancellationToken);
         }
 
-        public Task<ConflictPage> ReadConflictsAsync(
-            string campaign,
-            long after,
-            int limit,
-            TimeSpan lateAfter,
-            Guid? certificate = null
-        ) => log.ReadConflictsAsync(campaign, after, limit, lateAfter, certificate);
+        public Task<long?> FindFirstStatePositionAsync(string campaign, long upTo) =>
+            log.FindFirstStatePositionAsync(campaign, upTo);
 
         public Task<long> FindCursorBeforeNewestAsync(string campaign, long after, int newest) =>
             log.FindCursorBeforeNewestAsync(campaign, after, newest);
@@ -100,10 +95,14 @@ internal sealed class StorageFaults : StorageInterceptor
         public Task<long> GetLastPositionAsync(CancellationToken cancellationToken) =>
             log.GetLastPositionAsync(cancellationToken);
 
-        public Task<long> DeleteBeforeAsync(DateTimeOffset before, CancellationToken cancellationToken)
+        public Task<long> DeleteBeforeAsync(
+            DateTimeOffset before,
+            Func<string, Task<int>> getHighestLimit,
+            CancellationToken cancellationToken
+        )
         {
             faults.LogDeletionCutoffs.Enqueue(before);
-            return log.DeleteBeforeAsync(before, cancellationToken);
+            return log.DeleteBeforeAsync(before, getHighestLimit, cancellationToken);
         }
     }
 

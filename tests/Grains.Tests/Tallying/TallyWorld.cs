@@ -51,7 +51,9 @@ public sealed class TallyWorld : IAsyncDisposable
         string name = "Gate",
         bool tally = true,
         DateTimeOffset? start = null,
-        DateTimeOffset? end = null
+        DateTimeOffset? end = null,
+        ReaderDirection direction = ReaderDirection.Both,
+        string? zone = null
     )
     {
         var id = Guid.NewGuid();
@@ -65,11 +67,25 @@ public sealed class TallyWorld : IAsyncDisposable
                     OfflineRoster: false,
                     start,
                     end,
-                    Direction: ReaderDirection.Both
+                    Direction: direction,
+                    Zone: zone
                 )
             );
         Assert.Equal(SaveReaderStatus.Saved, saved);
         return id;
+    }
+
+    /// <summary>Creates or replaces a zone.</summary>
+    public async Task SaveZoneAsync(Zone zone)
+    {
+        var outcome = await Cluster.Grains.GetEntryRulesGrain(CampaignSlug).ChangeAsync(new EntryRulesChange([zone]));
+        Assert.Equal(ChangeEntryRulesStatus.Saved, outcome.Status);
+    }
+
+    public async Task<(long Entries, long Exits, long Inside)> GetCountsAsync(string zone = Zone.MainId)
+    {
+        var count = (await CampaignGrain.GetCountersAsync())!.Zones!.Single(candidate => candidate.Zone == zone);
+        return (count.Entries, count.Exits, count.GetInsideAt(Now));
     }
 
     /// <summary>Creates a scan report, by default with the current time and a new event ID.</summary>

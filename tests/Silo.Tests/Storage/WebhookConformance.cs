@@ -58,12 +58,8 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
         var (end, read) = (0L, "");
         foreach (var campaign in "xbbbacab")
         {
-            var row = SampleScanLogRows.Create(campaign: $"{campaign}");
-            end = (
-                await Storage
-                    .GetService<ITallyLog>()
-                    .AppendAsync(row with { Decision = row.Decision with { Outcome = ScanOutcome.First } })
-            )!.Value;
+            var scans = new SampleScans(Storage) { Campaign = $"{campaign}" };
+            end = (await scans.EnterAsync(Guid.NewGuid())).Position;
             Assert.True(await WebhookStore.UpdateAsync(hook, Cancellation));
         }
 
@@ -71,12 +67,78 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
         {
             var (events, cursor) = await Storage
                 .GetService<TallyEvents>()
-                .ReadAsync(after, end, limit: 2, TimeSpan.Zero, Cancellation);
+                .ReadAsync(after, end, limit: 2, Cancellation);
             await Queue.AddAsync("crm", events, cursor, Cancellation);
             read += string.Concat(events.Select(entry => JsonNode.Parse(entry.Body)!["data"]!["campaign"]));
         }
 
         Assert.Equal(("bbbacab", 7), (read, await Queue.CountWaitingAsync("crm", Cancellation)));
+    }
+
+    [Fact]
+    public async Task FirstEntry_FollowedByAReturnAndAnotherZone_IsRaisedOnce()
+    {
+        var scans = new SampleScans(Storage);
+        var certificate = Guid.NewGuid();
+
+        await scans.EnterAsync(certificate, zone: "vip");
+        await scans.ExitAsync(certificate, zone: "vip");
+        await scans.EnterAsync(certificate, zone: "vip");
+        await scans.EnterAsync(certificate);
+
+        Assert.Equal(["tally.first_entry vip"], await ReadScanEventsAsync());
+    }
+
+    [Fact]
+    public async Task Conflict_OpenedByAnEntryOrAnUndo_IsRaisedWithItsReason()
+    {
+        var scans = new SampleScans(Storage);
+        scans.Rules = scans.Rules with { Zones = [new(Zone.MainId), new("vip", Types: ["vip"])] };
+        var certificate = Guid.NewGuid();
+
+        await scans.EnterAsync(certificate, zone: "vip");
+        await scans.EnterAsync(certificate);
+        var exit = await scans.ExitAsync(certificate);
+        await scans.EnterAsync(certificate);
+        await scans.UndoAsync(exit);
+
+        Assert.Equal(
+            ["tally.first_entry vip", "tally.conflict vip wrong-type", "tally.conflict main duplicate"],
+            await ReadScanEventsAsync()
+        );
+    }
+
+    [Theory]
+    [InlineData(0, new[] { "tally.first_entry main" })]
+    [InlineData(1, new[] { "tally.first_entry main" })]
+    [InlineData(2, new[] { "tally.first_entry main", "tally.conflict main duplicate" })]
+    public async Task ScanEvents_TicketIsReplaced_AreNotRaisedAgain(int entries, string[] expected)
+    {
+        var scans = new SampleScans(Storage);
+        var lost = Guid.NewGuid();
+        var replacement = Guid.NewGuid();
+        for (var entry = 0; entry < entries; entry++)
+        {
+            await scans.EnterAsync(lost);
+        }
+
+        await scans.MoveAsync(lost, replacement);
+        await scans.ExitAsync(replacement);
+        await scans.EnterAsync(replacement);
+
+        Assert.Equal(expected, await ReadScanEventsAsync());
+    }
+
+    [Fact]
+    public async Task ScanEvents_RowsOfVersion010_AreRaised()
+    {
+        var scans = new SampleScans(Storage);
+        var certificate = Guid.NewGuid();
+
+        var first = await scans.AddLegacyEntryAsync(certificate);
+        await scans.AddLegacyEntryAsync(certificate, duplicateOf: first);
+
+        Assert.Equal(["tally.first_entry main", "tally.conflict main duplicate"], await ReadScanEventsAsync());
     }
 
     [Fact]
@@ -166,6 +228,14 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
 
         Assert.Equal(Now.AddSeconds(3), Assert.Single(await Queue.ReadWaitingAsync("crm", 9, Cancellation)).Time);
         Assert.Empty(await Storage.GetService<MeetingEndedWebhooks>().ListStartedConferencesAsync(Cancellation));
+    }
+
+    private async Task<IEnumerable<string>> ReadScanEventsAsync()
+    {
+        var (events, _) = await Storage.GetService<TallyEvents>().ReadAsync(0, long.MaxValue, limit: 99, Cancellation);
+        return events
+            .Select(raised => JsonNode.Parse(raised.Body)!)
+            .Select(body => $"{body["type"]} {body["data"]!["zone"]} {body["data"]!["reason"]}".Trim());
     }
 
     private async Task<IReadOnlyList<string>> ListDeliveriesAsync(string? search = null) =>

@@ -1,11 +1,16 @@
 using Actors.Silo.Tests.Storage;
-using Actors.Webhooks;
 
 namespace Actors.Silo.Tests.Tallying;
 
-public abstract class AttendanceConformance<THarness> : StorageConformance<THarness>
+public abstract partial class AttendanceConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
 {
+    private SampleScans? _scans;
+
+    private SampleScans Scans => _scans ??= new SampleScans(Storage);
+
+    private AttendeeFilter Everybody => new(Scans.Rules, Scans.Time);
+
     private AttendanceStore Store => Storage.GetService<AttendanceStore>();
 
     private AttendanceIndex Index => Storage.GetService<AttendanceIndex>();
@@ -20,66 +25,37 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
             new("ville", "Besançon")
         );
         await SaveCertificateAsync(Guid.NewGuid(), new TextPair("plate", "AB-123"));
-        var first = await ScanAsync(zoe, TallyEventType.Seen);
-        var again = await ScanAsync(zoe, TallyEventType.Seen);
+        var first = (await Scans.EnterAsync(zoe)).Scan;
+        var again = await Scans.EnterAsync(zoe);
 
         Assert.Equal(["AB-123 expected", "Zoé Müller inside"], await ListAttendeesAsync(new()));
         Assert.Equal(["Zoé Müller inside"], await ListAttendeesAsync(new("besancon ZOE a12", "firstEntry"), "inside"));
         Assert.Equal(
-            again.EventId,
+            again.Scan.EventId,
             Assert.Single((await Store.ListConflictsAsync("expo", new(), Cancellation)).Items).EventId
         );
 
-        await ScanAsync(zoe, TallyEventType.Resolve, again.EventId);
-        for (var scan = 0; scan <= 2 * VisitState.MaxHistoryEntries; scan++)
-        {
-            await ScanAsync(zoe, scan % 2 == 0 ? TallyEventType.Exit : TallyEventType.Seen);
-        }
-
+        await Scans.ResolveAsync(again);
+        await Scans.ExitAsync(zoe);
         var replacement = Guid.NewGuid();
-        await Store.SaveReplacementAsync(zoe, replacement, Cancellation);
+        await Scans.MoveAsync(zoe, replacement);
         await SaveCertificateAsync(replacement, new TextPair("name", "Zoé"));
 
-        Assert.Equal(["Zoé left"], await ListAttendeesAsync(new(), AttendanceStore.EverCheckedInFilter, zoe));
+        Assert.Equal(["Zoé left"], await ListAttendeesAsync(new(), AttendeeStatuses.Came, zoe));
         Assert.Empty((await Store.ListConflictsAsync("expo", new(), Cancellation)).Items);
         var attendee = Assert.Single(await ExportAsync());
-        Assert.Equal((replacement, first.Time, "North"), (attendee.Uuid, attendee.FirstEntry, attendee.Gate));
-        var counts = await Store.GetAttendanceAsync("expo", Cancellation);
+        Assert.Equal((replacement, first.Time, "North"), (attendee.Uuid, attendee.FirstEntry!.Value, attendee.Gate));
+        var counts = await Store.GetAttendanceAsync("expo", Everybody, Cancellation);
         Assert.Equal((2, 1, 1), (counts.People, counts.Came, Assert.Single(counts.FirstEntries).Count));
         Assert.Equal(["seat"], await Store.ListMetadataNamesAsync("expo", Cancellation));
         Assert.Empty(await Store.FindAsync("gala", [zoe], Cancellation));
-    }
-
-    [Theory]
-    [InlineData("expected")]
-    [InlineData("inside")]
-    [InlineData("left")]
-    public async Task FirstEntry_TicketIsReplaced_RaisesOneWebhookEvent(string status)
-    {
-        var (lost, replacement) = (
-            await SaveCertificateAsync(Guid.NewGuid()),
-            await SaveCertificateAsync(Guid.NewGuid())
-        );
-        var entry = status == "expected" ? null : await ScanAsync(lost, TallyEventType.Seen);
-        await ScanAsync(lost, status == "left" ? TallyEventType.Exit : TallyEventType.Resolve);
-        await Store.SaveReplacementAsync(lost, replacement, Cancellation);
-        await ScanAsync(replacement, TallyEventType.Seen, status == "inside" ? entry!.EventId : null);
-        await Store.SaveReplacementAsync(replacement, Guid.NewGuid(), Cancellation);
-
-        Assert.Single(
-            (
-                await Storage
-                    .GetService<TallyEvents>()
-                    .ReadAsync(0, long.MaxValue, limit: 9, TimeSpan.Zero, Cancellation)
-            ).Events
-        );
     }
 
     [Fact]
     public async Task IndexUpdate_ByTwoProcessesInManyBatches_ListsEachAttendeeOnce()
     {
         var certificates = await SaveCertificatesAsync(1_001);
-        await Task.WhenAll(certificates.Select(certificate => ScanAsync(certificate, TallyEventType.Seen)));
+        await Task.WhenAll(certificates.Select(certificate => Scans.EnterAsync(certificate)));
 
         await Task.WhenAll(
             UpdateIndexAsync(Storage.GetServiceOfAnotherProcess<AttendanceIndex>()),
@@ -95,27 +71,27 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
         const int ScanCount = 3_500;
         await SaveCertificateAsync(Guid.NewGuid());
         await UpdateIndexAsync(Index);
-        await Task.WhenAll(Enumerable.Range(0, ScanCount).Select(_ => ScanAsync(Guid.NewGuid(), TallyEventType.Seen)));
+        await Task.WhenAll(Enumerable.Range(0, ScanCount).Select(_ => Scans.EnterAsync(Guid.NewGuid())));
 
-        Assert.False(await Index.TryCatchUpAsync("expo", TimeSpan.Zero, Cancellation));
+        Assert.False(await Index.TryCatchUpAsync("expo", Cancellation));
         Assert.InRange(await CountPendingScansAsync(), 1, ScanCount - 1);
 
         var jobUpdate = await Index.StartUpdateAsync("expo", Cancellation);
-        await Index.IndexNextBatchAsync(jobUpdate, TimeSpan.Zero, Cancellation);
+        await Index.IndexNextBatchAsync(jobUpdate, Cancellation);
         var leftByJob = await CountPendingScansAsync();
-        Assert.False(await Index.TryCatchUpAsync("expo", TimeSpan.Zero, Cancellation));
+        Assert.False(await Index.TryCatchUpAsync("expo", Cancellation));
         Assert.Equal(leftByJob, await CountPendingScansAsync());
 
         // The job has stopped, so the queries finish the work.
-        Assert.False(await Index.TryCatchUpAsync("expo", TimeSpan.Zero, Cancellation));
-        Assert.True(await Index.TryCatchUpAsync("expo", TimeSpan.Zero, Cancellation));
+        Assert.False(await Index.TryCatchUpAsync("expo", Cancellation));
+        Assert.True(await Index.TryCatchUpAsync("expo", Cancellation));
         Assert.Equal(0, await CountPendingScansAsync());
 
         ValueTask<long> CountPendingScansAsync() =>
             Storage
                 .GetService<Tables>()
                 .FindAsync<long>(
-                    "SELECT count(*) FROM tally_event WHERE id > (SELECT place FROM tally_person_cursor)",
+                    "SELECT count(*) FROM tally_event WHERE id > (SELECT place FROM tally_attendee_cursor)",
                     parameters: null,
                     Cancellation
                 );
@@ -127,12 +103,12 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
         await SaveCertificatesAsync(30);
         var edited = await SaveCertificateAsync(Guid.NewGuid());
         var update = await Index.StartUpdateAsync("expo", Cancellation);
-        Assert.False(await Index.IndexNextBatchAsync(update, TimeSpan.Zero, Cancellation));
+        Assert.False(await Index.IndexNextBatchAsync(update, Cancellation));
 
         await RenameAsync(edited, "Grace");
 
-        Assert.True(await Index.IndexNextBatchAsync(update, TimeSpan.Zero, Cancellation));
-        Assert.Equal(31, (await Store.GetAttendanceAsync("expo", Cancellation)).People);
+        Assert.True(await Index.IndexNextBatchAsync(update, Cancellation));
+        Assert.Equal(31, (await Store.GetAttendanceAsync("expo", Everybody, Cancellation)).People);
     }
 
     [Fact]
@@ -141,11 +117,11 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
         var first = await SaveCertificateAsync(Guid.NewGuid(), new TextPair("name", "Grace"));
         await SaveCertificatesAsync(30);
         var update = await Index.StartUpdateAsync("expo", Cancellation);
-        Assert.False(await Index.IndexNextBatchAsync(update, TimeSpan.Zero, Cancellation));
+        Assert.False(await Index.IndexNextBatchAsync(update, Cancellation));
 
-        await ScanAsync(first, TallyEventType.Seen);
+        await Scans.EnterAsync(first);
 
-        Assert.True(await Index.IndexNextBatchAsync(update, TimeSpan.Zero, Cancellation));
+        Assert.True(await Index.IndexNextBatchAsync(update, Cancellation));
         Assert.Equal(["Grace inside"], await ListAttendeesAsync(new("grace")));
     }
 
@@ -158,7 +134,7 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
         await UpdateIndexAsync(Index);
         Assert.Empty(await backlog.ListOutdatedCampaignsAsync(Cancellation));
 
-        await ScanAsync(certificate, TallyEventType.Seen);
+        await Scans.EnterAsync(certificate);
 
         Assert.Equal("expo", Assert.Single(await backlog.ListOutdatedCampaignsAsync(Cancellation)));
         await UpdateIndexAsync(Index);
@@ -183,7 +159,7 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
 
         async Task<bool> IsBurstAfterAsync(int scans, TimeSpan period)
         {
-            await Task.WhenAll(Enumerable.Range(0, scans).Select(_ => ScanAsync(Guid.NewGuid(), TallyEventType.Seen)));
+            await Task.WhenAll(Enumerable.Range(0, scans).Select(_ => Scans.EnterAsync(Guid.NewGuid())));
             Storage.Clock.Advance(period);
             var head = await backlog.GetNewestPositionsAsync(Cancellation);
             return await bursts.IsBurstAsync(head.Position, Cancellation);
@@ -195,10 +171,10 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
     {
         var zoe = await SaveCertificateAsync(Guid.NewGuid(), new TextPair("name", "Zoé"));
         await SaveCertificateAsync(Guid.NewGuid(), new TextPair("name", "Absent"));
-        await ScanAsync(await SaveCertificateAsync(Guid.NewGuid(), new TextPair("name", "Émile")), TallyEventType.Seen);
-        await ScanAsync(zoe, TallyEventType.Seen);
+        await Scans.EnterAsync(await SaveCertificateAsync(Guid.NewGuid(), new TextPair("name", "Émile")));
+        await Scans.EnterAsync(zoe);
         await UpdateIndexAsync(Index);
-        using var snapshot = await Store.GetCheckedInAsync("expo", Cancellation);
+        using var snapshot = await Store.TakeSnapshotAsync("expo", Everybody with { Status = "came" }, Cancellation);
 
         await RenameAsync(zoe, "Ada");
         await UpdateIndexAsync(Index);
@@ -211,12 +187,12 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
     [Fact]
     public async Task Export_DiskIsFull_FailsAsAnOutageBeforeAnythingIsRead()
     {
-        await ScanAsync(await SaveCertificateAsync(Guid.NewGuid()), TallyEventType.Seen);
+        await Scans.EnterAsync(await SaveCertificateAsync(Guid.NewGuid()));
         await UpdateIndexAsync(Index);
         await using var file = new FullDiskFile();
 
         var exception = await Assert.ThrowsAsync<IOException>(() =>
-            CheckedInSnapshot.CreateAsync(Storage.GetService<Tables>(), "expo", () => file, Cancellation)
+            AttendeeSnapshot.CreateAsync(Storage.GetService<Tables>(), "expo", Everybody, () => file, Cancellation)
         );
 
         Assert.True(Failures.IsDependencyUnavailable(exception));
@@ -226,7 +202,7 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
     [Fact]
     public void Export_TemporaryFile_IsPrivateAndAlreadyDeleted()
     {
-        using var file = CheckedInSnapshot.CreateTemporaryFile();
+        using var file = AttendeeSnapshot.CreateTemporaryFile();
 
         Assert.False(File.Exists(file.Name));
         if (!OperatingSystem.IsWindows())
@@ -318,12 +294,13 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
 
     private async Task<IEnumerable<string>> ListAttendeesAsync(
         ListQuery query,
-        string? status = null,
+        string status = AttendeeStatuses.All,
         Guid? certificate = null
     )
     {
-        Assert.True(await Index.TryCatchUpAsync("expo", TimeSpan.Zero, Cancellation));
-        return (await Store.ListAsync("expo", query, status, certificate, Cancellation)).Items.Select(line =>
+        Assert.True(await Index.TryCatchUpAsync("expo", Cancellation));
+        var filter = Everybody with { Status = status };
+        return (await Store.ListAsync("expo", query, filter, certificate, Cancellation)).Items.Select(line =>
             $"{line.Name} {line.Status}"
         );
     }
@@ -335,13 +312,13 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
         var isFinished = false;
         while (!isFinished)
         {
-            isFinished = await index.IndexNextBatchAsync(update, TimeSpan.Zero, Cancellation);
+            isFinished = await index.IndexNextBatchAsync(update, Cancellation);
         }
     }
 
-    private async Task<List<CheckedInAttendee>> ExportAsync()
+    private async Task<List<ExportedAttendee>> ExportAsync()
     {
-        using var snapshot = await Store.GetCheckedInAsync("expo", Cancellation);
+        using var snapshot = await Store.TakeSnapshotAsync("expo", Everybody with { Status = "came" }, Cancellation);
         return [.. snapshot.Read(Cancellation)];
     }
 
@@ -354,7 +331,7 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
     {
         var certificates = Storage.GetService<CertificateStore>();
         var stored = (await certificates.FindAsync(id)).Content!;
-        await certificates.SaveAsync(stored with { Data = [new("name", name)], Version = 2 }, "ABCD1234");
+        await certificates.SaveAsync(stored with { Data = [new("name", name)], Version = 2, Revision = 2 }, "ABCD1234");
     }
 
     private async Task<Guid> SaveCertificateAsync(Guid id, params TextPair[] data)
@@ -366,35 +343,5 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
                 "ABCD1234"
             );
         return id;
-    }
-
-    private async Task<Scan> ScanAsync(Guid certificate, TallyEventType type, Guid? related = null)
-    {
-        var known = await Storage.GetService<CertificateStore>().FindAsync(certificate);
-        var time = Storage.Clock.GetUtcNow().AddMinutes(known.LastSequenceNumber);
-        var scan = new Scan(
-            Guid.NewGuid(),
-            Guid.NewGuid(),
-            "Marie",
-            "expo",
-            time,
-            type,
-            related,
-            Offline: true,
-            Gate: "North"
-        );
-        var decision = VisitRules.Decide(known.Content, known.Visit, scan);
-        await Storage
-            .GetService<ITallyLog>()
-            .AppendAsync(
-                new TallyRow(
-                    certificate,
-                    known.LastSequenceNumber + 1,
-                    scan,
-                    decision.Result,
-                    decision.Next ?? known.Visit
-                )
-            );
-        return scan;
     }
 }

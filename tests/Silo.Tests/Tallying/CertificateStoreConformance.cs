@@ -17,11 +17,11 @@ public abstract class CertificateStoreConformance<THarness> : StorageConformance
         var found = await Store.FindAsync(_certificateId);
 
         Assert.Equal((null, 0), (found.Content, found.LastSequenceNumber));
-        Assert.Null(found.Visit.First);
+        Assert.Empty(found.State!.Zones);
     }
 
     [Fact]
-    public async Task Find_AfterSaveAndScans_ReturnsTheCertificateAndLatestVisit()
+    public async Task Find_AfterSaveAndScans_ReturnsTheCertificateAndLatestState()
     {
         Assert.True(await Store.SaveAsync(CreateCertificate(_certificateId, 10), "ABCD1234"));
         var row = SampleScanLogRows.Create(_certificateId, number: 2);
@@ -32,7 +32,45 @@ public abstract class CertificateStoreConformance<THarness> : StorageConformance
         var found = await Store.FindAsync(_certificateId);
 
         Assert.Equal(ToJson(CreateCertificate(_certificateId, 10)), ToJson(found.Content!));
-        Assert.Equal((2, row.Visit!.First), (found.LastSequenceNumber, found.Visit.First));
+        Assert.Equal((2, ColumnTypes.ToJson(row.State)), (found.LastSequenceNumber, ColumnTypes.ToJson(found.State)));
+    }
+
+    [Fact]
+    public async Task Find_NewestRowIsFromTheLastRelease_ReturnsNoState()
+    {
+        await Storage.GetService<ITallyLog>().AppendAsync(SampleScanLogRows.Create(_certificateId, number: 1));
+        var old = SampleScanLogRows.Create().Scan;
+        await LegacyScanLog.AppendAsync(Storage.GetService<Tables>(), _certificateId, 2, old, ScanOutcome.Absent, null);
+
+        var found = await Store.FindAsync(_certificateId);
+
+        Assert.Equal(2, found.LastSequenceNumber);
+        Assert.Null(found.State);
+    }
+
+    [Fact]
+    public async Task Save_NewRevisionWithTheSameQrCode_IsStoredOnceAndListed()
+    {
+        var original = CreateCertificate(_certificateId, 10);
+        await Store.SaveAsync(original, "ABCD1234");
+        var cursor = (await Store.ReadChangesAsync("expo", 0, 10, Cancellation)).Cursor;
+        var changed = original with
+        {
+            Revision = 11,
+            Type = "vip",
+            Blocked = true,
+            Note = "Vérifier l’identité",
+            PastTerms = [new PastTicketTerms(original.GetCurrentTerms(), s_validityStart.AddDays(1))],
+        };
+
+        Assert.True(await Store.SaveAsync(changed, "ABCD1234"));
+        Assert.False(await Store.SaveAsync(changed with { Blocked = false }, "ABCD1234"));
+        Assert.False(await Store.SaveAsync(changed with { Revision = 12, Version = 9 }, "ABCD1234"));
+
+        Assert.Equal(ToJson(changed), ToJson((await Store.FindAsync(_certificateId)).Content!));
+        var listed = Assert.Single((await Store.ReadChangesAsync("expo", cursor, 10, Cancellation)).Certificates);
+        Assert.Equal(("vip", true, changed.Note), (listed.Type, listed.Blocked, listed.Note));
+        Assert.Equal(11, listed.Revision);
     }
 
     [Fact]
@@ -108,6 +146,7 @@ public abstract class CertificateStoreConformance<THarness> : StorageConformance
             ValidityEnd: null,
             version,
             Revoked: false,
-            "AC1:…"
+            "AC1:…",
+            Revision: version
         );
 }

@@ -139,7 +139,8 @@ public abstract class CodeMailStoreConformance<THarness> : StorageConformance<TH
             null,
             ++_lastCertificateVersion,
             revoked,
-            "AC1:"
+            "AC1:",
+            Revision: _lastCertificateVersion
         );
         await Storage.GetService<CertificateStore>().SaveAsync(certificate, "ABCD1234");
         return certificate.Id;

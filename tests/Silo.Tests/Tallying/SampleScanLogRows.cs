@@ -33,14 +33,17 @@ internal static class SampleScanLogRows
             s_start.AddMinutes(1),
             s_start.AddHours(-1),
             Offline: true,
-            "Entrée été"
+            "Entrée été",
+            Zone: Zone.MainId,
+            Answer: ScanAnswer.Left
         );
+        var entry = new Passage(first.EventId, first.Time, first.ReaderId, first.ReaderName, s_start.AddDays(1));
         return new TallyRow(
             certificate ?? Guid.NewGuid(),
             number,
             scan,
             new ScanDecision(ScanOutcome.Left, first, Displaced: null),
-            new VisitState { OpenedBy = first.EventId, First = first }
+            new AdmissionState([new ZoneVisit(Zone.MainId, Entries: 1, LastEntry: entry)])
         );
     }
 

@@ -22,60 +22,55 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
         var stored = SampleScanLogRows.ToJson(row with { Position = position!.Value });
         Assert.Equal(stored, SampleScanLogRows.ToJson(await Log.FindAsync(row.Scan.EventId)));
         Assert.Equal(
-            (row with { Position = position.Value }).ToEvents(),
-            (await Log.ReadAsync("expo", 0, 10, Cancellation)).Events
+            JsonSerializer.Serialize((row with { Position = position.Value }).ToEvents()),
+            JsonSerializer.Serialize((await Log.ReadAsync("expo", 0, 10, Cancellation)).Events)
         );
         Assert.Null(await Log.FindAsync(Guid.NewGuid()));
     }
 
     [Fact]
-    public async Task ReadConflicts_ReturnsLateDuplicatesInPages_AndOmitsUndoneScans()
+    public async Task Append_EntryWithTermsCountsAndConflicts_RoundTrips()
     {
-        var lateAfter = TimeSpan.FromSeconds(5);
-        var (resolved, undone, open) = (await DuplicateAsync(6), await DuplicateAsync(6), await DuplicateAsync(6));
-        await DuplicateAsync(4);
-        await ReferAsync(resolved, TallyEventType.Resolve);
-        await ReferAsync(undone, TallyEventType.Undo);
+        var row = SampleScanLogRows.Create();
+        var dayEnd = row.Scan.Time.AddHours(9);
+        var entry = row.Scan with
+        {
+            Type = TallyEventType.Seen,
+            Zone = "vip",
+            Answer = ScanAnswer.Admitted,
+            Override = [ScanAnswer.Closed],
+            Terms = new EntryTerms(EntryPolicy.Limited, 3, dayEnd, dayEnd, ScanAnswer.WrongType),
+        };
+        var fold = AdmissionFold.Create([entry]);
+        row = row with
+        {
+            Scan = entry,
+            State = fold.State with { HasEarlyUndo = true, EntryReaderUndos = [dayEnd] },
+            Counts = CountChanges.Of(fold.State.GetVisit("vip")),
+            Conflicts = new ConflictChange([.. fold.Conflicts.Values], [Guid.NewGuid()]),
+        };
 
-        var first = await Log.ReadConflictsAsync("expo", 0, 2, lateAfter);
-        var second = await Log.ReadConflictsAsync("expo", first.Cursor, 2, lateAfter);
+        var position = await Log.AppendAsync(row);
 
-        Assert.Equal((true, false), (first.More, second.More));
-        Assert.NotNull(Assert.Single(first.Conflicts).ResolvedAt);
-        Assert.Null(Assert.Single(second.Conflicts).ResolvedAt);
         Assert.Equal(
-            second.Conflicts[0],
-            Assert.Single((await Log.ReadConflictsAsync("expo", 0, 9, lateAfter, open.Certificate)).Conflicts)
+            SampleScanLogRows.ToJson(row with { Position = position!.Value }),
+            SampleScanLogRows.ToJson(await Log.FindAsync(entry.EventId))
         );
+    }
 
-        async Task<TallyRow> DuplicateAsync(int secondsLate)
-        {
-            var row = SampleScanLogRows.Create();
-            row = row with
-            {
-                Scan = row.Scan with
-                {
-                    Type = TallyEventType.Seen,
-                    RelatedEventId = null,
-                    Offline = false,
-                    ReceivedAt = row.Scan.Time.AddSeconds(secondsLate),
-                },
-                Decision = SampleScanLogRows.Create().Decision with { Outcome = ScanOutcome.Duplicate },
-            };
-            await Log.AppendAsync(row);
-            return row;
-        }
+    [Fact]
+    public async Task FindFirstStatePosition_SkipsRowsWithoutAStateAndOtherCampaigns()
+    {
+        var old = SampleScanLogRows.Create();
+        var tables = Storage.GetService<Tables>();
+        await LegacyScanLog.AppendAsync(tables, old.Certificate, 1, old.Scan, ScanOutcome.Absent, first: null);
+        await Log.AppendAsync(SampleScanLogRows.Create(number: null) with { State = null });
+        await Log.AppendAsync(SampleScanLogRows.Create(campaign: "gala"));
+        var first = await Log.AppendAsync(SampleScanLogRows.Create());
+        var second = await Log.AppendAsync(SampleScanLogRows.Create());
 
-        async Task ReferAsync(TallyRow target, TallyEventType type)
-        {
-            var row = SampleScanLogRows.Create(target.Certificate, number: 2);
-            await Log.AppendAsync(
-                row with
-                {
-                    Scan = row.Scan with { Type = type, RelatedEventId = target.Scan.EventId },
-                }
-            );
-        }
+        Assert.Equal(first, await Log.FindFirstStatePositionAsync("expo", second!.Value));
+        Assert.Null(await Log.FindFirstStatePositionAsync("expo", first!.Value - 1));
     }
 
     [Fact]
@@ -110,7 +105,7 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
         var positions = await Task.WhenAll(
             Enumerable
                 .Range(0, 3)
-                .Select(_ => Log.AppendAsync(SampleScanLogRows.Create(certificate, number: null) with { Visit = null }))
+                .Select(_ => Log.AppendAsync(SampleScanLogRows.Create(certificate, number: null) with { State = null }))
         );
 
         Assert.DoesNotContain(null, positions);
@@ -194,8 +189,8 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
             cursor = page.Cursor;
         } while (page.More);
 
-        Assert.Equal([(10, true), (10, true), (5, false)], sizes);
-        Assert.Equal(rows.Select(row => row.Scan.EventId), seen);
+        Assert.Equal([(10, true), (10, true), (6, false)], sizes);
+        Assert.Equal(rows.Append(revoked).Select(row => row.Scan.EventId), seen);
         Assert.Equal(cursor, (await Log.ReadAsync("expo", cursor, 10, Cancellation)).Cursor);
         await Assert.ThrowsAsync<ArgumentOutOfRangeException>(() => Log.ReadAsync("expo", 0, 0, Cancellation));
     }
@@ -295,16 +290,19 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
             )
         )
         {
-            await Log.AppendAsync(
-                SampleScanLogRows.Create(certificate, number, campaign: number % 2 == 0 ? "expo" : "gala")
-            );
+            // Without counts, the row is not a passage, which retention would keep.
+            var row = SampleScanLogRows.Create(certificate, number, campaign: number % 2 == 0 ? "expo" : "gala");
+            await Log.AppendAsync(row with { Counts = null });
         }
 
         await Log.AppendAsync(SampleScanLogRows.Create(number: null));
         Storage.Clock.Advance(TimeSpan.FromDays(1));
         await Log.AppendAsync(SampleScanLogRows.Create(certificates[0], 5));
 
-        Assert.Equal(1 + 4 + 3 + 3, await Log.DeleteBeforeAsync(Storage.Clock.GetUtcNow(), Cancellation));
+        Assert.Equal(
+            1 + 4 + 3 + 3,
+            await Log.DeleteBeforeAsync(Storage.Clock.GetUtcNow(), _ => Task.FromResult(1), Cancellation)
+        );
 
         Storage.Restart();
         Assert.Equal(
@@ -312,6 +310,6 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
             (await Log.ReadAsync("expo", 0, 100, Cancellation)).Events.Select(e => e.CertificateId)
         );
         Assert.Empty((await Log.ReadAsync("gala", 0, 100, Cancellation)).Events);
-        Assert.Equal(0, await Log.DeleteBeforeAsync(Storage.Clock.GetUtcNow(), Cancellation));
+        Assert.Equal(0, await Log.DeleteBeforeAsync(Storage.Clock.GetUtcNow(), _ => Task.FromResult(1), Cancellation));
     }
 }

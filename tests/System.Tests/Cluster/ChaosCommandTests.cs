@@ -1,7 +1,7 @@
 namespace Actors.SystemTests.Cluster;
 
 /// <summary>
-/// Tests the cases in which <c>api chaos</c> must fail. <c>Deploy.Tests</c> covers the runs that pass.
+/// Tests the options of <c>api chaos</c>, and the cases in which it must fail. <c>Deploy.Tests</c> injects faults.
 /// </summary>
 [Collection(ClusterFixture.CollectionName)]
 public sealed class ChaosCommandTests(ClusterFixture fixture)
@@ -24,6 +24,17 @@ public sealed class ChaosCommandTests(ClusterFixture fixture)
         var (code, output) = await running;
         Assert.Matches("(?s)\nlost +[1-9].*\nFAILED$", output);
         Assert.Equal(1, code);
+    }
+
+    [Theory]
+    [InlineData("", "with 6 zones")]
+    [InlineData("--no-zones", "without zones")]
+    public async Task Chaos_WithAHarmlessFault_Passes(string option, string workload)
+    {
+        var (code, output) = await RunAsync($"--url $URL --doors 2 --fault true {option}");
+
+        Assert.Matches($"(?s){workload}.*\nPASSED$", output);
+        Assert.Equal(0, code);
     }
 
     [Theory]

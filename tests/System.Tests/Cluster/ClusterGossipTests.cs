@@ -59,7 +59,7 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
     /// </summary>
     private async Task<IAsyncDisposable> HideLogOnceReadersHaveAllScansAsync(
         TestCampaign venue,
-        IReadOnlyList<(Guid Certificate, Guid Event, string Outcome)> stored,
+        IReadOnlyList<StoredScan> stored,
         CancellationToken cancellationToken
     )
     {
@@ -92,7 +92,7 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
     /// </summary>
     private async Task WaitUntilReadersHaveAllScansAsync(
         TestCampaign venue,
-        IReadOnlyList<(Guid Certificate, Guid Event, string Outcome)> stored,
+        IReadOnlyList<StoredScan> stored,
         CancellationToken cancellationToken
     )
     {

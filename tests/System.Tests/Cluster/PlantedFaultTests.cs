@@ -36,8 +36,9 @@ public sealed class PlantedFaultTests(ClusterFixture fixture)
         await ScanAsync();
         Assert.Empty(await FindViolationsAsync());
 
+        var emptyState = ColumnTypes.ToJson(AdmissionState.Empty);
         await Cluster.Postgres.ExecuteAsync(
-            $"UPDATE tally_event SET number = 2, visit = '{{}}' WHERE certificate = '{_certificate}'",
+            $"UPDATE tally_event SET number = 2, state = '{emptyState}' WHERE certificate = '{_certificate}'",
             "actors"
         );
         await ScanAsync();

@@ -26,6 +26,13 @@ public sealed class HowToTests(HowToServer server) : IClassFixture<HowToServer>
     }
 
     [Fact]
+    public async Task EntryRulesGuide_Runs()
+    {
+        await using var guide = OpenGuide("docs/how-to/entry-rules.md");
+        await guide.RunToEndAsync(Cancellation);
+    }
+
+    [Fact]
     public async Task PrintingGuide_RunsAndDeliversTheFileToTheTerminal()
     {
         await using var guide = OpenGuide("docs/how-to/printing.md");

@@ -50,6 +50,9 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
             "**path",
             "*address",
             "page",
+            "preset",
+            "type",
+            "zone",
         ],
         StringComparer.Ordinal
     );

@@ -35,7 +35,9 @@ public sealed class CampaignClient(HttpClient admin, string campaign) : IDisposa
         CancellationToken cancellationToken,
         string readableMetadata = "",
         string? gate = null,
-        string direction = "entry"
+        string direction = "entry",
+        string? zone = null,
+        bool isSupervisor = false
     )
     {
         var reader = await PostAsync(
@@ -47,6 +49,8 @@ public sealed class CampaignClient(HttpClient admin, string campaign) : IDisposa
                 enable_tallying = true,
                 gate,
                 direction,
+                zone,
+                supervisor = isSupervisor,
             },
             cancellationToken
         );
@@ -84,11 +88,34 @@ public sealed class CampaignClient(HttpClient admin, string campaign) : IDisposa
             cancellationToken
         );
         var id = saved.GetProperty("uuid").GetString()!;
-        var read = await _client.GetFromJsonAsync<JsonElement>(
-            $"/qrcode/{campaign}/get-certificate/{id}",
+        return (id, await ReadQrTextAsync(id, cancellationToken));
+    }
+
+    /// <summary>Returns the UUID and the QR code's text of the only certificate that matches a search.</summary>
+    public async Task<(string Id, string QrText)> FindCertificateAsync(
+        string search,
+        CancellationToken cancellationToken
+    )
+    {
+        var page = await _client.GetFromJsonAsync<JsonElement>(
+            $"/api/campaigns/{campaign}/certificates?search={Uri.EscapeDataString(search)}",
             cancellationToken
         );
-        return (id, read.GetProperty("data").GetProperty("qrcode_text").GetString()!);
+        var id = page.GetProperty("items").EnumerateArray().Single().GetProperty("uuid").GetString()!;
+        return (id, await ReadQrTextAsync(id, cancellationToken));
+    }
+
+    /// <summary>Saves a certificate with a new end of validity, and returns the text of its new QR code.</summary>
+    public async Task<string> SetValidityEndAsync(
+        string certificate,
+        string holder,
+        DateTimeOffset end,
+        CancellationToken cancellationToken
+    )
+    {
+        var body = new { data = new { name = holder }, validity_end = end };
+        await PostAsync($"save-certificate/{certificate}", body, cancellationToken);
+        return await ReadQrTextAsync(certificate, cancellationToken);
     }
 
     /// <summary>Returns a certificate's short code, which staff can type instead of scanning the QR code.</summary>
@@ -169,6 +196,15 @@ public sealed class CampaignClient(HttpClient admin, string campaign) : IDisposa
     }
 
     public void Dispose() => _client.Dispose();
+
+    private async Task<string> ReadQrTextAsync(string certificate, CancellationToken cancellationToken)
+    {
+        var read = await _client.GetFromJsonAsync<JsonElement>(
+            $"/qrcode/{campaign}/get-certificate/{certificate}",
+            cancellationToken
+        );
+        return read.GetProperty("data").GetProperty("qrcode_text").GetString()!;
+    }
 
     private async Task<JsonElement> PostAsync(string route, object body, CancellationToken cancellationToken)
     {

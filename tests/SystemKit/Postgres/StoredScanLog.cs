@@ -1,3 +1,5 @@
+using Actors.Api.Chaos;
+using Actors.Api.Tallying;
 using Actors.Storage;
 using Actors.Tallying;
 using Npgsql;
@@ -5,10 +7,10 @@ using Npgsql;
 namespace Actors.SystemKit;
 
 /// <summary>Reads the scan log directly from PostgreSQL, bypassing the product's caches.</summary>
-public static class StoredScanLog
+internal static class StoredScanLog
 {
-    /// <summary>Returns all scans of a campaign.</summary>
-    public static async Task<IReadOnlyList<(Guid Certificate, Guid Event, string Outcome)>> ReadAsync(
+    /// <summary>Returns all scans of a campaign, in the order of the log.</summary>
+    public static async Task<IReadOnlyList<StoredScan>> ReadAsync(
         string connectionString,
         string campaign,
         CancellationToken cancellationToken
@@ -17,12 +19,28 @@ public static class StoredScanLog
         await using var source = NpgsqlDataSource.Create(connectionString);
         await using var connection = await source.OpenConnectionAsync(cancellationToken);
         var rows = await connection.QueryRowsAsync<ScanRow>(
-            "SELECT certificate, event_id, outcome FROM tally_event WHERE campaign = @campaign",
+            "SELECT certificate, event_id, outcome, answer, time FROM tally_event WHERE campaign = @campaign "
+                + "ORDER BY id",
             new { campaign },
             cancellationToken
         );
-        return [.. rows.Select(row => (row.Certificate, row.EventId, row.Outcome.ToString().ToLowerInvariant()))];
+        return
+        [
+            .. rows.Select(row => new StoredScan(
+                row.Certificate,
+                row.EventId,
+                WireNames.Format(row.Outcome),
+                row.Answer is { } answer ? WireNames.Format(answer) : null,
+                row.Time
+            )),
+        ];
     }
 
-    private sealed record ScanRow(Guid Certificate, Guid EventId, ScanOutcome Outcome);
+    private sealed record ScanRow(
+        Guid Certificate,
+        Guid EventId,
+        ScanOutcome Outcome,
+        ScanAnswer? Answer,
+        DateTimeOffset Time
+    );
 }

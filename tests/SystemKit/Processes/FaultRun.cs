@@ -24,7 +24,7 @@ public sealed class FaultRun : IAsyncDisposable
         _cluster = cluster;
         _campaign = venue;
         _deadline = deadline;
-        _load = ScanLoad.Start(venue, [.. cluster.Apis.Select(api => api.Process.BaseAddress)], new ScanHistory());
+        _load = ScanLoad.Start(venue, GetServers(), new ScanHistory());
     }
 
     /// <summary>Cancels the run's waits if the cluster does not recover in time.</summary>
@@ -37,7 +37,7 @@ public sealed class FaultRun : IAsyncDisposable
     {
         var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         deadline.CancelAfter(s_timeout);
-        var venue = await TestCampaign.CreateAsync(
+        var venue = await TestCampaign.CreateWithZonesAsync(
             cluster.Apis[0].Process.BaseAddress,
             ApiProcess.AdminToken,
             $"door-{Guid.NewGuid():N}",
@@ -56,8 +56,8 @@ public sealed class FaultRun : IAsyncDisposable
         _load.WaitForAcknowledgementsAsync(ScansPerWait, Cancellation, api?.BaseAddress);
 
     /// <summary>
-    /// Waits until the cluster has recovered, then stops sending scans and checks the results. Throws if an
-    /// acknowledged scan was lost, a certificate has two first scans, or a request failed with a status other than 503.
+    /// Waits until the cluster has recovered, then stops sending scans and checks the results. Throws if the
+    /// history has any <see cref="ViolationKind"/>, such as a lost scan or an answer that contradicts the entry rules.
     /// </summary>
     /// <returns>The totals of the run.</returns>
     public async Task<string> AssertRecoveredAsync()
@@ -67,18 +67,17 @@ public sealed class FaultRun : IAsyncDisposable
         await _load.StopAsync(Cancellation);
 
         var history = _load.History;
-        var violations = history.FindViolations(
-            await StoredScanLog.ReadAsync(_cluster.DatabaseConnectionString, _campaign.Slug, Cancellation)
-        );
+        var log = await StoredScanLog.ReadAsync(_cluster.DatabaseConnectionString, _campaign.Slug, Cancellation);
+        var violations = await CampaignChecker.FindViolationsAsync(_campaign, GetServers(), history, log, Cancellation);
         var report = history.FormatReport(violations, history.Gaps.GetAndResetLongestGap().Length);
         if (!violations.IsEmpty)
         {
             throw new InvalidOperationException($"The history has violations:\n{report}");
         }
 
-        if (!history.Responses.Any(answer => answer is { IsOnline: true, Outcome: ObservedScan.FirstOutcome }))
+        if (!history.Responses.Any(answer => answer is { IsOnline: true, Answer: Answers.Admitted }))
         {
-            throw new InvalidOperationException($"No online scan was answered as first:\n{report}");
+            throw new InvalidOperationException($"No online scan was admitted to a zone:\n{report}");
         }
 
         return report;
@@ -114,4 +113,6 @@ public sealed class FaultRun : IAsyncDisposable
         await _load.DisposeAsync();
         _deadline.Dispose();
     }
+
+    private Uri[] GetServers() => [.. _cluster.Apis.Select(api => api.Process.BaseAddress)];
 }

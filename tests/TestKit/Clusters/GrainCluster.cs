@@ -60,6 +60,9 @@ public sealed class GrainCluster : IAsyncDisposable
     /// <summary>The services of the first silo.</summary>
     public IServiceProvider Services => _cluster.Silos[0].ServiceProvider;
 
+    /// <summary>The services of each silo.</summary>
+    public IEnumerable<IServiceProvider> SiloServices => _cluster.Silos.Select(silo => silo.ServiceProvider);
+
     private TimeProvider Time => _options.UseSystemClock ? TimeProvider.System : Clock;
 
     /// <summary>Starts a cluster.</summary>

@@ -1,5 +1,4 @@
 import type { ReaderLastSeen } from '../shared/reader-api';
-import { keptSeconds } from '../shared/tally';
 
 /** Another reader of the same campaign, as seen from this phone. */
 export interface Door {
@@ -32,7 +31,7 @@ export interface PeerPhone {
  */
 const reachableWithinSeconds = 70;
 /** A door is hidden after 12 hours without news, because it is probably no longer in use. */
-const hideAfterSeconds = keptSeconds / 2;
+const hideAfterSeconds = 12 * 3600;
 
 /**
  * Lists the other doors, worst connected first.

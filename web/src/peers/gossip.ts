@@ -1,5 +1,7 @@
-import { isJsonObject, type JsonObject } from '../shared/reader-api';
+import { isJsonObject, type JsonObject } from '../shared/json';
+import { protocolVersion } from '../shared/reader-api';
 import { maxPhones, type Ledger, type PhoneLog } from './ledger';
+import { getPassZone } from './shared-scans';
 import { verifyMessage } from './signatures';
 
 /**
@@ -78,6 +80,8 @@ export class Gossip {
    * the sequence number of the last one.
    */
   private unacknowledgedBatch: { readonly phone: string; last: number } | null = null;
+  /** False if the peer runs version 0.1.0, which would count the scans of every zone as its own zone's. */
+  private peerKnowsZones = false;
   private messageQueue: Promise<void>;
   private queuedMessageCount = 0;
   private isEnded = false;
@@ -164,7 +168,13 @@ export class Gossip {
     const { own, other } = this.transport.fingerprints;
     const proof = await this.ledger.sign('proof', { from: own, to: other });
     const { ownLog: log, revocations } = this.ledger;
-    this.send({ kind: 'hello', pass: log?.signedPass, proof, revocations: revocations?.signed });
+    this.send({
+      kind: 'hello',
+      protocol: protocolVersion,
+      pass: log?.signedPass,
+      proof,
+      revocations: revocations?.signed,
+    });
   }
 
   private async handleMessage(message: JsonObject): Promise<void> {
@@ -183,7 +193,7 @@ export class Gossip {
     }
   }
 
-  private async handleHello({ pass, proof, revocations }: JsonObject): Promise<void> {
+  private async handleHello({ protocol, pass, proof, revocations }: JsonObject): Promise<void> {
     const { ledger, transport } = this;
     // Apply the peer's revocation list before checking the peer's pass. Otherwise, this phone's older list
     // could reject a reader that staff have since restored.
@@ -198,6 +208,7 @@ export class Gossip {
       return this.end('stranger');
     if (!ledger.hasValidPass(log)) return this.end('ended');
     this.peerLog = log;
+    this.peerKnowsZones = protocol !== undefined;
     this.send({ kind: 'have', have: [...ledger.logs].map(([phone, { count }]) => [phone, count]) });
   }
 
@@ -276,8 +287,10 @@ export class Gossip {
 
   private getPeerScanCount = (log: PhoneLog): number => this.peerScanCounts!.get(log.pass.phone) ?? 0;
 
-  private shouldForward = (log: PhoneLog): boolean =>
-    log !== this.peerLog && !this.ledger.isRevoked(log.pass.reader);
+  private shouldForward(log: PhoneLog): boolean {
+    if (log === this.peerLog || this.ledger.isRevoked(log.pass.reader)) return false;
+    return this.peerKnowsZones || getPassZone(log.pass) === getPassZone(this.peerLog!.pass);
+  }
 
   /** Returns whether data may be exchanged. Ends the link if the peer's pass has expired or was revoked. */
   private checkPeerAuthorised(): boolean {

@@ -1,38 +1,37 @@
+import { mainZone } from '../shared/admission/rules';
 import {
-  isOwn,
   openDatabase,
   type ActorsDb,
+  type FormerZone,
   type PeerScan,
   type Signed,
+  type Store,
   type StoredPhone,
   type StoredReader,
   type TallyRecord,
 } from '../shared/database';
-import type { JsonObject, PeersResponse } from '../shared/reader-api';
-import { insideChange, isDisplacedBy, isRefusalOf, keptSeconds } from '../shared/tally';
+import type { JsonObject } from '../shared/json';
+import type { PeersResponse } from '../shared/reader-api';
+import { getReaderZone } from '../shared/tally/readers';
+import { isPassageRecord, isSameEvent, isScan, withIndexKeys } from '../shared/tally/records';
+import { readVisitRecords, withOccupancyChanges } from '../shared/tally/visits';
+import {
+  createSharedScan,
+  getPassZone,
+  maxScanTextLength,
+  parseSharedScan,
+  toPeerRecord,
+  type PeerPass,
+  type SharedScan,
+} from './shared-scans';
 import { createKeyPair, importPublicKey, signMessage, verifyMessage } from './signatures';
-
-/**
- * A peer pass: a credential, signed by the API, which states that a phone acts as one of this campaign's
- * readers. Times are Unix seconds (API clock).
- */
-export interface PeerPass {
-  readonly phone: string;
-  /** The reader's public ID. */
-  readonly reader: string;
-  readonly name: string;
-  readonly key: string;
-  readonly issued: number;
-  readonly expires: number;
-  readonly direction?: StoredReader['direction'];
-  /** When the reader was created. A scan with an earlier timestamp gets this time instead. */
-  readonly notBefore?: number | null;
-}
 
 /** The local copy of one phone's signed scans, which are numbered from 1. */
 export interface PhoneLog {
   pass: PeerPass;
   signedPass: Signed;
+  /** The zone of the previous pass, if the phone's reader was moved. */
+  formerZone?: FormerZone | undefined;
   readonly key: CryptoKey;
   /** The sequence number of the newest scan stored here. */
   count: number;
@@ -42,21 +41,6 @@ export interface PhoneLog {
   knownAt: number;
   /** The phone's latest signed scan count, meaning "I had made `count` scans by `time`". */
   head: { readonly signed: Signed; readonly count: number; readonly time: number } | null;
-}
-
-/** The fields of a scan that are sent to other phones. */
-interface SharedScan {
-  readonly phone: string;
-  readonly number: number;
-  /** The time of the same phone's previous scan, in Unix seconds. */
-  readonly after: number;
-  readonly event: string;
-  readonly certificate: string;
-  readonly timestamp: number;
-  readonly type: string;
-  readonly related?: string | undefined;
-  /** True if the API had not confirmed the scan when the phone signed it. */
-  readonly offline: boolean;
 }
 
 /** This phone's key pair and ID. The optional fields are missing until the API has issued the first pass. */
@@ -82,17 +66,11 @@ export const maxPhones = 500;
  * register enough phones to reach `maxPhones` and lock out the other readers.
  */
 const maxPhonesPerReader = 50;
-/** The maximum length of one signed scan's JSON text. */
-const maxScanTextLength = 500;
+/** How long a signed scan is kept for forwarding once it has reached the API. */
+const keptSeconds = 24 * 3600;
 /**
- * A new scan waits this long for the API's decision before it can be shared with peers.
- * Keep it shorter than `shareAfterMs` in reader/reader-session.ts, or the scan will not be ready when that
- * timer fires.
- */
-const decisionWaitSeconds = 0.2;
-/**
- * Scans older than this may be missing from what a peer forwards, because phones delete scans after 24 hours.
- * The value is 23 hours, to allow for differences between clocks.
+ * Scans older than this may be missing from what a peer forwards, because phones delete signed scans after
+ * 24 hours. The value is 23 hours, to allow for differences between clocks.
  */
 const minGapAgeSeconds = keptSeconds - 3600;
 /**
@@ -132,7 +110,7 @@ export class Ledger {
     const ledger = new Ledger(context, database, stored ?? (await createKeyPair()));
     if (!stored?.passKey) return ledger;
     ledger.passKey = await importPublicKey(stored.passKey);
-    for (const { pass: signedPass, count, last, knownAt } of await db.getAllFromIndex(
+    for (const { pass: signedPass, formerZone, count, last, knownAt } of await db.getAllFromIndex(
       'phones',
       'campaign',
       ledger.campaignSlug,
@@ -141,6 +119,7 @@ export class Ledger {
       ledger.logs.set(pass.phone, {
         pass,
         signedPass,
+        formerZone,
         key: await importPublicKey(pass.key),
         count,
         last,
@@ -179,7 +158,8 @@ export class Ledger {
     const remainingFraction = currentPass
       ? (currentPass.expires - newPass.issued) / (newPass.expires - newPass.issued)
       : 0;
-    const hasChanged = currentPass?.name !== newPass.name || currentPass.direction !== newPass.direction;
+    const settings = ['name', 'direction', 'zone', 'supervisor'] as const;
+    const hasChanged = settings.some((setting) => currentPass?.[setting] !== newPass[setting]);
     if (remainingFraction < passRenewalFraction || remainingFraction > 1 || hasChanged)
       await this.acceptPass(pass);
     await this.acceptRevocations(revocations);
@@ -200,6 +180,8 @@ export class Ledger {
       if (known && known.pass.issued >= pass.issued) return known;
       if (pass.expires < this.context.now - keptSeconds || (!known && !this.isWithinPhoneLimits(pass)))
         return null;
+      if (known && getPassZone(known.pass) !== getPassZone(pass))
+        known.formerZone = { zone: getPassZone(known.pass), until: pass.issued };
       const passes = { pass, signedPass: verified.signed };
       const log = known
         ? Object.assign(known, passes)
@@ -230,25 +212,27 @@ export class Ledger {
   signNewScans(): Promise<boolean> {
     return this.enqueue(async () => {
       const { ownLog } = this;
+      if (!ownLog) return false;
       const db = await this.getDatabase();
-      const { reader, now } = this.context;
+      const { reader } = this.context;
+      // Peers ignore a scan in a zone that the pass does not name. After the reader was moved, scans in the new
+      // zone therefore wait for the new pass.
+      const zone = getReaderZone(reader);
+      const awaitsNewPass = (record: TallyRecord) =>
+        record.zone === zone && zone !== getPassZone(ownLog.pass);
       const ready = (await db.getAllFromIndex('pointage', 'unshared', reader.uuid))
-        .filter(({ answer, related, time }) => answer ?? related ?? time < now - decisionWaitSeconds)
+        .filter((record) => !awaitsNewPass(record))
         .sort((a, b) => a.time - b.time);
-      if (!ownLog || ready.length === 0) return false;
-      // Rejected scans are not shared.
-      const shared = ready.filter(({ answer }) => answer !== 'seen' && answer !== 'refused');
-      const scans = shared.map((record, index) => ({
-        phone: ownLog.pass.phone,
-        number: ownLog.count + index + 1,
-        after: Math.min(shared[index - 1]?.time ?? ownLog.last, record.time),
-        event: record.event_uuid,
-        certificate: record.certificate_uuid,
-        timestamp: record.time,
-        type: record.type,
-        related: record.related,
-        offline: record.answer !== 'confirmed',
-      }));
+      if (ready.length === 0) return false;
+      // Refusals are not shared. Version 0.1.0 would count them as entries.
+      const shared = ready.filter((record) => !isScan(record) || isPassageRecord(record));
+      const scans = shared.map((record, index) =>
+        createSharedScan(record, {
+          phone: ownLog.pass.phone,
+          number: ownLog.count + index + 1,
+          after: Math.min(shared[index - 1]?.time ?? ownLog.last, record.time),
+        }),
+      );
       const rows = await Promise.all(
         scans.map(async (scan) => this.toPeerScan(scan, await this.sign('scan', scan))),
       );
@@ -309,7 +293,7 @@ export class Ledger {
         newValues.map((value) => verifyMessage(log.key, 'scan', value)),
       )) {
         const scan =
-          verified && verified.signed.text.length <= maxScanTextLength && parseScan(verified.payload);
+          verified && verified.signed.text.length <= maxScanTextLength && parseSharedScan(verified.payload);
         if (!scan || scan.phone !== log.pass.phone) break;
         if (scan.number <= next.count) continue;
         // A gap in the numbers, such as scan 7 right after scan 4, could mean that the peer is hiding scans.
@@ -390,67 +374,52 @@ export class Ledger {
     const { reader, now } = this.context;
     const tx = (await this.getDatabase()).transaction(['pointage', 'peerScans', 'phones'], 'readwrite');
     const tally = tx.objectStore('pointage');
-    const certificates = [...new Set(scans.map(({ scan }) => scan.certificate))];
-    const [existingRecords, lists] = await Promise.all([
-      Promise.all(scans.map(({ scan }) => tally.get(scan.event))),
-      Promise.all(certificates.map((certificate) => tally.index('certificate_uuid').getAll(certificate))),
+    // A scan that the pass does not allow is not counted. It is still forwarded and uploaded, because the
+    // reader's settings may have changed since the scan.
+    const records = scans.flatMap(({ scan }) => toPeerRecord(scan, log, reader, now) ?? []);
+    await Promise.all([
+      this.addPeerRecords(tally, records),
+      ...scans.map(({ scan, signed }) => tx.objectStore('peerScans').put(this.toPeerScan(scan, signed))),
+      this.putPhone(tx.objectStore('phones'), log),
+      tx.done,
     ]);
-    const events = new Map(
-      existingRecords.flatMap((record) => (record ? [[record.event_uuid, record] as const] : [])),
-    );
-    const byCertificate = new Map(certificates.map((certificate, index) => [certificate, lists[index]!]));
-    const writes: Promise<unknown>[] = [this.putPhone(tx.objectStore('phones'), log), tx.done];
-    for (const { scan, signed } of scans) {
-      writes.push(tx.objectStore('peerScans').put(this.toPeerScan(scan, signed)));
-      // Do not count a scan in the wrong direction, such as an exit at an entry-only reader. It is still
-      // forwarded and uploaded, because the reader's direction may have changed since the scan.
-      if (!allowsScanType(log.pass, scan.type)) continue;
-      const known = byCertificate.get(scan.certificate)!;
-      const isUndoTargetOfSameReader = ({ event_uuid, reader: by }: TallyRecord) =>
-        event_uuid === scan.related && (isOwn(reader, by) ? reader.id : by) === log.pass.reader;
-      // As in the API, a reader can undo only its own scans.
-      if (scan.type === 'undo' && !known.some(isUndoTargetOfSameReader)) continue;
-      const sameIdRecord = events.get(scan.event);
-      const subject = { certificate_uuid: scan.certificate, reader: log.pass.reader };
-      if (sameIdRecord && isRefusalOf(reader, subject, sameIdRecord)) continue;
-      if (
-        sameIdRecord &&
-        !isDisplacedBy({ type: scan.type, certificate_uuid: scan.certificate }, sameIdRecord)
-      )
-        continue;
-      const time = Math.min(Math.max(scan.timestamp, log.pass.notBefore ?? 0), now);
-      const record: TallyRecord = {
-        event_uuid: sameIdRecord ? crypto.randomUUID() : scan.event,
-        certificate_uuid: scan.certificate,
-        sent: 1,
-        timestamp: time,
-        time,
-        offline: scan.offline,
-        reader: log.pass.reader,
-        reader_name: log.pass.name,
-        campaign: this.campaignSlug,
-        type: scan.type,
-        own: false,
-        related: scan.related,
-      };
-      const pendingFields = sameIdRecord
-        ? {}
-        : { peerChange: insideChange(record, known), awaited: scan.offline };
-      writes.push(tally.add({ ...record, ...pendingFields }));
-      events.set(record.event_uuid, record);
-      known.push(record);
+  }
+
+  /** Adds records concurrently, except that each waits for the previous one with the same certificate or ID. */
+  private async addPeerRecords(tally: Store<'pointage'>, records: readonly TallyRecord[]): Promise<void> {
+    const lastWrites = new Map<string, Promise<void>>();
+    for (const record of records) {
+      const keys = [record.certificate_uuid, record.event_uuid];
+      const previous = keys.flatMap((key) => lastWrites.get(key) ?? []);
+      const write = Promise.all(previous).then(() => this.addPeerRecord(tally, record));
+      for (const key of keys) lastWrites.set(key, write);
     }
-    await Promise.all(writes);
+    await Promise.all(lastWrites.values());
+  }
+
+  private async addPeerRecord(tally: Store<'pointage'>, record: TallyRecord): Promise<void> {
+    const { reader } = this.context;
+    const existing = await tally.get(record.event_uuid);
+    if (existing) {
+      // If another reader has used the same ID, keep both events.
+      if (!isSameEvent(reader, existing, record))
+        await tally.add(withIndexKeys({ ...record, event_uuid: crypto.randomUUID() }));
+      return;
+    }
+    const target = record.related === undefined ? undefined : await tally.get(record.related);
+    const zone = target?.zone ?? record.zone ?? mainZone;
+    const known = await readVisitRecords(tally, reader, record.certificate_uuid, zone);
+    await tally.add(withIndexKeys(withOccupancyChanges(reader, record, known, zone)));
   }
 
   private toPeerScan({ phone, number, event, timestamp, offline }: SharedScan, signed: Signed): PeerScan {
     const time = Math.min(timestamp, this.context.now);
     // `due` is when this phone should upload the scan to the API:
-    // - An offline scan: at once.
+    // - Another phone's offline scan: at once.
     // - Another phone's online scan: after two minutes, in case it never reached the API.
-    // - This phone's online scan: never, because the API already has it.
-    const dueIfOnline = phone === this.identity.phone ? undefined : time + relayAfterSeconds;
-    const due = offline ? time : dueIfOnline;
+    // - This phone's scan: never, because the normal sync uploads it.
+    const delay = offline ? 0 : relayAfterSeconds;
+    const due = phone === this.identity.phone ? undefined : time + delay;
     return { phone, number, campaign: this.campaignSlug, event, time, signed, due };
   }
 
@@ -465,11 +434,11 @@ export class Ledger {
    */
   private async putPhone(
     phones: { get(phone: string): Promise<StoredPhone | undefined>; put(row: StoredPhone): Promise<unknown> },
-    { pass: { phone }, signedPass: pass, count, last, knownAt }: PhoneLog,
+    { pass: { phone }, signedPass: pass, formerZone, count, last, knownAt }: PhoneLog,
   ): Promise<void> {
     const stored = await phones.get(phone);
     const progress = stored && stored.count > count ? stored : { count, last, knownAt };
-    await phones.put({ ...progress, phone, campaign: this.campaignSlug, pass });
+    await phones.put({ ...progress, phone, campaign: this.campaignSlug, pass, formerZone });
   }
 
   private async saveIdentity(change: Partial<PhoneIdentity>): Promise<void> {
@@ -483,25 +452,4 @@ export class Ledger {
     this.changeQueue = result.catch(() => {});
     return result;
   }
-}
-
-function allowsScanType({ direction }: PeerPass, type: string): boolean {
-  if (type === 'exit') return direction !== 'entry';
-  return type !== 'seen' || direction !== 'exit';
-}
-
-const isUuid = (value: unknown): boolean =>
-  typeof value === 'string' && /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/.test(value);
-
-function parseScan(payload: JsonObject): SharedScan | null {
-  const { number, after, event, certificate, timestamp, type, related, offline } = payload;
-  const isValid =
-    Number.isSafeInteger(number) &&
-    [after, timestamp].every((time) => typeof time === 'number' && time >= 0) &&
-    [event, certificate].every(isUuid) &&
-    typeof offline === 'boolean' &&
-    (type === 'undo' || type === 'resolve'
-      ? isUuid(related)
-      : (type === 'seen' || type === 'exit') && related === undefined);
-  return isValid ? (payload as JsonObject & SharedScan) : null;
 }

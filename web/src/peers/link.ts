@@ -1,4 +1,4 @@
-import type { JsonObject } from '../shared/reader-api';
+import type { JsonObject } from '../shared/json';
 import { formatLinkCode, mayShareNetwork, parseLinkCode, type LinkCode } from './link-code';
 import { Connection } from './connection';
 import { Gossip, type LinkRejection } from './gossip';
@@ -25,8 +25,8 @@ export interface LinkOwner {
 /** The two spare connections that a phone prepares, so that it can reconnect to a peer without the API. */
 interface SpareConnections<T> {
   /**
-   * The spare that waits at this phone's current IP address. The peer is told that address in advance, while
-   * the link still works.
+   * The spare connection that listens at this phone's current IP address. That address is sent to the peer in
+   * advance, while the link still works.
    */
   readonly home: T;
   /**

@@ -1,5 +1,5 @@
 import type { Signed } from '../shared/database';
-import { isJsonObject } from '../shared/reader-api';
+import { isJsonObject } from '../shared/json';
 
 const curve = { name: 'ECDSA', namedCurve: 'P-256' };
 const algorithm = { name: 'ECDSA', hash: 'SHA-256' };

@@ -162,7 +162,7 @@ export class PrinterPanel {
 
   /**
    * If the URL ends in `#printer=…`, saves that personal printer on this device. It first shows the owner's
-   * surname and asks the user to confirm. Whoever created the printer can read everything sent to it.
+   * surname and asks the user to confirm. The printer's owner can read everything sent to it.
    */
   private async importPrinterFromLink(): Promise<void> {
     const linked = /^#printer=(\w+)$/.exec(location.hash)?.[1];

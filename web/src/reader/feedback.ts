@@ -1,4 +1,4 @@
-import type { ScanResult } from './scan-evaluator';
+import type { ScanResult } from './scan-result';
 import { localData } from '../ui/site-data';
 
 const storageKey = 'actors.sound';
@@ -35,6 +35,7 @@ const feedbackByTone = {
     vibration: [120, 100, 120],
     notes: [createNote('triangle', 520, 0, 0.18), createNote('triangle', 520, 0.28, 0.18)],
   },
+  note: { vibration: [200, 80, 60], notes: [createNote('triangle', 660, 0, 0.35)] },
   refused: { vibration: [500], notes: [createNote('square', 150, 0, 0.7)] },
   unconfirmed: {
     vibration: [60, 60, 60, 60, 60],

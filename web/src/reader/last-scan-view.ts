@@ -1,7 +1,7 @@
 import { P } from '../i18n';
 import { byId, setText } from '../ui/dom';
 import { formatShortId, splitNameFromData } from './attendee-name';
-import { isAcceptedScan, type ScanResult } from './scan-evaluator';
+import { isAcceptedScan, type ScanResult } from './scan-result';
 import { formatTime } from './time-format';
 
 /** Shows the last entry or exit on this device, with an undo button. */

@@ -6,7 +6,7 @@ import { setUpLanguage } from '../i18n/page';
 import { parseReaderPath } from '../shared/worker-bridge';
 import { getValidityAt } from '../shared/certificate';
 import { onDatabaseTrouble, openDatabase, type StoredReader } from '../shared/database';
-import { countPending } from '../shared/tally';
+import { countPending } from '../shared/tally/outbox';
 import { create } from '../ui/dom';
 import { registerServiceWorker } from '../ui/service-worker';
 import { ReaderController } from './reader-controller';

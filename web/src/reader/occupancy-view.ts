@@ -1,17 +1,22 @@
 import { formatNumber, L } from '../i18n';
-import type { KnownCounters } from '../shared/tally';
+import type { Occupancy } from '../shared/tally/counters';
+import { getReaderZone, getRules } from '../shared/tally/readers';
 import { byId, create, setText } from '../ui/dom';
 import { playFeedback } from './feedback';
 import { notices } from './notices';
 import type { ReaderSession } from './reader-session';
+import { getZoneName } from './refusal-texts';
 import { formatAgo } from './time-format';
+
+/** An occupancy that is based on counters from the API. */
+type KnownCounters = Occupancy & { readonly heardAt: number };
 
 /** Occupancy counters older than this are shown as estimates. */
 const estimateAfterSeconds = 60;
 /** A door that has not been in contact for longer than this is flagged as possibly disconnected. */
 const disconnectedAfterSeconds = 300;
 
-/** Shows the number of attendees inside (the occupancy), with a dialog for the totals per door. */
+/** Shows the number of attendees in the reader's zone (the occupancy), with a dialog for the totals per door. */
 export class OccupancyView {
   private readonly button = byId('counter');
   private readonly dialog = byId<HTMLDialogElement>('counter-dialog');
@@ -33,7 +38,8 @@ export class OccupancyView {
    * @param doorsKnownAt This phone has the scans of all other doors up to this time. Null if no door is
    * connected phone to phone.
    */
-  render(counters: KnownCounters | null, doorsKnownAt: number | null): void {
+  render(occupancy: Occupancy | null, doorsKnownAt: number | null): void {
+    const counters = occupancy?.heardAt ? { ...occupancy, heardAt: occupancy.heardAt } : null;
     this.counters = counters;
     this.button.hidden =
       counters === null || (counters.limit === null && counters.entries + counters.inside === 0);
@@ -100,6 +106,9 @@ export class OccupancyView {
       create('dt', '', gate.gate),
       create('dd', '', formatTotals(gate)),
     ]);
+    const rules = getRules(this.session.reader);
+    byId('counter-zone').hidden = rules.zones.size <= 1;
+    setText(byId('counter-zone'), getZoneName(rules, getReaderZone(this.session.reader)));
     byId('counter-body').replaceChildren(
       create('p', 'counter-inside', formatOccupancy(counters, null)),
       ...(this.isEstimate
@@ -115,9 +124,8 @@ export class OccupancyView {
         : []),
       create('p', '', formatTotals(counters)),
       create('p', 'counter-age', L('Count updated {ago}', { ago })),
-      gates.length > 0
-        ? create('dl', 'counter-gates', ...gates)
-        : create('p', '', L('No scans at any door yet.')),
+      ...(gates.length > 0 ? [create('dl', 'counter-gates', ...gates)] : []),
+      ...(counters.entries === 0 ? [create('p', '', L('No scans at any door yet.'))] : []),
     );
   }
 }

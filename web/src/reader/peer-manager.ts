@@ -4,7 +4,7 @@ import type { Link } from '../peers/link';
 import { Mesh } from '../peers/mesh';
 import { AutoConnector } from '../peers/auto-connector';
 import { onDatabaseChanged } from '../shared/worker-bridge';
-import { isOwn } from '../shared/database';
+import { isOwn } from '../shared/tally/readers';
 import type { ReaderLastSeen } from '../shared/reader-api';
 import type { ReaderSession } from './reader-session';
 import { isInMemory } from './storage';

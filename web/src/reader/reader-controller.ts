@@ -11,7 +11,7 @@ import { KioskMode } from './kiosk-mode';
 import { LastScanView } from './last-scan-view';
 import { notices, showDatabaseErrorNotice } from './notices';
 import { ReviewList } from './review-list';
-import { isAcceptedScan, isAcceptedWithIncompleteData, type ScanResult } from './scan-evaluator';
+import { isAcceptedWithIncompleteData, type ScanResult } from './scan-result';
 import { ScanResultView } from './scan-result-view';
 import { ScanQueue } from './scan-queue';
 import { SearchPanel } from './search-panel';
@@ -23,19 +23,15 @@ import { setUpTabs } from './tabs';
 
 const renderIntervalMs = 1_000;
 const undoNoticeMs = 4_000;
-/**
- * A rejected code is reported to the API only for these reasons. `malformed` is not reported, because the
- * camera often sees QR codes that are not tickets.
- */
-const reportedRejectionReasons: readonly string[] = ['forged', 'foreign', 'expired', 'early', 'revoked'];
 
 /** Connects the reader's `ReaderSession` to the page's views, and handles the page's events. */
 export class ReaderController {
-  private readonly resultView = new ScanResultView(
+  private readonly resultView: ScanResultView = new ScanResultView(
     () => this.occupancyView.getCapacityWarning(),
     () => this.doorsView?.linkedDoorNames ?? [],
     () => this.render(),
     (event) => void this.undo(event),
+    (attempt) => this.scanQueue.continueScan(attempt),
   );
   private readonly lastScanView = new LastScanView((event) => void this.undo(event));
   private readonly cameraView = new CameraView((text) => this.handleScannedText(text));
@@ -147,7 +143,7 @@ export class ReaderController {
   render(): void {
     this.statusBar.render(this.snapshot);
     this.doorsView?.render(this.snapshot?.cursor.lastSync ?? null);
-    this.occupancyView.render(this.snapshot?.counters ?? null, this.doorsView?.allDoorsUpToDateAt ?? null);
+    this.occupancyView.render(this.snapshot?.occupancy ?? null, this.doorsView?.allDoorsUpToDateAt ?? null);
   }
 
   private tick(): void {
@@ -186,7 +182,8 @@ export class ReaderController {
   private handleVisibilityChange(): void {
     if (document.visibilityState === 'hidden') {
       this.cameraView.pause();
-      if (this.snapshot && this.snapshot.pending > 0) void requestBackgroundSync();
+      if (this.snapshot && this.snapshot.pending + this.snapshot.openQuestions > 0)
+        void requestBackgroundSync();
       return;
     }
     this.reconnectAndSync();
@@ -196,14 +193,16 @@ export class ReaderController {
   private handleResult(result: ScanResult): void {
     playFeedback(isAcceptedWithIncompleteData(result) ? 'unconfirmed' : result.tone);
     this.lastScanView.showIfAccepted(result, this.session.now);
-    const certificate = result.certificate?.certificate ?? '';
-    if (result.tone !== 'refused') void this.showMetadata(certificate);
-    else if (reportedRejectionReasons.includes(result.reason))
-      void this.session.recordRejectedCode(certificate, result.reason);
+    if (result.tone !== 'refused') void this.showMetadata(result.certificate.certificate);
     void this.refresh();
-    if (result.tone !== 'unconfirmed' && !(isAcceptedScan(result) && result.local)) return;
+    void this.syncIfNeeded().catch(console.warn);
+  }
+
+  /** Starts a sync if the scan has left anything to upload, or a question that may have to be withdrawn. */
+  private async syncIfNeeded(): Promise<void> {
+    if (!(await this.session.hasUnfinishedScans())) return;
     this.session.syncLoop.requestSync();
-    void requestBackgroundSync();
+    await requestBackgroundSync();
   }
 
   private async showMetadata(certificate: string): Promise<void> {

@@ -1,9 +1,7 @@
 import { broadcastDatabaseChange, onDatabaseChanged } from '../shared/worker-bridge';
 import { ClockJumpDetector, estimateOffsetAfterJump, estimateApiTime } from '../shared/clock';
 import {
-  isOwn,
   openDatabase,
-  type ActorsDb,
   type Direction,
   type StoredCertificate,
   type StoredReader,
@@ -11,7 +9,7 @@ import {
 } from '../shared/database';
 import { ReconnectingHub } from '../shared/hub';
 import { hasScansToRelay } from '../shared/relay';
-import { otherReaders, review, type OtherReader, type ReviewItem } from '../shared/review';
+import { listOtherReaders, listReviewItems, type OtherReader, type ReviewItem } from '../shared/review';
 import {
   fetchCertificateByShortCode,
   fetchReaderConfiguration,
@@ -19,6 +17,8 @@ import {
   fetchCertificateMetadata,
   parseCounters,
   parseOutcome,
+  protocolVersion,
+  toUploadedEvent,
   type EventOutcome,
   type ApiFailure,
   type ReaderLastSeen,
@@ -28,29 +28,20 @@ import {
   getBackoffMs,
   syncWithoutLock,
   syncCertificates,
-  syncSingleScan,
+  sendQuestion,
   syncReader,
   type SyncResult,
 } from '../shared/sync';
-import {
-  applyPush,
-  awaitsRelay,
-  countPending,
-  loadCounters,
-  loadCursor,
-  peerInsideChange,
-  pendingOf,
-  pruneScans,
-  recordOutcome,
-  recordRefused,
-  recordResolve,
-  recordUndo,
-  saveClockOffset,
-  saveCounters,
-  unsentInsideChange,
-} from '../shared/tally';
+import { loadOccupancy, saveCounters } from '../shared/tally/counters';
+import { loadCursor } from '../shared/tally/cursors';
+import { countPending, saveClockOffset } from '../shared/tally/outbox';
+import { countOpenQuestions } from '../shared/tally/questions';
+import { isOwn } from '../shared/tally/readers';
+import { deleteOldData } from '../shared/tally/retention';
+import { applyPush, recordOutcome } from '../shared/tally/scan-log';
+import { recordResolve, recordUndo } from '../shared/tally/scans';
 import { ConnectivityTracker } from './connectivity-tracker';
-import { ScanEvaluator, getStoredOutcome, type SubmitResult } from './scan-evaluator';
+import { ScanEvaluator } from './scan-evaluator';
 import { isInMemory } from './storage';
 import { SyncLoop } from './sync-loop';
 
@@ -62,8 +53,8 @@ export type ShortCodeProblem = 'invalid' | 'not-found' | 'offline' | 'limited';
 // dead connection gives no error. Sending twice is safe: both requests have the same event ID.
 const hubTimeoutMs = 800;
 const httpTimeoutMs = 2_000;
-/** If the API has not answered a scan within this time, the scan is shared with peers anyway. */
-const shareAfterMs = 250;
+/** How long a refusal waits for the newest rules and certificates. */
+const refreshTimeoutMs = 1_500;
 const certificateSyncIntervalMs = 60_000;
 const pruneIntervalMs = 3_600_000;
 
@@ -80,7 +71,7 @@ export class ReaderSession {
   /** The error with which the API last rejected this reader, or null if the API accepts the reader. */
   readerRejection: Extract<ApiFailure, { kind: 'refused' }> | null = null;
   /** The links to other phones, or null until `DoorsView`, which is loaded lazily, sets this field. */
-  doors: { shareNewScans(): void; readonly areAllReachable: boolean } | null = null;
+  doors: { readonly areAllReachable: boolean } | null = null;
   private readonly hub: ReconnectingHub;
   private readonly clockJumpDetector = new ClockJumpDetector();
   /**
@@ -105,7 +96,7 @@ export class ReaderSession {
     );
     // Hub messages are lost while disconnected, so sync whenever the connection state changes.
     this.hub = new ReconnectingHub(
-      `/hubs/readers?reader=${reader.uuid}`,
+      `/hubs/readers?reader=${reader.uuid}&protocol=${protocolVersion}`,
       {
         Events: (message) => this.handleEventsMessage(message),
         Counters: (message) => this.handleCountersMessage(message),
@@ -114,6 +105,8 @@ export class ReaderSession {
       },
       (connected) => {
         if (connected) this.connectivity.recordResult('ok');
+        // A change of the rules is announced only over the hub, and may now be missed.
+        if (!connected) this.needsConfigurationRefresh = true;
         if (connected !== this.isHubConnected) this.syncLoop.requestSync();
         this.isHubConnected = connected;
       },
@@ -131,6 +124,10 @@ export class ReaderSession {
   /** The estimated API time, in Unix seconds. */
   get now(): number {
     return estimateApiTime(this.reader);
+  }
+
+  get isApiDown(): boolean {
+    return this.connectivity.isKnownToBeDown;
   }
 
   /** Detects a jump of the device clock and waits until `now` has been corrected for it. */
@@ -157,26 +154,31 @@ export class ReaderSession {
    */
   async loadSnapshot() {
     const db = await openDatabase();
-    const [cursor, pending, counters, peerChange] = await Promise.all([
+    const [cursor, pending, openQuestions, occupancy] = await Promise.all([
       loadCursor(db, this.reader.uuid),
-      pendingOf(db, this.reader.uuid),
-      loadCounters(db, this.reader.campaign.slug),
-      peerInsideChange(db, this.reader.campaign.slug),
+      countPending(db, this.reader.uuid),
+      countOpenQuestions(db, this.reader.uuid),
+      loadOccupancy(db, this.reader, this.now),
     ]);
-    const inside = Math.max(0, (counters?.inside ?? 0) + unsentInsideChange(pending) + peerChange);
-    return { cursor, pending: pending.length, counters: counters && { ...counters, inside } };
+    return { cursor, pending, openQuestions, occupancy };
+  }
+
+  /** Returns whether there are unsent events or open questions. */
+  async hasUnfinishedScans(): Promise<boolean> {
+    const db = await openDatabase();
+    return (await countPending(db, this.reader.uuid)) + (await countOpenQuestions(db, this.reader.uuid)) > 0;
   }
 
   /**
    * Returns the scans that need review. Reads all of the campaign's scans, so do not call it on every change.
    */
   async listReviewItems(): Promise<ReviewItem[]> {
-    return review(await this.loadCampaignScans());
+    return listReviewItems(this.reader, await this.loadCampaignScans());
   }
 
   /** Returns the other readers. Reads all of the campaign's scans, so do not call it on every change. */
   async listOtherReaders(): Promise<OtherReader[]> {
-    return otherReaders(await this.loadCampaignScans(), await this.loadReadersLastSeen(), (id) =>
+    return listOtherReaders(await this.loadCampaignScans(), await this.loadReadersLastSeen(), (id) =>
       isOwn(this.reader, id),
     );
   }
@@ -224,13 +226,6 @@ export class ReaderSession {
     this.notifyDatabaseChanged();
   }
 
-  /** Records that this device rejected a scanned code, and queues that event for the API. */
-  async recordRejectedCode(certificate: string, reason: string): Promise<void> {
-    if (!this.reader.tally) return;
-    await recordRefused(await openDatabase(), this.reader, certificate, reason);
-    this.syncLoop.requestSync();
-  }
-
   /** Looks up a certificate by its short code. This requires the API. */
   async findByShortCode(code: string): Promise<StoredCertificate | ShortCodeProblem> {
     const reply = await fetchCertificateByShortCode(this.reader.uuid, code);
@@ -268,49 +263,41 @@ export class ReaderSession {
     return getKeyIds() !== before;
   }
 
-  /** Submits a scan over the hub, falling back to HTTP, and stores the API's decision. */
-  async submitScan(record: TallyRecord): Promise<SubmitResult> {
-    const db = await openDatabase();
-    const shareTimer = self.setTimeout(() => this.doors?.shareNewScans(), shareAfterMs);
-    const submission = await this.sendScan(db, record).finally(() => self.clearTimeout(shareTimer));
-    broadcastDatabaseChange();
-    if (submission.kind === 'decided') return submission;
-    // A background sync may have received the API's decision while `sendScan` was running, so check the
-    // database.
-    const stored = await db.get('pointage', record.event_uuid);
-    return (stored && getStoredOutcome(stored)) ?? submission;
+  async refreshRulesAndCertificates(): Promise<void> {
+    if (this.isApiDown) return;
+    const downloads = Promise.allSettled([
+      this.refreshConfiguration(),
+      openDatabase().then((db) => syncCertificates(db, this.reader)),
+    ]);
+    if (!(await withTimeout(refreshTimeoutMs, downloads))) this.connectivity.recordResult('unknown');
   }
 
-  private async sendScan(db: ActorsDb, record: TallyRecord): Promise<SubmitResult> {
-    if (this.connectivity.isKnownToBeDown || (await awaitsRelay(db, record))) return { kind: 'offline' };
-    // If other scans are still unsent, skip SignalR and use HTTP. Only an HTTP request can tell the API that
-    // older scans will follow (`more`).
+  /** Sends a question over the hub, falling back to HTTP, and stores the API's reply. */
+  async ask(question: TallyRecord): Promise<'asked' | 'offline'> {
+    if (this.isApiDown) return 'offline';
+    const db = await openDatabase();
+    // If other events are still unsent, skip SignalR and use HTTP. Only an HTTP request can include those of the
+    // same ticket, and tell the API that older ones will follow (`more`).
     const hasOtherUnsent = (await countPending(db, this.reader.uuid)) > 1;
-    const decision = hasOtherUnsent ? null : await this.sendScanOverHub(record);
+    const decision = hasOtherUnsent ? null : await this.askOverHub(question);
     if (decision) {
-      await recordOutcome(db, record.event_uuid, decision);
+      await recordOutcome(db, question.event_uuid, decision);
       this.connectivity.recordResult('ok');
-      return { kind: 'decided', outcome: decision };
+      broadcastDatabaseChange();
+      return 'asked';
     }
-    const reply = await syncSingleScan(db, this.reader, record, httpTimeoutMs);
+    const reply = await sendQuestion(db, this.reader, question, httpTimeoutMs);
+    broadcastDatabaseChange();
     if (reply.kind !== 'refused') this.connectivity.recordResult(reply.kind);
-    if (reply.kind === 'offline') return reply;
     if (reply.kind === 'ok' && reply.value.more) this.syncLoop.requestSync();
     // The API did not answer, perhaps because the Wi-Fi has no internet access. If every door's scans still
     // arrive phone to phone, this phone can detect duplicates itself, so treat the scan as offline.
-    if (reply.kind === 'unknown' && this.doors?.areAllReachable) return { kind: 'offline' };
-    const outcome = reply.kind === 'ok' ? reply.value.outcomes.get(record.event_uuid) : undefined;
-    return outcome ? { kind: 'decided', outcome } : { kind: 'unknown' };
+    const canAnswerAlone = reply.kind === 'unknown' && this.doors?.areAllReachable === true;
+    return reply.kind === 'offline' || canAnswerAlone ? 'offline' : 'asked';
   }
 
-  private async sendScanOverHub(record: TallyRecord): Promise<EventOutcome | null> {
-    const request = {
-      certificate: record.certificate_uuid,
-      event: record.event_uuid,
-      timestamp: record.timestamp,
-      type: record.type,
-      now: Date.now() / 1000,
-    };
+  private async askOverHub(question: TallyRecord): Promise<EventOutcome | null> {
+    const request = { ...toUploadedEvent(question), protocol: protocolVersion, now: Date.now() / 1000 };
     const decision =
       this.hub.activeConnection?.invoke('Scan', request).then(parseOutcome, () => null) ?? null;
     return withTimeout(hubTimeoutMs, decision);
@@ -335,6 +322,17 @@ export class ReaderSession {
   }
 
   private async synchronise(): Promise<SyncResult> {
+    const result = await this.syncScansAndCertificates();
+    // Delete data only while the API is reachable, which is when it can be downloaded again if needed.
+    const isApiReachable = result.kind === 'synced' || result.kind === 'refused';
+    if (isApiReachable && performance.now() - this.prunedAt >= pruneIntervalMs) {
+      this.prunedAt = performance.now();
+      await deleteOldData(await openDatabase(), this.now);
+    }
+    return result;
+  }
+
+  private async syncScansAndCertificates(): Promise<SyncResult> {
     await this.correctForClockJump();
     const db = await openDatabase();
     const { tally } = this.reader;
@@ -343,15 +341,12 @@ export class ReaderSession {
     const result: SyncResult = tally ? await sync(db, this.reader) : { kind: 'synced', unconfirmedCount: 0 };
     if (result.kind !== 'synced') return result;
     if (this.needsConfigurationRefresh) await this.refreshConfiguration();
-    // Delete old scans only here, after a successful sync. An offline phone needs them to detect duplicates.
-    if (performance.now() - this.prunedAt >= pruneIntervalMs) {
-      this.prunedAt = performance.now();
-      await pruneScans(db, this.now);
-    }
     if (performance.now() - this.certificatesSyncedAt < certificateSyncIntervalMs) return result;
     const reply = await syncCertificates(db, this.reader);
     if (reply.kind === 'offline' || reply.kind === 'unknown') return tally ? result : reply;
     this.certificatesSyncedAt = performance.now();
+    // A reader that only verifies has no hub connection, so it polls for changes of the rules.
+    if (!tally) this.needsConfigurationRefresh = true;
     return result;
   }
 

@@ -1,13 +1,13 @@
 import { getLanguage, L, N } from '../i18n';
-import { isOwn, openDatabase, type StoredCertificate, type TallyRecord } from '../shared/database';
+import { openDatabase, type StoredCertificate, type TallyRecord } from '../shared/database';
 import type { ReviewItem } from '../shared/review';
-import { isScanProblem } from '../shared/outcomes';
+import { getReaderZone, getRules, isOwn } from '../shared/tally/readers';
 import { button, byId, create, setText } from '../ui/dom';
 import { splitNameFromData } from './attendee-name';
-import { describeApiError, describeScanProblem } from './error-messages';
+import { describeApiError } from './error-messages';
 import { playFeedback } from './feedback';
 import { notices } from './notices';
-import { getViolatedValidityTime } from './scan-evaluator';
+import { explainDuplicate, explainRefusal } from './refusal-texts';
 import type { ReaderSession } from './reader-session';
 import { formatTime } from './time-format';
 
@@ -122,9 +122,20 @@ export class ReviewList {
       });
     }
     const time = formatTime(record.time);
-    if (record.refusal) return `${time} · ${describeApiError(record.refusal)}`;
-    if (!isScanProblem(record.outcome)) return time;
-    return `${time} · ${describeScanProblem(record.outcome, getViolatedValidityTime(record.outcome, certificate))}`;
+    if (item.kind === 'not-taken') return `${time} · ${describeApiError(record.refusal ?? '')}`;
+    if (item.kind === 'not-withdrawn') {
+      return `${time} · ${L('This scan still counts. Ask the organiser to void it.')}`;
+    }
+    const { reader, now } = this.session;
+    const context = {
+      rules: getRules(reader),
+      zone: record.zone ?? getReaderZone(reader),
+      ticket: certificate,
+      now,
+    };
+    const reason =
+      item.reason === 'duplicate' ? explainDuplicate(null, context) : explainRefusal(item.reason, context);
+    return reason ? `${time} · ${reason}` : time;
   }
 
   private getReaderName({ reader, reader_name }: TallyRecord): string {
@@ -141,5 +152,7 @@ function getItemTitle({ kind }: ReviewItem): string {
       return L('Accepted offline, refused later');
     case 'not-taken':
       return L('Scan could not sync');
+    case 'not-withdrawn':
+      return L('Unconfirmed scan could not be undone');
   }
 }

@@ -1,12 +1,8 @@
-import {
-  CertificateVerifier,
-  getValidityAt,
-  type VerificationResult,
-  type SigningKey,
-} from '../shared/certificate';
+import { isRefusal } from '../shared/admission/answers';
+import { findObjection } from '../shared/admission/terms';
+import { CertificateVerifier, type VerificationResult, type SigningKey } from '../shared/certificate';
 import { estimateApiTime } from '../shared/clock';
 import {
-  isOwn,
   openDatabase,
   type ActorsDb,
   type Direction,
@@ -14,96 +10,32 @@ import {
   type StoredReader,
   type TallyRecord,
 } from '../shared/database';
-import type { ScanProblem } from '../shared/outcomes';
-import type { EventOutcome } from '../shared/reader-api';
+import { rememberCertificate } from '../shared/tally/certificates';
+import { isIncomplete, loadCursor } from '../shared/tally/cursors';
 import {
-  isIncomplete,
-  loadCursor,
-  recordScan,
-  rememberCertificate,
-  updateRecord,
-  yieldToEarlier,
-} from '../shared/tally';
-
-export type RejectionReason = ScanProblem | 'malformed' | 'too-large' | 'not-saved';
-
-interface CheckedCertificate {
-  /** The newest known version of the certificate. */
-  readonly certificate: StoredCertificate;
-  /** Whether the scanned QR code holds an older version than `certificate`. */
-  readonly outdated: boolean;
-  /** Whether this device was still missing some scans or revocations when it checked the certificate. */
-  readonly incomplete?: boolean;
-}
-
-interface RecordedScan extends CheckedCertificate {
-  readonly event: string;
-  /** When this ticket was first scanned, if the operator is retrying an unconfirmed scan. Otherwise null. */
-  readonly unconfirmedScanAt: number | null;
-  /** Whether this is a re-entry after an exit. */
-  readonly returning: boolean;
-}
-
-/** The earlier entry of an attendee who is already checked in. */
-interface EarlierEntry {
-  readonly time: number;
-  readonly readerName: string;
-  /** Whether this reader made the earlier scan. */
-  readonly mine: boolean;
-  /** Whether the earlier scan has not reached the API yet. */
-  readonly pending: boolean;
-}
-
-/**
- * The result of a scan, as shown to the operator. `tone` is the kind of result, and selects the colour, icon
- * and sound.
- */
-export type ScanResult =
-  /** The certificate is valid. Nothing is recorded, because this reader only verifies certificates. */
-  | (CheckedCertificate & { readonly tone: 'valid' })
-  /** An accepted entry (`first`) or exit (`left`). `local` means that this device decided without the API. */
-  | (RecordedScan & { readonly tone: 'first' | 'left'; readonly local: boolean })
-  /** The scan is stored, but the API has not confirmed it yet. */
-  | (RecordedScan & { readonly tone: 'unconfirmed' })
-  /** The attendee is already checked in. */
-  | (CheckedCertificate & { readonly tone: 'seen'; readonly first: EarlierEntry | null })
-  | (Partial<CheckedCertificate> & {
-      readonly tone: 'refused';
-      readonly reason: RejectionReason;
-      readonly time: number | null;
-      readonly detail?: string;
-    });
-
-/** Returns whether the result is an accepted entry or exit, which can be undone. */
-export const isAcceptedScan = (
-  result: ScanResult,
-): result is Extract<ScanResult, { tone: 'first' | 'left' }> =>
-  result.tone === 'first' || result.tone === 'left';
-
-/**
- * Returns true if this phone accepted a ticket by itself before it had downloaded all scans and revocations.
- * Such a ticket might already be used or revoked.
- */
-export function isAcceptedWithIncompleteData(result: ScanResult): boolean {
-  const isLocalAccept = result.tone === 'valid' || (result.tone === 'first' && result.local);
-  return isLocalAccept && result.incomplete === true;
-}
-
-/** The result of submitting one scan to the API. */
-export type SubmitResult =
-  | { readonly kind: 'decided'; readonly outcome: EventOutcome }
-  | { readonly kind: 'offline' }
-  /** The request timed out, but may have been processed. */
-  | { readonly kind: 'unknown' };
+  closeQuestion,
+  isAnswered,
+  recordQuestion,
+  resumeQuestion,
+  withdrawQuestion,
+} from '../shared/tally/questions';
+import { getReaderZone, getRules, isOwn } from '../shared/tally/readers';
+import { previewScan, recordLocalScan, recordRefusal, type Scan } from '../shared/tally/scans';
+import { computeVisit, readVisitRecords } from '../shared/tally/visits';
+import type { CheckedCertificate, EarlierEntry, ScanAttempt, ScanResult } from './scan-result';
 
 /** The members of `ReaderSession` that `ScanEvaluator` uses. */
 export interface ReaderSessionView {
   readonly reader: StoredReader;
   readonly direction: Direction;
+  /** Whether recent requests have failed, so that scans should not wait for the API. */
+  readonly isApiDown: boolean;
   /** Reloads the signing keys and returns whether they changed. */
   refreshKeys(): Promise<boolean>;
-  /** Submits a scan to the API. */
-  submitScan(record: TallyRecord): Promise<SubmitResult>;
+  /** Downloads the rules and the certificate changes. Waits only briefly for them. */
+  refreshRulesAndCertificates(): Promise<void>;
+  /** Sends a question to the API and stores any reply. Returns `offline` if this device should answer by itself. */
+  ask(question: TallyRecord): Promise<'asked' | 'offline'>;
 }
 
 /** Verifies a scanned code, records the scan and determines the result to display. */
@@ -120,7 +52,7 @@ export class ScanEvaluator {
     let verification = await this.verifyQrCode(text);
     if (verification.kind === 'foreign' && (await this.session.refreshKeys()))
       verification = await this.verifyQrCode(text);
-    if (verification.kind !== 'signed') return createRefusedResult(verification.kind);
+    if (verification.kind !== 'signed') return this.refuseCode(verification.kind);
     const { certificate, issuedAt, notBefore, expires, data } = verification.claims;
     return this.evaluateCertificate({
       certificate,
@@ -134,53 +66,160 @@ export class ScanEvaluator {
     });
   }
 
-  /**
-   * Decides whether to accept a certificate, and records the scan. The certificate must be authentic: from a
-   * verified QR code, a short code lookup or a name search.
-   */
-  async evaluateCertificate(presented: StoredCertificate): Promise<ScanResult> {
-    // Check for missing scans and revocations before deciding. If they finished downloading after the
-    // decision but before this check, the result would not be flagged as `incomplete`.
-    const incomplete = await this.isLocalDataIncomplete();
-    const certificate = await this.saveCertificate(presented);
-    const { reader, direction } = this.session;
-    const context = { certificate, outdated: certificate.version > presented.version, incomplete };
-    // Allow an exit even if the certificate has since expired or been revoked.
-    if (reader.tally && direction === 'exit') return this.recordAndDecide(context, direction);
-    if (certificate.revoked) return createRefusedResult('revoked', context);
-    const validity = getValidityAt(certificate, estimateApiTime(reader));
-    if (validity !== 'valid') return createRefusedResult(validity, context);
-    return reader.tally ? this.recordAndDecide(context, direction) : { tone: 'valid', ...context };
+  /** Evaluates an authentic certificate: from a verified QR code, a short code lookup or a name search. */
+  evaluateCertificate(certificate: StoredCertificate): Promise<ScanResult> {
+    return this.evaluateAttempt({ certificate, direction: this.session.direction, override: [] });
   }
 
-  private async recordAndDecide(context: CheckedCertificate, direction: Direction): Promise<ScanResult> {
-    const { reader } = this.session;
+  /** Evaluates a new scan, or continues one after the operator has overridden a refusal or read a note. */
+  async evaluateAttempt(attempt: ScanAttempt): Promise<ScanResult> {
+    const checked = await this.checkCertificate(attempt);
+    if (!this.session.reader.tally) return this.verifyOnly(checked);
     try {
-      const db = await this.getDatabase();
-      const { kind, record } = await recordScan(db, reader, context.certificate.certificate, direction);
-      if (kind === 'seen') return createDuplicateResult(record, reader, context);
-      const unconfirmedScanAt = kind === 'mine' ? record.time : null;
-      const event = {
-        event: record.event_uuid,
-        unconfirmedScanAt,
-        returning: record.returning ?? false,
-        ...context,
-      };
-      const submission = getStoredOutcome(record) ?? (await this.session.submitScan(record));
-      const earlier =
-        kind === 'new' && submission.kind === 'offline' ? await yieldToEarlier(db, reader, record) : null;
-      if (earlier) return createDuplicateResult(earlier, reader, context);
-      const result =
-        submission.kind === 'decided'
-          ? createResultFromDecision(event, submission.outcome, reader)
-          : createResultWithoutApi(event, submission.kind, direction);
-      await updateRecord(db, record.event_uuid, { answer: toStoredResult(result) });
-      return result;
+      return await this.recordAndDecide(await this.getDatabase(), checked);
     } catch (error) {
       // The scan could not be stored, so reject it.
       const detail = error instanceof Error ? error.message : String(error);
-      return { ...createRefusedResult('not-saved', context), detail };
+      return { ...checked, tone: 'refused', reason: 'not-saved', detail };
     }
+  }
+
+  private async refuseCode(reason: Exclude<VerificationResult['kind'], 'signed'>): Promise<ScanResult> {
+    const { reader } = this.session;
+    // Malformed codes are not recorded, because the camera often sees QR codes that are not tickets.
+    if (reader.tally && isRefusal(reason)) {
+      await this.getDatabase()
+        .then((db) => recordRefusal(db, reader, '', reason))
+        .catch(console.warn);
+    }
+    return { tone: 'refused', reason };
+  }
+
+  /** Answers for a reader that records nothing. Only the rules that do not depend on other scans apply. */
+  private async verifyOnly(stored: CheckedCertificate): Promise<ScanResult> {
+    if (stored.attempt.isDeclined) return { ...stored, tone: 'refused', reason: 'declined' };
+    const findRefusal = ({ certificate, zone }: CheckedCertificate) => {
+      const { reader } = this.session;
+      return findObjection(getRules(reader), certificate, { zone, time: estimateApiTime(reader) });
+    };
+    const checked = findRefusal(stored) ? await this.checkWithFreshData(stored.attempt) : stored;
+    const reason = findRefusal(checked);
+    if (reason === 'duplicate') return { ...checked, tone: 'seen', first: null };
+    if (reason) return { ...checked, tone: 'refused', reason };
+    return hasUnconfirmedNote(checked)
+      ? { ...checked, tone: 'note', event: null }
+      : { ...checked, tone: 'valid' };
+  }
+
+  private async recordAndDecide(db: ActorsDb, checked: CheckedCertificate): Promise<ScanResult> {
+    const { reader } = this.session;
+    const scan = toScan(checked);
+    const openQuestion = await resumeQuestion(db, reader, scan);
+    if (checked.attempt.isDeclined) {
+      if (openQuestion) await withdrawQuestion(db, reader, openQuestion.event_uuid);
+      await recordRefusal(db, reader, scan.certificate.certificate, 'declined');
+      return { ...checked, tone: 'refused', reason: 'declined' };
+    }
+    if (openQuestion) {
+      // A rescan repeats the question, including the refusals that a supervisor had waived.
+      const attempt = { ...checked.attempt, override: openQuestion.override ?? [] };
+      const unconfirmedScanAt = attempt.confirmedNote === undefined ? openQuestion.time : null;
+      return this.askApi(db, { ...checked, attempt }, openQuestion, unconfirmedScanAt);
+    }
+    if (this.session.isApiDown) return this.decideLocally(db, checked);
+
+    const { answer, dependsOnPeers } = await previewScan(db, reader, scan);
+    if (answer === 'admitted' && hasUnconfirmedNote(checked))
+      return { ...checked, tone: 'note', event: null };
+    if (dependsOnPeers) {
+      const mayBeStale = isRefusal(answer) && answer !== 'duplicate';
+      return this.decideLocally(db, mayBeStale ? await this.checkWithFreshData(checked.attempt) : checked);
+    }
+    return this.askApi(db, checked, await recordQuestion(db, reader, scan), null);
+  }
+
+  private async askApi(
+    db: ActorsDb,
+    checked: CheckedCertificate,
+    question: TallyRecord,
+    unconfirmedScanAt: number | null,
+  ): Promise<ScanResult> {
+    const { reader } = this.session;
+    const event = question.event_uuid;
+    const delivery = isAnswered(question) ? 'asked' : await this.session.ask(question);
+    // A background sync may have received the answer too, so read it from the database.
+    const record = await db.get('pointage', event);
+    if (!record || !isAnswered(record)) {
+      if (delivery === 'asked') return { ...checked, tone: 'unconfirmed', event, unconfirmedScanAt };
+      await withdrawQuestion(db, reader, event);
+      return this.decideLocally(db, checked);
+    }
+
+    // The reply has updated the certificate, and may have brought a note.
+    const current = await this.checkCertificate(checked.attempt);
+    if (record.decision === 'admitted' && hasUnconfirmedNote(current))
+      return { ...current, tone: 'note', event };
+    // If the page was suspended while it waited, a sync may have withdrawn the question.
+    if (!(await closeQuestion(db, reader, event))) return this.recordAndDecide(db, current);
+    return this.createResult(db, current, record, unconfirmedScanAt);
+  }
+
+  private async decideLocally(db: ActorsDb, checked: CheckedCertificate): Promise<ScanResult> {
+    const record = await recordLocalScan(
+      db,
+      this.session.reader,
+      toScan(checked),
+      !hasUnconfirmedNote(checked),
+    );
+    return record ? this.createResult(db, checked, record, null) : { ...checked, tone: 'note', event: null };
+  }
+
+  /** Converts an answered scan to its result. */
+  private async createResult(
+    db: ActorsDb,
+    checked: CheckedCertificate,
+    record: TallyRecord,
+    unconfirmedScanAt: number | null,
+  ): Promise<ScanResult> {
+    const { decision: answer, terms, zone = checked.zone } = record;
+    if (answer === 'duplicate') {
+      return { ...checked, zone, tone: 'seen', first: await this.findEarlierEntry(db, record, zone) };
+    }
+    if (isRefusal(answer) || answer === 'absent')
+      return { ...checked, zone, tone: 'refused', reason: answer };
+    const scan = { ...checked, zone, event: record.event_uuid, unconfirmedScanAt };
+    if (answer !== 'admitted' && answer !== 'left') return { ...scan, tone: 'unconfirmed' };
+
+    const local = record.acceptedLocally === true;
+    const max = terms?.policy === 'limited' && !checked.incomplete ? terms.max : null;
+    return {
+      ...scan,
+      tone: answer === 'left' ? 'left' : 'first',
+      local,
+      incomplete: local && checked.incomplete === true,
+      returning: record.returning ?? false,
+      usage: max === null ? null : { used: (await this.loadVisit(db, record, zone)).entries, max },
+    };
+  }
+
+  private async findEarlierEntry(
+    db: ActorsDb,
+    record: TallyRecord,
+    zone: string,
+  ): Promise<EarlierEntry | null> {
+    const { reader } = this.session;
+    if (record.first) return { ...record.first, mine: isOwn(reader, record.first.reader), pending: false };
+    const { lastEntry } = await this.loadVisit(db, record, zone);
+    const entry = lastEntry && (await db.get('pointage', lastEntry.id));
+    if (!entry) return null;
+    const { time, reader_name: readerName, sent } = entry;
+    return { time, readerName, mine: isOwn(reader, entry.reader), pending: sent === 0 };
+  }
+
+  private async loadVisit(db: ActorsDb, { certificate_uuid: certificate }: TallyRecord, zone: string) {
+    const { reader } = this.session;
+    const records = await readVisitRecords(db.transaction('pointage').store, reader, certificate, zone);
+    return computeVisit(reader, records, zone);
   }
 
   /** Verifies the signature of a scanned QR code's text against the reader's signing keys. */
@@ -191,114 +230,31 @@ export class ScanEvaluator {
     return this.cachedVerifier.verifier.verify(text);
   }
 
-  private async isLocalDataIncomplete(): Promise<boolean> {
+  private async checkWithFreshData(attempt: ScanAttempt): Promise<CheckedCertificate> {
+    await this.session.refreshRulesAndCertificates();
+    return this.checkCertificate(attempt);
+  }
+
+  /** Combines the presented certificate with what this device knows about it. */
+  private async checkCertificate(attempt: ScanAttempt): Promise<CheckedCertificate> {
     const { reader } = this.session;
+    const presented = attempt.certificate;
+    const zone = getReaderZone(reader);
     try {
-      return isIncomplete(reader, await loadCursor(await this.getDatabase(), reader.uuid));
+      const db = await this.getDatabase();
+      // Read the cursor first. A download that finished after the certificate was read must not count.
+      const incomplete = isIncomplete(reader, await loadCursor(db, reader.uuid));
+      const certificate = await rememberCertificate(db, presented);
+      return { attempt, zone, certificate, outdated: certificate.version > presented.version, incomplete };
     } catch {
-      // If storage fails, this device cannot know about revocations, so its data counts as incomplete.
-      return true;
-    }
-  }
-
-  private async saveCertificate(presented: StoredCertificate): Promise<StoredCertificate> {
-    try {
-      return await rememberCertificate(await this.getDatabase(), presented);
-    } catch {
-      // Ignore the storage failure, because a reader that only verifies certificates needs no storage. A
-      // reader that records scans reports the failure when it stores the scan.
-      return presented;
+      // A reader that only verifies certificates works without storage. Any other reader reports the failure when
+      // it stores the scan.
+      return { attempt, zone, certificate: presented, outdated: false, incomplete: true };
     }
   }
 }
 
-/** Returns the API's decision on a scan, or null if this device has not received one yet. */
-export function getStoredOutcome({
-  sent,
-  outcome,
-  first,
-  returning = false,
-}: TallyRecord): SubmitResult | null {
-  if (sent === 0 || !outcome) return null;
-  return { kind: 'decided', outcome: { outcome, first: first ?? null, returning } };
-}
+const toScan = ({ attempt, certificate }: CheckedCertificate): Scan => ({ ...attempt, certificate });
 
-function createDuplicateResult(
-  record: TallyRecord,
-  reader: StoredReader,
-  context: CheckedCertificate,
-): ScanResult {
-  const { time, reader_name: readerName, sent } = record;
-  return {
-    tone: 'seen',
-    first: { time, readerName, mine: isOwn(reader, record.reader), pending: sent === 0 },
-    ...context,
-  };
-}
-
-function createResultFromDecision(
-  event: RecordedScan,
-  decision: EventOutcome,
-  reader: StoredReader,
-): ScanResult {
-  const { outcome, first, returning = false } = decision;
-  const { certificate, outdated } = event;
-  switch (outcome) {
-    case 'first':
-    case 'left':
-      return { tone: outcome, local: false, ...event, returning, incomplete: false };
-    case 'duplicate':
-      return {
-        tone: 'seen',
-        first: first && { ...first, mine: isOwn(reader, first.reader), pending: false },
-        certificate,
-        outdated,
-      };
-    case 'unconfirmed':
-    case 'undone':
-    case 'reinstated':
-    case 'unchanged':
-    case 'resolved':
-      // Only `unconfirmed` is expected here. The other four are outcomes of undo and resolve events.
-      return { tone: 'unconfirmed', ...event };
-    default:
-      return createRefusedResult(outcome, { certificate, outdated });
-  }
-}
-
-/**
- * Returns the result to show when the API gave no decision. The attendee is accepted only if the phone is
- * offline and the scan is new. In all other cases, such as a timeout, the result is `unconfirmed`.
- */
-function createResultWithoutApi(
-  event: RecordedScan,
-  submission: 'offline' | 'unknown',
-  direction: Direction,
-): ScanResult {
-  return submission === 'offline' && event.unconfirmedScanAt === null
-    ? { tone: direction === 'exit' ? 'left' : 'first', local: true, ...event }
-    : { tone: 'unconfirmed', ...event };
-}
-
-type RefusedResult = Extract<ScanResult, { tone: 'refused' }>;
-
-const createRefusedResult = (reason: RejectionReason, context?: CheckedCertificate): RefusedResult => ({
-  tone: 'refused',
-  reason,
-  time: getViolatedValidityTime(reason, context?.certificate),
-  ...context,
-});
-
-/** Returns when the ticket expired (`expired`) or becomes valid (`early`). Null for other reasons. */
-export function getViolatedValidityTime(
-  reason: RejectionReason,
-  certificate?: StoredCertificate | null,
-): number | null {
-  if (reason === 'expired') return certificate?.validityEnd ?? null;
-  return reason === 'early' ? (certificate?.validityStart ?? null) : null;
-}
-
-function toStoredResult(result: ScanResult): NonNullable<TallyRecord['answer']> {
-  if (result.tone === 'first' || result.tone === 'left') return result.local ? 'local' : 'confirmed';
-  return result.tone === 'valid' ? 'confirmed' : result.tone;
-}
+const hasUnconfirmedNote = ({ attempt, certificate: { note } }: CheckedCertificate): boolean =>
+  Boolean(note) && note !== attempt.confirmedNote;

@@ -1,55 +1,110 @@
 import { openDatabase, type StoredCertificate } from '../shared/database';
-import type { ScanResult } from './scan-evaluator';
-import type { ScanResultView } from './scan-result-view';
+import {
+  isAnswered,
+  isOpenQuestion,
+  keepQuestionOpen,
+  questionLifetimeSeconds,
+} from '../shared/tally/questions';
 import type { ReaderSession } from './reader-session';
+import type { ScanAttempt, ScanResult } from './scan-result';
+import type { ScanResultView } from './scan-result-view';
+
+/** The text of a QR code, a certificate from a lookup, or the continuation of an earlier scan. */
+type ScanInput = string | StoredCertificate | ScanAttempt;
 
 const maxQueuedScans = 8;
+/** A refused code that is read again within this time of its last reading is still being held up. */
+const heldCodeIntervalMs = 5_000;
+const questionRenewalIntervalMs = (questionLifetimeSeconds * 1000) / 4;
 
 /**
  * Queues scans and evaluates them one at a time. They come from the camera, a hardware scanner, the short
  * code field or the name search.
  */
 export class ScanQueue {
-  private readonly queuedScans: (string | StoredCertificate)[] = [];
+  private readonly queuedScans: ScanInput[] = [];
   private isRunning = false;
+  private lastRefusal: { readonly text: string; readonly result: ScanResult; readAt: number } | null = null;
 
   constructor(
-    private readonly session: ReaderSession,
-    private readonly view: ScanResultView,
+    private readonly session: Pick<ReaderSession, 'evaluator' | 'reader' | 'now' | 'correctForClockJump'>,
+    private readonly view: Pick<
+      ScanResultView,
+      'result' | 'isKioskMode' | 'show' | 'keepShowing' | 'waitUntilReplaceable'
+    >,
     private readonly onBusy: (busy: boolean) => void,
     private readonly onResult: (result: ScanResult) => void,
-  ) {}
+  ) {
+    self.setInterval(() => void this.keepShownQuestionOpen().catch(console.warn), questionRenewalIntervalMs);
+  }
 
+  /** Queues a scan. Scans are ignored while a note waits for the operator's choice. */
   enqueue(input: string | StoredCertificate): void {
+    if (this.view.result?.tone === 'note') return;
     if (this.queuedScans.length < maxQueuedScans) this.queuedScans.push(input);
     if (!this.isRunning) void this.processQueue();
   }
 
-  /**
-   * If the screen shows an unconfirmed scan and the API's decision has now arrived, queues the certificate
-   * again. Its new evaluation finds the stored decision, which is then shown.
-   */
+  /** Continues the displayed scan, ahead of any queued scans. */
+  continueScan(attempt: ScanAttempt): void {
+    this.queuedScans.unshift(attempt);
+    if (!this.isRunning) void this.processQueue();
+  }
+
+  /** If the screen shows an unconfirmed scan and the API's answer has now arrived, shows that answer. */
   async refreshUnconfirmedResult(): Promise<void> {
     const { result } = this.view;
-    if (this.isRunning || result?.tone !== 'unconfirmed') return;
+    if (this.isRunning || result?.tone !== 'unconfirmed' || document.hidden) return;
     const record = await (await openDatabase()).get('pointage', result.event);
-    if (record?.sent === 1 && this.view.result === result) this.enqueue(result.certificate);
+    const isStillShown = this.view.result === result && !this.isRunning;
+    if (record && isOpenQuestion(record) && isAnswered(record) && isStillShown)
+      this.continueScan(result.attempt);
+  }
+
+  /** Prevents the displayed question from expiring while the operator waits for its answer or reads its note. */
+  private async keepShownQuestionOpen(): Promise<void> {
+    const { result } = this.view;
+    const event = result?.tone === 'unconfirmed' || result?.tone === 'note' ? result.event : null;
+    if (event && !document.hidden) await keepQuestionOpen(await openDatabase(), this.session.reader, event);
   }
 
   private async processQueue(): Promise<void> {
     this.isRunning = true;
-    for (let input = this.queuedScans.shift(); input !== undefined; input = this.queuedScans.shift()) {
+    while (this.queuedScans.length > 0) {
       await this.view.waitUntilReplaceable();
+      const input = this.queuedScans.shift()!;
+      if (this.isHeldCode(input)) continue;
       this.onBusy(true);
       await this.session.correctForClockJump();
-      const { evaluator } = this.session;
-      const result = await (typeof input === 'string'
-        ? evaluator.evaluateQrCode(input)
-        : evaluator.evaluateCertificate(input));
+      const result = await this.evaluate(input);
       this.onBusy(false);
-      this.view.show(result, this.session.now);
+      const isRefused = result.tone === 'refused' || result.tone === 'seen';
+      this.lastRefusal =
+        isRefused && typeof input === 'string' ? { text: input, result, readAt: performance.now() } : null;
+      this.view.show(result, this.session.reader, this.session.now);
       this.onResult(result);
     }
     this.isRunning = false;
+  }
+
+  /** Detects a code whose refusal is still on the screen, so that holding it up records only one refusal. */
+  private isHeldCode(input: ScanInput): boolean {
+    const { lastRefusal } = this;
+    if (lastRefusal?.text !== input || lastRefusal.result !== this.view.result) return false;
+    if (performance.now() - lastRefusal.readAt > heldCodeIntervalMs) return false;
+    lastRefusal.readAt = performance.now();
+    this.view.keepShowing();
+    return true;
+  }
+
+  private async evaluate(input: ScanInput): Promise<ScanResult> {
+    const { evaluator } = this.session;
+    let result: ScanResult;
+    if (typeof input === 'string') result = await evaluator.evaluateQrCode(input);
+    else if ('direction' in input) result = await evaluator.evaluateAttempt(input);
+    else result = await evaluator.evaluateCertificate(input);
+    if (result.tone !== 'note' || !this.view.isKioskMode) return result;
+    // A kiosk has no operator who could confirm the note.
+    return evaluator.evaluateAttempt({ ...result.attempt, isDeclined: true });
   }
 }

@@ -1,9 +1,27 @@
 import { L, P } from '../i18n';
+import { getZone } from '../shared/admission/rules';
+import type { StoredReader } from '../shared/database';
+import { getReaderZone, getRules } from '../shared/tally/readers';
 import { byId, create, setText, setIcon } from '../ui/dom';
 import { formatShortId, splitNameFromData } from './attendee-name';
-import { describeScanProblem } from './error-messages';
-import { isAcceptedScan, isAcceptedWithIncompleteData, type ScanResult } from './scan-evaluator';
-import { formatAgo, formatTime } from './time-format';
+import {
+  describeUsage,
+  explainDuplicate,
+  explainRefusal,
+  formatEventTime,
+  isReplacedByTicketType,
+  type RefusalContext,
+} from './refusal-texts';
+import {
+  createOverrideAttempt,
+  isAcceptedScan,
+  isAcceptedWithIncompleteData,
+  type EarlierEntry,
+  type ScanAttempt,
+  type ScanResult,
+} from './scan-result';
+import { createTicketTypeLabel } from './ticket-type-label';
+import { formatAgo } from './time-format';
 
 const dismissAfterMs = 2_500;
 const offlineDismissAfterMs = 4_000;
@@ -14,18 +32,24 @@ const kioskDismissAfterMs = 5_000;
 const acceptedMinDisplayMs = 700;
 /** The minimum time for which a warning or rejection is displayed, so that the operator can read it. */
 const problemMinDisplayMs = 2_000;
+/** How long the buttons are disabled after a choice has led to another result. */
+const doubleTapMs = 500;
 
 /**
  * Shows a scan result full screen, with a colour, icon and text. Accepted scans are dismissed automatically.
+ * A ticket's note stays until the operator confirms it or turns the visitor away.
  */
 export class ScanResultView {
   result: ScanResult | null = null;
-  /** In kiosk mode, all results are dismissed automatically and undo is hidden. */
+  /** In kiosk mode, all results are dismissed automatically and undo, override and notes are hidden. */
   isKioskMode = false;
   private readonly dialog = byId<HTMLDialogElement>('answer');
   private dismissTimer = 0;
   private isAutoDismissing = false;
   private shownAt = 0;
+  /** Whether the operator has chosen how to continue the displayed scan. */
+  private hasChosen = false;
+  private onReplaceable: (() => void) | null = null;
 
   constructor(
     /** Returns the warning to show with an accepted entry, if any. */
@@ -34,37 +58,47 @@ export class ScanResultView {
     private readonly getLinkedDoorNames: () => readonly string[],
     onDismissed: () => void,
     onUndo: (event: string) => void,
+    private readonly onContinue: (attempt: ScanAttempt) => void,
   ) {
     byId('answer-undo').addEventListener('click', () => {
       if (this.result && isAcceptedScan(this.result)) onUndo(this.result.event);
     });
-    this.dialog.addEventListener('click', () => this.dismiss());
+    this.dialog.addEventListener('click', () => {
+      if (this.result?.tone !== 'note' && !this.hasChosen) this.dismiss();
+    });
+    this.dialog.addEventListener('cancel', (event) => {
+      if (this.result?.tone === 'note') event.preventDefault();
+    });
     this.dialog.addEventListener('close', () => {
       this.dismissAfter(null);
       this.result = null;
+      this.onReplaceable?.();
       onDismissed();
     });
   }
 
   /** Resolves when the next result may replace the current one. */
   async waitUntilReplaceable(): Promise<void> {
-    if (!this.result) return;
+    const { result } = this;
+    if (!result || this.hasChosen) return;
     const isAccepted =
-      (isAcceptedScan(this.result) || this.result.tone === 'valid') &&
-      !isAcceptedWithIncompleteData(this.result);
+      (isAcceptedScan(result) || result.tone === 'valid') && !isAcceptedWithIncompleteData(result);
     const remainingMs =
       (isAccepted ? acceptedMinDisplayMs : problemMinDisplayMs) - (performance.now() - this.shownAt);
-    if (remainingMs <= 0) return;
+    if (remainingMs <= 0 && result.tone !== 'note') return;
     await new Promise<void>((resolve) => {
-      self.setTimeout(resolve, remainingMs);
-      this.dialog.addEventListener('close', () => resolve(), { once: true });
+      this.onReplaceable = resolve;
+      if (result.tone !== 'note') self.setTimeout(resolve, remainingMs);
     });
   }
 
-  show(result: ScanResult, now: number): void {
+  show(result: ScanResult, reader: StoredReader, now: number): void {
     this.result = result;
     this.shownAt = performance.now();
-    const { tone, certificate } = result;
+    if (this.hasChosen) this.ignoreDoubleTap();
+    this.hasChosen = false;
+    const { tone, certificate, zone = getReaderZone(reader) } = result;
+    const context = { rules: getRules(reader), zone, ticket: certificate, now };
     const isLocal = isAcceptedScan(result) && result.local;
     const isUnreliable = isAcceptedWithIncompleteData(result);
     Object.assign(this.dialog.dataset, {
@@ -76,22 +110,27 @@ export class ScanResultView {
     });
     setIcon(byId('answer-use'), isUnreliable ? 'unconfirmed' : tone);
     const linked = this.getLinkedDoorNames();
-    setText(byId('answer-word'), getTitle(result, isLocal && linked.length === 0));
+    setText(byId('answer-word'), getTitle(result, context, isLocal && linked.length === 0));
     setText(byId('answer-mark'), isLocal ? describeOfflineCheck(linked) : '');
-    byId('answer-reason').replaceChildren(
-      ...getReasonLines(result, now).map((line) => create('p', '', line)),
-    );
+    const needsStaff = this.isKioskMode && tone === 'refused' && result.reason === 'declined';
+    const reasons = needsStaff ? [L('Please see a member of staff')] : getReasonLines(result, context);
+    byId('answer-reason').replaceChildren(...reasons.filter(Boolean).map((line) => create('p', '', line)));
+    byId('answer-type').replaceChildren(...createTicketTypeLabel(context.rules, certificate));
+    const showsNote = !this.isKioskMode && ['note', 'refused', 'seen'].includes(tone);
+    setText(byId('answer-ticket-note'), showsNote ? (certificate?.note ?? '') : '');
     const { name, entries } = splitNameFromData(certificate?.data);
     const fallbackName = certificate ? L('Ticket {id}', { id: formatShortId(certificate) }) : '';
     setText(byId('answer-name'), name || fallbackName);
-    byId('answer-data').replaceChildren(...createDefinitionRows(entries));
-    const lines = [tone === 'first' ? this.getCapacityWarning() : '', ...getNoteLines(result)];
+    const fields = entries.filter((entry) => !isReplacedByTicketType(entry, context));
+    byId('answer-data').replaceChildren(...createDefinitionRows(fields));
+    const lines = [tone === 'first' ? this.getCapacityWarning() : '', ...getRemarks(result, context)];
     setText(byId('answer-notes'), lines.filter(Boolean).join('\n'));
-    byId('answer-undo').hidden = this.isKioskMode || !isAcceptedScan(result);
+    this.renderButtons(result, reader);
     byId('answer-metadata').replaceChildren();
     if (!this.dialog.open) this.dialog.showModal();
-    byId('answer-dismiss').focus();
-    this.dialog.querySelector('.answer-body')!.scrollTop = 0;
+    // Do not focus a choice. A stray Enter or Space from a hand scanner must not admit a visitor.
+    byId(tone === 'note' ? 'answer-body' : 'answer-dismiss').focus();
+    byId('answer-body').scrollTop = 0;
     if (isAcceptedScan(result) && !isUnreliable)
       this.dismissAfter(isLocal ? offlineDismissAfterMs : dismissAfterMs);
     else this.dismissAfter(this.isKioskMode ? kioskDismissAfterMs : null);
@@ -113,8 +152,46 @@ export class ScanResultView {
     );
   }
 
+  /** Restarts the time after which a kiosk dismisses a refusal. */
+  keepShowing(): void {
+    if (this.isKioskMode) this.dismissAfter(kioskDismissAfterMs);
+  }
+
   dismiss(): void {
     if (this.dialog.open) this.dialog.close();
+  }
+
+  private renderButtons(result: ScanResult, reader: StoredReader): void {
+    const isNote = result.tone === 'note';
+    byId('answer-undo').hidden = this.isKioskMode || !isAcceptedScan(result);
+    byId('answer-dismiss').hidden = isNote;
+    setText(byId('answer-confirm'), reader.tally ? L('Confirm and check in') : L('Confirm note'));
+    const confirmedNote = result.certificate?.note ?? undefined;
+    this.offerChoice('answer-confirm', isNote ? { ...result.attempt, confirmedNote } : null);
+    this.offerChoice('answer-decline', isNote ? { ...result.attempt, isDeclined: true } : null);
+    this.offerChoice('answer-override', this.isKioskMode ? null : createOverrideAttempt(result, reader));
+  }
+
+  /** Prevents the second half of a double tap from waiving a refusal or confirming a note that was not read. */
+  private ignoreDoubleTap(): void {
+    for (const id of ['answer-override', 'answer-decline', 'answer-confirm']) {
+      const button = byId<HTMLButtonElement>(id);
+      button.disabled = true;
+      self.setTimeout(() => (button.disabled = false), doubleTapMs);
+    }
+  }
+
+  /** Shows a button that continues the scan with `attempt`, or hides it if that is null. */
+  private offerChoice(id: string, attempt: ScanAttempt | null): void {
+    const button = byId(id);
+    button.hidden = attempt === null;
+    button.onclick = () => {
+      // Ignore a double tap, which would record a second entry.
+      if (!attempt || this.hasChosen) return;
+      this.hasChosen = true;
+      this.onContinue(attempt);
+      this.onReplaceable?.();
+    };
   }
 
   private dismissAfter(delayMs: number | null): void {
@@ -128,7 +205,7 @@ const createDefinitionRows = (entries: readonly (readonly [string, string])[]): 
   entries.flatMap(([key, value]) => [create('dt', '', key), create('dd', '', value)]);
 
 /** @param isThisDeviceOnly True if this phone accepted the scan alone, with no API and no linked phone. */
-function getTitle(result: ScanResult, isThisDeviceOnly: boolean): string {
+function getTitle(result: ScanResult, { rules, zone }: RefusalContext, isThisDeviceOnly: boolean): string {
   if (isAcceptedWithIncompleteData(result)) return L('Not fully checked');
   switch (result.tone) {
     case 'first':
@@ -139,8 +216,12 @@ function getTitle(result: ScanResult, isThisDeviceOnly: boolean): string {
     case 'valid':
       return L('Valid ticket');
     case 'seen':
+      if (getZone(rules, zone).policy === 'limited') return P('scan result', 'No entries left');
       return P('scan result', 'Already checked in');
+    case 'note':
+      return P('scan result', 'Read the note');
     case 'refused':
+      if (result.reason === 'absent') return P('scan result', 'No check-in found');
       return P('scan result', 'Refused');
     case 'unconfirmed':
       return P('scan result', 'Not confirmed');
@@ -153,50 +234,58 @@ function describeOfflineCheck(linkedDoorNames: readonly string[]): string {
   return L('Offline: checked with {names}', { names });
 }
 
-function getReasonLines(result: ScanResult, now: number): string[] {
+function getReasonLines(result: ScanResult, context: RefusalContext): string[] {
   if (isAcceptedWithIncompleteData(result))
     return [L('This ticket may be used or revoked. The scanner’s data is incomplete.')];
   switch (result.tone) {
-    case 'seen': {
-      const { first } = result;
-      if (!first || !(first.mine || first.readerName)) return [L('Scanned at another door')];
-      const ago = formatAgo(Math.max(0, now - first.time));
-      const time = formatTime(first.time);
-      const scanned = first.mine
-        ? L('Scanned here {ago} ({time})', { ago, time })
-        : L('Scanned {ago} by {scanner} ({time})', { ago, scanner: first.readerName, time });
-      return first.pending ? [scanned, L('That scan has not synced yet.')] : [scanned];
-    }
-    case 'refused': {
-      const problem = describeScanProblem(result.reason, result.time);
-      return result.detail ? [problem, result.detail] : [problem];
-    }
-    case 'valid':
-      return [];
-    case 'unconfirmed':
-      if (result.unconfirmedScanAt === null)
-        return [L('Genuine ticket, scan saved, but no reply from the server. Wait or scan again.')];
+    case 'seen':
       return [
-        L('Your scan ({time}) is still waiting for the server.', {
-          time: formatTime(result.unconfirmedScanAt),
-        }),
+        explainDuplicate(result.first?.time ?? null, context),
+        ...describeEarlierEntry(result.first, context),
       ];
-    default:
-      if (result.unconfirmedScanAt === null) return [];
-      return [L('Your scan ({time}) is now confirmed.', { time: formatTime(result.unconfirmedScanAt) })];
+    case 'refused':
+      return [explainRefusal(result.reason, context), result.detail ?? ''];
+    case 'valid':
+    case 'note':
+      return [];
+    case 'unconfirmed': {
+      if (result.unconfirmedScanAt === null)
+        return [L('Genuine ticket, but no reply from the server. Wait or scan again.')];
+      const time = formatEventTime(result.unconfirmedScanAt, context);
+      return [L('Your scan ({time}) is still waiting for the server.', { time })];
+    }
+    default: {
+      const lines = result.usage ? [describeUsage(result.usage.used, result.usage.max)] : [];
+      if (result.attempt.override.length > 0) lines.push(L('Let in by a supervisor'));
+      if (result.unconfirmedScanAt === null) return lines;
+      const time = formatEventTime(result.unconfirmedScanAt, context);
+      return [...lines, L('Your scan ({time}) is now confirmed.', { time })];
+    }
   }
 }
 
-function getNoteLines(result: ScanResult): string[] {
+function describeEarlierEntry(entry: EarlierEntry | null, context: RefusalContext): string[] {
+  if (!entry || !(entry.mine || entry.readerName)) return [L('Scanned at another door')];
+  const ago = formatAgo(Math.max(0, context.now - entry.time));
+  const time = formatEventTime(entry.time, context);
+  const scanned = entry.mine
+    ? L('Scanned here {ago} ({time})', { ago, time })
+    : L('Scanned {ago} by {scanner} ({time})', { ago, scanner: entry.readerName, time });
+  return entry.pending ? [scanned, L('That scan has not synced yet.')] : [scanned];
+}
+
+function getRemarks(result: ScanResult, context: RefusalContext): string[] {
   const lines: string[] = [];
   if (isAcceptedScan(result) && result.local)
     lines.push(L('Scan saved. It will sync when you are back online.'));
+  if (result.tone === 'refused' && result.reason === 'absent')
+    lines.push(L('The check-out was recorded anyway.'));
   if (result.incomplete && !isAcceptedWithIncompleteData(result))
     lines.push(L('This scanner has not downloaded all tickets and scans yet.'));
   if (result.outdated) lines.push(L('Old QR code. Showing the latest details.'));
   const end = result.certificate?.validityEnd ?? null;
   if (end !== null && result.tone !== 'refused' && result.tone !== 'left') {
-    lines.push(L('Expires: {time}', { time: formatTime(end) }));
+    lines.push(L('Expires: {time}', { time: formatEventTime(end, context) }));
   }
   return lines;
 }

@@ -1,9 +1,11 @@
 import { getLanguage, L, N } from '../i18n';
 import type { StoredCertificate } from '../shared/database';
 import { matchesName, splitNameIntoWords } from '../shared/names';
+import { getRules } from '../shared/tally/readers';
 import { byId, create, setText } from '../ui/dom';
 import { formatShortId, splitNameFromData } from './attendee-name';
 import type { ReaderSession } from './reader-session';
+import { createTicketTypeLabel } from './ticket-type-label';
 
 const maxResults = 30;
 const debounceMs = 150;
@@ -69,10 +71,16 @@ export class SearchPanel {
   private createResultButton(certificate: StoredCertificate): HTMLElement {
     const { name, entries } = splitNameFromData(certificate.data);
     const details = entries.map(([, value]) => value).join(' · ') || formatShortId(certificate);
+    const typeLabel = createTicketTypeLabel(getRules(this.session.reader), certificate);
     const button = create(
       'button',
       'result',
-      create('span', '', create('span', 'result-name', name), create('span', 'result-more', details)),
+      create(
+        'span',
+        '',
+        create('span', 'result-name', name),
+        create('span', 'result-more', ...typeLabel, details),
+      ),
       create('span', 'result-action', L('Check ticket')),
     );
     button.type = 'button';

@@ -1,9 +1,11 @@
 import { L, N } from '../i18n';
 import type { Direction } from '../shared/database';
-import { isIncomplete, lastFullSync } from '../shared/tally';
+import { getLastFullSync, isIncomplete } from '../shared/tally/cursors';
+import { getReaderZone, getRules } from '../shared/tally/readers';
 import { byId, setText } from '../ui/dom';
 import type { Connectivity } from './connectivity-tracker';
 import type { ReaderSession, SessionSnapshot } from './reader-session';
+import { getZoneName } from './refusal-texts';
 import { formatAgo } from './time-format';
 
 const directions: readonly Direction[] = ['entry', 'exit'];
@@ -32,6 +34,9 @@ export class StatusBar {
     setText(byId('reader-name'), name);
     byId('reader-name').title = document.title = name;
     setText(byId('campaign-name'), reader.campaign.name || reader.campaign.slug);
+    const rules = getRules(reader);
+    byId('zone-name').hidden = rules.zones.size <= 1;
+    setText(byId('zone-name'), getZoneName(rules, getReaderZone(reader)));
     byId('link').dataset.link = connectivity.status;
     setText(byId('link'), describeConnectivity(connectivity.status));
     const lacksData = snapshot !== null && isIncomplete(reader, snapshot.cursor);
@@ -42,7 +47,7 @@ export class StatusBar {
       byId('pending'),
       pending > 0 ? N('{count} scan to sync', '{count} scans to sync', pending) : L('All scans sent'),
     );
-    this.renderSync(snapshot && lastFullSync(reader, snapshot.cursor), syncLoop.isRunning);
+    this.renderSync(snapshot && getLastFullSync(reader, snapshot.cursor), syncLoop.isRunning);
     this.renderDirection();
   }
 

@@ -3,22 +3,23 @@ import { openDatabase, type ActorsDb } from '../shared/database';
 import { localData } from '../ui/site-data';
 import { notices, showDismissibleNotice } from './notices';
 
-const markerKey = 'marker';
-const localKey = 'actors.marker';
-let isRefused = false;
+// The same random marker is stored in the database and in local storage, to detect the loss of the database.
+const databaseMarkerKey = 'marker';
+const localMarkerKey = 'actors.marker';
+let isPersistenceDenied = false;
 
-/** The database ends with this page. */
+/** Whether the database is in memory, and is lost when the page closes. */
 export let isInMemory = false;
 
-/** Where the browser gives no database, as with site data blocked, the reader works on one in memory. */
+/** Opens the database. Falls back to one in memory if IndexedDB is unavailable, as when site data is blocked. */
 export async function openStorage(): Promise<ActorsDb> {
   try {
     return await openDatabase();
   } catch (error) {
     console.warn(error);
-    // there was a database, which may hold unsent scans: it is tried again, never hidden by an empty one
-    if (localData.getItem(localKey) !== null) return openDatabase();
-    // @ts-expect-error the package exports no types for this entry, which only replaces the globals
+    // A database existed before and may hold unsent scans. Retry it instead of hiding it behind an empty one.
+    if (localData.getItem(localMarkerKey) !== null) return openDatabase();
+    // @ts-expect-error This entry point only replaces the globals, and has no types.
     await import('fake-indexeddb/auto');
     isInMemory = true;
     showDismissibleNotice('memory', () =>
@@ -30,28 +31,28 @@ export async function openStorage(): Promise<ActorsDb> {
   }
 }
 
-/** Where the browser forgot the database but not this note, it has erased what was in it: the person is told. */
+/** Shows a warning if the browser has erased the database since the last visit. */
 export async function checkEviction(): Promise<void> {
   if (isInMemory) return;
   const db = await openDatabase();
-  const marker = await db.get('meta', markerKey);
-  const expected = localData.getItem(localKey);
+  const marker = await db.get('meta', databaseMarkerKey);
+  const expected = localData.getItem(localMarkerKey);
   const current = typeof marker === 'string' ? marker : crypto.randomUUID();
-  if (marker !== current) await db.put('meta', current, markerKey);
-  localData.setItem(localKey, current);
+  if (marker !== current) await db.put('meta', current, databaseMarkerKey);
+  localData.setItem(localMarkerKey, current);
   if (marker === current || expected === null) return;
   showDismissibleNotice('evicted', () =>
     L('This browser erased the scanner’s data. Unsynced scans may be lost. Tell the organiser.'),
   );
 }
 
-/** Asked from a gesture, when the person has shown that this page matters. */
+/** Requests persistent storage. Call it from a user gesture, because the browser may show a prompt. */
 export async function askForPersistence(): Promise<void> {
-  isRefused = !((await isPersisted()) || (await navigator.storage?.persist?.().catch(() => false)));
-  if (!isRefused) notices.hide('eviction');
+  isPersistenceDenied = !((await isPersisted()) || (await navigator.storage?.persist?.().catch(() => false)));
+  if (!isPersistenceDenied) notices.hide('eviction');
 }
 
-/** Speaks up before a browser may throw unsent scans away. */
+/** Shows a warning while there are unsent scans that the browser could erase. */
 export async function warnIfAtRisk(pending: number): Promise<void> {
   self.onbeforeunload = isInMemory && pending > 0 ? (event) => event.preventDefault() : null;
   if (isInMemory && pending > 0) {
@@ -64,7 +65,7 @@ export async function warnIfAtRisk(pending: number): Promise<void> {
     notices.hide('eviction');
     return;
   }
-  if (isRefused) {
+  if (isPersistenceDenied) {
     notices.show('eviction', {
       text: () =>
         L('This browser may erase unsynced scans. Install the scanner, or go online before closing it.'),

@@ -9,14 +9,18 @@ export function formatAgo(seconds: number): string {
   return format.format(-value, unit);
 }
 
-/** Formats a Unix timestamp. Shows only the time if it is today, and otherwise the date and time. */
-export function formatTime(seconds: number, now = new Date()): string {
+/**
+ * Formats a Unix timestamp. Shows only the time if it is today, and otherwise the date and time.
+ * @param timeZone Defaults to the device's time zone.
+ */
+export function formatTime(seconds: number, now = new Date(), timeZone?: string): string {
   const date = new Date(seconds * 1000);
-  const isToday = date.toDateString() === now.toDateString();
+  const dateFormat = new Intl.DateTimeFormat('en', { timeZone });
+  const isToday = dateFormat.format(date) === dateFormat.format(now);
   const hour: Intl.DateTimeFormatOptions = { hour: '2-digit', minute: '2-digit' };
   const day: Intl.DateTimeFormatOptions = { day: 'numeric', month: 'long', year: 'numeric' };
   const options: Intl.DateTimeFormatOptions = isToday ? { ...hour, second: '2-digit' } : { ...day, ...hour };
-  return new Intl.DateTimeFormat(getLocale(), options).format(date);
+  return new Intl.DateTimeFormat(getLocale(), { ...options, timeZone }).format(date);
 }
 
 function toLargestUnit(seconds: number): [number, Intl.RelativeTimeFormatUnit] {

@@ -1,58 +1,111 @@
-import { openDB, type DBSchema, type IDBPDatabase, type IDBPTransaction, type StoreNames } from 'idb';
+import {
+  openDB,
+  type DBSchema,
+  type IDBPDatabase,
+  type IDBPObjectStore,
+  type IDBPTransaction,
+  type StoreNames,
+} from 'idb';
+import type { Answer, OverridableRefusal } from './admission/answers';
+import type { Rules, Ticket } from './admission/rules';
+import type { Terms } from './admission/terms';
 import type { SigningKey } from './certificate';
 import type { FirstScan, Outcome } from './outcomes';
 
-/** A scan, own or learned from the server. Names are those of the first tallying clients. */
+/**
+ * A scan event, made on this device or received from the API or a linked phone. The snake_case names come from
+ * the legacy tallying clients. Times are Unix seconds.
+ */
 export interface TallyRecord {
   readonly event_uuid: string;
+  /** Empty for a forged or foreign code. */
   readonly certificate_uuid: string;
-  /** 0 until the server has decided this very event. */
+  /** 0 while this device must still upload the event. */
   readonly sent: 0 | 1;
-  /** The scanning device's clock, seconds; for scans of others the corrected time. */
+  /** For an own event, the time by the device clock. Otherwise the same as `time`. */
   readonly timestamp: number;
-  /** Best known true time, seconds; orders scans. */
+  /** The best known time by the API clock. It determines the order of events. */
   readonly time: number;
-  /** The clock's origin at the scan, if the offset was measured on that same clock: `time` is then certain. */
+  /** The clock origin at the scan. Set only if the clock offset was measured with the same origin. */
   readonly clockOrigin?: number | undefined;
-  /** When the server got it, where it has said so; long after `time` for a scan made offline. */
+  /** When the API received the event, if known. */
   readonly received?: number | undefined;
-  /** Of others' scans: answered by their pages alone. */
-  readonly offline?: boolean;
+  /** Whether the door answered without the API. */
+  readonly offline?: boolean | undefined;
+  /** The reader's UUID for an own event. Otherwise usually its public ID. */
   readonly reader: string;
   readonly reader_name: string;
+  /** Whether staff made the event in the console or through the API. */
+  readonly staff?: boolean | undefined;
   readonly campaign: string;
+  /** `seen` (an entry), `exit`, `refused`, `undo` or `resolve`. */
   readonly type: string;
-  /** Made on this device. */
+  /** Whether the event was made on this device. */
   readonly own: boolean;
-  readonly outcome?: Outcome | undefined;
-  readonly first?: FirstScan;
-  /** Of an own entry: the bearer had left before. */
-  readonly returning?: boolean;
-  /** What the page told its operator about a scan of its own. */
-  readonly answer?: 'confirmed' | 'local' | 'unconfirmed' | 'seen' | 'refused';
-  /** Of an own event, by how much it changes the number inside, as far as this device knew. */
-  readonly insideChange?: number;
-  /** The error code with which the API rejected this event for good. Version 0.1.0 stored the message. */
-  readonly refusal?: string;
-  /** Of an undo, the event that is taken back; of a resolve, the scan that is dealt with. */
+  /** Missing in records of version 0.1.0, which belong to the main zone. */
+  readonly zone?: string | undefined;
+  /** The scan's answer, called `answer` on the wire. Read it with `getAnswer`, which handles older records. */
+  readonly decision?: Answer | undefined;
+  readonly terms?: Terms | undefined;
+  readonly override?: readonly OverridableRefusal[] | undefined;
+  /** The target of an undo or a "mark as resolved". */
   readonly related?: string | undefined;
-  /** Of a refused code, why. */
-  readonly reason?: string;
-  /** Of an own event, its reader, until it is signed for other phones. */
+  readonly outcome?: Outcome | undefined;
+  /** For a duplicate, the earlier entry that the API reported. */
+  readonly first?: FirstScan | undefined;
+  /** Whether an own entry followed an exit. */
+  readonly returning?: boolean | undefined;
+  /** Whether this device let the attendee through without the API. */
+  readonly acceptedLocally?: boolean | undefined;
+  /** The error code with which the API permanently rejected this event. Version 0.1.0 stored the message. */
+  readonly refusal?: string;
+  /** Set while the operator has not seen the answer to a question. See `tally/questions.ts`. */
+  readonly questionExpiresAt?: number | undefined;
+  /** For an undo that withdraws a question, the question's ID. It remains if the API drops `related`. */
+  readonly withdrawnQuestion?: string | undefined;
+  /**
+   * What the door decided, kept from the API's reply until its row arrives. Only the row shows whether the reply
+   * was about another reader's event with the same ID.
+   */
+  readonly doorDecision?: Pick<TallyRecord, 'decision' | 'time' | 'zone' | 'terms' | 'override'> | undefined;
+  /** Whether an own event got a new ID, because its first one appeared to be taken. */
+  readonly hasNewId?: boolean | undefined;
+  /** The reader's UUID, until an own event has been signed for linked phones. */
   readonly unshared?: string | undefined;
-  /** Of an event heard from another phone, by how much it changes the number inside, until the server has told of it. */
-  readonly peerChange?: number | undefined;
-  /** Of such an event, that the server lacks it: later scans of its certificate are not sent before it. */
+  /** Whether the event came from an offline linked phone and is not in the API's log yet. */
   readonly awaited?: boolean | undefined;
+  /** How the event changed the occupancy when it was stored. */
+  readonly occupancyChanges?: readonly OccupancyChange[] | undefined;
+  /** The campaign's slug, while the API's counters do not include `occupancyChanges`. */
+  readonly uncountedIn?: string | undefined;
+  /** Derived by `withIndexKeys`: the direction of an event that took an attendee through the door. */
+  readonly passage?: Direction | undefined;
+  /** Derived by `withIndexKeys`: when a refusal may be deleted. */
+  readonly discardAt?: number | undefined;
+  /** Version 0.1.0 only: the kind of result that the page showed for an own scan. */
+  readonly answer?: 'confirmed' | 'local' | 'unconfirmed' | 'seen' | 'refused';
+  /** Version 0.1.0 only: why the page refused a code. */
+  readonly reason?: string;
+  /** Version 0.1.0 only: how an own event changed the occupancy. */
+  readonly insideChange?: number;
+  /** Version 0.1.0 only: how a linked phone's event changed the occupancy, until the API logged it. */
+  readonly peerChange?: number | undefined;
 }
 
-/** A JSON text, and its signature in base64: ECDSA with P-256 and SHA-256. */
+/** A change in the number of attendees in a zone. It lapses at `until`, the automatic check-out. */
+export interface OccupancyChange {
+  readonly zone: string;
+  readonly count: number;
+  readonly until: number | null;
+}
+
+/** A JSON text and its signature (ECDSA with P-256 and SHA-256, in base64). */
 export interface Signed {
   readonly text: string;
   readonly signature: string;
 }
 
-/** A scan as its phone signed it, kept to be passed on. */
+/** A scan as its phone signed it. It is stored for forwarding to other phones and to the API. */
 export interface PeerScan {
   readonly phone: string;
   readonly number: number;
@@ -60,71 +113,89 @@ export interface PeerScan {
   readonly event: string;
   readonly time: number;
   readonly signed: Signed;
-  /** From when on it is to be handed to the server; missing when the server has it. */
+  /** When to upload the scan to the API. Undefined if no upload is needed. */
   readonly due: number | undefined;
 }
 
-/** A phone of a campaign, this one included, and how far its scans are here. */
+/** The zone in which a phone scanned until its reader was moved. */
+export interface FormerZone {
+  readonly zone: string;
+  readonly until: number;
+}
+
+/** A phone of a campaign, which may be this one, and how many of its scans are stored here. */
 export interface StoredPhone {
   readonly phone: string;
   readonly campaign: string;
   readonly pass: Signed;
+  readonly formerZone?: FormerZone | undefined;
   readonly count: number;
   readonly last: number;
   readonly knownAt: number;
 }
 
-/** What a reader's scans are; its operator chooses where it says both. */
 export type Direction = 'entry' | 'exit';
 
 export interface StoredReader {
-  /** Its key: only the server and this device know it. */
+  /** The reader's secret. Only the API and this device know it. */
   readonly uuid: string;
-  /** What others call it, in the log. */
+  /** The public ID, which identifies the reader in the scan log. */
   readonly id?: string;
   readonly name: string;
   readonly tally: boolean;
+  /** With `both`, the operator selects the direction. */
   readonly direction?: Direction | 'both';
+  /** Missing if version 0.1.0 stored the reader, as are `supervisor` and `rules`. */
+  readonly zone?: string;
+  /** Whether the reader may override refusals. */
+  readonly supervisor?: boolean;
+  readonly rules?: Rules;
   readonly readableMetadata: readonly string[];
   readonly validityStart: number | null;
   readonly validityEnd: number | null;
   readonly campaign: { readonly slug: string; readonly name: string };
   readonly keys: readonly SigningKey[];
-  /** Server clock minus device clock, seconds. */
+  /** The API clock minus the device clock, in seconds. */
   readonly clockOffset: number;
-  /** The clock's origin when the server last gave its time. */
+  /** The clock origin when `clockOffset` was measured. */
   readonly clockOrigin?: number;
-  /** When the server last gave it, by the device's clock. */
+  /** When the configuration was last downloaded, by the device clock. */
   readonly openedAt: number;
 }
 
-/** Whether a scan is this reader's own: made here, or made with its link on another device and learned from the log. */
-export const isOwn = (reader: StoredReader, id: string): boolean => id === reader.uuid || id === reader.id;
-
+/**
+ * A reader's download progress. Times are Unix seconds (API clock).
+ *
+ * Version 0.1.0 kept its positions in `events` and `certificates`. They are ignored, because that version
+ * downloaded neither zones nor ticket types. Both downloads therefore start again after an upgrade.
+ */
 export interface StoredCursor {
   readonly reader: string;
-  readonly events: string | null;
-  readonly certificates: string | null;
-  /** When the log was last read to its end. Server clock, seconds; null before the first time. */
+  /** The position in the scan log. Missing before the first download. */
+  readonly logPosition?: string | undefined;
+  /** The position in the certificates feed. Missing before the first download. */
+  readonly feedPosition?: string | undefined;
+  /** When the scan log was last read to its end, or null for never. */
   readonly lastSync: number | null;
-  /** False or missing while pages of the log are known to be waiting. */
+  /** Whether the last download reached the end of the scan log. */
   readonly hasAllEvents?: boolean;
-  /** The same for certificates and their revocations. */
+  /** Whether the last download reached the end of the certificates feed. */
   readonly hasAllCertificates?: boolean;
-  /** When certificates were last received. Server clock, seconds. */
+  /** When certificates were last received. */
   readonly certificatesAt?: number;
-  /** Why the server refuses this reader's scans, until it takes them again. */
+  /** The error with which the API rejects this reader's uploads, or null. */
   readonly refusal: { readonly code: string } | null;
 }
 
-export interface StoredCertificate {
+export interface StoredCertificate extends Ticket {
   readonly certificate: string;
   readonly campaign: string;
-  /** The newest version known (claim iat). */
+  /** When the newest known QR code was signed (the `iat` claim). */
   readonly version: number;
-  readonly revoked: boolean;
-  readonly validityStart: number | null;
-  readonly validityEnd: number | null;
+  /** Rises with every change. Missing if the certificate is known only from its QR code. */
+  readonly revision?: number | undefined;
+  /** A message that the operator must confirm before admitting the attendee. */
+  readonly note?: string | null;
   readonly data: Readonly<Record<string, string>> | null;
   /** The version that `data` belongs to. */
   readonly dataVersion: number;
@@ -144,6 +215,11 @@ interface ActorsSchema extends DBSchema {
       campaign: string;
       unshared: string;
       peerChange: [string, number];
+      passages: [string, string, Direction, number];
+      related: string;
+      questions: [string, number];
+      uncountedIn: string;
+      discardAt: number;
     };
   };
   peerScans: { key: [string, number]; value: PeerScan; indexes: { due: [string, number]; time: number } };
@@ -156,12 +232,21 @@ interface ActorsSchema extends DBSchema {
 
 export type ActorsDb = IDBPDatabase<ActorsSchema>;
 
+/** An object store in any transaction of the given mode. */
+export type Store<
+  Name extends StoreNames<ActorsSchema>,
+  Mode extends IDBTransactionMode = 'readwrite',
+> = IDBPObjectStore<ActorsSchema, ArrayLike<StoreNames<ActorsSchema>>, Name, Mode>;
+
 export const databaseName = 'actors';
 
-type Upgrade = IDBPTransaction<ActorsSchema, StoreNames<ActorsSchema>[], 'versionchange'>;
+type UpgradeTransaction = IDBPTransaction<ActorsSchema, StoreNames<ActorsSchema>[], 'versionchange'>;
 
-/** One step per version; a step only adds, is never changed once released and never drops scans that were not sent. */
-const steps: readonly ((db: ActorsDb, tx: Upgrade) => void)[] = [
+/**
+ * One step per schema version. Never change a released step. Steps must be additive, because another tab may
+ * still run the previous page.
+ */
+const upgradeSteps: readonly ((db: ActorsDb, tx: UpgradeTransaction) => void)[] = [
   (db) => {
     const tally = db.createObjectStore('pointage', { keyPath: 'event_uuid' });
     tally.createIndex('certificate_uuid', 'certificate_uuid');
@@ -174,7 +259,7 @@ const steps: readonly ((db: ActorsDb, tx: Upgrade) => void)[] = [
     db.createObjectStore('cursors', { keyPath: 'reader' });
     const certificates = db.createObjectStore('certificates', { keyPath: 'certificate' });
     certificates.createIndex('campaign', 'campaign');
-    // of typed codes when devices could tell whose they are; nothing has it any more
+    // Unused. Short codes are now looked up through the API.
     certificates.createIndex('code', 'code');
     db.createObjectStore('meta');
   },
@@ -189,9 +274,21 @@ const steps: readonly ((db: ActorsDb, tx: Upgrade) => void)[] = [
     scans.createIndex('time', 'time');
     db.createObjectStore('phones', { keyPath: 'phone' }).createIndex('campaign', 'campaign');
   },
+  // Existing records are not rewritten, which would delay the first scan. `tally/records.ts` interprets them.
+  (_db, tx) => {
+    const tally = tx.objectStore('pointage');
+    tally.createIndex('passages', ['certificate_uuid', 'zone', 'passage', 'time']);
+    tally.createIndex('related', 'related');
+    tally.createIndex('questions', ['reader', 'questionExpiresAt']);
+    tally.createIndex('uncountedIn', 'uncountedIn');
+    tally.createIndex('discardAt', 'discardAt');
+  },
 ];
 
-/** An older page keeps this one from opening its database; or the browser closed it. */
+/**
+ * - `blocked`: an older page prevents the upgrade of the database.
+ * - `terminated`: the browser closed the connection.
+ */
 export type DatabaseTrouble = 'blocked' | 'terminated';
 
 let opening: Promise<ActorsDb> | null = null;
@@ -201,7 +298,7 @@ export function onDatabaseTrouble(listener: typeof report): void {
   report = listener;
 }
 
-/** The one connection of this page or worker; a failed or lost one is opened again by the next call. */
+/** Returns the connection of this page or worker. Reopens it if it failed or was closed. */
 export function openDatabase(): Promise<ActorsDb> {
   opening ??= open().catch((error: unknown) => {
     opening = null;
@@ -214,7 +311,7 @@ async function open(): Promise<ActorsDb> {
   const callbacks = {
     blocked: () => report('blocked'),
     blocking(_current: number, _blocked: number | null, event: IDBVersionChangeEvent) {
-      // a newer page waits for this connection: let go, the next call opens again
+      // A newer page is waiting to upgrade the database. The next call reopens the connection.
       (event.target as IDBDatabase).close();
       opening = null;
     },
@@ -224,14 +321,14 @@ async function open(): Promise<ActorsDb> {
     },
   };
   try {
-    return await openDB<ActorsSchema>(databaseName, steps.length, {
+    return await openDB<ActorsSchema>(databaseName, upgradeSteps.length, {
       ...callbacks,
       upgrade(db, oldVersion, _newVersion, tx) {
-        for (const step of steps.slice(oldVersion)) step(db, tx);
+        for (const step of upgradeSteps.slice(oldVersion)) step(db, tx);
       },
     });
   } catch (error) {
-    // a newer page of this site has upgraded it: steps only add, and somebody may be scanning here
+    // A newer page has upgraded the database. Upgrades are additive, so this page can keep scanning.
     if (!(error instanceof Error) || error.name !== 'VersionError') throw error;
     return openDB<ActorsSchema>(databaseName, undefined, callbacks);
   }
@@ -243,7 +340,7 @@ export async function closeDatabase(): Promise<void> {
   (await current)?.close();
 }
 
-/** The readers of this device, the last opened first. */
+/** Returns the readers on this device, most recently opened first. */
 export async function listReaders(): Promise<StoredReader[]> {
   return (await (await openDatabase()).getAll('readers')).sort((a, b) => b.openedAt - a.openedAt);
 }

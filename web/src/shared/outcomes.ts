@@ -1,4 +1,10 @@
-const scanProblems = [
+import type { Answer } from './admission/answers';
+
+/**
+ * The outcomes that the API reports for a scan, an undo or a "mark as resolved". Outcomes predate answers, and
+ * are less precise. `unconfirmed` is not listed, because it means "no decision yet".
+ */
+export const finalOutcomes = [
   'forged',
   'foreign',
   'expired',
@@ -7,14 +13,6 @@ const scanProblems = [
   'unknown',
   'absent',
   'direction',
-] as const;
-
-/**
- * The decisions that the API can make on a scan, an undo or a "mark as resolved". `unconfirmed` is not
- * listed, because it means "no decision yet".
- */
-export const finalOutcomes = [
-  ...scanProblems,
   'first',
   'duplicate',
   'left',
@@ -24,12 +22,7 @@ export const finalOutcomes = [
   'resolved',
 ] as const;
 
-/** Why an entry or exit is rejected. */
-export type ScanProblem = (typeof scanProblems)[number];
 export type Outcome = (typeof finalOutcomes)[number] | 'unconfirmed';
-
-export const isScanProblem = (outcome: unknown): outcome is ScanProblem =>
-  scanProblems.includes(outcome as ScanProblem);
 
 /** The earlier entry that makes a scan a duplicate. */
 export interface FirstScan {
@@ -37,4 +30,27 @@ export interface FirstScan {
   readonly reader: string;
   readonly readerName: string;
   readonly time: number;
+}
+
+/** Returns the closest `reason` for a refusal that the API of version 0.1.0 accepts. */
+export function toLegacyReason(answer: Answer): Outcome {
+  switch (answer) {
+    case 'forged':
+    case 'foreign':
+    case 'expired':
+    case 'early':
+    case 'revoked':
+      return answer;
+    case 'blocked':
+      return 'revoked';
+    case 'wrong-type':
+      return 'foreign';
+    case 'wrong-time':
+    case 'closed':
+    case 'full':
+    case 'declined':
+      return 'early';
+    default:
+      return 'unknown';
+  }
 }

@@ -1,7 +1,23 @@
+import type { Answer, OverridableRefusal } from './admission/answers';
+import { parseAnswer, parseOverride, parseRules, parseTerms } from './admission/parsing';
+import { mainZone } from './admission/rules';
+import type { Terms } from './admission/terms';
 import { getClockOrigin } from './clock';
 import type { SigningKey } from './certificate';
 import type { Signed, StoredCertificate, StoredReader, TallyRecord } from './database';
-import { finalOutcomes, type FirstScan, type Outcome } from './outcomes';
+import {
+  asNumberOrNull,
+  asObjectList,
+  asString,
+  isJsonObject,
+  parseMap,
+  parseUnixSeconds,
+  type JsonObject,
+} from './json';
+import { finalOutcomes, toLegacyReason, type FirstScan, type Outcome } from './outcomes';
+
+/** With this protocol version, the API sends answers, terms and the whole scan log of all zones. */
+export const protocolVersion = 2;
 
 /** The result of an API request. Error responses and network failures are returned as values, not thrown. */
 export type ApiReply<T> = { readonly kind: 'ok'; readonly value: T } | ApiFailure;
@@ -19,6 +35,15 @@ export interface EventOutcome {
   readonly first: FirstScan | null;
   /** Whether this is a re-entry after an exit. */
   readonly returning?: boolean;
+  /** The stored answer. An older API sends neither this nor the following properties. */
+  readonly answer?: Answer | undefined;
+  readonly zone?: string | undefined;
+  /** The stored time, in Unix seconds. */
+  readonly time?: number | undefined;
+  readonly terms?: Terms | undefined;
+  readonly override?: readonly OverridableRefusal[] | undefined;
+  /** The current state of the scanned certificate. */
+  readonly ticket?: Omit<CertificateRecord, 'certificate'> | undefined;
 }
 
 /** A scan event from the API's log of the campaign. */
@@ -38,14 +63,24 @@ export interface SyncResponse {
   readonly counters: Counters | null;
 }
 
-/** The occupancy counters, as computed by the API. */
-export interface Counters {
+interface Counts {
   readonly inside: number;
   readonly entries: number;
   readonly exits: number;
   /** The capacity, or null if there is no limit. */
   readonly limit: number | null;
+}
+
+export interface ZoneCounters extends Counts {
+  /** At the time `at` (Unix seconds), `count` of the attendees inside are checked out automatically. */
+  readonly checkOuts: readonly { readonly at: number; readonly count: number }[];
+}
+
+/** The occupancy counters, as computed by the API. The top-level counts are those of the main zone. */
+export interface Counters extends Counts {
   readonly gates: readonly { readonly gate: string; readonly entries: number; readonly exits: number }[];
+  /** Missing in counters that version 0.1.0 stored. */
+  readonly zones?: ReadonlyMap<string, ZoneCounters>;
 }
 
 /** When a reader was last online. `contact` is that time, in Unix seconds (API clock). */
@@ -55,7 +90,7 @@ export interface ReaderLastSeen {
   readonly contact: number;
 }
 
-/** A certificate as the API returns it: its version, revocation flag, validity dates and data. */
+/** A certificate as the API returns it: its version, type, status, validity dates and data. */
 export type CertificateRecord = Omit<StoredCertificate, 'campaign'>;
 
 export interface CertificatePage {
@@ -118,10 +153,10 @@ export const fetchReadersLastSeen = (reader: string): Promise<ApiReply<ReaderLas
 
 export const fetchCertificates = (
   reader: string,
-  cursor: string | null,
+  cursor: string | undefined,
 ): Promise<ApiReply<CertificatePage>> =>
   request(
-    `/pointage/certificates?${new URLSearchParams({ uuid: reader, ...(cursor === null ? {} : { cursor }) })}`,
+    `/pointage/certificates?${new URLSearchParams({ uuid: reader, ...(cursor === undefined ? {} : { cursor }) })}`,
     parseCertificatePage,
   );
 
@@ -142,30 +177,34 @@ export const fetchCertificateMetadata = (
     interactiveTimeoutMs,
   );
 
+/** Converts an own event to the form in which it is uploaded, over HTTP or the hub. */
+export function toUploadedEvent(record: TallyRecord) {
+  const { certificate_uuid, event_uuid, timestamp, type, related, zone, override, decision } = record;
+  // A forged code has no certificate ID.
+  const event = { certificate: certificate_uuid || undefined, event: event_uuid, timestamp, type, related };
+  if (decision === undefined) {
+    // Undos and resolutions have no answer. Scans of version 0.1.0 are sent as that version sent them.
+    const wasShown = record.answer === 'local' || record.answer === 'unconfirmed';
+    return { ...event, zone, reason: record.reason, offline: wasShown || undefined };
+  }
+  if (record.questionExpiresAt !== undefined) return { ...event, zone, override, answer: 'ask' };
+  const reason = type === 'refused' ? toLegacyReason(decision) : undefined;
+  return { ...event, zone, override, answer: decision, reason, offline: record.offline };
+}
+
 /** Uploads scans and fetches the events logged since the cursor. */
 export async function postSync(
   reader: string,
   records: readonly TallyRecord[],
-  since: string | null,
+  since: string | undefined,
   { limit, more, unsent, timeoutMs }: SyncOptions,
 ): Promise<ApiReply<SyncResponse>> {
-  const events = records.map(
-    ({ certificate_uuid, event_uuid, timestamp, type, related, reason, answer }) => ({
-      // A forged code has no certificate ID.
-      certificate: certificate_uuid || undefined,
-      event: event_uuid,
-      timestamp,
-      type,
-      related,
-      reason: reason || undefined,
-      // True if the operator saw a result before the API had made its decision.
-      offline: answer === 'local' || answer === 'unconfirmed' || undefined,
-    }),
-  );
+  const events = records.map(toUploadedEvent);
   // Undefined properties are omitted from the JSON.
   const body = {
+    protocol: protocolVersion,
     events,
-    since: since ?? undefined,
+    since,
     now: Date.now() / 1000,
     limit,
     more: more || undefined,
@@ -249,22 +288,6 @@ async function request<T>(
   return { kind: 'unknown', retryAfterSeconds: Number.isFinite(retryAfter) ? retryAfter : null };
 }
 
-export type JsonObject = Readonly<Record<string, unknown>>;
-
-export const isJsonObject = (value: unknown): value is JsonObject =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
-const asString = (value: unknown): string => (typeof value === 'string' ? value : '');
-
-const asObjectList = (value: unknown): readonly JsonObject[] =>
-  Array.isArray(value) ? value.filter(isJsonObject) : [];
-
-/** Parses a number or an ISO date as Unix seconds. */
-function parseUnixSeconds(value: unknown): number | null {
-  const time = typeof value === 'string' ? Date.parse(value) / 1000 : value;
-  return typeof time === 'number' && Number.isFinite(time) ? time : null;
-}
-
 /** Parses an object as a string map, converting numbers and booleans to strings. */
 function parseStringMap(value: unknown): Record<string, string> | null {
   if (!isJsonObject(value)) return null;
@@ -286,6 +309,9 @@ function parseReaderConfiguration(body: unknown, deviceNow: number): StoredReade
     name: asString(reader.name),
     tally: reader.tally === true,
     direction: direction === 'exit' || direction === 'both' ? direction : 'entry',
+    zone: asString(reader.zone) || mainZone,
+    supervisor: reader.supervisor === true,
+    rules: parseRules(body.rules),
     readableMetadata: Array.isArray(readableMetadata) ? readableMetadata.map(asString) : [],
     validityStart: parseUnixSeconds(reader.validityStart),
     validityEnd: parseUnixSeconds(reader.validityEnd),
@@ -309,9 +335,18 @@ const getRawOutcome = ({ outcome, reason }: JsonObject): unknown =>
 export function parseOutcome(value: unknown): EventOutcome | null {
   if (!isJsonObject(value)) return null;
   const outcome = [...finalOutcomes, 'unconfirmed' as const].find((known) => known === getRawOutcome(value));
-  return outcome
-    ? { outcome, first: parseFirstScan(value.first), returning: value.returning === true }
-    : null;
+  if (!outcome) return null;
+  return {
+    outcome,
+    first: parseFirstScan(value.first),
+    returning: value.returning === true,
+    answer: parseAnswer(value.answer),
+    zone: asString(value.zone) || undefined,
+    time: parseUnixSeconds(value.timestamp) ?? undefined,
+    terms: parseTerms(value.terms),
+    override: parseOverride(value.override),
+    ticket: isJsonObject(value.ticket) ? parseCertificateState(value.ticket) : undefined,
+  };
 }
 
 /** Parses the earlier entry of a duplicate scan. The hub and the HTTP API use different property names. */
@@ -330,6 +365,8 @@ function parseEvent(value: JsonObject): LoggedEvent[] {
   const { certificate, event } = value;
   const time = parseUnixSeconds(value.timestamp);
   if (!asString(certificate) || !asString(event) || time === null) return [];
+  // A `reorder` event announces a conflict, which this page computes itself.
+  if (value.type === 'reorder') return [];
   return [
     {
       event_uuid: asString(event),
@@ -342,7 +379,12 @@ function parseEvent(value: JsonObject): LoggedEvent[] {
       reader: asString(value.reader),
       reader_name: asString(value.reader_name),
       type: asString(value.type) || 'seen',
+      staff: value.staff === true,
       own: false,
+      zone: asString(value.zone) || mainZone,
+      decision: parseAnswer(value.answer),
+      terms: parseTerms(value.terms),
+      override: parseOverride(value.override),
       outcome: finalOutcomes.find((known) => known === getRawOutcome(value)),
       related: asString(value.related) || undefined,
     },
@@ -369,15 +411,28 @@ function parseSyncResponse(value: unknown): SyncResponse | null {
   };
 }
 
-const asNumber = (value: unknown): number => (typeof value === 'number' ? value : 0);
+const asNumber = (value: unknown): number => asNumberOrNull(value) ?? 0;
+
+const parseCounts = (value: JsonObject): Counts => ({
+  inside: asNumber(value.inside),
+  entries: asNumber(value.entries),
+  exits: asNumber(value.exits),
+  limit: asNumberOrNull(value.limit),
+});
+
+const parseZoneCounters = (value: JsonObject): ZoneCounters => ({
+  ...parseCounts(value),
+  checkOuts: asObjectList(value.checkOuts).map(({ at, count }) => ({
+    at: parseUnixSeconds(at) ?? Infinity,
+    count: asNumber(count),
+  })),
+});
 
 export function parseCounters(value: unknown): Counters | null {
   if (!isJsonObject(value) || typeof value.inside !== 'number') return null;
   return {
-    inside: value.inside,
-    entries: asNumber(value.entries),
-    exits: asNumber(value.exits),
-    limit: typeof value.limit === 'number' ? value.limit : null,
+    ...parseCounts(value),
+    zones: parseMap(value.zones, parseZoneCounters),
     gates: asObjectList(value.gates).map(({ gate, entries, exits }) => ({
       gate: asString(gate),
       entries: asNumber(entries),
@@ -397,14 +452,21 @@ const parseReadersLastSeen = (value: unknown): ReaderLastSeen[] | null =>
 
 function parseCertificate(value: unknown): CertificateRecord | null {
   if (!isJsonObject(value) || !asString(value.certificate)) return null;
+  return { certificate: asString(value.certificate), ...parseCertificateState(value) };
+}
+
+function parseCertificateState(value: JsonObject): Omit<CertificateRecord, 'certificate'> {
   const version = parseUnixSeconds(value.version) ?? 0;
   const data = parseStringMap(value.data);
   return {
-    certificate: asString(value.certificate),
+    type: asString(value.type) || null,
     revoked: value.revoked === true,
+    blocked: value.blocked === true,
+    note: asString(value.note) || null,
     version,
-    validityStart: parseUnixSeconds(value.validityStart),
-    validityEnd: parseUnixSeconds(value.validityEnd),
+    revision: asNumber(value.revision),
+    validityStart: parseUnixSeconds(value.validityStart ?? value.validity_start),
+    validityEnd: parseUnixSeconds(value.validityEnd ?? value.validity_end),
     data,
     dataVersion: data ? version : 0,
   };

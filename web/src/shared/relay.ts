@@ -13,39 +13,12 @@ const retrySecondsByOutcome = { reader_ended: 600, unconfirmed: 20 } as Readonly
 const getDueScansKeyRange = (reader: StoredReader) =>
   IDBKeyRange.bound([reader.campaign.slug, 0], [reader.campaign.slug, estimateApiTime(reader)]);
 
-/** Returns the database keys of the scans to upload now. `own` lists only this phone's scans. */
-async function listScansDueForRelay(db: ActorsDb, reader: StoredReader) {
-  const own = (await db.get('meta', `identity-${reader.uuid}`)) as { phone?: string } | undefined;
-  const due = await db.getAllKeysFromIndex('peerScans', 'due', getDueScansKeyRange(reader));
-  return { all: due, own: due.filter(([phone]) => phone === own?.phone) };
-}
-
 /** Returns whether this phone holds scans from other phones that the API may lack. */
-export async function hasScansToRelay(db: ActorsDb, reader: StoredReader): Promise<boolean> {
-  const { all, own } = await listScansDueForRelay(db, reader);
-  return all.length > own.length;
-}
+export const hasScansToRelay = async (db: ActorsDb, reader: StoredReader): Promise<boolean> =>
+  (await db.getKeyFromIndex('peerScans', 'due', getDueScansKeyRange(reader))) !== undefined;
 
 /**
- * Clears `due` on this phone's own scans that a normal sync has already sent to the API, so that `relayScans`
- * does not pick them up.
- */
-export async function dequeueDeliveredScans(db: ActorsDb, reader: StoredReader): Promise<void> {
-  const { own } = await listScansDueForRelay(db, reader);
-  if (own.length === 0) return;
-  const tx = db.transaction(['peerScans', 'pointage'], 'readwrite');
-  const dequeueIfDelivered = async (key: [string, number]) => {
-    const row = await tx.objectStore('peerScans').get(key);
-    if (row && (await tx.objectStore('pointage').get(row.event))?.sent !== 0)
-      await tx.objectStore('peerScans').put({ ...row, due: undefined });
-  };
-  await Promise.all([...own.map(dequeueIfDelivered), tx.done]);
-}
-
-/**
- * Uploads the scans that phones have shared with each other but not yet with the API, oldest first. This
- * phone's own scans are included to keep the order. Otherwise, an exit at another door could reach the API
- * before the entry at this one.
+ * Uploads the scans that other phones have shared with this one but not yet with the API.
  * @returns Whether any scans were uploaded.
  */
 export async function relayScans(db: ActorsDb, reader: StoredReader): Promise<boolean> {
@@ -67,13 +40,12 @@ export async function relayScans(db: ActorsDb, reader: StoredReader): Promise<bo
       const retryDelaySeconds = retrySecondsByOutcome[outcome];
       const due = retryDelaySeconds === undefined ? undefined : estimateApiTime(reader) + retryDelaySeconds;
       await tx.objectStore('peerScans').put({ ...row, due });
-      // A peer's scan normally stays pending until it appears in the scan log. If the API did not record it,
-      // that will not happen, so clear its pending fields here. Otherwise, `peerChange` would keep affecting
-      // the occupancy, and `awaited` would hold back later scans of the same ticket.
-      const record =
-        outcome === '' || outcome === 'reader_ended' ? await tx.objectStore('pointage').get(row.event) : null;
-      if (record?.peerChange !== undefined)
-        await tx.objectStore('pointage').put({ ...record, awaited: undefined, peerChange: undefined });
+      // A scan that the API did not record must stop counting. It would keep the attendee out, and staff could
+      // not undo it. If the API records it later, its row restores it.
+      const isUnrecorded = outcome === '' || outcome === 'reader_ended';
+      const record = isUnrecorded ? await tx.objectStore('pointage').get(row.event) : undefined;
+      const isKnownOnlyFromPeer = record && !record.own && record.outcome === undefined;
+      if (isKnownOnlyFromPeer) await tx.objectStore('pointage').delete(row.event);
     });
     await Promise.all([...writes, tx.done]);
   }

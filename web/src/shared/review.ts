@@ -1,73 +1,106 @@
-import type { TallyRecord } from './database';
-import { isScanProblem } from './outcomes';
+import { isRefusal, type Refusal } from './admission/answers';
+import { fold } from './admission/fold';
+import type { StoredReader, TallyRecord } from './database';
 import type { ReaderLastSeen } from './reader-api';
-import { currentVisit } from './tally';
+import { getReaderZone } from './tally/readers';
+import { getAnswer, isPassageRecord, isScan, toAdmissionEvents } from './tally/records';
 
 /**
- * What a person should look at, for nothing is lost silently: a certificate seen first by one and let in again by another, a
- * yes said offline that the server refused afterwards, or a scan that it will never take.
+ * A scan that needs manual review.
+ * - `conflict`: an entry that exceeded the zone's policy. `first` is the entry before it.
+ * - `refused-later`: a scan that a door accepted offline, but that the API would have refused.
+ * - `not-taken`: an event that the API permanently rejected as invalid.
+ * - `not-withdrawn`: a question that still counts as a passage, because the API rejected its withdrawal.
  */
 export type ReviewItem = { readonly certificate: string; readonly record: TallyRecord } & (
   | { readonly kind: 'conflict'; readonly first: TallyRecord }
-  | { readonly kind: 'refused-later' | 'not-taken' }
+  | { readonly kind: 'refused-later'; readonly reason: Refusal }
+  | { readonly kind: 'not-taken' }
+  | { readonly kind: 'not-withdrawn' }
 );
 
-/** As the server has it: received later than this after it was made, a scan was made offline. */
-const lateAfterSeconds = 5;
-
-export function review(records: readonly TallyRecord[]): ReviewItem[] {
-  const byCertificate = new Map<string, TallyRecord[]>();
-  for (const record of records) {
-    const scans = byCertificate.get(record.certificate_uuid);
-    if (scans) scans.push(record);
-    else byCertificate.set(record.certificate_uuid, [record]);
-  }
-  const conflicts = [...byCertificate].flatMap(([certificate, scans]) => {
-    const [first, ...others] = currentVisit(scans).filter((record) => !wasAnsweredSeen(record));
-    return first ? others.map((record) => ({ kind: 'conflict' as const, certificate, first, record })) : [];
-  });
-  const closed = new Set(
-    records.filter(({ type }) => type === 'resolve' || type === 'undo').map(({ related }) => related),
+/** Lists the open conflicts in the reader's zone and the problems with this device's scans, newest first. */
+export function listReviewItems(reader: StoredReader, records: readonly TallyRecord[]): ReviewItem[] {
+  const conflicts = groupByCertificate(records).flatMap((group) => listConflicts(reader, group));
+  const closedEvents = new Set(
+    records
+      .filter(({ type, own }) => type === 'resolve' || (type === 'undo' && own))
+      .map(({ related }) => related),
   );
-  return [...conflicts, ...records.flatMap(ownTrouble)]
-    .filter(({ kind, record }) => kind === 'not-taken' || !closed.has(record.event_uuid))
+  return [...conflicts, ...records.flatMap(listUploadProblems), ...listRejectedWithdrawals(records)]
+    .filter(({ kind, record }) => kind === 'not-taken' || !closedEvents.has(record.event_uuid))
     .sort((a, b) => b.record.time - a.record.time);
 }
 
-/** Whoever was told "already seen" at once let nobody in. Of old clients' scans only their times tell it. */
-function wasAnsweredSeen({ own, answer, offline, received, time, outcome }: TallyRecord): boolean {
-  if (own) return answer === 'seen';
-  const wasOnline = !offline && received !== undefined && received - time <= lateAfterSeconds;
-  return wasOnline && outcome === 'duplicate';
+function groupByCertificate(records: readonly TallyRecord[]): TallyRecord[][] {
+  const groups = new Map<string, TallyRecord[]>();
+  for (const record of records) {
+    const group = groups.get(record.certificate_uuid);
+    if (group) group.push(record);
+    else groups.set(record.certificate_uuid, [record]);
+  }
+  return [...groups.values()];
 }
 
-function ownTrouble(record: TallyRecord): ReviewItem[] {
-  const { own, certificate_uuid: certificate, type, refusal, outcome, answer } = record;
-  if (own && refusal) return [{ kind: 'not-taken', certificate, record }];
-  const needsReview = type === 'seen' || outcome === 'direction';
-  const isRefusedLater = own && needsReview && answer === 'local' && isScanProblem(outcome);
-  return isRefusedLater ? [{ kind: 'refused-later', certificate, record }] : [];
+/** Lists the conflicts among the events of one certificate. */
+function listConflicts(reader: StoredReader, records: readonly TallyRecord[]): ReviewItem[] {
+  const zone = getReaderZone(reader);
+  const conflicts = fold(toAdmissionEvents(reader, records)).conflicts.filter(
+    ({ entry }) => entry.zone === zone,
+  );
+  if (conflicts.length === 0) return [];
+  const recordsById = new Map(records.map((record) => [record.event_uuid, record]));
+  return conflicts.map(({ entry, reason, previousEntry }) => {
+    const record = recordsById.get(entry.id)!;
+    const certificate = record.certificate_uuid;
+    const first = previousEntry && recordsById.get(previousEntry.id);
+    return reason === 'duplicate' && first
+      ? { kind: 'conflict', certificate, record, first }
+      : { kind: 'refused-later', certificate, record, reason };
+  });
 }
 
+/** The API logs a rejected undo without its target. Staff can correct the result by undoing the question. */
+function listRejectedWithdrawals(records: readonly TallyRecord[]): ReviewItem[] {
+  const questions = new Set(
+    records.flatMap(({ withdrawnQuestion, related }) => (related ? [] : (withdrawnQuestion ?? []))),
+  );
+  for (const { type, staff, related } of records) {
+    if (type === 'undo' && staff && related) questions.delete(related);
+  }
+  return records
+    .filter((record) => questions.has(record.event_uuid) && isPassageRecord(record))
+    .map((record) => ({ kind: 'not-withdrawn', certificate: record.certificate_uuid, record }));
+}
+
+function listUploadProblems(record: TallyRecord): ReviewItem[] {
+  if (!record.own) return [];
+  const certificate = record.certificate_uuid;
+  if (record.refusal) return [{ kind: 'not-taken', certificate, record }];
+  const wasAccepted = record.acceptedLocally === true || record.answer === 'local';
+  const reason = getAnswer(record);
+  return wasAccepted && isRefusal(reason) ? [{ kind: 'refused-later', certificate, record, reason }] : [];
+}
+
+/** Another reader of the campaign. Times are Unix seconds (API clock). */
 export interface OtherReader {
   readonly reader: string;
   readonly name: string;
-  /** When the server got the newest of its events that this device knows, seconds of true time. */
+  /** When the API received the reader's newest scan that this device knows, or null if there is none. */
   readonly scan: number | null;
-  /** When it was last seen at all: connected, synchronising or scanning. */
+  /** When the reader last connected, synced or scanned. */
   readonly at: number;
 }
 
-/** The other readers that this device knows of; the longest silent first. */
-export function otherReaders(
+/** Lists the other readers that this device knows, starting with the one that has been silent the longest. */
+export function listOtherReaders(
   records: readonly TallyRecord[],
   contacts: readonly ReaderLastSeen[],
   isOwn: (reader: string) => boolean,
 ): OtherReader[] {
   const readers = new Map<string, OtherReader>();
-  for (const { reader, reader_name: name, received, time, type } of records) {
-    // no scan, and perhaps by the staff
-    if (type === 'resolve' || type === 'undo') continue;
+  const scans = records.filter((record) => isScan(record) && !record.staff);
+  for (const { reader, reader_name: name, received, time } of scans) {
     const at = received ?? time;
     if (at > (readers.get(reader)?.at ?? -Infinity)) readers.set(reader, { reader, name, scan: at, at });
   }

@@ -1,6 +1,6 @@
 import { isCurrentOrigin } from './clock';
 import type { ActorsDb, StoredReader, TallyRecord } from './database';
-import { hasScansToRelay, relayScans, dequeueDeliveredScans } from './relay';
+import { hasScansToRelay, relayScans } from './relay';
 import {
   fetchCertificates,
   fetchReaderConfiguration,
@@ -10,18 +10,14 @@ import {
   type SyncResponse,
   type SyncOptions,
 } from './reader-api';
-import {
-  applyCertificates,
-  applySync,
-  awaitsRelay,
-  countPending,
-  loadCursor,
-  pendingOf,
-  updateCursor,
-  updateRecord,
-} from './tally';
+import { applyCertificates } from './tally/certificates';
+import { loadCursor, updateCursor } from './tally/cursors';
+import { countPending, listPending } from './tally/outbox';
+import { countOpenQuestions, giveUpExpiredQuestions, isOpenQuestion } from './tally/questions';
+import { updateRecord } from './tally/records';
+import { applySync } from './tally/scan-log';
 
-/** The result of a sync. `unconfirmedCount` counts the uploaded scans that still await a decision. */
+/** The result of a sync. `unconfirmedCount` counts the open questions and the uploads that must be repeated. */
 export type SyncResult =
   | { readonly kind: 'synced'; readonly unconfirmedCount: number }
   | ApiFailure
@@ -56,6 +52,7 @@ export async function syncReader(db: ActorsDb, reader: StoredReader): Promise<Sy
 
 /** Like `syncReader`, but takes no Web Lock. Safe only if no other tab shares the database. */
 export async function syncWithoutLock(db: ActorsDb, reader: StoredReader): Promise<SyncResult> {
+  await giveUpExpiredQuestions(db, reader);
   const correctionResult = await correctTimestamps(db, reader.uuid);
   if (correctionResult.kind === 'offline' || correctionResult.kind === 'unknown') return correctionResult;
   const relayed = await relayPeerScans(db, reader);
@@ -64,15 +61,9 @@ export async function syncWithoutLock(db: ActorsDb, reader: StoredReader): Promi
   let size = batchSize;
   let unconfirmed = 0;
   for (let round = 0; round < maxRequestsPerLoop; round++) {
-    const pending = await pendingOf(db, reader.uuid, tried.size + size + 1);
+    const pending = await listPending(db, reader.uuid, tried.size + size + 1);
     const untried = pending.filter(({ event_uuid }) => !tried.has(event_uuid));
-    const next = untried.slice(0, size);
-    const isWaitingForRelay = await Promise.all(next.map((record) => awaitsRelay(db, record)));
-    for (const { event_uuid } of next.filter((_, index) => isWaitingForRelay[index])) tried.add(event_uuid);
-    const batch = await withoutPrematureEvents(
-      db,
-      next.filter((_, index) => !isWaitingForRelay[index]),
-    );
+    const batch = untried.slice(0, size);
     const more = untried.length > size;
     const reply = await sendSyncRequest(db, reader, batch, { limit: batchSize, more });
     if (reply.kind === 'refused' && [400, 413, 422].includes(reply.status)) {
@@ -89,9 +80,12 @@ export async function syncWithoutLock(db: ActorsDb, reader: StoredReader): Promi
     for (const { event_uuid } of batch) tried.add(event_uuid);
     const outcomes = [...reply.value.outcomes.values()];
     unconfirmed += outcomes.filter(({ outcome }) => outcome === 'unconfirmed').length;
-    if (!reply.value.more && !more) break;
+    if (reply.value.more || more) continue;
+    // The response may have shown that an ID is taken. That event is now unsent again, under a new ID.
+    const remaining = await listPending(db, reader.uuid);
+    if (!remaining.some(({ hasNewId, event_uuid }) => hasNewId && !tried.has(event_uuid))) break;
   }
-  await dequeueDeliveredScans(db, reader);
+  unconfirmed += await countOpenQuestions(db, reader.uuid);
   return { kind: 'synced', unconfirmedCount: unconfirmed };
 }
 
@@ -111,7 +105,7 @@ async function downloadScanLog(db: ActorsDb, reader: StoredReader): Promise<ApiR
 
 /** Corrects the timestamps of unsent scans if the device clock changed while no page was open. */
 async function correctTimestamps(db: ActorsDb, reader: string): Promise<ApiReply<unknown>> {
-  const pending = await pendingOf(db, reader);
+  const pending = await listPending(db, reader);
   const suspectRecords = pending.filter(({ clockOrigin }) => clockOrigin && !isCurrentOrigin(clockOrigin));
   if (suspectRecords.length === 0) return { kind: 'ok', value: null };
   const reply = await fetchReaderConfiguration(reader);
@@ -122,21 +116,6 @@ async function correctTimestamps(db: ActorsDb, reader: string): Promise<ApiReply
       await updateRecord(db, record.event_uuid, { timestamp });
   }
   return reply;
-}
-
-/**
- * Removes the events that must wait for a later batch. An undo or a "mark as resolved" must not reach the API
- * before the scan that it refers to.
- */
-async function withoutPrematureEvents(db: ActorsDb, batch: readonly TallyRecord[]): Promise<TallyRecord[]> {
-  const sent = new Set(batch.map(({ event_uuid }) => event_uuid));
-  const kept: TallyRecord[] = [];
-  for (const record of batch) {
-    const target = record.related;
-    const hasUnsentTarget = target && !sent.has(target) && (await db.get('pointage', target))?.sent === 0;
-    if (!hasUnsentTarget) kept.push(record);
-  }
-  return kept;
 }
 
 /**
@@ -153,26 +132,32 @@ async function recoverFromInvalidRequest(
 ): Promise<boolean> {
   const probe = rejectedScan && (await sendSyncRequest(db, reader, [], { limit: 1, more: true }));
   if (rejectedScan && probe?.kind === 'ok') {
-    await updateRecord(db, rejectedScan.event_uuid, { sent: 1, refusal: errorCode });
+    await updateRecord(db, rejectedScan.event_uuid, { sent: 1, refusal: errorCode, uncountedIn: undefined });
     return true;
   }
-  const { events } = await loadCursor(db, reader.uuid);
-  if (events === null || (probe && probe.kind !== 'refused')) return false;
-  await updateCursor(db, reader.uuid, { events: null });
+  const { logPosition } = await loadCursor(db, reader.uuid);
+  if (logPosition === undefined || (probe && probe.kind !== 'refused')) return false;
+  await updateCursor(db, reader.uuid, { logPosition: undefined });
   return true;
 }
 
 /**
- * Sends one scan immediately, before any older unsent scans, because the operator is waiting for the result.
+ * Sends a question ahead of the other unsent events, because the operator is waiting for the answer. Unsent
+ * events of the same ticket go with it, because the answer depends on them.
  */
-export async function syncSingleScan(
+export async function sendQuestion(
   db: ActorsDb,
   reader: StoredReader,
-  record: TallyRecord,
+  question: TallyRecord,
   timeoutMs: number,
 ): Promise<ApiReply<SyncResponse>> {
-  const more = (await countPending(db, reader.uuid)) > 1;
-  return sendSyncRequest(db, reader, [record], { limit: 50, more, timeoutMs });
+  const others = (await listPending(db, reader.uuid)).filter(
+    (record) => record.event_uuid !== question.event_uuid,
+  );
+  const ofSameTicket = others.filter((record) => record.certificate_uuid === question.certificate_uuid);
+  const records = [...ofSameTicket.slice(1 - batchSize), question];
+  const more = others.length >= records.length;
+  return sendSyncRequest(db, reader, records, { limit: 50, more, timeoutMs });
 }
 
 /** Sends one sync request and stores the response. */
@@ -182,12 +167,14 @@ async function sendSyncRequest(
   records: readonly TallyRecord[],
   options: SyncOptions,
 ): Promise<ApiReply<SyncResponse>> {
-  const [{ events: since }, pending] = await Promise.all([
+  const [{ logPosition: since }, pending] = await Promise.all([
     loadCursor(db, reader.uuid),
     countPending(db, reader.uuid),
   ]);
   const unsent = Math.max(0, pending - records.length);
-  const reply = await postSync(reader.uuid, records, since, { ...options, unsent });
+  // Questions go last, so that the API answers them with the other events taken into account.
+  const ordered = [...records.filter((record) => !isOpenQuestion(record)), ...records.filter(isOpenQuestion)];
+  const reply = await postSync(reader.uuid, ordered, since, { ...options, unsent });
   if (reply.kind === 'ok') await applySync(db, reader, since, reply.value);
   return reply;
 }
@@ -195,7 +182,7 @@ async function sendSyncRequest(
 /** Downloads certificate updates and revocations, page by page. */
 export async function syncCertificates(db: ActorsDb, reader: StoredReader): Promise<ApiReply<null>> {
   for (let round = 0; round < maxRequestsPerLoop; round++) {
-    const since = (await loadCursor(db, reader.uuid)).certificates;
+    const since = (await loadCursor(db, reader.uuid)).feedPosition;
     const reply = await fetchCertificates(reader.uuid, since);
     if (reply.kind !== 'ok') return reply;
     await applyCertificates(db, reader, since, reply.value);

@@ -7,7 +7,8 @@ import {
 import { listReaders, openDatabase } from '../shared/database';
 import { hasScansToRelay } from '../shared/relay';
 import { syncReader } from '../shared/sync';
-import { countPending } from '../shared/tally';
+import { countPending } from '../shared/tally/outbox';
+import { countOpenQuestions } from '../shared/tally/questions';
 import { listenToPushMessages, type RoutedInstallEvent, type SyncEvent } from './push';
 
 declare const self: ServiceWorkerGlobalScope;
@@ -92,14 +93,17 @@ async function networkFirst(path: string, request: Request): Promise<Response> {
  */
 async function sendUnsentScans({ failIfPending = false } = {}): Promise<void> {
   const db = await openDatabase();
+  // An open question counts as unsent, because a later sync may have to withdraw it.
+  const countUnsent = async (reader: string) =>
+    (await countPending(db, reader)) + (await countOpenQuestions(db, reader));
   let unsentCount = 0;
   for (const reader of await listReaders()) {
     if (!reader.tally) continue;
-    if ((await countPending(db, reader.uuid)) === 0 && !(await hasScansToRelay(db, reader))) continue;
+    if ((await countUnsent(reader.uuid)) === 0 && !(await hasScansToRelay(db, reader))) continue;
     const result = await syncReader(db, reader);
     if (result.kind === 'synced') broadcastDatabaseChange();
     // Do not count the scans of a reader that the API rejects. A retry would fail too.
-    if (result.kind !== 'refused') unsentCount += await countPending(db, reader.uuid);
+    if (result.kind !== 'refused') unsentCount += await countUnsent(reader.uuid);
   }
   if (failIfPending && unsentCount > 0) throw new Error(`${unsentCount} scans are still unsent.`);
 }

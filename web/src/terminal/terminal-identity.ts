@@ -58,7 +58,7 @@ export function parseIdentity(hash: string, previous: TerminalIdentity | null): 
 
 /**
  * Returns the terminal's token and settings from the URL fragment or from storage, and saves them. Also
- * removes the fragment from the URL, so that nobody can read the token on the screen.
+ * removes the fragment from the URL, so that the address bar does not show the token.
  */
 export function resolveIdentity(): TerminalIdentity | null {
   const identity = parseIdentity(location.hash, (history.state as TerminalIdentity | null) ?? loadIdentity());

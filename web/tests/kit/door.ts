@@ -1,76 +1,107 @@
-import type { SigningKey } from '../../src/shared/certificate';
+import type { PeerPass } from '../../src/peers/shared-scans';
+import { decide } from '../../src/shared/admission/decide';
+import { fold, getVisit, type AdmissionEvent } from '../../src/shared/admission/fold';
+import { parseAnswer, parseOverride, parseTerms } from '../../src/shared/admission/parsing';
+import { defaultRules, type Ticket } from '../../src/shared/admission/rules';
+import { computeTerms } from '../../src/shared/admission/terms';
+import type { Signed } from '../../src/shared/database';
+import { toLegacyReason } from '../../src/shared/outcomes';
 
-export interface DoorEvent {
-  readonly certificate: string;
+export interface UploadedEvent {
+  readonly certificate?: string | undefined;
   readonly event: string;
-  readonly reader: string;
-  readonly reader_name: string;
   readonly timestamp: number;
   readonly type: string;
+  readonly related?: string | undefined;
+  readonly zone?: string | undefined;
+  readonly answer?: string | undefined;
+  readonly override?: unknown;
+}
+
+export interface DoorEvent extends UploadedEvent {
+  readonly reader: string;
+  readonly reader_name: string;
   readonly outcome: string;
+  readonly terms?: unknown;
 }
 
-export interface DoorCertificate {
-  readonly certificate: string;
-  readonly revoked: boolean;
-  readonly version: number;
-  readonly validityStart: string | null;
-  readonly validityEnd: string | null;
-  readonly data?: Readonly<Record<string, string>>;
-}
+const validTicket: Ticket = { revoked: false, validityStart: null, validityEnd: null };
 
-interface Scan {
-  readonly certificate: string;
-  readonly event: string;
-  readonly timestamp: number;
-}
-
-/** An in-memory fake of the scan API: the first entry per certificate, an ordered event log and cursors. */
+/** An in-memory fake of the scan API, with an ordered event log and cursors. */
 export class Door {
   readonly log: DoorEvent[] = [];
-  readonly feed: DoorCertificate[] = [];
-  readonly readers = new Map<string, { name: string; tally: boolean; validityEnd: string | null }>();
-  keys: SigningKey[] = [];
+  readonly feed: object[] = [];
+  /** The tickets that differ from a valid ticket without a type. */
+  readonly tickets = new Map<
+    string,
+    Partial<Ticket> & { version: number; revision: number; note?: string }
+  >();
+  rules = defaultRules;
   /** Answers "unconfirmed" instead of deciding. */
   undecided = false;
+  /** Behaves like version 0.1.0, which replies only with outcomes. */
+  isLegacy = false;
+  private readonly readers = new Map<string, { name: string; id: string }>();
   private readonly byEvent = new Map<string, DoorEvent>();
-  private readonly byCertificate = new Map<string, DoorEvent[]>();
+  private readonly byCertificate = new Map<string | undefined, DoorEvent[]>();
   private indexed = 0;
 
-  addReader(uuid: string, name: string, tally = true, validityEnd: string | null = null): void {
-    this.readers.set(uuid, { name, tally, validityEnd });
+  addReader(uuid: string, name: string, id = uuid): void {
+    this.readers.set(uuid, { name, id });
   }
 
-  configuration(uuid: string): unknown {
-    const reader = this.readers.get(uuid)!;
-    return {
-      reader: { uuid, ...reader, readableMetadata: ['table'], validityStart: null },
-      campaign: { slug: 'fete', name: 'Fête de la science' },
-      keys: this.keys,
-      now: Date.now() / 1000,
-    };
-  }
-
-  sync(reader: string, events: readonly Scan[], since: string | undefined, limit: number): unknown {
-    const outcomes = Object.fromEntries(events.map((scan) => [scan.event, this.decide(reader, scan)]));
+  sync(reader: string, events: readonly UploadedEvent[], since: string | undefined, limit: number): unknown {
+    const outcomes = Object.fromEntries(events.map((event) => [event.event, this.receive(reader, event)]));
     const from = since === undefined ? 0 : Number.parseInt(since.slice(1), 36);
-    const page = this.log.slice(from, from + limit);
+    const rows = this.log.slice(from, from + limit);
+    const page = this.isLegacy ? rows.map((row) => ({ ...row, answer: undefined, terms: undefined })) : rows;
     const cursor = `p${(from + page.length).toString(36)}`;
     return { timestamp: cursor, more: from + page.length < this.log.length, events: page, outcomes };
   }
 
-  decide(reader: string, scan: Scan): { outcome: string; first?: unknown } {
+  /**
+   * Stores scans for the readers that made them, without verifying signatures, and returns the outcomes by event
+   * ID. A phone discards a relayed scan that gets no outcome.
+   */
+  relay(signedPasses: readonly Signed[], signedScans: readonly Signed[]): Record<string, string> {
+    const passes = signedPasses.map(({ text }) => JSON.parse(text) as PeerPass);
+    const outcomes: Record<string, string> = {};
+    for (const { text } of signedScans) {
+      const scan = JSON.parse(text) as UploadedEvent & { phone: string };
+      const pass = passes.find(({ phone }) => phone === scan.phone);
+      const reader = [...this.readers].find(([, { id }]) => id === pass?.reader)?.[0];
+      if (!reader) continue;
+      const { certificate, event, timestamp, type, related, zone, answer, override } = scan;
+      const uploaded = { certificate, event, timestamp, type, related, zone, answer, override };
+      outcomes[event] = this.receive(reader, uploaded).outcome;
+    }
+    return outcomes;
+  }
+
+  /** Stores an event unless it is known, and returns its entry of `outcomes`. */
+  receive(reader: string, event: UploadedEvent): { readonly outcome: string; readonly ticket?: unknown } {
     if (this.undecided) return { outcome: 'unconfirmed' };
     this.updateIndexes();
-    const known = this.byEvent.get(scan.event);
-    const others = (this.byCertificate.get(scan.certificate) ?? []).filter((entry) => entry !== known);
-    const first = others.toSorted((a, b) => a.timestamp - b.timestamp)[0];
-    const outcome = known?.outcome ?? (first ? 'duplicate' : 'first');
-    if (!known) {
-      const reader_name = this.readers.get(reader)?.name ?? '';
-      this.log.push({ ...scan, reader, reader_name, type: 'seen', outcome });
+    const row = this.byEvent.get(event.event) ?? this.append(reader, event);
+    return this.isLegacy
+      ? { outcome: row.outcome }
+      : { ...row, ticket: this.tickets.get(row.certificate ?? '') };
+  }
+
+  private append(reader: string, uploaded: UploadedEvent): DoorEvent {
+    const { name = '', id = reader } = this.readers.get(reader) ?? {};
+    const ticket = { ...validTicket, ...this.tickets.get(uploaded.certificate ?? '') };
+    const report = { ...uploaded, reader: id, reader_name: name, outcome: '' };
+    let event = toAdmissionEvent(report);
+    if (event.answer === 'ask') {
+      const state = fold((this.byCertificate.get(uploaded.certificate) ?? []).map(toAdmissionEvent));
+      event = decide(this.rules, ticket, getVisit(state, event.zone), { ...event, time: Date.now() / 1000 });
     }
-    return { outcome, ...(outcome === 'duplicate' && first ? { first } : {}) };
+    const { answer, time: timestamp } = event;
+    const terms = answer === 'admitted' ? computeTerms(this.rules, ticket, event) : undefined;
+    const row = { ...report, answer, timestamp, terms, outcome: getOutcome(event) };
+    this.log.push(row);
+    return row;
   }
 
   /** Tests append to the log directly, so the indexes catch up before each lookup. */
@@ -82,4 +113,22 @@ export class Door {
     }
     this.indexed = this.log.length;
   }
+}
+
+export const toAdmissionEvent = (row: DoorEvent): AdmissionEvent => ({
+  id: row.event,
+  type: row.type,
+  reader: row.reader,
+  zone: row.zone ?? 'main',
+  time: row.timestamp,
+  answer: parseAnswer(row.answer),
+  override: parseOverride(row.override),
+  related: row.related,
+  terms: parseTerms(row.terms),
+});
+
+function getOutcome({ type, answer = 'admitted' }: AdmissionEvent): string {
+  if (type === 'undo') return 'undone';
+  if (answer === 'admitted') return 'first';
+  return ['left', 'absent', 'duplicate'].includes(answer) ? answer : toLegacyReason(answer);
 }

@@ -1,5 +1,6 @@
 import { vi } from 'vitest';
-import type { Door } from './door';
+import type { Signed } from '../../src/shared/database';
+import type { Door, UploadedEvent } from './door';
 
 export type Fault =
   /** Fails every request with a network error. */
@@ -15,7 +16,8 @@ export interface FakeNetwork {
   /** Rejects this cursor. */
   badCursor: string | null;
   readonly posts: {
-    events: readonly { event: string }[];
+    protocol?: number;
+    events: readonly UploadedEvent[];
     since?: string;
     limit: number;
     more?: boolean;
@@ -41,6 +43,12 @@ export function fakeNetwork(door: Door): FakeNetwork {
       const certificates = url.searchParams.has('cursor') ? [] : door.feed;
       return reply(200, { err: 0, data: { cursor: 'p1', more: false, certificates } });
     }
+    if (url.pathname === '/pointage/relay') {
+      const { passes, scans } = JSON.parse(init?.body as string) as Record<'passes' | 'scans', Signed[]>;
+      const outcomes = door.relay(passes, scans);
+      if (fault === 'answer-lost') throw new TypeError('Failed to fetch');
+      return reply(200, { err: 0, data: { outcomes } });
+    }
     const body = JSON.parse(init?.body as string) as (typeof network.posts)[number];
     network.posts.push(body);
     const isBad =
@@ -48,7 +56,7 @@ export function fakeNetwork(door: Door): FakeNetwork {
     if (isBad && (body.events.length > 0 || body.since !== undefined)) {
       return reply(400, { err: 1, err_class: 'bad-request', err_desc: 'bad request', data: null });
     }
-    const data = door.sync(reader, body.events as never, body.since, body.limit);
+    const data = door.sync(reader, body.events, body.since, body.limit);
     if (fault === 'answer-lost') throw new TypeError('Failed to fetch');
     return reply(200, { err: 0, data });
   }

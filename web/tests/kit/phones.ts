@@ -4,8 +4,8 @@ import { Gossip, type LinkRejection } from '../../src/peers/gossip';
 import { Ledger } from '../../src/peers/ledger';
 import { createKeyPair, signMessage } from '../../src/peers/signatures';
 import type { ActorsDb, Direction, StoredReader, TallyRecord } from '../../src/shared/database';
-import { recordScan, updateRecord } from '../../src/shared/tally';
-import { storedReader } from './readers';
+import { recordLocalScan } from '../../src/shared/tally/scans';
+import { scanOf, storedReader } from './readers';
 
 export const passSeconds = 12 * 3600;
 
@@ -23,6 +23,8 @@ export class PassOffice {
       phone: id,
       reader: reader.id,
       name: reader.name,
+      zone: reader.zone,
+      supervisor: reader.supervisor,
       key: ledger.publicKey,
       issued: now,
       expires: now + passSeconds,
@@ -49,15 +51,19 @@ export class TestPhone {
   ledger!: Ledger;
 
   private constructor(
-    readonly reader: StoredReader,
+    public reader: StoredReader,
     readonly db: ActorsDb,
   ) {}
 
-  static async open(name: string, office: PassOffice): Promise<TestPhone> {
+  static async open(
+    name: string,
+    office: PassOffice,
+    settings: Partial<StoredReader> = {},
+  ): Promise<TestPhone> {
     vi.resetModules();
     vi.stubGlobal('indexedDB', new IDBFactory());
     const { openDatabase } = await import('../../src/shared/database');
-    const reader = { ...storedReader(crypto.randomUUID(), name), id: crypto.randomUUID() };
+    const reader = { ...storedReader(crypto.randomUUID(), name), id: crypto.randomUUID(), ...settings };
     const phone = new TestPhone(reader, await openDatabase());
     await phone.restart();
     await phone.ledger.acceptPollResponse(await office.news(phone));
@@ -77,8 +83,7 @@ export class TestPhone {
     certificate: string = crypto.randomUUID(),
     direction: Direction = 'entry',
   ): Promise<TallyRecord> {
-    const { record } = await recordScan(this.db, this.reader, certificate, direction);
-    await updateRecord(this.db, record.event_uuid, { answer: 'local' });
+    const record = (await recordLocalScan(this.db, this.reader, scanOf(certificate, direction)))!;
     await this.share();
     return record;
   }

@@ -1,5 +1,13 @@
 import type { SigningKey } from '../../src/shared/certificate';
-import { closeDatabase, databaseName, type StoredReader, type TallyRecord } from '../../src/shared/database';
+import {
+  closeDatabase,
+  databaseName,
+  type Direction,
+  type StoredReader,
+  type TallyRecord,
+} from '../../src/shared/database';
+import { withIndexKeys } from '../../src/shared/tally/records';
+import type { Scan } from '../../src/shared/tally/scans';
 
 export const north = '11111111-1111-4111-8111-111111111111';
 export const south = '22222222-2222-4222-8222-222222222222';
@@ -21,7 +29,8 @@ export function storedReader(uuid: string, name: string, keys: readonly SigningK
 
 let last = 0;
 
-export function record(change: Partial<TallyRecord> = {}): TallyRecord {
+/** Creates a record in the form that version 0.1.0 stored. */
+export function legacyRecord(change: Partial<TallyRecord> = {}): TallyRecord {
   return {
     event_uuid: `00000000-0000-4000-8000-${String(++last).padStart(12, '0')}`,
     certificate_uuid: 'certificate',
@@ -34,6 +43,23 @@ export function record(change: Partial<TallyRecord> = {}): TallyRecord {
     type: 'seen',
     own: true,
     ...change,
+  };
+}
+
+/** Creates an admitted entry, unless `change` says otherwise. */
+export function record(change: Partial<TallyRecord> = {}): TallyRecord {
+  const decisions = { seen: 'admitted', exit: 'left', refused: 'duplicate' } as const;
+  const decision = decisions[(change.type ?? 'seen') as keyof typeof decisions];
+  return withIndexKeys(legacyRecord({ zone: 'main', decision, ...change }));
+}
+
+/** Creates the scan of a valid ticket that has no type. */
+export function scanOf(certificate: string, direction: Direction = 'entry'): Scan {
+  const ticket = { revoked: false, validityStart: null, validityEnd: null };
+  return {
+    certificate: { ...ticket, certificate, campaign: 'fete', version: 1, data: null, dataVersion: 0 },
+    direction,
+    override: [],
   };
 }
 

@@ -1,10 +1,12 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { openDatabase, type ActorsDb } from '../../src/shared/database';
 import { syncCertificates, syncReader } from '../../src/shared/sync';
-import { applyPush, isIncomplete, lastFullSync, loadCursor, updateCursor } from '../../src/shared/tally';
+import { rememberCertificate } from '../../src/shared/tally/certificates';
+import { getLastFullSync, isIncomplete, loadCursor, updateCursor } from '../../src/shared/tally/cursors';
+import { applyPush } from '../../src/shared/tally/scan-log';
 import { Door } from '../kit/door';
 import { fakeNetwork } from '../kit/fake-fetch';
-import { freshDatabase, north, south, storedReader } from '../kit/readers';
+import { freshDatabase, north, scanOf, south, storedReader } from '../kit/readers';
 
 const reader = storedReader(north, 'Nord');
 let db: ActorsDb;
@@ -29,7 +31,7 @@ const event = (id: string) => ({
   type: 'seen',
   outcome: 'first',
 });
-const cursor = async () => (await loadCursor(db, north)).events;
+const cursor = async () => (await loadCursor(db, north)).logPosition;
 
 describe('the cursor', () => {
   it('moves with a synchronisation, not with a push', async () => {
@@ -49,7 +51,7 @@ describe('the cursor', () => {
     for (const nonsense of [null, 7, 'x', {}, { events: 3 }, { events: [{}] }]) {
       await applyPush(db, reader, nonsense);
     }
-    expect(await cursor()).toBeNull();
+    expect(await cursor()).toBeUndefined();
     expect(await db.count('pointage')).toBe(0);
   });
 
@@ -87,7 +89,7 @@ describe('completeness', () => {
   it('dates from the last certificate sync when only the log was refreshed', async () => {
     await updateCursor(db, north, { certificatesAt: 1_000 });
     await syncReader(db, reader);
-    expect(lastFullSync(reader, await loadCursor(db, north))).toBe(1_000);
+    expect(getLastFullSync(reader, await loadCursor(db, north))).toBe(1_000);
   });
 
   it('is lost when the certificate download is interrupted', async () => {
@@ -98,6 +100,46 @@ describe('completeness', () => {
 });
 
 describe('the certificates feed', () => {
+  const fromCode = {
+    ...scanOf('c').certificate,
+    version: 5,
+    validityEnd: 10,
+    data: { name: 'Ada' },
+    dataVersion: 5,
+  };
+  const fromFeed = {
+    certificate: 'c',
+    version: 5,
+    revision: 2,
+    type: 'vip',
+    blocked: true,
+    note: 'Check ID',
+  };
+
+  it.each([4, 5, 6])('is not overwritten by a QR code of version %d', async (version) => {
+    door.feed.push({ ...fromFeed, validityEnd: 99 });
+    await syncCertificates(db, reader);
+    expect(await rememberCertificate(db, { ...fromCode, version })).toMatchObject({
+      type: 'vip',
+      blocked: true,
+      note: 'Check ID',
+      revision: 2,
+      validityEnd: version > 5 ? 10 : 99,
+      data: { name: 'Ada' },
+    });
+  });
+
+  it('unblocks a ticket with a newer revision, and ignores an older one', async () => {
+    await rememberCertificate(db, fromCode);
+    door.feed.push(fromFeed, { ...fromFeed, revision: 3, blocked: false, note: null }, fromFeed);
+    await syncCertificates(db, reader);
+    expect(await db.get('certificates', 'c')).toMatchObject({
+      blocked: false,
+      note: null,
+      validityEnd: null,
+    });
+  });
+
   it('keeps revocations permanently and keeps the newest data', async () => {
     const status = { certificate: 'c', revoked: false, version: 5, validityStart: null, validityEnd: null };
     door.feed.push({ ...status, data: { name: 'New' } }, { ...status, version: 4, data: { name: 'Old' } });
@@ -105,6 +147,6 @@ describe('the certificates feed', () => {
     await syncCertificates(db, reader);
     expect(await db.get('certificates', 'c')).toMatchObject({ version: 5, data: { name: 'New' } });
     expect(await db.get('certificates', 'd')).toMatchObject({ revoked: true });
-    expect((await db.get('cursors', north))?.certificates).toBe('p1');
+    expect((await db.get('cursors', north))?.feedPosition).toBe('p1');
   });
 });

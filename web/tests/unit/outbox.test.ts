@@ -1,10 +1,13 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { closeDatabase, openDatabase, type ActorsDb } from '../../src/shared/database';
-import { syncSingleScan, syncReader } from '../../src/shared/sync';
-import { countPending, pendingOf, recordScan, updateCursor } from '../../src/shared/tally';
+import { sendQuestion, syncReader } from '../../src/shared/sync';
+import { updateCursor } from '../../src/shared/tally/cursors';
+import { countPending, listPending } from '../../src/shared/tally/outbox';
+import { recordQuestion } from '../../src/shared/tally/questions';
+import { recordLocalScan, recordUndo } from '../../src/shared/tally/scans';
 import { Door } from '../kit/door';
 import { fakeNetwork, type FakeNetwork } from '../kit/fake-fetch';
-import { freshDatabase, north, record, south, storedReader } from '../kit/readers';
+import { freshDatabase, north, record, scanOf, south, storedReader } from '../kit/readers';
 
 const reader = storedReader(north, 'Nord');
 let db: ActorsDb;
@@ -28,7 +31,7 @@ async function crash(): Promise<void> {
   db = await openDatabase();
 }
 
-const scan = async (certificate: string) => (await recordScan(db, reader, certificate)).record;
+const scan = async (certificate: string) => (await recordLocalScan(db, reader, scanOf(certificate)))!;
 
 describe('the outbox', () => {
   it('sends a scan that was stored before a crash', async () => {
@@ -84,7 +87,7 @@ describe('the outbox', () => {
     await scan('a');
     door.undecided = true;
     expect(await syncReader(db, reader)).toMatchObject({ kind: 'synced', unconfirmedCount: 1 });
-    expect(await pendingOf(db, north)).toMatchObject([{ sent: 0, outcome: 'unconfirmed' }]);
+    expect(await listPending(db, north)).toMatchObject([{ sent: 0, decision: 'admitted' }]);
     door.undecided = false;
     await syncReader(db, reader);
     expect(await countPending(db, north)).toBe(0);
@@ -115,7 +118,7 @@ describe('the outbox', () => {
 
   it('does not reject a scan because of an invalid cursor', async () => {
     const { event_uuid } = await scan('a');
-    await updateCursor(db, north, { events: 'pzzz' });
+    await updateCursor(db, north, { logPosition: 'pzzz' });
     network.badCursor = 'pzzz';
     expect((await syncReader(db, reader)).kind).toBe('synced');
     expect(await db.get('pointage', event_uuid)).toMatchObject({ sent: 1, outcome: 'first' });
@@ -150,11 +153,19 @@ describe('the outbox', () => {
     expect(await countPending(db, north)).toBe(1);
   });
 
-  it('submits a single scan and stores its outcome', async () => {
+  it('sends a question with the unsent events of its ticket only', async () => {
     await scan('b');
-    const reply = await syncSingleScan(db, reader, await scan('a'), 2000);
-    expect(reply).toMatchObject({ kind: 'ok' });
-    expect(network.posts[0]).toMatchObject({ events: [{}], more: true, unsent: 1 });
+    const { event_uuid: entry } = await scan('a');
+    await recordUndo(db, reader, entry);
+    await recordUndo(db, reader, entry);
+    const question = await recordQuestion(db, reader, scanOf('a'));
+    expect(await sendQuestion(db, reader, question, 2000)).toMatchObject({ kind: 'ok' });
+    expect(network.posts[0]).toMatchObject({ protocol: 2, more: true, unsent: 1 });
+    expect(network.posts[0]!.events).toHaveLength(3);
+    expect(network.posts[0]!.events).toContainEqual(
+      expect.objectContaining({ event: entry, answer: 'admitted', zone: 'main', offline: true }),
+    );
+    expect(await db.get('pointage', question.event_uuid)).toMatchObject({ decision: 'admitted' });
     expect(await countPending(db, north)).toBe(1);
   });
 });

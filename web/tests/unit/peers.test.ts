@@ -9,21 +9,19 @@ import {
   parseLinkCode,
   type LinkCode,
 } from '../../src/peers/link-code';
+import type { Gossip } from '../../src/peers/gossip';
 import { listDoors } from '../../src/peers/doors';
 import { hasScansToRelay, relayScans } from '../../src/shared/relay';
-import { review } from '../../src/shared/review';
+import { listReviewItems } from '../../src/shared/review';
 import { syncReader } from '../../src/shared/sync';
-import {
-  applyPush,
-  recordScan,
-  unsentInsideChange,
-  yieldToEarlier,
-  pendingOf,
-  judgeLocally,
-  peerInsideChange,
-  recordRefused,
-  recordUndo,
-} from '../../src/shared/tally';
+import { parseRules } from '../../src/shared/admission/parsing';
+import { loadOccupancy } from '../../src/shared/tally/counters';
+import { listPending } from '../../src/shared/tally/outbox';
+import { recordQuestion } from '../../src/shared/tally/questions';
+import { applyPush } from '../../src/shared/tally/scan-log';
+import { previewScan, recordLocalScan, recordRefusal, recordUndo } from '../../src/shared/tally/scans';
+import { overridableRefusals } from '../../src/shared/admission/answers';
+import { scanOf } from '../kit/readers';
 import { PassOffice, passSeconds, TestPhone, until } from '../kit/phones';
 
 vi.setConfig({ testTimeout: 120_000 });
@@ -51,8 +49,9 @@ const logOf = async (phone: TestPhone, at: TestPhone) =>
 const scansOf = async ({ ledger }: TestPhone) =>
   (await ledger.readScans(ledger.ownLog!, 0, 1_000)).map(({ signed }) => signed);
 const verdict = async (phone: TestPhone, certificate: string) =>
-  judgeLocally(await phone.db.getAllFromIndex('pointage', 'certificate_uuid', certificate), phone.reader.uuid)
-    .kind;
+  (await previewScan(phone.db, phone.reader, scanOf(certificate))).answer;
+const countInside = async ({ db, reader, now }: TestPhone) => (await loadOccupancy(db, reader, now)).inside;
+const review = async ({ db, reader }: TestPhone) => listReviewItems(reader, await db.getAll('pointage'));
 
 const wrongDirection = { type: 'refused', outcome: 'absent', reason: 'direction' };
 
@@ -99,39 +98,33 @@ describe('gossip', () => {
     a.gossips.pop();
     await a.scan();
     await hears(d, 'AA');
-    expect(await peerInsideChange(c.db, 'fete')).toBe(2);
+    expect(await countInside(c)).toBe(2);
   });
 
-  it('accepts a code at only one of two doors while the API is unresponsive', async () => {
-    const certificate = crypto.randomUUID();
-    const { record: first } = await recordScan(a.db, a.reader, certificate);
-    passTime(0.1);
-    const { record: second } = await recordScan(b.db, b.reader, certificate);
-    passTime(0.25);
+  it('decides by itself only while the API lacks an entry that a linked phone reported', async () => {
+    const { event_uuid: event, certificate_uuid: certificate, time: timestamp } = await a.scan();
     await a.link(b);
-    await Promise.all([a.share(), b.share()]);
-    await Promise.all([hears(a, 'B'), hears(b, 'A')]);
-    expect(await yieldToEarlier(a.db, a.reader, first)).toBeNull();
-    expect(await yieldToEarlier(b.db, b.reader, second)).toMatchObject({ reader_name: 'A' });
-    await b.share();
-    await hears(a, 'BB');
-    for (const { db } of [a, b]) expect(review(await db.getAll('pointage'))).toEqual([]);
-    expect(
-      unsentInsideChange(await pendingOf(b.db, b.reader.uuid)) + (await peerInsideChange(b.db, 'fete')),
-    ).toBe(1);
+    await hears(b, 'A');
+    const preview = () => previewScan(b.db, b.reader, scanOf(certificate));
+    expect(await preview()).toEqual({ answer: 'duplicate', dependsOnPeers: true });
+    await applyPush(b.db, b.reader, {
+      events: [{ event, certificate, timestamp, reader: a.reader.id, answer: 'admitted' }],
+    });
+    expect(await preview()).toEqual({ answer: 'duplicate', dependsOnPeers: false });
   });
 
-  it('shares no holder data, reader keys or rejected codes', async () => {
+  it('shares no holder data, reader keys, refusals or open questions', async () => {
     const certificate = crypto.randomUUID();
     await a.db.put('certificates', { certificate, data: { name: 'Ada' } } as never);
-    await recordRefused(a.db, a.reader, crypto.randomUUID(), 'expired');
+    await recordRefusal(a.db, a.reader, crypto.randomUUID(), 'expired');
+    await recordQuestion(a.db, a.reader, scanOf(crypto.randomUUID()));
     await a.scan(certificate);
     await a.link(b);
     await hears(b, 'A');
     const [scan, ...others] = await scansOf(a);
     expect(others).toEqual([]);
     expect(Object.keys(JSON.parse(scan!.text) as object).join()).toBe(
-      'kind,phone,number,after,event,certificate,timestamp,type,offline',
+      'kind,phone,number,after,event,certificate,timestamp,type,offline,answer,zone,terms',
     );
     expect(a.sentMessages.join()).not.toMatch(new RegExp(`"Ada|${a.reader.uuid}`));
   });
@@ -140,9 +133,11 @@ describe('gossip', () => {
     const { event_uuid: event, certificate_uuid: certificate, time: timestamp } = await a.scan();
     await a.link(b);
     await hears(b, 'A');
-    expect(await peerInsideChange(b.db, 'fete')).toBe(1);
-    await applyPush(b.db, b.reader, { events: [{ event, certificate, timestamp, outcome: 'first' }] });
-    expect(await peerInsideChange(b.db, 'fete')).toBe(0);
+    expect(await countInside(b)).toBe(1);
+    await applyPush(b.db, b.reader, {
+      events: [{ event, certificate, timestamp, reader: a.reader.id, outcome: 'first' }],
+    });
+    expect(await countInside(b)).toBe(0);
   });
 
   it.each([
@@ -263,11 +258,11 @@ describe('signed scans', () => {
       await scanBy(b, { number: 2, event }),
     ];
     await c.ledger.acceptScans(await logOf(b, c), 1, attacks);
-    expect(await verdict(c, certificate)).toBe('seen');
+    expect(await verdict(c, certificate)).toBe('duplicate');
     await recordUndo(a.db, a.reader, event);
     await a.share();
-    await hears(c, 'AAB');
-    expect(await verdict(c, certificate)).toBe('new');
+    await hears(c, 'AABB');
+    expect(await verdict(c, certificate)).toBe('admitted');
   });
 
   it('ignores an exit that the pass does not allow, but still relays it', async () => {
@@ -278,7 +273,7 @@ describe('signed scans', () => {
     await b.ledger.acceptPollResponse(await office.news(b, { direction: 'entry' }));
     const log = await logOf(b, c);
     await c.ledger.acceptScans(log, 1, [await scanBy(b, { type: 'exit', certificate })]);
-    expect(await verdict(c, certificate)).toBe('seen');
+    expect(await verdict(c, certificate)).toBe('duplicate');
     expect(await c.ledger.readScans(log, 0, 10)).toHaveLength(1);
   });
 
@@ -292,22 +287,31 @@ describe('signed scans', () => {
     if (order === 'before') await applyPush(c.db, c.reader, { events: [refusal] });
     await c.ledger.acceptScans(await logOf(b, c), 1, [await scanBy(b, { type: 'exit', certificate, event })]);
     if (order === 'after') await applyPush(c.db, c.reader, { events: [refusal] });
-    expect(await verdict(c, certificate)).toBe('seen');
+    expect(await verdict(c, certificate)).toBe('duplicate');
   });
 
   it('does not send its own refused exit again, and lists it for review', async () => {
     const { event_uuid: event, certificate_uuid: certificate } = await a.scan(undefined, 'exit');
     const refusal = { event, certificate, timestamp: a.now, reader: a.reader.id, ...wrongDirection };
     await applyPush(a.db, a.reader, { events: [refusal] });
-    expect(await pendingOf(a.db, a.reader.uuid)).toEqual([]);
-    expect(review(await a.db.getAll('pointage'))).toMatchObject([{ kind: 'refused-later' }]);
+    expect(await listPending(a.db, a.reader.uuid)).toEqual([]);
+    expect(await review(a)).toMatchObject([{ kind: 'refused-later' }]);
   });
 
   it("keeps an entry whose uuid is in another reader's refused scan", async () => {
     const { event_uuid: event, certificate_uuid: certificate } = await a.scan();
     const refusal = { event, certificate, timestamp: a.now, reader: b.reader.id, ...wrongDirection };
     await applyPush(a.db, a.reader, { events: [refusal] });
-    expect(await verdict(a, certificate)).toBe('seen');
+    expect(await verdict(a, certificate)).toBe('duplicate');
+  });
+
+  it('keeps an entry that another reader copies and then undoes', async () => {
+    const { event_uuid: event, certificate_uuid: certificate } = await a.scan();
+    const copy = { event, certificate, timestamp: a.now, reader: b.reader.id, answer: 'admitted' };
+    const undo = { ...copy, event: crypto.randomUUID(), type: 'undo', related: event };
+    await applyPush(a.db, a.reader, { events: [copy, undo] });
+    expect(await verdict(a, certificate)).toBe('duplicate');
+    expect(await listPending(a.db, a.reader.uuid)).toHaveLength(1);
   });
 
   it('keeps a scan whose uuid another reader has used first', async () => {
@@ -315,10 +319,10 @@ describe('signed scans', () => {
     await c.ledger.acceptScans(await logOf(b, c), 1, [await scanBy(b, { event })]);
     await a.link(c);
     await hears(c, 'AB');
-    expect(await verdict(c, certificate)).toBe('seen');
+    expect(await verdict(c, certificate)).toBe('duplicate');
     const events = [{ event, certificate: crypto.randomUUID(), timestamp: a.now, outcome: 'unknown' }];
     await applyPush(a.db, a.reader, { events });
-    const [again] = await pendingOf(a.db, a.reader.uuid);
+    const [again] = await listPending(a.db, a.reader.uuid);
     expect(again).toMatchObject({ certificate_uuid: certificate });
     expect(again!.event_uuid).not.toBe(event);
   });
@@ -366,31 +370,99 @@ describe('signed scans', () => {
   });
 });
 
+describe('zones', () => {
+  const rules = parseRules({ zones: { main: {}, vip: {} } });
+  const zonesAt = async ({ db }: TestPhone) => (await db.getAll('pointage')).map(({ zone }) => zone).sort();
+
+  it('counts only the scans in the zone of the pass, which is the main zone for an old pass', async () => {
+    const vip = await TestPhone.open('V', office, { zone: 'vip', rules });
+    await c.ledger.acceptScans(await logOf(a, c), 1, [
+      await scanBy(a, { zone: 'vip' }),
+      await scanBy(a, { number: 2 }),
+    ]);
+    expect(await zonesAt(c)).toEqual(['main']);
+    await c.ledger.acceptScans(await logOf(vip, c), 1, [
+      await scanBy(vip, { zone: 'main' }),
+      await scanBy(vip, { number: 2 }),
+    ]);
+    expect(await zonesAt(c)).toEqual(['main', 'vip']);
+  });
+
+  it('counts the scans of a moved reader in the zone in which each was made', async () => {
+    await logOf(a, c);
+    await a.scan();
+    passTime(1);
+    a.reader = { ...a.reader, zone: 'vip', rules };
+    await a.scan();
+    expect(await scansOf(a)).toHaveLength(1);
+    await a.ledger.acceptPollResponse(await office.news(a));
+    await a.share();
+    passTime(1);
+    const tooLate = await scanBy(a, { number: 3, zone: 'main' });
+    await logOf(a, c);
+    await c.restart();
+    await c.ledger.acceptScans(await logOf(a, c), 1, [...(await scansOf(a)), tooLate]);
+    expect(await zonesAt(c)).toEqual(['main', 'vip']);
+  });
+
+  it.each([
+    [true, 0],
+    [false, 1],
+  ])('honours an override only from a supervisor (%s)', async (supervisor, conflicts) => {
+    const { certificate_uuid: certificate } = await c.scan();
+    passTime(1);
+    const phone = await TestPhone.open('S', office, { supervisor });
+    await c.ledger.acceptScans(await logOf(phone, c), 1, [
+      await scanBy(phone, { certificate, override: ['duplicate'] }),
+    ]);
+    expect(await review(c)).toHaveLength(conflicts);
+  });
+
+  it('signs no scan that is too long for the previous page', async () => {
+    const zone = 'z'.repeat(64);
+    const longRules = parseRules({ zones: { [zone]: { policy: 'limited', max: 1000, checkOut: true } } });
+    const phone = await TestPhone.open('S', office, { zone, rules: longRules, supervisor: true });
+    await recordLocalScan(phone.db, phone.reader, {
+      ...scanOf(crypto.randomUUID()),
+      override: overridableRefusals,
+    });
+    await phone.share();
+    const scans = await scansOf(phone);
+    expect(scans[0]!.text.length).toBeLessThanOrEqual(500);
+    c.reader = { ...c.reader, rules: longRules };
+    await c.ledger.acceptScans(await logOf(phone, c), 1, scans);
+    expect(await c.db.getAll('pointage')).toMatchObject([{ terms: { policy: 'limited', max: 1000 } }]);
+  });
+
+  it('sends the previous page only the scans of its own zone', async () => {
+    const vip = await TestPhone.open('V', office, { zone: 'vip', rules });
+    await vip.scan();
+    await vip.link(a);
+    await hears(a, 'V');
+    await a.scan();
+    const current: Gossip = a.attach('a', 'b', (text) => previous.receive(text));
+    const previous = b.attach('b', 'a', (text) => current.receive(text.replace('"protocol":2,', '')));
+    await hears(b, 'A');
+    await a.scan();
+    await hears(b, 'AA');
+    expect(b.ledger.logs.has(vip.id)).toBe(false);
+  });
+});
+
 describe('relaying', () => {
-  it('holds an exit back until the server has the entry at the other door', async () => {
-    const { event_uuid: event, certificate_uuid: certificate } = await a.scan();
+  it('uploads an exit even if its entry at another door could not be relayed', async () => {
+    const { certificate_uuid: certificate } = await a.scan();
     await a.link(b);
     await hears(b, 'A');
-    passTime(1);
     await b.scan(certificate, 'exit');
-    await b.scan();
-    const sent: string[] = [];
-    const log: object[] = [];
-    let relays = 0;
+    const sent: object[] = [];
     vi.stubGlobal('fetch', (url: string, { body }: { body: string }) => {
-      const { events = [] } = JSON.parse(body) as { events?: { type: string; event: string }[] };
-      const isRelay = url.includes('relay');
-      if (isRelay && relays++ === 0) return Promise.resolve(new Response('', { status: 503 }));
-      if (isRelay) log.push({ event, certificate, timestamp: 1, outcome: 'first' });
-      sent.push(...(isRelay ? ['relay'] : events.map(({ type }) => type)));
-      const outcomes = isRelay
-        ? { [event]: 'first' }
-        : Object.fromEntries(events.map((each) => [each.event, { outcome: 'first' }]));
-      return Promise.resolve(Response.json({ err: 0, data: { timestamp: 'p', events: log, outcomes } }));
+      if (url.includes('relay')) return Promise.resolve(new Response('', { status: 503 }));
+      sent.push(...(JSON.parse(body) as { events: object[] }).events);
+      return Promise.resolve(Response.json({ err: 0, data: { timestamp: 'p' } }));
     });
     await syncReader(b.db, b.reader);
-    await syncReader(b.db, b.reader);
-    expect(sent).toEqual(['seen', 'relay', 'exit']);
+    expect(sent).toMatchObject([{ type: 'exit', answer: 'left' }]);
   });
 
   it('relays a scan that a peer claims was delivered but is missing from the log', async () => {
@@ -408,6 +480,7 @@ describe('relaying', () => {
     const event = {
       event: logged.event_uuid,
       certificate: logged.certificate_uuid,
+      reader: a.reader.id,
       timestamp: 1,
       outcome: 'first',
     };
@@ -427,6 +500,35 @@ describe('relaying', () => {
       await relayScans(b.db, b.reader);
     }
     expect(counts).toEqual([2, 2, 1]);
+  });
+
+  it.each([
+    ['seen', 'x'],
+    ['seen', 'left'],
+    ['exit', 'admitted'],
+  ])('does not count a scan of the type %s with the answer %s', async (type, answer) => {
+    const log = await logOf(a, b);
+    await b.ledger.acceptScans(log, 1, [await scanBy(a, { type, answer })]);
+    expect(await b.db.count('peerScans')).toBe(1);
+    expect(await b.db.getAll('pointage')).toEqual([]);
+  });
+
+  it.each([undefined, 'reader_ended'])('stops counting a scan with the outcome %s', async (outcome) => {
+    const [unrecorded, logged] = [await a.scan(), await a.scan()];
+    await a.link(b);
+    await hears(b, 'AA');
+    const pushRow = ({ event_uuid: event, certificate_uuid: certificate, time: timestamp }: typeof logged) =>
+      applyPush(b.db, b.reader, {
+        events: [{ event, certificate, timestamp, reader: a.reader.id, outcome: 'first' }],
+      });
+    await pushRow(logged);
+    const outcomes = { [unrecorded.event_uuid]: outcome };
+    vi.stubGlobal('fetch', () => Promise.resolve(Response.json({ err: 0, data: { outcomes } })));
+    await relayScans(b.db, b.reader);
+    expect(await verdict(b, unrecorded.certificate_uuid)).toBe('admitted');
+    expect(await verdict(b, logged.certificate_uuid)).toBe('duplicate');
+    await pushRow(unrecorded);
+    expect(await verdict(b, unrecorded.certificate_uuid)).toBe('duplicate');
   });
 });
 

@@ -1,40 +1,21 @@
 import { describe, expect, it } from 'vitest';
-import { review } from '../../src/shared/review';
-import { currentVisit, judgeLocally } from '../../src/shared/tally';
-import { north, record, south } from '../kit/readers';
+import { getDefaultTerms } from '../../src/shared/admission/terms';
+import type { TallyRecord } from '../../src/shared/database';
+import { listReviewItems } from '../../src/shared/review';
+import { legacyRecord, north, record, south, storedReader } from '../kit/readers';
 
+const reader = storedReader(north, 'Nord');
 const other = { reader: south, reader_name: 'Sud', own: false, sent: 1 } as const;
+const listKinds = (...records: TallyRecord[]) => listReviewItems(reader, records).map(({ kind }) => kind);
 
-describe('currentVisit', () => {
-  it('orders by true time, then by event uuid', () => {
-    const b = record({ event_uuid: 'b', time: 5 });
-    const a = record({ event_uuid: 'a', time: 5 });
-    const early = record({ event_uuid: 'z', time: 4 });
-    expect(currentVisit([b, a, early]).map(({ event_uuid }) => event_uuid)).toEqual(['z', 'a', 'b']);
-  });
+describe('listReviewItems', () => {
+  const theirs = record({ ...other, time: 8 });
+  const mine = record({ time: 10 });
 
-  it('restarts after an exit', () => {
-    const scans = [
-      record({ time: 1 }),
-      record({ type: 'exit', time: 2 }),
-      record({ time: 3, event_uuid: 'again' }),
-    ];
-    expect(currentVisit(scans).map(({ event_uuid }) => event_uuid)).toEqual(['again']);
-    expect(judgeLocally(scans.slice(0, 2), north)).toEqual({ kind: 'new' });
-  });
-
-  it('leaves out what the server refused', () => {
-    expect(currentVisit([record({ outcome: 'revoked' }), record({ refusal: 'no' })])).toEqual([]);
-  });
-});
-
-describe('review', () => {
   it('shows both readers the same conflict', () => {
-    const mine = record({ time: 10, answer: 'local' });
-    const theirs = record({ ...other, time: 8 });
-    const atNorth = review([mine, theirs]);
-    const atSouth = review([
-      { ...theirs, own: true, answer: 'local' },
+    const atNorth = listReviewItems(reader, [mine, theirs]);
+    const atSouth = listReviewItems(storedReader(south, 'Sud'), [
+      { ...theirs, own: true },
       { ...mine, own: false },
     ]);
     for (const items of [atNorth, atSouth]) {
@@ -44,40 +25,47 @@ describe('review', () => {
     }
   });
 
-  it('ignores a scan that was immediately rejected as a duplicate', () => {
-    expect(
-      review([record({ ...other, time: 8 }), record({ time: 10, answer: 'seen', outcome: 'duplicate' })]),
-    ).toEqual([]);
+  it('ignores refusals, other certificates and other zones', () => {
+    expect(listKinds(theirs, record({ time: 10, decision: 'duplicate' }))).toEqual([]);
+    expect(listKinds(theirs, record({ certificate_uuid: 'b' }))).toEqual([]);
+    expect(listKinds(mine, record({ ...other, zone: 'vip' }), record({ ...other, zone: 'vip' }))).toEqual([]);
   });
 
-  it("ignores another reader's scan that was rejected as a duplicate online", () => {
-    const first = record({ time: 8, answer: 'confirmed', outcome: 'first' });
-    const online = record({ ...other, time: 10, received: 10.2, outcome: 'duplicate' });
-    expect(review([first, online])).toEqual([]);
+  it.each([
+    ['a late exit', { ...other, type: 'exit', time: 9 }],
+    ['a resolution', { ...other, type: 'resolve', related: mine.event_uuid }],
+    ['an undo of the first entry', { ...other, type: 'undo', related: theirs.event_uuid }],
+    ['an undo by staff', { ...other, type: 'undo', related: mine.event_uuid, staff: true }],
+  ])('closes a conflict after %s', (_, change) => {
+    expect(listKinds(theirs, mine, record(change))).toEqual([]);
   });
 
-  it("lists another reader's offline scan, and a scan superseded by an earlier one", () => {
-    const first = record({ time: 8, answer: 'local', outcome: 'duplicate', received: 100 });
-    const late = record({ ...other, time: 10, received: 90, outcome: 'duplicate' });
-    const displaced = record({ ...other, time: 12, received: 12, outcome: 'first' });
-    expect(review([first, late]).map(({ kind }) => kind)).toEqual(['conflict']);
-    expect(review([first, displaced]).map(({ kind }) => kind)).toEqual(['conflict']);
+  it("keeps a conflict that another reader's undo names", () => {
+    expect(listKinds(theirs, mine, record({ ...other, type: 'undo', related: mine.event_uuid }))).toEqual([
+      'conflict',
+    ]);
   });
 
-  it("lists another reader's locally accepted scan, however brief the outage", () => {
-    const first = record({ time: 8, answer: 'local', outcome: 'first' });
-    const alone = record({ ...other, time: 10, received: 11, outcome: 'duplicate', offline: true });
-    expect(review([first, alone]).map(({ kind }) => kind)).toEqual(['conflict']);
+  it.each([
+    ['online', { received: 10.2 }, []],
+    ['late', { received: 90 }, ['conflict']],
+    ['offline', { received: 11, offline: true }, ['conflict']],
+  ])('reads a duplicate that an older API logged as %s', (_, change, expected) => {
+    expect(listKinds(theirs, legacyRecord({ ...other, time: 10, outcome: 'duplicate', ...change }))).toEqual(
+      expected,
+    );
   });
 
-  it('ignores different certificates and records that are not scans', () => {
-    const scans = [record({ certificate_uuid: 'a' }), record({ certificate_uuid: 'b' })];
-    expect(review([...scans, record({ ...other, certificate_uuid: 'a', type: 'reorder' })])).toEqual([]);
-  });
-
-  it('lists offline entries that were later rejected, and scans that the API will not accept', () => {
-    const refused = record({ answer: 'local', sent: 1, outcome: 'revoked', time: 2 });
-    const lost = record({ certificate_uuid: 'x', refusal: 'bad request', sent: 1, time: 1 });
-    expect(review([refused, lost]).map(({ kind }) => kind)).toEqual(['refused-later', 'not-taken']);
+  it('lists offline entries that the API would have refused, and scans that it will not accept', () => {
+    const items = listReviewItems(reader, [
+      record({ terms: { ...getDefaultTerms(3), objection: 'blocked' }, time: 3 }),
+      record({ certificate_uuid: 'u', acceptedLocally: true, decision: 'unknown', time: 2 }),
+      record({ certificate_uuid: 'x', refusal: 'bad request', sent: 1, time: 1 }),
+    ]);
+    expect(items).toMatchObject([
+      { kind: 'refused-later', reason: 'blocked' },
+      { kind: 'refused-later', reason: 'unknown' },
+      { kind: 'not-taken' },
+    ]);
   });
 });

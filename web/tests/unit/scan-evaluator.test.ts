@@ -1,19 +1,27 @@
-import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { ScanEvaluator, type SubmitResult } from '../../src/reader/scan-evaluator';
-import { CertificateVerifier } from '../../src/shared/certificate';
-import { openDatabase, type ActorsDb, type StoredReader, type TallyRecord } from '../../src/shared/database';
-import { countPending, recordOutcome, rememberCertificate } from '../../src/shared/tally';
+import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { ScanEvaluator, type ReaderSessionView } from '../../src/reader/scan-evaluator';
+import { ScanQueue } from '../../src/reader/scan-queue';
+import { createOverrideAttempt, type ScanResult } from '../../src/reader/scan-result';
+import { parseRules } from '../../src/shared/admission/parsing';
+import { openDatabase, type ActorsDb } from '../../src/shared/database';
+import { sendQuestion, syncCertificates, syncReader } from '../../src/shared/sync';
+import { rememberCertificate } from '../../src/shared/tally/certificates';
+import { countPending } from '../../src/shared/tally/outbox';
+import { questionLifetimeSeconds } from '../../src/shared/tally/questions';
+import { applyPush } from '../../src/shared/tally/scan-log';
+import { Door } from '../kit/door';
+import { fakeNetwork, type FakeNetwork } from '../kit/fake-fetch';
 import { Issuer } from '../kit/issuer';
-import { freshDatabase, north, record, south, storedReader } from '../kit/readers';
+import { freshDatabase, north, record, scanOf, south, storedReader } from '../kit/readers';
 
 const certificate = '33333333-3333-4333-8333-333333333333';
 let issuer: Issuer;
 let code: string;
 let db: ActorsDb;
-let reader: StoredReader;
-let server: (scan: TallyRecord) => SubmitResult;
-let asked: TallyRecord[];
-let judge: ScanEvaluator;
+let door: Door;
+let network: FakeNetwork;
+let session: { -readonly [Key in keyof ReaderSessionView]: ReaderSessionView[Key] };
+let evaluator: ScanEvaluator;
 
 beforeAll(async () => {
   issuer = await Issuer.create();
@@ -23,186 +31,347 @@ beforeAll(async () => {
 beforeEach(async () => {
   await freshDatabase();
   db = await openDatabase();
-  reader = storedReader(north, 'Nord', [issuer.jwk]);
-  server = () => ({ kind: 'decided', outcome: { outcome: 'first', first: null } });
-  asked = [];
-  judge = judgeWith(async (scan) => {
-    asked.push(scan);
-    const answer = server(scan);
-    if (answer.kind === 'decided') await recordOutcome(db, scan.event_uuid, answer.outcome);
-    return answer;
-  });
+  door = new Door();
+  door.addReader(north, 'Nord', 'public-north');
+  door.addReader(south, 'Sud');
+  network = fakeNetwork(door);
+  session = {
+    reader: { ...storedReader(north, 'Nord', [issuer.jwk]), id: 'public-north' },
+    direction: 'entry',
+    isApiDown: false,
+    refreshKeys: () => Promise.resolve(false),
+    refreshRulesAndCertificates: async () => void (await syncCertificates(db, session.reader)),
+    ask: async (question) => {
+      if (session.isApiDown) return 'offline';
+      const reply = await sendQuestion(db, session.reader, question, 60_000);
+      return reply.kind === 'offline' ? 'offline' : 'asked';
+    },
+  };
+  evaluator = new ScanEvaluator(session);
 });
 
-function judgeWith(
-  submit: (scan: TallyRecord) => Promise<SubmitResult>,
-  database?: () => Promise<ActorsDb>,
-): ScanEvaluator {
-  const context = {
-    get reader() {
-      return reader;
-    },
-    direction: 'entry' as const,
-    refreshKeys: () => Promise.resolve(false),
-    submitScan: submit,
-  };
-  return new ScanEvaluator(context, database);
+afterEach(() => {
+  vi.useRealTimers();
+  vi.unstubAllGlobals();
+});
+
+const scan = (text = code) => evaluator.evaluateQrCode(text);
+const sync = () => syncReader(db, session.reader);
+const passTime = (seconds: number) => vi.setSystemTime(Date.now() + seconds * 1000);
+const listLog = () => door.log.map(({ type, answer }) => answer ?? type);
+
+function setMainZone(main: object): void {
+  door.rules = parseRules({ zones: { main } });
+  session.reader = { ...session.reader, rules: door.rules };
 }
 
-const offline = (): SubmitResult => ({ kind: 'offline' });
-const silent = (): SubmitResult => ({ kind: 'unknown' });
+/** Scans a ticket whose question reaches the API, but whose reply times out. */
+async function scanWithLostReply(): Promise<ScanResult> {
+  const { ask } = session;
+  session.ask = async (question) => {
+    network.fault = 'answer-lost';
+    await ask(question);
+    network.fault = null;
+    return 'asked';
+  };
+  return scan().finally(() => (session.ask = ask));
+}
 
-describe('Judge', () => {
-  it('accepts a first entry confirmed by the API, then detects duplicates locally', async () => {
-    expect(await judge.evaluateQrCode(code)).toMatchObject({ tone: 'first', local: false });
-    expect(await judge.evaluateQrCode(code)).toMatchObject({
-      tone: 'seen',
-      first: { mine: true, pending: false },
-    });
-    expect(asked).toHaveLength(1);
+const askAtAnotherDoor = () =>
+  door.receive(south, { certificate, event: crypto.randomUUID(), type: 'seen', timestamp: 0, answer: 'ask' });
+
+describe('an online scan', () => {
+  it.each([false, true])('is answered by the API, duplicates included (older API: %s)', async (isLegacy) => {
+    door.isLegacy = isLegacy;
+    expect(await scan()).toMatchObject({ tone: 'first', local: false });
+    expect(await scan()).toMatchObject({ tone: 'seen', first: { mine: true, pending: false } });
+    expect(listLog()).toEqual(['admitted', 'duplicate']);
   });
 
-  it('persists the scan before submitting it', async () => {
+  it('is stored before it is sent', async () => {
     let pending = -1;
-    judge = judgeWith(async () => {
+    session.ask = async () => {
       pending = await countPending(db, north);
-      return { kind: 'offline' };
-    });
-    await judge.evaluateQrCode(code);
+      return 'asked';
+    };
+    await scan();
     expect(pending).toBe(1);
   });
 
-  it('marks an offline entry as local and rejects a second one', async () => {
-    server = offline;
-    expect(await judge.evaluateQrCode(code)).toMatchObject({ tone: 'first', local: true });
-    expect(await judge.evaluateQrCode(code)).toMatchObject({
-      tone: 'seen',
-      first: { mine: true, pending: true },
-    });
+  it("names another reader's entry", async () => {
+    askAtAnotherDoor();
+    expect(await scan()).toMatchObject({ tone: 'seen', first: { readerName: 'Sud', mine: false } });
   });
 
-  it('does not accept a scan after a timeout, and retries the same scan', async () => {
-    server = silent;
-    expect(await judge.evaluateQrCode(code)).toMatchObject({ tone: 'unconfirmed', unconfirmedScanAt: null });
-    server = offline;
-    expect(await judge.evaluateQrCode(code)).toMatchObject({ tone: 'unconfirmed' });
-    server = () => ({ kind: 'decided', outcome: { outcome: 'first', first: null } });
-    expect(await judge.evaluateQrCode(code)).toMatchObject({
-      tone: 'first',
-      local: false,
-      unconfirmedScanAt: expect.any(Number) as number,
-    });
-    expect(new Set(asked.map(({ event_uuid }) => event_uuid)).size).toBe(1);
-    expect(await judge.evaluateQrCode(code)).toMatchObject({ tone: 'seen' });
+  it('admits a ticket that was extended after its code was printed', async () => {
+    door.tickets.set(certificate, { version: 100, revision: 2, validityEnd: null });
+    const result = await scan(await issuer.sign({ certificate, issuedAt: 100, expires: 200 }));
+    expect(result).toMatchObject({ tone: 'first', certificate: { validityEnd: null } });
   });
 
-  it('recognises its own scan after a sync has decided it', async () => {
-    server = silent;
-    await judge.evaluateQrCode(code);
-    await recordOutcome(db, asked[0]!.event_uuid, { outcome: 'first', first: null });
-    expect(await judge.evaluateQrCode(code)).toMatchObject({
-      tone: 'first',
-      unconfirmedScanAt: expect.any(Number) as number,
-    });
-    expect(asked).toHaveLength(1);
+  it.each([
+    ['revoked', { revoked: true }],
+    ['blocked', { blocked: true }],
+    ['expired', { validityEnd: 200 }],
+  ])('is refused if the API knows that the ticket is %s', async (reason, change) => {
+    door.tickets.set(certificate, { version: 100, revision: 2, ...change });
+    expect(await scan()).toMatchObject({ tone: 'refused', reason, certificate: change });
   });
 
-  it('shows an "unconfirmed" outcome as unconfirmed', async () => {
-    server = () => ({ kind: 'decided', outcome: { outcome: 'unconfirmed', first: null } });
-    expect(await judge.evaluateQrCode(code)).toMatchObject({ tone: 'unconfirmed' });
-    expect(await countPending(db, north)).toBe(1);
-  });
-
-  it("reports another reader's entry, from the API or the local database", async () => {
-    const first = { event: 'e', reader: south, readerName: 'Sud', time: 500 };
-    server = () => ({ kind: 'decided', outcome: { outcome: 'duplicate', first } });
-    expect(await judge.evaluateQrCode(code)).toMatchObject({
-      tone: 'seen',
-      first: { readerName: 'Sud', mine: false },
-    });
-    const other = await issuer.sign({ certificate: crypto.randomUUID() });
-    const known = record({
-      certificate_uuid: (await uuidOf(other)) ?? '',
+  it('does not admit a ticket whose entry only a linked phone knows', async () => {
+    const entry = {
+      certificate_uuid: certificate,
       reader: south,
-      reader_name: 'Sud',
       own: false,
       sent: 1,
-    });
-    await db.put('pointage', known);
-    expect(await judge.evaluateQrCode(other)).toMatchObject({ tone: 'seen', first: { readerName: 'Sud' } });
-    expect(asked).toHaveLength(1);
+      awaited: true,
+    } as const;
+    await db.put('pointage', record(entry));
+    expect(await scan()).toMatchObject({ tone: 'seen' });
+    await sync();
+    expect(listLog()).toEqual(['duplicate']);
   });
 
-  it.each(['unknown', 'foreign', 'expired', 'early', 'revoked'] as const)(
-    'refuses when the server says %s',
-    async (outcome) => {
-      server = () => ({ kind: 'decided', outcome: { outcome, first: null } });
-      expect(await judge.evaluateQrCode(code)).toMatchObject({ tone: 'refused', reason: outcome });
-    },
-  );
-
-  it('rejects expired, early, revoked and foreign certificates without recording a scan', async () => {
-    const now = Math.floor(Date.now() / 1000);
-    const texts = [await issuer.sign({ expires: now - 1 }), await issuer.sign({ notBefore: now + 60 })];
-    const answers = await Promise.all(texts.map((text) => judge.evaluateQrCode(text)));
-    expect(answers).toMatchObject([
-      { reason: 'expired', time: now - 1 },
-      { reason: 'early', time: now + 60 },
-    ]);
-    expect(await judge.evaluateQrCode('hello')).toMatchObject({ reason: 'malformed' });
-    expect(await judge.evaluateQrCode(await (await Issuer.create()).sign({}))).toMatchObject({
-      reason: 'foreign',
-    });
-    await rememberCertificate(db, {
-      certificate,
-      campaign: 'fete',
-      version: 100,
-      revoked: true,
-      validityStart: null,
-      validityEnd: null,
-      data: null,
-      dataVersion: 0,
-    });
-    expect(await judge.evaluateQrCode(code)).toMatchObject({ reason: 'revoked' });
-    expect(await db.count('pointage')).toBe(0);
-  });
-
-  it('checks validity against the API clock', async () => {
-    const now = Math.floor(Date.now() / 1000);
-    reader = { ...reader, clockOffset: 3600 };
-    expect(await judge.evaluateQrCode(await issuer.sign({ expires: now + 60 }))).toMatchObject({
-      reason: 'expired',
-    });
-  });
-
-  it('marks an older code and shows the newest data', async () => {
-    await judge.evaluateQrCode(
-      await issuer.sign({ certificate, issuedAt: 200, data: { name: 'Jeanne D.' } }),
-    );
-    const answer = await judge.evaluateQrCode(code);
-    expect(answer).toMatchObject({ outdated: true, certificate: { data: { name: 'Jeanne D.' } } });
-  });
-
-  it('verifies without recording for a reader that does not tally', async () => {
-    reader = { ...reader, tally: false };
-    expect(await judge.evaluateQrCode(code)).toMatchObject({ tone: 'valid' });
-    expect(await db.count('pointage')).toBe(0);
-  });
-
-  it('does not accept a scan that cannot be stored', async () => {
-    judge = judgeWith(
-      () => Promise.reject(new Error('asked')),
-      () => Promise.reject(new Error('disk full')),
-    );
-    expect(await judge.evaluateQrCode(code)).toMatchObject({
-      tone: 'refused',
-      reason: 'not-saved',
-      detail: 'disk full',
-    });
+  it('counts the entries of a limited pass', async () => {
+    setMainZone({ policy: 'limited', max: 2 });
+    await sync();
+    await syncCertificates(db, session.reader);
+    expect(await scan()).toMatchObject({ usage: { used: 1, max: 2 } });
+    session.isApiDown = true;
+    expect(await scan()).toMatchObject({ usage: { used: 2, max: 2 } });
+    expect(await scan()).toMatchObject({ tone: 'seen' });
   });
 });
 
-async function uuidOf(text: string): Promise<string | null> {
-  const reading = await new CertificateVerifier(reader.keys).verify(text);
-  return reading.kind === 'signed' ? reading.claims.certificate : null;
-}
+describe('an offline scan', () => {
+  beforeEach(() => void (session.isApiDown = true));
+
+  it('is answered by the phone, which uploads its refusals too', async () => {
+    expect(await scan()).toMatchObject({ tone: 'first', local: true });
+    expect(await scan()).toMatchObject({ tone: 'seen', first: { mine: true, pending: true } });
+    setMainZone({ types: ['vip'] });
+    expect(await scan()).toMatchObject({ reason: 'wrong-type' });
+    expect(await scan(await (await Issuer.create()).sign({}))).toMatchObject({ reason: 'foreign' });
+    expect(await scan('hello')).toMatchObject({ reason: 'malformed' });
+    await sync();
+    expect(listLog().sort()).toEqual(['admitted', 'duplicate', 'foreign', 'wrong-type']);
+    expect(network.posts[0]!.events).toContainEqual(
+      expect.objectContaining({ type: 'refused', answer: 'wrong-type', reason: 'foreign' }),
+    );
+  });
+
+  it('is checked against the API clock', async () => {
+    session.reader = { ...session.reader, clockOffset: 3600 };
+    const expires = Math.floor(Date.now() / 1000) + 60;
+    expect(await scan(await issuer.sign({ expires }))).toMatchObject({ reason: 'expired' });
+  });
+
+  it('marks an older code and shows the newest data', async () => {
+    await scan(await issuer.sign({ certificate, issuedAt: 200, data: { name: 'Jeanne D.' } }));
+    expect(await scan()).toMatchObject({ outdated: true, certificate: { data: { name: 'Jeanne D.' } } });
+  });
+
+  it('is not accepted if it cannot be stored', async () => {
+    evaluator = new ScanEvaluator(session, () => Promise.reject(new Error('disk full')));
+    expect(await scan()).toMatchObject({ tone: 'refused', reason: 'not-saved', detail: 'disk full' });
+  });
+});
+
+describe.each([false, true])('an exit (offline: %s)', (isOffline) => {
+  it('is allowed with a revoked ticket, and warns if the attendee is not inside', async () => {
+    session.isApiDown = isOffline;
+    await scan();
+    await rememberCertificate(db, { ...scanOf(certificate).certificate, revoked: true });
+    session.direction = 'exit';
+    expect(await scan()).toMatchObject({ tone: 'left', local: isOffline });
+    expect(await scan()).toMatchObject({ tone: 'refused', reason: 'absent' });
+  });
+});
+
+describe('an unconfirmed scan', () => {
+  it('is repeated with the same ID', async () => {
+    expect(await scanWithLostReply()).toMatchObject({ tone: 'unconfirmed', unconfirmedScanAt: null });
+    expect(await scan()).toMatchObject({ tone: 'first', unconfirmedScanAt: expect.any(Number) as number });
+    expect(listLog()).toEqual(['admitted']);
+    expect(await scan()).toMatchObject({ tone: 'seen' });
+  });
+
+  it('shows the answer that a sync has received', async () => {
+    door.undecided = true;
+    expect(await scan()).toMatchObject({ tone: 'unconfirmed' });
+    door.undecided = false;
+    await sync();
+    network.fault = 'offline';
+    expect(await scan()).toMatchObject({ tone: 'first', local: false });
+  });
+
+  it('is undone and replaced by a new event if the phone answers by itself', async () => {
+    network.fault = 'answer-lost';
+    expect(await scan()).toMatchObject({ tone: 'first', local: true });
+    network.fault = null;
+    await sync();
+    expect(listLog().sort()).toEqual(['admitted', 'admitted', 'undo']);
+    expect(door.log.find(({ type }) => type === 'undo')).toMatchObject({ related: door.log[0]!.event });
+    expect(await scan()).toMatchObject({ tone: 'seen' });
+  });
+
+  it.each([false, true])(
+    'leaves the ticket unused if it is abandoned (synced before: %s)',
+    async (wasSynced) => {
+      await scanWithLostReply();
+      if (wasSynced) expect(await sync()).toMatchObject({ unconfirmedCount: 1 });
+      passTime(questionLifetimeSeconds);
+      expect(await sync()).toMatchObject({ unconfirmedCount: 0 });
+      expect(listLog().sort()).toEqual(['admitted', 'unconfirmed', 'undo']);
+      expect(askAtAnotherDoor()).toMatchObject({ answer: 'admitted' });
+    },
+  );
+
+  it('is never sent after it has expired', async () => {
+    network.fault = { status: 503 };
+    await scan();
+    network.fault = null;
+    passTime(3600);
+    await sync();
+    expect(listLog().sort()).toEqual(['unconfirmed', 'undo']);
+  });
+
+  it('does not refuse the visitor who comes back before the undo was sent', async () => {
+    await scanWithLostReply();
+    passTime(3600);
+    expect(await scan()).toMatchObject({ tone: 'first', unconfirmedScanAt: null });
+  });
+
+  it('still checks the attendee out if it was an exit', async () => {
+    await scan();
+    passTime(1);
+    session.direction = 'exit';
+    network.fault = { status: 503 };
+    expect(await scan()).toMatchObject({ tone: 'unconfirmed' });
+    network.fault = null;
+    passTime(3600);
+    await sync();
+    expect(askAtAnotherDoor()).toMatchObject({ answer: 'admitted' });
+  });
+});
+
+describe.each([false, true])('an override (offline: %s)', (isOffline) => {
+  it('waives one refusal after another, for a supervisor only', async () => {
+    session.isApiDown = isOffline;
+    await scan();
+    setMainZone({ types: ['vip'] });
+    let result = await scan();
+    expect(createOverrideAttempt(result, session.reader)).toBeNull();
+
+    session.reader = { ...session.reader, supervisor: true };
+    result = await evaluator.evaluateAttempt(createOverrideAttempt(result, session.reader)!);
+    expect(result).toMatchObject({ tone: 'seen' });
+    result = await evaluator.evaluateAttempt(createOverrideAttempt(result, session.reader)!);
+    expect(result).toMatchObject({ tone: 'first', local: isOffline });
+    await sync();
+    expect(door.log).toContainEqual(
+      expect.objectContaining({ answer: 'admitted', override: ['wrong-type', 'duplicate'] }),
+    );
+  });
+});
+
+describe.each(['on the phone', 'on an offline phone', 'only to the API'])(
+  'a note that is known %s',
+  (where) => {
+    const note = 'Check the student card';
+
+    beforeEach(async () => {
+      door.tickets.set(certificate, { version: 100, revision: 2, note });
+      if (where !== 'only to the API')
+        await rememberCertificate(db, { ...scanOf(certificate).certificate, revision: 2, note });
+      session.isApiDown = where === 'on an offline phone';
+    });
+
+    it('must be confirmed before the entry, which a second scan does not do', async () => {
+      expect(await scan()).toMatchObject({ tone: 'note', certificate: { note } });
+      const { tone, attempt } = await scan();
+      expect(tone).toBe('note');
+      expect(await evaluator.evaluateAttempt({ ...attempt!, confirmedNote: note })).toMatchObject({
+        tone: 'first',
+      });
+      await sync();
+      expect(listLog()).toEqual(['admitted']);
+    });
+
+    it('leaves the ticket unused if the visitor is turned away', async () => {
+      const { attempt } = await scan();
+      const result = await evaluator.evaluateAttempt({ ...attempt!, isDeclined: true });
+      expect(result).toMatchObject({ reason: 'declined' });
+      expect(createOverrideAttempt(result, { ...session.reader, supervisor: true })).toBeNull();
+      await sync();
+      expect(listLog()).toContain('declined');
+      expect(askAtAnotherDoor()).toMatchObject({ answer: 'admitted' });
+    });
+  },
+);
+
+it('a note is not skipped if the admission arrives in a push', async () => {
+  door.tickets.set(certificate, { version: 100, revision: 2, note: 'Check ID' });
+  await scanWithLostReply();
+  await applyPush(db, session.reader, { events: door.log });
+  expect(await scan()).toMatchObject({ tone: 'note' });
+});
+
+describe('a reader that only verifies', () => {
+  it('downloads the changes before it refuses, and records nothing', async () => {
+    session.reader = { ...session.reader, tally: false };
+    const expired = await issuer.sign({ certificate, issuedAt: 100, expires: 200 });
+    network.fault = 'offline';
+    expect(await scan(expired)).toMatchObject({ reason: 'expired' });
+    network.fault = null;
+    door.feed.push({ certificate, version: 100, revision: 2, validityEnd: null });
+    expect(await scan(expired)).toMatchObject({ tone: 'valid' });
+    expect(await db.count('pointage')).toBe(0);
+  });
+});
+
+describe('ScanQueue', () => {
+  function createQueue(isKioskMode = false) {
+    vi.stubGlobal('self', { setInterval: () => 0 });
+    const view = {
+      result: null as ScanResult | null,
+      isKioskMode,
+      show: (result: ScanResult) => void (view.result = result),
+      keepShowing: () => {},
+      waitUntilReplaceable: () => Promise.resolve(),
+    };
+    const shown: string[] = [];
+    const queueSession = {
+      evaluator,
+      reader: session.reader,
+      now: 0,
+      correctForClockJump: () => Promise.resolve(),
+    };
+    const queue = new ScanQueue(
+      queueSession,
+      view,
+      () => {},
+      ({ tone }) => shown.push(tone),
+    );
+    const waitForResults = (count: number) => vi.waitUntil(() => shown.length >= count, { timeout: 30_000 });
+    return { queue, shown, waitForResults };
+  }
+
+  it('records one refusal for a code that is held up', async () => {
+    const { queue, shown, waitForResults } = createQueue();
+    for (const text of [code, code, code, code, code, 'hello']) queue.enqueue(text);
+    await waitForResults(3);
+    expect(shown).toEqual(['first', 'seen', 'refused']);
+    expect(listLog()).toEqual(['admitted', 'duplicate']);
+  });
+
+  it('turns a ticket with a note away in kiosk mode', async () => {
+    door.tickets.set(certificate, { version: 100, revision: 2, note: 'Check ID' });
+    const { queue, shown, waitForResults } = createQueue(true);
+    queue.enqueue(code);
+    await waitForResults(1);
+    await sync();
+    expect(shown).toEqual(['refused']);
+    expect(askAtAnotherDoor()).toMatchObject({ answer: 'admitted' });
+  });
+});

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { describeApiError, describeScanProblem } from '../../src/reader/error-messages';
+import { describeApiError } from '../../src/reader/error-messages';
 import { formatAgo, formatTime } from '../../src/reader/time-format';
 import { useLanguage } from '../kit/language';
 
@@ -48,9 +48,5 @@ describe('error messages', () => {
 
   it('show the error message that version 0.1.0 stored instead of a code', () => {
     expect(describeApiError('bad request')).toBe('Server error: bad request');
-  });
-
-  it('omit the expiry time if it is unknown', () => {
-    expect(describeScanProblem('expired', null)).toBe('Ticket expired.');
   });
 });

@@ -1,0 +1,26 @@
+namespace Actors.Api.Chaos;
+
+/// <summary>
+/// Makes up entry scans for a campaign without zones. Version 0.1.0 accepts these scans, and gives them the same
+/// outcomes as later versions do.
+/// </summary>
+internal sealed class EntryScanSource(TestCampaign campaign, Guid readerId) : IScanSource
+{
+    private const int OfflinePercent = 5;
+    private const int OfflineBatchSize = 3;
+    private const int MaxOfflineSeconds = 60;
+
+    public SimulatedScan[] GetNextScans() =>
+        Random.Shared.Next(100) < OfflinePercent
+            ? [.. Enumerable.Range(0, OfflineBatchSize).Select(_ => CreateScan(isOnline: false))]
+            : [CreateScan(isOnline: true)];
+
+    public bool HasBacklog(Guid reader) => false;
+
+    private SimulatedScan CreateScan(bool isOnline)
+    {
+        var age = TimeSpan.FromSeconds(isOnline ? 0 : Random.Shared.Next(MaxOfflineSeconds));
+        var time = TimeProvider.System.GetUtcNow() - age;
+        return new SimulatedScan(campaign.NextCertificate(), Guid.NewGuid(), readerId, time, isOnline);
+    }
+}

@@ -1,0 +1,92 @@
+namespace Actors.Api.Tallying;
+
+/// <summary>The filters of an attendance request, as the caller wrote them. Null or empty means no filter.</summary>
+/// <param name="Status">One of <see cref="StatusFilters"/>, or <c>all</c>.</param>
+/// <param name="Day">A date in the form <c>2026-06-12</c>.</param>
+internal sealed record AttendeeQuery(
+    string? Status = null,
+    string? Zone = null,
+    string? Day = null,
+    string? Type = null
+)
+{
+    private const string DayFormat = "yyyy-MM-dd";
+    private const int MinYear = 1971;
+    private const int MaxYear = 2999;
+
+    public static IReadOnlyList<string> StatusFilters { get; } =
+    [
+        AttendeeStatuses.Expected,
+        AttendeeStatuses.Came,
+        AttendeeStatuses.Inside,
+        AttendeeStatuses.Left,
+        AttendeeStatuses.Revoked,
+        AttendeeStatuses.NoShow,
+    ];
+
+    public static string FormatDay(DateOnly day) => day.ToString(DayFormat, CultureInfo.InvariantCulture);
+
+    /// <param name="defaultStatus">The status to use if the request has none.</param>
+    /// <exception cref="ProblemException">A value is invalid.</exception>
+    public AttendeeFilter ToFilter(EntryRules rules, DateTimeOffset now, string defaultStatus = AttendeeStatuses.All) =>
+        new(rules, now, ParseStatus() ?? defaultStatus, ParseZone(rules), ParseDay(), ParseType());
+
+    private static ProblemException CreateProblem(LocalizableText text) => new(Problem.Invalid, text);
+
+    private string? ParseStatus()
+    {
+        if (string.IsNullOrEmpty(Status))
+        {
+            return null;
+        }
+
+        string[] allowed = [.. StatusFilters, AttendeeStatuses.All];
+        return allowed.Contains(Status)
+            ? Status
+            : throw CreateProblem(Translatable("'status' must be one of: {values}.", string.Join(", ", allowed)));
+    }
+
+    private string? ParseZone(EntryRules rules)
+    {
+        if (string.IsNullOrEmpty(Zone))
+        {
+            return null;
+        }
+
+        var allowed = rules.Zones.Select(zone => zone.Id).ToList();
+        return allowed.Contains(Zone)
+            ? Zone
+            : throw CreateProblem(Translatable("'zone' must be one of: {values}.", string.Join(", ", allowed)));
+    }
+
+    private DateOnly? ParseDay()
+    {
+        if (string.IsNullOrEmpty(Day))
+        {
+            return null;
+        }
+
+        var isDate = DateOnly.TryParseExact(
+            Day,
+            DayFormat,
+            CultureInfo.InvariantCulture,
+            DateTimeStyles.None,
+            out var day
+        );
+        return isDate && day.Year is >= MinYear and <= MaxYear
+            ? day
+            : throw CreateProblem(Translatable("'day' must be a date such as 2026-06-12."));
+    }
+
+    private string? ParseType()
+    {
+        if (string.IsNullOrEmpty(Type))
+        {
+            return null;
+        }
+
+        return TextRules.IsSlug(Type)
+            ? Type
+            : throw CreateProblem(Translatable("'type' must be 1 to 64 characters from a-z, 0-9, - and _."));
+    }
+}

@@ -1,0 +1,266 @@
+using System.Diagnostics.CodeAnalysis;
+
+namespace Actors.Api.Tallying;
+
+/// <summary>
+/// Validates zones, ticket types and event details, and converts them to entry rules. Each method throws a
+/// <see cref="ProblemException"/> that names the first invalid field.
+/// </summary>
+internal static class EntryRulesParser
+{
+    public const int MaxCapacity = 10_000_000;
+    public const string TimeOfDayFormat = "HH:mm";
+    public const string DateFormat = "yyyy-MM-dd";
+
+    private const int MinYear = 1970;
+    private const int MaxYear = 2999;
+
+    public static Zone ParseZone(string id, ZoneBody body, EntryRules rules)
+    {
+        ThrowIfInvalidId("zone", id);
+        var policy = ParsePolicy(body);
+        var capacity = ParseCapacity(body.Capacity ?? (id == Zone.MainId ? rules.Zones[0].Capacity : null));
+        if (body.RefuseWhenFull is true && capacity is null)
+        {
+            throw Invalid("capacity", Translatable("Enter a capacity, or do not refuse entry when the zone is full."));
+        }
+
+        return new Zone(
+            id,
+            ParseText("name", body.Name),
+            policy,
+            policy == EntryPolicy.Limited ? ParseEntries("max", body.Max) : null,
+            ParseTypeIds(body.Types),
+            ParseWindows(body.Windows, rules.Event),
+            ParseDayEnds(body.DayEnds),
+            body.CheckOut ?? false,
+            capacity,
+            body.RefuseWhenFull ?? false
+        );
+    }
+
+    public static TicketType ParseTicketType(string id, TicketTypeBody body, EntryRules rules)
+    {
+        ThrowIfInvalidId("type", id);
+        return new TicketType(
+            id,
+            ParseText("name", body.Name),
+            ParseColour(body.Colour),
+            ParseWindows(body.Windows, rules.Event)
+        );
+    }
+
+    /// <summary>Applies a request to an event's details. Null keeps a value, and an empty string removes it.</summary>
+    public static EventDetails ParseEventDetails(SaveCampaign body, EventDetails current)
+    {
+        var timeZone = body.TimeZone ?? current.TimeZone;
+        if (timeZone != current.TimeZone && !TimeZones.IsIanaId(timeZone))
+        {
+            throw Invalid("timeZone", Translatable("Enter the IANA name of a time zone, such as Europe/Paris."));
+        }
+
+        var start = body.StartDate is null ? current.StartDate : ParseDate("startDate", body.StartDate);
+        var end = body.EndDate is null ? current.EndDate : ParseDate("endDate", body.EndDate);
+        if (start is null && end is not null)
+        {
+            throw Invalid("startDate", Translatable("Enter the first day, or remove the last day."));
+        }
+
+        if (end < start)
+        {
+            throw Invalid("endDate", Translatable("The last day must not be before the first day."));
+        }
+
+        var place = body.Place is null ? current.Place : ParseText("place", body.Place);
+        return new EventDetails(timeZone, start, end, place);
+    }
+
+    /// <summary>Validates the number of entries of a multi-entry pass.</summary>
+    public static int ParseEntries(string field, int? entries) =>
+        entries is >= 1 and <= Zone.MaxEntries
+            ? entries.Value
+            : throw Invalid(field, Translatable("Enter a number of entries from 1 to {max}.", Zone.MaxEntries));
+
+    /// <summary>Parses an ISO 8601 time. A time without an offset is in the event's time zone.</summary>
+    public static DateTimeOffset ParseTime(string field, string? text, EventDetails details)
+    {
+        if (
+            Times.TryParse(text, TimeZones.Find(details.TimeZone), out var parsed)
+            && parsed is { Year: >= MinYear and <= MaxYear } time
+        )
+        {
+            return time;
+        }
+
+        throw Invalid(
+            field,
+            Translatable(
+                "Enter a date and time such as 2027-03-03T09:00, in the years {first} to {last}.",
+                MinYear,
+                MaxYear
+            )
+        );
+    }
+
+    private static EntryPolicy ParsePolicy(ZoneBody body)
+    {
+        if (body is { Policy: null, Max: not null })
+        {
+            throw Invalid("policy", Translatable("Set 'policy' to 'limited', or remove 'max'."));
+        }
+
+        if (WireNames.ParsePolicy(body.Policy ?? WireNames.Format(EntryPolicy.AfterExit)) is { } policy)
+        {
+            return policy;
+        }
+
+        var names = Enum.GetValues<EntryPolicy>().Select(known => WireNames.Format(known));
+        throw Invalid("policy", Translatable("'policy' must be one of: {values}.", string.Join(", ", names)));
+    }
+
+    private static int? ParseCapacity(int? capacity) =>
+        capacity switch
+        {
+            null or 0 => null,
+            > 0 and <= MaxCapacity => capacity,
+            _ => throw Invalid(
+                "capacity",
+                Translatable("Enter a capacity from 1 to {max}, or 0 for no limit.", MaxCapacity)
+            ),
+        };
+
+    private static string[]? ParseTypeIds(string?[]? ids)
+    {
+        if (ids is null)
+        {
+            return null;
+        }
+
+        if (ids.Length > EntryRules.MaxTypes)
+        {
+            throw Invalid("types", Translatable("List at most {max} ticket types.", EntryRules.MaxTypes));
+        }
+
+        var valid = new List<string>();
+        foreach (var id in ids)
+        {
+            ThrowIfInvalidId("types", id);
+            valid.Add(id);
+        }
+
+        return [.. valid.Distinct()];
+    }
+
+    private static TimeWindow[]? ParseWindows(string?[]?[]? pairs, EventDetails details)
+    {
+        if (pairs is null)
+        {
+            return null;
+        }
+
+        if (pairs.Length > EntryRules.MaxWindows)
+        {
+            throw Invalid("windows", EntryRulesProblems.TooManyWindows.Title);
+        }
+
+        return [.. pairs.Select(pair => ParseWindow(pair, details)).Distinct().OrderBy(window => window.From)];
+    }
+
+    private static TimeWindow ParseWindow(string?[]? pair, EventDetails details)
+    {
+        if (pair is not [{ Length: > 0 } from, { Length: > 0 } until])
+        {
+            throw Invalid("windows", Translatable("Give each period exactly one start and one end."));
+        }
+
+        var window = new TimeWindow(ParseBound(from), ParseBound(until));
+        if (window.From >= window.Until)
+        {
+            throw Invalid("windows", Translatable("Each period must end after it starts."));
+        }
+
+        return window;
+
+        // Responses show whole seconds, so store no more than that.
+        DateTimeOffset ParseBound(string text) =>
+            DateTimeOffset.FromUnixTimeSeconds(ParseTime("windows", text, details).ToUnixTimeSeconds());
+    }
+
+    private static TimeOnly ParseDayEnds(string? text)
+    {
+        if (text is null)
+        {
+            return TimeOnly.MinValue;
+        }
+
+        return TimeOnly.TryParseExact(
+            text,
+            TimeOfDayFormat,
+            CultureInfo.InvariantCulture,
+            DateTimeStyles.None,
+            out var time
+        )
+            ? time
+            : throw Invalid("dayEnds", Translatable("Enter the end of the day as a time from 00:00 to 23:59."));
+    }
+
+    private static DateOnly? ParseDate(string field, string text)
+    {
+        if (text.Length == 0)
+        {
+            return null;
+        }
+
+        if (
+            DateOnly.TryParseExact(text, DateFormat, CultureInfo.InvariantCulture, DateTimeStyles.None, out var date)
+            && date.Year is >= MinYear and <= MaxYear
+        )
+        {
+            return date;
+        }
+
+        throw Invalid(
+            field,
+            Translatable("Enter a date such as 2027-03-03, in the years {first} to {last}.", MinYear, MaxYear)
+        );
+    }
+
+    private static string? ParseColour(string? text)
+    {
+        if (string.IsNullOrEmpty(text))
+        {
+            return null;
+        }
+
+        return text is ['#', .. var digits] && digits.Length == 6 && digits.All(char.IsAsciiHexDigit)
+            ? text.ToLowerInvariant()
+            : throw Invalid("colour", Translatable("Enter a colour in the form #rrggbb, such as #1d4ed8."));
+    }
+
+    /// <summary>Trims a name or a place. Returns null for blank text.</summary>
+    private static string? ParseText(string field, string? text)
+    {
+        if (string.IsNullOrWhiteSpace(text))
+        {
+            return null;
+        }
+
+        return TextRules.IsValidName(text)
+            ? text.Trim()
+            : throw Invalid(
+                field,
+                Translatable("Enter one line of at most {max} characters.", TextRules.MaxNameLength)
+            );
+    }
+
+    private static void ThrowIfInvalidId(string field, [NotNull] string? id)
+    {
+        if (id is null || !TextRules.IsSlug(id))
+        {
+            throw Invalid(field, Translatable("Use 1 to 64 characters from a-z, 0-9, - and _."));
+        }
+    }
+
+    private static ProblemException Invalid(string field, LocalizableText error) =>
+        new(new Dictionary<string, LocalizableText[]> { [field] = [error] });
+}

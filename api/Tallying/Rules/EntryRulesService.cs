@@ -1,0 +1,141 @@
+namespace Actors.Api.Tallying;
+
+/// <summary>Reads and changes a campaign's zones and ticket types, for the console and the HTTP API.</summary>
+internal sealed class EntryRulesService(IGrainFactory grains, AuditTrail audit)
+{
+    /// <summary>Returns the rules that are in force now.</summary>
+    public async Task<EntryRules> GetRulesAsync(Caller caller, string slug)
+    {
+        caller.EnsureScope(Scopes.TallyRead);
+        return await ReadAsync(slug);
+    }
+
+    /// <summary>
+    /// Returns the rules of an existing campaign, or null if no silo can provide them. Silos of version 0.1.0 have no
+    /// rules, and features that worked with those silos must keep working. The caller checks the scope.
+    /// </summary>
+    public async Task<EntryRules?> FindRulesAsync(string slug)
+    {
+        try
+        {
+            return (await grains.GetEntryRulesGrain(slug).GetAsync()).GetCurrent();
+        }
+        catch (OrleansException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Creates or replaces a zone. The main zone keeps its capacity if the body has none.</summary>
+    /// <returns>The rules after the change.</returns>
+    public Task<EntryRules> SaveZoneAsync(Caller caller, string slug, string id, ZoneBody body) =>
+        audit.DoAsync(caller, Scopes.TallyAdmin, id, async () =>
+        {
+            var zone = EntryRulesParser.ParseZone(id, body, await ReadAsync(slug));
+            var saved = await ChangeAsync(slug, new EntryRulesChange(Zones: [zone]));
+            if (zone.Id == Zone.MainId)
+            {
+                // Clients and silos of version 0.1.0 know only the campaign's capacity.
+                await grains.GetCampaignGrain(slug).SetCapacityAsync(zone.Capacity);
+            }
+
+            return saved;
+        });
+
+    /// <summary>Refuses every entry into a zone. Attendees can still check out.</summary>
+    public Task<EntryRules> CloseZoneAsync(Caller caller, string slug, string id) =>
+        audit.DoAsync(caller, Scopes.TallyAdmin, id, async () =>
+        {
+            var zone = GetZoneOrThrow(await ReadAsync(slug), id);
+            return await ChangeAsync(slug, new EntryRulesChange(Zones: [zone with { Windows = [] }]));
+        });
+
+    /// <summary>Gives a closed zone the opening times that it had before it was closed.</summary>
+    public Task<EntryRules> ReopenZoneAsync(Caller caller, string slug, string id) =>
+        audit.DoAsync(caller, Scopes.TallyAdmin, id, async () =>
+        {
+            var zone = GetZoneOrThrow(await ReadAsync(slug), id);
+            var history = await grains.GetEntryRulesGrain(slug).GetAsync();
+            var windows = history
+                .Versions.Select(version => version.GetZone(id).Windows)
+                .LastOrDefault(former => former is not []);
+            return await ChangeAsync(slug, new EntryRulesChange(Zones: [zone with { Windows = windows }]));
+        });
+
+    /// <summary>Creates or replaces a ticket type.</summary>
+    /// <returns>The rules after the change.</returns>
+    public Task<EntryRules> SaveTicketTypeAsync(Caller caller, string slug, string id, TicketTypeBody body) =>
+        audit.DoAsync(caller, Scopes.TallyAdmin, id, async () =>
+        {
+            var type = EntryRulesParser.ParseTicketType(id, body, await ReadAsync(slug));
+            return await ChangeAsync(slug, new EntryRulesChange(Types: [type]));
+        });
+
+    /// <summary>
+    /// Deletes a ticket type, if it exists. Certificates keep the type's ID, and are no longer limited to its days.
+    /// </summary>
+    public Task<EntryRules> DeleteTicketTypeAsync(Caller caller, string slug, string id) =>
+        audit.DoAsync(caller, Scopes.TallyAdmin, id, async () =>
+        {
+            var rules = await ReadAsync(slug);
+            if (rules.Zones.FirstOrDefault(zone => zone.Types?.Contains(id) is true) is { } user)
+            {
+                throw new ProblemException(
+                    EntryRulesProblems.TicketTypeInUse,
+                    Translatable(
+                        "The zone “{zone}” admits this ticket type. Remove the type from that zone first.",
+                        user.Name ?? user.Id
+                    )
+                );
+            }
+
+            return await ChangeAsync(slug, new EntryRulesChange(TypesToRemove: [id]));
+        });
+
+    /// <summary>Applies a preset as one change.</summary>
+    /// <param name="entries">The number of entries of a multi-entry pass, or null for the default.</param>
+    /// <param name="language">The language in which new zones and ticket types are named.</param>
+    public Task<EntryRules> ApplyPresetAsync(
+        Caller caller,
+        string slug,
+        string presetId,
+        int? entries,
+        Language language
+    ) => audit.DoAsync(caller, Scopes.TallyAdmin, presetId, async () =>
+        {
+            var rules = await ReadAsync(slug);
+            return await ChangeAsync(slug, new RulePresets(rules, entries, language).CreateChange(presetId));
+        });
+
+    /// <exception cref="ProblemException">The zone does not exist.</exception>
+    public static Zone GetZoneOrThrow(EntryRules rules, string id) =>
+        rules.FindZone(id) ?? throw new ProblemException(EntryRulesProblems.ZoneUnknown);
+
+    private async Task<EntryRules> ReadAsync(string slug)
+    {
+        var campaign = TextRules.IsSlug(slug) ? await grains.GetCampaignGrain(slug).GetAsync() : null;
+        if (campaign is null)
+        {
+            throw new ProblemException(TallyProblems.CampaignUnknown);
+        }
+
+        // Version 0.1.0 stored the capacity only in the campaign.
+        var rules = (await grains.GetEntryRulesGrain(slug).GetAsync()).GetCurrent();
+        var main = rules.Zones[0];
+        return rules with
+        {
+            Zones = rules.Zones.SetItem(0, main with { Capacity = main.Capacity ?? campaign.Capacity }),
+        };
+    }
+
+    private async Task<EntryRules> ChangeAsync(string slug, EntryRulesChange change)
+    {
+        var outcome = await grains.GetEntryRulesGrain(slug).ChangeAsync(change);
+        if (EntryRulesProblems.FromStatus(outcome.Status) is { } problem)
+        {
+            throw new ProblemException(problem);
+        }
+
+        return outcome.Rules;
+    }
+}

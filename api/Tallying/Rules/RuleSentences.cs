@@ -1,0 +1,138 @@
+namespace Actors.Api.Tallying;
+
+/// <summary>Describes entry rules in plain words. Times are shown in the event's time zone.</summary>
+internal sealed class RuleSentences(EntryRules rules, Language language)
+{
+    private const int MaxListedPeriods = 5;
+
+    private readonly TimeZoneInfo _timeZone = TimeZones.Find(rules.Event.TimeZone);
+
+    public string DescribeZone(Zone zone)
+    {
+        if (zone.Windows is [])
+        {
+            return DescribeOpeningTimes(zone);
+        }
+
+        var sentences = new List<string> { DescribeAllowedTypes(zone), DescribePolicy(zone) };
+        if (zone.Windows is not null)
+        {
+            sentences.Add(DescribeOpeningTimes(zone));
+        }
+
+        if (zone.CheckOut)
+        {
+            sentences.Add(language.L("Everybody is checked out at {time}.", language.FormatTime(zone.DayEnds)));
+        }
+        else if (zone.Policy == EntryPolicy.Daily && zone.DayEnds != TimeOnly.MinValue)
+        {
+            sentences.Add(language.L("A new day starts at {time}.", language.FormatTime(zone.DayEnds)));
+        }
+
+        if (zone.Capacity is { } capacity)
+        {
+            sentences.Add(DescribeCapacity(capacity, zone.RefuseWhenFull));
+        }
+
+        return string.Join(' ', sentences);
+    }
+
+    public string DescribeType(TicketType type) =>
+        type.Windows switch
+        {
+            null => language.L("Valid at any time."),
+            [] => language.L("Never valid."),
+            { } windows => language.L("Valid only {periods}.", FormatPeriods(windows)),
+        };
+
+    public string DescribeAllowedTypes(Zone zone) =>
+        zone.Types switch
+        {
+            null => language.L("All tickets can enter."),
+            [] => language.L("No ticket can enter."),
+            { } types => language.L(
+                "Only {types} tickets can enter.",
+                JoinList([.. types.Select(type => AdmissionTexts.GetTypeName(rules, type))])
+            ),
+        };
+
+    public string DescribePolicy(Zone zone) =>
+        zone.Policy switch
+        {
+            EntryPolicy.Once => language.L("Each ticket can enter once."),
+            EntryPolicy.Daily => language.L("Each ticket can enter once a day."),
+            EntryPolicy.Limited => language.N(
+                "Each ticket can enter {count} time.",
+                "Each ticket can enter {count} times.",
+                zone.Max ?? 1
+            ),
+            EntryPolicy.Unlimited => language.L("Each ticket can enter any number of times."),
+            _ => language.L("A ticket can enter again after it has been checked out."),
+        };
+
+    public string DescribeOpeningTimes(Zone zone) =>
+        zone.Windows switch
+        {
+            null => language.L("The zone is always open."),
+            [] => language.L("The zone is closed. No ticket can enter."),
+            { } windows => language.L("The zone is open {periods}.", FormatPeriods(windows)),
+        };
+
+    public string FormatDateTime(DateTimeOffset time)
+    {
+        var local = _timeZone.ToLocalTime(time);
+        return $"{language.FormatDate(DateOnly.FromDateTime(local))} {language.FormatTime(TimeOnly.FromDateTime(local))}";
+    }
+
+    private string DescribeCapacity(int capacity, bool isEnforced) =>
+        isEnforced
+            ? language.N(
+                "Entry is refused when {count} attendee is inside.",
+                "Entry is refused when {count} attendees are inside.",
+                capacity
+            )
+            : language.N(
+                "Scanners show a warning when {count} attendee is inside.",
+                "Scanners show a warning when {count} attendees are inside.",
+                capacity
+            );
+
+    private string FormatPeriods(TimeWindow[] windows)
+    {
+        var periods = windows.Take(MaxListedPeriods).Select(FormatPeriod).ToList();
+        var omitted = windows.Length - periods.Count;
+        if (omitted > 0)
+        {
+            periods.Add(language.N("in {count} later period", "in {count} later periods", omitted));
+        }
+
+        return JoinList(periods);
+    }
+
+    private string FormatPeriod(TimeWindow window)
+    {
+        if (EventDays.FindDay(window, rules) is { } day)
+        {
+            return language.L("on {day}", language.FormatLongDate(day));
+        }
+
+        var from = _timeZone.ToLocalTime(window.From);
+        var until = _timeZone.ToLocalTime(window.Until);
+        if (from.Date != until.Date)
+        {
+            return language.L("from {start} until {end}", FormatDateTime(window.From), FormatDateTime(window.Until));
+        }
+
+        return language.L(
+            "on {day} from {start} to {end}",
+            language.FormatDate(DateOnly.FromDateTime(from)),
+            language.FormatTime(TimeOnly.FromDateTime(from)),
+            language.FormatTime(TimeOnly.FromDateTime(until))
+        );
+    }
+
+    private string JoinList(List<string> items) =>
+        items.Count == 1
+            ? items[0]
+            : language.L("{others} and {last}", string.Join(", ", items.SkipLast(1)), items[^1]);
+}

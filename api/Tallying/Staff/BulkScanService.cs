@@ -1,0 +1,111 @@
+namespace Actors.Api.Tallying;
+
+/// <summary>Staff actions on many certificates: voiding a reader's scans, and checking everybody out.</summary>
+/// <remarks>
+/// Each action waits up to <see cref="TallyingOptions.BulkScanWait"/>. If the returned status is not
+/// <see cref="BulkScanStatus.Done"/>, the work continues in the background.
+/// </remarks>
+internal sealed class BulkScanService(
+    IGrainFactory grains,
+    ReaderService readers,
+    StaffZones zones,
+    PollCache cache,
+    AuditTrail audit,
+    TimeProvider time,
+    IOptions<TallyingOptions> options
+)
+{
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(25);
+
+    /// <summary>Undoes a reader's entries and exits, and dismisses its speed warning.</summary>
+    /// <param name="readerId">The reader's public ID or its UUID.</param>
+    /// <param name="since">The earliest scan time to void, or null for all scans.</param>
+    /// <param name="endReader">Whether to expire the reader first.</param>
+    public async Task<BulkScanProgress> VoidScansAsync(
+        Caller caller,
+        string slug,
+        string readerId,
+        DateTimeOffset? since,
+        bool endReader
+    )
+    {
+        var reader = await audit.DoAsync(
+            caller,
+            Scopes.TallyWrite,
+            slug,
+            async () =>
+            {
+                var id = await GetReaderUuidAsync(slug, readerId);
+                if (endReader)
+                {
+                    await grains.GetReaderAdminGrain(id).EndAsync();
+                }
+
+                await GetVoidGrain(slug, id).StartAsync(BulkScanCommand.CreateVoid(slug, id, since));
+                return id;
+            },
+            id => FormatAuditSubject(id, since, endReader)
+        );
+        await grains.GetReaderAdminGrain(reader).DismissSpeedWarningAsync();
+        return await WaitAsync(caller, GetVoidGrain(slug, reader));
+    }
+
+    /// <summary>Returns the progress of a reader's latest void.</summary>
+    public async Task<BulkScanProgress> GetVoidProgressAsync(Caller caller, string slug, string readerId)
+    {
+        caller.EnsureScope(Scopes.TallyWrite);
+        return await GetProgressAsync(GetVoidGrain(slug, await GetReaderUuidAsync(slug, readerId)));
+    }
+
+    /// <summary>Records an exit for each attendee who is inside now.</summary>
+    /// <param name="zone">The ID of a zone, or null for all zones.</param>
+    public async Task<BulkScanProgress> CheckOutEverybodyAsync(Caller caller, string slug, string? zone)
+    {
+        var about = TextRules.IsSlug(zone) ? $"{slug} zone {zone}" : slug;
+        var grain = await audit.DoAsync(caller, Scopes.TallyWrite, about, async () =>
+        {
+            await zones.EnsureExistsAsync(slug, zone);
+            var started = grains.GetCheckOutGrain(slug, zone);
+            await started.StartAsync(BulkScanCommand.CreateCheckOut(slug, zone));
+            return started;
+        });
+        return await WaitAsync(caller, grain);
+    }
+
+    /// <summary>Returns the progress of the latest check-out of a zone, or of all zones.</summary>
+    public async Task<BulkScanProgress> GetCheckOutProgressAsync(Caller caller, string slug, string? zone)
+    {
+        caller.EnsureScope(Scopes.TallyWrite);
+        await zones.EnsureExistsAsync(slug, zone);
+        return await GetProgressAsync(grains.GetCheckOutGrain(slug, zone));
+    }
+
+    private static string FormatAuditSubject(Guid reader, DateTimeOffset? since, bool isEnded)
+    {
+        var subject = $"reader {ReaderRules.GetPublicId(reader)} since {Times.Format(since) ?? "the beginning"}";
+        return isEnded ? $"{subject}, ended" : subject;
+    }
+
+    private static async Task<BulkScanProgress> GetProgressAsync(IBulkScanGrain grain) =>
+        await grain.GetProgressAsync() ?? throw new ProblemException(TallyProblems.OperationUnknown);
+
+    private IBulkScanGrain GetVoidGrain(string slug, Guid reader) =>
+        grains.GetVoidGrain(slug, ReaderRules.GetPublicId(reader));
+
+    private async Task<Guid> GetReaderUuidAsync(string slug, string readerId) =>
+        await readers.FindUuidAsync(slug, readerId) ?? throw new ProblemException(TallyProblems.ReaderUnknown);
+
+    private async Task<BulkScanProgress> WaitAsync(Caller caller, IBulkScanGrain grain)
+    {
+        var startedAt = time.GetTimestamp();
+        var progress = await GetProgressAsync(grain);
+        while (progress.Status == BulkScanStatus.Running && time.GetElapsedTime(startedAt) < options.Value.BulkScanWait)
+        {
+            await Task.Delay(s_pollInterval, time);
+            progress = await GetProgressAsync(grain);
+        }
+
+        cache.Invalidate(caller);
+        return progress;
+    }
+}

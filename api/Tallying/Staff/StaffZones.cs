@@ -1,0 +1,27 @@
+namespace Actors.Api.Tallying;
+
+/// <summary>Validates the campaign and the zone that a staff action names.</summary>
+internal sealed class StaffZones(IGrainFactory grains, CertificateSecrets secrets)
+{
+    /// <param name="zone">The ID of a zone, or null to check only the campaign.</param>
+    /// <exception cref="ProblemException">The campaign or the zone does not exist.</exception>
+    public async Task EnsureExistsAsync(string slug, string? zone)
+    {
+        if (!TextRules.IsSlug(slug) || await secrets.FindAsync(slug) is null)
+        {
+            throw new ProblemException(TallyProblems.CampaignUnknown);
+        }
+
+        if (zone is null or Zone.MainId)
+        {
+            return;
+        }
+
+        var rules = (await grains.GetEntryRulesGrain(slug).GetAsync()).GetCurrent();
+        if (rules.FindZone(zone) is null)
+        {
+            var known = string.Join(", ", rules.Zones.Select(other => other.Id));
+            throw new ProblemException(Problem.Invalid, Translatable("'zone' must be one of: {values}.", known));
+        }
+    }
+}

@@ -1,0 +1,172 @@
+namespace Actors.Api.Tallying;
+
+/// <summary>
+/// Staff actions on one attendee's certificate. If that certificate was replaced, they apply to the current one.
+/// </summary>
+internal sealed class TicketService(
+    IGrainFactory grains,
+    AttendanceStore attendees,
+    StaffZones zones,
+    PollCache cache,
+    AuditTrail audit,
+    TimeProvider time
+)
+{
+    /// <summary>Checks an attendee in if the zone's rules allow it. A refusal is recorded and returned.</summary>
+    public Task<StaffScanResult> CheckInAsync(Caller caller, string slug, string uuid, StaffScanRequest request) =>
+        audit.DoAsync(caller, Scopes.TallyWrite, uuid, () =>
+            ScanAsync(caller, slug, uuid, TallyEventType.Seen, request)
+        );
+
+    public Task<StaffScanResult> CheckOutAsync(Caller caller, string slug, string uuid, StaffScanRequest request) =>
+        audit.DoAsync(caller, Scopes.TallyWrite, uuid, () =>
+            ScanAsync(caller, slug, uuid, TallyEventType.Exit, request)
+        );
+
+    /// <summary>Changes the ticket type, the block or the note, and returns the changed certificate's UUID.</summary>
+    public Task<Guid> ChangeTicketAsync(Caller caller, string slug, string uuid, ChangeTicketRequest request) =>
+        audit.DoAsync(caller, Scopes.TallyWrite, FormatAuditSubject(uuid, request), async () =>
+        {
+            var change = ParseChange(request);
+            await zones.EnsureExistsAsync(slug, zone: null);
+            var id = await GetCurrentCertificateIdAsync(slug, uuid);
+            var outcome = await grains.GetCertificateAdminGrain(id).ChangeAsync(slug, change);
+            cache.Invalidate(caller);
+            if (TallyProblems.FromStatus(outcome.Status) is { } problem)
+            {
+                throw new ProblemException(problem);
+            }
+
+            return id;
+        });
+
+    /// <summary>Names what is changed. The note itself is omitted, because it may contain personal data.</summary>
+    private static string FormatAuditSubject(string uuid, ChangeTicketRequest request)
+    {
+        string?[] parts =
+        [
+            uuid,
+            request.Type is null ? null : "type",
+            request.Blocked is true ? "block" : null,
+            request.Blocked is false ? "unblock" : null,
+            request.Note is null ? null : "note",
+        ];
+        return string.Join(' ', parts.OfType<string>());
+    }
+
+    private static TicketChange ParseChange(ChangeTicketRequest request)
+    {
+        if (request is { Type: null, Blocked: null, Note: null })
+        {
+            throw new ProblemException(
+                Problem.Invalid,
+                Translatable("Set 'type', 'blocked' or 'note'. To remove the type or the note, send an empty string.")
+            );
+        }
+
+        if (!string.IsNullOrEmpty(request.Type) && !TextRules.IsSlug(request.Type))
+        {
+            throw new ProblemException(
+                Problem.Invalid,
+                Translatable("'type' must be 1 to 64 characters from a-z, 0-9, - and _.")
+            );
+        }
+
+        var note = request.Note?.Trim();
+        if (note is not null && (note.Length > TicketChange.MaxNoteLength || !TextRules.IsSingleLine(note)))
+        {
+            throw new ProblemException(
+                Problem.Invalid,
+                Translatable("The note must be one line of at most {max} characters.", TicketChange.MaxNoteLength)
+            );
+        }
+
+        return new TicketChange(request.Type, request.Blocked, note);
+    }
+
+    private static ScanAnswer[]? ParseOverride(string[]? names, TallyEventType type)
+    {
+        if (names is null or [])
+        {
+            return null;
+        }
+
+        var allowed = Array.FindAll(Enum.GetValues<ScanAnswer>(), answer => answer.CanBeOverridden());
+        var allowedNames = Array.ConvertAll(allowed, answer => WireNames.Format(answer));
+        if (type != TallyEventType.Seen || names.Except(allowedNames).Any())
+        {
+            throw new ProblemException(
+                Problem.Invalid,
+                Translatable(
+                    "'override' applies only to a check-in, and can contain: {values}.",
+                    string.Join(", ", allowedNames)
+                )
+            );
+        }
+
+        return Array.FindAll(allowed, answer => names.Contains(WireNames.Format(answer)));
+    }
+
+    private static bool IsSameAction(Scan stored, Scan requested) =>
+        stored.ReaderId == requested.ReaderId && stored.Type == requested.Type && stored.ZoneId == requested.ZoneId;
+
+    private async Task<StaffScanResult> ScanAsync(
+        Caller caller,
+        string slug,
+        string uuid,
+        TallyEventType type,
+        StaffScanRequest request
+    )
+    {
+        if (request.EventId == Guid.Empty)
+        {
+            throw new ProblemException(Problem.Invalid, Translatable("'eventId' must not be all zeros."));
+        }
+
+        var waived = ParseOverride(request.Override, type);
+        var zone = request.Zone ?? Zone.MainId;
+        await zones.EnsureExistsAsync(slug, zone);
+        var certificate = await GetCurrentCertificateIdAsync(slug, uuid);
+
+        // Phones compare times in milliseconds, and must put the scans in the same order as the certificate grain.
+        var now = DateTimeOffset.FromUnixTimeMilliseconds(time.GetUtcNow().ToUnixTimeMilliseconds());
+        var scan = Scan.CreateForStaff(request.EventId ?? Guid.NewGuid(), slug, type, now) with
+        {
+            Zone = zone,
+            Answer = ScanAnswer.Ask,
+            Override = waived,
+        };
+        var response = await grains.GetCertificateGrain(certificate).ScanAsync(scan);
+        cache.Invalidate(caller);
+
+        // A silo of version 0.1.0 returns only the outcome.
+        var isFromOlderSilo = response.Stored is null && response.Decision.Outcome != ScanOutcome.Unknown;
+        var stored = isFromOlderSilo ? scan with { Answer = response.Decision.Outcome.ToAnswer() } : response.Stored;
+        if (stored is not { Answer: { } answer } || !IsSameAction(stored, scan))
+        {
+            throw new ProblemException(TallyProblems.EventIdInUse);
+        }
+
+        return new StaffScanResult(
+            stored.EventId,
+            certificate,
+            zone,
+            stored.Time,
+            WireNames.Format(answer),
+            answer.CanBeOverridden()
+        );
+    }
+
+    private async Task<Guid> GetCurrentCertificateIdAsync(string slug, string uuid)
+    {
+        if (
+            Uuids.TryParse(uuid, out var id)
+            && await attendees.FindAsync(slug, [id], CancellationToken.None) is [var attendee]
+        )
+        {
+            return attendee.Certificate.Id;
+        }
+
+        throw new ProblemException(TallyProblems.CertificateUnknown);
+    }
+}

@@ -1,0 +1,11 @@
+namespace Actors.Tallying;
+
+/// <summary>Indicates whether a change of entry rules was saved, or which limit of <see cref="EntryRules"/> it exceeds.</summary>
+[GenerateSerializer, Alias("actors.tallying.change-entry-rules-status")]
+public enum ChangeEntryRulesStatus
+{
+    Saved,
+    TooManyZones,
+    TooManyTypes,
+    TooManyWindows,
+}

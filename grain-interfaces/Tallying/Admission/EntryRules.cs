@@ -1,0 +1,31 @@
+namespace Actors.Tallying;
+
+/// <summary>One version of a campaign's entry rules.</summary>
+/// <param name="From">When this version took effect.</param>
+/// <param name="Zones">The zones, in order of creation. The first is the main zone.</param>
+/// <param name="Types">The ticket types, in order of creation. A certificate may have a type that is not listed.</param>
+[GenerateSerializer, Immutable, Alias("actors.tallying.entry-rules")]
+public sealed record EntryRules(
+    DateTimeOffset From,
+    EventDetails Event,
+    ImmutableArray<Zone> Zones,
+    ImmutableArray<TicketType> Types
+)
+{
+    public const int MaxZones = 32;
+    public const int MaxTypes = 64;
+
+    /// <summary>The maximum number of time windows in all zones and ticket types together.</summary>
+    public const int MaxWindows = 1_000;
+
+    /// <summary>Creates the rules of a campaign in which staff have not set any.</summary>
+    public static EntryRules CreateDefault(string timeZone) =>
+        new(DateTimeOffset.UnixEpoch, new EventDetails(timeZone), [new Zone(Zone.MainId)], []);
+
+    public Zone? FindZone(string id) => Zones.FirstOrDefault(zone => zone.Id == id);
+
+    /// <summary>Returns a zone. One that did not exist in this version has the default rules.</summary>
+    public Zone GetZone(string id) => FindZone(id) ?? new Zone(id);
+
+    public TicketType? FindType(string? id) => id is null ? null : Types.FirstOrDefault(type => type.Id == id);
+}

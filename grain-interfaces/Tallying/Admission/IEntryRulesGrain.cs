@@ -1,0 +1,27 @@
+namespace Actors.Tallying;
+
+/// <summary>
+/// A campaign's zones, ticket types, dates and time zone. The key is the campaign's slug. The caller checks that the
+/// campaign exists.
+/// </summary>
+/// <remarks>
+/// The rules are not part of the campaign grain's state, because a silo of version 0.1.0 would drop them when it saves
+/// that state during a rolling upgrade.
+/// </remarks>
+[Alias("actors.tallying.entry-rules-grain"), Orleans.CodeGeneration.Version(1)]
+public interface IEntryRulesGrain : IGrainWithStringKey
+{
+    /// <summary>Returns the rules with their recent versions.</summary>
+    [Alias("get"), Idempotent, AlwaysInterleave]
+    Task<EntryRulesHistory> GetAsync();
+
+    /// <summary>Stores a new version that takes effect now. Returns after the silos have been notified.</summary>
+    [Alias("change"), Idempotent]
+    Task<ChangeEntryRulesOutcome> ChangeAsync(EntryRulesChange change);
+
+    /// <summary>Subscribes a silo to changes for the next 30 seconds.</summary>
+    /// <param name="knownRevision">The revision that the silo has cached, or null.</param>
+    /// <returns>The rules, or null if the silo already has this revision.</returns>
+    [Alias("watch"), Idempotent, AlwaysInterleave]
+    Task<EntryRulesHistory?> WatchAsync(IEntryRulesObserver observer, long? knownRevision);
+}

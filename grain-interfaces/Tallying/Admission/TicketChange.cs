@@ -1,0 +1,10 @@
+namespace Actors.Tallying;
+
+/// <summary>A change to a certificate that needs no new QR code. A property that is null keeps its value.</summary>
+/// <param name="Type">The ID of the new ticket type, or an empty string to remove the type.</param>
+/// <param name="Note">The text that the door must confirm, or an empty string to remove it.</param>
+[GenerateSerializer, Immutable, Alias("actors.tallying.ticket-change")]
+public sealed record TicketChange(string? Type = null, bool? Blocked = null, string? Note = null)
+{
+    public const int MaxNoteLength = 200;
+}

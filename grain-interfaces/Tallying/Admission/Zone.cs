@@ -1,0 +1,32 @@
+namespace Actors.Tallying;
+
+/// <summary>An area of an event with its own entry rules and counts. Each reader belongs to one zone.</summary>
+/// <param name="Id">A slug that is unique in the campaign.</param>
+/// <param name="Name">The name that people see, or null to show the ID or, for the main zone, a translated name.</param>
+/// <param name="Max">The number of entries for <see cref="EntryPolicy.Limited"/>. Otherwise null.</param>
+/// <param name="Types">The IDs of the ticket types that may enter, or null to admit every certificate.</param>
+/// <param name="Windows">The opening times, or null if the zone is always open. An empty list closes it.</param>
+/// <param name="DayEnds">The time at which a day ends, in the event's time zone.</param>
+/// <param name="CheckOut">Whether attendees are checked out automatically at the end of the day.</param>
+/// <param name="Capacity">The number of places, or null for no limit.</param>
+/// <param name="RefuseWhenFull">Whether the capacity is enforced. If false, it is only displayed.</param>
+[GenerateSerializer, Immutable, Alias("actors.tallying.zone")]
+public sealed record Zone(
+    string Id,
+    string? Name = null,
+    EntryPolicy Policy = EntryPolicy.AfterExit,
+    int? Max = null,
+    string[]? Types = null,
+    TimeWindow[]? Windows = null,
+    TimeOnly DayEnds = default,
+    bool CheckOut = false,
+    int? Capacity = null,
+    bool RefuseWhenFull = false
+)
+{
+    /// <summary>The ID of the zone that every campaign has.</summary>
+    public const string MainId = "main";
+
+    /// <summary>The highest allowed <see cref="Max"/>. A late scan reads up to this many log rows.</summary>
+    public const int MaxEntries = 1_000;
+}

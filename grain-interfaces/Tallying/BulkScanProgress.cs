@@ -1,0 +1,16 @@
+namespace Actors.Tallying;
+
+/// <summary>The progress of a <see cref="BulkScanCommand"/>.</summary>
+/// <param name="Written">
+/// The number of undos or exits. It may omit events that were stored just before a crash or after a timeout.
+/// </param>
+/// <param name="Failed">The number of events that the latest attempt could not write.</param>
+/// <param name="TooOld">The number of scans that cannot be voided, because their retention period has ended.</param>
+[GenerateSerializer, Immutable, Alias("actors.tallying.bulk-scan-progress")]
+public sealed record BulkScanProgress(
+    BulkScanStatus Status,
+    DateTimeOffset RequestedAt,
+    long Written = 0,
+    long Failed = 0,
+    long TooOld = 0
+);

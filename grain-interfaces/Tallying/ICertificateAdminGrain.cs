@@ -1,0 +1,22 @@
+namespace Actors.Tallying;
+
+/// <summary>Commands for a certificate that were added after version 0.1.0.</summary>
+/// <remarks>
+/// Adding them to <see cref="ICertificateGrain"/> would raise that interface's version. Orleans would then stop routing
+/// scans to older silos during a rolling upgrade.
+/// </remarks>
+[Alias("actors.tallying.certificate-admin"), Orleans.CodeGeneration.Version(1)]
+public interface ICertificateAdminGrain : IGrainWithStringKey
+{
+    /// <summary>Changes the ticket type, the block or the note. The QR code stays the same.</summary>
+    /// <returns>
+    /// The changed certificate. The status is <see cref="SaveCertificateStatus.OtherCampaign"/> if the certificate does
+    /// not exist in this campaign, and <see cref="SaveCertificateStatus.Revoked"/> if it can no longer be changed.
+    /// </returns>
+    [Alias("change"), Idempotent]
+    Task<SaveCertificateOutcome> ChangeAsync(string campaign, TicketChange change);
+
+    /// <summary>Migrates the scans that version 0.1.0 stored for this certificate, and corrects their counts.</summary>
+    [Alias("migrate"), Idempotent]
+    Task MigrateScansAsync();
+}

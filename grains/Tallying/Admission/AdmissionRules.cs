@@ -1,0 +1,138 @@
+namespace Actors.Tallying;
+
+/// <summary>Decides whether a certificate may enter a zone. All methods are pure functions.</summary>
+/// <remarks>
+/// The scanner page has the same rules in <c>web/src/shared/admission</c>, so that it gives the same answers offline.
+/// Both implementations run the cases in <c>tests/admission/cases.json</c>.
+/// </remarks>
+public static class AdmissionRules
+{
+    /// <summary>Phones compare times in milliseconds, so a smaller step could be lost.</summary>
+    private static readonly TimeSpan s_timeStep = TimeSpan.FromMilliseconds(1);
+
+    /// <summary>Answers an entry or exit scan.</summary>
+    /// <param name="getTicketAt">Returns the certificate's terms at a given time.</param>
+    /// <param name="visit">The certificate's state in the scan's zone.</param>
+    /// <param name="inside">The number of attendees in the zone, as far as the caller knows.</param>
+    /// <returns>The scan with its answer, its final time and, for an entry, its terms.</returns>
+    public static Scan Decide(
+        EntryRulesHistory rules,
+        Func<DateTimeOffset, TicketTerms> getTicketAt,
+        ZoneVisit visit,
+        Scan scan,
+        DateTimeOffset now,
+        long inside = 0
+    )
+    {
+        // An answer must come after every passage that it is based on, whatever the clocks say.
+        var time = visit.Last is { } last && last.Time + s_timeStep > now ? last.Time + s_timeStep : now;
+        if (scan.Type == TallyEventType.Exit)
+        {
+            return scan with { Time = time, Answer = visit.IsInsideAt(time) ? ScanAnswer.Left : ScanAnswer.Absent };
+        }
+
+        var version = rules.GetAt(time);
+        var entry = scan with { Time = time };
+        entry = entry with { Terms = GetTerms(version, getTicketAt(time), entry) };
+        var refusal = FindFault(visit, entry);
+        if (refusal is null && inside >= GetEnforcedCapacity(version, visit, entry))
+        {
+            refusal = ScanAnswer.Full;
+        }
+
+        return entry with
+        {
+            Answer = refusal ?? ScanAnswer.Admitted,
+        };
+    }
+
+    /// <summary>Returns the terms of an entry, given the rules and the ticket as they were at its time.</summary>
+    public static EntryTerms GetTerms(EntryRules rules, TicketTerms ticket, Scan entry)
+    {
+        var zone = rules.GetZone(entry.ZoneId);
+        var dayEnd = DayEnds.GetNext(entry.Time, TimeZones.Find(rules.Event.TimeZone), zone.DayEnds);
+        var objection = GetObjections(rules, zone, ticket, entry.Time)
+            .Cast<ScanAnswer?>()
+            .FirstOrDefault(reason => !entry.Overrides(reason!.Value));
+        return new EntryTerms(zone.Policy, zone.Max, dayEnd, zone.CheckOut ? dayEnd : null, objection);
+    }
+
+    /// <summary>
+    /// Returns why an entry should be refused after the given passages, or null. For an entry that was admitted, the
+    /// result is the reason for its conflict.
+    /// </summary>
+    internal static ScanAnswer? FindFault(ZoneVisit visit, Scan entry)
+    {
+        if (entry.Terms!.Objection is { } objection)
+        {
+            return objection;
+        }
+
+        return ExceedsPolicy(visit, entry) && !entry.Overrides(ScanAnswer.Duplicate) ? ScanAnswer.Duplicate : null;
+    }
+
+    /// <summary>Returns the capacity that limits an entry, or null if the entry needs no free place.</summary>
+    internal static int? GetEnforcedCapacity(EntryRules rules, ZoneVisit visit, Scan entry)
+    {
+        var zone = rules.GetZone(entry.ZoneId);
+        var needsPlace = zone.RefuseWhenFull && !visit.IsInsideAt(entry.Time) && !entry.Overrides(ScanAnswer.Full);
+        return needsPlace ? zone.Capacity : null;
+    }
+
+    private static bool ExceedsPolicy(ZoneVisit visit, Scan entry) =>
+        entry.Terms!.Policy switch
+        {
+            EntryPolicy.Once => visit.Entries >= 1,
+            EntryPolicy.Limited => visit.Entries >= entry.Terms.Max,
+            EntryPolicy.Daily => entry.Time < visit.LastEntry?.DayEnd,
+            EntryPolicy.AfterExit => visit.IsInsideAt(entry.Time),
+            _ => false,
+        };
+
+    /// <summary>Lists the reasons to refuse that do not depend on other scans, in order of precedence.</summary>
+    private static IEnumerable<ScanAnswer> GetObjections(
+        EntryRules rules,
+        Zone zone,
+        TicketTerms ticket,
+        DateTimeOffset time
+    )
+    {
+        if (ticket.Revoked)
+        {
+            yield return ScanAnswer.Revoked;
+        }
+
+        if (ticket.Blocked)
+        {
+            yield return ScanAnswer.Blocked;
+        }
+
+        if (time >= ticket.ValidityEnd)
+        {
+            yield return ScanAnswer.Expired;
+        }
+
+        if (time < ticket.ValidityStart)
+        {
+            yield return ScanAnswer.Early;
+        }
+
+        if (zone.Types is { } allowed && (ticket.Type is null || !allowed.Contains(ticket.Type)))
+        {
+            yield return ScanAnswer.WrongType;
+        }
+
+        if (!IsOpen(rules.FindType(ticket.Type)?.Windows, time))
+        {
+            yield return ScanAnswer.WrongTime;
+        }
+
+        if (!IsOpen(zone.Windows, time))
+        {
+            yield return ScanAnswer.Closed;
+        }
+    }
+
+    private static bool IsOpen(TimeWindow[]? windows, DateTimeOffset time) =>
+        windows is null || windows.Any(window => window.Contains(time));
+}

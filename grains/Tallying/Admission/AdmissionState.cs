@@ -1,0 +1,44 @@
+using System.Text.Json.Serialization;
+
+namespace Actors.Tallying;
+
+/// <summary>
+/// A certificate's check-in state, stored as JSON with each of its log rows. Its size does not depend on the number of
+/// scans.
+/// </summary>
+/// <param name="Zones">
+/// The zones with at least one passage, ordered by ID. They depend only on the set of the certificate's events.
+/// </param>
+/// <param name="HasEarlyUndo">
+/// Whether an undo has ever arrived before its target. Only then must a new passage be checked for an undo.
+/// </param>
+/// <param name="Revoked">
+/// Whether a log row was written for the certificate's revocation. If a duplicate activation of the grain then tries to
+/// admit the certificate, its write conflicts with that row.
+/// </param>
+/// <param name="EntryReaderUndos">When entry-only readers last undid scans of the certificate, or null.</param>
+public sealed record AdmissionState(
+    ImmutableArray<ZoneVisit> Zones,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool HasEarlyUndo = false,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool Revoked = false,
+    DateTimeOffset[]? EntryReaderUndos = null
+)
+{
+    public static AdmissionState Empty { get; } = new([]);
+
+    public ZoneVisit GetVisit(string zone) => Zones.FirstOrDefault(visit => visit.Zone == zone) ?? new ZoneVisit(zone);
+
+    internal AdmissionState WithVisit(ZoneVisit visit)
+    {
+        var zones = Zones.RemoveAll(other => other.Zone == visit.Zone);
+        if (visit.Last is not null)
+        {
+            zones = zones.Add(visit).Sort((first, second) => string.CompareOrdinal(first.Zone, second.Zone));
+        }
+
+        return this with
+        {
+            Zones = zones,
+        };
+    }
+}

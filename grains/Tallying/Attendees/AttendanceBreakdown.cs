@@ -1,0 +1,155 @@
+namespace Actors.Tallying;
+
+/// <summary>Counts a campaign's attendance by zone, day and ticket type.</summary>
+/// <remarks>
+/// The database groups the attendees by ticket type and validity. There are usually few such groups, and this class
+/// applies the rules to each of them.
+/// </remarks>
+internal sealed class AttendanceBreakdown(Tables tables, string campaign, AttendeeFilter filter)
+{
+    private const int MaxDays = 31;
+
+    /// <summary>Ticket types need not be declared, so the rules do not limit the number of counts.</summary>
+    private const int MaxCounts = 10_000;
+
+    private const string GroupColumns = "ticket_type, valid_from, valid_until";
+
+    private string TypeCondition => filter.Type is null ? "" : "AND ticket_type = @type";
+
+    /// <summary>Returns the counts that are not zero, ordered by zone, day and ticket type.</summary>
+    public async Task<IReadOnlyList<AttendanceCount>> ReadAsync(CancellationToken cancellationToken)
+    {
+        var days = await ListDaysAsync(cancellationToken);
+        if (days.Count == 0)
+        {
+            return [];
+        }
+
+        var attendees = await tables.ListAsync<Group>(
+            $"""
+            SELECT {GroupColumns}, revoked, count(*) AS count FROM tally_attendee
+            WHERE campaign = @campaign {TypeCondition} GROUP BY {GroupColumns}, revoked
+            """,
+            new { campaign, type = filter.Type },
+            cancellationToken
+        );
+        var attendeesByType = attendees.ToLookup(group => group.TicketType, StringComparer.Ordinal);
+        var counts = new List<AttendanceCount>();
+        foreach (var zone in filter.Zones)
+        {
+            foreach (var day in days.TakeWhile(_ => counts.Count < MaxCounts))
+            {
+                counts.AddRange(await CountAsync(zone, day, attendeesByType, cancellationToken));
+            }
+        }
+
+        return [.. counts.Take(MaxCounts)];
+    }
+
+    private async Task<List<AttendanceCount>> CountAsync(
+        Zone zone,
+        DateOnly day,
+        ILookup<string?, Group> attendeesByType,
+        CancellationToken cancellationToken
+    )
+    {
+        var period = ZoneDays.GetPeriod(filter.Rules, zone, day);
+        var came = await tables.ListAsync<Group>(
+            $"""
+            SELECT {GroupColumns}, revoked, count(DISTINCT certificate) AS count FROM tally_entry
+            WHERE campaign = @campaign AND zone = @zone AND time >= @From AND time < @Until {TypeCondition}
+            GROUP BY {GroupColumns}, revoked
+            """,
+            new
+            {
+                campaign,
+                zone = zone.Id,
+                period.From,
+                period.Until,
+                type = filter.Type,
+            },
+            cancellationToken
+        );
+        var cameByType = came.ToLookup(group => group.TicketType, StringComparer.Ordinal);
+        var counts = new List<AttendanceCount>();
+        foreach (var type in attendeesByType.Select(groups => groups.Key).Order(StringComparer.Ordinal))
+        {
+            var windows = Entitlements.GetWindows(filter.Rules, zone, type, period).ToList();
+            var expected = CountEntitled(attendeesByType[type], windows);
+            var cameCount = cameByType[type].Sum(group => group.Count);
+            if (expected > 0 || cameCount > 0)
+            {
+                // The two queries do not share a snapshot, so an attendee who was just added can make this negative.
+                var noShows = Math.Max(0, expected - CountEntitled(cameByType[type], windows));
+                counts.Add(new AttendanceCount(zone.Id, day, type, expected, cameCount, noShows));
+            }
+        }
+
+        return counts;
+    }
+
+    private static long CountEntitled(IEnumerable<Group> groups, List<TimeWindow> windows) =>
+        groups
+            .Where(group => !group.Revoked)
+            .Where(group => windows.Exists(window => window.From < group.ValidUntil && group.ValidFrom < window.Until))
+            .Sum(group => group.Count);
+
+    /// <summary>
+    /// Returns the filter's day. If it has none, returns the event's dates and the days with entries, limited to those
+    /// nearest to today.
+    /// </summary>
+    private async Task<List<DateOnly>> ListDaysAsync(CancellationToken cancellationToken)
+    {
+        if (filter.Day is { } only)
+        {
+            return [only];
+        }
+
+        var days = ZoneDays.GetDates(filter.Rules.Event).ToHashSet();
+        foreach (var zone in filter.Zones)
+        {
+            var before = DateTimeOffset.MaxValue;
+            for (var found = 0; found < MaxDays; found++)
+            {
+                if (await FindLastEntryAsync(zone, before, cancellationToken) is not { } entry)
+                {
+                    break;
+                }
+
+                var day = ZoneDays.GetDay(filter.Rules, zone, entry);
+                days.Add(day);
+                before = ZoneDays.GetPeriod(filter.Rules, zone, day).From;
+            }
+        }
+
+        var today = ZoneDays.GetDay(filter.Rules, filter.Rules.GetZone(Zone.MainId), filter.Now);
+        return [.. days.OrderBy(day => Math.Abs(day.DayNumber - today.DayNumber)).Take(MaxDays).Order()];
+    }
+
+    private ValueTask<DateTimeOffset?> FindLastEntryAsync(
+        Zone zone,
+        DateTimeOffset before,
+        CancellationToken cancellationToken
+    ) =>
+        tables.FindAsync<DateTimeOffset?>(
+            """
+            SELECT time FROM tally_entry
+            WHERE campaign = @campaign AND zone = @zone AND time < @before ORDER BY time DESC LIMIT 1
+            """,
+            new
+            {
+                campaign,
+                zone = zone.Id,
+                before,
+            },
+            cancellationToken
+        );
+
+    private sealed record Group(
+        string? TicketType,
+        DateTimeOffset ValidFrom,
+        DateTimeOffset ValidUntil,
+        bool Revoked,
+        long Count
+    );
+}

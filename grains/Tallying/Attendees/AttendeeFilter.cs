@@ -1,0 +1,26 @@
+namespace Actors.Tallying;
+
+/// <summary>
+/// Selects attendees. A zone or a day selects those who are entitled to enter there and then, and those who did enter.
+/// </summary>
+/// <param name="Rules">The campaign's current rules, which define its days and who is entitled to enter.</param>
+/// <param name="Now">The time up to which automatic check-outs apply.</param>
+/// <param name="Status">One of <see cref="AttendeeStatuses"/>.</param>
+/// <param name="ZoneId">The ID of an existing zone, or null for all zones.</param>
+/// <param name="Day">A day (see <see cref="ZoneDays"/>), or null for all days.</param>
+/// <param name="Type">The ID of a ticket type, or null for all certificates.</param>
+public sealed record AttendeeFilter(
+    EntryRules Rules,
+    DateTimeOffset Now,
+    string Status = AttendeeStatuses.All,
+    string? ZoneId = null,
+    DateOnly? Day = null,
+    string? Type = null
+)
+{
+    internal IEnumerable<Zone> Zones => Rules.Zones.Where(zone => ZoneId is null || zone.Id == ZoneId);
+
+    /// <summary>Returns the period that the filter covers in a zone.</summary>
+    internal TimeWindow GetPeriod(Zone zone) =>
+        Day is { } day ? ZoneDays.GetPeriod(Rules, zone, day) : Entitlements.Always;
+}

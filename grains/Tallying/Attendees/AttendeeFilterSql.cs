@@ -1,0 +1,177 @@
+namespace Actors.Tallying;
+
+/// <summary>
+/// The SQL expressions for an <see cref="AttendeeFilter"/>. The query must alias <c>tally_attendee</c> as <c>a</c>, and
+/// pass <see cref="Parameters"/>.
+/// </summary>
+internal sealed class AttendeeFilterSql
+{
+    /// <summary>Stands for every ticket type that the rules do not restrict or allow by name, and for none.</summary>
+    private const string OtherTypes = "";
+
+    private readonly AttendeeFilter _filter;
+    private readonly string _isEntitled;
+
+    /// <summary>The condition that a row <c>e</c> of <c>tally_entry</c> is in the zone and on the day.</summary>
+    private readonly string _entryCondition;
+
+    public AttendeeFilterSql(Tables tables, string campaign, AttendeeFilter filter)
+    {
+        _filter = filter;
+        Parameters = new(StringComparer.Ordinal)
+        {
+            ["campaign"] = campaign,
+            ["now"] = ColumnTypes.ToTicks(filter.Now),
+            ["zone"] = filter.ZoneId ?? "",
+            ["type"] = filter.Type ?? "",
+        };
+        _isEntitled = CreateEntitlementCondition(tables);
+        _entryCondition = CreateEntryCondition();
+    }
+
+    public Dictionary<string, object> Parameters { get; }
+
+    /// <summary>The condition for the whole filter.</summary>
+    public string Where => $"{CampaignAndType} AND {StatusCondition}";
+
+    public string CampaignAndType => GetCampaignAndTypeCondition("a");
+
+    public string Status =>
+        $"""
+            CASE WHEN a.revoked THEN '{AttendeeStatuses.Revoked}' WHEN {IsInside} THEN '{AttendeeStatuses.Inside}'
+              WHEN {HasEntered} THEN '{AttendeeStatuses.Left}' ELSE '{AttendeeStatuses.Expected}' END
+            """;
+
+    public string FirstEntry => HasZoneOrDay ? SelectFromFirstEntry("time") : "a.first_entry";
+
+    public string Gate => HasZoneOrDay ? SelectFromFirstEntry("gate") : "a.gate";
+
+    /// <summary>The condition that the attendee may enter the zone on the day.</summary>
+    public string IsEntitled => $"(NOT a.revoked AND {_isEntitled})";
+
+    /// <summary>The condition that the attendee checked in to the zone on the day.</summary>
+    public string HasEntered =>
+        HasZoneOrDay
+            ? $"(a.first_entry IS NOT NULL AND EXISTS (SELECT 1 {FromEntries}))"
+            : "(a.first_entry IS NOT NULL)";
+
+    /// <summary>
+    /// A query for the first entry (<c>arrival</c>) of each attendee who came. It ignores the status.
+    /// </summary>
+    public string SelectArrivals =>
+        HasZoneOrDay
+            ? $"""
+                SELECT min(e.time) AS arrival FROM tally_entry e
+                WHERE {GetCampaignAndTypeCondition("e")} AND ({_entryCondition}) GROUP BY e.certificate
+                """
+            : $"SELECT first_entry AS arrival FROM tally_attendee a WHERE {CampaignAndType} AND first_entry IS NOT NULL";
+
+    public bool HasZoneOrDay => _filter.ZoneId is not null || _filter.Day is not null;
+
+    private string FromEntries => $"FROM tally_entry e WHERE e.certificate = a.certificate AND ({_entryCondition})";
+
+    private string IsInside
+    {
+        get
+        {
+            var condition = "a.inside_until > @now";
+            if (_filter.ZoneId is not null)
+            {
+                condition +=
+                    " AND EXISTS (SELECT 1 FROM tally_stay s"
+                    + " WHERE s.certificate = a.certificate AND s.zone = @zone AND s.inside_until > @now)";
+            }
+
+            return _filter.Day is null ? $"({condition})" : $"({condition} AND {HasEntered})";
+        }
+    }
+
+    /// <remarks>
+    /// The conditions with <c>CASE</c> keep the query planner from using an index on <c>first_entry</c>. Only the index
+    /// <c>tally_attendee_name</c> has all the columns that a search reads.
+    /// </remarks>
+    private string StatusCondition =>
+        (_filter.Status, HasZoneOrDay) switch
+        {
+            (AttendeeStatuses.All, false) => "1 = 1",
+            (AttendeeStatuses.All, true) => $"({IsEntitled} OR {HasEntered})",
+            (AttendeeStatuses.Came, _) => $"CASE WHEN {HasEntered} THEN 1 ELSE 0 END = 1",
+            (AttendeeStatuses.Inside, _) => $"NOT a.revoked AND {IsInside}",
+            (AttendeeStatuses.Left, _) => $"{Status} = '{AttendeeStatuses.Left}'",
+            (AttendeeStatuses.Revoked, false) => "a.revoked",
+            (AttendeeStatuses.Revoked, true) => $"a.revoked AND {HasEntered}",
+            (AttendeeStatuses.Expected, false) => $"{Status} = '{AttendeeStatuses.Expected}'",
+            (AttendeeStatuses.Expected or AttendeeStatuses.NoShow, _) => $"{IsEntitled} AND NOT {HasEntered}",
+            _ => throw new InvalidOperationException($"The status filter {_filter.Status} does not exist."),
+        };
+
+    private string GetCampaignAndTypeCondition(string row) =>
+        _filter.Type is null
+            ? $"{row}.campaign = @campaign"
+            : $"{row}.campaign = @campaign AND {row}.ticket_type = @type";
+
+    private string SelectFromFirstEntry(string column) =>
+        $"(SELECT e.{column} {FromEntries} ORDER BY e.time, e.event_id LIMIT 1)";
+
+    /// <summary>Creates one alternative for each zone, because each zone has its own end of the day.</summary>
+    private string CreateEntryCondition()
+    {
+        var alternatives = new List<string>();
+        foreach (var (index, zone) in _filter.Zones.Index())
+        {
+            var period = _filter.GetPeriod(zone);
+            Parameters[$"zone{index}"] = zone.Id;
+            Parameters[$"from{index}"] = ColumnTypes.ToTicks(period.From);
+            Parameters[$"until{index}"] = ColumnTypes.ToTicks(period.Until);
+            alternatives.Add($"(e.zone = @zone{index} AND e.time >= @from{index} AND e.time < @until{index})");
+        }
+
+        return string.Join(" OR ", alternatives);
+    }
+
+    private string CreateEntitlementCondition(Tables tables)
+    {
+        var rules = _filter.Rules;
+        var namedTypes = rules
+            .Types.Where(type => type.Windows is not null)
+            .Select(type => type.Id)
+            .Union(_filter.Zones.SelectMany(zone => zone.Types ?? []), StringComparer.Ordinal)
+            .ToList();
+        var windowsByType = namedTypes
+            .Append(OtherTypes)
+            .ToDictionary(type => type, GetWindows, StringComparer.Ordinal);
+        if (windowsByType.Values.All(windows => windows is [var only] && only == Entitlements.Always))
+        {
+            return "1 = 1";
+        }
+
+        Parameters["named"] = ColumnTypes.ToJson(namedTypes);
+        Parameters["windows"] = ColumnTypes.ToJson(
+            windowsByType.SelectMany(
+                pair => pair.Value,
+                (pair, window) =>
+                    new
+                    {
+                        TicketType = pair.Key,
+                        Opens = ColumnTypes.ToTicks(window.From),
+                        Closes = ColumnTypes.ToTicks(window.Until),
+                    }
+            )
+        );
+
+        // MATERIALIZED makes the database parse the JSON once, instead of once for each attendee.
+        return $"""
+            EXISTS (
+              WITH allowed AS MATERIALIZED (
+                SELECT * FROM {tables.JsonRowsSql("@windows", "ticket_type text, opens bigint, closes bigint")})
+              SELECT 1 FROM allowed WHERE allowed.opens < a.valid_until AND a.valid_from < allowed.closes
+                AND allowed.ticket_type = CASE WHEN a.ticket_type IN {tables.JsonValuesSql("@named")}
+                  THEN a.ticket_type ELSE '{OtherTypes}' END)
+            """;
+
+        List<TimeWindow> GetWindows(string type) =>
+            Entitlements.Merge(
+                _filter.Zones.SelectMany(zone => Entitlements.GetWindows(rules, zone, type, _filter.GetPeriod(zone)))
+            );
+    }
+}

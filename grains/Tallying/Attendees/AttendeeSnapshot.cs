@@ -1,0 +1,152 @@
+using System.Buffers;
+using System.Runtime.InteropServices;
+
+namespace Actors.Tallying;
+
+/// <summary>
+/// The attendees of a campaign who matched a filter at one moment, ordered by name. Reading it does not use the
+/// database.
+/// </summary>
+/// <remarks>
+/// The certificates are read once, in order of change, because reading them by name would cost three random database
+/// pages per attendee. Their data and metadata can take over 32 KB per attendee, so they are copied to a temporary file
+/// instead of being kept in memory.
+/// </remarks>
+public sealed class AttendeeSnapshot : IDisposable
+{
+    private const int PageSize = 1_000;
+
+    private readonly ImmutableArray<Line> _lines;
+    private readonly Dictionary<Guid, FieldsLocation> _locations;
+    private readonly FileStream _file;
+
+    private AttendeeSnapshot(ImmutableArray<Line> lines, Func<FileStream> createFile)
+    {
+        _lines = lines;
+        _locations = lines.ToDictionary(line => line.Certificate, _ => default(FieldsLocation));
+        _file = createFile();
+    }
+
+    /// <summary>Whether any of the attendees has a ticket type.</summary>
+    public bool HasTicketTypes => _lines.Any(line => line.TicketType is not null);
+
+    /// <summary>Streams the attendees. It can be called more than once.</summary>
+    /// <remarks>The reads are synchronous, because each is small and the file has just been written.</remarks>
+    public IEnumerable<ExportedAttendee> Read(CancellationToken cancellationToken)
+    {
+        var handle = _file.SafeFileHandle;
+        foreach (var line in _lines)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            var location = _locations[line.Certificate];
+            var json = new byte[location.DataLength + location.MetadataLength];
+            RandomAccess.Read(handle, json, location.Offset);
+            var data = ColumnTypes.FromJson<ImmutableArray<TextPair>>(json.AsSpan(0, location.DataLength));
+            var metadata = ColumnTypes.FromJson<ImmutableArray<TextPair>>(json.AsSpan(location.DataLength));
+            yield return new ExportedAttendee(
+                line.Certificate,
+                ColumnText.Truncate(Attendee.GetDisplayName(line.Certificate, data)),
+                line.Status,
+                line.FirstEntry,
+                line.Gate,
+                line.TicketType,
+                data,
+                metadata
+            );
+        }
+    }
+
+    public void Dispose() => _file.Dispose();
+
+    /// <summary>Creates an unbuffered file that only this process can reach, and that is gone once closed.</summary>
+    internal static FileStream CreateTemporaryFile()
+    {
+        // Delete the file while it is open, so that no personal data is left behind if the process is killed.
+        var path = Path.Combine(Path.GetTempPath(), $"actors-export-{Guid.NewGuid():N}");
+        var file = OwnerOnlyFile.Open(path, FileShare.Delete);
+        File.Delete(path);
+        return file;
+    }
+
+    /// <summary>
+    /// Takes a snapshot. The whole file is written here, so a full disk fails an export before its response starts.
+    /// </summary>
+    internal static async Task<AttendeeSnapshot> CreateAsync(
+        Tables tables,
+        string campaign,
+        AttendeeFilter filter,
+        Func<FileStream> createFile,
+        CancellationToken cancellationToken
+    )
+    {
+        // Use a single query. Paging by name would omit or repeat an attendee who is renamed between two pages.
+        var sql = new AttendeeFilterSql(tables, campaign, filter);
+        var lines = await tables.ListAsync<Line>(
+            $"""
+            SELECT a.certificate, {sql.Status} AS status, {sql.FirstEntry} AS first_entry, {sql.Gate} AS gate,
+              a.ticket_type
+            FROM tally_attendee a WHERE {sql.Where} ORDER BY a.name_key, a.certificate
+            """,
+            sql.Parameters,
+            cancellationToken
+        );
+        var snapshot = new AttendeeSnapshot(lines, createFile);
+        try
+        {
+            await snapshot.CopyFieldsAsync(tables, campaign, cancellationToken);
+            return snapshot;
+        }
+        catch
+        {
+            snapshot.Dispose();
+            throw;
+        }
+    }
+
+    /// <summary>
+    /// Copies the attendees' data and metadata to the temporary file. Certificates are paged in order of change. One
+    /// that is edited during the copy moves to the last page, so it is not missed.
+    /// </summary>
+    private async Task CopyFieldsAsync(Tables tables, string campaign, CancellationToken cancellationToken)
+    {
+        var buffer = new ArrayBufferWriter<byte>();
+        var after = 0L;
+        var hasMore = !_lines.IsEmpty;
+        while (hasMore)
+        {
+            var page = await tables.ListAsync<CertificateFields>(
+                $"""
+                SELECT certificate, change, data, metadata FROM tally_certificate
+                WHERE campaign = @campaign AND change > @after ORDER BY change LIMIT {PageSize}
+                """,
+                new { campaign, after },
+                cancellationToken
+            );
+            foreach (var fields in page.Where(row => _locations.ContainsKey(row.Certificate)))
+            {
+                var offset = _file.Position + buffer.WrittenCount;
+                var dataLength = (int)Encoding.UTF8.GetBytes(fields.Data, buffer);
+                var metadataLength = (int)Encoding.UTF8.GetBytes(fields.Metadata, buffer);
+                _locations[fields.Certificate] = new FieldsLocation(offset, dataLength, metadataLength);
+            }
+
+            await _file.WriteAsync(buffer.WrittenMemory, cancellationToken);
+            buffer.ResetWrittenCount();
+            hasMore = page.Length == PageSize;
+            after = page is [.., var last] ? last.Change : after;
+        }
+    }
+
+    private sealed record Line(
+        Guid Certificate,
+        string Status,
+        DateTimeOffset? FirstEntry,
+        string? Gate,
+        string? TicketType
+    );
+
+    private sealed record CertificateFields(Guid Certificate, long Change, string Data, string Metadata);
+
+    [StructLayout(LayoutKind.Auto)]
+    private readonly record struct FieldsLocation(long Offset, int DataLength, int MetadataLength);
+}

@@ -1,0 +1,24 @@
+namespace Actors.Tallying;
+
+/// <summary>The statuses of an attendee, as they appear in the API.</summary>
+public static class AttendeeStatuses
+{
+    /// <summary>The attendee has not checked in.</summary>
+    public const string Expected = "expected";
+
+    public const string Inside = "inside";
+
+    /// <summary>The attendee has checked out, or was checked out automatically.</summary>
+    public const string Left = "left";
+
+    public const string Revoked = "revoked";
+
+    /// <summary>A filter only. It matches the attendees who have checked in at least once.</summary>
+    public const string Came = "came";
+
+    /// <summary>A filter only. It matches the attendees who are entitled to enter, but have not checked in.</summary>
+    public const string NoShow = "no-show";
+
+    /// <summary>A filter only. It matches every status.</summary>
+    public const string All = "all";
+}

@@ -1,0 +1,46 @@
+namespace Actors.Tallying;
+
+/// <summary>Converts between times and the days of an event, which end at <see cref="Zone.DayEnds"/>.</summary>
+/// <remarks>
+/// A day has the date on which most of it falls. If days end at 04:00, Saturday includes the early hours of Sunday. If
+/// they end at 23:00, Saturday starts on Friday at 23:00.
+/// </remarks>
+public static class ZoneDays
+{
+    private static readonly TimeOnly s_noon = new(12, 0);
+
+    public static TimeWindow GetPeriod(EntryRules rules, Zone zone, DateOnly day)
+    {
+        var timeZone = TimeZones.Find(rules.Event.TimeZone);
+        var startDate = zone.DayEnds <= s_noon ? day : day.AddDays(-1);
+        return new TimeWindow(
+            DayEnds.ToInstant(startDate, zone.DayEnds, timeZone),
+            DayEnds.ToInstant(startDate.AddDays(1), zone.DayEnds, timeZone)
+        );
+    }
+
+    /// <summary>Returns the day whose period contains a time.</summary>
+    public static DateOnly GetDay(EntryRules rules, Zone zone, DateTimeOffset time)
+    {
+        // The UTC offset and the end of the day can each move the result by less than one day.
+        var day = DateOnly.FromDateTime(time.UtcDateTime).AddDays(-2);
+        while (GetPeriod(rules, zone, day).Until <= time)
+        {
+            day = day.AddDays(1);
+        }
+
+        return day;
+    }
+
+    /// <summary>Returns the days from the event's first date to its last, or none if it has no dates.</summary>
+    public static IEnumerable<DateOnly> GetDates(EventDetails details)
+    {
+        if ((details.StartDate ?? details.EndDate) is not { } first)
+        {
+            return [];
+        }
+
+        var count = (details.EndDate ?? first).DayNumber - first.DayNumber + 1;
+        return Enumerable.Range(first.DayNumber, Math.Max(count, 1)).Select(DateOnly.FromDayNumber);
+    }
+}

@@ -1,0 +1,287 @@
+namespace Actors.Tallying;
+
+/// <inheritdoc cref="IBulkScanGrain"/>
+/// <remarks>
+/// Each timer tick processes one page of the scan log and stores the cursor. Ticks do not interleave with commands.
+/// Repeating a page is safe: event IDs are deterministic, and the query skips the passages that have been handled.
+/// </remarks>
+internal sealed partial class BulkScanGrain(
+    [PersistentState("bulk-scan-intent")] IPersistentState<BulkScanIntent> state,
+    BulkScanStore store,
+    PassageStore passages,
+    ITallyLog tallyLog,
+    TimeProvider time,
+    IOptions<TallyingOptions> options,
+    ILogger<BulkScanGrain> logger
+) : Grain, IBulkScanGrain, IRemindable
+{
+    private const string ResumeReminder = "resume";
+
+    /// <summary>The number of attempts that do not wait for the reminder. Most failures are brief.</summary>
+    private const int ImmediateAttempts = 2;
+
+    private static readonly TimeSpan s_retryInterval = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_callTimeout = TimeSpan.FromSeconds(5);
+
+    /// <summary>The state as last saved. Interleaved calls read it, so they never see unsaved progress.</summary>
+    private BulkScanIntent? _intent;
+    private IGrainTimer? _timer;
+
+    public override Task OnActivateAsync(CancellationToken cancellationToken)
+    {
+        _intent = state.RecordExists ? state.State : null;
+        if (_intent?.Progress.Status == BulkScanStatus.Running)
+        {
+            ScheduleStep();
+        }
+
+        return Task.CompletedTask;
+    }
+
+    public async Task StartAsync(BulkScanCommand command)
+    {
+        if (_intent?.Command.Id == command.Id)
+        {
+            return;
+        }
+
+        var position = await tallyLog.GetLastPositionAsync(CancellationToken.None);
+        var next = new BulkScanIntent(command, position, new BulkScanProgress(BulkScanStatus.Running, GetNow()));
+        if (_intent is { Progress.Status: not BulkScanStatus.Done } unfinished)
+        {
+            next = next.TakeOver(unfinished);
+        }
+
+        // Register the reminder first. Otherwise a crash in between would leave an intent that is never resumed.
+        await this.RegisterOrUpdateReminder(ResumeReminder, s_retryInterval, s_retryInterval);
+        await SaveAsync(next);
+        ScheduleStep();
+    }
+
+    public Task<BulkScanProgress?> GetProgressAsync() => Task.FromResult(_intent?.Progress);
+
+    public async Task ReceiveReminder(string reminderName, TickStatus status)
+    {
+        if (_intent is { Progress.Status: not BulkScanStatus.Done })
+        {
+            ScheduleStep();
+        }
+        else
+        {
+            await UnregisterResumeReminderAsync();
+        }
+    }
+
+    private DateTimeOffset GetNow() => TimeCorrection.TruncateToMicroseconds(time.GetUtcNow());
+
+    private void ScheduleStep()
+    {
+        if (_timer is null)
+        {
+            var once = new GrainTimerCreationOptions(TimeSpan.Zero, Timeout.InfiniteTimeSpan) { KeepAlive = true };
+            _timer = this.RegisterGrainTimer(RunStepAsync, once);
+        }
+        else
+        {
+            _timer.Change(TimeSpan.Zero, Timeout.InfiniteTimeSpan);
+        }
+    }
+
+    private async Task RunStepAsync(CancellationToken cancellationToken)
+    {
+        if (_intent is not { Progress.Status: not BulkScanStatus.Done } intent)
+        {
+            return;
+        }
+
+        try
+        {
+            var page = await store.ReadPageAsync(intent, cancellationToken);
+            if (page.NextCursor is not { } nextCursor)
+            {
+                await EndAttemptAsync(intent);
+                return;
+            }
+
+            var processed = await ProcessAsync(intent, page.Passages, cancellationToken);
+            await SaveAsync(processed with { Cursor = nextCursor });
+            ScheduleStep();
+        }
+        catch (Exception exception) when (exception is not OutOfMemoryException)
+        {
+            LogInterrupted(exception, intent.Command.Campaign);
+        }
+    }
+
+    private async Task EndAttemptAsync(BulkScanIntent intent)
+    {
+        if (intent.RetryCursor is not { } retryCursor)
+        {
+            var done = intent.Progress with { Status = BulkScanStatus.Done, Failed = 0 };
+            await SaveAsync(intent with { Progress = done });
+            await UnregisterResumeReminderAsync();
+            return;
+        }
+
+        var status = intent.Attempt < ImmediateAttempts ? BulkScanStatus.Running : BulkScanStatus.Retrying;
+        var retry = intent with
+        {
+            Progress = intent.Progress with { Status = status },
+            Cursor = retryCursor,
+            RetryCursor = null,
+            Attempt = intent.Attempt + 1,
+        };
+        await SaveAsync(retry);
+        if (status == BulkScanStatus.Running)
+        {
+            ScheduleStep();
+        }
+    }
+
+    /// <summary>Writes the staff events for a page, and returns the intent with the new counts.</summary>
+    private async Task<BulkScanIntent> ProcessAsync(
+        BulkScanIntent intent,
+        ImmutableArray<TallyRow> rows,
+        CancellationToken cancellationToken
+    )
+    {
+        var cutoff = time.GetUtcNow() - options.Value.LogRetention;
+        var usable = rows.RemoveAll(row => intent.Command.Reader is not null && row.Scan.ReceivedAt <= cutoff);
+        var written = 0;
+        var failed = 0;
+        await FanOut.RunAndCountAsync(
+            usable.GroupBy(row => row.Certificate).ToList(),
+            options.Value.FanOut,
+            async certificate =>
+            {
+                var result = await ProcessCertificateAsync(intent, [.. certificate]);
+                written += result.Written;
+                failed += result.Failed;
+                return true;
+            },
+            cancellationToken
+        );
+
+        var progress = intent.Progress with { Written = intent.Progress.Written + written };
+        if (intent.Attempt == 1)
+        {
+            progress = progress with { TooOld = progress.TooOld + rows.Length - usable.Length };
+        }
+
+        if (failed == 0)
+        {
+            return intent with { Progress = progress };
+        }
+
+        var failedInThisAttempt = intent.RetryCursor is null ? failed : progress.Failed + failed;
+        return intent with
+        {
+            Progress = progress with { Failed = failedInThisAttempt },
+            RetryCursor = intent.RetryCursor ?? intent.Cursor,
+        };
+    }
+
+    /// <summary>Processes one certificate. After a failure, leaves the rest to the next attempt.</summary>
+    private async Task<(int Written, int Failed)> ProcessCertificateAsync(BulkScanIntent intent, TallyRow[] rows)
+    {
+        var written = 0;
+        for (var index = 0; index < rows.Length; index++)
+        {
+            var row = rows[index];
+            try
+            {
+                if (await CreateEventAsync(intent, row) is { } staffEvent)
+                {
+                    await WriteAsync(row.Certificate, staffEvent);
+                    written++;
+                }
+            }
+            catch (Exception exception) when (exception is not OutOfMemoryException)
+            {
+                LogCertificateFailed(exception, new MaskedUuid(row.Certificate));
+                return (written, rows.Length - index);
+            }
+        }
+
+        return (written, 0);
+    }
+
+    /// <summary>Returns the undo or exit for a passage, or null if it needs none.</summary>
+    private async Task<Scan?> CreateEventAsync(BulkScanIntent intent, TallyRow row)
+    {
+        var command = intent.Command;
+        var passage = row.Scan;
+        var id = HashedUuid.Create(Encoding.UTF8.GetBytes($"{command.Id}:{passage.EventId}"));
+        if (command.Reader is not null)
+        {
+            var undo = Scan.CreateForStaff(id, command.Campaign, TallyEventType.Undo, GetNow());
+            return undo with { RelatedEventId = passage.EventId };
+        }
+
+        var requestedAt = intent.Progress.RequestedAt;
+        if (passage.Terms?.Until <= requestedAt || !await IsLatestPassageAsync(row))
+        {
+            return null;
+        }
+
+        // Date the exit at the request, so that an attendee who enters again in the meantime stays inside.
+        var justAfterEntry = passage.Time.AddMilliseconds(1);
+        return Scan.CreateForStaff(id, command.Campaign, TallyEventType.Exit, GetNow()) with
+        {
+            Time = justAfterEntry > requestedAt ? justAfterEntry : requestedAt,
+            Zone = passage.ZoneId,
+            Answer = ScanAnswer.Left,
+        };
+    }
+
+    /// <summary>Completes the query's check for an entry of version 0.1.0 that is not indexed yet.</summary>
+    private async Task<bool> IsLatestPassageAsync(TallyRow entry)
+    {
+        if (entry.Scan.Zone is not null)
+        {
+            return true;
+        }
+
+        var history = await passages.ReadHistoryAsync(entry.Certificate, CancellationToken.None);
+        var visit = AdmissionFold.Create([.. history.Select(row => row.Scan)]).State.GetVisit(Zone.MainId);
+        return visit.Last?.Id == entry.Scan.EventId;
+    }
+
+    private async Task WriteAsync(Guid certificate, Scan staffEvent)
+    {
+        var response = await GrainFactory
+            .GetCertificateGrain(certificate)
+            .ScanAsync(staffEvent)
+            .WaitAsync(s_callTimeout, TimeProvider.System);
+        if (response.Decision.Outcome is ScanOutcome.Unknown or ScanOutcome.Foreign)
+        {
+            throw new InvalidOperationException($"The staff event was rejected: {response.Decision.Outcome}.");
+        }
+    }
+
+    private async Task SaveAsync(BulkScanIntent next)
+    {
+        await this.StoreAsync(state, next);
+        _intent = next;
+    }
+
+    private async Task UnregisterResumeReminderAsync()
+    {
+        if (await this.GetReminder(ResumeReminder) is { } reminder)
+        {
+            await this.UnregisterReminder(reminder);
+        }
+    }
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "A void or check-out in campaign {Campaign} was interrupted. It will be resumed within a minute."
+    )]
+    private partial void LogInterrupted(Exception exception, string campaign);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "A void or check-out failed for certificate {Certificate}. It will be retried."
+    )]
+    private partial void LogCertificateFailed(Exception exception, MaskedUuid certificate);
+}

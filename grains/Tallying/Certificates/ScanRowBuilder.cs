@@ -1,0 +1,173 @@
+namespace Actors.Tallying;
+
+/// <summary>Decides one event of a certificate and builds its log row.</summary>
+/// <param name="stored">The certificate as its grain has cached it. Its state must have been migrated.</param>
+internal sealed class ScanRowBuilder(
+    Guid certificateId,
+    StoredCertificate stored,
+    EntryRulesHistory rules,
+    IPassageReader passages,
+    ScanServices services
+)
+{
+    /// <summary>
+    /// An undo makes a certificate usable again, as an exit does. Entry-only readers therefore get only enough undos to
+    /// correct mistakes.
+    /// </summary>
+    private const int MaxEntryReaderUndos = 2;
+
+    private static readonly TimeSpan s_entryReaderUndoPeriod = TimeSpan.FromHours(24);
+
+    private AdmissionState State => stored.State!;
+
+    private AdmissionLedger Ledger => new(passages, certificateId, rules.HighestLimit);
+
+    public ValueTask<TallyRow> BuildAsync(Scan scan)
+    {
+        if (stored.Content is not { } certificate || certificate.Campaign != scan.Campaign)
+        {
+            return ValueTask.FromResult(Reject(scan, stored.Content is null ? ScanAnswer.Unknown : ScanAnswer.Foreign));
+        }
+
+        return scan.Type switch
+        {
+            TallyEventType.Undo => BuildUndoAsync(scan),
+            TallyEventType.Resolve => BuildResolutionAsync(scan),
+            _ => BuildScanAsync(certificate, scan),
+        };
+    }
+
+    private async ValueTask<TallyRow> BuildScanAsync(CertificateInfo certificate, Scan scan)
+    {
+        var reported = DoorAnswers.GetReported(scan, services.Options.LateAfter);
+        scan = reported == ScanAnswer.Ask ? await DecideAsync(certificate, scan) : Accept(certificate, scan, reported);
+        var change = await Ledger.AddAsync(State, scan);
+        var decision =
+            scan.Type == TallyEventType.Exit
+                ? ScanDecisions.ForExit(scan, State, change)
+                : ScanDecisions.ForEntry(scan, State, change);
+        if (!scan.IsPassage && scan.Terms is { Policy: EntryPolicy.AfterExit })
+        {
+            // The terms of a refusal only tell its policy. Omit the default, to keep the most frequent rows small.
+            scan = scan with { Terms = null };
+        }
+
+        return CreateRow(scan, decision, change);
+    }
+
+    private async ValueTask<Scan> DecideAsync(CertificateInfo certificate, Scan scan)
+    {
+        // A question is answered by the newest rules and ticket, even if the clock of the reader's silo is behind.
+        DateTimeOffset[] times = [scan.ReceivedAt, scan.Time, rules.GetCurrent().From, certificate.GetTermsChangedAt()];
+        var now = times.Max();
+        var visit = State.GetVisit(scan.ZoneId);
+        var decided = AdmissionRules.Decide(rules, certificate.GetTermsAt, visit, scan, now);
+        if (
+            decided.Answer != ScanAnswer.Admitted
+            || AdmissionRules.GetEnforcedCapacity(rules.GetCurrent(), visit, decided) is not { } capacity
+        )
+        {
+            return decided;
+        }
+
+        var inside = await services
+            .Grains.GetCampaignCapacityGrain(scan.Campaign)
+            .ReservePlaceAsync(scan.ZoneId, capacity, scan.EventId);
+        return AdmissionRules.Decide(rules, certificate.GetTermsAt, visit, scan, now, inside);
+    }
+
+    /// <summary>
+    /// Completes a scan that the door has already answered. A passage that is copied to a replacement certificate keeps
+    /// the terms of the original.
+    /// </summary>
+    private Scan Accept(CertificateInfo certificate, Scan scan, ScanAnswer answer)
+    {
+        var terms = scan.Terms;
+        if (terms is null && scan.Type == TallyEventType.Seen)
+        {
+            terms = AdmissionRules.GetTerms(rules.GetAt(scan.Time), certificate.GetTermsAt(scan.Time), scan);
+        }
+
+        return scan with
+        {
+            Answer = answer,
+            Terms = terms,
+        };
+    }
+
+    private async ValueTask<TallyRow> BuildUndoAsync(Scan undo)
+    {
+        if (undo.RelatedEventId is not { } related)
+        {
+            return Reject(undo, ScanAnswer.Unknown);
+        }
+
+        var target = await services.Log.FindAsync(related);
+        if (target is not null && !(CanBeReferredTo(target, undo) && undo.Undoes(target.Scan)))
+        {
+            return Reject(undo, ScanAnswer.Unknown);
+        }
+
+        var change = await Ledger.UndoAsync(State, undo, target?.Scan);
+        if (undo.EntryOnly && change.Counts is not null)
+        {
+            var since = undo.ReceivedAt - s_entryReaderUndoPeriod;
+            var recent = Array.FindAll(State.EntryReaderUndos ?? [], at => at > since);
+            if (recent.Length >= MaxEntryReaderUndos)
+            {
+                return Reject(undo, ScanAnswer.Unknown);
+            }
+
+            change = change with { State = change.State with { EntryReaderUndos = [.. recent, undo.ReceivedAt] } };
+        }
+
+        if (target is null)
+        {
+            return CreateRow(undo, ScanDecisions.FromOutcome(ScanOutcome.Unknown), change);
+        }
+
+        // Log the undo with its target's zone and gate, so that it decrements the counts that the target incremented.
+        var located = undo with { Zone = target.Scan.ZoneId, Gate = target.Scan.Gate };
+        return CreateRow(located, ScanDecisions.ForUndo(target.Scan, State, change), change);
+    }
+
+    private async ValueTask<TallyRow> BuildResolutionAsync(Scan resolution)
+    {
+        var target = resolution.RelatedEventId is { } related ? await services.Log.FindAsync(related) : null;
+        if (target is null || !CanBeReferredTo(target, resolution))
+        {
+            return Reject(resolution, ScanAnswer.Unknown);
+        }
+
+        var located = resolution with { Zone = target.Scan.ZoneId };
+        return CreateRow(located, ScanDecisions.FromOutcome(ScanOutcome.Resolved), new AdmissionChange(State));
+    }
+
+    /// <summary>
+    /// Returns whether a row can be undone or resolved. It must be an entry or exit of this certificate and campaign.
+    /// It must not have expired, because retention may have deleted the neighbours that an undo reads.
+    /// </summary>
+    private bool CanBeReferredTo(TallyRow target, Scan referrer) =>
+        target.Scan.Type is TallyEventType.Seen or TallyEventType.Exit
+        && target.Certificate == certificateId
+        && target.Scan.Campaign == referrer.Campaign
+        && referrer.ReceivedAt - target.Scan.ReceivedAt < services.Options.LogRetention;
+
+    /// <summary>
+    /// Builds the row of an event that has no effect. It is logged without its target, so that code that reads the log
+    /// does not treat the target as undone or resolved.
+    /// </summary>
+    private TallyRow Reject(Scan scan, ScanAnswer reason)
+    {
+        var isScan = scan.Type is TallyEventType.Seen or TallyEventType.Exit;
+        var rejected = scan with { RelatedEventId = null, Answer = isScan ? reason : null, Terms = null };
+        return CreateRow(rejected, ScanDecisions.FromOutcome(reason.ToOutcome()), new AdmissionChange(State));
+    }
+
+    private TallyRow CreateRow(Scan scan, ScanDecision decision, AdmissionChange change) =>
+        new(certificateId, stored.LastSequenceNumber + 1, scan, decision, change.State)
+        {
+            Counts = change.Counts,
+            Conflicts = change.Conflicts,
+        };
+}

@@ -1,0 +1,96 @@
+namespace Actors.Tallying;
+
+// This part raises a warning if the reader scans faster than people can walk.
+internal sealed partial class ReaderGrain
+{
+    private const int MaxSpeedWarningAttempts = 3;
+
+    private static readonly TimeSpan s_speedWarningInterval = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan s_speedWarningRetryDelay = TimeSpan.FromSeconds(1);
+
+    private readonly ScanSpeedRule _speedRule = new(options.Value.MaxPassagesPerMinute);
+    private DateTimeOffset _nextSpeedWarningAt;
+    private Task _speedWarningWrite = Task.CompletedTask;
+
+    public async Task DismissSpeedWarningAsync()
+    {
+        if (_reader is not { } reader)
+        {
+            return;
+        }
+
+        // Let a write in progress finish first. Otherwise it could bring the warning back.
+        await _speedWarningWrite;
+        await speedWarnings.DeleteAsync(reader.Campaign, ReaderRules.GetPublicId(Id), CancellationToken.None);
+        _speedRule.Reset(time.GetUtcNow());
+        _nextSpeedWarningAt = default;
+    }
+
+    /// <summary>Counts the passages that a batch has added to the scan log. It does not wait for any write.</summary>
+    private void CheckSpeed(
+        SyncScans command,
+        List<ReceivedScan> scans,
+        Dictionary<(Guid Event, Guid Certificate), ScanResponse> responses,
+        DateTimeOffset now
+    )
+    {
+        _speedRule.MarkCaughtUp(_reader!.CreatedAt ?? DateTimeOffset.MinValue);
+        var isTooFast = false;
+        var hasOldScans = false;
+        foreach (var received in scans)
+        {
+            var scan = received.Scan;
+            hasOldScans |= now.UtcTicks - (scan.ReaderTime.UtcTicks + scan.Offset.Ticks) > TimeSpan.TicksPerMinute;
+            if (responses.GetValueOrDefault(received.Key) is { Place: not null } response && ChangesPresence(response))
+            {
+                // Do not use the corrected time. The correction can move a whole backlog to the same instant.
+                isTooFast |= _speedRule.AddPassage(scan.Answer == ScanAnswer.Ask ? now : scan.ReaderTime, now);
+            }
+        }
+
+        // Older clients do not say whether their backlog continues. Assume that it does after a batch with old scans.
+        var isLastBatch = command is { Relayed: false, More: false, Unsent: null or 0 };
+        if (isLastBatch && !hasOldScans && responses.Count == scans.Count)
+        {
+            _speedRule.MarkCaughtUp(now);
+        }
+
+        if (isTooFast && now >= _nextSpeedWarningAt && _speedWarningWrite.IsCompleted)
+        {
+            _nextSpeedWarningAt = now + s_speedWarningInterval;
+            var warning = new SpeedWarning(_reader.Campaign, ReaderRules.GetPublicId(Id), _reader.Name, now);
+            LogTooFast(warning.ReaderId, warning.Campaign, options.Value.MaxPassagesPerMinute);
+            _speedWarningWrite = SaveSpeedWarningAsync(warning);
+        }
+    }
+
+    /// <summary>Undos count too, because undoing genuine entries makes their tickets usable again.</summary>
+    private static bool ChangesPresence(ScanResponse response) =>
+        response is { Stored.IsPassage: true } or { Decision.Outcome: ScanOutcome.Undone or ScanOutcome.Reinstated };
+
+    private async Task SaveSpeedWarningAsync(SpeedWarning warning)
+    {
+        for (var attempt = 0; attempt < MaxSpeedWarningAttempts; attempt++)
+        {
+            try
+            {
+                await speedWarnings.SaveAsync(warning, CancellationToken.None);
+                return;
+            }
+            catch (Exception exception) when (exception is not OutOfMemoryException)
+            {
+                LogSpeedWarningNotSaved(exception, warning.ReaderId);
+                await Task.Delay(s_speedWarningRetryDelay, TimeProvider.System);
+            }
+        }
+    }
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Reader {ReaderId} of campaign {Campaign} recorded more than {Limit} entries and exits per minute."
+    )]
+    private partial void LogTooFast(Guid readerId, string campaign, int limit);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Failed to store the speed warning for reader {ReaderId}.")]
+    private partial void LogSpeedWarningNotSaved(Exception exception, Guid readerId);
+}

@@ -1,0 +1,94 @@
+namespace Actors.Tallying;
+
+/// <inheritdoc cref="IEntryRulesGrain"/>
+internal sealed partial class EntryRulesGrain(
+    [PersistentState("entry-rules")] IPersistentState<EntryRulesHistory> state,
+    IOptions<PublicOptions> organisation,
+    TimeProvider time,
+    ILogger<EntryRulesGrain> logger
+) : Grain, IEntryRulesGrain
+{
+    private static readonly TimeSpan s_subscriptionLifetime = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_notificationTimeout = TimeSpan.FromSeconds(1);
+
+    /// <summary>The subscribed silos, each with the time at which its subscription expires.</summary>
+    private readonly Dictionary<IEntryRulesObserver, DateTimeOffset> _observers = [];
+
+    /// <summary>
+    /// The rules as last saved. Interleaved calls read this copy, so they never see a change that is still being
+    /// written.
+    /// </summary>
+    private EntryRulesHistory _saved = null!;
+
+    private string Slug => this.GetId();
+
+    public override Task OnActivateAsync(CancellationToken cancellationToken)
+    {
+        _saved = state.RecordExists
+            ? state.State
+            : new EntryRulesHistory(0, [EntryRules.CreateDefault(organisation.Value.TimeZone)], HighestLimit: 1);
+        return Task.CompletedTask;
+    }
+
+    public Task<EntryRulesHistory> GetAsync() => Task.FromResult(_saved);
+
+    public Task<EntryRulesHistory?> WatchAsync(IEntryRulesObserver observer, long? knownRevision)
+    {
+        RemoveExpiredObservers();
+        _observers[observer] = time.GetUtcNow() + s_subscriptionLifetime;
+        return Task.FromResult(knownRevision == _saved.Revision ? null : _saved);
+    }
+
+    public async Task<ChangeEntryRulesOutcome> ChangeAsync(EntryRulesChange change)
+    {
+        var current = _saved.GetCurrent();
+        var changed = EntryRulesEditor.Apply(current, change);
+        var status = EntryRulesEditor.CheckLimits(changed);
+        if (status != ChangeEntryRulesStatus.Saved || EntryRulesEditor.AreEqual(current, changed))
+        {
+            return new(status, current);
+        }
+
+        var next = EntryRulesEditor.AddVersion(
+            _saved,
+            changed,
+            TimeCorrection.TruncateToMicroseconds(time.GetUtcNow())
+        );
+        await this.StoreAsync(state, next);
+        _saved = next;
+
+        RemoveExpiredObservers();
+        await Task.WhenAll(_observers.Keys.ToList().Select(NotifyAsync));
+        GrainFactory.GetReaderDirectoryGrain(Slug).NotifyConfigurationAsync().Ignore();
+        return new(status, next.GetCurrent());
+    }
+
+    private async Task NotifyAsync(IEntryRulesObserver observer)
+    {
+        try
+        {
+            await observer.OnChangedAsync(Slug, _saved).WaitAsync(s_notificationTimeout, TimeProvider.System);
+        }
+        catch (Exception exception) when (exception is not OutOfMemoryException)
+        {
+            // The silo has probably stopped. If not, it gets the change when it renews its subscription.
+            _observers.Remove(observer);
+            LogNotNotified(exception, Slug);
+        }
+    }
+
+    private void RemoveExpiredObservers()
+    {
+        var now = time.GetUtcNow();
+        foreach (var expired in _observers.Where(subscription => subscription.Value < now).ToList())
+        {
+            _observers.Remove(expired.Key);
+        }
+    }
+
+    [LoggerMessage(
+        Level = LogLevel.Debug,
+        Message = "A silo was not notified of the new rules of campaign {Campaign}."
+    )]
+    private partial void LogNotNotified(Exception exception, string campaign);
+}

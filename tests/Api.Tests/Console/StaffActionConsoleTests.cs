@@ -1,0 +1,106 @@
+namespace Actors.Api.Tests.StaffConsole;
+
+[Collection(nameof(ConsoleHost))]
+public sealed class StaffActionConsoleTests(ConsoleHost host)
+{
+    [Fact]
+    public async Task CheckIn_RefusedForTwoReasons_ShowsEachAndRecordsTheOverrides()
+    {
+        var campaign = await SampleCampaign.CreateAsync(host, "override");
+        await campaign.ScanAsync();
+        await using var page = await host.OpenPageAsync($"/console/campaigns/override/people/{campaign.CertificateId}");
+        await page.ClickAndConfirmAsync("Block", "Block the ticket of Ada Lovelace?");
+
+        await page.ClickAsync("Check in");
+        page.ShouldShow("Ticket blocked");
+        await page.SubmitExpectingErrorAsync("There is another reason");
+        page.ShouldShow("Already checked in");
+        await page.SubmitAsync();
+
+        page.ShouldHaveRow("Refused: Ticket blocked", "Main entrance", "Staff");
+        page.ShouldHaveRow("Checked in", "overridden: Ticket blocked, Already checked in", "Staff");
+        page.ShouldShow("Entries: 2");
+
+        await page.ClickAsync("Check out");
+        Assert.Equal("Left", page.GetDefinitionValue("Status"));
+        await page.ClickAsync("Unblock");
+        Assert.Equal("first", await campaign.ScanAsync());
+    }
+
+    [Fact]
+    public async Task TicketTypeAndNote_SetByStaff_AreShown()
+    {
+        var campaign = await SampleCampaign.CreateAsync(host, "upgrade");
+        await host.PutAsync("/api/campaigns/upgrade/ticket-types/vip", new { name = "VIP pass" });
+        await using var page = await host.OpenPageAsync($"/console/campaigns/upgrade/people/{campaign.CertificateId}");
+
+        await page.ClickAsync("Edit");
+        await page.SelectAsync("Ticket type", "VIP pass");
+        await page.SubmitAsync();
+        await page.ClickAsync("Note for the door");
+        await page.FillAsync("Note for the door", "Check student card");
+        await page.SubmitAsync();
+
+        Assert.Equal("VIP pass", page.GetDefinitionValue("Ticket type"));
+        Assert.Equal("Check student card", page.GetDefinitionValue("Note for the door"));
+    }
+
+    [Fact]
+    public async Task Reader_CanBeMovedToAZone_AndVoidingItsScansEndsIt()
+    {
+        var campaign = await SampleCampaign.CreateAsync(host, "voided");
+        await host.PutAsync("/api/campaigns/voided/zones/lounge", new { name = "Lounge" });
+        await using var page = await host.OpenPageAsync("/console/campaigns/voided/readers");
+
+        await page.ClickAsync("Edit", within: "Marie");
+        await page.SelectAsync("Zone", "Lounge");
+        await page.SetCheckboxAsync("Supervisor");
+        await page.SubmitAsync();
+        page.ShouldHaveRow("Marie", "Lounge", "Supervisor");
+
+        await campaign.ScanAsync();
+        await page.ClickAsync("Void scans since…", within: "Marie");
+        await page.SubmitAsync();
+
+        page.ShouldHaveRow("Marie", "Ended");
+        var scans = await host.ListItemsAsync($"/api/campaigns/voided/certificates/{campaign.CertificateId}/scans");
+        Assert.True((bool?)scans[^1]["undone"]);
+    }
+
+    [Fact]
+    public async Task SpeedWarning_IsShownWithTheReader_UntilItIsDismissed()
+    {
+        var campaign = await SampleCampaign.CreateAsync(host, "too-fast");
+        var reader = Guid.NewGuid();
+        await host.PostAsync($"/api/campaigns/too-fast/readers?uuid={reader}", new { name = "Mallory" });
+        var events = Enumerable
+            .Range(0, 121)
+            .Select(_ => new
+            {
+                @event = Guid.NewGuid(),
+                certificate = campaign.CertificateId,
+                timestamp = 1_700_000_000,
+                offline = true,
+            });
+        await host.PostAsync($"/pointage/?uuid={reader}", new { events });
+        await using var page = await host.OpenPageAsync("/console/campaigns/too-fast/readers");
+
+        await page.RefreshUntilAsync(() => page.ShowsText("faster than people can walk"));
+        await page.ClickAsync("Dismiss warning", within: "Mallory");
+
+        page.ShouldHaveNoRow("faster than people can walk");
+    }
+
+    [Fact]
+    public async Task CheckEverybodyOut_LetsTheAttendeeEnterAgain()
+    {
+        var campaign = await SampleCampaign.CreateAsync(host, "closing");
+        await campaign.ScanAsync();
+        await using var page = await host.OpenPageAsync("/console/campaigns/closing");
+        await page.RefreshUntilAsync(() => page.ShowsText("Check everybody out"));
+
+        await page.ClickAndConfirmAsync("Check everybody out", "Each attendee who is inside now");
+
+        Assert.Equal("first", await campaign.ScanAsync());
+    }
+}

@@ -1,0 +1,108 @@
+using Actors.Api.Tallying;
+
+namespace Actors.Api.Tests.Tallying;
+
+/// <summary>Tests presets, and the sentences and IDs that they are built from.</summary>
+public sealed class RulePresetsTests
+{
+    /// <summary>A weekend on which the clocks go forward.</summary>
+    private static readonly EntryRules s_weekend = EntryRules.CreateDefault("Europe/Paris") with
+    {
+        Event = new EventDetails("Europe/Paris", new DateOnly(2027, 3, 27), new DateOnly(2027, 3, 28)),
+    };
+
+    [Fact]
+    public void SeveralDays_WhenTheClocksChange_CoversEachDayFromFourToFour()
+    {
+        var rules = Apply(s_weekend, RulePresets.SeveralDays);
+
+        var saturday = Assert.Single(rules.Types[0].Windows!);
+        var sunday = Assert.Single(rules.Types[1].Windows!);
+        Assert.Equal("2027-03-27T03:00:00Z", Times.Format(saturday.From));
+        Assert.Equal("2027-03-28T02:00:00Z", Times.Format(saturday.Until));
+        Assert.Equal(saturday.Until, sunday.From);
+        Assert.Equal(
+            "Valid only on Sunday 28 March 2027.",
+            new RuleSentences(rules, Language.English).DescribeType(rules.Types[1])
+        );
+    }
+
+    [Fact]
+    public void SeveralDays_AfterAnImportInFrench_GivesTheImportedTypeItsDay()
+    {
+        var rules = Apply(s_weekend with { Types = [new TicketType("jour-1", "Jour 1")] }, RulePresets.SeveralDays);
+
+        Assert.Equal(["jour-1", "day-2"], rules.Types.Select(type => type.Id));
+        Assert.NotNull(rules.Types[0].Windows);
+    }
+
+    [Theory]
+    [InlineData(RulePresets.SingleEntrance)]
+    [InlineData(RulePresets.SeveralDays)]
+    [InlineData(RulePresets.Zones)]
+    [InlineData(RulePresets.MultiEntry)]
+    public void Preset_OnceApplied_AnnouncesAndMakesNoFurtherChange(string id)
+    {
+        var rules = s_weekend with { Zones = [new Zone(Zone.MainId, Policy: EntryPolicy.Once, Capacity: 800)] };
+
+        var applied = Apply(rules, id);
+
+        Assert.NotEmpty(Describe(rules, id).Changes);
+        Assert.Empty(Describe(applied, id).Changes);
+        Assert.True(EntryRulesEditor.AreEqual(applied, Apply(applied, id)));
+        Assert.Equal(800, applied.Zones[0].Capacity);
+    }
+
+    [Fact]
+    public void DescribeZone_WithEveryRule_StatesEachOfThem()
+    {
+        var rules = s_weekend with { Types = [new TicketType("vip", "VIP"), new TicketType("staff", "Staff")] };
+        var opens = new DateTimeOffset(2027, 3, 27, 17, 0, 0, TimeSpan.Zero);
+        var zone = new Zone(
+            "lounge",
+            Policy: EntryPolicy.Daily,
+            Types: ["vip", "staff"],
+            Windows: [new TimeWindow(opens, opens.AddHours(4))],
+            DayEnds: new TimeOnly(4, 0),
+            CheckOut: true,
+            Capacity: 30,
+            RefuseWhenFull: true
+        );
+
+        Assert.Equal(
+            "Only VIP and Staff tickets can enter. Each ticket can enter once a day. "
+                + "The zone is open on 27 Mar 2027 from 18:00 to 22:00. Everybody is checked out at 04:00. "
+                + "Entry is refused when 30 attendees are inside.",
+            new RuleSentences(rules, Language.English).DescribeZone(zone)
+        );
+    }
+
+    [Fact]
+    public void FromName_ForDifferentNames_ReturnsDifferentSlugs()
+    {
+        var longName = new string('a', 100);
+        string[] names = ["Pass 2 jours", "VIP", "VIP+", "VIP++", "学生", "學生", "★", "★★", longName, longName + "b"];
+
+        var ids = Array.ConvertAll(names, RuleIds.FromName);
+
+        Assert.Equal("pass-2-jours", ids[0]);
+        Assert.Distinct(ids);
+        Assert.All(ids, id => Assert.Matches("^[a-z0-9_-]{1,64}$", id));
+    }
+
+    [Fact]
+    public void FindType_AfterTheTypeWasRenamed_StillMatchesItsImportedLabel()
+    {
+        var renamed = new TicketType(RuleIds.FromName("Tarif réduit"), "Students");
+        var rules = s_weekend with { Types = [renamed] };
+
+        Assert.Same(renamed, RuleIds.FindType(rules, "Tarif  Réduit"));
+        Assert.Same(renamed, RuleIds.FindType(rules, "students"));
+    }
+
+    private static EntryRules Apply(EntryRules rules, string id) =>
+        EntryRulesEditor.Apply(rules, new RulePresets(rules, entries: null, Language.English).CreateChange(id));
+
+    private static PresetView Describe(EntryRules rules, string id) =>
+        new RulePresets(rules, entries: null, Language.English).Describe().Single(preset => preset.Id == id);
+}

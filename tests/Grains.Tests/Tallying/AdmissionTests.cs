@@ -1,0 +1,220 @@
+namespace Actors.Grains.Tests.Tallying;
+
+/// <summary>Tests entry rules, undos and zone counts with the real grains.</summary>
+public sealed class AdmissionTests
+{
+    [Fact]
+    public async Task ChangeRules_TakesEffectAtOnceOnEverySilo()
+    {
+        await using var world = await TallyWorld.StartAsync();
+        var certificate = await world.CreateCertificateAsync();
+        var door = await world.CreateReaderAsync();
+        var caches = world.Cluster.SiloServices.Select(silo => silo.GetRequiredService<EntryRulesCache>()).ToList();
+        await AssertCachedRevisionAsync(0);
+
+        await world.SaveZoneAsync(new Zone(Zone.MainId, Types: ["vip"]));
+
+        // The clock has not moved, so no cache has expired.
+        await AssertCachedRevisionAsync(1);
+        Assert.Equal(ScanAnswer.WrongType, await AskAsync(world, door, certificate));
+        var admin = world.Cluster.Grains.GetCertificateAdminGrain(certificate);
+        await admin.ChangeAsync(TallyWorld.CampaignSlug, new TicketChange("vip", Blocked: true));
+        Assert.Equal(ScanAnswer.Blocked, await AskAsync(world, door, certificate));
+        await admin.ChangeAsync(TallyWorld.CampaignSlug, new TicketChange(Blocked: false));
+        Assert.Equal(ScanAnswer.Admitted, await AskAsync(world, door, certificate));
+
+        async Task AssertCachedRevisionAsync(long revision)
+        {
+            Assert.Equal(2, caches.Count);
+            foreach (var cache in caches)
+            {
+                Assert.Equal(revision, (await cache.GetAsync(TallyWorld.CampaignSlug)).Revision);
+            }
+        }
+    }
+
+    [Fact]
+    public async Task Sync_ScansInOrder_NeedNoRead()
+    {
+        var faults = new StorageFaults();
+        await using var world = await TallyWorld.StartAsync(options =>
+            options.ConfigureServices = services =>
+            {
+                faults.Install(services);
+                services.AddSingleton(_ => new PassageStore(new UnavailableTables()));
+            }
+        );
+        var certificate = await world.CreateCertificateAsync();
+        var door = await world.CreateReaderAsync();
+        var offlineDoor = await world.CreateReaderAsync();
+        var late = world.CreateScan(certificate) with { Answer = ScanAnswer.Admitted };
+        world.AdvanceSeconds(1);
+        faults.UnreadableCertificateId = certificate;
+        faults.ShouldFailLogLookup = true;
+
+        Assert.Equal(ScanAnswer.Admitted, await AskAsync(world, door, certificate));
+        Assert.Equal(ScanAnswer.Duplicate, await AskAsync(world, door, certificate));
+        Assert.Equal(ScanAnswer.Left, await AskAsync(world, door, certificate, TallyEventType.Exit));
+        Assert.Equal(ScanAnswer.Admitted, await AskAsync(world, door, certificate));
+
+        // A late scan does read, which shows that the faults are in effect.
+        Assert.Equal(ScanOutcome.Unconfirmed, (await world.ScanAsync(offlineDoor, late)).Outcome);
+    }
+
+    [Fact]
+    public async Task Sync_UndoAheadOfItsTarget_CancelsOnlyAScanOfTheSameReader()
+    {
+        await using var world = await TallyWorld.StartAsync();
+        var certificate = await world.CreateCertificateAsync();
+        var north = await world.CreateReaderAsync("North");
+        var south = await world.CreateReaderAsync("South");
+        var cancelled = world.CreateScan(certificate);
+        var attacked = world.CreateScan(certificate);
+        Assert.Equal(ScanOutcome.Unknown, await UndoAsync(world, north, cancelled));
+        Assert.Equal(ScanOutcome.Unknown, await UndoAsync(world, south, attacked));
+        await world.Cluster.DeactivateAllAsync();
+
+        await world.ScanAsync(north, cancelled);
+        Assert.Equal((0L, 0L, 0L), await world.GetCountsAsync());
+
+        Assert.Equal(ScanOutcome.First, (await world.ScanAsync(north, attacked)).Outcome);
+        Assert.Equal((1L, 0L, 1L), await world.GetCountsAsync());
+        Assert.Equal(ScanAnswer.Duplicate, await AskAsync(world, north, certificate));
+    }
+
+    [Fact]
+    public async Task Sync_ScansClampedToTheSameTime_KeepTheirOrder()
+    {
+        await using var world = await TallyWorld.StartAsync();
+        var certificate = await world.CreateCertificateAsync();
+        var door = await world.CreateReaderAsync();
+        var entry = world.CreateScan(certificate, world.Now.AddMinutes(-10), Guid.AllBitsSet);
+        var exit = world.CreateScan(certificate, world.Now.AddMinutes(-5)) with { Type = TallyEventType.Exit };
+        world.AdvanceSeconds(1);
+
+        await world.SyncAsync(door, entry, exit);
+
+        Assert.Equal(ScanAnswer.Admitted, await AskAsync(world, door, certificate));
+    }
+
+    [Fact]
+    public async Task Sync_BacklogAfterAnInterruptedUpload_KeepsItsDay()
+    {
+        await using var world = await TallyWorld.StartAsync();
+        await world.SaveZoneAsync(new Zone(Zone.MainId, Policy: EntryPolicy.Daily));
+        var certificate = await world.CreateCertificateAsync();
+        var door = await world.CreateReaderAsync();
+        var yesterday = world.CreateScan(certificate) with { Offline = true, Answer = ScanAnswer.Admitted };
+        world.Advance(TimeSpan.FromDays(1));
+        var other = world.CreateScan(await world.CreateCertificateAsync());
+        await world.GetReaderGrain(door).SyncAsync(new SyncScans([other], ReaderNow: null, More: true));
+        world.Advance(TimeSpan.FromMinutes(11));
+
+        await world.SyncAsync(door, yesterday);
+
+        Assert.Equal(ScanAnswer.Admitted, await AskAsync(world, door, certificate));
+    }
+
+    [Fact]
+    public async Task Sync_ThirdUndoOfAnEntryReaderInADay_IsRejected()
+    {
+        await using var world = await TallyWorld.StartAsync();
+        var certificate = await world.CreateCertificateAsync();
+        var door = await world.CreateReaderAsync(direction: ReaderDirection.Entry);
+        var first = world.CreateScan(certificate);
+        await world.ScanAsync(door, first);
+        Assert.Equal(ScanOutcome.Undone, await UndoAsync(world, door, first));
+
+        // Withdrawing a question that never arrived does not use the allowance.
+        await UndoAsync(world, door, world.CreateScan(certificate));
+        var second = world.CreateScan(certificate);
+        await world.ScanAsync(door, second);
+        Assert.Equal(ScanOutcome.Undone, await UndoAsync(world, door, second));
+        var third = world.CreateScan(certificate);
+        Assert.Equal(ScanOutcome.First, (await world.ScanAsync(door, third)).Outcome);
+        await world.Cluster.DeactivateAllAsync();
+
+        Assert.Equal(ScanOutcome.Unknown, await UndoAsync(world, door, third));
+        Assert.DoesNotContain(await world.ReadScanLogAsync(), logged => logged.RelatedEventId == third.EventId);
+        Assert.Equal(ScanAnswer.Duplicate, await AskAsync(world, door, certificate));
+
+        world.Advance(TimeSpan.FromHours(24));
+        Assert.Equal(ScanOutcome.Undone, await UndoAsync(world, door, third));
+    }
+
+    [Fact]
+    public async Task Counters_AtTheEndOfTheDay_CheckEverybodyOutWithoutALogRow()
+    {
+        await using var world = await TallyWorld.StartAsync();
+        await world.SaveZoneAsync(new Zone(Zone.MainId, CheckOut: true));
+        var certificate = await world.CreateCertificateAsync();
+        var door = await world.CreateReaderAsync();
+        var entry = await world.ScanAsync(door, world.CreateScan(certificate));
+
+        world.Advance(entry.Stored!.Terms!.Until!.Value - world.Now - TimeSpan.FromSeconds(1));
+        Assert.Equal((1L, 0L, 1L), await world.GetCountsAsync());
+        world.AdvanceSeconds(1);
+        Assert.Equal((1L, 0L, 0L), await world.GetCountsAsync());
+        Assert.Single((await world.ScanLog.ReadAsync(TallyWorld.CampaignSlug, 0, 10, CancellationToken.None)).Events);
+
+        Assert.Equal(ScanAnswer.Admitted, await AskAsync(world, door, certificate));
+        Assert.Equal((2L, 0L, 1L), await world.GetCountsAsync());
+    }
+
+    [Fact]
+    public async Task Sync_ConcurrentEntriesToASmallZone_AdmitNoMoreThanItsCapacity()
+    {
+        await using var world = await TallyWorld.StartAsync();
+        await world.SaveZoneAsync(new Zone("workshop", Capacity: 3, RefuseWhenFull: true));
+        var door = await world.CreateReaderAsync(zone: "workshop");
+        var certificates = await Task.WhenAll(Enumerable.Range(0, 10).Select(_ => world.CreateCertificateAsync()));
+
+        var results = await world.SyncAsync(
+            door,
+            [.. certificates.Select(certificate => world.CreateScan(certificate))]
+        );
+
+        Assert.Equal(7, results.Count(result => result.Stored!.Answer == ScanAnswer.Full));
+        Assert.Equal((3L, 0L, 3L), await world.GetCountsAsync("workshop"));
+        Assert.Equal((0L, 0L, 0L), await world.GetCountsAsync());
+    }
+
+    [Fact]
+    public async Task Sync_OfflineEntriesUploadedAfterARevocation_ConflictOnlyIfMadeAfterIt()
+    {
+        await using var world = await TallyWorld.StartAsync();
+        await world.SaveZoneAsync(new Zone(Zone.MainId, Policy: EntryPolicy.Unlimited));
+        var certificate = await world.CreateCertificateAsync();
+        var door = await world.CreateReaderAsync();
+        var before = world.CreateScan(certificate) with { Answer = ScanAnswer.Admitted };
+        world.AdvanceSeconds(1);
+        await world.GetCertificateGrain(certificate).RevokeAsync(TallyWorld.CampaignSlug);
+        var after = world.CreateScan(certificate) with { Answer = ScanAnswer.Admitted };
+
+        var results = await world.SyncAsync(door, before, after);
+
+        Assert.Equal([ScanOutcome.First, ScanOutcome.Revoked], results.Select(result => result.Outcome));
+        Assert.All(results, result => Assert.Equal(ScanAnswer.Admitted, result.Stored!.Answer));
+    }
+
+    private static async Task<ScanAnswer?> AskAsync(
+        TallyWorld world,
+        Guid reader,
+        Guid certificate,
+        TallyEventType type = TallyEventType.Seen
+    )
+    {
+        var question = world.CreateScan(certificate) with { Type = type, Answer = ScanAnswer.Ask };
+        return (await world.ScanAsync(reader, question)).Stored?.Answer;
+    }
+
+    private static async Task<ScanOutcome> UndoAsync(TallyWorld world, Guid reader, ScanReport target)
+    {
+        var undo = world.CreateScan(target.CertificateId) with
+        {
+            Type = TallyEventType.Undo,
+            RelatedEventId = target.EventId,
+        };
+        return (await world.ScanAsync(reader, undo)).Outcome;
+    }
+}

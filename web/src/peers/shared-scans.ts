@@ -1,0 +1,164 @@
+import { isRefusal } from '../shared/admission/answers';
+import { parseAnswer, parseOverride, parseTerms } from '../shared/admission/parsing';
+import { mainZone } from '../shared/admission/rules';
+import { computeTerms } from '../shared/admission/terms';
+import type { FormerZone, StoredReader, TallyRecord } from '../shared/database';
+import type { JsonObject } from '../shared/json';
+import { getRules } from '../shared/tally/readers';
+import { getAnswer, isScan } from '../shared/tally/records';
+
+/**
+ * A peer pass: a credential, signed by the API, which states that a phone acts as one of this campaign's
+ * readers. Times are Unix seconds (API clock).
+ */
+export interface PeerPass {
+  readonly phone: string;
+  /** The reader's public ID. */
+  readonly reader: string;
+  readonly name: string;
+  readonly key: string;
+  readonly issued: number;
+  readonly expires: number;
+  readonly direction?: StoredReader['direction'];
+  /** Missing in the passes of version 0.1.0, which are for the main zone. */
+  readonly zone?: string | null;
+  /** Whether the reader may override refusals. */
+  readonly supervisor?: boolean | null;
+  /** When the reader was created. A scan with an earlier timestamp gets this time instead. */
+  readonly notBefore?: number | null;
+}
+
+/** The place of a scan in the sequence of its phone. */
+interface ScanPosition {
+  readonly phone: string;
+  readonly number: number;
+  /** The time of the same phone's previous scan, in Unix seconds. */
+  readonly after: number;
+}
+
+/** The fields of a scan that are sent to other phones. Version 0.1.0 sends none of the last four. */
+export interface SharedScan extends ScanPosition {
+  readonly event: string;
+  readonly certificate: string;
+  readonly timestamp: number;
+  readonly type: string;
+  readonly related?: string | undefined;
+  /** True if the API had not confirmed the scan when the phone signed it. */
+  readonly offline: boolean;
+  readonly answer?: unknown;
+  readonly zone?: unknown;
+  readonly override?: unknown;
+  readonly terms?: unknown;
+}
+
+/** The maximum length of a signed scan's JSON text. Version 0.1.0 rejects longer texts, so it cannot be raised. */
+export const maxScanTextLength = 500;
+
+export const getPassZone = (pass: PeerPass): string => pass.zone ?? mainZone;
+
+export function createSharedScan(record: TallyRecord, position: ScanPosition): SharedScan {
+  const scan: SharedScan = {
+    ...position,
+    event: record.event_uuid,
+    certificate: record.certificate_uuid,
+    timestamp: record.time,
+    type: record.type,
+    related: record.related,
+    offline: record.sent === 0,
+    answer: getAnswer(record),
+    zone: record.zone,
+    override: record.override,
+  };
+  if (!record.terms) return scan;
+  const terms = Object.fromEntries(Object.entries(record.terms).filter(([, value]) => value !== null));
+  // If the terms do not fit, the receiver computes them from its own rules.
+  const fits = JSON.stringify({ kind: 'scan', ...scan, terms }).length <= maxScanTextLength;
+  return fits ? { ...scan, terms } : scan;
+}
+
+const isUuid = (value: unknown): boolean =>
+  typeof value === 'string' && /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/.test(value);
+
+export function parseSharedScan(payload: JsonObject): SharedScan | null {
+  const { number, after, event, certificate, timestamp, type, related, offline } = payload;
+  const isValid =
+    Number.isSafeInteger(number) &&
+    [after, timestamp].every((time) => typeof time === 'number' && time >= 0) &&
+    [event, certificate].every(isUuid) &&
+    typeof offline === 'boolean' &&
+    (type === 'undo' || type === 'resolve'
+      ? isUuid(related)
+      : (type === 'seen' || type === 'exit') && related === undefined);
+  return isValid ? (payload as JsonObject & SharedScan) : null;
+}
+
+interface Sender {
+  readonly pass: PeerPass;
+  readonly formerZone?: FormerZone | undefined;
+}
+
+/**
+ * Converts a peer's scan to a record. Returns null if its answer is invalid, or if the peer's pass does not allow
+ * its direction or zone.
+ * @param now The time of reception. A scan cannot be dated later.
+ */
+export function toPeerRecord(
+  scan: SharedScan,
+  sender: Sender,
+  reader: StoredReader,
+  now: number,
+): TallyRecord | null {
+  const { pass } = sender;
+  const time = Math.min(Math.max(scan.timestamp, pass.notBefore ?? 0), now);
+  const record: TallyRecord = {
+    event_uuid: scan.event,
+    certificate_uuid: scan.certificate,
+    sent: 1,
+    timestamp: time,
+    time,
+    offline: scan.offline,
+    awaited: scan.offline,
+    reader: pass.reader,
+    reader_name: pass.name,
+    campaign: reader.campaign.slug,
+    type: scan.type,
+    own: false,
+    related: scan.related,
+  };
+  if (!isScan(scan)) return record;
+
+  const zone = findAllowedZone(scan, sender, time);
+  if (zone === undefined || !allowsDirection(pass, scan.type) || !hasValidAnswer(scan)) return null;
+  if (scan.type === 'exit') return { ...record, zone, decision: parseAnswer(scan.answer) ?? 'left' };
+  return {
+    ...record,
+    zone,
+    decision: parseAnswer(scan.answer) ?? 'admitted',
+    override: pass.supervisor ? parseOverride(scan.override) : undefined,
+    terms: parseTerms(scan.terms) ?? estimateTerms(reader, zone, time),
+  };
+}
+
+/** Returns whether the API accepts the answer for this type of scan. Version 0.1.0 sends no answer. */
+function hasValidAnswer(scan: SharedScan): boolean {
+  if (scan.answer === undefined || scan.answer === null) return true;
+  const answer = parseAnswer(scan.answer);
+  if (answer === 'ask' || answer === 'unconfirmed') return true;
+  if (scan.type === 'exit') return answer === 'left' || answer === 'absent';
+  return answer === 'admitted' || isRefusal(answer);
+}
+
+function findAllowedZone(scan: SharedScan, { pass, formerZone }: Sender, time: number): string | undefined {
+  const zones = [getPassZone(pass)];
+  if (formerZone && time < formerZone.until) zones.unshift(formerZone.zone);
+  return zones.find((zone) => scan.zone === undefined || scan.zone === zone);
+}
+
+const allowsDirection = ({ direction }: PeerPass, type: string): boolean =>
+  type === 'exit' ? direction !== 'entry' : direction !== 'exit';
+
+/** Computes terms from this phone's rules. Any objection to the ticket arrives later, with the API's row. */
+function estimateTerms(reader: StoredReader, zone: string, time: number) {
+  const anyTicket = { revoked: false, validityStart: null, validityEnd: null };
+  return { ...computeTerms(getRules(reader), anyTicket, { zone, time }), objection: null };
+}

@@ -1,0 +1,209 @@
+import { formatNumber, getLanguage, getLocale, L, N } from '../i18n';
+import { getLocalDay } from '../shared/admission/days';
+import {
+  findTicketType,
+  getZone,
+  mainZone,
+  type Rules,
+  type Ticket,
+  type TimeWindow,
+} from '../shared/admission/rules';
+import type { RejectionReason } from './scan-result';
+import { formatTime } from './time-format';
+
+/** What the explanation of a refusal depends on. */
+export interface RefusalContext {
+  readonly rules: Rules;
+  readonly zone: string;
+  readonly ticket?: Ticket | undefined;
+  /** The current time, in Unix seconds. */
+  readonly now: number;
+}
+
+/** A window up to this long counts as one day, even if it ends after midnight or the clocks go back. */
+const longestDaySeconds = 25 * 3600;
+
+/**
+ * Returns the time zone in which to show times. UTC is the default of a campaign that has no time zone, and would
+ * mislead the operator, so the device's time zone replaces it.
+ */
+const getDisplayTimeZone = ({ timeZone }: Rules): string =>
+  timeZone === 'UTC' ? new Intl.DateTimeFormat().resolvedOptions().timeZone : timeZone;
+
+export function getZoneName(rules: Rules, zone: string): string {
+  return getZone(rules, zone).name ?? (zone === mainZone ? L('Main entrance') : zone);
+}
+
+/** Returns the name of a ticket type. A type that the rules do not declare is shown by its ID. */
+export const getTypeName = (rules: Rules, type: string): string => rules.types.get(type)?.name ?? type;
+
+/**
+ * Returns whether a field of the QR code is a category that names a ticket type. The ticket's current type replaces
+ * such a field on the screen, because the QR code does not change when the ticket is upgraded.
+ */
+export function isReplacedByTicketType(
+  [key, value]: readonly [string, string],
+  { rules, ticket }: RefusalContext,
+): boolean {
+  if (key !== 'category' || !ticket?.type) return false;
+  const names = [...rules.types].flatMap(([id, { name }]) => [id, name ?? id]);
+  return [ticket.type, ...names].some((name) => normalizeName(name) === normalizeName(value));
+}
+
+const normalizeName = (name: string): string => name.trim().replace(/\s+/g, ' ').toLowerCase();
+
+/** Explains a refusal in words that the operator can repeat to the visitor. */
+export function explainRefusal(reason: RejectionReason, context: RefusalContext): string {
+  switch (reason) {
+    case 'malformed':
+      return L('This code is not a ticket.');
+    case 'too-large':
+      return L('This code is too long to be a ticket.');
+    case 'forged':
+      return L('Fake or damaged ticket.');
+    case 'foreign':
+      return L('Ticket for another event, or a fake.');
+    case 'unknown':
+      return L('Ticket not recognised.');
+    case 'revoked':
+      return L('Ticket revoked.');
+    case 'blocked':
+      return L('Ticket blocked: send to the desk');
+    case 'expired':
+      return explainExpired(context);
+    case 'early':
+      return explainEarly(context);
+    case 'wrong-type':
+      return explainWrongType(context);
+    case 'wrong-time':
+      return explainWrongTime(context);
+    case 'closed':
+      return explainClosed(context);
+    case 'full':
+      return explainFull(context);
+    case 'declined':
+      return L('Turned away because of the note on this ticket');
+    case 'absent':
+      return L('This attendee is not checked in.');
+    case 'direction':
+      return L('This scanner is not set up for this direction.');
+    case 'not-saved':
+      return L('Do not admit. The scan could not be saved on this device.');
+  }
+}
+
+/**
+ * Explains why the zone's policy allows no further entry. Returns an empty string if there is nothing to add to
+ * "Already checked in".
+ * @param enteredAt The time of the earlier entry, in Unix seconds, if known.
+ */
+export function explainDuplicate(enteredAt: number | null, context: RefusalContext): string {
+  const { policy, max } = getZone(context.rules, context.zone);
+  if (policy === 'limited' && max !== null)
+    return N('{count} entry allowed, already used', 'All {count} entries used', max);
+  if (policy === 'afterExit' || enteredAt === null) return '';
+  const time = formatClock(enteredAt, context);
+  switch (countDaysFromToday(enteredAt, context)) {
+    case 0:
+      return L('Already checked in today at {time}', { time });
+    case -1:
+      return L('Already checked in yesterday at {time}', { time });
+    default:
+      return L('Already checked in on {date} at {time}', { date: formatDay(enteredAt, context), time });
+  }
+}
+
+export const describeUsage = (used: number, max: number): string =>
+  L('Entry {used} of {max}', { used: formatNumber(used), max: formatNumber(max) });
+
+function explainExpired(context: RefusalContext): string {
+  const end = context.ticket?.validityEnd ?? null;
+  return end === null
+    ? L('Ticket expired.')
+    : L('Ticket expired: {time}', { time: formatEventTime(end, context) });
+}
+
+function explainEarly(context: RefusalContext): string {
+  const start = context.ticket?.validityStart ?? null;
+  if (start === null) return L('Ticket not valid yet.');
+  return L('Ticket not valid yet. Starts: {time}', { time: formatEventTime(start, context) });
+}
+
+function explainWrongType({ rules, zone }: RefusalContext): string {
+  const names = (getZone(rules, zone).types ?? []).map((type) => getTypeName(rules, type));
+  if (names.length === 0) return L('This ticket type is not accepted here');
+  const types = new Intl.ListFormat(getLanguage(), { type: 'disjunction' }).format(names);
+  return L('{types} tickets only', { types });
+}
+
+function explainWrongTime(context: RefusalContext): string {
+  const { rules, ticket, now } = context;
+  const windows = (ticket && findTicketType(rules, ticket)?.windows) ?? [];
+  const nextStart = findNextStart(windows, now);
+  const lastEnd = Math.max(...windows.map(([, until]) => until).filter((until) => until <= now));
+  if (nextStart !== undefined && countDaysFromToday(nextStart, context) === 0) {
+    return L('Valid from {time}', { time: formatClock(nextStart, context) });
+  }
+  if (nextStart === undefined && lastEnd === -Infinity) return L('Not valid at this time');
+
+  const [firstStart] = windows[0]!;
+  const day = countDaysFromToday(firstStart, context);
+  const isSingleDay = windows.every(
+    ([from, until]) => countDaysFromToday(from, context) === day && until - from <= longestDaySeconds,
+  );
+  if (isSingleDay) {
+    if (day === 0) return L('Valid until {time} only', { time: formatClock(lastEnd, context) });
+    if (day === 1) return L('Valid tomorrow only');
+    if (day === -1) return L('Valid yesterday only');
+    return L('Valid on {date} only', { date: formatDay(firstStart, context) });
+  }
+  if (nextStart === undefined)
+    return L('Ticket expired: {time}', { time: formatEventTime(lastEnd, context) });
+  return L('Not valid until {date}', { date: formatDay(nextStart, context) });
+}
+
+function explainClosed(context: RefusalContext): string {
+  const { rules, zone, now } = context;
+  const opensAt = findNextStart(getZone(rules, zone).windows ?? [], now);
+  if (opensAt === undefined) return L('{zone} is closed', { zone: getZoneName(rules, zone) });
+  const time = formatClock(opensAt, context);
+  switch (countDaysFromToday(opensAt, context)) {
+    case 0:
+      return L('Opens at {time}', { time });
+    case 1:
+      return L('Opens tomorrow at {time}', { time });
+    default:
+      return L('Opens on {date} at {time}', { date: formatDay(opensAt, context), time });
+  }
+}
+
+function explainFull({ rules, zone: id }: RefusalContext): string {
+  const { capacity } = getZone(rules, id);
+  const zone = getZoneName(rules, id);
+  if (capacity === null) return L('{zone} is full', { zone });
+  return N('{zone} is full ({count} place)', '{zone} is full ({count} places)', capacity, { zone });
+}
+
+/** @param windows Sorted by their start. */
+const findNextStart = (windows: readonly TimeWindow[], now: number): number | undefined =>
+  windows.find(([from]) => from > now)?.[0];
+
+function countDaysFromToday(time: number, { rules, now }: RefusalContext): number {
+  const timeZone = getDisplayTimeZone(rules);
+  return getLocalDay(time, timeZone) - getLocalDay(now, timeZone);
+}
+
+/** Formats a Unix time in the event's time zone, with the date unless it is today. */
+export const formatEventTime = (time: number, { rules, now }: RefusalContext): string =>
+  formatTime(time, new Date(now * 1000), getDisplayTimeZone(rules));
+
+const formatClock = (time: number, context: RefusalContext): string =>
+  format(time, context, { hour: '2-digit', minute: '2-digit' });
+
+const formatDay = (time: number, context: RefusalContext): string =>
+  format(time, context, { weekday: 'long', day: 'numeric', month: 'long' });
+
+const format = (time: number, { rules }: RefusalContext, options: Intl.DateTimeFormatOptions): string =>
+  new Intl.DateTimeFormat(getLocale(), { ...options, timeZone: getDisplayTimeZone(rules) }).format(
+    time * 1000,
+  );

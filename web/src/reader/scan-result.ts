@@ -1,0 +1,100 @@
+import { isOverridable, type OverridableRefusal, type Refusal } from '../shared/admission/answers';
+import type { StoredCertificate, StoredReader } from '../shared/database';
+import type { Scan } from '../shared/tally/scans';
+
+export type RejectionReason =
+  Exclude<Refusal, 'duplicate'> | 'absent' | 'malformed' | 'too-large' | 'not-saved';
+
+/** A scan, with the choices that the operator has made about it so far. */
+export interface ScanAttempt extends Scan {
+  /** The text of the ticket's note, once the operator has confirmed it. */
+  readonly confirmedNote?: string | undefined;
+  /** Whether the visitor is turned away because of the note. */
+  readonly isDeclined?: boolean;
+}
+
+export interface CheckedCertificate {
+  readonly attempt: ScanAttempt;
+  /** The newest known state of the certificate. */
+  readonly certificate: StoredCertificate;
+  /** Whether the scanned QR code holds an older version than `certificate`. */
+  readonly outdated: boolean;
+  /** Whether this device was still missing some scans or revocations when it checked the certificate. */
+  readonly incomplete?: boolean;
+  /** The zone for which the scan was answered. */
+  readonly zone: string;
+}
+
+interface RecordedScan extends CheckedCertificate {
+  readonly event: string;
+  /** When this ticket was first scanned, if the operator is retrying an unconfirmed scan. Otherwise null. */
+  readonly unconfirmedScanAt: number | null;
+}
+
+interface AcceptedScan extends RecordedScan {
+  readonly tone: 'first' | 'left';
+  /** Whether this device decided without the API. */
+  readonly local: boolean;
+  /** Whether this is a re-entry after an exit. */
+  readonly returning: boolean;
+  /** For an entry with a limited pass, how many of its entries are now used. */
+  readonly usage: { readonly used: number; readonly max: number } | null;
+}
+
+/** The earlier entry that makes a scan a duplicate. */
+export interface EarlierEntry {
+  readonly time: number;
+  readonly readerName: string;
+  /** Whether this reader made the earlier scan. */
+  readonly mine: boolean;
+  /** Whether the earlier scan has not reached the API yet. */
+  readonly pending: boolean;
+}
+
+/**
+ * The result of a scan, as shown to the operator. `tone` is the kind of result, and selects the colour, icon
+ * and sound.
+ */
+export type ScanResult =
+  /** The certificate is valid. Nothing is recorded, because this reader only verifies certificates. */
+  | (CheckedCertificate & { readonly tone: 'valid' })
+  /** An accepted entry (`first`) or exit (`left`). */
+  | AcceptedScan
+  /** The question is stored, but the API has not answered it yet. */
+  | (RecordedScan & { readonly tone: 'unconfirmed' })
+  /** The operator must confirm the ticket's note. `event` is the open question, if the API was already asked. */
+  | (CheckedCertificate & { readonly tone: 'note'; readonly event: string | null })
+  /** The zone's policy allows no further entry. */
+  | (CheckedCertificate & { readonly tone: 'seen'; readonly first: EarlierEntry | null })
+  | (Partial<CheckedCertificate> & {
+      readonly tone: 'refused';
+      readonly reason: RejectionReason;
+      readonly detail?: string;
+    });
+
+/** Returns whether the result is an accepted entry or exit, which can be undone. */
+export const isAcceptedScan = (result: ScanResult): result is AcceptedScan =>
+  result.tone === 'first' || result.tone === 'left';
+
+/**
+ * Returns true if this phone accepted a ticket by itself before it had downloaded all scans and revocations.
+ * Such a ticket might already be used or revoked.
+ */
+export function isAcceptedWithIncompleteData(result: ScanResult): boolean {
+  const isLocalAccept = result.tone === 'valid' || (result.tone === 'first' && result.local);
+  return isLocalAccept && result.incomplete === true;
+}
+
+/** Returns the attempt that waives a refusal in addition to earlier ones, or null if the reader cannot do that. */
+export function createOverrideAttempt(result: ScanResult, reader: StoredReader): ScanAttempt | null {
+  const { attempt } = result;
+  const refusal = getOverridableRefusal(result);
+  if (!reader.tally || !reader.supervisor || !attempt || !refusal || attempt.override.includes(refusal))
+    return null;
+  return { ...attempt, override: [...attempt.override, refusal] };
+}
+
+function getOverridableRefusal(result: ScanResult): OverridableRefusal | null {
+  if (result.tone === 'seen') return 'duplicate';
+  return result.tone === 'refused' && isOverridable(result.reason) ? result.reason : null;
+}

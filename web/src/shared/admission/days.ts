@@ -1,0 +1,70 @@
+const secondsPerDay = 86_400;
+
+const formatsByTimeZone = new Map<string, Intl.DateTimeFormat>();
+
+function getFormat(timeZone: string): Intl.DateTimeFormat {
+  let format = formatsByTimeZone.get(timeZone);
+  if (!format) {
+    format = new Intl.DateTimeFormat('en-US', {
+      timeZone,
+      hourCycle: 'h23',
+      year: 'numeric',
+      month: 'numeric',
+      day: 'numeric',
+      hour: 'numeric',
+      minute: 'numeric',
+      second: 'numeric',
+    });
+    formatsByTimeZone.set(timeZone, format);
+  }
+  return format;
+}
+
+export function isKnownTimeZone(timeZone: string): boolean {
+  try {
+    getFormat(timeZone);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * Returns a time zone's offset from UTC in seconds. It is derived from the local date and time, because older
+ * versions of Safari cannot format an offset.
+ */
+function getUtcOffset(time: number, timeZone: string): number {
+  const wholeSeconds = Math.floor(time);
+  const parts = getFormat(timeZone).formatToParts(wholeSeconds * 1000);
+  const read = (name: Intl.DateTimeFormatPartTypes) => Number(parts.find(({ type }) => type === name)?.value);
+  const date = Date.UTC(read('year'), read('month') - 1, read('day')) / 1000;
+  return date + read('hour') * 3600 + read('minute') * 60 + read('second') - wholeSeconds;
+}
+
+/** Returns the local date of a Unix time, as the number of days since 1 January 1970. */
+export const getLocalDay = (time: number, timeZone: string): number =>
+  Math.floor((time + getUtcOffset(time, timeZone)) / secondsPerDay);
+
+/**
+ * Converts a local time to a Unix time. When the clocks change, a skipped time moves forward by the gap, and a
+ * repeated time resolves to its first occurrence.
+ */
+function toUnixTime(localTime: number, timeZone: string): number {
+  const withEarlierOffset = localTime - getUtcOffset(localTime - secondsPerDay, timeZone);
+  const withLaterOffset = localTime - getUtcOffset(localTime + secondsPerDay, timeZone);
+  const showsLocalTime = (time: number) => time + getUtcOffset(time, timeZone) === localTime;
+  return [withEarlierOffset, withLaterOffset].find(showsLocalTime) ?? withEarlierOffset;
+}
+
+/**
+ * Returns the first end of a day after `time`, in Unix seconds.
+ * @param dayEnds The local time at which a day ends, as `hh:mm`.
+ */
+export function getDayEndAfter(time: number, timeZone: string, dayEnds: string): number {
+  const [hours = 0, minutes = 0] = dayEnds.split(':').map(Number);
+  // Start with yesterday, because a skipped 23:30 falls on the next date.
+  for (let day = getLocalDay(time, timeZone) - 1; ; day++) {
+    const end = toUnixTime(day * secondsPerDay + hours * 3600 + minutes * 60, timeZone);
+    if (end > time) return end;
+  }
+}

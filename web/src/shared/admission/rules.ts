@@ -1,0 +1,72 @@
+/** The zone that every campaign has. */
+export const mainZone = 'main';
+
+export const policies = ['afterExit', 'once', 'limited', 'daily', 'unlimited'] as const;
+export type Policy = (typeof policies)[number];
+
+/** A period in Unix seconds. The start is included and the end is not. */
+export type TimeWindow = readonly [from: number, until: number];
+
+export interface Zone {
+  readonly name: string | null;
+  readonly policy: Policy;
+  /** The number of entries that the policy `limited` allows. */
+  readonly max: number | null;
+  /** The allowed ticket types, or null for all. */
+  readonly types: readonly string[] | null;
+  /** The opening times, or null if the zone is always open. */
+  readonly windows: readonly TimeWindow[] | null;
+  /** The local time at which a day ends, as `hh:mm`. */
+  readonly dayEnds: string;
+  /** Whether all attendees are checked out when the day ends. */
+  readonly checkOut: boolean;
+  readonly capacity: number | null;
+  readonly refuseWhenFull: boolean;
+}
+
+export interface TicketType {
+  readonly name: string | null;
+  readonly colour: string | null;
+  /** When tickets of this type are valid, or null for always. */
+  readonly windows: readonly TimeWindow[] | null;
+}
+
+/** One version of a campaign's entry rules. Phones hold only the current version. */
+export interface Rules {
+  /** An IANA time zone name. */
+  readonly timeZone: string;
+  readonly zones: ReadonlyMap<string, Zone>;
+  readonly types: ReadonlyMap<string, TicketType>;
+}
+
+/** The properties of a certificate that the rules read. Times are Unix seconds. */
+export interface Ticket {
+  readonly type?: string | null;
+  readonly revoked: boolean;
+  readonly blocked?: boolean;
+  readonly validityStart: number | null;
+  readonly validityEnd: number | null;
+}
+
+export const defaultZone: Zone = {
+  name: null,
+  policy: 'afterExit',
+  max: null,
+  types: null,
+  windows: null,
+  dayEnds: '00:00',
+  checkOut: false,
+  capacity: null,
+  refuseWhenFull: false,
+};
+
+export const defaultRules: Rules = { timeZone: 'UTC', zones: new Map(), types: new Map() };
+
+export const getZone = (rules: Rules, zone: string): Zone => rules.zones.get(zone) ?? defaultZone;
+
+/** Returns a ticket's type, or undefined if it has none or the rules do not declare it. */
+export const findTicketType = (rules: Rules, { type }: Ticket): TicketType | undefined =>
+  type ? rules.types.get(type) : undefined;
+
+export const isWithin = (windows: readonly TimeWindow[] | null, time: number): boolean =>
+  windows === null || windows.some(([from, until]) => from <= time && time < until);

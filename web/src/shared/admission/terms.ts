@@ -1,0 +1,57 @@
+import type { OverridableRefusal } from './answers';
+import { getDayEndAfter } from './days';
+import { findTicketType, getZone, isWithin, type Policy, type Rules, type Ticket } from './rules';
+
+/**
+ * What the rules said at the time of an entry. Terms are stored with the entry, so that a later change of the
+ * rules does not rewrite history. Times are Unix seconds.
+ */
+export interface Terms {
+  readonly policy: Policy;
+  readonly max: number | null;
+  /** The end of the entry's day. */
+  readonly dayEnd: number;
+  /** When the attendee is checked out automatically, or null for never. */
+  readonly until: number | null;
+  /** A reason to refuse the entry that does not depend on other scans and was not overridden. */
+  readonly objection: OverridableRefusal | null;
+}
+
+/** Where and when a ticket is presented, and which refusals a supervisor has waived. */
+export interface EntryRequest {
+  readonly zone: string;
+  readonly time: number;
+  readonly override?: readonly OverridableRefusal[] | undefined;
+}
+
+export function computeTerms(rules: Rules, ticket: Ticket, request: EntryRequest): Terms {
+  const { policy, max, dayEnds, checkOut } = getZone(rules, request.zone);
+  const dayEnd = getDayEndAfter(request.time, rules.timeZone, dayEnds);
+  const objection = findObjection(rules, ticket, request);
+  return { policy, max, dayEnd, until: checkOut ? dayEnd : null, objection };
+}
+
+/** Returns the terms of an entry that was recorded before campaigns had rules. */
+export function getDefaultTerms(time: number): Terms {
+  const nextUtcMidnight = (Math.floor(time / 86_400) + 1) * 86_400;
+  return { policy: 'afterExit', max: null, dayEnd: nextUtcMidnight, until: null, objection: null };
+}
+
+/** Returns the first reason to refuse a ticket that does not depend on other scans, or null. */
+export function findObjection(
+  rules: Rules,
+  ticket: Ticket,
+  request: EntryRequest,
+): OverridableRefusal | null {
+  const { time, override = [] } = request;
+  const zone = getZone(rules, request.zone);
+  const objections: OverridableRefusal[] = [];
+  if (ticket.revoked) objections.push('revoked');
+  if (ticket.blocked) objections.push('blocked');
+  if (ticket.validityEnd !== null && time >= ticket.validityEnd) objections.push('expired');
+  if (ticket.validityStart !== null && time < ticket.validityStart) objections.push('early');
+  if (zone.types && !zone.types.some((type) => type === ticket.type)) objections.push('wrong-type');
+  if (!isWithin(findTicketType(rules, ticket)?.windows ?? null, time)) objections.push('wrong-time');
+  if (!isWithin(zone.windows, time)) objections.push('closed');
+  return objections.find((objection) => !override.includes(objection)) ?? null;
+}

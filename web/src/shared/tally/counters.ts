@@ -1,0 +1,75 @@
+import { getZone, mainZone } from '../admission/rules';
+import { estimateApiTime } from '../clock';
+import type { ActorsDb, StoredReader } from '../database';
+import type { Counters, ZoneCounters } from '../reader-api';
+import { listPending } from './outbox';
+import { getReaderZone, getRules } from './readers';
+
+interface StoredCounters extends Counters {
+  /** When this device received the counters, in Unix seconds (API clock). */
+  readonly heardAt: number;
+}
+
+/** The counts of a reader's zone, including the scans that have not reached the API. */
+export interface Occupancy extends Omit<Counters, 'zones'> {
+  /** When the API's counters were received, in Unix seconds (API clock). Null if they never were. */
+  readonly heardAt: number | null;
+}
+
+export const getCountersKey = (campaign: string): string => `counters-${campaign}`;
+
+export async function saveCounters(
+  db: ActorsDb,
+  reader: StoredReader,
+  counters: Counters | null,
+): Promise<void> {
+  if (!counters) return;
+  const stored: StoredCounters = { ...counters, heardAt: estimateApiTime(reader) };
+  await db.put('meta', stored, getCountersKey(reader.campaign.slug));
+}
+
+/**
+ * Estimates the occupancy of the reader's zone: the API's last count, minus the automatic check-outs since then,
+ * plus the scans of this phone and linked phones that the API has not counted.
+ */
+export async function loadOccupancy(db: ActorsDb, reader: StoredReader, now: number): Promise<Occupancy> {
+  const zone = getReaderZone(reader);
+  const stored = (await db.get('meta', getCountersKey(reader.campaign.slug))) as StoredCounters | undefined;
+  const { inside, entries, exits, limit, checkOuts } = selectZone(reader, stored);
+  const checkedOut = sum(checkOuts.filter(({ at }) => at <= now).map(({ count }) => count));
+
+  const uncounted = await db.getAllFromIndex('pointage', 'uncountedIn', reader.campaign.slug);
+  const changes = uncounted
+    .flatMap(({ occupancyChanges = [] }) => occupancyChanges)
+    .filter((change) => change.zone === zone && now < (change.until ?? Infinity));
+  const legacyChange = zone === mainZone ? await sumLegacyChanges(db, reader) : 0;
+  return {
+    inside: Math.max(0, inside - checkedOut + sum(changes.map(({ count }) => count)) + legacyChange),
+    entries,
+    exits,
+    limit,
+    gates: zone === mainZone ? (stored?.gates ?? []) : [],
+    heardAt: stored?.heardAt ?? null,
+  };
+}
+
+function selectZone(reader: StoredReader, counters: Counters | undefined): ZoneCounters {
+  const zone = getReaderZone(reader);
+  const ofZone = counters?.zones?.get(zone);
+  if (ofZone) return ofZone;
+  if (counters && zone === mainZone) return { ...counters, checkOuts: [] };
+  return { inside: 0, entries: 0, exits: 0, limit: getZone(getRules(reader), zone).capacity, checkOuts: [] };
+}
+
+/** Sums the occupancy changes that version 0.1.0 stored and the API has not counted. */
+async function sumLegacyChanges(db: ActorsDb, reader: StoredReader): Promise<number> {
+  const byPeerChange = db.transaction('pointage').store.index('peerChange');
+  const { slug } = reader.campaign;
+  const [entered, left] = await Promise.all([byPeerChange.count([slug, 1]), byPeerChange.count([slug, -1])]);
+  // The outbox is ordered by time, so it has no records of that version unless the first one is.
+  const [oldest] = await listPending(db, reader.uuid, 1);
+  const pending = oldest && oldest.decision === undefined ? await listPending(db, reader.uuid) : [];
+  return entered - left + sum(pending.map(({ insideChange = 0 }) => insideChange));
+}
+
+const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);

@@ -1,0 +1,192 @@
+import type { Answer } from '../admission/answers';
+import { convertOutcomeToAnswer } from '../admission/legacy';
+import { estimateApiTime } from '../clock';
+import type { ActorsDb, Store, StoredReader, TallyRecord } from '../database';
+import { isJsonObject } from '../json';
+import { parseEvents, type EventOutcome, type LoggedEvent, type SyncResponse } from '../reader-api';
+import { mergeCertificate } from './certificates';
+import { saveCounters } from './counters';
+import { createEmptyCursor } from './cursors';
+import { isAnswered, isOpenQuestion } from './questions';
+import { getAnswer, isPassageRecord, isSameEvent, isScan, withIndexKeys } from './records';
+
+/** Clears the fields that mark an event as missing from the API's counters. */
+const notUncounted = { uncountedIn: undefined, occupancyChanges: undefined, peerChange: undefined };
+
+/**
+ * Stores a sync response. The cursor advances only if it is still at `since`, so that a delayed response cannot
+ * move it backwards.
+ */
+export async function applySync(
+  db: ActorsDb,
+  reader: StoredReader,
+  since: string | undefined,
+  response: SyncResponse,
+): Promise<void> {
+  // Store the counters first. Otherwise, they could replace newer ones that are pushed in the meantime.
+  await saveCounters(db, reader, response.counters);
+  const tx = db.transaction(['pointage', 'certificates', 'cursors'], 'readwrite');
+  const tally = tx.objectStore('pointage');
+  for (const [event, outcome] of response.outcomes) {
+    await storeOutcome(tally, tx.objectStore('certificates'), event, outcome);
+  }
+  await storeLoggedEvents(tally, reader, response.events);
+
+  const cursors = tx.objectStore('cursors');
+  const cursor = (await cursors.get(reader.uuid)) ?? createEmptyCursor(reader.uuid);
+  const hasAllEvents = !response.more && !response.gap;
+  const lastSync = hasAllEvents ? estimateApiTime(reader) : cursor.lastSync;
+  const progress =
+    cursor.logPosition === since ? { logPosition: response.cursor, hasAllEvents, lastSync } : {};
+  await cursors.put({ ...cursor, ...progress, refusal: null });
+  await tx.done;
+}
+
+/**
+ * Stores the events that the hub pushed. Pushes can be lost or reordered, so they do not move the cursor.
+ * @returns False if a sync is needed to get the remaining events.
+ */
+export async function applyPush(db: ActorsDb, reader: StoredReader, message: unknown): Promise<boolean> {
+  if (!isJsonObject(message)) return false;
+  const tx = db.transaction('pointage', 'readwrite');
+  await storeLoggedEvents(tx.store, reader, parseEvents(message.events));
+  await tx.done;
+  return message.more !== true;
+}
+
+/** Stores the API's reply to one uploaded event. */
+export async function recordOutcome(db: ActorsDb, event: string, outcome: EventOutcome): Promise<void> {
+  const tx = db.transaction(['pointage', 'certificates'], 'readwrite');
+  await storeOutcome(tx.objectStore('pointage'), tx.objectStore('certificates'), event, outcome);
+  await tx.done;
+}
+
+async function storeOutcome(
+  tally: Store<'pointage'>,
+  certificates: Store<'certificates'>,
+  event: string,
+  reply: EventOutcome,
+): Promise<void> {
+  const record = await tally.get(event);
+  if (!record?.own || reply.outcome === 'unconfirmed') return;
+  if (isDoorPassage(record)) {
+    // The API replies `unknown` without an answer if the ID belongs to another certificate. An older API gives
+    // the same reply for an unknown certificate, so one new ID is tried.
+    const mayBeTaken = reply.outcome === 'unknown' && reply.answer === undefined && !record.hasNewId;
+    if (mayBeTaken || contradictsDoor(record, reply.answer)) return moveToNewId(tally, record);
+  }
+  if (reply.ticket) {
+    const { certificate_uuid: certificate, campaign } = record;
+    await mergeCertificate(certificates, { ...reply.ticket, certificate, campaign });
+  }
+  // A reply without a time comes from an older API, and has no terms or override either.
+  const stored =
+    reply.time === undefined ? {} : { time: reply.time, terms: reply.terms, override: reply.override };
+  await tally.put(
+    withIndexKeys({
+      ...record,
+      ...stored,
+      ...notUncounted,
+      sent: 1,
+      doorDecision: record.doorDecision ?? getDoorDecision(record),
+      zone: reply.zone ?? record.zone,
+      decision: isScan(record) ? (reply.answer ?? inferAnswerFromOutcome(record, reply)) : undefined,
+      outcome: reply.outcome,
+      first: reply.first ?? record.first,
+      returning: reply.returning,
+    }),
+  );
+}
+
+/** Returns whether this device let the attendee through without the API. */
+const isDoorPassage = (record: TallyRecord): boolean =>
+  record.own && (record.offline === true || record.answer === 'local') && isPassageRecord(record);
+
+/** Returns whether the API found a scan invalid. Only then does it replace the answer of a door. */
+const isInvalidScan = (verdict: string): boolean => ['unknown', 'foreign', 'direction'].includes(verdict);
+
+/** Returns whether a stored answer cannot belong to a door's passage, so that another event must have its ID. */
+function contradictsDoor(record: TallyRecord, stored: Answer | undefined): boolean {
+  if (!isDoorPassage(record) || stored === undefined || isInvalidScan(stored)) return false;
+  return record.type === 'exit' ? stored !== 'left' && stored !== 'absent' : stored !== 'admitted';
+}
+
+function getDoorDecision(record: TallyRecord): TallyRecord['doorDecision'] {
+  if (!isDoorPassage(record)) return undefined;
+  const { time, zone, terms, override } = record;
+  return { decision: getAnswer(record), time, zone, terms, override };
+}
+
+/** An older API replies only with an outcome. The door's own answer stands, unless the scan was invalid. */
+function inferAnswerFromOutcome(record: TallyRecord, { outcome }: EventOutcome): Answer | undefined {
+  const isInvalid = record.type !== 'refused' && isInvalidScan(outcome);
+  return record.decision === 'ask' || isInvalid ? convertOutcomeToAnswer(outcome) : getAnswer(record);
+}
+
+/** Stores rows of the scan log. A row replaces this device's copy, so that all devices fold the same events. */
+async function storeLoggedEvents(
+  tally: Store<'pointage'>,
+  reader: StoredReader,
+  events: readonly LoggedEvent[],
+): Promise<void> {
+  for (const event of events) {
+    const row = { ...event, campaign: reader.campaign.slug };
+    const known = await tally.get(event.event_uuid);
+    if (known && isSameEvent(reader, known, row) && !contradictsDoor(known, row.decision)) {
+      await tally.put(withIndexKeys(replaceWithRow(known, row)));
+      continue;
+    }
+    if (known && known.type !== 'refused') await moveToNewId(tally, known);
+    await tally.put(withIndexKeys({ ...row, decision: getAnswer(row) }));
+  }
+}
+
+function replaceWithRow(known: TallyRecord, row: TallyRecord): TallyRecord {
+  return {
+    ...known,
+    ...row,
+    ...notUncounted,
+    own: known.own,
+    reader: known.reader,
+    decision: row.decision ?? inferAnswerFromRow(known, row),
+    sent: isOpenQuestion(known) ? known.sent : 1,
+    awaited: undefined,
+    doorDecision: undefined,
+  };
+}
+
+/** An older API logs no answer. This device knows better than the legacy rule what it tells its operator. */
+function inferAnswerFromRow(known: TallyRecord, row: TallyRecord): Answer | undefined {
+  if (known.own && isAnswered(known)) return getAnswer(known);
+  // The door is still waiting, however late the question reached the API.
+  return isOpenQuestion(known) ? convertOutcomeToAnswer(row.outcome) : getAnswer(row);
+}
+
+/**
+ * Keeps an event whose ID another reader has used. An own event is uploaded again under the new ID, as the door
+ * decided it, and so is its undo.
+ */
+async function moveToNewId(tally: Store<'pointage'>, record: TallyRecord): Promise<void> {
+  const moved = withNewId(record);
+  await tally.delete(record.event_uuid);
+  await tally.put(moved);
+  if (!record.own) return;
+  for (const undo of await tally.index('related').getAll(record.event_uuid)) {
+    if (undo.type !== 'undo' || !undo.own) continue;
+    await tally.delete(undo.event_uuid);
+    await tally.put({ ...withNewId(undo), related: moved.event_uuid });
+  }
+}
+
+function withNewId(record: TallyRecord): TallyRecord {
+  const renamed = { ...record, ...notUncounted, event_uuid: crypto.randomUUID() };
+  if (!record.own) return renamed;
+  return withIndexKeys({
+    ...renamed,
+    ...record.doorDecision,
+    doorDecision: undefined,
+    hasNewId: true,
+    sent: 0,
+    outcome: undefined,
+  });
+}

@@ -1,0 +1,167 @@
+import type { Answer, OverridableRefusal } from '../admission/answers';
+import { decide, type DecidedEvent } from '../admission/decide';
+import { exceedsPolicy, isPassage, type Visit } from '../admission/fold';
+import { getZone, mainZone } from '../admission/rules';
+import { estimateApiTime } from '../clock';
+import type { ActorsDb, Direction, Store, StoredCertificate, StoredReader, TallyRecord } from '../database';
+import { loadOccupancy } from './counters';
+import { getReaderZone, getRules } from './readers';
+import { createRecord, withIndexKeys, withTime } from './records';
+import { computeVisit, readVisitRecords, withOccupancyChanges } from './visits';
+
+/** A genuine ticket that is presented at this door. */
+export interface Scan {
+  readonly certificate: StoredCertificate;
+  readonly direction: Direction;
+  /** The refusals that a supervisor has waived. */
+  readonly override: readonly OverridableRefusal[];
+}
+
+/**
+ * The options of a transaction that must reach the disk before the operator sees a result. Data from the API is
+ * written without them, because it can be downloaded again.
+ */
+export const durable = { durability: 'strict' } as const;
+
+/** Creates the record of an entry or exit that has no answer yet. */
+export const createScanRecord = (
+  reader: StoredReader,
+  { certificate, direction, override }: Scan,
+): TallyRecord => ({
+  ...createRecord(reader, direction === 'exit' ? 'exit' : 'seen', certificate.certificate),
+  override: override.length > 0 ? override : undefined,
+});
+
+function decideScan(reader: StoredReader, scan: Scan, visit: Visit, occupancy: number): DecidedEvent {
+  const { event_uuid: id, type, time, override } = createScanRecord(reader, scan);
+  const event = { id, type, time, override, reader: reader.uuid, zone: getReaderZone(reader) };
+  return decide(getRules(reader), scan.certificate, visit, event, occupancy);
+}
+
+/** Returns the occupancy of the reader's zone if the answer depends on it, and otherwise 0. */
+async function loadOccupancyIfEnforced(db: ActorsDb, reader: StoredReader): Promise<number> {
+  if (!getZone(getRules(reader), getReaderZone(reader)).refuseWhenFull) return 0;
+  return (await loadOccupancy(db, reader, estimateApiTime(reader))).inside;
+}
+
+/**
+ * Returns the answer that this device would give, without recording it. `dependsOnPeers` is true if the API could
+ * answer wrongly, because it lacks scans of this ticket that linked phones have reported.
+ */
+export async function previewScan(
+  db: ActorsDb,
+  reader: StoredReader,
+  scan: Scan,
+): Promise<{ readonly answer: Answer; readonly dependsOnPeers: boolean }> {
+  const zone = getReaderZone(reader);
+  const occupancy = await loadOccupancyIfEnforced(db, reader);
+  const known = await readVisitRecords(
+    db.transaction('pointage').store,
+    reader,
+    scan.certificate.certificate,
+    zone,
+  );
+  const visit = computeVisit(reader, known, zone);
+  const event = decideScan(reader, scan, visit, occupancy);
+
+  const withoutAwaited = known.filter(({ awaited }) => !awaited);
+  const apiVisit = computeVisit(reader, withoutAwaited, zone);
+  const isApiBehind = apiVisit.last?.id !== visit.last?.id || apiVisit.entries !== visit.entries;
+  const isAffected =
+    scan.direction === 'exit' || exceedsPolicy(visit, event) || exceedsPolicy(apiVisit, event);
+  return { answer: event.answer, dependsOnPeers: isApiBehind && isAffected };
+}
+
+/**
+ * Answers a scan from the events on this device and stores it durably.
+ * @param mayAdmit If false, an entry that would be admitted is not stored, and the result is null.
+ */
+export async function recordLocalScan(
+  db: ActorsDb,
+  reader: StoredReader,
+  scan: Scan,
+  mayAdmit = true,
+): Promise<TallyRecord | null> {
+  const zone = getReaderZone(reader);
+  const occupancy = await loadOccupancyIfEnforced(db, reader);
+  // Read and write in one transaction, so that two tabs cannot both admit the ticket.
+  const tx = db.transaction('pointage', 'readwrite', durable);
+  const known = await readVisitRecords(tx.store, reader, scan.certificate.certificate, zone);
+  const visit = computeVisit(reader, known, zone);
+  const event = decideScan(reader, scan, visit, occupancy);
+  if (event.answer === 'admitted' && !mayAdmit) return null;
+
+  const answered = {
+    ...withTime(createScanRecord(reader, scan), event.time),
+    decision: event.answer,
+    offline: true,
+  };
+  let record: TallyRecord = { ...answered, type: 'refused' };
+  if (isPassage(event)) {
+    const returning = visit.entries > 0 && visit.last?.type === 'exit';
+    const passage = {
+      ...answered,
+      terms: event.terms,
+      returning,
+      acceptedLocally: true,
+      unshared: reader.uuid,
+    };
+    record = withOccupancyChanges(reader, passage, known, zone);
+  }
+  await Promise.all([tx.store.add(withIndexKeys(record)), tx.done]);
+  return record;
+}
+
+/** Creates the record of a refusal by this door. `certificate` is empty for a forged or foreign code. */
+export const createRefusal = (reader: StoredReader, certificate: string, answer: Answer): TallyRecord =>
+  withIndexKeys({ ...createRecord(reader, 'refused', certificate), decision: answer });
+
+export async function recordRefusal(
+  db: ActorsDb,
+  reader: StoredReader,
+  certificate: string,
+  answer: Answer,
+): Promise<void> {
+  await db.add('pointage', createRefusal(reader, certificate, answer));
+}
+
+/** Undoes an entry or exit that was made on this device. */
+export async function recordUndo(db: ActorsDb, reader: StoredReader, event: string): Promise<void> {
+  const tx = db.transaction('pointage', 'readwrite', durable);
+  const target = await tx.store.get(event);
+  if (target?.own) await addUndo(tx.store, reader, target);
+  await tx.done;
+}
+
+/** Adds an undo of `target`, unless this device has already made one. */
+export async function addUndo(
+  store: Store<'pointage'>,
+  reader: StoredReader,
+  target: TallyRecord,
+  { withdrawnQuestion }: Pick<TallyRecord, 'withdrawnQuestion'> = {},
+): Promise<void> {
+  const { event_uuid: related, certificate_uuid: certificate, zone = mainZone } = target;
+  const existing = await store.index('related').getAll(related);
+  if (existing.some(({ type, own }) => type === 'undo' && own)) return;
+  const undo = {
+    ...createRecord(reader, 'undo', certificate),
+    zone,
+    related,
+    withdrawnQuestion,
+    unshared: reader.uuid,
+  };
+  const known = await readVisitRecords(store, reader, certificate, zone);
+  await store.add(withOccupancyChanges(reader, undo, known, zone));
+}
+
+/** Marks a scan as resolved. A scan that the API rejected was kept only for review, so it is deleted instead. */
+export async function recordResolve(db: ActorsDb, reader: StoredReader, scan: TallyRecord): Promise<void> {
+  const { certificate_uuid: certificate, event_uuid: related } = scan;
+  if (scan.refusal) await db.delete('pointage', related);
+  else
+    await db.add('pointage', {
+      ...createRecord(reader, 'resolve', certificate),
+      related,
+      unshared: reader.uuid,
+    });
+}

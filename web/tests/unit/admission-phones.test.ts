@@ -1,0 +1,196 @@
+import fc from 'fast-check';
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import { fold, getVisit, type Visit } from '../../src/shared/admission/fold';
+import { parseRules } from '../../src/shared/admission/parsing';
+import { policies, type Rules } from '../../src/shared/admission/rules';
+import { listReviewItems } from '../../src/shared/review';
+import { syncReader } from '../../src/shared/sync';
+import { loadOccupancy } from '../../src/shared/tally/counters';
+import { applyPush } from '../../src/shared/tally/scan-log';
+import { previewScan, recordLocalScan, recordUndo } from '../../src/shared/tally/scans';
+import { computeVisit, readVisitRecords } from '../../src/shared/tally/visits';
+import { Door, toAdmissionEvent } from '../kit/door';
+import { fakeNetwork } from '../kit/fake-fetch';
+import { PassOffice, TestPhone } from '../kit/phones';
+import { record, scanOf } from '../kit/readers';
+
+afterEach(() => {
+  vi.useRealTimers();
+  vi.unstubAllGlobals();
+});
+
+const passTime = (seconds: number) => vi.setSystemTime(Date.now() + seconds * 1000);
+
+async function openVenue(rules: Rules, zones: readonly string[]) {
+  vi.setSystemTime('2026-10-24T19:00Z');
+  const office = new PassOffice();
+  const door = new Door();
+  door.rules = rules;
+  fakeNetwork(door);
+  const phones: TestPhone[] = [];
+  for (const zone of zones) {
+    const phone = await TestPhone.open(`Door ${phones.length}`, office, { zone, rules });
+    door.addReader(phone.reader.uuid, phone.reader.name, phone.reader.id);
+    phones.push(phone);
+  }
+  return { door, phones };
+}
+
+/** Delivers the signed scans of one phone to another, as a link does. */
+async function forward(from: TestPhone, to: TestPhone): Promise<void> {
+  await from.share();
+  const ownLog = from.ledger.ownLog!;
+  const scans = (await from.ledger.readScans(ownLog, 0, 1_000)).map(({ signed }) => signed);
+  await to.ledger.acceptScans((await to.ledger.acceptPass(ownLog.signedPass))!, 1, scans);
+}
+
+const summarise = ({ entries, exits, last, lastEntry }: Visit) => [
+  entries,
+  exits,
+  last?.id,
+  last?.terms,
+  lastEntry?.id,
+];
+
+async function loadVisit({ db, reader }: TestPhone, certificate: string, zone: string): Promise<Visit> {
+  const records = await readVisitRecords(db.transaction('pointage').store, reader, certificate, zone);
+  return computeVisit(reader, records, zone);
+}
+
+const listConflicts = async ({ db, reader }: TestPhone) =>
+  listReviewItems(reader, await db.getAll('pointage')).map((item) => item.record.event_uuid);
+
+// The longest tests take seconds, and many times that on a busy machine.
+describe('Admission on phones', { timeout: 300_000 }, () => {
+  const certificate = crypto.randomUUID();
+
+  it('phones that receive the same events in different orders reach the same state', async () => {
+    const zone = fc.record({
+      policy: fc.constantFrom(...policies),
+      max: fc.constant(2),
+      checkOut: fc.boolean(),
+    });
+    const step = fc.record({
+      action: fc.constantFrom('entry', 'entry', 'entry', 'exit', 'exit', 'undo', 'link', 'sync', 'push'),
+      phone: fc.nat(3),
+      pick: fc.nat(99),
+      // Long enough to pass midnight, and short enough for the peer passes to stay usable.
+      wait: fc.constantFrom(0, 1, 3600),
+    });
+    const steps = fc.array(step, { minLength: 10, maxLength: 25 });
+    const property = fc.asyncProperty(
+      zone,
+      zone,
+      steps,
+      fc.boolean(),
+      async (main, vip, history, endsOffline) => {
+        const rules = parseRules({ timeZone: 'Europe/Paris', zones: { main, vip } });
+        const { door, phones } = await openVenue(rules, ['main', 'main', 'main', 'vip']);
+        const scans: string[] = [];
+        for (const { action, phone: index, pick, wait } of history) {
+          passTime(wait);
+          const phone = phones[index]!;
+          if (action === 'entry' || action === 'exit')
+            scans.push((await phone.scan(certificate, action)).event_uuid);
+          if (action === 'undo') await recordUndo(phone.db, phone.reader, scans[pick % scans.length] ?? '');
+          // Allow for scans that were dated a few milliseconds ahead, which a link would cap at their reception.
+          if (action === 'link') passTime(1);
+          if (action === 'link') await forward(phones[pick % 4]!, phone);
+          if (action === 'sync') await syncReader(phone.db, phone.reader);
+          if (action === 'push')
+            await applyPush(phone.db, phone.reader, { events: door.log.slice(pick % 5).reverse() });
+        }
+
+        passTime(1);
+        if (endsOffline) {
+          for (const to of phones) for (const from of phones.toReversed()) await forward(from, to);
+        } else {
+          for (const phone of [...phones, ...phones]) await syncReader(phone.db, phone.reader);
+        }
+        const conflicts = await Promise.all(phones.slice(0, 3).map(listConflicts));
+        for (const each of conflicts) expect(each.sort()).toEqual(conflicts[0]!.sort());
+        for (const id of ['main', 'vip']) {
+          const visits = await Promise.all(phones.map((phone) => loadVisit(phone, certificate, id)));
+          const expected = endsOffline ? visits[0]! : getVisit(fold(door.log.map(toAdmissionEvent)), id);
+          for (const visit of visits) expect(summarise(visit)).toEqual(summarise(expected));
+        }
+      },
+    );
+    await fc.assert(property, { numRuns: 15, endOnFailure: true });
+  });
+
+  it('a phone keeps a scan that it has relayed, and the API logs it once', async () => {
+    const { door, phones } = await openVenue(parseRules({}), ['main', 'main']);
+    const [entrance, relay] = phones as [TestPhone, TestPhone];
+    const { event_uuid: event } = await entrance.scan(certificate);
+    await forward(entrance, relay);
+
+    await syncReader(relay.db, relay.reader);
+    expect(await loadVisit(relay, certificate, 'main')).toMatchObject({ entries: 1 });
+
+    await syncReader(entrance.db, entrance.reader);
+    expect(door.log).toMatchObject([{ event, reader: entrance.reader.id }]);
+  });
+
+  it('300 people come and go through four offline doors, and all get the right answer afterwards', async () => {
+    const { phones } = await openVenue(parseRules({}), ['main', 'main', 'main', 'main']);
+    const routes = fc.sample(fc.array(fc.nat(3), { minLength: 1, maxLength: 4 }), { numRuns: 300, seed: 39 });
+    const people = routes.map((doors) => ({ ticket: crypto.randomUUID(), doors, isInside: false }));
+    for (let round = 0; round < 4; round++) {
+      for (const person of people.filter(({ doors }) => doors.length > round)) {
+        passTime(1);
+        const { db, reader } = phones[person.doors[round]!]!;
+        const scan = await recordLocalScan(
+          db,
+          reader,
+          scanOf(person.ticket, person.isInside ? 'exit' : 'entry'),
+        );
+        // A door that has not heard of the exit refuses the re-entry, and the person stays outside.
+        person.isInside = scan!.decision === 'admitted';
+      }
+    }
+
+    for (const { db, reader } of [...phones, ...phones]) await syncReader(db, reader);
+    for (const phone of phones) {
+      const answers = people.map(
+        async ({ ticket }) => (await previewScan(phone.db, phone.reader, scanOf(ticket))).answer,
+      );
+      expect(await Promise.all(answers)).toEqual(
+        people.map(({ isInside }) => (isInside ? 'duplicate' : 'admitted')),
+      );
+      expect(await listConflicts(phone)).toEqual([]);
+    }
+  });
+
+  it('linked phones count the same occupancy when an exit arrives before its entry', async () => {
+    const { phones } = await openVenue(parseRules({}), ['main', 'main', 'main']);
+    const [entrance, exit, observer] = phones as [TestPhone, TestPhone, TestPhone];
+    await entrance.scan(certificate);
+    await entrance.scan();
+    passTime(1);
+    await exit.scan(certificate, 'exit');
+    for (const to of phones) for (const from of [exit, entrance]) await forward(from, to);
+    for (const { db, reader, now } of [entrance, exit, observer])
+      expect(await loadOccupancy(db, reader, now)).toMatchObject({ inside: 1 });
+  });
+
+  it('a long history is answered from a few records', async () => {
+    const rules = parseRules({ zones: { main: { policy: 'limited', max: 10 } } });
+    const { db, reader } = (await openVenue(rules, ['main'])).phones[0]!;
+    const history = Array.from({ length: 400 }, (_, time) =>
+      record({ certificate_uuid: certificate, type: time % 2 ? 'exit' : 'seen', time }),
+    );
+    const undos = history
+      .slice(-3)
+      .map(({ event_uuid: related }) =>
+        record({ certificate_uuid: certificate, type: 'undo', related, time: 0 }),
+      );
+    const tx = db.transaction('pointage', 'readwrite');
+    await Promise.all([...history, ...undos].map((entry) => tx.store.add(entry)));
+
+    const records = await readVisitRecords(db.transaction('pointage').store, reader, certificate, 'main');
+    expect(records.length).toBeLessThan(20);
+    expect(computeVisit(reader, records, 'main').last).toMatchObject({ type: 'seen', time: 396 });
+    expect(await previewScan(db, reader, scanOf(certificate))).toMatchObject({ answer: 'duplicate' });
+  });
+});

@@ -1,0 +1,137 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { openDatabase, type ActorsDb, type TallyRecord } from '../../src/shared/database';
+import { listReviewItems } from '../../src/shared/review';
+import { syncReader } from '../../src/shared/sync';
+import { listPending } from '../../src/shared/tally/outbox';
+import { closeQuestion, recordQuestion, withdrawQuestion } from '../../src/shared/tally/questions';
+import { applyPush, recordOutcome } from '../../src/shared/tally/scan-log';
+import { previewScan, recordLocalScan, recordResolve, recordUndo } from '../../src/shared/tally/scans';
+import { Door } from '../kit/door';
+import { fakeNetwork } from '../kit/fake-fetch';
+import { freshDatabase, north, scanOf, south, storedReader } from '../kit/readers';
+
+const reader = storedReader(north, 'Nord');
+let db: ActorsDb;
+
+beforeEach(async () => {
+  await freshDatabase();
+  db = await openDatabase();
+});
+
+afterEach(() => {
+  vi.unstubAllGlobals();
+  vi.restoreAllMocks();
+});
+
+const admit = async () => (await recordLocalScan(db, reader, scanOf('a')))!;
+const preview = async () => (await previewScan(db, reader, scanOf('a'))).answer;
+const review = async () => listReviewItems(reader, await db.getAll('pointage'));
+const push = (...events: object[]) => applyPush(db, reader, { events });
+const toRow = ({ event_uuid: event, type, time: timestamp }: TallyRecord) => ({
+  event,
+  certificate: 'a',
+  type,
+  timestamp,
+  reader: north,
+  reader_name: 'Nord',
+});
+
+describe('an offline admission whose ID is taken', () => {
+  const refusal = { type: 'refused', reader: south, zone: 'vip', timestamp: 1 };
+
+  it.each(['revoked', 'unknown', 'direction', 'admitted'])(
+    'is uploaded again unchanged if the stored answer is %s',
+    async (answer) => {
+      const entry = await admit();
+      const door = new Door();
+      const type = answer === 'admitted' ? 'seen' : 'refused';
+      door.log.push({ ...toRow(entry), ...refusal, type, answer, outcome: 'unknown' });
+      fakeNetwork(door);
+      await syncReader(db, reader);
+      expect(door.log.slice(1)).toMatchObject([
+        { reader: north, type: 'seen', answer: 'admitted', zone: 'main', timestamp: entry.timestamp },
+      ]);
+      expect(await listPending(db, north)).toEqual([]);
+      expect(await preview()).toBe('duplicate');
+    },
+  );
+
+  it('is uploaded again only once after an unknown outcome without an answer', async () => {
+    const entry = await admit();
+    await recordOutcome(db, entry.event_uuid, { outcome: 'unknown', first: null });
+    const pending = await listPending(db, north);
+    expect(pending).toMatchObject([{ decision: 'admitted', terms: entry.terms }]);
+    expect(pending[0]!.event_uuid).not.toBe(entry.event_uuid);
+    await recordOutcome(db, pending[0]!.event_uuid, { outcome: 'unknown', first: null });
+    expect(await listPending(db, north)).toEqual([]);
+    expect(await review()).toMatchObject([{ kind: 'refused-later', reason: 'unknown' }]);
+  });
+
+  it('is uploaded again if a phone with the same reader took the ID', async () => {
+    await push({ ...toRow(await admit()), type: 'refused', answer: 'revoked' });
+    expect(await listPending(db, north)).toMatchObject([{ decision: 'admitted' }]);
+  });
+
+  it('stays undone under its new ID', async () => {
+    const entry = await admit();
+    await recordUndo(db, reader, entry.event_uuid);
+    await push({ ...toRow(entry), ...refusal, answer: 'revoked' });
+    expect(await preview()).toBe('admitted');
+  });
+});
+
+it.each(['unknown', 'foreign', 'direction'] as const)(
+  'does not upload an admission again after the verdict %s',
+  async (answer) => {
+    const entry = await admit();
+    await recordOutcome(db, entry.event_uuid, { outcome: answer, answer, first: null });
+    await push({ ...toRow(entry), answer });
+    expect(await listPending(db, north)).toEqual([]);
+    expect(await review()).toMatchObject([{ kind: 'refused-later', reason: answer }]);
+  },
+);
+
+describe('a question', () => {
+  it.each(['duplicate', 'revoked'])(
+    'takes the outcome %s from a late row of an older API',
+    async (outcome) => {
+      const question = await recordQuestion(db, reader, scanOf('a'));
+      const row = { ...toRow(question), received: question.time + 8, outcome };
+      await push(row);
+      expect(await closeQuestion(db, reader, question.event_uuid)).toMatchObject({ decision: outcome });
+      await push(row);
+      expect(await db.get('pointage', question.event_uuid)).toMatchObject({ decision: outcome });
+    },
+  );
+
+  it('is closed durably', async () => {
+    const question = await recordQuestion(db, reader, scanOf('a'));
+    const transaction = vi.spyOn(IDBDatabase.prototype, 'transaction');
+    await closeQuestion(db, reader, question.event_uuid);
+    expect(transaction.mock.calls).toEqual([['pointage', 'readwrite', { durability: 'strict' }]]);
+  });
+
+  async function rejectWithdrawal(answer: string): Promise<TallyRecord> {
+    const question = await recordQuestion(db, reader, scanOf('a'));
+    await withdrawQuestion(db, reader, question.event_uuid);
+    const [undo] = await listPending(db, north);
+    await push({ ...toRow(question), answer });
+    expect(await review()).toEqual([]);
+    await push({ ...toRow(undo!), outcome: 'unknown' });
+    return question;
+  }
+
+  it.each(['resolved', 'voided'])('needs review after a rejected withdrawal until it is %s', async (end) => {
+    const question = await rejectWithdrawal('admitted');
+    const related = question.event_uuid;
+    expect(await review()).toMatchObject([{ kind: 'not-withdrawn', record: { event_uuid: related } }]);
+    if (end === 'resolved') await recordResolve(db, reader, question);
+    else await push({ ...toRow(question), event: 'void', type: 'undo', related, reader: south, staff: true });
+    expect(await review()).toEqual([]);
+  });
+
+  it('needs no review after a rejected withdrawal if the API refused it', async () => {
+    await rejectWithdrawal('direction');
+    expect(await review()).toEqual([]);
+  });
+});
