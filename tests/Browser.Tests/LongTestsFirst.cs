@@ -17,6 +17,7 @@ public sealed class LongTestsFirst : ITestCollectionOrderer
         nameof(Tallying.ChromiumPairedPhonesTests),
         nameof(Notifications.RealPushTests),
         nameof(Printing.AnyFileTests),
+        nameof(Tallying.ConferenceTests),
         nameof(Tallying.LinkedPhonesTests),
         nameof(Administration.SignInTests),
         nameof(Printing.KioskPageTests),
