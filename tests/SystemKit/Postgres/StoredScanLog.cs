@@ -16,6 +16,8 @@ internal static class StoredScanLog
         CancellationToken cancellationToken
     )
     {
+        // A benchmark process has no stores of its own, so nothing else has registered the column types there.
+        ColumnTypes.Register();
         await using var source = NpgsqlDataSource.Create(connectionString);
         await using var connection = await source.OpenConnectionAsync(cancellationToken);
         var rows = await connection.QueryRowsAsync<ScanRow>(
