@@ -32,10 +32,7 @@ internal static partial class JsonErrors
     }
 
     /// <summary>Matches "… was missing required properties including: 'origin', 'summary'."</summary>
-    [GeneratedRegex(
-        @"missing required properties including: (?<names>'[^.]+')",
-        RegexOptions.None,
-        matchTimeoutMilliseconds: 100
-    )]
+    /// <remarks>It has no timeout, which could expire on a busy machine and make the error handler itself fail.</remarks>
+    [GeneratedRegex(@"missing required properties including: (?<names>'[^.]+')", RegexOptions.NonBacktracking)]
     private static partial Regex MissingPropertiesRegex();
 }

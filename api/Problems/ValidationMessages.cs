@@ -114,7 +114,8 @@ internal static partial class ValidationMessages
     {
         var literals = PlaceholderRegex().Split(template(new string[MaxPlaceholders]).English);
         var pattern = string.Join("(.+?)", literals.Select(Regex.Escape));
-        return new Regex($"^{pattern}$", RegexOptions.None, TimeSpan.FromSeconds(1));
+        // The messages are short and our own. A timeout could only expire because the machine is busy.
+        return new Regex($"^{pattern}$", RegexOptions.None, Regex.InfiniteMatchTimeout);
     }
 
     [GeneratedRegex(@"\{[a-z]+\}", RegexOptions.NonBacktracking)]
