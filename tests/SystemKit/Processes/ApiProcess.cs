@@ -163,16 +163,15 @@ public sealed class ApiProcess : IAsyncDisposable
 
     /// <summary>Creates a client of this process. It never retries a request.</summary>
     /// <param name="admin">Whether the client sends the admin token.</param>
-    public HttpClient CreateClient(bool admin = true)
-    {
-        var client = new HttpClient { BaseAddress = BaseAddress };
-        if (admin)
-        {
-            client.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", AdminToken);
-        }
+    public HttpClient CreateClient(bool admin = true) => Configure(new HttpClient(), admin);
 
-        return client;
-    }
+    /// <summary>
+    /// Creates a client that repeats a request after a 503 response, as the API asks its clients to. Use it on a shared
+    /// cluster, where a connection may still be broken by the fault that an earlier test injected.
+    /// </summary>
+    /// <param name="admin">Whether the client sends the admin token.</param>
+    public HttpClient CreateRetryingClient(bool admin = true) =>
+        Configure(new HttpClient(new RetryAfterHandler()), admin);
 
     /// <summary>Creates an anonymous client that connects from another local address, such as 127.0.0.7.</summary>
     public HttpClient CreateClientFrom(string address) =>
@@ -201,6 +200,17 @@ public sealed class ApiProcess : IAsyncDisposable
         {
             Directory.Delete(_programCopyFolder, recursive: true);
         }
+    }
+
+    private HttpClient Configure(HttpClient client, bool admin)
+    {
+        client.BaseAddress = BaseAddress;
+        if (admin)
+        {
+            client.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", AdminToken);
+        }
+
+        return client;
     }
 
     private async Task SignalAsync(string signal) =>
