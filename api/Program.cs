@@ -101,6 +101,7 @@ return await CommandRunner.RunAsync(arguments, builder, app =>
     app.UseEncodingValidation();
 
     app.MapPage("/", "index.html");
+    app.MapPage("/scanner-check", "scanner-check.html");
     app.MapTrustEndpoints();
     app.MapHealth();
     app.MapOperationsEndpoints();

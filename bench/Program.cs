@@ -54,6 +54,12 @@ Scenario[] scenarios =
         ScanResultLatency.RunAsync
     ),
     new(
+        "scanner",
+        "the scanner page with 100,000 tickets and a CPU throttled four times: opening, reopening offline, search, "
+            + "scans during other work, 50 phones opening at once; exits with 1 if an answer is wrong",
+        _ => StadiumScanner.RunAsync()
+    ),
+    new(
         "phones",
         "three linked phones in network namespaces: latency from a scan at one door to the result at another, "
             + "compared with syncing through the API; cost of an idle link; catch-up of 10,000 events (needs root)",

@@ -1,4 +1,5 @@
 import { defineConfig } from 'vite';
+import { buildTarget, oldBrowserMessage } from './build/browsers.ts';
 import { pageCatalogs } from './build/catalogs.ts';
 import { icons } from './build/icons.ts';
 import { layout } from './build/layout.ts';
@@ -9,11 +10,19 @@ import { standaloneScripts } from './build/standalone-scripts.ts';
 export default defineConfig({
   base: '/',
   publicDir: false,
-  plugins: [layout(), pageCatalogs(), icons(), pdfjs(), printManifests(), standaloneScripts()],
+  plugins: [
+    layout(),
+    oldBrowserMessage(),
+    pageCatalogs(),
+    icons(),
+    pdfjs(),
+    printManifests(),
+    standaloneScripts(),
+  ],
   build: {
     outDir: '../api/wwwroot',
     emptyOutDir: true,
-    target: 'es2022',
+    target: buildTarget,
     // The content security policy forbids data: URLs for scripts, styles and fonts.
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
@@ -22,6 +31,7 @@ export default defineConfig({
       input: {
         home: 'index.html',
         reader: 'reader.html',
+        'scanner-check': 'scanner-check.html',
         print: 'print.html',
         terminal: 'terminal.html',
         meeting: 'meeting.html',

@@ -7,6 +7,9 @@ namespace Actors.Api.Formats;
 /// <summary>Renders a QR code as an image, with an optional text label below it.</summary>
 internal static class QrImage
 {
+    /// <summary>Level M gives larger modules than level Q, so cameras read more codes at the first try.</summary>
+    public const QRCodeGenerator.ECCLevel ErrorCorrection = QRCodeGenerator.ECCLevel.M;
+
     private const int LabelMargin = 4;
 
     /// <summary>Pixels per QR module. At 300 dpi, a code with its label prints about 4 cm wide.</summary>
@@ -36,10 +39,10 @@ internal static class QrImage
         );
     }
 
-    /// <summary>Encodes text at error correction level Q. Base45 text uses the compact alphanumeric mode.</summary>
+    /// <summary>Encodes text. Base45 text uses the compact alphanumeric mode.</summary>
     private static QRCodeData Encode(string text, string? label)
     {
-        var code = QRCodeGenerator.GenerateQrCode(text, QRCodeGenerator.ECCLevel.Q);
+        var code = QRCodeGenerator.GenerateQrCode(text, ErrorCorrection);
         if (label is not null)
         {
             code.ModuleMatrix = WithLabel(code.ModuleMatrix, label);

@@ -85,6 +85,7 @@ internal static class ImportEndpoints
             MetadataColumns = [.. Split(query.Keep).Select(ParseColumn)],
             Dates = Enum.TryParse<DateOrder>(query.Dates, ignoreCase: true, out var order) ? order : DateOrder.Unknown,
             RevokeCancelled = query.Revoke is true,
+            OfflineGuessableBarcodes = string.IsNullOrEmpty(query.Guessable) ? null : query.Guessable == "offline",
         };
 
         static string[] Split(string? list) => list?.Split(',', StringSplitOptions.RemoveEmptyEntries) ?? [];
@@ -145,7 +146,16 @@ internal static class ImportEndpoints
             .Select(row => new RefusedLine(row.Source.Line, row.Warning!.Code, language.Translate(row.Warning.Text)))
             .ToList();
         return Results.Ok(
-            new ImportResponse(table.Sheet, table.HeaderLine, table.Headers, columns, result.Counts, refused, warnings)
+            new ImportResponse(
+                table.Sheet,
+                table.HeaderLine,
+                table.Headers,
+                columns,
+                result.Counts,
+                refused,
+                warnings,
+                result.GuessableBarcodes
+            )
         );
     }
 }
@@ -157,6 +167,10 @@ internal static class ImportEndpoints
 /// <param name="Counts">The number of rows per outcome. Outcomes without rows are omitted.</param>
 /// <param name="Refused">The first 1,000 rejected rows.</param>
 /// <param name="Warnings">The first 1,000 rows that are imported but should be checked.</param>
+/// <param name="GuessableBarcodes">
+/// The imported barcodes that are short enough to be guessed, or null if there are none. The parameter <c>guessable</c>
+/// chooses where they are checked.
+/// </param>
 public sealed record ImportResponse(
     string Sheet,
     int HeaderLine,
@@ -164,5 +178,6 @@ public sealed record ImportResponse(
     IReadOnlyDictionary<string, int> Columns,
     IReadOnlyDictionary<ImportOutcome, int> Counts,
     IReadOnlyList<RefusedLine> Refused,
-    IReadOnlyList<RefusedLine> Warnings
+    IReadOnlyList<RefusedLine> Warnings,
+    GuessableBarcodes? GuessableBarcodes
 );

@@ -15,6 +15,11 @@ public sealed record ImportField(string Name, LocalizableText Label, string Head
     internal bool SharesColumn { get; init; }
 
     /// <summary>
+    /// Whether the field is a credential that identifies a row on its own. It is read exactly and is shown masked.
+    /// </summary>
+    internal bool IsSecret { get; init; }
+
+    /// <summary>
     /// Returns the headers that are recognised as this field, best match first: <see cref="Headers"/>, and then the
     /// label and the export header in every language.
     /// </summary>

@@ -21,6 +21,9 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
     private const int MaxCharacters = 2 * MaxBytes;
     private const int DelimiterSampleLength = 64 << 10;
 
+    /// <summary>Spreadsheets store 15 significant digits, so they round whole numbers from this one on.</summary>
+    private const double FirstRoundedNumber = 1e15;
+
     /// <summary>The highest row number allowed. A sheet with a value further down is rejected.</summary>
     private const int MaxRowNumber = 2 * MaxRows;
 
@@ -140,7 +143,7 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
         var rows = new List<SheetRow>();
         for (var line = 1; line <= lastRow && book.Read(); line++)
         {
-            AddRow(rows, line, Enumerable.Range(0, lastColumn).Select(column => GetCellText(book, column)));
+            AddRow(rows, line, Enumerable.Range(0, lastColumn).Select(column => ReadCell(book, column)));
         }
 
         return new(book.Name, rows);
@@ -158,10 +161,17 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
             )
         );
 
-    private static string GetCellText(IExcelDataReader book, int column) =>
+    private static CellText ReadCell(IExcelDataReader book, int column)
+    {
 #pragma warning disable RS0030 // This reader is a spreadsheet, whose columns have no names.
-        book.GetValue(column) switch
+        var value = book.GetValue(column);
 #pragma warning restore RS0030
+        var rounded = value is double number and >= FirstRoundedNumber ? number.ToString("0.##############E+0") : null;
+        return new(FormatCell(book, column, value), rounded);
+    }
+
+    private static string FormatCell(IExcelDataReader book, int column, object? value) =>
+        value switch
         {
             null => "",
             DateTime time => time.ToString(time == time.Date ? "yyyy-MM-dd" : "yyyy-MM-dd HH:mm:ss"),
@@ -214,7 +224,7 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
             while (csv.Read())
             {
                 limited.EndRecord();
-                AddRow(rows, csv.Row, csv.Record!.Select(CsvFormulas.Unescape));
+                AddRow(rows, csv.Row, csv.Record!.Select(text => new CellText(CsvFormulas.Unescape(text))));
             }
         }
         catch (RecordTooLongException) when (csv.RawRow > csv.Row)
@@ -244,13 +254,15 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
             Translatable("A quotation mark in line {line} is not closed. Remove it and choose the file again.", line)
         );
 
-    private void AddRow(List<SheetRow> rows, int line, IEnumerable<string> cells)
+    private void AddRow(List<SheetRow> rows, int line, IEnumerable<CellText> source)
     {
         cancellationToken.ThrowIfCancellationRequested();
-        ImmutableArray<string> texts = [.. cells.Select(NormalizeCellText)];
+        var cells = source.ToArray();
+        ImmutableArray<string> texts = [.. cells.Select(cell => NormalizeCellText(cell.Text))];
         if (texts.Any(text => text.Length > 0))
         {
-            rows.Add(new(line, texts));
+            var exact = Array.ConvertAll(cells, cell => cell.RoundedNumber ?? TrimInvisibleCharacters(cell.Text));
+            rows.Add(new(line, texts) { ExactCells = texts.SequenceEqual(exact) ? null : exact });
             _totals.Cells += texts.Length;
         }
 
@@ -263,6 +275,8 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
                 && rows.Count <= MaxRows + ImportTable.MaxHeaderLine
         );
     }
+
+    private static string TrimInvisibleCharacters(string text) => text.Trim().Trim('\u200B', '\uFEFF').Trim();
 
     private string NormalizeCellText(string cell)
     {
@@ -286,6 +300,9 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
 
     [GeneratedRegex(@"[\s\p{Cc}\u200B\uFEFF]+", RegexOptions.NonBacktracking)]
     private static partial Regex WhiteSpaceRegex();
+
+    /// <param name="RoundedNumber">The value in scientific notation, if a spreadsheet may have rounded it.</param>
+    private readonly record struct CellText(string Text, string? RoundedNumber = null);
 
     /// <summary>
     /// A stream whose reads throw once the import is cancelled. This is the only way to interrupt ExcelDataReader,

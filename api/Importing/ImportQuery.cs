@@ -33,6 +33,14 @@ public sealed class ImportQuery
     /// <summary>Whether to revoke the certificates of tickets that the file marks as cancelled.</summary>
     public bool? Revoke { get; set; }
 
+    /// <summary>
+    /// For attendee imports, where readers check barcodes that are short enough to be guessed from their hashes:
+    /// <c>online</c> only, or also <c>offline</c>. This is a setting of the whole campaign, which starts as
+    /// <c>online</c>. Changing it requires the scope <c>tally.admin</c>.
+    /// </summary>
+    [RegularExpression("online|offline")]
+    public string? Guessable { get; set; }
+
     /// <summary>The response format: <c>json</c> (default), or <c>xlsx</c> for a file of the rejected rows.</summary>
     [RegularExpression("json|xlsx")]
     public string? Format { get; set; }

@@ -13,6 +13,9 @@ public sealed record ImportResult(ImportTable Table, IReadOnlyList<ImportRow> Ro
 
     public IReadOnlyList<ImportRow> RowsWithWarnings { get; } = [.. Rows.Where(row => row.Warning is not null)];
 
+    /// <summary>The guessable barcodes of the rows that are imported, or null if there are none.</summary>
+    public GuessableBarcodes? GuessableBarcodes { get; init; }
+
     /// <summary>
     /// Writes the rejected rows and their errors to an XLSX file that the user can correct and import again. Unlike
     /// CSV, XLSX keeps leading zeros and does not turn text into formulas.
@@ -33,7 +36,7 @@ public sealed record ImportResult(ImportTable Table, IReadOnlyList<ImportRow> Ro
                 );
                 var style = book.AddStyle(Workbook.TextStyle);
                 var rows = RejectedRows.Select(row =>
-                    (string[])[$"{row.Source.Line}", language.Translate(row.Problem!.Text), .. row.Source.Cells]
+                    (string[])[$"{row.Source.Line}", language.Translate(row.Problem!.Text), .. GetCells(row.Source)]
                 );
                 string[] header = [language.L("Line"), language.L("Problem"), .. Table.Headers];
                 foreach (var row in rows.Prepend(header))
@@ -49,5 +52,15 @@ public sealed record ImportResult(ImportTable Table, IReadOnlyList<ImportRow> Ro
         );
         file.Position = 0;
         return file;
+    }
+
+    /// <remarks>
+    /// A secret is not masked, because the file only returns the user's own upload and must be importable again.
+    /// </remarks>
+    private ImmutableArray<string> GetCells(SheetRow row)
+    {
+        var column = Table.SecretColumn;
+        var secret = Workbook.RemoveInvalidXmlChars(row.GetExactText(column));
+        return secret.Length == 0 ? row.Cells : row.Cells.SetItem(column - 1, secret);
     }
 }

@@ -14,6 +14,8 @@ public sealed partial record ImportTable(
 )
 {
     internal const int MaxHeaderLine = 30;
+    private const int MinPartlyShownSecretLength = 12;
+    private const int ShownSecretCharacters = 3;
 
     /// <summary>
     /// The numbers of the extra columns to store as metadata. Each column's header becomes the metadata key.
@@ -24,6 +26,12 @@ public sealed partial record ImportTable(
 
     /// <summary>Whether to revoke the certificates of tickets that the file marks as cancelled.</summary>
     public bool RevokeCancelled { get; init; }
+
+    /// <summary>Whether readers may check guessable barcodes offline, or null to keep the campaign's setting.</summary>
+    public bool? OfflineGuessableBarcodes { get; init; }
+
+    /// <summary>The column of the field that is a secret, or 0 if there is none.</summary>
+    internal int SecretColumn => Columns.FirstOrDefault(column => column.Key.IsSecret).Value;
 
     /// <summary>
     /// A date from the file that ends with the year, such as 03/04/2026, or null if there is none. To read such dates,
@@ -63,7 +71,33 @@ public sealed partial record ImportTable(
     /// <summary>Returns a column's spreadsheet name: A, B, …, Z, AA and so on.</summary>
     internal static string GetColumnName(int column) => SpreadCheetah.SpreadsheetUtility.GetColumnName(column);
 
-    internal string GetCell(SheetRow row, ImportField field) => row[Columns[field]];
+    /// <summary>Hides a secret, except for the last characters of a long one.</summary>
+    internal static string Mask(string secret) =>
+        secret.Length switch
+        {
+            0 => "",
+            < MinPartlyShownSecretLength => "••••",
+            _ => $"••••{secret[^ShownSecretCharacters..]}",
+        };
+
+    internal string GetCell(SheetRow row, ImportField field) =>
+        field.IsSecret ? row.GetExactText(Columns[field]) : row[Columns[field]];
+
+    /// <summary>Returns a column's header or, if the file has no headers, its first value.</summary>
+    internal string DescribeColumn(int column)
+    {
+        if (HeaderLine > 0 || Rows is not [var first, ..])
+        {
+            return Headers[column - 1];
+        }
+
+        var secret = first[SecretColumn];
+        var text =
+            secret.Length == 0
+                ? first[column]
+                : first[column].Replace(secret, Mask(secret), StringComparison.OrdinalIgnoreCase);
+        return ColumnText.Truncate(text);
+    }
 
     /// <summary>
     /// Checks a row for extra cells and rounded numbers. Returns the error, or null if the row is valid.
@@ -219,6 +253,6 @@ public sealed partial record ImportTable(
     )]
     private static partial Regex YearLastDateRegex();
 
-    [GeneratedRegex(@"^\d[.,]?\d*E\+\d+$", RegexOptions.NonBacktracking)]
+    [GeneratedRegex(@"^\d[.,]?\d*[Ee]\+\d+$", RegexOptions.NonBacktracking)]
     private static partial Regex ScientificNotationRegex();
 }

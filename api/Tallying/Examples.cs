@@ -20,7 +20,9 @@ internal static class Examples
 
     public const string ConfigurationResponse = """
         {"reader":{"uuid":"3d5c9e0a-7b21-4f6d-8e90-1a2b3c4d5e6f","name":"Door A","tally":true,
-        "readableMetadata":["seat"],"validityStart":null,"validityEnd":null,"zone":"main","supervisor":false},
+        "readableMetadata":["seat"],"validityStart":null,"validityEnd":null,"zone":"main","supervisor":false,
+        "holdsNames":false,"walkIns":false},"lookupKey":"AAECAwQFBgcICQoLDA0ODw","barcodes":{"hasOnlineOnly":false},
+        "snapshotKind":"--s","sendsTickets":true,
         "campaign":{"slug":"fair","name":"The fair"},"keys":[{"kty":"EC","crv":"P-256","kid":"ugpsPf-Oa44","x":"…",
         "y":"…"}],"now":1795350020.5,
         "rules":{"timeZone":"Europe/Paris","zones":{"main":{"name":null,"policy":"afterExit","max":null,"types":null,
@@ -32,8 +34,17 @@ internal static class Examples
     public const string CertificateChangesResponse = """
         {"err":0,"data":{"cursor":"n1","more":false,"certificates":[{
         "certificate":"1b4e28ba-2fa1-4d2e-883f-b9a761bde3fb","revoked":false,"version":1795350000,"validityStart":null,
-        "validityEnd":null,"type":"saturday","blocked":false,"note":null,"revision":1}]}}
+        "validityEnd":null,"type":"saturday","blocked":false,"note":null,"revision":1,
+        "barcodes":["pX2v0cVdTnq1m4i3sZ8yQw"]}]}}
         """;
+
+    public const string SnapshotHeader = """
+        {"format":1,"kind":"--s","logCursor":"phoeceurj71","feedCursor":"nhoecd0a1k2","pages":1,"tickets":120,
+        "entryLimit":5,"spare":3,"readers":[{"id":"3f2504e0-4f89-41d3-9a0c-0305e82c3301","name":"Door A"}],
+        "terms":[{"policy":"afterExit","dayEnd":1795388400}],"conflicts":[]}
+        """;
+
+    public const string BarcodeLookupRequest = """{"barcode":"zzndgffgyw4tdgcacx6bb3bgemq69cxj"}""";
 
     public const string ShortCodeLookupResponse = """
         {"err":0,"data":{"certificate":"1b4e28ba-2fa1-4d2e-883f-b9a761bde3fb","data":{"name":"Ada"},
@@ -64,6 +75,14 @@ internal static class Examples
     public const string RelayResponse =
         """{"err":0,"data":{"outcomes":{"11111111-1111-4111-8111-111111111111":"first"}}}""";
 
+    public const string WalkInsRequest = """
+        {"walkIns":[{"certificate":"6fa459ea-ee8a-4ca4-894e-db77e160355e","firstName":"Ada","surname":"Lovelace",
+        "email":"ada@example.org","type":"saturday"}]}
+        """;
+
+    public const string WalkInsResponse =
+        """{"err":0,"data":{"outcomes":{"6fa459ea-ee8a-4ca4-894e-db77e160355e":{"outcome":"issued"}}}}""";
+
     public const string MetadataResponse = """{"err":0,"data":{"seat":"A2"}}""";
 
     public const string SaveCertificate = """
@@ -81,12 +100,13 @@ internal static class Examples
         "https://actors.example.org/qrcode/fair/get-qrcode/1b4e28ba-2fa1-4d2e-883f-b9a761bde3fb?key=pX2v0cVdTnq1m4i3sZ8yQw",
         "qrcode_text":"AC1:…","data":{"name":"Ada"},
         "metadata":{"seat":"A2"},"validity_start":null,"validity_end":"2036-01-01T00:00:00Z","revoked":false,
-        "version":1795350000,"code":"7Q2M-X0FD","type":"saturday","blocked":false,"note":null}}
+        "version":1795350000,"code":"7Q2M-X0FD","type":"saturday","blocked":false,"note":null,"barcode_count":0,
+        "barcode_hint":null}}
         """;
 
     public const string SaveReader = """
         {"name":"Door A","readable_metadatas":"seat","enable_tallying":true,"validity_start":null,"validity_end":null,
-        "zone":"main","supervisor":false}
+        "zone":"main","supervisor":false,"walk_ins":false}
         """;
 
     public const string ReaderSaved = """
@@ -99,6 +119,6 @@ internal static class Examples
         "https://actors.example.org/qrcode/fair/open-reader/3d5c9e0a-7b21-4f6d-8e90-1a2b3c4d5e6f","name":"Door A",
         "readable_metadatas":"seat",
         "enable_tallying":true,"offline_roster":false,"gate":"North","direction":"entry","validity_start":null,
-        "validity_end":null,"zone":"main","supervisor":false}}
+        "validity_end":null,"zone":"main","supervisor":false,"walk_ins":false}}
         """;
 }

@@ -54,6 +54,16 @@ internal static class TallyProblems
         503,
         Translatable("The attendee list is being updated. It will be available shortly.")
     );
+    public static readonly Problem SnapshotNotReady = new(
+        "snapshot_not_ready",
+        503,
+        Translatable("The tickets are being prepared for download. Try again in a few seconds.")
+    );
+    public static readonly Problem TooManySnapshotDownloads = new(
+        "busy",
+        503,
+        Translatable("Too many phones are downloading tickets with this scanner's link. Try again in a minute.")
+    );
     public static readonly Problem ReaderNotTallying = new(
         "reader_not_tallying",
         403,
@@ -94,6 +104,11 @@ internal static class TallyProblems
         400,
         Translatable("The ticket has too much data for its QR code, too much metadata, or the same field twice.")
     );
+    public static readonly Problem BarcodeTaken = new(
+        "barcode_taken",
+        409,
+        Translatable("Another ticket has this barcode. Remove it from that ticket first. A revoked ticket keeps it.")
+    );
     public static readonly Problem UpgradeInProgress = new(
         "upgrade_in_progress",
         503,
@@ -123,6 +138,7 @@ internal static class TallyProblems
             SaveCertificateStatus.Revoked => CertificateRevoked,
             SaveCertificateStatus.TooLarge => CertificateTooLarge,
             SaveCertificateStatus.Changed => CertificateChanged,
+            SaveCertificateStatus.BarcodeTaken => BarcodeTaken,
             _ => null,
         };
 
@@ -134,11 +150,12 @@ internal static class TallyProblems
             return FromStatus(outcome.Status);
         }
 
-        // A silo of version 0.1.0 ignores the ticket type, the note and the block.
+        // A silo of version 0.1.0 ignores the ticket type, the note, the block and the barcodes.
         var wasApplied =
             (change.Type is null || change.Type == (saved.Type ?? ""))
             && (change.Note is null || change.Note == (saved.Note ?? ""))
-            && (change.Blocked is null || change.Blocked == saved.Blocked);
+            && (change.Blocked is null || change.Blocked == saved.Blocked)
+            && (change.Barcodes is null || Barcodes.AreSame(change.Barcodes, saved.Barcodes));
         return wasApplied ? null : UpgradeInProgress;
     }
 

@@ -3,6 +3,7 @@ namespace Actors.Api.Tallying;
 /// <summary>Operations on campaigns, certificates and readers, shared by the console and the HTTP API.</summary>
 internal sealed class TallyService(
     IGrainFactory grains,
+    CertificateSecrets secrets,
     CertificateLinks links,
     CampaignStore campaigns,
     PollCache cache,
@@ -139,7 +140,7 @@ internal sealed class TallyService(
     /// The content that the user started editing. The save fails if the stored content differs. Pass null to skip this
     /// check.
     /// </param>
-    public Task<(Guid Id, CertificateLink Link)> SaveCertificateAsync(
+    public Task<(CertificateInfo Certificate, CertificateLink Link)> SaveCertificateAsync(
         Caller caller,
         string campaign,
         string uuid,
@@ -150,7 +151,7 @@ internal sealed class TallyService(
             ThrowIfInvalidSlug(campaign);
             ProblemException.ThrowIfInvalid(certificate);
             var id = ParseUuid(uuid, TallyProblems.CertificateUnknown);
-            var command = certificate.ToCommand(campaign, expected);
+            var command = await certificate.ToCommandAsync(campaign, secrets, expected);
             var outcome = await grains.GetCertificateGrain(id).SaveAsync(command);
             cache.Invalidate(caller);
             if (TallyProblems.FromOutcome(command, outcome) is { } problem)
@@ -158,7 +159,7 @@ internal sealed class TallyService(
                 throw new ProblemException(problem);
             }
 
-            return (id, await links.CreateAsync(caller, campaign, id));
+            return (outcome.Certificate!, await links.CreateAsync(caller, campaign, id));
         });
 
     /// <summary>
@@ -214,8 +215,11 @@ internal sealed class TallyService(
             slug,
             async () =>
             {
-                await GetCampaignOrThrowAsync(slug);
-                return await new BatchImport(grains, links, caller, language).RunAsync(rows, cancellationToken);
+                var campaign = await GetCampaignOrThrowAsync(slug);
+                var import = new BatchImport(grains, secrets, links, caller, language);
+                var report = await import.RunAsync(rows, cancellationToken);
+                var hint = import.HasSavedGuessableBarcodes ? BarcodeHints.GetHint(campaign, language) : null;
+                return report with { BarcodeHint = hint };
             },
             static report => $"{report.Saved} saved, {report.RefusedCount} refused"
         );
@@ -237,9 +241,9 @@ internal sealed class TallyService(
                 throw new ProblemException(problem);
             }
 
-            // A silo of version 0.1.0 ignores both settings, which leaves an ordinary reader in the main zone.
-            var needsNewSilo = zone is not (null or Zone.MainId) || reader.Supervisor is true;
-            if (needsNewSilo && await grain.GetAsync() is { Zone: null, Supervisor: null })
+            // A silo of version 0.1.0 ignores these settings, which leaves an ordinary reader in the main zone.
+            var needsNewSilo = zone is not (null or Zone.MainId) || reader.Supervisor is true || reader.WalkIns is true;
+            if (needsNewSilo && await grain.GetAsync() is { Zone: null, Supervisor: null, WalkIns: null })
             {
                 throw new ProblemException(TallyProblems.UpgradeInProgress);
             }
@@ -317,7 +321,8 @@ internal sealed class TallyService(
                 )
             ),
             ValidateFieldNames(campaign.ReadableMetadata),
-            campaign.OfflineRoster
+            campaign.OfflineRoster,
+            campaign.OfflineGuessableBarcodes
         );
         return new CampaignChange(campaign.Name, campaign.Capacity, doors);
     }

@@ -14,6 +14,7 @@ internal static class TallyingExtensions
         services.AddSingleton<CertificateLinks>();
         services.AddSingleton<BulkLimiter>();
         services.AddSingleton<PeopleImport>();
+        services.AddSingleton<GuessableBarcodeService>();
         services.AddSingleton<CodeService>();
         if (services.GetSettings<MailOptions>().IsSendingEnabled)
         {
@@ -21,8 +22,14 @@ internal static class TallyingExtensions
         }
 
         services.AddSingleton<EntryRulesLookup>();
+        services.AddSingleton<BarcodeResolver>();
+        services.AddSingleton<ReaderConfiguration>();
+        services.AddSingleton<ISnapshotSource, SnapshotSource>();
+        services.AddSingleton<SnapshotCache>();
+        services.AddSingleton<SnapshotDownloadLimiter>();
         services.AddSingleton<TallySync>();
         services.AddSingleton<PeerService>();
+        services.AddSingleton<WalkInService>();
         services.AddSingleton<PollCache>();
         services.AddSingleton<AttendanceExportLimiter>();
         services.AddSingleton<AttendanceService>();

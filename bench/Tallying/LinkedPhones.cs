@@ -50,7 +50,7 @@ internal static class LinkedPhones
         await a.Chromium!.CloseAsync();
         await b.Chromium!.CloseAsync();
         await api.RestartAsync(CancellationToken.None);
-        await c.TapAsync("sync");
+        await c.TapInDetailsAsync("sync");
         Console.WriteLine(
             $"  C uploads them to the API and reads them back:  {await MeasureSecondsUntilPeerScanCountAsync(c, "=== 0"):0.0} s"
         );
@@ -189,8 +189,9 @@ internal static class LinkedPhones
     {
         var began = Stopwatch.GetTimestamp();
         while (
-            await phone.EvaluateAsync($"await {BuildCountScript("store.index('uncountedIn').count()")} {condition}")
-            != "true"
+            await phone.EvaluateAsync(
+                $"await {BuildCountScript("store.index('occupancyChanges').count()")} {condition}"
+            ) != "true"
         )
         {
             await Task.Delay(TimeSpan.FromMilliseconds(500), TimeProvider.System);

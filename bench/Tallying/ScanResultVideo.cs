@@ -68,7 +68,7 @@ internal static class ScanResultVideo
 
     private static string[] GetQrModules(string text)
     {
-        using var code = QRCodeGenerator.GenerateQrCode(text, QRCodeGenerator.ECCLevel.Q);
+        using var code = QRCodeGenerator.GenerateQrCode(text, QRCodeGenerator.ECCLevel.M);
         const int Quiet = 4;
         return
         [

@@ -33,9 +33,10 @@ internal sealed class TallyBenchFixture(
         };
 
     /// <summary>Starts a single API process on SQLite.</summary>
-    public static async Task<TallyBenchFixture> StartAsync(int readerCount)
+    /// <param name="publishFolder">The published programs to run, or null for the default ones.</param>
+    public static async Task<TallyBenchFixture> StartAsync(int readerCount, string? publishFolder = null)
     {
-        var api = await ApiProcess.StartAsync(CancellationToken.None);
+        var api = await ApiProcess.StartPublishedAsync(publishFolder, CancellationToken.None);
         return await CreateWithCampaignsAndReadersAsync(api, readerCount, [CampaignSlug], "entry", api);
     }
 

@@ -11,7 +11,7 @@ namespace Actors.Tallying;
 [GenerateSerializer, Immutable, Alias("actors.tallying.bulk-scan-command")]
 public sealed record BulkScanCommand(Guid Id, string Campaign, Guid? Reader, DateTimeOffset? Since, string? Zone)
 {
-    /// <summary>Creates the command that undoes a reader's entries and exits.</summary>
+    /// <summary>Creates the command that undoes a reader's entries and exits, and revokes its walk-ins.</summary>
     public static BulkScanCommand CreateVoid(string campaign, Guid reader, DateTimeOffset? since) =>
         new(Guid.NewGuid(), campaign, reader, since, Zone: null);
 

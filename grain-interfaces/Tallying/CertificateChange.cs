@@ -4,6 +4,10 @@ namespace Actors.Tallying;
 /// <param name="Revision">See <see cref="CertificateInfo.Revision"/>.</param>
 /// <param name="Type">The ID of the ticket type, or null.</param>
 /// <param name="Note">The text that the door must confirm, or null.</param>
+/// <param name="Barcodes">All barcodes, including the guessable ones that a reader may not hold, or null.</param>
+/// <param name="LookupTexts">
+/// The attendee's email address and ticket number, or null. Readers may receive only their hashes.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.certificate-change")]
 public sealed record CertificateChange(
     Guid Id,
@@ -15,5 +19,7 @@ public sealed record CertificateChange(
     long Revision = 0,
     string? Type = null,
     bool Blocked = false,
-    string? Note = null
+    string? Note = null,
+    BarcodeHash[]? Barcodes = null,
+    string[]? LookupTexts = null
 );

@@ -9,6 +9,7 @@ namespace Actors.Tallying;
 /// <param name="Blocked">Whether staff have blocked the certificate.</param>
 /// <param name="Note">The text that the door must confirm, or null.</param>
 /// <param name="PastTerms">The most recent former terms, oldest first, or null if the terms have never changed.</param>
+/// <param name="Barcodes">The barcodes of other ticket shops that stand for this certificate, or null if none.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.certificate-info")]
 public sealed record CertificateInfo(
     Guid Id,
@@ -24,7 +25,8 @@ public sealed record CertificateInfo(
     string? Type = null,
     bool Blocked = false,
     string? Note = null,
-    PastTicketTerms[]? PastTerms = null
+    PastTicketTerms[]? PastTerms = null,
+    BarcodeHash[]? Barcodes = null
 )
 {
     public TicketTerms GetCurrentTerms() => new(Type, ValidityStart, ValidityEnd, Revoked, Blocked);

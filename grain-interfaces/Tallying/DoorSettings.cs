@@ -7,5 +7,13 @@ namespace Actors.Tallying;
 /// <param name="Gates">The gate names to suggest when a reader is configured.</param>
 /// <param name="ReadableMetadata">The metadata keys that readers may read.</param>
 /// <param name="OfflineRoster">Whether readers may download certificate data in advance for offline use.</param>
+/// <param name="OfflineGuessableBarcodes">
+/// Whether readers may download the hashes of guessable barcodes. By default, such barcodes are checked online only.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.door-settings")]
-public sealed record DoorSettings(string[]? Gates, string[]? ReadableMetadata, bool? OfflineRoster);
+public sealed record DoorSettings(
+    string[]? Gates,
+    string[]? ReadableMetadata,
+    bool? OfflineRoster,
+    bool? OfflineGuessableBarcodes = null
+);

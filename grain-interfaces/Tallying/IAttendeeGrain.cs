@@ -21,6 +21,11 @@ public interface IAttendeeGrain : IGrainWithStringKey
     [Alias("replace"), Idempotent]
     Task<Guid?> ReplaceAsync(string campaign);
 
+    /// <summary>Revokes the certificate and all its replacements, including one that is still being created.</summary>
+    /// <returns>False if there was no valid certificate to revoke.</returns>
+    [Alias("revoke"), Idempotent]
+    Task<bool> RevokeAsync(string campaign);
+
     /// <summary>Undoes a check-in or check-out.</summary>
     /// <remarks>
     /// If the scan has been copied to a replacement certificate, the copy is undone too.

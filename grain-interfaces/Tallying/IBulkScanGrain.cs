@@ -1,8 +1,8 @@
 namespace Actors.Tallying;
 
 /// <summary>
-/// Writes staff events for many certificates: it voids a reader's scans, or checks everybody out. There is one grain
-/// for each reader and for each zone, and one for all zones of a campaign.
+/// Writes staff events for many certificates: it voids a reader's scans and walk-ins, or checks everybody out. There is
+/// one grain for each reader and for each zone, and one for all zones of a campaign.
 /// </summary>
 /// <remarks>The work runs in the background. It is resumed after a crash, and retried until it is complete.</remarks>
 [Alias("actors.tallying.bulk-scan"), Orleans.CodeGeneration.Version(1)]

@@ -15,16 +15,18 @@ public interface IReaderAdminGrain : IGrainWithStringKey
     [Alias("create"), Idempotent]
     Task<SaveReaderStatus> CreateAsync(ReaderInfo reader);
 
-    /// <summary>Sets the reader's name, gate, direction, zone and right to override refusals.</summary>
+    /// <summary>Sets the reader's name, gate, direction, zone and rights.</summary>
     /// <param name="zone">The ID of an existing zone, or null to keep the zone.</param>
     /// <param name="supervisor">Whether the reader may override refusals, or null to keep that setting.</param>
+    /// <param name="walkIns">Whether the reader may add walk-ins, or null to keep that setting.</param>
     [Alias("update"), Idempotent]
     Task<ReaderInfo?> UpdateAsync(
         string name,
         string? gate,
         ReaderDirection direction,
         string? zone = null,
-        bool? supervisor = null
+        bool? supervisor = null,
+        bool? walkIns = null
     );
 
     /// <summary>Makes the reader expire now. Does nothing if it has already expired.</summary>

@@ -30,6 +30,10 @@ namespace Actors.Tallying;
 /// Whether the reader may override refusals. Null means false for a new reader, and no change when it is saved again.
 /// </param>
 /// <param name="PastZones">The reader's former zones, oldest first, or null. Set by the grain.</param>
+/// <param name="WalkIns">
+/// Whether the reader may add walk-ins. Null means false for a new reader, and no change when it is saved again. The
+/// grain removes the right from a reader that does not record scans.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.reader-info")]
 public sealed record ReaderInfo(
     string Campaign,
@@ -47,7 +51,8 @@ public sealed record ReaderInfo(
     DateTimeOffset? CreatedAt = null,
     string? Zone = null,
     bool? Supervisor = null,
-    PastZone[]? PastZones = null
+    PastZone[]? PastZones = null,
+    bool? WalkIns = null
 )
 {
     [JsonIgnore]

@@ -16,7 +16,7 @@ namespace Actors.Tallying;
 /// For optimistic concurrency, the content that the caller last read. If the stored content differs from it, the edit
 /// is rejected. Null skips this check.
 /// </param>
-/// <param name="Ticket">Changes to the ticket type, the block and the note, or null to keep all three.</param>
+/// <param name="Ticket">Changes to the ticket type, the block, the note and the barcodes, or null to keep them.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.save-certificate")]
 public sealed record SaveCertificate(
     string Campaign,

@@ -13,9 +13,12 @@ public enum SaveCertificateStatus
     /// <summary>The certificate is revoked and can no longer be changed.</summary>
     Revoked,
 
-    /// <summary>The data or metadata exceeds a limit or contains a duplicate key.</summary>
+    /// <summary>The data, the metadata or the barcodes exceed a limit, or a key is used twice.</summary>
     TooLarge,
 
     /// <summary>The edit was rejected because the certificate changed after the caller read it.</summary>
     Changed,
+
+    /// <summary>One of the barcodes belongs to another certificate of the campaign.</summary>
+    BarcodeTaken,
 }

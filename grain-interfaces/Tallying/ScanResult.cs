@@ -16,6 +16,7 @@ namespace Actors.Tallying;
 /// <param name="Certificate">
 /// The certificate's current state without its data, or null if it was not looked up or is not in this campaign.
 /// </param>
+/// <param name="BarcodeOwner">For a scan of a known barcode, its certificate. The API process sets it.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.scan-result")]
 public sealed record ScanResult(
     Guid EventId,
@@ -24,5 +25,6 @@ public sealed record ScanResult(
     bool Returning = false,
     bool WrongDirection = false,
     Scan? Stored = null,
-    CertificateChange? Certificate = null
+    CertificateChange? Certificate = null,
+    Guid? BarcodeOwner = null
 );

@@ -94,6 +94,14 @@ public sealed class TallyingOptions : ISettings
     [Range(typeof(TimeSpan), "00:00:00", "00:01:00")]
     public TimeSpan BulkScanWait { get; set; } = TimeSpan.FromSeconds(15);
 
+    /// <summary>How many walk-ins one reader can add in total. Default: 2,000.</summary>
+    [Range(1, 100_000)]
+    public int MaxWalkInsPerReader { get; set; } = 2_000;
+
+    /// <summary>How many of one reader's walk-ins receive their ticket by email. Default: 500.</summary>
+    [Range(0, 100_000)]
+    public int MaxWalkInMailsPerReader { get; set; } = 500;
+
     /// <summary>How long scans are kept in the scan log. Default: 365 days.</summary>
     [Range(typeof(TimeSpan), "1.00:00:00", "36500.00:00:00")]
     public TimeSpan LogRetention { get; set; } = TimeSpan.FromDays(365);

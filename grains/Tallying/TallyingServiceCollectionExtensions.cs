@@ -12,6 +12,7 @@ internal static class TallyingServiceCollectionExtensions
         services.AddSingleton<TallyingInstruments>();
         services.AddSingleton<EntryRulesCache>();
         services.AddSingleton<ScanServices>();
+        services.AddSingleton<WalkInMailer>();
         services.AddSingleton<GossipService>();
         services.AddHostedService(provider => provider.GetRequiredService<GossipService>());
         services.AddHostedService<AttendanceIndexer>();
@@ -25,8 +26,10 @@ internal static class TallyingServiceCollectionExtensions
             .AddSingleton<ITallyLog, TallyLog>()
             .AddSingleton<PassageStore>()
             .AddSingleton<BulkScanStore>()
+            .AddSingleton<WalkInStore>()
             .AddSingleton<SpeedWarningStore>()
             .AddSingleton<CertificateStore>()
+            .AddSingleton<BarcodeStore>()
             .AddSingleton<CampaignStore>()
             .AddSingleton<ListMigration>()
             .AddHostedService(provider => provider.GetRequiredService<ListMigration>())
@@ -35,5 +38,6 @@ internal static class TallyingServiceCollectionExtensions
             .AddSingleton<AttendanceBacklog>()
             .AddSingleton<AttendanceIndex>()
             .AddSingleton<HolderStore>()
+            .AddSingleton<SnapshotStore>()
             .AddSingleton<CodeMailStore>();
 }

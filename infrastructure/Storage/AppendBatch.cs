@@ -12,6 +12,10 @@ namespace Actors.Storage;
 /// <param name="Columns">The other columns with their PostgreSQL types, such as <c>surname text, id bigint</c>.</param>
 /// <param name="OnConflict">The <c>ON CONFLICT</c> clause for rows that already exist.</param>
 /// <param name="Values">The column values of each row. An object in a text column is stored as JSON.</param>
+/// <param name="FollowUp">
+/// Statements to run after the rows are written, in the same transaction. They must not return rows, and their
+/// parameters must not be named <c>now</c>, <c>count</c> or like a column.
+/// </param>
 public sealed record AppendBatch(
     LogPositionCounter Counter,
     long Now,
@@ -19,7 +23,8 @@ public sealed record AppendBatch(
     string PositionColumn,
     string Columns,
     string OnConflict,
-    IReadOnlyList<object?[]> Values
+    IReadOnlyList<object?[]> Values,
+    SqlStatements? FollowUp = null
 )
 {
     /// <summary>The comma-separated column names, with the position column last.</summary>

@@ -15,6 +15,8 @@ public sealed class LongTestsFirst : ITestCollectionOrderer
     [
         nameof(Tallying.FirefoxPairedPhonesTests),
         nameof(Tallying.ChromiumPairedPhonesTests),
+        nameof(Tallying.BarcodeCameraTests),
+        nameof(Tallying.WebKitTests),
         nameof(Notifications.RealPushTests),
         nameof(Printing.AnyFileTests),
         nameof(Tallying.ConferenceTests),

@@ -10,6 +10,7 @@ public enum Prerequisite
     Root,
     Browser,
     Firefox,
+    WebKit,
     Display,
     Network,
     PostgreSql,

@@ -8,7 +8,7 @@ export interface PrecacheManifest {
 }
 
 /** The files that readers precache. The assets they reference are added transitively. */
-const held = /^(index\.html|reader\.html|icons\/.*)$/;
+const held = /^(index\.html|reader\.html|scanner-check\.html|icons\/.*)$/;
 
 /** Lists the URLs to precache from the page build. The version is a hash of their names and contents. */
 export function precacheManifest(outDir: string): PrecacheManifest {

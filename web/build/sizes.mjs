@@ -14,9 +14,10 @@ const budgets = new Map([
   ['notifications.html', 19_800],
   ['permit.html', 13_800],
   ['print.html', 33_400],
-  ['reader.html', 59_000],
+  ['reader.html', 89_700],
+  ['scanner-check.html', 34_000],
   ['terminal.html', 30_700],
-  ['sw.js', 12_500],
+  ['sw.js', 17_800],
 ]);
 /** The budget of a page that is not listed above. */
 const otherPage = 25_000;

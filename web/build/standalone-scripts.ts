@@ -1,5 +1,6 @@
 import { join, resolve } from 'node:path';
 import { build, type LibraryOptions, type Plugin } from 'vite';
+import { buildTarget } from './browsers.ts';
 import { pageCatalogs } from './catalogs.ts';
 import { precacheManifest } from './precache.ts';
 
@@ -52,7 +53,7 @@ export function standaloneScripts(): Plugin {
             build: {
               outDir: join(outDir, folder),
               emptyOutDir: false,
-              target: 'es2022',
+              target: buildTarget,
               cssTarget: ['chrome123', 'firefox120', 'safari17.5'],
               reportCompressedSize: false,
               lib: { ...lib, fileName: () => file },

@@ -21,11 +21,14 @@ internal sealed class AttendanceFile(
     private readonly TimeZoneInfo _timeZone = TimeZones.Find(rules.Event.TimeZone);
 
     /// <summary>
-    /// The ticket type is the last column, so that the other columns do not depend on whether it exists.
+    /// The optional columns come last, so that the other columns do not depend on whether they exist.
     /// </summary>
     private readonly bool _hasTypeColumn = !rules.Types.IsEmpty || attendees.HasTicketTypes;
 
-    private string[] Header => _hasTypeColumn ? [.. CommonHeader, language.L("Ticket type")] : CommonHeader;
+    private readonly bool _hasWalkInColumn = attendees.HasWalkIns;
+
+    private string[] Header =>
+        [.. CommonHeader, .. SelectOptionalColumns(language.L("Ticket type"), language.L("Walk-in added by"))];
 
     private string[] CommonHeader =>
         [
@@ -170,7 +173,20 @@ internal sealed class AttendanceFile(
                 line.Uuid,
             ];
             var typeName = line.Type is null ? null : AdmissionTexts.GetTypeName(rules, line.Type);
-            yield return _hasTypeColumn ? [.. row, typeName] : row;
+            yield return [.. row, .. SelectOptionalColumns(typeName, line.WalkInReaderName)];
+        }
+    }
+
+    private IEnumerable<T> SelectOptionalColumns<T>(T type, T walkIn)
+    {
+        if (_hasTypeColumn)
+        {
+            yield return type;
+        }
+
+        if (_hasWalkInColumn)
+        {
+            yield return walkIn;
         }
     }
 }

@@ -16,6 +16,10 @@ internal static class AttendanceLabels
             _ => key,
         };
 
+    /// <summary>Returns an attendee's name. A ticket without a name is listed under its masked UUID.</summary>
+    public static string GetNameLabel(Guid certificate, string name, Language language) =>
+        name == new MaskedUuid(certificate).ToString() ? language.L("No name ({id})", name) : name;
+
     public static string GetStatusLabel(string status, Language language) =>
         status switch
         {

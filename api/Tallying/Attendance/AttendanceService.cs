@@ -9,6 +9,7 @@ internal sealed class AttendanceService(
     AttendanceIndex index,
     AttendanceExportLimiter exportLimiter,
     CertificateStore certificates,
+    BarcodeStore barcodes,
     CertificateSecrets secrets,
     PollCache cache,
     AuditTrail audit,
@@ -21,7 +22,7 @@ internal sealed class AttendanceService(
 
     /// <summary>
     /// Searches attendees by their certificate's UUID, data (the fields in the QR code) or metadata (the fields stored
-    /// only on the server). Callers with the <c>tally.write</c> scope can also search by short code.
+    /// only on the server). Callers with the <c>tally.write</c> scope can also search by short code or barcode.
     /// </summary>
     public async Task<ListPage<AttendeeLine>> ListCertificatesAsync(
         Caller caller,
@@ -170,6 +171,18 @@ internal sealed class AttendanceService(
         return person;
     }
 
+    /// <summary>Returns the name of the reader that added a walk-in, or null for any other certificate.</summary>
+    public async Task<string?> FindWalkInReaderNameAsync(
+        Caller caller,
+        string slug,
+        Guid certificate,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(Scopes.TallyRead);
+        return await store.FindWalkInReaderNameAsync(slug, certificate, cancellationToken);
+    }
+
     /// <summary>Lists an attendee's scans, newest first.</summary>
     public async Task<ListPage<ScanLine>> ListScansAsync(
         Caller caller,
@@ -285,7 +298,8 @@ internal sealed class AttendanceService(
         return filters.ToFilter(await rules.GetCurrentAsync(slug), time.GetUtcNow(), defaultStatus);
     }
 
-    /// <summary>Returns the certificate whose UUID or short code equals the search text, or null.</summary>
+    /// <summary>Returns the certificate whose UUID, short code or barcode equals the search text, or null.</summary>
+    /// <remarks>Codes are credentials, so a caller who can only read must not be able to test guesses.</remarks>
     private async Task<Guid?> FindExactMatchAsync(
         Caller caller,
         string slug,
@@ -298,13 +312,22 @@ internal sealed class AttendanceService(
             return id;
         }
 
-        if (!caller.HasScope(Scopes.TallyWrite) || !ShortCode.TryParse(search, out var code))
+        if (search is null || !caller.HasScope(Scopes.TallyWrite))
         {
             return null;
         }
 
-        var matches = await certificates.FindByCodeAsync(slug, code, cancellationToken);
-        return matches is [var match] ? match : null;
+        if (
+            ShortCode.TryParse(search, out var code)
+            && await certificates.FindByCodeAsync(slug, code, cancellationToken) is [var match]
+        )
+        {
+            return match;
+        }
+
+        return Barcodes.IsValid(search) && await secrets.FindAsync(slug) is { } secret
+            ? await barcodes.FindOwnerAsync(slug, secret.HashBarcode(search), cancellationToken)
+            : null;
     }
 
     private async Task<T> ReadCachedAsync<T>(

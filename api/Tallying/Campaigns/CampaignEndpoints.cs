@@ -229,7 +229,8 @@ internal static class CampaignEndpoints
             rules?.Event.TimeZone,
             rules?.Event.StartDate,
             rules?.Event.EndDate,
-            rules?.Event.Place
+            rules?.Event.Place,
+            campaign.Doors?.OfflineGuessableBarcodes is true
         );
     }
 
@@ -281,7 +282,8 @@ internal static class CampaignEndpoints
             found.Link?.QrCodeUrl,
             found.Certificate.Type,
             found.Certificate.Blocked,
-            found.Certificate.Note
+            found.Certificate.Note,
+            found.Certificate.Barcodes?.Length ?? 0
         );
 }
 
@@ -292,6 +294,7 @@ internal static class CampaignEndpoints
 /// The IANA time zone. If no silo can provide the entry rules, such as during an upgrade from version 0.1.0, the time
 /// zone, the dates and the place are null.
 /// </param>
+/// <param name="OfflineGuessableBarcodes">Whether readers may check short barcodes offline.</param>
 public sealed record CampaignResponse(
     string Slug,
     string Name,
@@ -303,7 +306,8 @@ public sealed record CampaignResponse(
     string? TimeZone,
     DateOnly? StartDate,
     DateOnly? EndDate,
-    string? Place
+    string? Place,
+    bool OfflineGuessableBarcodes
 );
 
 /// <summary>A page of a campaign's conflicts, in the order detected.</summary>

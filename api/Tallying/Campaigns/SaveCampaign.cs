@@ -17,6 +17,10 @@ namespace Actors.Api.Tallying;
 /// </param>
 /// <param name="EndDate">The last day, as <c>yyyy-MM-dd</c>, or an empty string to remove it.</param>
 /// <param name="Place">Where the event takes place, or an empty string to remove it.</param>
+/// <param name="OfflineGuessableBarcodes">
+/// Whether readers may check short barcodes offline. Anyone with a reader's link can then work out these barcodes. By
+/// default, they are checked online only.
+/// </param>
 public sealed record SaveCampaign(
     [property:
         Required,
@@ -31,7 +35,8 @@ public sealed record SaveCampaign(
     string? TimeZone = null,
     string? StartDate = null,
     string? EndDate = null,
-    string? Place = null
+    string? Place = null,
+    bool? OfflineGuessableBarcodes = null
 )
 {
     internal const int MaxGatesOrMetadataKeys = 64;

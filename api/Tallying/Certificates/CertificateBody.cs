@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using BarcodeRules = Actors.Tallying.Barcodes;
 
 namespace Actors.Api.Tallying;
 
@@ -22,10 +23,26 @@ internal sealed class CertificateBody : ValidityBody
     /// <summary>Whether the certificate is refused at every door, or null to keep that setting.</summary>
     public bool? Blocked { get; set; }
 
-    public SaveCertificate ToCommand(string campaign, CertificateContent? expected = null)
+    /// <summary>Other ticket shops' barcodes, in clear. Null keeps them, and an empty array removes them.</summary>
+    public string[]? Barcodes { get; set; }
+
+    /// <summary>Converts a valid body to a command, which contains only the hashes of the barcodes.</summary>
+    /// <exception cref="ProblemException">The body has barcodes, and the campaign does not exist.</exception>
+    public async ValueTask<SaveCertificate> ToCommandAsync(
+        string campaign,
+        CertificateSecrets secrets,
+        CertificateContent? expected = null
+    )
     {
-        var changesTicket = Type is not null || Note is not null || Blocked is not null;
-        var ticket = changesTicket ? new TicketChange(Type, Blocked, Note?.Trim()) : null;
+        BarcodeHash[]? hashes = null;
+        if (Barcodes is { } barcodes)
+        {
+            var secret = await secrets.FindAsync(campaign) ?? throw new ProblemException(TallyProblems.CampaignUnknown);
+            hashes = [.. barcodes.Select(secret.HashBarcode).Distinct()];
+        }
+
+        var changesTicket = Type is not null || Note is not null || Blocked is not null || hashes is not null;
+        var ticket = changesTicket ? new TicketChange(Type, Blocked, Note?.Trim(), hashes) : null;
         return new(campaign, Data, Metadata, ValidityStart, ValidityEnd, expected, ticket);
     }
 
@@ -45,6 +62,16 @@ internal sealed class CertificateBody : ValidityBody
             );
         }
 
+        if (Barcodes is { } barcodes && !AreValid(barcodes))
+        {
+            yield return Translatable(
+                "'barcodes' must be an array of at most {count} strings of {min} to {max} characters.",
+                BarcodeRules.MaxPerCertificate,
+                BarcodeRules.MinLength,
+                BarcodeRules.MaxLength
+            );
+        }
+
         foreach (var pair in Data.Concat(Metadata))
         {
             if (pair.Key.Length is 0 or > MaxKeyLength || !TextRules.IsSingleLine(pair.Key))
@@ -60,4 +87,9 @@ internal sealed class CertificateBody : ValidityBody
             }
         }
     }
+
+    /// <remarks>The JSON serializer does not reject null elements.</remarks>
+    private static bool AreValid(string?[] barcodes) =>
+        barcodes.Length <= BarcodeRules.MaxPerCertificate
+        && Array.TrueForAll(barcodes, barcode => barcode is not null && BarcodeRules.IsValid(barcode));
 }

@@ -17,8 +17,14 @@ internal static class CertificateEndpoints
         staff
             .MapPost(
                 "save-certificate",
-                (HttpContext http, Caller caller, TallyService tally, EntryRulesLookup rules, string campaign) =>
-                    SaveAsync(http, caller, tally, rules, campaign, Guid.NewGuid().ToString())
+                (
+                    HttpContext http,
+                    Caller caller,
+                    TallyService tally,
+                    IGrainFactory grains,
+                    EntryRulesLookup rules,
+                    string campaign
+                ) => SaveAsync(http, caller, tally, grains, rules, campaign, Guid.NewGuid().ToString())
             )
             .WithExample(Examples.SaveCertificate, Examples.CertificateSaved)
             .ProducesProblem(StatusCodes.Status409Conflict)
@@ -32,7 +38,8 @@ internal static class CertificateEndpoints
             .WithSummary("Creates or updates the certificate with this UUID.")
             .WithDescription(
                 "After an update, earlier QR codes remain valid, but readers mark them as outdated. The properties "
-                    + "`type`, `note` and `blocked` are not part of the QR code, and keep their values if omitted. A "
+                    + "`type`, `note`, `blocked` and `barcodes` are not part of the QR code, and keep their values if "
+                    + "omitted. `barcodes` lists up to 5 codes of other ticket shops, which are stored as hashes. A "
                     + "date without a time in `validity_end` includes that whole day in the campaign's time zone."
             );
         staff
@@ -58,6 +65,7 @@ internal static class CertificateEndpoints
         HttpContext http,
         Caller caller,
         TallyService tally,
+        IGrainFactory grains,
         EntryRulesLookup rules,
         string campaign,
         string uuid
@@ -65,14 +73,22 @@ internal static class CertificateEndpoints
     {
         var timeZone = await rules.GetTimeZoneAsync(campaign);
         var body = await RequestBodies.BindAsync<CertificateBody>(http, RequestBodies.MaxEntityBytes, timeZone);
-        var (id, link) = await tally.SaveCertificateAsync(caller, campaign, uuid, body);
-        return Envelope.Success(new { Uuid = id, QrcodeUrl = link.QrCodeUrl }, SnakeJson.Options);
+        var (certificate, link) = await tally.SaveCertificateAsync(caller, campaign, uuid, body);
+        var hint = await BarcodeHints.GetHintAsync(grains, certificate);
+        return Envelope.Success(CertificateResponses.ForSave(certificate, link, hint), SnakeJson.Options);
     }
 
-    private static async Task<IResult> GetAsync(Caller caller, TallyService tally, string campaign, string uuid)
+    private static async Task<IResult> GetAsync(
+        Caller caller,
+        TallyService tally,
+        IGrainFactory grains,
+        string campaign,
+        string uuid
+    )
     {
         var (certificate, link) = await tally.GetCertificateAsync(caller, campaign, uuid);
-        return Envelope.Success(CertificateResponses.ForStaff(certificate, link!), SnakeJson.Options);
+        var hint = await BarcodeHints.GetHintAsync(grains, certificate);
+        return Envelope.Success(CertificateResponses.ForStaff(certificate, link!, hint), SnakeJson.Options);
     }
 
     /// <summary>

@@ -9,28 +9,32 @@ internal static class CertificateResponses
 
     public static char GetCursorPrefix(bool withData) => withData ? 'c' : CursorPrefixWithoutData;
 
-    /// <summary>
-    /// Builds a page of changed certificates for a reader. If <paramref name="withData"/> is true, it includes the
-    /// fields in each QR code, such as the attendee's name.
-    /// </summary>
-    public static object ToChangesPage(CertificateChanges changes, bool withData) =>
-        new
+    /// <summary>Builds a page of changed certificates, with the content that a reader may hold.</summary>
+    public static object ToChangesPage(CertificateChanges changes, SnapshotContent content, CertificateSecret secret)
+    {
+        using var hasher = secret.CreateLookupHasher();
+        var items = changes.Certificates.Select(change => new CertificateChangeItem(
+            change.Id,
+            change.Revoked,
+            change.Version,
+            Times.Format(change.ValidityStart),
+            Times.Format(change.ValidityEnd),
+            change.Type,
+            change.Blocked,
+            change.Note,
+            change.Revision,
+            content.HasNames ? ToDictionary(change.Data) : null,
+            NullIfEmpty(content.GetBarcodes(change)),
+            NullIfEmpty(content.GetLookups(change, hasher)),
+            change.Revoked ? secret.GetReplacementId(change.Id) : null
+        ));
+        return new
         {
-            Cursor = Cursors.Format(changes.Cursor, GetCursorPrefix(withData)),
+            Cursor = Cursors.Format(changes.Cursor, GetCursorPrefix(content.HasNames)),
             changes.More,
-            Certificates = changes.Certificates.Select(change => new CertificateChangeItem(
-                change.Id,
-                change.Revoked,
-                change.Version,
-                Times.Format(change.ValidityStart),
-                Times.Format(change.ValidityEnd),
-                change.Type,
-                change.Blocked,
-                change.Note,
-                change.Revision,
-                withData ? ToDictionary(change.Data) : null
-            )),
+            Certificates = items.ToList(),
         };
+    }
 
     public static object ForReader(CertificateInfo certificate) =>
         new
@@ -48,7 +52,7 @@ internal static class CertificateResponses
         };
 
     /// <summary>Builds the response of the <c>get-certificate</c> endpoint, which includes the metadata.</summary>
-    public static object ForStaff(CertificateInfo certificate, CertificateLink link) =>
+    public static object ForStaff(CertificateInfo certificate, CertificateLink link, string? barcodeHint) =>
         new
         {
             Uuid = certificate.Id,
@@ -64,10 +68,25 @@ internal static class CertificateResponses
             certificate.Type,
             certificate.Blocked,
             certificate.Note,
+            BarcodeCount = certificate.Barcodes?.Length ?? 0,
+            BarcodeHint = barcodeHint,
         };
+
+    /// <summary>Builds the response of the <c>save-certificate</c> endpoint.</summary>
+    public static object ForSave(CertificateInfo certificate, CertificateLink link, string? barcodeHint) =>
+        new SavedCertificate(certificate.Id, link.QrCodeUrl, certificate.Barcodes?.Length, barcodeHint);
 
     public static Dictionary<string, string> ToDictionary(ImmutableArray<TextPair> texts) =>
         texts.ToDictionary(text => text.Key, text => text.Value);
+
+    private sealed record SavedCertificate(
+        Guid Uuid,
+        string QrcodeUrl,
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? BarcodeCount,
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? BarcodeHint
+    );
+
+    private static string[]? NullIfEmpty(string[] hashes) => hashes.Length > 0 ? hashes : null;
 
     private sealed record CertificateChangeItem(
         Guid Certificate,
@@ -79,6 +98,9 @@ internal static class CertificateResponses
         bool Blocked,
         string? Note,
         long Revision,
-        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] Dictionary<string, string>? Data
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] Dictionary<string, string>? Data,
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string[]? Barcodes,
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string[]? Lookups,
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] Guid? ReplacedBy
     );
 }

@@ -15,6 +15,7 @@ namespace Actors.Api.Tallying;
 /// <param name="Type">The ID of the ticket type, or null.</param>
 /// <param name="Blocked">Whether the certificate is blocked. Unlike a revocation, a block can be lifted.</param>
 /// <param name="Note">The text that the door must confirm, or null.</param>
+/// <param name="BarcodeCount">The number of barcodes of other ticket shops. They cannot be read back.</param>
 public sealed record CertificateView(
     Guid Uuid,
     IReadOnlyDictionary<string, string> Data,
@@ -27,5 +28,6 @@ public sealed record CertificateView(
     string? QrcodeUrl,
     string? Type,
     bool Blocked,
-    string? Note
+    string? Note,
+    int BarcodeCount
 );

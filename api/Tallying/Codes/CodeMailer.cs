@@ -52,12 +52,16 @@ internal sealed class CodeMailer(
             throw new FormatException("An earlier version encoded this address differently. Send the email again.");
         }
 
-        var link = await links.CreateAsync(
-            new Caller("", "", [], BaseUrl: mailTemplate.Site),
-            mailTemplate.Campaign,
-            holder.Id
-        );
-        var text = $"{Fill(mailTemplate.Text)}\n\n{holder.Name}\n{holder.Code}\n{link.QrCodeUrl}&label=1\n";
+        // Address an attendee without a name by their email address, so that the template's sentences stay complete.
+        var name = Attendee.FindName(holder.Data) ?? address;
+        var text = $"{Fill(mailTemplate.Text)}\n\n{name}\n{holder.Code}\n";
+        if (mailTemplate.Site.Length > 0)
+        {
+            var site = new Caller("", "", [], BaseUrl: mailTemplate.Site);
+            var link = await links.CreateAsync(site, mailTemplate.Campaign, holder.Id);
+            text += $"{link.QrCodeUrl}&label=1\n";
+        }
+
         var mail = new OutgoingMail(id, [recipient], Fill(mailTemplate.Subject), text)
         {
             Attachments = [new("code.png", "image/png", QrImage.ToPng(holder.QrText, holder.Code))],
@@ -65,8 +69,6 @@ internal sealed class CodeMailer(
         await queue.EnqueueAsync(mail, cancellationToken);
 
         string Fill(string template) =>
-            template
-                .Replace("{name}", holder.Name, StringComparison.Ordinal)
-                .Replace("{nom}", holder.Name, StringComparison.Ordinal);
+            template.Replace("{name}", name, StringComparison.Ordinal).Replace("{nom}", name, StringComparison.Ordinal);
     }
 }

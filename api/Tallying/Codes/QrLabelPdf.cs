@@ -96,7 +96,7 @@ internal static class QrLabelPdf
             : new XRect(new XPoint(code.Right, label.Y + unit), new XPoint(label.Right - unit, label.Bottom - unit));
         var small = unit * (isPortrait ? 0.75 : 1);
         DrawText(graphics, title, Band(0, 0.22), small, isBold: false);
-        DrawText(graphics, holder.Name, Band(0.22, 0.56), 2 * small, isBold: true);
+        DrawText(graphics, holder.NameOrEmpty, Band(0.22, 0.56), 2 * small, isBold: true);
         DrawText(graphics, holder.Category, Band(0.78, 0.22), small, isBold: false);
         DrawText(graphics, holder.Code, new(code.X, code.Bottom, side, 1.7 * small), 1.35 * small, isBold: true);
         return code;
@@ -180,7 +180,7 @@ internal static class QrLabelPdf
     /// </summary>
     private static void AppendQrCode(StringBuilder content, string text, XRect square, double pageHeight)
     {
-        using var code = QRCodeGenerator.GenerateQrCode(text, QRCodeGenerator.ECCLevel.Q);
+        using var code = QRCodeGenerator.GenerateQrCode(text, QrImage.ErrorCorrection);
         var module = square.Width / code.ModuleMatrix.Count;
         content.Append($"\nq 0 g {module:F4} 0 0 {-module:F4} {square.X:F2} {pageHeight - square.Y:F2} cm\n");
         foreach (var (y, row) in code.ModuleMatrix.Index())

@@ -22,7 +22,8 @@ internal static class BatchEndpoint
             .WithName("createCertificates")
             .WithSummary("Creates up to 100,000 certificates from a JSON array, newline-delimited JSON or CSV.")
             .WithDescription(
-                "A row that includes a `uuid` creates or updates that certificate, so it is safe to send again."
+                "A row that includes a `uuid` creates or updates that certificate, so it is safe to send again. In "
+                    + "CSV, a cell in the column `barcodes` holds one barcode or a JSON array of barcodes."
             )
             .Produces<BatchReport>()
             .ProducesProblem(StatusCodes.Status404NotFound);

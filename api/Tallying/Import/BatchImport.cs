@@ -8,7 +8,13 @@ namespace Actors.Api.Tallying;
 /// UUID and QR code URL of each saved row.
 /// </summary>
 /// <param name="language">The language of the errors in the report.</param>
-internal sealed class BatchImport(IGrainFactory grains, CertificateLinks links, Caller caller, Language language)
+internal sealed class BatchImport(
+    IGrainFactory grains,
+    CertificateSecrets secrets,
+    CertificateLinks links,
+    Caller caller,
+    Language language
+)
 {
     private const int MaxRows = 100_000;
     private const int MaxConcurrency = 64;
@@ -19,6 +25,8 @@ internal sealed class BatchImport(IGrainFactory grains, CertificateLinks links, 
     private readonly List<RefusedLine> _rejectedRows = [];
     private int _rejectedCount;
     private bool _wasWholeBodyRead = true;
+
+    public bool HasSavedGuessableBarcodes { get; private set; }
 
     /// <summary>
     /// Saves all rows, and stops if storage fails. Rows that specify a UUID can be sent again without creating
@@ -81,17 +89,21 @@ internal sealed class BatchImport(IGrainFactory grains, CertificateLinks links, 
 
     private async Task SaveAsync(BatchRow row)
     {
-        var outcome = await grains.GetCertificateGrain(row.Id).SaveAsync(row.Command!);
-        if (TallyProblems.FromOutcome(row.Command!, outcome) is { } problem)
+        var (campaign, body, expected) = row.Request!;
+        var command = await body.ToCommandAsync(campaign, secrets, expected);
+        var outcome = await grains.GetCertificateGrain(row.Id).SaveAsync(command);
+        if (TallyProblems.FromOutcome(command, outcome) is { } problem)
         {
             Reject(new RefusedLine(row.Line, problem.Code, language.Translate(problem.Title)), isComplete: true);
             return;
         }
 
-        var link = await links.CreateAsync(caller, row.Command!.Campaign, row.Id);
+        var saved = outcome.Certificate!;
+        var link = await links.CreateAsync(caller, campaign, row.Id);
         lock (_lock)
         {
-            _savedRows.Add(new SavedLine(row.Line, row.Id, link.QrCodeUrl));
+            _savedRows.Add(new SavedLine(row.Line, row.Id, link.QrCodeUrl, saved.Barcodes?.Length));
+            HasSavedGuessableBarcodes |= BarcodeHints.HasGuessable(saved);
         }
     }
 

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Actors.Api.Importing;
 
 namespace Actors.Api.Tallying;
@@ -9,11 +10,13 @@ namespace Actors.Api.Tallying;
 /// <param name="Certificates">The saved rows, in line order.</param>
 /// <param name="Refused">Up to 1,000 rejected rows, in line order.</param>
 /// <param name="Replaced">The rows that were overwritten by a later row with the same UUID.</param>
+/// <param name="BarcodeHint">A notice if some barcodes are checked online only. Otherwise omitted.</param>
 public sealed record BatchReport(
     int Saved,
     int RefusedCount,
     bool Complete,
     IReadOnlyList<SavedLine> Certificates,
     IReadOnlyList<RefusedLine> Refused,
-    IReadOnlyList<ReplacedLine> Replaced
+    IReadOnlyList<ReplacedLine> Replaced,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? BarcodeHint = null
 );

@@ -3,13 +3,13 @@ namespace Actors.Api.Tallying;
 /// <summary>One row of a certificate batch: either a certificate to save or a validation error.</summary>
 /// <param name="Line">The one-based line number, or the one-based index in a JSON array.</param>
 /// <param name="Id">The certificate's UUID, taken from the row or generated.</param>
-/// <param name="Command">The command that saves the certificate, or null if the row could not be parsed.</param>
+/// <param name="Request">The certificate to save, or null if the row could not be parsed.</param>
 /// <param name="Error">The error message, or null if the row is valid.</param>
 /// <param name="ErrorCode">The machine-readable error code.</param>
 internal sealed record BatchRow(
     int Line,
     Guid Id,
-    SaveCertificate? Command,
+    BatchRowRequest? Request,
     LocalizableText? Error,
     string ErrorCode = "invalid"
 )
@@ -25,7 +25,7 @@ internal sealed record BatchRow(
     public static readonly LocalizableText TooLongError = Translatable("The row is longer than {max} bytes.", MaxBytes);
 
     public static BatchRow Invalid(int line, LocalizableText error, string code = "invalid") =>
-        new(line, default, Command: null, error, code);
+        new(line, default, Request: null, error, code);
 
     public static BatchRow Create(
         int line,
@@ -33,5 +33,9 @@ internal sealed record BatchRow(
         CertificateBody body,
         string campaign,
         CertificateContent? expected = null
-    ) => new(line, id, body.ToCommand(campaign, expected), RequestBodies.GetValidationError(body));
+    ) => new(line, id, new BatchRowRequest(campaign, body, expected), RequestBodies.GetValidationError(body));
 }
+
+/// <summary>The certificate in a row of a batch.</summary>
+/// <param name="Expected">See <see cref="SaveCertificate.Expected"/>.</param>
+internal sealed record BatchRowRequest(string Campaign, CertificateBody Body, CertificateContent? Expected);

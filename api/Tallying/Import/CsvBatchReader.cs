@@ -6,8 +6,8 @@ namespace Actors.Api.Tallying;
 
 /// <summary>
 /// Reads a batch of certificates from CSV. The header names the columns: <c>uuid</c>, <c>validity_start</c>,
-/// <c>validity_end</c>, <c>type</c>, <c>note</c>, <c>blocked</c>, and one <c>data.{key}</c> or <c>metadata.{key}</c>
-/// column per field. Empty cells are ignored.
+/// <c>validity_end</c>, <c>type</c>, <c>note</c>, <c>blocked</c>, <c>barcodes</c>, and one <c>data.{key}</c> or
+/// <c>metadata.{key}</c> column per field. Empty cells are ignored.
 /// </summary>
 internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset charset)
 {
@@ -23,6 +23,7 @@ internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset
         "type",
         "note",
         "blocked",
+        "barcodes",
     ];
     private static readonly CsvConfiguration s_format = new(CultureInfo.InvariantCulture)
     {
@@ -157,7 +158,8 @@ internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset
         )
         {
             return Translatable(
-                "Column names must be uuid, validity_start, validity_end, type, note, blocked, data.<key> or metadata.<key>."
+                "Column names must be {standardColumns}, data.<key> or metadata.<key>.",
+                string.Join(", ", s_standardColumns)
             );
         }
 
@@ -166,6 +168,30 @@ internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset
 
     private static bool HasKeyAfterPrefix(string column, string prefix) =>
         column.Length > prefix.Length && column.StartsWith(prefix, StringComparison.Ordinal);
+
+    /// <summary>
+    /// Parses a cell with one barcode or a JSON array of barcodes. A barcode can contain any separator, and can start
+    /// with a bracket.
+    /// </summary>
+    private static bool TryParseBarcodes(string? cell, out string[]? barcodes)
+    {
+        barcodes = null;
+        if (string.IsNullOrWhiteSpace(cell))
+        {
+            return true;
+        }
+
+        var isArray = cell.TrimStart() is ['[', .. var rest] && rest.TrimStart() is ['"' or ']', ..];
+        try
+        {
+            barcodes = isArray ? JsonSerializer.Deserialize<string[]>(cell) : [cell];
+            return true;
+        }
+        catch (JsonException)
+        {
+            return false;
+        }
+    }
 
     private BatchRow ParseRow(string[] header, string[] fields, int line)
     {
@@ -207,6 +233,11 @@ internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset
             return BatchRow.Invalid(line, Translatable("'blocked' must be true or false."));
         }
 
+        if (!TryParseBarcodes(Value("barcodes"), out var barcodes))
+        {
+            return BatchRow.Invalid(line, Translatable("'barcodes' must be one barcode or a JSON array of strings."));
+        }
+
         var body = new CertificateBody
         {
             Data = Entries(DataPrefix),
@@ -216,6 +247,7 @@ internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset
             Type = Value("type")?.Trim(),
             Note = Value("note"),
             Blocked = blocked,
+            Barcodes = barcodes,
         };
         return BatchRow.Create(line, id, body, campaign);
 

@@ -12,6 +12,7 @@ internal sealed class PeopleImport(
     CertificateLinks links,
     PublicOptions organisation,
     BulkLimiter limiter,
+    GuessableBarcodeService guessable,
     AuditTrail audit
 )
 {
@@ -39,14 +40,25 @@ internal sealed class PeopleImport(
         new(TallyProblems.CampaignUnknown.Code, TallyProblems.CampaignUnknown.Title),
         new(TallyProblems.OtherCampaign.Code, TallyProblems.OtherCampaign.Title),
         new(TallyProblems.CertificateTooLarge.Code, TallyProblems.CertificateTooLarge.Title),
+        new(TallyProblems.BarcodeTaken.Code, TallyProblems.BarcodeTaken.Title),
     ];
 
-    private static readonly ImportProblem s_ambiguousMatch = new(
-        "ambiguous",
+    private static readonly ImportProblem s_barcodeChanged = new(
+        "barcode_changed",
         Translatable(
-            "Several attendees match this row. Give each one their own email address or ticket number, both in "
-                + "the file and in the attendee list."
+            "This barcode replaces the attendee’s previous one, which stops working. If it is an additional ticket, "
+                + "import a file that lists both."
         )
+    );
+
+    private static readonly ImportProblem s_barcodeLost = new(
+        "barcode_lost",
+        Translatable("This ticket was replaced, so this barcode stays invalid. The attendee needs their new code.")
+    );
+
+    private static readonly ImportProblem s_barcodeInCell = new(
+        "barcode_in_cell",
+        Translatable("Another cell of this row contains a barcode. It is left out, because barcodes are secret.")
     );
 
     private static readonly ImportProblem s_matchedByNameOnly = new(
@@ -82,8 +94,14 @@ internal sealed class PeopleImport(
         caller.EnsureScope(Scopes.TallyWrite);
         using var lease = await limiter.AcquireAsync(table.Rows.Count, cancellationToken);
         var (rows, _) = await PlanImportAsync(slug, table, cancellationToken);
+        var isOffline = await guessable.IsCheckedOfflineAsync(slug);
+        if (table.OfflineGuessableBarcodes is { } requested && requested != isOffline)
+        {
+            caller.EnsureScope(Scopes.TallyAdmin);
+        }
+
         await audit.AddAccessAsync(caller, slug);
-        return new(table, rows.ConvertAll(row => row.Result));
+        return CreateResult(table, rows, isOffline);
     }
 
     /// <summary>Imports the rows. An import that was interrupted by an outage is safe to retry.</summary>
@@ -107,6 +125,14 @@ internal sealed class PeopleImport(
             {
                 using var lease = await limiter.AcquireAsync(table.Rows.Count, cancellationToken);
                 var (rows, typesToAdd) = await PlanImportAsync(slug, table, cancellationToken);
+
+                // Change the setting first, so that readers never receive hashes that the organiser wants to withhold.
+                var isOffline = await guessable.IsCheckedOfflineAsync(slug);
+                if (table.OfflineGuessableBarcodes is { } requested && requested != isOffline)
+                {
+                    await guessable.SetCheckedOfflineAsync(caller, slug, requested);
+                }
+
                 if (typesToAdd.Length > 0)
                 {
                     await AddTicketTypesAsync(slug, typesToAdd);
@@ -120,10 +146,21 @@ internal sealed class PeopleImport(
                     progress?.Report(done);
                 }
 
-                return new ImportResult(table, rows.ConvertAll(row => row.Result));
+                return CreateResult(table, rows, isOffline);
             },
             result => string.Join(", ", result.Counts.Select(count => $"{count.Value} {count.Key}".ToLowerInvariant()))
         );
+
+    /// <param name="wasOffline">Whether guessable barcodes were checked offline before the import.</param>
+    private static ImportResult CreateResult(ImportTable table, List<PersonRow> rows, bool wasOffline)
+    {
+        var count = rows.Count(row => row is { IsImported: true, IsBarcodeLost: false, Barcode.IsGuessable: true });
+        var isOffline = table.OfflineGuessableBarcodes ?? wasOffline;
+        return new(table, rows.ConvertAll(row => row.Result))
+        {
+            GuessableBarcodes = count == 0 ? null : new GuessableBarcodes(count, isOffline),
+        };
+    }
 
     private async Task AddTicketTypesAsync(string slug, TicketType[] types)
     {
@@ -148,7 +185,7 @@ internal sealed class PeopleImport(
                 )
             )
             .ToList();
-        var import = new BatchImport(grains, links, caller, Language.English);
+        var import = new BatchImport(grains, secrets, links, caller, Language.English);
         var report = await import.RunAsync(changed.ToAsyncEnumerable(), CancellationToken.None);
         foreach (var (index, code, reason) in report.Refused)
         {
@@ -185,13 +222,14 @@ internal sealed class PeopleImport(
             : EntryRules.CreateDefault(organisation.TimeZone);
         var timeZone = TimeZones.Find(rules.Event.TimeZone);
         var types = new TicketTypeMatcher(rules);
-        var rows = table.Rows.Select(row => new PersonRow(table, row, timeZone, types)).ToList();
+        var detector = new BarcodeDetector(PersonRow.ListBarcodeCells(table), known, secret);
+        var rows = table.Rows.Select(row => new PersonRow(table, row, timeZone, types, detector, secret)).ToList();
         var people = WithoutDuplicates(rows);
-        MatchRowsToCertificates(people, known, secret);
+        AttendeeMatcher.Match(people, rows, known, secret);
         var absent = known
             .Where(holder => !holder.Revoked)
             .ExceptBy(people.Select(row => row.CertificateId), holder => holder.Id)
-            .Select(holder => NameKey.From(holder.Name))
+            .Select(holder => NameKey.From(holder.NameOrEmpty))
             .ToHashSet();
         foreach (var row in people.Where(row => row.Result.Problem is null))
         {
@@ -205,9 +243,7 @@ internal sealed class PeopleImport(
     /// <summary>Returns the ticket types to create, and adds a warning to the rows whose type does not fit.</summary>
     private static TicketType[] PlanTicketTypes(List<PersonRow> rows, TicketTypeMatcher types)
     {
-        var imported = rows.FindAll(row =>
-            row.Result.Outcome is ImportOutcome.New or ImportOutcome.Updated or ImportOutcome.Unchanged
-        );
+        var imported = rows.FindAll(row => row.IsImported);
         var typesToAdd = types.GetTypesToAdd(imported.Select(row => row.Type).OfType<TicketType>());
         var addedIds = typesToAdd.Select(type => type.Id).ToHashSet();
         foreach (var row in imported)
@@ -222,17 +258,19 @@ internal sealed class PeopleImport(
     }
 
     /// <summary>
-    /// Returns one row per attendee, and marks the other rows as duplicates or cancelled. If an attendee has both a
+    /// Returns one row per ticket, and marks the other rows as duplicates or cancelled. If an attendee has both a
     /// cancelled and a valid ticket, the valid ticket's row is returned.
     /// </summary>
     private static List<PersonRow> WithoutDuplicates(List<PersonRow> rows)
     {
         var firsts = new Dictionary<string, PersonRow>();
-        var valid = rows.Where(row => !row.IsCancelled).Select(row => row.Key.Identity).ToHashSet();
+        var valid = rows.Where(row => !row.IsCancelled)
+            .SelectMany(row => new[] { row.Identity, row.Key.Identity })
+            .ToHashSet();
         foreach (var row in rows.Where(row => row.Result.Problem is null).OrderBy(row => row.IsCancelled))
         {
-            var isSuperseded = row.IsCancelled && valid.Contains(row.Key.Identity);
-            if (!isSuperseded && firsts.TryAdd(row.Key.Identity, row))
+            var isSuperseded = row.IsCancelled && valid.Contains(row.Identity);
+            if (!isSuperseded && firsts.TryAdd(row.Identity, row))
             {
                 continue;
             }
@@ -243,7 +281,7 @@ internal sealed class PeopleImport(
             }
             else
             {
-                row.Result = row.Result.RejectIfProblem(CreateDuplicateProblem(firsts[row.Key.Identity]));
+                row.Result = row.Result.RejectIfProblem(CreateDuplicateProblem(firsts[row.Identity]));
             }
         }
 
@@ -253,6 +291,11 @@ internal sealed class PeopleImport(
     private static ImportProblem CreateDuplicateProblem(PersonRow first)
     {
         var line = first.Result.Source.Line;
+        if (first.Barcode is not null)
+        {
+            return new("duplicate", Translatable("Same barcode as on line {line}.", line));
+        }
+
         return first.Key.TicketNumber.Length > 0
             ? new("duplicate", Translatable("Same ticket number as on line {line}.", line))
             : new(
@@ -261,125 +304,49 @@ internal sealed class PeopleImport(
             );
     }
 
-    /// <summary>Matches rows to existing certificates. Each certificate is matched to at most one row.</summary>
-    private static void MatchRowsToCertificates(
-        List<PersonRow> rows,
-        IReadOnlyList<Holder> known,
-        CertificateSecret secret
-    )
-    {
-        // A replaced certificate and its replacement have the same ticket number, email address and name. Keep only the
-        // one that is not revoked.
-        var candidates = known
-            .OrderBy(holder => holder.Revoked)
-            .Select(holder => (Holder: holder, Key: PersonKey.Create(holder.Reference, holder.Email, holder.Name)))
-            .DistinctBy(candidate => candidate.Key)
-            .ToList();
-        var taken = new HashSet<Guid>();
-        var withoutNumber = candidates.FindAll(candidate => candidate.Key.TicketNumber.Length == 0);
-
-        // First, match by ticket number.
-        MatchBy(rows.Where(row => row.Key.TicketNumber.Length > 0), candidates, key => key.TicketNumber);
-
-        // Then match by email address and name. Skip pairs in which both the row and the certificate have a ticket
-        // number. The first step would have matched them if the numbers were equal.
-        foreach (var group in rows.GroupBy(row => row.Key.TicketNumber.Length > 0))
-        {
-            var hasNumber = group.Key;
-            var eligible = hasNumber ? withoutNumber : candidates;
-            MatchBy(group.Where(row => row.Key.Name.Length > 0), eligible, key => $"{key.Email}\n{key.Name}");
-        }
-
-        // Finally, match by name alone, unless both the row and the certificate have an email address.
-        var groups = rows.Where(row => !row.IsCancelled)
-            .GroupBy(row => (HasNumber: row.Key.TicketNumber.Length > 0, HasEmail: row.Key.Email.Length > 0));
-        foreach (var group in groups)
-        {
-            var (hasNumber, hasEmail) = group.Key;
-            var eligible = hasNumber ? withoutNumber : candidates;
-            MatchBy(group, eligible.Where(candidate => !hasEmail || candidate.Key.Email.Length == 0), key => key.Name);
-        }
-
-        // Derive the UUID of each unmatched row from its ticket number, or from its email address and name. Two
-        // concurrent imports of a file then create the same certificate. A later import also finds it again, even if
-        // staff have edited its email address.
-        var byId = known.ToDictionary(holder => holder.Id);
-        foreach (var row in rows.Where(IsUnmatched))
-        {
-            row.CertificateId = Enumerable
-                .Range(0, int.MaxValue)
-                .Select(attempt => secret.GetAttendeeId($"{attempt}:{row.Key.Identity}"))
-                .First(taken.Add);
-            row.ExistingCertificate = byId.GetValueOrDefault(row.CertificateId);
-        }
-
-        static bool IsUnmatched(PersonRow row) => row is { ExistingCertificate: null, Result.Problem: null };
-
-        void MatchBy(
-            IEnumerable<PersonRow> rowsToMatch,
-            IEnumerable<(Holder Holder, PersonKey Key)> eligible,
-            Func<PersonKey, string> keySelector
-        )
-        {
-            var available = eligible
-                .Where(candidate => !taken.Contains(candidate.Holder.Id))
-                .GroupBy(candidate => keySelector(candidate.Key), candidate => candidate.Holder)
-                .ToDictionary(group => group.Key, group => new Queue<Holder>(group));
-
-            // A match is ambiguous if a row fits several unrevoked certificates, or if a certificate fits several rows
-            // with different email addresses.
-            var sharedByRows = rows.Where(row => row is { ExistingCertificate: null, IsCancelled: false })
-                .Select(row => (Key: keySelector(row.Key), row.Key.Email))
-                .Where(pair => available.ContainsKey(pair.Key))
-                .Distinct()
-                .CountBy(pair => pair.Key)
-                .Where(count => count.Value > 1)
-                .Select(count => count.Key);
-            var sharedByCertificates = available
-                .Where(pair => pair.Value.Count(holder => !holder.Revoked) > 1)
-                .Select(pair => pair.Key);
-            var ambiguous = sharedByRows.Concat(sharedByCertificates).ToHashSet();
-            foreach (var row in rowsToMatch.Where(IsUnmatched))
-            {
-                var key = keySelector(row.Key);
-                if (ambiguous.Contains(key))
-                {
-                    row.Result = row.Result.RejectIfProblem(s_ambiguousMatch);
-                }
-                else if (available.TryGetValue(key, out var queue) && queue.TryDequeue(out var holder))
-                {
-                    row.ExistingCertificate = holder;
-                    row.CertificateId = holder.Id;
-                    taken.Add(holder.Id);
-                }
-            }
-        }
-    }
-
-    /// <summary>Returns a warning if the row may have been matched incorrectly, otherwise null.</summary>
+    /// <summary>Returns a warning if the row should be reviewed, otherwise null.</summary>
     /// <param name="namesNotInFile">The normalised names of attendees with a valid certificate but no row in the file.</param>
     private static ImportProblem? GetWarning(PersonRow row, HashSet<string> namesNotInFile)
     {
-        if (
-            row
-            is not { ExistingCertificate: { } known, Result.Outcome: ImportOutcome.Updated or ImportOutcome.Unchanged }
-        )
+        if (!row.IsImported)
         {
-            return
-                row is { Result.Outcome: ImportOutcome.New, Key.TicketNumber: "" }
-                && namesNotInFile.Contains(row.Key.Name)
-                ? s_sameNameExists
-                : null;
+            return null;
         }
 
-        var old = PersonKey.Create(known.Reference, known.Email, known.Name);
-        if (old.Name != row.Key.Name)
+        ImportProblem? warning = null;
+        if (row.ExistingCertificate is { } known)
+        {
+            warning = GetMatchWarning(row, known);
+        }
+        else if (row.Key is { TicketNumber: "", Name: not "" } && namesNotInFile.Contains(row.Key.Name))
+        {
+            warning = s_sameNameExists;
+        }
+
+        return warning ?? (row.HasOmittedCell ? s_barcodeInCell : null);
+    }
+
+    private static ImportProblem? GetMatchWarning(PersonRow row, Holder known)
+    {
+        if (row.IsBarcodeLost)
+        {
+            return s_barcodeLost;
+        }
+
+        var old = PersonKey.From(known);
+        if (old.Name.Length > 0 && row.Key.Name.Length > 0 && old.Name != row.Key.Name)
         {
             return new("renamed", Translatable("Takes over the ticket of {name}.", known.Name));
         }
 
+        if (row.SetsBarcode && known.Barcodes is { Length: > 0 })
+        {
+            return s_barcodeChanged;
+        }
+
         var isEmailMissing = old.Email.Length == 0 || row.Key.Email.Length == 0;
-        return old.Identity != row.Key.Identity && isEmailMissing ? s_matchedByNameOnly : null;
+        var isMatchedByNameOnly = !row.IsMatchedByBarcode && old.Identity != row.Key.Identity && isEmailMissing;
+        return isMatchedByNameOnly ? s_matchedByNameOnly : null;
     }
 
     private static ImportRow DecideOutcome(PersonRow row, bool revoke)
@@ -434,7 +401,8 @@ internal sealed class PeopleImport(
             && known.Metadata.SequenceEqual(body.Metadata)
             && known.ValidityStart == body.ValidityStart
             && known.ValidityEnd == body.ValidityEnd
-            && (body.Type is null || body.Type == known.Type);
+            && (body.Type is null || body.Type == known.Type)
+            && !row.SetsBarcode;
         return result with { Outcome = isUnchanged ? ImportOutcome.Unchanged : ImportOutcome.Updated };
     }
 }

@@ -11,11 +11,15 @@ internal sealed record PersonKey(string TicketNumber, string Email, string Name)
     /// </summary>
     public string Identity => TicketNumber.Length > 0 ? TicketNumber : $"{Email}\n{Name}";
 
-    /// <summary>Creates a key. Leading zeros of a ticket number are ignored, because spreadsheets drop them.</summary>
-    public static PersonKey Create(string reference, string email, string name)
+    public static PersonKey Create(string reference, string email, string name) =>
+        new(NormalizeNumber(reference), email.ToLowerInvariant(), NameKey.From(name));
+
+    public static PersonKey From(Holder holder) => Create(holder.Reference, holder.Email, holder.NameOrEmpty);
+
+    /// <summary>Removes the leading zeros of a ticket number, because spreadsheets drop them.</summary>
+    public static string NormalizeNumber(string reference)
     {
         var isNumeric = reference.Length > 0 && reference.All(char.IsAsciiDigit);
-        var number = isNumeric ? reference.TrimStart('0').PadLeft(1, '0') : reference;
-        return new(number, email.ToLowerInvariant(), NameKey.From(name));
+        return isNumeric ? reference.TrimStart('0').PadLeft(1, '0') : reference;
     }
 }

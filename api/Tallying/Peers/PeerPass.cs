@@ -86,7 +86,8 @@ internal sealed record PeerPass(
         try
         {
             var scan = JsonElement.Parse(text, new() { AllowDuplicateProperties = false });
-            if (!SyncRequestParser.TryParseScan(scan, out var request, out _))
+            // Phones exchange certificates, never barcodes.
+            if (!SyncRequestParser.TryParseScan(scan, out var request, out _) || request.Barcodes is not null)
             {
                 return null;
             }

@@ -8,6 +8,9 @@ internal sealed class ReaderBody : ValidityBody
     private const int MaxReadableKeys = 64;
     private const int MaxKeyOrGateLength = 100;
 
+    public static LocalizableText WalkInsNeedTallying { get; } =
+        Translatable("Only a scanner that checks attendees in can add walk-ins. Set 'enable_tallying' to true.");
+
     public string? Name { get; set; }
 
     [JsonConverter(typeof(NamesConverter)), AlternativeNames("readableMetadata")]
@@ -29,6 +32,10 @@ internal sealed class ReaderBody : ValidityBody
     /// <summary>Whether the reader may override refusals, or null to keep that setting.</summary>
     public bool? Supervisor { get; set; }
 
+    /// <summary>Whether the reader may add walk-ins, or null to keep that setting.</summary>
+    [AlternativeNames("walkIns")]
+    public bool? WalkIns { get; set; }
+
     /// <param name="zone">The validated <see cref="Zone"/>.</param>
     public ReaderInfo ToReader(string campaign, string defaultName, string? zone) =>
         new(
@@ -42,7 +49,8 @@ internal sealed class ReaderBody : ValidityBody
             Gate is "" ? null : Gate,
             WireNames.ParseDirection(Direction)!.Value,
             Zone: zone,
-            Supervisor: Supervisor
+            Supervisor: Supervisor,
+            WalkIns: WalkIns
         );
 
     protected override IEnumerable<LocalizableText> GetErrors()
@@ -80,6 +88,11 @@ internal sealed class ReaderBody : ValidityBody
         if (WireNames.ParseDirection(Direction) is null)
         {
             yield return Translatable("'direction' must be entry, exit or both.");
+        }
+
+        if (WalkIns is true && EnableTallying is not true)
+        {
+            yield return WalkInsNeedTallying;
         }
     }
 }

@@ -1,36 +1,31 @@
+using System.Buffers.Text;
+
 namespace Actors.Api.Tallying;
 
 /// <summary>
 /// Builds the configuration that a reader page needs to work offline: the reader's settings, and the campaign's entry
 /// rules and public keys.
 /// </summary>
-internal static class ReaderConfiguration
+internal sealed class ReaderConfiguration(
+    IGrainFactory grains,
+    EntryRulesLookup rules,
+    CertificateSecrets secrets,
+    BarcodeStore barcodes,
+    MailOptions mail,
+    TimeProvider time
+)
 {
-    /// <summary>
-    /// Looks up a reader by UUID. Returns an error instead if the reader is unknown, expired or not valid yet.
-    /// </summary>
-    public static async Task<(ReaderInfo? Reader, Problem? Problem)> FindValidReaderAsync(
-        this IGrainFactory grains,
-        string? uuid,
-        TimeProvider time
-    )
-    {
-        var reader = Uuids.TryParse(uuid, out var id) ? await grains.GetReaderGrain(id).GetAsync() : null;
-        return TallyProblems.FromStatus(ReaderRules.GetValidityStatus(reader, time.GetUtcNow())) is { } problem
-            ? (null, problem)
-            : (reader, null);
-    }
+    private static readonly TimeSpan s_queryTimeout = TimeSpan.FromSeconds(2);
 
     /// <summary>Creates the configuration object, which is sent to the page as camel-case JSON.</summary>
-    public static async Task<object> CreateAsync(
-        ReaderInfo reader,
-        IGrainFactory grains,
-        EntryRulesLookup rules,
-        TimeProvider time
-    )
+    public async Task<object> CreateAsync(ReaderInfo reader)
     {
         var campaign = (await grains.GetCampaignGrain(reader.Campaign).GetAsync())!;
         var currentRules = await rules.GetCurrentAsync(reader.Campaign);
+        var secret = (await secrets.FindAsync(reader.Campaign))!;
+        var content = SnapshotContent.For(reader, campaign.Doors);
+        var barcodeKinds = await GetBarcodeKindsAsync(reader.Campaign);
+        var hasOnlineOnly = barcodeKinds.HasGuessable && !content.HasGuessableBarcodes;
         return new
         {
             Reader = new
@@ -46,12 +41,34 @@ internal static class ReaderConfiguration
                 ValidityEnd = Times.Format(reader.ValidityEnd),
                 Zone = reader.ZoneId,
                 Supervisor = reader.Supervisor is true,
+                HoldsNames = content.HasNames,
+                WalkIns = reader.WalkIns is true,
             },
             Campaign = new { campaign.Slug, campaign.Name },
             Keys = JwkSet.Create(campaign.Keys),
             Now = Times.ToUnixSeconds(time.GetUtcNow()),
             Rules = DescribeRules(currentRules),
+            LookupKey = Base64Url.EncodeToString(secret.GetLookupKey()),
+            Barcodes = barcodeKinds.HasAny ? new { HasOnlineOnly = hasOnlineOnly } : null,
+            SnapshotKind = content.Kind,
+            SendsTickets = mail.IsSendingEnabled,
         };
+    }
+
+    /// <summary>
+    /// A page must get its configuration while the database is unavailable. The campaign is then assumed to have both
+    /// kinds of barcodes, which only makes the page ask the API about a code that it does not know.
+    /// </summary>
+    private async Task<BarcodeKinds> GetBarcodeKindsAsync(string campaign)
+    {
+        try
+        {
+            return await barcodes.GetKindsAsync(campaign, CancellationToken.None).WaitAsync(s_queryTimeout, time);
+        }
+        catch (Exception exception) when (Outages.IsOutage(exception))
+        {
+            return new BarcodeKinds(HasAny: true, HasGuessable: true);
+        }
     }
 
     private static object DescribeRules(EntryRules rules) =>

@@ -83,7 +83,7 @@ internal static class ReaderEndpoints
             )
             .ProducesValidationProblem()
             .WithName("updateReader")
-            .WithSummary("Sets a reader's name, gate, direction, zone and right to override refusals.");
+            .WithSummary("Sets a reader's name, gate, direction, zone and rights.");
         one.MapGet("link", (Caller caller, ReaderService readers, string slug, string readerId) =>
                 readers.GetReaderLinkAsync(caller, slug, readerId)
             )
@@ -140,6 +140,7 @@ internal static class ReaderEndpoints
                 ValidityEnd = Times.Format(reader.ValidityEnd),
                 Zone = reader.ZoneId,
                 Supervisor = reader.Supervisor is true,
+                WalkIns = reader.WalkIns is true,
             },
             SnakeJson.Options
         );

@@ -11,6 +11,7 @@ namespace Actors.Api.Tallying;
 /// <param name="Scans">The number of this reader's entry scans, including duplicates and rejected ones.</param>
 /// <param name="Zone">The ID of the reader's zone.</param>
 /// <param name="Supervisor">Whether the reader may override refusals.</param>
+/// <param name="WalkIns">Whether the reader may add walk-ins.</param>
 /// <param name="SpeedWarningAt">
 /// When the reader last scanned faster than people can walk, or null. It is cleared after 24 hours, by voiding the
 /// reader's scans, or by dismissing the warning.
@@ -28,5 +29,6 @@ public sealed record ReaderLine(
     DateTimeOffset? LastScan,
     string Zone,
     bool Supervisor,
+    bool WalkIns,
     DateTimeOffset? SpeedWarningAt = null
 );

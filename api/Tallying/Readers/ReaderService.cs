@@ -71,7 +71,8 @@ internal sealed class ReaderService(
                     direction,
                     FollowsCampaign: true,
                     Zone: await grains.ValidateReaderZoneAsync(campaign, settings.Zone),
-                    Supervisor: settings.Supervisor
+                    Supervisor: settings.Supervisor,
+                    WalkIns: settings.WalkIns
                 );
                 var id = uuid ?? Guid.NewGuid();
                 var status = await grains.GetReaderAdminGrain(id).CreateAsync(reader);
@@ -95,7 +96,14 @@ internal sealed class ReaderService(
         {
             var (name, gate, direction) = ParseSettings(settings);
             var zone = await grains.ValidateReaderZoneAsync(slug, settings.Zone);
-            return await grains.GetReaderAdminGrain(id).UpdateAsync(name, gate, direction, zone, settings.Supervisor);
+            if (settings.WalkIns is true && await grains.GetReaderGrain(id).GetAsync() is { Tally: false })
+            {
+                throw new ProblemException(Problem.Invalid, ReaderBody.WalkInsNeedTallying);
+            }
+
+            return await grains
+                .GetReaderAdminGrain(id)
+                .UpdateAsync(name, gate, direction, zone, settings.Supervisor, settings.WalkIns);
         });
 
     public Task<ReaderLink> EndReaderAsync(Caller caller, string slug, string readerId) =>
@@ -249,7 +257,8 @@ internal sealed class ReaderService(
             count?.First ?? 0,
             count?.LastReceivedAt,
             reader.ZoneId,
-            reader.Supervisor is true
+            reader.Supervisor is true,
+            reader.WalkIns is true
         );
     }
 }

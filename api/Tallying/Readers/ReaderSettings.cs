@@ -8,6 +8,9 @@ namespace Actors.Api.Tallying;
 /// <param name="Supervisor">
 /// Whether the reader may override refusals. If it is omitted, a new reader may not and an existing one is unchanged.
 /// </param>
+/// <param name="WalkIns">
+/// Whether the reader may add walk-ins. If it is omitted, a new reader may not and an existing one is unchanged.
+/// </param>
 public sealed record ReaderSettings(
     [property:
         Required,
@@ -22,5 +25,6 @@ public sealed record ReaderSettings(
         string? Gate = null,
     [property: RegularExpression("entry|exit|both")] string? Direction = null,
     string? Zone = null,
-    bool? Supervisor = null
+    bool? Supervisor = null,
+    bool? WalkIns = null
 );

@@ -17,7 +17,7 @@ internal sealed class BulkScanService(
 {
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(25);
 
-    /// <summary>Undoes a reader's entries and exits, and dismisses its speed warning.</summary>
+    /// <summary>Undoes a reader's entries and exits, revokes its walk-ins, and dismisses its speed warning.</summary>
     /// <param name="readerId">The reader's public ID or its UUID.</param>
     /// <param name="since">The earliest scan time to void, or null for all scans.</param>
     /// <param name="endReader">Whether to expire the reader first.</param>

@@ -79,7 +79,7 @@ internal static class StaffEndpoints
             .Produces<VoidProgress>(StatusCodes.Status202Accepted)
             .ProducesProblem(StatusCodes.Status400BadRequest)
             .WithName("voidReaderScans")
-            .WithSummary("Undoes a reader's entries and exits since a given time.")
+            .WithSummary("Undoes a reader's entries and exits since a given time, and revokes its walk-ins.")
             .WithDescription($"{BackgroundDescription} Repeat the request to include scans that were uploaded later.");
         reader
             .MapGet("void", async (Caller caller, BulkScanService bulk, string slug, string readerId) =>

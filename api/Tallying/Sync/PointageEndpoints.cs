@@ -27,7 +27,8 @@ internal static class PointageEndpoints
             .WithSummary("Uploads a reader's scans and returns the campaign's new scan events.")
             .WithDescription(
                 "With `\"protocol\":2`, the response lists the events of all zones, and without a cursor it starts at "
-                    + "the beginning of the log. Other clients receive only the events of their reader's zone."
+                    + "the beginning of the log. Other clients receive only the events of their reader's zone. An "
+                    + "event can have a `barcode` of another ticket shop instead of a `certificate`."
             );
         pages
             .MapPost("/qrcode/{campaign}/tally/{reader}", (HttpContext http, TallySync sync, string reader) =>
@@ -58,6 +59,12 @@ internal static class PointageEndpoints
             .WithName("readerCode")
             .WithSummary("Looks up a certificate by the short code printed under its QR code.");
         pages
+            .MapPost("/pointage/barcode", FindByBarcodeAsync)
+            .WithExample(Examples.BarcodeLookupRequest, Examples.ShortCodeLookupResponse)
+            .WithName("readerBarcode")
+            .WithSummary("Looks up a certificate by the barcode of another ticket shop.")
+            .WithDescription("Returns 429 after the reader has sent too many unknown barcodes.");
+        pages
             .MapGet("/qrcode/{campaign}/read-metadata/{reader}", GetMetadataAsync)
             .WithExample(response: Examples.MetadataResponse)
             .WithName("readMetadata")
@@ -66,7 +73,9 @@ internal static class PointageEndpoints
                 "Returns 429 if the reader requests too many different certificates in one minute. The setting "
                     + "`Tally:MetadataReadsPerMinute` sets the limit."
             );
+        pages.MapSnapshot();
         pages.MapPeers();
+        pages.MapWalkIns();
     }
 
     private static async Task<IResult> SyncAsync(HttpContext http, TallySync sync, string? uuid)
@@ -87,7 +96,7 @@ internal static class PointageEndpoints
                 ? read
                 : throw new ProblemException(Problem.Invalid, Verbatim(error))
         );
-        var outcome = await sync.RunAsync(reader, request, http.RequestAborted);
+        var outcome = await sync.RunAsync(reader, request, http, http.RequestAborted);
         var recipient = SyncRecipient.Create(reader, request, outcome);
         return TallyProblems.FromStatus(outcome.Status)?.ToResult()
             ?? Envelope.WriteSuccess(json => SyncResponseWriter.WriteProperties(json, outcome, recipient, "timestamp"));
@@ -95,17 +104,18 @@ internal static class PointageEndpoints
 
     private static Task<IResult> GetConfigurationAsync(
         IGrainFactory grains,
-        EntryRulesLookup rules,
+        ReaderConfiguration configurations,
         TimeProvider time,
         string? uuid
     ) =>
         WithValidReaderAsync(grains, time, uuid, async reader =>
-            Envelope.UnwrappedJson(await ReaderConfiguration.CreateAsync(reader, grains, rules, time))
+            Envelope.UnwrappedJson(await configurations.CreateAsync(reader))
         );
 
     private static Task<IResult> CertificatesAsync(
         HttpContext http,
         IGrainFactory grains,
+        CertificateSecrets secrets,
         AuditTrail audit,
         TimeProvider time,
         string? uuid,
@@ -121,22 +131,20 @@ internal static class PointageEndpoints
 
             // The cursor's prefix says whether earlier pages included the certificates' data fields. If they did not,
             // but the reader may now download those fields, start again from the first certificate.
-            var withData = (await ApplyCampaignPermissionsAsync(grains, reader)).OfflineRoster;
+            var content = await SnapshotContent.LoadAsync(reader, grains);
             var changes = await grains
                 .GetCampaignGrain(reader.Campaign)
                 .ReadChangesAsync(
-                    withData && !hadData ? 0 : after,
+                    content.HasNames && !hadData ? 0 : after,
                     Math.Clamp(limit ?? CertificatesPerPage, 1, CertificatesPerPage)
                 );
-            if (withData && !changes!.Certificates.IsEmpty)
+            if (content.HasNames && !changes!.Certificates.IsEmpty)
             {
-                var caller = new Caller($"reader {ReaderRules.GetPublicId(reader.Id)}", reader.Name, []).WithRequest(
-                    http
-                );
-                await audit.AddAccessAsync(caller, reader.Campaign);
+                await audit.AddAccessAsync(reader.ToCaller(http), reader.Campaign);
             }
 
-            return Envelope.Success(CertificateResponses.ToChangesPage(changes!, withData));
+            var secret = (await secrets.FindAsync(reader.Campaign))!;
+            return Envelope.Success(CertificateResponses.ToChangesPage(changes!, content, secret));
         });
 
     private static Task<IResult> ListReaderContactsAsync(IGrainFactory grains, TimeProvider time, string? uuid) =>
@@ -198,6 +206,27 @@ internal static class PointageEndpoints
                 // Short codes have 40 bits and can collide. An ambiguous code is treated as unknown.
                 return found.Length == 1 ? await grains.GetCertificateGrain(found[0]).GetAsync() : null;
             }
+        });
+
+    private static Task<IResult> FindByBarcodeAsync(
+        HttpContext http,
+        IGrainFactory grains,
+        BarcodeResolver resolver,
+        TimeProvider time,
+        string? uuid
+    ) => WithValidReaderAsync(grains, time, uuid, async reader =>
+        {
+            var body = await RequestBodies.BindAsync<BarcodeLookupRequest>(http, BarcodeLookupRequest.MaxBytes);
+            var guess = await resolver.ResolveAsync(reader, body.Barcode, http, http.RequestAborted);
+            if (guess.RetryAfter is { } wait)
+            {
+                return http.CreateTooManyAttemptsResult(wait);
+            }
+
+            var certificate = guess.Value is { } id ? await grains.GetCertificateGrain(id).GetAsync() : null;
+            return certificate is null
+                ? TallyProblems.CodeUnknown.ToResult()
+                : Envelope.Success(CertificateResponses.ForReader(certificate));
         });
 
     private static Task<IResult> GetMetadataAsync(

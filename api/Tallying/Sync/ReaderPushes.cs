@@ -9,7 +9,7 @@ internal sealed class ReaderPushes(
     Guid reader,
     bool supportsZones,
     IGrainFactory grains,
-    EntryRulesLookup rules,
+    ReaderConfiguration configurations,
     TimeProvider time
 ) : IPushWriter
 {
@@ -121,10 +121,7 @@ internal sealed class ReaderPushes(
                 // the page finds out.
                 var configuration = opened is null
                     ? s_syncRequiredMessage
-                    : HubMessages.CreateInvocation(
-                        "Configuration",
-                        await ReaderConfiguration.CreateAsync(opened, grains, rules, time)
-                    );
+                    : HubMessages.CreateInvocation("Configuration", await configurations.CreateAsync(opened));
                 if (Interlocked.CompareExchange(ref _pendingConfigurationChanges, 0, seen) == seen)
                 {
                     return configuration;

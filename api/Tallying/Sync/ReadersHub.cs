@@ -10,7 +10,7 @@ internal sealed class ReadersHub(
     TallySync sync,
     PushGroups groups,
     IGrainFactory grains,
-    EntryRulesLookup rules,
+    ReaderConfiguration configurations,
     TimeProvider time
 ) : Microsoft.AspNetCore.SignalR.Hub
 {
@@ -31,7 +31,7 @@ internal sealed class ReadersHub(
         await groups.SubscribeAsync(
             Context.Features.GetRequiredFeature<HubConnectionContext>(),
             grains.GetReaderGrain(id),
-            new ReaderPushes(id, supportsZones, grains, rules, time)
+            new ReaderPushes(id, supportsZones, grains, configurations, time)
         );
     }
 
@@ -77,7 +77,7 @@ internal sealed class ReadersHub(
 
     private async Task<SyncOutcome> RunAsync(SyncRequest request)
     {
-        var outcome = await sync.RunAsync(Page.Reader, request, Context.ConnectionAborted);
+        var outcome = await sync.RunAsync(Page.Reader, request, Context.GetHttpContext()!, Context.ConnectionAborted);
         if (TallyProblems.FromStatus(outcome.Status) is { } problem)
         {
             throw HubProblems.CreateException(problem);

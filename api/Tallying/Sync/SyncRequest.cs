@@ -11,6 +11,9 @@ namespace Actors.Api.Tallying;
 /// <param name="SupportsZones">
 /// Whether the client uses protocol 2. It then receives the events of all zones, with their terms.
 /// </param>
+/// <param name="Barcodes">
+/// The barcodes of the scans that name no certificate, by index in <paramref name="Scans"/>. Null if there are none.
+/// </param>
 internal sealed record SyncRequest(
     ImmutableArray<ScanReport> Scans,
     long AfterPosition,
@@ -20,7 +23,8 @@ internal sealed record SyncRequest(
     bool HasMoreScans,
     int? UnsentScanCount = null,
     bool IsRelayed = false,
-    bool SupportsZones = false
+    bool SupportsZones = false,
+    IReadOnlyDictionary<int, string>? Barcodes = null
 )
 {
     /// <summary>The maximum number of scans in one request.</summary>

@@ -48,22 +48,7 @@ internal static class SyncRequestParser
         JsonElement body,
         [NotNullWhen(true)] out SyncRequest? request,
         [NotNullWhen(false)] out string? error
-    ) =>
-        TryRead(
-            body,
-            static scan =>
-                new(
-                    [ReadScan(scan, usesNumericCursor: false)],
-                    AfterPosition: 0,
-                    UsesNumericCursor: false,
-                    ReadTime(scan, "now"),
-                    PageSize: 0,
-                    IsTrue(scan, "more"),
-                    SupportsZones: ReadProtocol(scan) >= SyncRequest.ZonesProtocol
-                ),
-            out request,
-            out error
-        );
+    ) => TryRead(body, ReadSingleScan, out request, out error);
 
     private static bool TryRead(
         JsonElement body,
@@ -100,15 +85,32 @@ internal static class SyncRequestParser
         }
 
         var (after, isNumeric) = ReadCursor(body);
+        var scans = ReadScans(body, isNumeric, out var barcodes);
         return new SyncRequest(
-            ReadScans(body, isNumeric),
+            scans,
             after,
             isNumeric,
             ReadTime(body, "now"),
             ReadLimit(body),
             IsTrue(body, "more"),
             ReadUnsentCount(body),
-            SupportsZones: ReadProtocol(body) >= SyncRequest.ZonesProtocol
+            SupportsZones: ReadProtocol(body) >= SyncRequest.ZonesProtocol,
+            Barcodes: barcodes
+        );
+    }
+
+    private static SyncRequest ReadSingleScan(JsonElement item)
+    {
+        var scan = ReadScan(item, usesNumericCursor: false, out var barcode);
+        return new SyncRequest(
+            [scan],
+            AfterPosition: 0,
+            UsesNumericCursor: false,
+            ReadTime(item, "now"),
+            PageSize: 0,
+            IsTrue(item, "more"),
+            SupportsZones: ReadProtocol(item) >= SyncRequest.ZonesProtocol,
+            Barcodes: barcode is null ? null : new Dictionary<int, string> { [0] = barcode }
         );
     }
 
@@ -157,8 +159,13 @@ internal static class SyncRequestParser
         return value.TryGetInt32(out var count) && count is >= 0 and <= MaxUnsentScans ? count : null;
     }
 
-    private static ImmutableArray<ScanReport> ReadScans(JsonElement body, bool usesNumericCursor)
+    private static ImmutableArray<ScanReport> ReadScans(
+        JsonElement body,
+        bool usesNumericCursor,
+        out Dictionary<int, string>? barcodes
+    )
     {
+        barcodes = null;
         if (GetOptionalProperty(body, "events") is not { } events)
         {
             return [];
@@ -179,7 +186,14 @@ internal static class SyncRequestParser
         {
             foreach (var item in events.EnumerateArray())
             {
-                scans.Add(ReadScan(item, usesNumericCursor));
+                var scan = ReadScan(item, usesNumericCursor, out var barcode);
+                if (barcode is not null)
+                {
+                    barcodes ??= [];
+                    barcodes[scans.Count] = barcode;
+                }
+
+                scans.Add(scan);
             }
         }
         catch (FormatException exception)
@@ -214,7 +228,8 @@ internal static class SyncRequestParser
     /// <summary>
     /// Parses one scan event: an entry, an exit, an undo, a conflict resolution or a scan that the phone rejected.
     /// </summary>
-    private static ScanReport ReadScan(JsonElement item, bool usesNumericCursor)
+    /// <param name="barcode">The barcode that the event has instead of a certificate, or null.</param>
+    private static ScanReport ReadScan(JsonElement item, bool usesNumericCursor, out string? barcode)
     {
         if (item.ValueKind != JsonValueKind.Object)
         {
@@ -235,7 +250,7 @@ internal static class SyncRequestParser
             answer = DoorAnswers.GetAccepting(type);
         }
 
-        var certificate = ReadCertificate(item, type);
+        var certificate = ReadCertificate(item, type, out barcode);
         var eventId = ReadUuid(item, "event", "event_uuid") ?? throw new FormatException("'event' must be a UUID.");
         var time = ReadTime(item, "timestamp") ?? throw new FormatException("'timestamp' must be a number of seconds.");
         Guid? related = null;
@@ -277,15 +292,24 @@ internal static class SyncRequestParser
         };
     }
 
-    private static Guid ReadCertificate(JsonElement item, TallyEventType type)
+    private static Guid ReadCertificate(JsonElement item, TallyEventType type, out string? barcode)
     {
+        barcode = null;
         if (ReadUuid(item, "certificate", "certificate_uuid") is { } certificate)
         {
             return certificate;
         }
 
+        var hasCertificate = GetOptionalProperty(item, "certificate") is not null;
+        if (!hasCertificate && GetOptionalProperty(item, "barcode") is { } value)
+        {
+            // A door can scan anything. A text that cannot be a barcode is unknown, and must not fail the request.
+            barcode = ReadString(value) ?? throw new FormatException("'barcode' must be a string.");
+            return Guid.Empty;
+        }
+
         // A refused scan may omit the certificate, because a forged QR code does not identify one.
-        if (type == TallyEventType.Refused && GetOptionalProperty(item, "certificate") is null)
+        if (!hasCertificate && type == TallyEventType.Refused)
         {
             return Guid.Empty;
         }

@@ -60,6 +60,11 @@ internal static class SyncResponseWriter
     {
         json.WriteString("outcome", WireNames.Format(result.Outcome));
         WriteAnswer(json, result.Stored?.Answer);
+        if (result.BarcodeOwner is { } owner)
+        {
+            json.WriteString("certificate", owner);
+        }
+
         if (result.Returning)
         {
             json.WriteBoolean("returning", true);
@@ -221,12 +226,16 @@ internal static class SyncResponseWriter
 
     private static void WriteTerms(Utf8JsonWriter json, EntryTerms? terms)
     {
-        if (terms is null)
+        if (terms is not null)
         {
-            return;
+            json.WritePropertyName("terms");
+            WriteTermsValue(json, terms);
         }
+    }
 
-        json.WriteStartObject("terms");
+    public static void WriteTermsValue(Utf8JsonWriter json, EntryTerms terms)
+    {
+        json.WriteStartObject();
         json.WriteString("policy", WireNames.Format(terms.Policy));
         if (terms.Max is { } max)
         {
@@ -249,12 +258,16 @@ internal static class SyncResponseWriter
 
     private static void WriteOverride(Utf8JsonWriter json, ScanAnswer[]? refusals)
     {
-        if (refusals is null)
+        if (refusals is not null)
         {
-            return;
+            json.WritePropertyName("override");
+            WriteOverrideValue(json, refusals);
         }
+    }
 
-        json.WriteStartArray("override");
+    public static void WriteOverrideValue(Utf8JsonWriter json, ScanAnswer[] refusals)
+    {
+        json.WriteStartArray();
         foreach (var refusal in refusals)
         {
             json.WriteStringValue(WireNames.Format(refusal));

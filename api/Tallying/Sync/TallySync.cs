@@ -3,7 +3,7 @@ using Microsoft.Extensions.Caching.Memory;
 namespace Actors.Api.Tallying;
 
 /// <summary>Runs a reader's sync request from HTTP or SignalR: stores its scans and lists new events.</summary>
-internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisposable
+internal sealed class TallySync(IGrainFactory grains, BarcodeResolver barcodeResolver, TimeProvider time) : IDisposable
 {
     private const int MaxScansPerCall = 1_000;
 
@@ -31,7 +31,7 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisp
 
     /// <summary>Authorises a reader before its request body is read. Returns the error, or null on success.</summary>
     /// <remarks>
-    /// Success is cached to save a grain call per scan. <see cref="RunAsync"/> checks the reader again.
+    /// Success is cached to save a grain call per scan. The reader grain checks the reader again.
     /// </remarks>
     public async ValueTask<Problem?> AuthorizeAsync(Guid readerId, CancellationToken cancellationToken)
     {
@@ -40,8 +40,7 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisp
             return null;
         }
 
-        var grain = grains.GetReaderGrain(readerId);
-        var reader = await Retry.ExecuteAsync(_ => grain.GetAsync(), s_syncTimeout, time, cancellationToken);
+        var reader = await FindReaderAsync(readerId, cancellationToken);
         var problem = TallyProblems.FromStatus(ReaderRules.CheckCanRecordScans(reader, time.GetUtcNow()));
         if (problem is null)
         {
@@ -51,6 +50,19 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisp
         return problem;
     }
 
+    /// <summary>Runs a request that may contain barcodes.</summary>
+    /// <param name="http">The client's request or connection, whose address is audited with unknown barcodes.</param>
+    public Task<SyncOutcome> RunAsync(
+        Guid readerId,
+        SyncRequest request,
+        HttpContext http,
+        CancellationToken cancellationToken
+    ) =>
+        request.Barcodes is null
+            ? RunAsync(readerId, request, cancellationToken)
+            : RunWithBarcodesAsync(readerId, request, http, cancellationToken);
+
+    /// <summary>Runs a request without barcodes.</summary>
     public async Task<SyncOutcome> RunAsync(Guid readerId, SyncRequest request, CancellationToken cancellationToken)
     {
         var reader = grains.GetReaderGrain(readerId);
@@ -77,16 +89,8 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisp
                 continue;
             }
 
-            if (request.UsesNumericCursor && results.Any(static result => result.Outcome == ScanOutcome.Unconfirmed))
-            {
-                // Legacy clients treat any successful response as confirmation that every scan was stored.
-                throw new DependencyUnavailableException("Not every scan could be stored.");
-            }
-
-            return outcome with
-            {
-                Results = results.DrainToImmutable(),
-            };
+            ThrowIfUnconfirmedForLegacyClient(request, results);
+            return outcome with { Results = results.DrainToImmutable() };
         }
     }
 
@@ -115,6 +119,48 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisp
         }
 
         return scans[..length];
+    }
+
+    private async Task<SyncOutcome> RunWithBarcodesAsync(
+        Guid readerId,
+        SyncRequest request,
+        HttpContext http,
+        CancellationToken cancellationToken
+    )
+    {
+        var reader = await FindReaderAsync(readerId, cancellationToken);
+        var status = ReaderRules.CheckCanRecordScans(reader, time.GetUtcNow());
+        if (status != ReaderStatus.Usable)
+        {
+            return new SyncOutcome(status, []);
+        }
+
+        var owners = await barcodeResolver.ResolveAllAsync(reader!, request.Barcodes!.Values, http, cancellationToken);
+        var scans = new BarcodeScans(request, owners);
+        var outcome = await RunAsync(readerId, scans.ToCertificateRequest(), cancellationToken);
+        if (outcome.Status != ReaderStatus.Usable)
+        {
+            return outcome;
+        }
+
+        var results = scans.ToOriginalResults(outcome.Results);
+        ThrowIfUnconfirmedForLegacyClient(request, results);
+        return outcome with { Results = results };
+    }
+
+    private async Task<ReaderInfo?> FindReaderAsync(Guid readerId, CancellationToken cancellationToken)
+    {
+        var grain = grains.GetReaderGrain(readerId);
+        return await Retry.ExecuteAsync(_ => grain.GetAsync(), s_syncTimeout, time, cancellationToken);
+    }
+
+    /// <remarks>Legacy clients treat any successful response as confirmation that every scan was stored.</remarks>
+    private static void ThrowIfUnconfirmedForLegacyClient(SyncRequest request, IEnumerable<ScanResult> results)
+    {
+        if (request.UsesNumericCursor && results.Any(static result => result.Outcome == ScanOutcome.Unconfirmed))
+        {
+            throw new DependencyUnavailableException("Not every scan could be stored.");
+        }
     }
 
     /// <summary>

@@ -3,8 +3,14 @@ namespace Actors.Tallying;
 /// <summary>A change to a certificate that needs no new QR code. A property that is null keeps its value.</summary>
 /// <param name="Type">The ID of the new ticket type, or an empty string to remove the type.</param>
 /// <param name="Note">The text that the door must confirm, or an empty string to remove it.</param>
+/// <param name="Barcodes">The barcodes that replace the current ones, or an empty array to remove them.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.ticket-change")]
-public sealed record TicketChange(string? Type = null, bool? Blocked = null, string? Note = null)
+public sealed record TicketChange(
+    string? Type = null,
+    bool? Blocked = null,
+    string? Note = null,
+    BarcodeHash[]? Barcodes = null
+)
 {
     public const int MaxNoteLength = 200;
 }

@@ -97,7 +97,8 @@ public sealed class AttendanceStore(Tables tables)
 
         var columns = $"""
             a.certificate AS uuid, a.name, a.email, a.reference, {sql.Status} AS status,
-            {sql.FirstEntry} AS first_entry, {sql.Gate} AS gate, a.ticket_type AS type, a.blocked
+            {sql.FirstEntry} AS first_entry, {sql.Gate} AS gate, a.ticket_type AS type, a.blocked,
+            {WalkInStore.ReaderNameSql} AS walk_in_reader_name
             """;
         var list = new ListSql(columns, "tally_attendee a", "a.name_key, a.certificate")
         {
@@ -113,6 +114,21 @@ public sealed class AttendanceStore(Tables tables)
         };
         return tables.PageAsync<AttendeeLine>(list, query, sql.Parameters, cancellationToken);
     }
+
+    /// <summary>Returns the name of the reader that added a walk-in, or null for any other certificate.</summary>
+    public ValueTask<string?> FindWalkInReaderNameAsync(
+        string campaign,
+        Guid certificate,
+        CancellationToken cancellationToken
+    ) =>
+        tables.FindAsync<string>(
+            $"""
+            SELECT {WalkInStore.ReaderNameSql} AS name FROM tally_certificate a
+            WHERE a.certificate = @certificate AND a.campaign = @campaign
+            """,
+            new { campaign, certificate },
+            cancellationToken
+        );
 
     /// <summary>Returns the attendees who match a filter, with their data and metadata.</summary>
     /// <returns>A snapshot that the caller must dispose.</returns>

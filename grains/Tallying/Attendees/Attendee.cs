@@ -79,18 +79,22 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
         return FirstEntry is null ? AttendeeStatuses.Expected : AttendeeStatuses.Left;
     }
 
+    /// <summary>Returns the attendee's name or, if the certificate has none, its masked UUID.</summary>
+    internal static string GetDisplayName(Guid certificate, ImmutableArray<TextPair> data) =>
+        FindName(data) ?? new MaskedUuid(certificate).ToString();
+
     /// <summary>
-    /// Builds a display name from data fields such as <c>name</c> and <c>first_name</c>. Without such fields, returns
-    /// the first data value or, if there is none, the masked UUID.
+    /// Builds a name from data fields such as <c>name</c> and <c>first_name</c>. Without such fields, returns the first
+    /// data value other than the category, or null if there is none.
     /// </summary>
-    internal static string GetDisplayName(Guid certificate, ImmutableArray<TextPair> data)
+    public static string? FindName(ImmutableArray<TextPair> data)
     {
         data = data.RemoveAll(pair => string.IsNullOrWhiteSpace(pair.Value));
         var given = FindField(data, s_givenNameKeys);
         var family = FindField(data, s_nameKeys);
         if (given is null && family is null)
         {
-            return data.FirstOrDefault()?.Value ?? new MaskedUuid(certificate).ToString();
+            return data.FirstOrDefault(pair => pair.Key != Holder.CategoryField)?.Value;
         }
 
         return $"{given} {family}".Trim();

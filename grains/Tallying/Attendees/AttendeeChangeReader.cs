@@ -147,42 +147,12 @@ internal sealed class AttendeeChangeReader(Tables tables, AttendanceStore store,
     /// <summary>
     /// The columns of a <see cref="CertificateRow"/>, and the state in the certificate's newest log row.
     /// </summary>
-    private sealed record ScannedCertificateRow(
-        Guid Certificate,
-        string Campaign,
-        long Version,
-        bool Revoked,
-        DateTimeOffset? ValidityStart,
-        DateTimeOffset? ValidityEnd,
-        string Data,
-        string Metadata,
-        string QrText,
-        long Revision,
-        string? TicketType,
-        bool Blocked,
-        string? Note,
-        string? PastTerms,
-        string? State,
-        bool IsReplaced,
-        bool IsReplacement
-    )
+    private sealed record ScannedCertificateRow : CertificateRow
     {
-        public CertificateInfo ToCertificate() =>
-            new CertificateRow(
-                Certificate,
-                Campaign,
-                Version,
-                Revoked,
-                ValidityStart,
-                ValidityEnd,
-                Data,
-                Metadata,
-                QrText,
-                Revision,
-                TicketType,
-                Blocked,
-                Note,
-                PastTerms
-            ).ToCertificate();
+        public required string? State { get; init; }
+
+        public required bool IsReplaced { get; init; }
+
+        public required bool IsReplacement { get; init; }
     }
 }

@@ -52,6 +52,26 @@ internal sealed class AttendeeGrain(
         return await GetReplacementIdAsync(campaign);
     }
 
+    public async Task<bool> RevokeAsync(string campaign)
+    {
+        if (intent.RecordExists)
+        {
+            // Finish an interrupted replacement first. Otherwise the reminder would create a valid certificate later.
+            await ContinueIntentAsync();
+        }
+
+        var certificate = GrainFactory.GetCertificateGrain(Id);
+        var wasRevoked = await certificate.GetAsync() is { Revoked: true };
+        if (await certificate.RevokeAsync(campaign) is null)
+        {
+            return false;
+        }
+
+        return await HasReplacementAsync(campaign)
+            ? await GrainFactory.GetAttendeeGrain(await GetReplacementIdAsync(campaign)).RevokeAsync(campaign)
+            : !wasRevoked;
+    }
+
     public async Task UndoAsync(Guid undoId, Scan scan)
     {
         // The scan may have been copied since the caller read it. The copy must then be undone too.

@@ -10,6 +10,7 @@ namespace Actors.Tallying;
 /// <param name="Gate">The gate of the first check-in, or null.</param>
 /// <param name="Type">The ID of the ticket type, or null.</param>
 /// <param name="Blocked">Whether staff have blocked the certificate.</param>
+/// <param name="WalkInReaderName">For a walk-in, the name of the reader that added it. Otherwise null.</param>
 public sealed record AttendeeLine(
     Guid Uuid,
     string Name,
@@ -19,5 +20,6 @@ public sealed record AttendeeLine(
     DateTimeOffset? FirstEntry,
     string? Gate,
     string? Type,
-    bool Blocked
+    bool Blocked,
+    string? WalkInReaderName
 );

@@ -30,6 +30,9 @@ public sealed class AttendeeSnapshot : IDisposable
     /// <summary>Whether any of the attendees has a ticket type.</summary>
     public bool HasTicketTypes => _lines.Any(line => line.TicketType is not null);
 
+    /// <summary>Whether any of the attendees is a walk-in.</summary>
+    public bool HasWalkIns => _lines.Any(line => line.WalkInReaderName is not null);
+
     /// <summary>Streams the attendees. It can be called more than once.</summary>
     /// <remarks>The reads are synchronous, because each is small and the file has just been written.</remarks>
     public IEnumerable<ExportedAttendee> Read(CancellationToken cancellationToken)
@@ -45,13 +48,14 @@ public sealed class AttendeeSnapshot : IDisposable
             var metadata = ColumnTypes.FromJson<ImmutableArray<TextPair>>(json.AsSpan(location.DataLength));
             yield return new ExportedAttendee(
                 line.Certificate,
-                ColumnText.Truncate(Attendee.GetDisplayName(line.Certificate, data)),
+                ColumnText.Truncate(Attendee.FindName(data) ?? ""),
                 line.Status,
                 line.FirstEntry,
                 line.Gate,
                 line.TicketType,
                 data,
-                metadata
+                metadata,
+                line.WalkInReaderName
             );
         }
     }
@@ -84,7 +88,7 @@ public sealed class AttendeeSnapshot : IDisposable
         var lines = await tables.ListAsync<Line>(
             $"""
             SELECT a.certificate, {sql.Status} AS status, {sql.FirstEntry} AS first_entry, {sql.Gate} AS gate,
-              a.ticket_type
+              a.ticket_type, {WalkInStore.ReaderNameSql} AS walk_in_reader_name
             FROM tally_attendee a WHERE {sql.Where} ORDER BY a.name_key, a.certificate
             """,
             sql.Parameters,
@@ -142,7 +146,8 @@ public sealed class AttendeeSnapshot : IDisposable
         string Status,
         DateTimeOffset? FirstEntry,
         string? Gate,
-        string? TicketType
+        string? TicketType,
+        string? WalkInReaderName
     );
 
     private sealed record CertificateFields(Guid Certificate, long Change, string Data, string Metadata);

@@ -1,6 +1,7 @@
 namespace Actors.Tallying;
 
 /// <summary>A row of the attendance export. See <see cref="AttendeeLine"/> for the common properties.</summary>
+/// <param name="Name">The attendee's name, or an empty string if the certificate has none.</param>
 public sealed record ExportedAttendee(
     Guid Uuid,
     string Name,
@@ -9,5 +10,6 @@ public sealed record ExportedAttendee(
     string? Gate,
     string? Type,
     ImmutableArray<TextPair> Data,
-    ImmutableArray<TextPair> Metadata
+    ImmutableArray<TextPair> Metadata,
+    string? WalkInReaderName
 );

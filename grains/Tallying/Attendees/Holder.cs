@@ -8,6 +8,8 @@ namespace Actors.Tallying;
 /// A number that increases whenever the certificate changes. It is the cursor for listing changed certificates.
 /// </param>
 /// <param name="Type">The ID of the ticket type, or null.</param>
+/// <param name="Barcodes">The barcodes of other ticket shops, or null if there are none.</param>
+/// <param name="IsWalkIn">Whether a reader added the certificate at the door.</param>
 public sealed record Holder(
     Guid Id,
     ImmutableArray<TextPair> Data,
@@ -18,14 +20,19 @@ public sealed record Holder(
     string Code,
     string QrText,
     long Change,
-    string? Type = null
+    string? Type = null,
+    BarcodeHash[]? Barcodes = null,
+    bool IsWalkIn = false
 )
 {
     public const string CategoryField = "category";
 
     public CertificateContent Content => new(Data, Metadata, ValidityStart, ValidityEnd);
 
+    /// <summary>The attendee's name or, if the certificate has none, its masked UUID.</summary>
     public string Name => Attendee.GetDisplayName(Id, Data);
+
+    public string NameOrEmpty => Attendee.FindName(Data) ?? "";
 
     public string Category => GetField(Data, CategoryField);
 

@@ -23,6 +23,10 @@ internal record HolderRow
 
     public required string? TicketType { get; init; }
 
+    public required string? Barcodes { get; init; }
+
+    public required bool IsWalkIn { get; init; }
+
     public Holder ToHolder() =>
         new(
             Certificate,
@@ -34,6 +38,8 @@ internal record HolderRow
             ShortCode.Format(Code),
             QrText,
             Change,
-            TicketType
+            TicketType,
+            ColumnTypes.FromJsonOrNull<BarcodeHash[]>(Barcodes),
+            IsWalkIn
         );
 }

@@ -4,11 +4,13 @@ namespace Actors.Tallying;
 /// <remarks>
 /// Each timer tick processes one page of the scan log and stores the cursor. Ticks do not interleave with commands.
 /// Repeating a page is safe: event IDs are deterministic, and the query skips the passages that have been handled.
+/// After the scan log, a void revokes the reader's walk-ins, also one page per tick.
 /// </remarks>
 internal sealed partial class BulkScanGrain(
     [PersistentState("bulk-scan-intent")] IPersistentState<BulkScanIntent> state,
     BulkScanStore store,
     PassageStore passages,
+    WalkInStore walkIns,
     ITallyLog tallyLog,
     TimeProvider time,
     IOptions<TallyingOptions> options,
@@ -54,6 +56,12 @@ internal sealed partial class BulkScanGrain(
 
         // Register the reminder first. Otherwise a crash in between would leave an intent that is never resumed.
         await this.RegisterOrUpdateReminder(ResumeReminder, s_retryInterval, s_retryInterval);
+        if (command.Reader is { } reader)
+        {
+            // Select the walk-ins now, so that those that the reader adds while the void is running stay valid.
+            await walkIns.VoidAsync(ReaderRules.GetPublicId(reader), command.Since, CancellationToken.None);
+        }
+
         await SaveAsync(next);
         ScheduleStep();
     }
@@ -99,7 +107,7 @@ internal sealed partial class BulkScanGrain(
             var page = await store.ReadPageAsync(intent, cancellationToken);
             if (page.NextCursor is not { } nextCursor)
             {
-                await EndAttemptAsync(intent);
+                await RevokeWalkInsOrEndAttemptAsync(intent, cancellationToken);
                 return;
             }
 
@@ -111,6 +119,56 @@ internal sealed partial class BulkScanGrain(
         {
             LogInterrupted(exception, intent.Command.Campaign);
         }
+    }
+
+    private async Task RevokeWalkInsOrEndAttemptAsync(BulkScanIntent intent, CancellationToken cancellationToken)
+    {
+        ImmutableArray<Guid> voided = intent.Command.Reader is { } reader
+            ? await walkIns.ListVoidedAsync(ReaderRules.GetPublicId(reader), intent.WalkInCursor, cancellationToken)
+            : [];
+        if (voided.IsEmpty)
+        {
+            await EndAttemptAsync(intent);
+            return;
+        }
+
+        var failed = 0;
+        var revoked = await FanOut.RunAndCountAsync(
+            voided,
+            options.Value.FanOut,
+            async certificate =>
+            {
+                try
+                {
+                    return await RevokeWalkInAsync(intent.Command.Campaign, certificate);
+                }
+                catch (Exception exception) when (exception is not OutOfMemoryException)
+                {
+                    LogCertificateFailed(exception, new MaskedUuid(certificate));
+                    failed++;
+                    return false;
+                }
+            },
+            cancellationToken
+        );
+        var processed = intent with
+        {
+            Progress = intent.Progress with { RevokedWalkIns = intent.Progress.RevokedWalkIns + revoked },
+            WalkInCursor = voided[^1],
+        };
+        await SaveAsync(processed.AddFailures(failed));
+        ScheduleStep();
+    }
+
+    /// <returns>False if the walk-in had no valid certificate.</returns>
+    private async Task<bool> RevokeWalkInAsync(string campaign, Guid certificate)
+    {
+        var wasValid = await GrainFactory
+            .GetAttendeeGrain(certificate)
+            .RevokeAsync(campaign)
+            .WaitAsync(s_callTimeout, TimeProvider.System);
+        await walkIns.AdvanceAsync(certificate, WalkInState.Revoked, CancellationToken.None);
+        return wasValid;
     }
 
     private async Task EndAttemptAsync(BulkScanIntent intent)
@@ -129,6 +187,7 @@ internal sealed partial class BulkScanGrain(
             Progress = intent.Progress with { Status = status },
             Cursor = retryCursor,
             RetryCursor = null,
+            WalkInCursor = null,
             Attempt = intent.Attempt + 1,
         };
         await SaveAsync(retry);
@@ -168,17 +227,7 @@ internal sealed partial class BulkScanGrain(
             progress = progress with { TooOld = progress.TooOld + rows.Length - usable.Length };
         }
 
-        if (failed == 0)
-        {
-            return intent with { Progress = progress };
-        }
-
-        var failedInThisAttempt = intent.RetryCursor is null ? failed : progress.Failed + failed;
-        return intent with
-        {
-            Progress = progress with { Failed = failedInThisAttempt },
-            RetryCursor = intent.RetryCursor ?? intent.Cursor,
-        };
+        return (intent with { Progress = progress }).AddFailures(failed);
     }
 
     /// <summary>Processes one certificate. After a failure, leaves the rest to the next attempt.</summary>

@@ -8,6 +8,7 @@ namespace Actors.Tallying;
 /// <param name="Gaps">
 /// If this void took over unfinished ones, the periods between them that none of the requests covered. Otherwise null.
 /// </param>
+/// <param name="WalkInCursor">The last voided walk-in that the current attempt has processed, or null.</param>
 [GenerateSerializer, Alias("actors.tallying.bulk-scan-intent")]
 internal sealed record BulkScanIntent(
     BulkScanCommand Command,
@@ -16,14 +17,20 @@ internal sealed record BulkScanIntent(
     long Cursor = 0,
     long? RetryCursor = null,
     int Attempt = 1,
-    TimeWindow[]? Gaps = null
+    TimeWindow[]? Gaps = null,
+    Guid? WalkInCursor = null
 )
 {
     /// <summary>Extends this new intent by the work of an unfinished one.</summary>
     /// <remarks>A check-out needs no extension, because the remaining attendees are still inside.</remarks>
     public BulkScanIntent TakeOver(BulkScanIntent unfinished)
     {
-        var merged = this with { Progress = Progress with { Written = unfinished.Progress.Written } };
+        var progress = Progress with
+        {
+            Written = unfinished.Progress.Written,
+            RevokedWalkIns = unfinished.Progress.RevokedWalkIns,
+        };
+        var merged = this with { Progress = progress };
         if (Command.Since is not { } since)
         {
             return merged;
@@ -35,6 +42,22 @@ internal sealed record BulkScanIntent(
             .Select(gap => gap.Until < since ? gap : gap with { Until = since });
         var earliest = since < unfinished.Command.Since ? since : unfinished.Command.Since;
         return merged with { Command = Command with { Since = earliest }, Gaps = [.. gaps] };
+    }
+
+    /// <summary>Adds the failures of the page at the cursor, so that the next attempt repeats that page.</summary>
+    public BulkScanIntent AddFailures(int failed)
+    {
+        if (failed == 0)
+        {
+            return this;
+        }
+
+        var failedInThisAttempt = RetryCursor is null ? failed : Progress.Failed + failed;
+        return this with
+        {
+            Progress = Progress with { Failed = failedInThisAttempt },
+            RetryCursor = RetryCursor ?? Cursor,
+        };
     }
 
     public bool IsInGap(DateTimeOffset time) => Gaps is not null && Array.Exists(Gaps, gap => gap.Contains(time));

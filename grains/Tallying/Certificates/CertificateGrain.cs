@@ -10,8 +10,11 @@ namespace Actors.Tallying;
 /// </remarks>
 internal sealed partial class CertificateGrain(
     CertificateStore store,
+    BarcodeStore barcodeStore,
     ScanServices services,
     CertificateSecrets secrets,
+    WalkInStore walkIns,
+    WalkInMailer walkInMailer,
     TimeProvider time,
     ILogger<CertificateGrain> logger
 ) : Grain, ICertificateGrain, ICertificateAdminGrain, IMayBeEmpty
@@ -71,8 +74,7 @@ internal sealed partial class CertificateGrain(
             return new(SaveCertificateStatus.UnknownCampaign, Certificate: null);
         }
 
-        await StoreIfChangedAsync(command.Ticket is { } change ? Apply(next, change) : next);
-        return new(SaveCertificateStatus.Saved, _cached.Content);
+        return await SaveWithChangeAsync(next, command.Ticket);
     }
 
     public async Task<SaveCertificateOutcome> ChangeAsync(string campaign, TicketChange change)
@@ -87,8 +89,7 @@ internal sealed partial class CertificateGrain(
             return new(SaveCertificateStatus.Revoked, Certificate: null);
         }
 
-        await StoreIfChangedAsync(Apply(certificate, change));
-        return new(SaveCertificateStatus.Saved, _cached.Content);
+        return await SaveWithChangeAsync(certificate, change);
     }
 
     public async Task<CertificateInfo?> RevokeAsync(string campaign)
@@ -111,6 +112,18 @@ internal sealed partial class CertificateGrain(
 
         await StopDuplicateActivationsAsync(campaign, isRevocation: true);
         return _cached.Content;
+    }
+
+    private async Task<SaveCertificateOutcome> SaveWithChangeAsync(CertificateInfo certificate, TicketChange? change)
+    {
+        var next = change is null ? certificate : Apply(certificate, change);
+        if (change?.Barcodes is { } barcodes && !Barcodes.AreSame(barcodes, certificate.Barcodes))
+        {
+            return await SaveWithBarcodesAsync(next, [.. barcodes.Distinct()]);
+        }
+
+        await StoreIfChangedAsync(next);
+        return new(SaveCertificateStatus.Saved, _cached.Content);
     }
 
     private static CertificateInfo Apply(CertificateInfo certificate, TicketChange change) =>
@@ -165,7 +178,8 @@ internal sealed partial class CertificateGrain(
             qrText,
             Type: _cached.Content?.Type,
             Blocked: _cached.Content?.Blocked ?? false,
-            Note: _cached.Content?.Note
+            Note: _cached.Content?.Note,
+            Barcodes: _cached.Content?.Barcodes
         );
     }
 
@@ -192,7 +206,7 @@ internal sealed partial class CertificateGrain(
         }
 
         await StoreAsync(next with { Revision = previous.Revision + 1, PastTerms = pastTerms });
-        if (haveTermsChanged || next.Note != previous.Note)
+        if (haveTermsChanged || next.Note != previous.Note || !Barcodes.AreSame(next.Barcodes, previous.Barcodes))
         {
             NotifyReaders(next.Campaign);
         }
@@ -215,9 +229,10 @@ internal sealed partial class CertificateGrain(
     {
         var secret = await secrets.FindAsync(next.Campaign)
             ?? throw new InvalidOperationException($"Campaign {next.Campaign} does not exist.");
+        var hadBarcodes = _cached.Content?.Barcodes is not null;
         await this.WriteOrDeactivateAsync(async () =>
         {
-            if (!await store.SaveAsync(next, secret.GetShortCode(Id)))
+            if (!await store.SaveAsync(next, secret.GetShortCode(Id), hadBarcodes))
             {
                 throw new InconsistentStateException("Write conflict: another activation changed this certificate.");
             }

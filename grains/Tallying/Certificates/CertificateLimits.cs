@@ -4,8 +4,8 @@ namespace Actors.Tallying;
 public static class CertificateLimits
 {
     /// <summary>
-    /// The maximum size of a certificate's data fields. With this much data, the signed certificate still fits in the
-    /// largest QR code at error correction level Q.
+    /// The maximum size of a certificate's data fields. With this much data, the signed certificate still fits in a
+    /// QR code at error correction level M.
     /// </summary>
     public const int MaxDataBytes = 1_400;
 

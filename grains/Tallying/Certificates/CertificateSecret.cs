@@ -9,6 +9,12 @@ namespace Actors.Tallying;
 public sealed class CertificateSecret(ImmutableArray<byte> secret)
 {
     private const int AccessKeyBytes = 16;
+    private const int LookupKeyBytes = 16;
+    private const int BarcodeHashBytes = 16;
+
+    private byte[]? _lookupKey;
+
+    private byte[] LookupKey => _lookupKey ??= Hash("lookup", Guid.Empty)[..LookupKeyBytes];
 
     /// <summary>
     /// Returns the 22-character base64url key that a URL must contain to show the certificate's QR code.
@@ -49,6 +55,28 @@ public sealed class CertificateSecret(ImmutableArray<byte> secret)
         scalar[0] &= 0x7F;
         return ECDsa.Create(new ECParameters { Curve = ECCurve.NamedCurves.nistP256, D = scalar });
     }
+
+    /// <summary>
+    /// Returns the 16-byte key of <see cref="HashBarcode"/> and <see cref="HashLookup"/>. Readers receive it, so that
+    /// they can hash what they scan. It reveals nothing about the other values that are derived from the secret.
+    /// </summary>
+    public byte[] GetLookupKey() => [.. LookupKey];
+
+    /// <summary>Hashes the canonical form of a barcode.</summary>
+    public BarcodeHash HashBarcode(string barcode)
+    {
+        var hash = HMACSHA256.HashData(LookupKey, Encoding.UTF8.GetBytes($"barcode:{Barcodes.Normalize(barcode)}"));
+        return new(Base64Url.EncodeToString(hash.AsSpan(0, BarcodeHashBytes)), Barcodes.IsGuessable(barcode));
+    }
+
+    /// <summary>Hashes an email address or a ticket number. See <see cref="LookupHasher.Hash"/>.</summary>
+    public string HashLookup(string text)
+    {
+        using var hasher = CreateLookupHasher();
+        return hasher.Hash(text);
+    }
+
+    public LookupHasher CreateLookupHasher() => new(LookupKey);
 
     private byte[] Hash(string purpose, Guid certificate) =>
         HMACSHA256.HashData(secret.AsSpan(), Encoding.UTF8.GetBytes($"{purpose}:{certificate:D}"));

@@ -3,39 +3,41 @@ namespace Actors.Tallying;
 /// <summary>Stores certificates, batching concurrent reads and writes. Only certificate grains write to it.</summary>
 public class CertificateStore : IDisposable
 {
-    private const string ColumnDefinitions =
+    private const string OverwrittenColumnDefinitions =
         "certificate uuid, campaign text, code text, version bigint, revoked boolean, validity_start bigint, "
         + "validity_end bigint, data text, metadata text, qr_text text, revision bigint, ticket_type text, "
         + "blocked boolean, note text, past_terms text";
 
-    private static readonly string s_columns = Tables.GetColumnNames(ColumnDefinitions);
+    private static readonly string s_columns = Tables.GetColumnNames(OverwrittenColumnDefinitions);
 
     /// <summary>
     /// The timeout for a batch of reads. Without it, one silently dropped database connection would block all later
     /// reads.
     /// </summary>
-    private static readonly TimeSpan s_readTimeout = TimeSpan.FromSeconds(2);
+    internal static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(2);
 
     private readonly Tables _tables;
     private readonly TimeProvider _time;
     private readonly Batcher<Guid, StoredCertificate> _readBatcher;
-    private readonly Batcher<(CertificateInfo Certificate, string Code), bool> _writeBatcher;
+    private readonly Batcher<PendingWrite, bool> _writeBatcher;
 
     public CertificateStore(Tables tables, TimeProvider time)
     {
         _tables = tables;
         _time = time;
         _readBatcher = new Batcher<Guid, StoredCertificate>(ReadAsync);
-        _writeBatcher = new Batcher<(CertificateInfo Certificate, string Code), bool>(WriteAsync);
+        _writeBatcher = new Batcher<PendingWrite, bool>(WriteAsync);
     }
 
     public virtual Task<StoredCertificate> FindAsync(Guid certificate) => _readBatcher.AddAsync(certificate);
 
-    /// <summary>Inserts or updates a certificate.</summary>
+    /// <summary>Inserts or updates a certificate, and its barcodes in the same transaction.</summary>
+    /// <param name="hadBarcodes">Whether the previous revision had barcodes, which may have to be removed.</param>
     /// <returns>False if another activation has revoked the certificate or stored a newer version.</returns>
     /// <exception cref="DependencyUnavailableException">The certificate may or may not be stored.</exception>
-    internal Task<bool> SaveAsync(CertificateInfo certificate, string code) =>
-        _writeBatcher.AddAsync((certificate, code));
+    /// <exception cref="RowRefusedException">Nothing was stored, for example because a barcode is taken.</exception>
+    internal Task<bool> SaveAsync(CertificateInfo certificate, string code, bool hadBarcodes = false) =>
+        _writeBatcher.AddAsync(new PendingWrite(certificate, code, hadBarcodes || certificate.Barcodes is not null));
 
     /// <summary>Returns the certificates that changed after a cursor, in order of change. Pass 0 to get all.</summary>
     internal async Task<CertificateChanges> ReadChangesAsync(
@@ -48,7 +50,7 @@ public class CertificateStore : IDisposable
         var rows = await _tables.ListAsync<ChangeRow>(
             """
             SELECT change, certificate, version, revoked, validity_start, validity_end, data, revision, ticket_type,
-              blocked, note
+              blocked, note, barcodes, metadata
             FROM tally_certificate
             WHERE campaign = @campaign AND change > @after ORDER BY change LIMIT @limit
             """,
@@ -100,9 +102,11 @@ public class CertificateStore : IDisposable
         var found = await _tables
             .ListAsync<CertificateLookupRow>(
                 $"""
-                SELECT item.certificate, c.campaign, c.version, c.revoked, c.validity_start, c.validity_end, c.data,
-                  c.metadata, c.qr_text, c.revision, c.ticket_type, c.blocked, c.note, c.past_terms, newest.number,
-                  newest.state
+                SELECT item.certificate, coalesce(c.campaign, '') AS campaign, coalesce(c.version, 0) AS version,
+                  coalesce(c.revoked, FALSE) AS revoked, c.validity_start, c.validity_end, coalesce(c.data, '') AS data,
+                  coalesce(c.metadata, '') AS metadata, coalesce(c.qr_text, '') AS qr_text,
+                  coalesce(c.revision, 0) AS revision, c.ticket_type, coalesce(c.blocked, FALSE) AS blocked, c.note,
+                  c.past_terms, c.barcodes, newest.number, newest.state
                 FROM {_tables.JsonRowsSql("@certificates", "certificate uuid")}
                 LEFT JOIN tally_certificate c ON c.certificate = item.certificate
                 LEFT JOIN tally_event newest ON newest.certificate = item.certificate
@@ -112,28 +116,33 @@ public class CertificateStore : IDisposable
                 CancellationToken.None
             )
             .AsTask()
-            .WaitAsync(s_readTimeout, TimeProvider.System);
+            .WaitAsync(ReadTimeout, TimeProvider.System);
         var byId = found.DistinctBy(row => row.Certificate).ToDictionary(row => row.Certificate, row => row.ToStored());
         return [.. certificates.Select(certificate => byId[certificate])];
     }
 
-    private async Task<bool[]> WriteAsync(List<(CertificateInfo Certificate, string Code)> rows)
+    private async Task<bool[]> WriteAsync(List<PendingWrite> rows)
     {
         var newValues = string.Join(", ", s_columns.Split(", ").Select(name => "excluded." + name));
+        var withBarcodes = rows.Where(row => row.AffectsBarcodes).Select(row => row.Certificate).ToList();
+
+        // A revocation is stored even if its revision is stale, so it must not bring back former barcodes.
         var written = await _tables.ForBatches.InsertAsync(
             new AppendBatch(
                 LogPositionCounter.Certificates,
                 LogPositionCounter.GetPositionAt(_time.GetUtcNow()),
                 "tally_certificate",
                 "change",
-                ColumnDefinitions,
+                $"{OverwrittenColumnDefinitions}, barcodes text",
                 $"""
-                ON CONFLICT (certificate) DO UPDATE SET ({s_columns}, change) = ({newValues}, excluded.change)
+                ON CONFLICT (certificate) DO UPDATE SET ({s_columns}, change) = ({newValues}, excluded.change),
+                  barcodes = CASE WHEN excluded.revoked THEN tally_certificate.barcodes ELSE excluded.barcodes END
                   WHERE NOT tally_certificate.revoked
                     AND (excluded.revoked OR (tally_certificate.revision < excluded.revision
                       AND tally_certificate.version <= excluded.version))
                 """,
-                [.. rows.Select(row => ToColumnValues(row.Certificate, row.Code))]
+                [.. rows.Select(row => ToColumnValues(row.Certificate, row.Code))],
+                BarcodeStore.CreateIndexUpdate(_tables, withBarcodes)
             )
         );
         return written.IsRowStored;
@@ -156,7 +165,10 @@ public class CertificateStore : IDisposable
             certificate.Blocked,
             certificate.Note,
             certificate.PastTerms is null ? null : ColumnTypes.ToJson(certificate.PastTerms),
+            BarcodeStore.ToColumnValue(certificate.Barcodes),
         ];
+
+    private sealed record PendingWrite(CertificateInfo Certificate, string Code, bool AffectsBarcodes);
 
     private sealed record ChangeRow(
         long Change,
@@ -169,7 +181,9 @@ public class CertificateStore : IDisposable
         long Revision,
         string? TicketType,
         bool Blocked,
-        string? Note
+        string? Note,
+        string? Barcodes,
+        string Metadata
     )
     {
         public CertificateChange ToChange() =>
@@ -179,62 +193,34 @@ public class CertificateStore : IDisposable
                 Revoked,
                 ValidityStart,
                 ValidityEnd,
-                ColumnTypes.FromJson<ImmutableArray<TextPair>>(Data),
+                TextPairColumn.Parse(Data),
                 Revision,
                 TicketType,
                 Blocked,
-                Note
+                Note,
+                ColumnTypes.FromJsonOrNull<BarcodeHash[]>(Barcodes),
+                [.. TextPairColumn.Parse(Metadata).Where(IsLookupField).Select(pair => pair.Value)]
             );
+
+        private static bool IsLookupField(TextPair pair) =>
+            pair.Key is Attendee.EmailField or Attendee.ReferenceField && !string.IsNullOrWhiteSpace(pair.Value);
     }
 
     /// <summary>
-    /// A requested certificate and the state in its newest scan log row. Columns are null if the certificate does not
-    /// exist or has no log row.
+    /// A requested certificate and the state in its newest scan log row. If the certificate does not exist, its columns
+    /// hold placeholders. If it has no log row, the number and the state are null.
     /// </summary>
-    private sealed record CertificateLookupRow(
-        Guid Certificate,
-        string? Campaign,
-        long? Version,
-        bool? Revoked,
-        DateTimeOffset? ValidityStart,
-        DateTimeOffset? ValidityEnd,
-        string? Data,
-        string? Metadata,
-        string? QrText,
-        long? Revision,
-        string? TicketType,
-        bool? Blocked,
-        string? Note,
-        string? PastTerms,
-        int? Number,
-        string? State
-    )
+    private sealed record CertificateLookupRow : CertificateRow
     {
+        public required int? Number { get; init; }
+
+        public required string? State { get; init; }
+
         public StoredCertificate ToStored() =>
             new(
-                ToCertificateRow()?.ToCertificate(),
+                Campaign.Length == 0 ? null : ToCertificate(),
                 Number ?? 0,
                 Number is null ? AdmissionState.Empty : ColumnTypes.FromJsonOrNull<AdmissionState>(State)
             );
-
-        private CertificateRow? ToCertificateRow() =>
-            Campaign is null
-                ? null
-                : new(
-                    Certificate,
-                    Campaign,
-                    Version!.Value,
-                    Revoked!.Value,
-                    ValidityStart,
-                    ValidityEnd,
-                    Data!,
-                    Metadata!,
-                    QrText!,
-                    Revision!.Value,
-                    TicketType,
-                    Blocked!.Value,
-                    Note,
-                    PastTerms
-                );
     }
 }

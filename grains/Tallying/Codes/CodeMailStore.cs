@@ -18,6 +18,8 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
     private const int RowsPerWrite = 1_000;
     public const string MailWithCertificateSql =
         "tally_code_mail m JOIN tally_certificate c ON c.certificate = m.certificate";
+    private const string InsertTemplateSql =
+        "INSERT INTO tally_letter (campaign, subject, body, site) VALUES (@Campaign, @Subject, @Text, @Site)";
     private const string IncrementRevisionSql =
         "UPDATE tally_letter SET revision = revision + 1, revised_at = @now WHERE campaign";
 
@@ -29,13 +31,17 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
 
     public async Task SaveTemplateAsync(CodeMailTemplate template, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
-            """
-            INSERT INTO tally_letter (campaign, subject, body, site) VALUES (@Campaign, @Subject, @Text, @Site)
+            $"""
+            {InsertTemplateSql}
             ON CONFLICT (campaign) DO UPDATE SET subject = excluded.subject, body = excluded.body, site = excluded.site
             """,
             template,
             cancellationToken
         );
+
+    /// <summary>Saves a template, unless the campaign already has one.</summary>
+    public async Task AddTemplateAsync(CodeMailTemplate template, CancellationToken cancellationToken) =>
+        await tables.WriteAsync($"{InsertTemplateSql} ON CONFLICT DO NOTHING", template, cancellationToken);
 
     public ValueTask<CodeMailTemplate?> FindTemplateAsync(string campaign, CancellationToken cancellationToken) =>
         tables.FindAsync<CodeMailTemplate>(

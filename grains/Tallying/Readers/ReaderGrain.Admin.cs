@@ -20,7 +20,8 @@ internal sealed partial class ReaderGrain
         string? gate,
         ReaderDirection direction,
         string? zone = null,
-        bool? supervisor = null
+        bool? supervisor = null,
+        bool? walkIns = null
     ) =>
         ChangeAsync(reader =>
             reader with
@@ -30,6 +31,7 @@ internal sealed partial class ReaderGrain
                 Direction = direction,
                 Zone = zone,
                 Supervisor = supervisor,
+                WalkIns = walkIns,
             }
         );
 

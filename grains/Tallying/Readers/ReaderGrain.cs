@@ -81,12 +81,14 @@ internal sealed partial class ReaderGrain(
         }
 
         var now = TimeCorrection.TruncateToMicroseconds(time.GetUtcNow());
+        var walkIns = reader.WalkIns ?? _reader?.WalkIns;
         reader = reader with
         {
             PastDirections = DirectionRules.GetPastDirectionsAfterSave(_reader, reader.Direction, now),
             CreatedAt = _reader is null ? now : _reader.CreatedAt,
             Zone = reader.Zone ?? _reader?.Zone,
             Supervisor = reader.Supervisor ?? _reader?.Supervisor,
+            WalkIns = reader.Tally ? walkIns : null,
             PastZones = ReaderZones.GetPastZonesAfterSave(_reader, reader.Zone, now),
         };
         await this.StoreAsync(state, reader);

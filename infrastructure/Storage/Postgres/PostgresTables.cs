@@ -61,6 +61,11 @@ internal sealed class PostgresTables : Tables, IDisposable
     {
         var names = GetColumnNames(rows.Columns);
         var parameters = new DynamicParameters(new { now = rows.Now, count = (long)rows.Values.Count });
+        if (rows.FollowUp is { } followUp)
+        {
+            parameters.AddDynamicParams(followUp.Parameters);
+        }
+
         var arrays = new List<string>();
         foreach (var (index, column) in rows.Columns.Split(", ").Index())
         {
@@ -78,7 +83,7 @@ internal sealed class PostgresTables : Tables, IDisposable
             INSERT INTO {rows.Table} ({rows.ColumnNames}) SELECT {names}, ({rows.Counter.SelectSql}) - @count + ordinal
             FROM unnest({arrayList}) WITH ORDINALITY AS item ({names}, ordinal)
             {rows.OnConflict} RETURNING {rows.PositionColumn} AS place, NULL::bigint AS previous;
-            {rows.Counter.SelectRangeSql}
+            {rows.FollowUp?.Sql}{rows.Counter.SelectRangeSql}
             """,
             parameters,
             CancellationToken.None

@@ -87,6 +87,11 @@ internal sealed class SqliteTables : Tables, IDisposable
             var insert = GetOrPrepareInsert(rows);
             var firstPosition = end - rows.Values.Count + 1;
             bool[] stored = [.. rows.Values.Select((row, index) => insert.Execute(row, firstPosition + index))];
+            if (rows.FollowUp is { } followUp)
+            {
+                await connection.ExecuteAsync(followUp.Sql, followUp.Parameters);
+            }
+
             return new AppendResult(previous, end, stored);
         }
     }

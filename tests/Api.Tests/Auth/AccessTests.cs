@@ -270,12 +270,15 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         anyone                    GET    /permit
         anyone                    GET    /permits
         reader                    POST   /pointage/
+        reader                    POST   /pointage/barcode
         reader                    GET    /pointage/certificates
         own reader                GET    /pointage/code/{code}
         reader                    GET    /pointage/configuration
         reader                    POST   /pointage/peers
         reader                    GET    /pointage/readers
         reader                    POST   /pointage/relay
+        reader                    GET    /pointage/snapshot
+        reader                    POST   /pointage/walk-ins
         anyone                    GET    /print
         print.terminal.service    POST   /print/admin/reboot
         print.terminal.service    POST   /print/admin/update
@@ -319,6 +322,7 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         tally.write               POST   /qrcode/{campaign}/save-reader/{uuid}
         reader                    POST   /qrcode/{campaign}/tally/{reader}
         anyone                    GET    /readyz
+        anyone                    GET    /scanner-check
         anyone                    GET    /terminal
         anyone                    GET    /terminals
         reader                    HUB    ReadersHub.Scan

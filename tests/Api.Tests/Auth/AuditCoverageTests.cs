@@ -85,16 +85,16 @@ public sealed class AuditCoverageTests(AuditApi api) : IClassFixture<AuditApi>
         Assert.Single(await ReadAuditRecordsAsync(id));
     }
 
-    [Fact]
-    public async Task DownloadRoster_ByAReader_IsAudited()
+    [Theory]
+    [InlineData("certificates")]
+    [InlineData("snapshot")]
+    public async Task DownloadRoster_ByAReader_IsAudited(string route)
     {
         using var campaign = await api.NewCampaignAsync();
         await campaign.NewCertificateAsync();
         var reader = await campaign.NewReaderAsync(new { name = "program", offline_roster = true });
 
-        await TallyCampaign.ReadDataAsync(
-            await campaign.AnonymousClient.GetAsync($"/pointage/certificates?uuid={reader}".ToUri(), Cancellation)
-        );
+        await campaign.AnonymousClient.GetStringAsync($"/pointage/{route}?uuid={reader}".ToUri(), Cancellation);
 
         var record = Assert.Single(await ReadAuditRecordsAsync($"reader {await campaign.GetPublicIdAsync(reader)}"));
         Assert.DoesNotContain(reader, record.ToJsonString(), StringComparison.Ordinal);

@@ -68,6 +68,36 @@ public sealed class StaffActionConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task WalkIn_IsShownWithItsReader_AndRevokedByVoidingThatReader()
+    {
+        await SampleCampaign.CreateAsync(host, "walk-ins");
+        var reader = Guid.NewGuid();
+        var certificate = Guid.NewGuid();
+        await host.PostAsync($"/api/campaigns/walk-ins/readers?uuid={reader}", new { name = "Welcome desk" });
+        await using var readers = await host.OpenPageAsync("/console/campaigns/walk-ins/readers");
+        await readers.ClickAsync("Edit", within: "Welcome desk");
+        await readers.SetCheckboxAsync("Walk-ins");
+        await readers.SubmitAsync();
+        readers.ShouldHaveRow("Welcome desk", "Walk-ins");
+
+        var walkIns = new[] { new { certificate, surname = "Hopper" } };
+        await host.PostAsync($"/pointage/walk-ins?uuid={reader}", new { walkIns });
+        await readers.ClickAsync("Void scans since…", within: "Welcome desk");
+        readers.ShouldShow("will be revoked");
+        await readers.SubmitAsync();
+
+        await using var people = await host.OpenPageAsync("/console/campaigns/walk-ins/people");
+        await people.RefreshUntilAsync(() => people.ShowsText("Hopper"));
+        people.ShouldHaveRow("Hopper", "Walk-in added by Welcome desk");
+        await using var attendee = await host.OpenPageAsync($"/console/campaigns/walk-ins/people/{certificate}");
+        Assert.Equal("Welcome desk", attendee.GetDefinitionValue("Walk-in added by"));
+        Assert.Equal("Ticket revoked", attendee.GetDefinitionValue("Status"));
+
+        await readers.ClickAsync("Test a phone");
+        readers.ShouldShow("/scanner-check");
+    }
+
+    [Fact]
     public async Task SpeedWarning_IsShownWithTheReader_UntilItIsDismissed()
     {
         var campaign = await SampleCampaign.CreateAsync(host, "too-fast");

@@ -139,6 +139,37 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task Import_OfShortBarcodesWithoutNames_MasksThemAndOffersTheOfflineChoice()
+    {
+        await host.PutAsync("/api/campaigns/shop", new { name = "Shop" });
+        await using var page = await host.OpenPageAsync("/console/campaigns/shop/import");
+        await page.ChooseFileAsync("shop.csv", Encoding.UTF8.GetBytes("Barcode;Product\n73914628;Regular"));
+        page.ShouldHaveRow("••••", "Regular");
+        page.ShouldShow("1 barcode is short enough to be guessed.");
+        Assert.False(page.ShowsText("73914628"));
+        Assert.False(page.FindField("Name or last name").HasAttribute("required"));
+
+        await page.SelectAsync("Short barcodes", "Also check offline, and accept the risk");
+        await page.SubmitAsync();
+        page.ShouldShow("1 barcode is short enough to be guessed.");
+        Assert.True(await IsCheckedOfflineAsync());
+
+        await page.ClickAsync("Settings");
+        await page.SelectAsync("Short barcodes", "Check online only");
+        await page.SubmitAsync("Apply this choice");
+        Assert.False(await IsCheckedOfflineAsync());
+
+        await page.ClickAsync("People");
+        await page.RefreshUntilAsync(() => page.ShowsText("No name ("));
+        var uuid = (string?)Assert.Single(await host.ListItemsAsync("/api/campaigns/shop/certificates"))["uuid"];
+        await using var attendee = await host.OpenPageAsync($"/console/campaigns/shop/people/{uuid}");
+        attendee.ShouldShow("This ticket has a barcode from another ticket shop.");
+
+        async Task<bool> IsCheckedOfflineAsync() =>
+            (bool)(await host.GetAsync("/api/campaigns/shop"))["offlineGuessableBarcodes"]!;
+    }
+
+    [Fact]
     public async Task Import_WithAnInvalidRow_PreviewsSavesAndEmailsTheValidRows()
     {
         await host.PutAsync("/api/campaigns/gala", new { name = "Gala" });

@@ -13,6 +13,7 @@ public sealed class CacheControlTests(TallyApi api) : IClassFixture<TallyApi>
         "GET /notifications",
         "GET /permit",
         "GET /print",
+        "GET /scanner-check",
         "GET /terminal",
     ];
 

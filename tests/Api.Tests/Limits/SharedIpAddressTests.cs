@@ -65,6 +65,36 @@ public sealed class SharedIpAddressTests : IClassFixture<SharedIpAddressTests.Fi
     }
 
     [Fact]
+    public async Task Barcodes_ManyUnknownOnesFromOneReader_BlockOnlyThatReadersBarcodes()
+    {
+        const string barcode = "4006381333931";
+        using var campaign = await _api.NewCampaignAsync();
+        var attacker = await campaign.NewReaderAsync();
+        var other = await campaign.NewReaderAsync();
+        var certificate = await campaign.NewCertificateAsync(new { barcodes = (string[])[barcode] });
+        var guesses = Enumerable.Range(0, 100).Select(i => TallyCampaign.CreateBarcodeScan($"4006381333{i:000}"));
+        object[] events = [.. guesses, TallyCampaign.CreateBarcodeScan(barcode), TallyCampaign.CreateScan(certificate)];
+
+        var synced = await campaign.SyncAsync(attacker, new { events });
+
+        // The correct barcode is not confirmed either. Otherwise, an attacker could keep guessing.
+        string?[] expected = [.. Enumerable.Repeat("unknown", 20), .. Enumerable.Repeat("unconfirmed", 81), "first"];
+        Assert.Equal(expected, synced["outcomes"]!.AsObject().Select(pair => (string?)pair.Value!["outcome"]));
+        Assert.DoesNotContain(synced["outcomes"]!.AsObject(), pair => pair.Value!["certificate"] is not null);
+        using var blocked = await campaign.LookUpBarcodeAsync(attacker, barcode);
+        Assert.Equal(HttpStatusCode.TooManyRequests, blocked.StatusCode);
+        await TallyCampaign.ReadDataAsync(await campaign.LookUpBarcodeAsync(other, barcode));
+
+        // A client with a numeric cursor would take any successful response for a confirmation.
+        using var legacy = await campaign.AnonymousClient.PostAsJsonAsync(
+            $"/pointage/?uuid={attacker}".ToUri(),
+            new { events = events[100..101], since = 0 },
+            Cancellation
+        );
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, legacy.StatusCode);
+    }
+
+    [Fact]
     public async Task Get_WithManyWrongTokens_Returns429WithRetryAfterExceptOnPublicRoutes()
     {
         using var client = _api.CreateClientWithToken("act_wrong");

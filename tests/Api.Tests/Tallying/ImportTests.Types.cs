@@ -5,11 +5,11 @@ public sealed partial class ImportTests
 {
     private const string ConferenceCsv = """
         Order #,First Name,Last Name,Email,Ticket Type,Attendee Status,Barcode #
-        1,Ada,Roy,ada@example.org,Day 1,Attending,11
-        2,Bob,Roy,bob@example.org,VIP,Attending,12
-        3,Cy,Roy,cy@example.org,VIP+,Attending,13
-        4,Di,Roy,di@example.org,学生,Attending,14
-        5,Ed,Roy,ed@example.org,Staff,Not Attending,15
+        1,Ada,Roy,ada@example.org,Day 1,Attending,910011
+        2,Bob,Roy,bob@example.org,VIP,Attending,910012
+        3,Cy,Roy,cy@example.org,VIP+,Attending,910013
+        4,Di,Roy,di@example.org,学生,Attending,910014
+        5,Ed,Roy,ed@example.org,Staff,Not Attending,910015
         """;
 
     [Fact]

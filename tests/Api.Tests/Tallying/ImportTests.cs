@@ -7,16 +7,16 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
 {
     private const string PretixCsv = """
         "Order code","Position ID","Status","Email","Product","Attendee name","Attendee name: Given name","Attendee email","Ticket secret"
-        "AB3CD","1","paid","zoe@example.org","Plein","Zoé Müller","Zoé","","11"
-        "AB3CD","2","paid","other@example.org","Plein","Léo Müller","Léo","zoe@example.org","12"
-        "XY7ZW","1","canceled","max@example.org","Plein","Max Roy","Max","","13"
+        "AB3CD","1","paid","zoe@example.org","Plein","Zoé Müller","Zoé","","rs8a3p67jepqtbt9evz766bfggzhfaqh"
+        "AB3CD","2","paid","other@example.org","Plein","Léo Müller","Léo","zoe@example.org","ss8a3p67jepqtbt9evz766bfggzhfaqh"
+        "XY7ZW","1","canceled","max@example.org","Plein","Max Roy","Max","","ts8a3p67jepqtbt9evz766bfggzhfaqh"
         """;
 
     private const string FrenchPretixCsv = """
         Statut,Courriel,Produit,Nom du participant,Adresse courriel du participant,État,Secret du billet
-        payé,zoe@example.org,Plein,Zoé Müller,,QC,11
-        payé,other@example.org,Plein,Léo Müller,zoe@example.org,QC,12
-        annulé,max@example.org,Plein,Max Roy,,QC,13
+        payé,zoe@example.org,Plein,Zoé Müller,,QC,rs8a3p67jepqtbt9evz766bfggzhfaqh
+        payé,other@example.org,Plein,Léo Müller,zoe@example.org,QC,ss8a3p67jepqtbt9evz766bfggzhfaqh
+        annulé,max@example.org,Plein,Max Roy,,QC,ts8a3p67jepqtbt9evz766bfggzhfaqh
         """;
 
     private const string EventbriteCsv = """
@@ -55,21 +55,21 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
     }
 
     [Theory]
-    [InlineData(PretixCsv, "utf-8")]
-    [InlineData(FrenchPretixCsv, "utf-8")]
-    [InlineData(EventbriteCsv, "utf-8")]
-    [InlineData(HelloAssoCsv, "windows-1252")]
-    [InlineData(WeezeventCsv, "utf-16")]
-    public async Task Import_OfATicketShopExport_NeedsNoColumnMapping(string file, string charset)
+    [InlineData(PretixCsv, "utf-8", false)]
+    [InlineData(FrenchPretixCsv, "utf-8", false)]
+    [InlineData(EventbriteCsv, "utf-8", true)]
+    [InlineData(HelloAssoCsv, "windows-1252", true)]
+    [InlineData(WeezeventCsv, "utf-16", true)]
+    public async Task Import_OfATicketShopExport_NeedsNoColumnMapping(string file, string charset, bool hasNumbers)
     {
         Assert.Equal("2 new, 1 cancelled", await ImportAsync(file, "preview=true", charset));
         Assert.Empty(await ListAttendeesAsync());
         Assert.Equal("2 new, 1 cancelled", await ImportAsync(file, charset: charset));
         Assert.Equal("2 unchanged, 1 cancelled", await ImportAsync(file, charset: charset));
-        Assert.Equal(
-            ["Léo Müller|Plein|zoe@example.org|12", "Zoé Müller|Plein|zoe@example.org|11"],
-            (await ListAttendeesAsync()).Select(JoinFieldValues)
-        );
+        string[] expected = hasNumbers
+            ? ["Léo Müller|Plein|zoe@example.org|12", "Zoé Müller|Plein|zoe@example.org|11"]
+            : ["Léo Müller|Plein|zoe@example.org", "Zoé Müller|Plein|zoe@example.org"];
+        Assert.Equal(expected, (await ListAttendeesAsync()).Select(JoinFieldValues));
     }
 
     [Theory]
@@ -109,7 +109,7 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
             .InsertData(
                 (object[][])
                     [
-                        ["Nom", "Code-barres", "Valid until", "Place"],
+                        ["Nom", "N° de billet", "Valid until", "Place"],
                         ["Ada", 123456789012345d, new DateTime(2036, 4, 3), 7],
                         ["", 2, "", "=1+1"],
                     ]

@@ -134,6 +134,22 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
             timestamp = at ?? UnixSecondsNow,
         };
 
+    public static object CreateBarcodeScan(string barcode, string? id = null) =>
+        new
+        {
+            barcode,
+            @event = id ?? Guid.NewGuid().ToString(),
+            timestamp = UnixSecondsNow,
+            answer = "ask",
+        };
+
+    public Task<HttpResponseMessage> LookUpBarcodeAsync(string reader, string barcode) =>
+        AnonymousClient.PostAsJsonAsync(
+            $"/pointage/barcode?uuid={reader}".ToUri(),
+            new { barcode },
+            TestContext.Current.CancellationToken
+        );
+
     public static StringContent CreateJsonContent(string json, string type = "application/json") =>
         new(json, Encoding.UTF8, MediaTypeHeaderValue.Parse(type));
 

@@ -61,7 +61,7 @@ public sealed class ConferenceTests
         await lounge.ExpectTextAsync("#zone-name", "VIP lounge");
         await lounge.ScanAsync(vip.QrText, "first");
         await lounge.ScanAndExpectRefusalAsync(dan.QrText, "VIP tickets only", "conference-vip-only");
-        await loungePhone.Page.Locator("#counter").ClickAsync();
+        await lounge.OpenOccupancyAsync();
         await lounge.ExpectTextAsync("#counter-zone", "VIP lounge");
         await lounge.ExpectTextAsync("#counter-body", "Inside: 1");
 
@@ -246,7 +246,7 @@ public sealed class ConferenceTests
 
     private static async Task SynchroniseAsync(DoorPhone phone)
     {
-        await phone.TapAsync("sync");
+        await phone.TapInDetailsAsync("sync");
         await phone.ExpectTextAsync("pending", "All scans sent");
     }
 

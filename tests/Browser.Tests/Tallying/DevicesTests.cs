@@ -13,7 +13,8 @@ public sealed class DevicesTests
         await using var phone = await Phone.CreateAsync();
         CameraVideo.Write(phone.VideoPath, new CameraScene(null, 1));
         await phone.OpenAsync();
-        await OpenReaderAsync(api, phone);
+        var page = await OpenReaderAsync(api, phone);
+        await page.OpenDetailsAsync();
 
         await Expect(phone.Page.Locator("#panel-scan")).ToHaveAttributeAsync("data-camera", "on");
         await Expect(phone.Page.Locator("#stop")).ToBeVisibleAsync();
@@ -27,7 +28,8 @@ public sealed class DevicesTests
         var api = await SharedServer.GetAsync();
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync(cameras: 2);
-        await OpenReaderAsync(api, phone);
+        var page = await OpenReaderAsync(api, phone);
+        await page.OpenDetailsAsync();
 
         await Expect(phone.Page.Locator("#switch")).ToBeVisibleAsync();
         var before = await GetCameraIdAsync(phone);
@@ -36,7 +38,8 @@ public sealed class DevicesTests
             "before => { const id = document.getElementById('video').srcObject?.getVideoTracks()[0]?.getSettings().deviceId; return id && id !== before; }",
             before
         );
-        await Expect(phone.Page.Locator("#stop")).ToBeVisibleAsync();
+        await Expect(phone.Page.Locator("#details")).Not.ToBeVisibleAsync();
+        await Expect(phone.Page.Locator("#panel-scan")).ToHaveAttributeAsync("data-camera", "on");
     }
 
     [Fact]

@@ -40,6 +40,7 @@ public sealed class DoorTests : IAsyncLifetime
         await _phone.BlockSiteDataAsync();
         await _phone.OpenAsync(cameras: 0);
         await _readerPage.OpenAsync(_readerUrl);
+        await _readerPage.WaitUntilSynchronisedAsync();
         await _readerPage.ExpectTextAsync("#notices", "bloque les données du site");
         await _readerPage.ScanAsync(ada, "first");
         await _readerPage.ScanAsync(ada, "seen");
@@ -61,6 +62,7 @@ public sealed class DoorTests : IAsyncLifetime
             "{ const now = Date.now; self.hoursOff = -3; Date.now = () => now() + hoursOff * 3_600_000; }"
         );
         await _readerPage.OpenAsync(_readerUrl);
+        await _readerPage.WaitUntilSynchronisedAsync();
         await ScanWithClockOffsetsAsync(0, 5, -3);
         await _phone.Browser.SetOfflineAsync(true);
         await ScanWithClockOffsetsAsync(-3, 0, -2);
@@ -168,7 +170,7 @@ public sealed class DoorTests : IAsyncLifetime
 
         await _phone.OpenAsync(cameras: 0);
         await _readerPage.OpenAsync(_readerUrl);
-        await Page.Locator("#tab-search").ClickAsync();
+        await Page.Locator("#open-search").ClickAsync();
         await Page.Locator("#search").PressSequentiallyAsync("ada");
         await Page.Locator("#search")
             .EvaluateAsync(
@@ -192,6 +194,8 @@ public sealed class DoorTests : IAsyncLifetime
         await Page.EvaluateAsync("document.getElementById('answer').close()");
         await _readerPage.ExpectTextAsync("#search-results", "Ada Lovelace");
         await Page.AssertAccessibleAndResponsiveAsync("reader-search");
+        await _readerPage.OpenDetailsAsync();
+        await Page.AssertAccessibleAndResponsiveAsync("reader-details");
         await Page.Locator("#counter").ClickAsync();
         await _readerPage.ExpectTextAsync("#counter-readers", "Aucun autre lecteur");
         await Page.AssertAccessibleAndResponsiveAsync("reader-counter");
@@ -220,6 +224,7 @@ public sealed class DoorTests : IAsyncLifetime
         CameraVideo.Write(_phone.VideoPath, new CameraScene(null, 1));
         await _phone.OpenAsync();
         await _readerPage.OpenAsync(_readerUrl);
+        await _readerPage.WaitUntilSynchronisedAsync();
         await _readerPage.ScanAsync(ada, "first");
         await _readerPage.ExpectTextAsync("#counter", "Présents\u00a0: 1 sur 800");
 
@@ -244,7 +249,7 @@ public sealed class DoorTests : IAsyncLifetime
                 Math.Min(camera.Width, camera.Height) >= 240,
                 $"{camera.Width}x{camera.Height} of {width}x{height}"
             );
-            await Expect(Page.Locator("#tab-search")).ToBeInViewportAsync();
+            await Expect(Page.Locator("#open-search")).ToBeInViewportAsync();
             await Expect(Page.Locator("#direction")).ToBeInViewportAsync();
         }
 

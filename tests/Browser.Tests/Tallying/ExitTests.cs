@@ -48,7 +48,7 @@ public sealed class ExitTests
         await exit.ExpectTextAsync("#counter", "1 sur 2");
         await entrance.ScanAsync(ada, "first");
 
-        await south.Page.Locator("#counter").ClickAsync();
+        await exit.OpenOccupancyAsync();
         await exit.ExpectTextAsync("#counter-body", "Nord");
         await exit.ExpectTextAsync("#counter-readers", "Porte nord");
         await exit.ExpectTextAsync("#counter-readers", "Dernier contact");
@@ -69,20 +69,21 @@ public sealed class ExitTests
         var (_, ada) = await door.AddCertificateAsync("Ada Lovelace", Cancellation);
         await using var phone = await Phone.CreateAsync();
         var page = await OpenAsync(phone, await door.AddReaderAsync("Borne", Cancellation));
-        await phone.Page.Locator("#tab-search").ClickAsync();
+        await phone.Page.Locator("#open-search").ClickAsync();
+        await page.OpenDetailsAsync();
         await phone.Page.Locator("#kiosk").ClickAsync();
         await phone.Page.Locator("#kiosk-code").FillAsync("4711");
         await page.SaveScreenshotAsync("kiosk-lock");
         await phone.Page.Locator("#kiosk-submit").ClickAsync();
-        await Expect(phone.Page.Locator("#tab-code")).Not.ToBeVisibleAsync();
+        await Expect(phone.Page.Locator("#open-search")).Not.ToBeVisibleAsync();
         await Expect(phone.Page.Locator("#search")).Not.ToBeVisibleAsync();
         await Expect(phone.Page.Locator("#video")).ToBeVisibleAsync();
-        await Expect(phone.Page.Locator("#counter")).ToBeDisabledAsync();
+        await Expect(phone.Page.Locator("#details")).Not.ToBeVisibleAsync();
 
         // A reload does not end kiosk mode. In kiosk mode, every scan result closes automatically.
         await phone.Page.ReloadAsync();
         await Expect(phone.Page.Locator("#app")).ToBeVisibleAsync();
-        await Expect(phone.Page.Locator("#tab-code")).Not.ToBeVisibleAsync();
+        await Expect(phone.Page.Locator("#open-search")).Not.ToBeVisibleAsync();
         await page.WaitUntilSynchronisedAsync();
         await page.ScanWithHandScannerAsync(ada);
         await page.ExpectResultAsync("first");
@@ -90,15 +91,18 @@ public sealed class ExitTests
         await page.ScanWithHandScannerAsync(ada);
         await page.ExpectResultAsync("seen");
         await Expect(page.ScanResult).Not.ToBeVisibleAsync();
+        await Expect(phone.Page.Locator("#recent")).Not.ToBeVisibleAsync();
         await page.SaveScreenshotAsync("kiosk");
 
-        await phone.Page.Locator("#kiosk").ClickAsync();
+        // The status line asks for the code instead of opening the details.
+        await phone.Page.Locator("#status").ClickAsync();
+        await Expect(phone.Page.Locator("#details")).Not.ToBeVisibleAsync();
         await phone.Page.Locator("#kiosk-code").FillAsync("0000");
         await phone.Page.Locator("#kiosk-submit").ClickAsync();
         await page.ExpectTextAsync("#kiosk-error", "Code incorrect");
         await phone.Page.Locator("#kiosk-code").FillAsync("4711");
         await phone.Page.Locator("#kiosk-submit").ClickAsync();
-        await Expect(phone.Page.Locator("#tab-code")).ToBeVisibleAsync();
+        await Expect(phone.Page.Locator("#open-search")).ToBeVisibleAsync();
     }
 
     private static async Task<ReaderPage> OpenAsync(Phone phone, Uri address)

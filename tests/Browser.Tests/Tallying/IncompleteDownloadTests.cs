@@ -5,6 +5,8 @@ namespace Actors.Browser.Tests.Tallying;
 /// <summary>Tests that a phone warns when it has not downloaded all scans or revocations.</summary>
 public sealed class IncompleteDownloadTests
 {
+    private const string SnapshotRoute = "**/pointage/snapshot?*";
+
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
@@ -19,6 +21,8 @@ public sealed class IncompleteDownloadTests
         await door.ScanAsync(otherDoor, usedId, Cancellation);
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync(cameras: 0);
+        // Without a snapshot, the page downloads the log page by page.
+        await phone.Browser.RouteAsync(SnapshotRoute, route => route.FulfillAsync(new() { Status = 404 }));
         var pagesLeft = 2;
         await phone.Browser.RouteAsync("**/pointage/?*", route =>
             Interlocked.Decrement(ref pagesLeft) >= 0 ? route.ContinueAsync() : route.AbortAsync()
@@ -33,7 +37,8 @@ public sealed class IncompleteDownloadTests
         await phone.Browser.SetOfflineAsync(true);
         await phone.Page.ReloadAsync();
 
-        await page.ExpectTextAsync("#last-sync", "incomplètes");
+        await Expect(phone.Page.Locator("[data-notice=incomplete]")).ToBeVisibleAsync();
+        await Expect(phone.Page.Locator("#app")).ToHaveAttributeAsync("data-ready", "false");
         await page.SaveScreenshotAsync("incomplete-status");
         await page.ScanWithHandScannerAsync(used);
         await page.ExpectTextAsync("#answer-word", "Vérification incomplète");
@@ -73,6 +78,7 @@ public sealed class IncompleteDownloadTests
         saved.EnsureSuccessStatusCode();
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync("en-GB", cameras: 0);
+        await phone.Browser.RouteAsync(SnapshotRoute, route => route.AbortAsync());
         await phone.Browser.RouteAsync("**/pointage/certificates?*", route => route.AbortAsync());
         var page = new ReaderPage(phone);
 
@@ -82,7 +88,8 @@ public sealed class IncompleteDownloadTests
         await page.ExpectTextAsync("#answer-word", "Not fully checked");
         await page.SaveScreenshotAsync("incomplete-verifying");
         await page.DismissResultAsync();
-        await Expect(phone.Page.Locator("#last-sync")).ToBeVisibleAsync();
+        await page.ExpectTextAsync("#last-sync", "Data incomplete");
+        await Expect(phone.Page.Locator("#status-line")).ToHaveAttributeAsync("data-trouble", "true");
     }
 
     private static async Task AddScansToLogAsync(ApiServer api, Uri reader, int count)

@@ -38,9 +38,12 @@ public sealed class LanguageTests
         await page.ScanAsync(code, "first");
         await phone.Browser.SetOfflineAsync(true);
 
+        await page.OpenDetailsAsync();
         await phone.Page.Locator("#language select").SelectOptionAsync("de");
+        await phone.Page.Locator("#details-close").ClickAsync();
 
-        await page.ExpectTextAsync("#tab-scan", "Kamera");
+        await page.ExpectTextAsync("#recent-toggle", "Letzte Scans");
+        await page.ExpectTextAsync("#recent-list", "Eingecheckt");
         await page.ExpectTextAsync("#pending", "Alles gesendet");
         await page.ScanWithHandScannerAsync(code);
         await page.ExpectTextAsync("#answer-word", "Bereits eingecheckt");

@@ -48,10 +48,11 @@ public sealed class LinkedPhonesTests
 
         await a.ExpectTextAsync("doors", "Door C: via another phone");
         await a.Chromium!.Page.AssertAccessibleAndResponsiveAsync("links-4-chain");
-        await a.TapAsync("doors-list");
+        await a.TapInDetailsAsync("doors");
         await a.ExpectTextAsync("doors-dialog", "arrive through another phone");
         await a.Chromium.Page.AssertAccessibleAndResponsiveAsync("links-5-doors");
         await a.TapAsync("doors-close");
+        await a.TapAsync("details-close");
 
         // A mistaken scan is undone, and the first guest leaves through another door.
         Assert.StartsWith("first", await a.ScanAsync(guests[3]), StringComparison.Ordinal);
@@ -66,7 +67,7 @@ public sealed class LinkedPhonesTests
         await a.Chromium.CloseAsync();
         await venue.RemovePhoneAsync(b);
         await api.RestartAsync(Cancellation);
-        await c.TapAsync("sync");
+        await c.TapInDetailsAsync("sync");
         await c.ExpectTextAsync("pending", "All scans sent");
         await c.ExpectTextAsync("counter", "Inside: 2");
         string[] all =

@@ -126,6 +126,7 @@ public sealed class OfflineTests
         await phone.OpenAsync();
         var page = new ReaderPage(phone);
         await page.OpenAsync(address);
+        await page.WaitUntilSynchronisedAsync();
         await page.WaitForServiceWorkerAsync();
         await phone.CloseAsync();
     }

@@ -24,8 +24,8 @@ public abstract class PairedPhonesTests(bool isFirefox)
         await a.SaveScreenshotAsync("hand-1-alone");
 
         // Pairing fails while the access point isolates its clients.
-        await a.TapAsync("doors-connect");
-        await b.TapAsync("doors-connect");
+        await a.StartPairingAsync();
+        await b.StartPairingAsync();
         await a.ExpectTextAsync("pairing", "Scan this code with the other phone");
         await a.SaveScreenshotAsync("hand-2-code");
         await a.ScanScreenOfAsync(b);
@@ -59,7 +59,7 @@ public abstract class PairedPhonesTests(bool isFirefox)
         // Wait in real time for WebRTC to drop the connection (consent timeout, RFC 7675). A fake clock cannot speed
         // this up.
         await Task.Delay(TimeSpan.FromSeconds(35), TimeProvider.System, Cancellation);
-        await a.ExpectTextAsync("doors", "Connect to the other door");
+        await a.ExpectTextAsync("notices", "Connect to the other door");
         await Task.WhenAll(a.WatchSpareConnectionsAsync(), b.WatchSpareConnectionsAsync());
         await b.Host.SetOutOfRangeAsync(isOutOfRange: false);
         await ExpectAlreadyScannedAsync(a, guests[1], "Door B", inside: 2);
@@ -92,7 +92,7 @@ public abstract class PairedPhonesTests(bool isFirefox)
 
     private static async Task ExpectLinkedAsync(DoorPhone a, DoorPhone b, string? picture = null)
     {
-        await a.ExpectTextAsync("app", "Connected to Door B");
+        await a.ExpectTextAsync("doors", "Connected to Door B");
         await a.SaveScreenshotAsync(picture);
         await a.StopCameraAsync();
         await Task.WhenAll(

@@ -10,10 +10,16 @@ public sealed class ReaderPage(Phone phone)
     /// <summary>The full-screen scan result.</summary>
     public ILocator ScanResult => Page.Locator("#answer[open]");
 
+    /// <summary>The rows of the search results.</summary>
+    public ILocator SearchResults => Page.Locator("#search-results > li");
+
+    /// <summary>The rows of the recent scans. Only the last scan is listed until the list is expanded.</summary>
+    public ILocator RecentScans => Page.Locator("#recent-list > li");
+
     /// <summary>The button that shows the number of items to review.</summary>
     public ILocator ReviewButton => Page.Locator("#review");
 
-    /// <summary>The element that shows whether any scans are still unsent.</summary>
+    /// <summary>The element in the details sheet that shows whether any scans are still unsent.</summary>
     public ILocator UnsentScansStatus => Page.Locator("#pending");
 
     /// <summary>
@@ -60,10 +66,34 @@ public sealed class ReaderPage(Phone phone)
     /// <summary>Enters the short code that is printed under a QR code.</summary>
     public async Task TypeShortCodeAsync(string code)
     {
-        await Page.Locator("#tab-code").ClickAsync();
-        await Page.Locator("#code").FillAsync(code);
-        await Page.Locator("#code").PressAsync("Enter");
+        await SearchAsync(code);
+        await Page.Locator("#search").PressAsync("Enter");
     }
+
+    /// <summary>Opens the search if necessary, types a text and waits for its results.</summary>
+    public async Task SearchAsync(string text)
+    {
+        if (!await Page.Locator("#search").IsVisibleAsync())
+        {
+            await Page.Locator("#open-search").ClickAsync();
+        }
+
+        await Page.Locator("#search").FillAsync(text);
+        await Expect(Page.Locator("#search-results")).ToHaveAttributeAsync("data-query", text);
+    }
+
+    /// <summary>Opens the sheet with the sync state, the occupancy, the other doors and the settings.</summary>
+    public Task OpenDetailsAsync() => Page.Locator("#status").ClickAsync();
+
+    /// <summary>Opens the dialog with the occupancy per door and the other readers.</summary>
+    public async Task OpenOccupancyAsync()
+    {
+        await OpenDetailsAsync();
+        await Page.Locator("#counter").ClickAsync();
+    }
+
+    /// <summary>Waits until the phone has stored the page and all tickets and scans.</summary>
+    public Task WaitUntilReadyForOfflineUseAsync() => Page.Locator("#app[data-ready=true]").WaitForAsync();
 
     /// <summary>Waits until a sync with the API has completed.</summary>
     public Task WaitUntilSynchronisedAsync() => Page.Locator(".status[data-stale=false]").WaitForAsync();

@@ -16,9 +16,9 @@ public sealed class SearchTests
         await phone.OpenAsync(cameras: 0);
         var page = new ReaderPage(phone);
         await page.OpenAsync(await door.AddReaderAsync("Porte nord", Cancellation));
-        await phone.Page.Locator("#tab-search").ClickAsync();
-        await phone.Page.Locator("#search").FillAsync("love");
-        await page.ExpectTextAsync("#search-status", "Aucun billet sur cet appareil");
+        await page.WaitUntilSynchronisedAsync();
+        await page.SearchAsync("love");
+        await page.ExpectTextAsync("#search-status", "Ce lecteur n’a pas la liste des participants");
 
         await page.ScanWithHandScannerAsync(code);
         await page.ExpectResultAsync("first");
@@ -27,9 +27,9 @@ public sealed class SearchTests
         await page.ExpectTextAsync("#search-results", "Ada Lovelace");
         foreach (var typed in (string[])["Jean-Pierre", "O'Brien", "Lovelace, Ada"])
         {
-            await phone.Page.Locator("#search").FillAsync("nobody");
+            await page.SearchAsync("nobody");
             await Expect(phone.Page.Locator("#search-results button")).ToHaveCountAsync(0);
-            await phone.Page.Locator("#search").FillAsync(typed);
+            await page.SearchAsync(typed);
             await page.ExpectTextAsync("#search-results", "Ada Lovelace");
         }
 

@@ -88,11 +88,11 @@ public sealed class PushTests
     }
 
     [Fact]
-    public async Task Configuration_AfterReaderEditKeyRotationOrRevocation_IsPushed()
+    public async Task Configuration_AfterChangesToReadersKeysOrCertificates_IsPushed()
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, reader) = (await world.CreateCertificateAsync(), await world.CreateReaderAsync());
-        var (page, _) = await ConnectedReaderPage.OpenAsync(world, reader);
+        var (page, observer) = await ConnectedReaderPage.OpenAsync(world, reader);
         // Each silo reports its connected readers on a timer. Advance the clock until this reader is reported.
         world.AdvanceSeconds(5);
 
@@ -106,6 +106,22 @@ public sealed class PushTests
         await page.WaitForPushAsync<ConfigurationPush>();
         await world.GetCertificateGrain(certificate).RevokeAsync(TallyWorld.CampaignSlug);
         await page.WaitForPushAsync<ConfigurationPush>();
+
+        // The first barcode, the first guessable one, and a change to the barcodes of an existing certificate.
+        var ticket = Guid.NewGuid();
+        await SaveBarcodeAndWaitForPushAsync(ticket, new BarcodeHash("first", IsGuessable: false));
+        await SaveBarcodeAndWaitForPushAsync(Guid.NewGuid(), new BarcodeHash("short", IsGuessable: true));
+        await SaveBarcodeAndWaitForPushAsync(ticket, new BarcodeHash("changed", IsGuessable: false));
+
+        async Task SaveBarcodeAndWaitForPushAsync(Guid id, BarcodeHash barcode)
+        {
+            // Waiting for a push advances the clock, so renew the subscription.
+            await world.GetReaderGrain(reader).WatchAsync(observer, knownActivationId: Guid.Empty);
+            var change = new TicketChange(Barcodes: [barcode]);
+            var command = new SaveCertificate(TallyWorld.CampaignSlug, [], [], null, null, Ticket: change);
+            await world.GetCertificateGrain(id).SaveAsync(command);
+            await page.WaitForPushAsync<ConfigurationPush>();
+        }
     }
 
     [Fact]

@@ -2,7 +2,7 @@ using Actors.Silo.Tests.Storage;
 
 namespace Actors.Silo.Tests.Tallying;
 
-public abstract class CertificateStoreConformance<THarness> : StorageConformance<THarness>
+public abstract partial class CertificateStoreConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
 {
     private static readonly DateTimeOffset s_validityStart = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);

@@ -48,7 +48,7 @@ public sealed partial class Firefox : IAsyncDisposable
 
     private readonly string _profileFolder = Directory.CreateTempSubdirectory("actors-firefox-").FullName;
     private readonly Process _process;
-    private BiDiConnection _connection = null!;
+    private BrowserConnection _connection = null!;
     private string _tabContextId = "";
 
     private Firefox(string program, int port, string settings)
@@ -78,6 +78,13 @@ public sealed partial class Firefox : IAsyncDisposable
 
     /// <summary>The path of the Firefox executable.</summary>
     public static string ProgramPath => Environment.GetEnvironmentVariable("FIREFOX") ?? "/usr/bin/firefox-esr";
+
+    /// <summary>Starts Firefox without a camera or a push service.</summary>
+    public static Task<Firefox> StartAsync(CancellationToken cancellationToken)
+    {
+        RequireInstalled();
+        return ConnectAsync(new Firefox(ProgramPath, port: 0, settings: ""), cancellationToken);
+    }
 
     /// <summary>Starts Firefox, configured to use a fake Web Push service that runs on this machine.</summary>
     /// <param name="pushPort">The push service's port on 127.0.0.1.</param>
@@ -133,8 +140,9 @@ public sealed partial class Firefox : IAsyncDisposable
                 }
             };
             firefox._process.BeginErrorReadLine();
-            firefox._connection = await BiDiConnection.OpenAsync(
+            firefox._connection = await BrowserConnection.OpenAsync(
                 new Uri(await address.Task.WaitAsync(s_waitTimeout, cancellationToken) + "/session"),
+                target: null,
                 cancellationToken
             );
             await firefox._connection.SendCommandAsync(

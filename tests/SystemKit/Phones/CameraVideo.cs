@@ -53,7 +53,7 @@ public static class CameraVideo
             return picture;
         }
 
-        using var code = QRCodeGenerator.GenerateQrCode(text, QRCodeGenerator.ECCLevel.Q);
+        using var code = QRCodeGenerator.GenerateQrCode(text, QRCodeGenerator.ECCLevel.M);
         var modules = code.ModuleMatrix.Select(row => row.Cast<bool>().ToArray()).ToArray();
         var scale = MaxQrCodeWidthPixels / (modules.Length + QuietZoneModules);
         var side = scale * (modules.Length + QuietZoneModules);

@@ -91,6 +91,22 @@ public sealed class CampaignClient(HttpClient admin, string campaign) : IDisposa
         return (id, await ReadQrTextAsync(id, cancellationToken));
     }
 
+    /// <summary>Creates a certificate with another shop's barcode, and returns the text of its QR code.</summary>
+    public async Task<string> AddCertificateWithBarcodeAsync(
+        string holder,
+        string barcode,
+        CancellationToken cancellationToken
+    )
+    {
+        var body = new { data = new { name = holder }, barcodes = new[] { barcode } };
+        var saved = await PostAsync("save-certificate/", body, cancellationToken);
+        return await ReadQrTextAsync(saved.GetProperty("uuid").GetString()!, cancellationToken);
+    }
+
+    /// <summary>Lets readers check short barcodes offline.</summary>
+    public Task AllowGuessableBarcodesOfflineAsync(CancellationToken cancellationToken) =>
+        SaveCampaignAsync(new { name = "Concert", offlineGuessableBarcodes = true }, cancellationToken);
+
     /// <summary>Returns the UUID and the QR code's text of the only certificate that matches a search.</summary>
     public async Task<(string Id, string QrText)> FindCertificateAsync(
         string search,
@@ -174,15 +190,8 @@ public sealed class CampaignClient(HttpClient admin, string campaign) : IDisposa
     }
 
     /// <summary>Sets the campaign's capacity.</summary>
-    public async Task SetCapacityAsync(int capacity, CancellationToken cancellationToken)
-    {
-        using var response = await _client.PutAsJsonAsync(
-            $"/api/campaigns/{campaign}",
-            new { name = "Concert", capacity },
-            cancellationToken
-        );
-        response.EnsureSuccessStatusCode();
-    }
+    public Task SetCapacityAsync(int capacity, CancellationToken cancellationToken) =>
+        SaveCampaignAsync(new { name = "Concert", capacity }, cancellationToken);
 
     /// <summary>Revokes a certificate.</summary>
     public async Task RevokeCertificateAsync(string certificate, CancellationToken cancellationToken)
@@ -196,6 +205,12 @@ public sealed class CampaignClient(HttpClient admin, string campaign) : IDisposa
     }
 
     public void Dispose() => _client.Dispose();
+
+    private async Task SaveCampaignAsync(object body, CancellationToken cancellationToken)
+    {
+        using var response = await _client.PutAsJsonAsync($"/api/campaigns/{campaign}", body, cancellationToken);
+        response.EnsureSuccessStatusCode();
+    }
 
     private async Task<string> ReadQrTextAsync(string certificate, CancellationToken cancellationToken)
     {

@@ -3,7 +3,7 @@ namespace Actors.SystemKit;
 /// <summary>
 /// A simulated phone on a <see cref="Wifi"/> network. It shows the reader page in English, in Chromium or Firefox.
 /// </summary>
-public sealed class DoorPhone : IAsyncDisposable
+public sealed class DoorPhone : ScriptedPhone, IAsyncDisposable
 {
     private readonly Uri _readerUrl;
     private Firefox? _firefox;
@@ -11,9 +11,6 @@ public sealed class DoorPhone : IAsyncDisposable
     private DoorPhone(WifiHost host, Uri address) => (Host, _readerUrl) = (host, address);
 
     public WifiHost Host { get; }
-
-    /// <summary>The Chromium phone, or null if this phone runs Firefox.</summary>
-    public Phone? Chromium { get; private set; }
 
     /// <summary>
     /// Opens the reader page and turns its camera off. Waits until the page can load offline and has fetched its peer
@@ -39,6 +36,7 @@ public sealed class DoorPhone : IAsyncDisposable
             await phone.WaitUntilAsync(
                 "navigator.serviceWorker.controller && performance.getEntriesByType('resource').some(({ name }) => name.includes('/pointage/readers'))"
             );
+            await phone.WaitUntilAsync("document.getElementById('app').dataset.ready === 'true'");
             return phone;
         }
         catch
@@ -60,67 +58,20 @@ public sealed class DoorPhone : IAsyncDisposable
         await LoadAsync();
     }
 
-    /// <summary>Evaluates a JavaScript expression in the page, awaits it and returns the result as a string.</summary>
-    public async Task<string> EvaluateAsync(string expression)
+    /// <summary>Opens the details sheet and taps one of its buttons. Closes it unless that opens a dialog.</summary>
+    public async Task TapInDetailsAsync(string id)
     {
-        var text = $"(async () => String(await ({expression})))()";
-        return Chromium is null
-            ? (await _firefox!.EvaluateAsync(text))!
-            : await Chromium.Page.EvaluateAsync<string>(text);
+        await TapAsync("status");
+        await TapAsync(id);
+        var close = $"{BuildElementScript("details")}.close()";
+        await EvaluateAsync($"{BuildElementScript(id)}.hasAttribute('aria-haspopup') || {close}");
     }
 
-    /// <summary>Waits until a JavaScript expression is true in the page.</summary>
-    public async Task WaitUntilAsync(string condition)
+    /// <summary>Shows this phone's pairing code.</summary>
+    public async Task StartPairingAsync()
     {
-        var startedAt = TimeProvider.System.GetTimestamp();
-        while (await EvaluateAsync($"!!({condition})") != "true")
-        {
-            if (TimeProvider.System.GetElapsedTime(startedAt).TotalMilliseconds > Phone.TimeoutMs)
-            {
-                var pageText = await EvaluateAsync("document.body.innerText");
-                var log = string.Join('\n', Chromium?.BrowserLog.TakeLast(10) ?? []);
-                throw new TimeoutException($"Timed out waiting for: {condition}\nThe page shows:\n{pageText}\n{log}");
-            }
-
-            await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System);
-        }
-    }
-
-    /// <summary>Waits until an element is visible and contains the text.</summary>
-    public Task ExpectTextAsync(string id, string text) =>
-        WaitUntilAsync(
-            $"{BuildElementScript(id)}.checkVisibility() && {BuildElementScript(id)}.innerText.includes({JsonSerializer.Serialize(text)})"
-        );
-
-    /// <summary>Taps an element once it is visible.</summary>
-    public async Task TapAsync(string id)
-    {
-        await WaitUntilAsync($"{BuildElementScript(id)}.checkVisibility()");
-        await EvaluateAsync($"{BuildElementScript(id)}.click()");
-    }
-
-    /// <summary>
-    /// Types a QR code's text as a handheld scanner does. Returns the kind and the text of the scan result, such as
-    /// "first: …".
-    /// </summary>
-    /// <param name="screenshotName">The name under which to save a screenshot of the result, or null for none.</param>
-    public async Task<string> ScanAsync(string code, string? screenshotName = null)
-    {
-        var answer = await EvaluateAsync(
-            $$"""
-            new Promise(resolve => {
-              const answer = {{BuildElementScript("answer")}};
-              const shown = new MutationObserver(() => answer.open && (shown.disconnect(), resolve(`${answer.dataset.tone}: ${answer.innerText}`)));
-              shown.observe(answer, { attributeFilter: ['open'] });
-              ({{Phone.TypeAsScannerScript}})({{JsonSerializer.Serialize(code)}});
-            })
-            """
-        );
-        await SaveScreenshotAsync(screenshotName);
-        await EvaluateAsync(
-            $"new Promise(resolve => {{ const answer = {BuildElementScript("answer")}; if (!answer.open) resolve(); answer.onclose = resolve; answer.close(); }})"
-        );
-        return answer;
+        await TapInDetailsAsync("doors");
+        await TapAsync("doors-add");
     }
 
     /// <summary>
@@ -165,8 +116,7 @@ public sealed class DoorPhone : IAsyncDisposable
     /// </summary>
     public async Task PairWithAsync(DoorPhone other)
     {
-        await TapAsync("doors-list");
-        await TapAsync("doors-add");
+        await StartPairingAsync();
         await other.TapAsync("start");
         await other.ScanScreenOfAsync(this);
         await ScanScreenOfAsync(other);
@@ -217,15 +167,12 @@ public sealed class DoorPhone : IAsyncDisposable
     public Task StopCameraAsync() =>
         EvaluateAsync($"clearInterval(self.filming), {BuildElementScript("stop")}.click()");
 
-    /// <summary>
-    /// Saves a screenshot of Chromium in the folder named by ACTORS_PICTURES, if that variable is set.
-    /// </summary>
-    public Task SaveScreenshotAsync(string? name) =>
-        name is null || Chromium is null ? Task.CompletedTask : Chromium.SaveScreenshotAsync(name);
-
     public ValueTask DisposeAsync() => Chromium?.DisposeAsync() ?? _firefox?.DisposeAsync() ?? ValueTask.CompletedTask;
 
-    private static string BuildElementScript(string id) => $"document.getElementById('{id}')";
+    protected override async Task<string> EvaluateToStringAsync(string expression) =>
+        Chromium is null
+            ? (await _firefox!.EvaluateAsync(expression))!
+            : await Chromium.Page.EvaluateAsync<string>(expression);
 
     private async Task LoadAsync()
     {

@@ -14,6 +14,7 @@ public sealed class ApiProcess : IAsyncDisposable
     private readonly StringBuilder _output = new();
     private Process? _process;
     private string? _programCopyFolder;
+    private string? _publishFolder;
     private bool _generatesToken;
 
     private ApiProcess()
@@ -27,7 +28,8 @@ public sealed class ApiProcess : IAsyncDisposable
     public string DataPath { get; }
 
     /// <summary>The folder that contains the program.</summary>
-    public string ProgramFolder => _programCopyFolder ?? Path.GetDirectoryName(Programs.GetAssemblyPath(Programs.Api))!;
+    public string ProgramFolder =>
+        _programCopyFolder ?? Path.GetDirectoryName(Programs.GetAssemblyPath(Programs.Api, _publishFolder))!;
 
     /// <summary>The address that the process listens on.</summary>
     public Uri BaseAddress { get; }
@@ -58,9 +60,17 @@ public sealed class ApiProcess : IAsyncDisposable
     }
 
     /// <summary>Starts the API and waits until it is ready.</summary>
-    public static async Task<ApiProcess> StartAsync(CancellationToken cancellationToken, params string[] arguments)
+    public static Task<ApiProcess> StartAsync(CancellationToken cancellationToken, params string[] arguments) =>
+        StartPublishedAsync(publishFolder: null, cancellationToken, arguments);
+
+    /// <summary>Starts the API from a folder such as <c>artifacts/publish</c>, or the default one for null.</summary>
+    public static async Task<ApiProcess> StartPublishedAsync(
+        string? publishFolder,
+        CancellationToken cancellationToken,
+        params string[] arguments
+    )
     {
-        var api = new ApiProcess();
+        var api = new ApiProcess { _publishFolder = publishFolder };
         try
         {
             await api.RestartAsync(cancellationToken, arguments);

@@ -16,12 +16,15 @@ public static class Programs
     private static readonly string? s_publishFolder = Environment.GetEnvironmentVariable("ACTORS_PROGRAMS");
 
     /// <summary>Returns the path of a program's assembly.</summary>
-    public static string GetAssemblyPath(string program)
+    /// <param name="publishFolder">A folder to use instead of <c>ACTORS_PROGRAMS</c>.</param>
+    public static string GetAssemblyPath(string program, string? publishFolder = null)
     {
+        publishFolder ??= s_publishFolder;
+
         // artifacts/bin/<test project>/<configuration>/ is next to artifacts/bin/<program>/<configuration>/.
         var here = new DirectoryInfo(AppContext.BaseDirectory.TrimEnd(Path.DirectorySeparatorChar));
-        return s_publishFolder is null
+        return publishFolder is null
             ? Path.Combine(here.Parent!.Parent!.FullName, program, here.Name, $"{program}.dll")
-            : Path.Combine(Path.GetFullPath(s_publishFolder), program, "release", $"{program}.dll");
+            : Path.Combine(Path.GetFullPath(publishFolder), program, "release", $"{program}.dll");
     }
 }

@@ -15,6 +15,7 @@ public sealed class TcpRelay : IDisposable
     private readonly List<RelayConnection> _connections = [];
     private Fault _fault = Fault.None;
     private int[] _affectedProcessIds = [];
+    private long _bytesOfClosedConnections;
 
     private TcpRelay(IPEndPoint target, IPEndPoint endpoint)
     {
@@ -36,6 +37,18 @@ public sealed class TcpRelay : IDisposable
             lock (_lock)
             {
                 return _connections.Count;
+            }
+        }
+    }
+
+    /// <summary>The number of bytes forwarded so far, in both directions.</summary>
+    public long BytesForwarded
+    {
+        get
+        {
+            lock (_lock)
+            {
+                return _bytesOfClosedConnections + _connections.Sum(link => link.BytesForwarded);
             }
         }
     }
@@ -147,6 +160,7 @@ public sealed class TcpRelay : IDisposable
         lock (_lock)
         {
             _connections.Remove(link);
+            _bytesOfClosedConnections += link.BytesForwarded;
         }
     }
 

@@ -18,10 +18,15 @@ const errorKinds: Readonly<Record<string, CameraErrorKind>> = {
   AbortError: 'busy',
 };
 
+/** `play` never settles if the camera delivers no frame, as during a video call. */
+const maxFirstFrameWaitMs = 5_000;
+
 /** Streams one camera at a time into a video element. */
 export class Camera {
   private stream: MediaStream | null = null;
   private deviceId: string | null = null;
+  /** Incremented at each stop, so that a stream that opens afterwards is discarded. */
+  private generation = 0;
 
   constructor(
     private readonly video: HTMLVideoElement,
@@ -32,6 +37,11 @@ export class Camera {
     return this.stream !== null;
   }
 
+  /** Whether the system has taken the camera away. iOS mutes it during calls and on the lock screen. */
+  get isInterrupted(): boolean {
+    return this.track === undefined || this.track.muted || this.track.readyState === 'ended';
+  }
+
   /** Whether the torch can be controlled. This depends on both the browser and the camera. */
   get hasTorch(): boolean {
     const capabilities = this.track?.getCapabilities?.() as { torch?: boolean } | undefined;
@@ -40,18 +50,27 @@ export class Camera {
 
   async start(): Promise<void> {
     this.stop();
+    const { generation } = this;
     try {
-      this.stream = await this.openStream();
+      const stream = await this.openStream();
+      if (generation !== this.generation) {
+        for (const track of stream.getTracks()) track.stop();
+        return;
+      }
+      this.stream = stream;
       this.video.srcObject = this.stream;
       this.track?.addEventListener('ended', this.onEnded);
-      await this.video.play();
+      const timeout = new Promise((resolve) => setTimeout(resolve, maxFirstFrameWaitMs));
+      await Promise.race([this.video.play(), timeout]);
     } catch (error) {
+      if (generation !== this.generation) return;
       this.stop();
       throw new CameraError(errorKinds[error instanceof Error ? error.name : ''] ?? 'failed', error);
     }
   }
 
   stop(): void {
+    this.generation++;
     for (const track of this.stream?.getTracks() ?? []) {
       track.removeEventListener('ended', this.onEnded);
       track.stop();

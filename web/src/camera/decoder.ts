@@ -1,7 +1,9 @@
+import type { CodeSet } from './zxing-options';
 import type { DecodeReply } from './zxing.worker';
 
-/** Decodes the QR codes in a video frame. */
-export interface QrDecoder {
+/** Decodes the codes in a video frame. */
+export interface Decoder {
+  readonly codeSet: CodeSet;
   /** Returns the decoded texts. A thorough pass finds more codes but takes several times as long. */
   decode(frame: HTMLCanvasElement, thorough: boolean): Promise<string[]>;
 }
@@ -13,31 +15,49 @@ interface NativeDetector {
   getSupportedFormats(): Promise<readonly string[]>;
 }
 
-/** Returns the browser's BarcodeDetector if it can read QR codes, otherwise the WebAssembly decoder. */
-export async function createQrDecoder(): Promise<QrDecoder> {
-  return (await createNativeDecoder()) ?? createZxingDecoder();
+type DecodeInWorker = (frame: HTMLCanvasElement, thorough: boolean, codeSet: CodeSet) => Promise<string[]>;
+
+let sharedWorker: DecodeInWorker | null = null;
+
+const nativeFormats: Readonly<Record<CodeSet, readonly string[]>> = {
+  qr: ['qr_code'],
+  all: ['qr_code', 'code_128', 'ean_8', 'ean_13', 'upc_a', 'pdf417', 'aztec', 'data_matrix'],
+};
+
+/** Returns the browser's BarcodeDetector if it reads every format of the set, otherwise the WebAssembly one. */
+export async function createDecoder(codeSet: CodeSet): Promise<Decoder> {
+  const native = await createNativeDecoder(codeSet);
+  if (native) return native;
+  sharedWorker ??= startWorker();
+  const decodeInWorker = sharedWorker;
+  return { codeSet, decode: (frame, thorough) => decodeInWorker(frame, thorough, codeSet) };
 }
 
-async function createNativeDecoder(): Promise<QrDecoder | null> {
+async function createNativeDecoder(codeSet: CodeSet): Promise<Decoder | null> {
   const { BarcodeDetector } = globalThis as { BarcodeDetector?: NativeDetector };
   if (!BarcodeDetector) return null;
   try {
-    if (!(await BarcodeDetector.getSupportedFormats()).includes('qr_code')) return null;
-    const detector = new BarcodeDetector({ formats: ['qr_code'] });
-    // Try the detector on a blank image. Some browsers claim to support QR codes but throw on the first
+    const formats = nativeFormats[codeSet];
+    const supported = await BarcodeDetector.getSupportedFormats();
+    if (!formats.every((format) => supported.includes(format))) return null;
+    const detector = new BarcodeDetector({ formats });
+    // Try the detector on a blank image. Some browsers claim to support a format but throw on the first
     // frame.
     const probe = document.createElement('canvas');
     probe.width = probe.height = 32;
     probe.getContext('2d');
     await detector.detect(probe);
-    return { decode: async (frame) => (await detector.detect(frame)).map(({ rawValue }) => rawValue) };
+    return {
+      codeSet,
+      decode: async (frame) => (await detector.detect(frame)).map(({ rawValue }) => rawValue),
+    };
   } catch {
     return null;
   }
 }
 
-/** Creates a decoder that runs in a worker, so that the video stays smooth. */
-function createZxingDecoder(): QrDecoder {
+/** Starts the WebAssembly decoder in a worker, so that the video stays smooth. */
+function startWorker(): DecodeInWorker {
   const worker = new Worker(new URL('./zxing.worker.ts', import.meta.url), { type: 'module' });
   const pendingRequests = new Map<
     number,
@@ -52,20 +72,20 @@ function createZxingDecoder(): QrDecoder {
     else call?.reject(new Error(data.error));
   });
   worker.addEventListener('error', () => {
+    // Let the next `createDecoder` start a new worker.
+    sharedWorker = null;
     for (const call of pendingRequests.values()) call.reject(new Error('the decoder stopped'));
     pendingRequests.clear();
   });
 
-  return {
-    decode(frame, thorough) {
-      const pixels = frame
-        .getContext('2d', { willReadFrequently: true })!
-        .getImageData(0, 0, frame.width, frame.height);
-      return new Promise((resolve, reject) => {
-        const id = ++lastId;
-        pendingRequests.set(id, { resolve, reject });
-        worker.postMessage({ id, pixels, thorough }, [pixels.data.buffer]);
-      });
-    },
+  return (frame, thorough, codeSet) => {
+    const pixels = frame
+      .getContext('2d', { willReadFrequently: true })!
+      .getImageData(0, 0, frame.width, frame.height);
+    return new Promise((resolve, reject) => {
+      const id = ++lastId;
+      pendingRequests.set(id, { resolve, reject });
+      worker.postMessage({ id, pixels, thorough, codeSet }, [pixels.data.buffer]);
+    });
   };
 }

@@ -1,32 +1,38 @@
-import type { QrDecoder } from './decoder';
+import type { Decoder } from './decoder';
 
+/** The pace of decoding in browsers whose `requestVideoFrameCallback` is missing or never fires. */
 const fallbackFrameIntervalMs = 100;
-const minAbsenceMs = 1_000;
-const minAbsentFrames = 3;
-
-/** Two out of three frames are scaled down to this size (longest side), so that they decode quickly. */
-const quickPassSizePixels = 720;
-/** Every third frame is decoded thoroughly at this larger size, to find small or blurred codes. */
-const thoroughPassSizePixels = 1080;
+/** How long to wait for a `requestVideoFrameCallback` that has worked so far. */
+const frameCallbackTimeoutMs = 500;
 const framesPerThoroughPass = 3;
+
+/**
+ * How frames are prepared. Two out of three are scaled down to `quickPixels` (longest side), so that they
+ * decode quickly. The third is decoded thoroughly at `thoroughPixels`, to find small or blurred codes.
+ * Linear codes need more pixels for their thin bars. They also need the blank margin at both ends, so
+ * `cropFactor` includes a little more than the user sees.
+ */
+const framing = {
+  qr: { quickPixels: 720, thoroughPixels: 1080, cropFactor: 1 },
+  all: { quickPixels: 960, thoroughPixels: 1920, cropFactor: 1.2 },
+} as const;
 
 /** Decodes video frames continuously, one at a time. */
 export class ScanLoop {
   private readonly quickCanvas = document.createElement('canvas');
   private readonly thoroughCanvas = document.createElement('canvas');
   private frameCount = 0;
-  private deduplicator = new CodeDeduplicator();
+  private isFrameCallbackWorking = true;
   /** Incremented at each start and stop, so that frames from an earlier run are discarded. */
   private generation = 0;
 
   constructor(
     private readonly video: HTMLVideoElement,
-    private readonly decoder: QrDecoder,
-    private readonly onCode: (text: string) => void,
+    public decoder: Decoder,
+    private readonly onFrame: (texts: readonly string[]) => void,
   ) {}
 
   start(): void {
-    this.deduplicator = new CodeDeduplicator();
     this.scheduleNextFrame(++this.generation);
   }
 
@@ -35,9 +41,19 @@ export class ScanLoop {
   }
 
   private scheduleNextFrame(generation: number): void {
-    const run = () => void this.processFrame(generation);
-    if ('requestVideoFrameCallback' in this.video) this.video.requestVideoFrameCallback(run);
-    else self.setTimeout(run, fallbackFrameIntervalMs);
+    if (!this.video.requestVideoFrameCallback) {
+      self.setTimeout(() => void this.processFrame(generation), fallbackFrameIntervalMs);
+      return;
+    }
+    const run = (isFromFrameCallback: boolean) => {
+      self.clearTimeout(timer);
+      this.video.cancelVideoFrameCallback(callback);
+      this.isFrameCallbackWorking = isFromFrameCallback;
+      void this.processFrame(generation);
+    };
+    const timeoutMs = this.isFrameCallbackWorking ? frameCallbackTimeoutMs : fallbackFrameIntervalMs;
+    const timer = self.setTimeout(() => run(false), timeoutMs);
+    const callback = this.video.requestVideoFrameCallback(() => run(true));
   }
 
   private async processFrame(generation: number): Promise<void> {
@@ -45,10 +61,11 @@ export class ScanLoop {
     try {
       const isThorough = this.frameCount++ % framesPerThoroughPass === framesPerThoroughPass - 1;
       const canvas = isThorough ? this.thoroughCanvas : this.quickCanvas;
-      const isDrawn = this.drawFrame(canvas, isThorough ? thoroughPassSizePixels : quickPassSizePixels);
+      const { quickPixels, thoroughPixels, cropFactor } = framing[this.decoder.codeSet];
+      const isDrawn = this.drawFrame(canvas, isThorough ? thoroughPixels : quickPixels, cropFactor);
       const texts = isDrawn ? await this.decoder.decode(canvas, isThorough) : [];
       if (generation !== this.generation) return;
-      for (const text of this.deduplicator.recordFrame(texts, performance.now())) this.onCode(text);
+      this.onFrame(texts);
     } catch (error) {
       console.warn(error);
     }
@@ -56,14 +73,16 @@ export class ScanLoop {
   }
 
   /** Draws the visible part of the video, scaled down to at most `maxSide` pixels. */
-  private drawFrame(canvas: HTMLCanvasElement, maxSide: number): boolean {
+  private drawFrame(canvas: HTMLCanvasElement, maxSide: number, cropFactor: number): boolean {
     const { videoWidth, videoHeight, clientWidth, clientHeight } = this.video;
     if (videoWidth === 0 || videoHeight === 0) return false;
     // Decode only the part that the user sees, by cropping the frame as CSS `object-fit: cover` does.
     const coverScale = Math.max(clientWidth / videoWidth, clientHeight / videoHeight);
     const isSized = clientWidth > 0 && clientHeight > 0;
-    const cropWidth = isSized ? Math.min(videoWidth, clientWidth / coverScale) : videoWidth;
-    const cropHeight = isSized ? Math.min(videoHeight, clientHeight / coverScale) : videoHeight;
+    const cropWidth = isSized ? Math.min(videoWidth, (cropFactor * clientWidth) / coverScale) : videoWidth;
+    const cropHeight = isSized
+      ? Math.min(videoHeight, (cropFactor * clientHeight) / coverScale)
+      : videoHeight;
     const [x, y] = [(videoWidth - cropWidth) / 2, (videoHeight - cropHeight) / 2];
     const scale = Math.min(1, maxSide / Math.max(cropWidth, cropHeight));
     const width = Math.round(cropWidth * scale);
@@ -75,27 +94,5 @@ export class ScanLoop {
     const context = canvas.getContext('2d', { willReadFrequently: true });
     context?.drawImage(this.video, x, y, cropWidth, cropHeight, 0, 0, width, height);
     return context !== null;
-  }
-}
-
-/** Deduplicates QR codes across video frames. A code is reported again only after it has left the view. */
-export class CodeDeduplicator {
-  private readonly visibleCodes = new Map<string, { seenAt: number; missedFrames: number }>();
-
-  /** Records the codes of one frame and returns those that just came into view. */
-  recordFrame(texts: readonly string[], nowMs: number): string[] {
-    for (const [text, state] of this.visibleCodes) {
-      if (texts.includes(text)) continue;
-      state.missedFrames++;
-      // Forget a code only after it has been missing for 3 frames and at least 1 second. Otherwise, one
-      // blurred frame would make the same code count as a new scan.
-      if (state.missedFrames >= minAbsentFrames && nowMs - state.seenAt >= minAbsenceMs)
-        this.visibleCodes.delete(text);
-    }
-    return texts.filter((text) => {
-      const isNew = !this.visibleCodes.has(text);
-      this.visibleCodes.set(text, { seenAt: nowMs, missedFrames: 0 });
-      return isNew;
-    });
   }
 }

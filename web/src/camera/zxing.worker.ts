@@ -1,10 +1,12 @@
 import { prepareZXingModule, readBarcodes } from 'zxing-wasm/reader';
 import wasmUrl from 'zxing-wasm/reader/zxing_reader.wasm?url';
+import { getReaderOptions, type CodeSet } from './zxing-options';
 
 interface DecodeRequest {
   readonly id: number;
   readonly pixels: ImageData;
   readonly thorough: boolean;
+  readonly codeSet: CodeSet;
 }
 
 export interface DecodeReply {
@@ -20,16 +22,9 @@ self.addEventListener('message', ({ data }: MessageEvent<DecodeRequest>) => {
   void decode(data).then((reply) => self.postMessage(reply));
 });
 
-async function decode({ id, pixels, thorough }: DecodeRequest): Promise<DecodeReply> {
+async function decode({ id, pixels, thorough, codeSet }: DecodeRequest): Promise<DecodeReply> {
   try {
-    const results = await readBarcodes(pixels, {
-      formats: ['QRCode'],
-      tryHarder: thorough,
-      tryInvert: thorough,
-      tryDownscale: thorough,
-      tryRotate: false,
-      maxNumberOfSymbols: 2,
-    });
+    const results = await readBarcodes(pixels, getReaderOptions(codeSet, thorough));
     const texts = results.filter(({ isValid }) => isValid).map(({ text }) => text);
     return { id, texts, error: null };
   } catch (error) {

@@ -1,20 +1,28 @@
-import { mainZone } from '../shared/admission/rules';
 import {
   openDatabase,
   type ActorsDb,
   type FormerZone,
   type PeerScan,
   type Signed,
-  type Store,
   type StoredPhone,
   type StoredReader,
   type TallyRecord,
 } from '../shared/database';
 import type { JsonObject } from '../shared/json';
+import { createScanBatches, isInSnapshot, readScansAfter } from '../shared/peer-scans';
 import type { PeersResponse } from '../shared/reader-api';
+import {
+  processInSteps,
+  recordsPerStep,
+  runInterruptibly,
+  yieldThread,
+  type Priority,
+} from '../shared/scan-priority';
+import { loadSnapshot } from '../shared/snapshot/storage';
 import { getReaderZone } from '../shared/tally/readers';
-import { isPassageRecord, isSameEvent, isScan, withIndexKeys } from '../shared/tally/records';
-import { readVisitRecords, withOccupancyChanges } from '../shared/tally/visits';
+import { isPassageRecord, isScan } from '../shared/tally/records';
+import { listUnissuedCertificates } from '../shared/tally/walk-ins';
+import { addPeerRecords } from './peer-records';
 import {
   createSharedScan,
   getPassZone,
@@ -140,6 +148,12 @@ export class Ledger {
     return this.logs.get(this.identity.phone ?? '') ?? null;
   }
 
+  /** The number of scans that have arrived from other phones. */
+  get peerScanCount(): number {
+    const { ownLog } = this;
+    return [...this.logs.values()].reduce((total, log) => (log === ownLog ? total : total + log.count), 0);
+  }
+
   isRevoked = (reader: string): boolean => this.revocations?.readers.has(reader) ?? false;
 
   hasValidPass = (log: PhoneLog | null): boolean =>
@@ -220,8 +234,10 @@ export class Ledger {
       const zone = getReaderZone(reader);
       const awaitsNewPass = (record: TallyRecord) =>
         record.zone === zone && zone !== getPassZone(ownLog.pass);
-      const ready = (await db.getAllFromIndex('pointage', 'unshared', reader.uuid))
-        .filter((record) => !awaitsNewPass(record))
+      const unshared = await db.getAllFromIndex('pointage', 'unshared', reader.uuid);
+      const unissued = await listUnissuedCertificates(db);
+      const ready = unshared
+        .filter((record) => !awaitsNewPass(record) && !unissued.has(record.certificate_uuid))
         .sort((a, b) => a.time - b.time);
       if (ready.length === 0) return false;
       // Refusals are not shared. Version 0.1.0 would count them as entries.
@@ -236,6 +252,7 @@ export class Ledger {
       const rows = await Promise.all(
         scans.map(async (scan) => this.toPeerScan(scan, await this.sign('scan', scan))),
       );
+      const batches = createScanBatches(ownLog.pass.phone, this.campaignSlug, rows);
       const tx = db.transaction(['pointage', 'peerScans', 'phones'], 'readwrite', { durability: 'strict' });
       const tally = tx.objectStore('pointage');
       const clearUnshared = async ({ event_uuid }: TallyRecord) => {
@@ -244,7 +261,7 @@ export class Ledger {
       };
       const next = { ...ownLog, count: ownLog.count + rows.length, last: shared.at(-1)?.time ?? ownLog.last };
       await Promise.all([
-        ...rows.map((row) => tx.objectStore('peerScans').add(row)),
+        ...batches.map((batch) => tx.objectStore('peerScans').add(batch)),
         ...ready.map(clearUnshared),
         this.putPhone(tx.objectStore('phones'), next),
         tx.done,
@@ -289,9 +306,9 @@ export class Ledger {
       const newValues = values.slice(Math.max(0, log.count - first + 1));
       const next = { ...log };
       const scans: { scan: SharedScan; signed: Signed }[] = [];
-      for (const verified of await Promise.all(
-        newValues.map((value) => verifyMessage(log.key, 'scan', value)),
-      )) {
+      // A few scans are news from another door, and the scan that is being answered may depend on them.
+      const priority = { isForScan: newValues.length <= recordsPerStep };
+      for (const verified of await verifyScans(log.key, newValues, priority)) {
         const scan =
           verified && verified.signed.text.length <= maxScanTextLength && parseSharedScan(verified.payload);
         if (!scan || scan.phone !== log.pass.phone) break;
@@ -304,7 +321,7 @@ export class Ledger {
       }
       if (scans.length === 0) return 0;
       next.knownAt = this.getUpToDateTime(next);
-      await this.storeScans(next, scans);
+      await this.storeScans(next, scans, priority);
       Object.assign(log, next);
       return scans.length;
     });
@@ -312,12 +329,7 @@ export class Ledger {
 
   /** Returns up to `limit` of a phone's scans whose sequence numbers are greater than `after`. */
   async readScans(log: PhoneLog, after: number, limit: number): Promise<PeerScan[]> {
-    const { phone } = log.pass;
-    return (await this.getDatabase()).getAll(
-      'peerScans',
-      IDBKeyRange.bound([phone, after + 1], [phone, Infinity]),
-      limit,
-    );
+    return readScansAfter(await this.getDatabase(), log.pass.phone, after, limit);
   }
 
   /**
@@ -370,46 +382,33 @@ export class Ledger {
   private async storeScans(
     log: PhoneLog,
     scans: readonly { scan: SharedScan; signed: Signed }[],
+    { isForScan }: Priority,
   ): Promise<void> {
     const { reader, now } = this.context;
-    const tx = (await this.getDatabase()).transaction(['pointage', 'peerScans', 'phones'], 'readwrite');
-    const tally = tx.objectStore('pointage');
-    // A scan that the pass does not allow is not counted. It is still forwarded and uploaded, because the
-    // reader's settings may have changed since the scan.
-    const records = scans.flatMap(({ scan }) => toPeerRecord(scan, log, reader, now) ?? []);
-    await Promise.all([
-      this.addPeerRecords(tally, records),
-      ...scans.map(({ scan, signed }) => tx.objectStore('peerScans').put(this.toPeerScan(scan, signed))),
-      this.putPhone(tx.objectStore('phones'), log),
-      tx.done,
-    ]);
-  }
-
-  /** Adds records concurrently, except that each waits for the previous one with the same certificate or ID. */
-  private async addPeerRecords(tally: Store<'pointage'>, records: readonly TallyRecord[]): Promise<void> {
-    const lastWrites = new Map<string, Promise<void>>();
-    for (const record of records) {
-      const keys = [record.certificate_uuid, record.event_uuid];
-      const previous = keys.flatMap((key) => lastWrites.get(key) ?? []);
-      const write = Promise.all(previous).then(() => this.addPeerRecord(tally, record));
-      for (const key of keys) lastWrites.set(key, write);
+    const db = await this.getDatabase();
+    const snapshot = await loadSnapshot(db, reader);
+    const records: TallyRecord[] = [];
+    const rows: PeerScan[] = [];
+    for (const { scan, signed } of scans) {
+      // A scan that the pass does not allow is not counted. It is still forwarded and uploaded, because the
+      // reader's settings may have changed since the scan.
+      const record = toPeerRecord(scan, log, reader, now);
+      const isLogged = record !== null && isInSnapshot(reader, snapshot, record);
+      if (record && !isLogged) records.push(record);
+      const row = this.toPeerScan(scan, signed);
+      rows.push(isLogged ? { ...row, due: undefined } : row);
     }
-    await Promise.all(lastWrites.values());
-  }
-
-  private async addPeerRecord(tally: Store<'pointage'>, record: TallyRecord): Promise<void> {
-    const { reader } = this.context;
-    const existing = await tally.get(record.event_uuid);
-    if (existing) {
-      // If another reader has used the same ID, keep both events.
-      if (!isSameEvent(reader, existing, record))
-        await tally.add(withIndexKeys({ ...record, event_uuid: crypto.randomUUID() }));
-      return;
-    }
-    const target = record.related === undefined ? undefined : await tally.get(record.related);
-    const zone = target?.zone ?? record.zone ?? mainZone;
-    const known = await readVisitRecords(tally, reader, record.certificate_uuid, zone);
-    await tally.add(withIndexKeys(withOccupancyChanges(reader, record, known, zone)));
+    const batches = createScanBatches(log.pass.phone, this.campaignSlug, rows);
+    const begin = () => db.transaction(['pointage', 'peerScans', 'phones'], 'readwrite');
+    const write = (tx: ReturnType<typeof begin>) =>
+      Promise.all([
+        addPeerRecords(tx.objectStore('pointage'), reader, snapshot, records),
+        ...batches.map((batch) => tx.objectStore('peerScans').put(batch)),
+        this.putPhone(tx.objectStore('phones'), log),
+        tx.done,
+      ]);
+    if (isForScan) await write(begin());
+    else await runInterruptibly(begin, write);
   }
 
   private toPeerScan({ phone, number, event, timestamp, offline }: SharedScan, signed: Signed): PeerScan {
@@ -420,7 +419,7 @@ export class Ledger {
     // - This phone's scan: never, because the normal sync uploads it.
     const delay = offline ? 0 : relayAfterSeconds;
     const due = phone === this.identity.phone ? undefined : time + delay;
-    return { phone, number, campaign: this.campaignSlug, event, time, signed, due };
+    return { number, event, time, signed, due };
   }
 
   private async savePhone(log: PhoneLog): Promise<void> {
@@ -452,4 +451,15 @@ export class Ledger {
     this.changeQueue = result.catch(() => {});
     return result;
   }
+}
+
+/** Verifies a few signatures at a time, because Chromium does so on the page's thread. */
+async function verifyScans(key: CryptoKey, values: readonly unknown[], priority: Priority) {
+  const results: Awaited<ReturnType<typeof verifyMessage>>[] = [];
+  const verifyStep = async (step: readonly unknown[]) => {
+    results.push(...(await Promise.all(step.map((value) => verifyMessage(key, 'scan', value)))));
+    if (results.length < values.length) await yieldThread();
+  };
+  await processInSteps(values, verifyStep, priority);
+  return results;
 }

@@ -8,7 +8,8 @@ const maxSignedTextLength = 100_000;
 
 const toBase64 = (bytes: ArrayBuffer): string => btoa(String.fromCharCode(...new Uint8Array(bytes)));
 const fromBase64 = (text: string) => Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
-const encodeUtf8 = (text: string) => new TextEncoder().encode(text);
+const utf8Encoder = new TextEncoder();
+const encodeUtf8 = (text: string) => utf8Encoder.encode(text);
 
 /** Creates a non-extractable private key and its public key (SubjectPublicKeyInfo in base64). */
 export async function createKeyPair(): Promise<{ privateKey: CryptoKey; publicKey: string }> {

@@ -1,7 +1,7 @@
 import type { CameraErrorKind } from '../camera/camera';
 import { L } from '../i18n';
 import { byId, setText } from '../ui/dom';
-import type { CodeScanner } from './code-scanner';
+import type { CodeScanner } from '../camera/code-scanner';
 import { describeProblem, type Problem } from './problem-messages';
 
 const cameraErrors: Readonly<Record<CameraErrorKind, () => string>> = {
@@ -57,7 +57,7 @@ export class PrintDialog {
     this.stopCamera();
     const { cameraGeneration } = this;
     this.showCamera(true, '');
-    const { startCodeScanner: scan } = await import('./code-scanner');
+    const { startCodeScanner: scan } = await import('../camera/code-scanner');
     const onCode = (text: string) => void this.printWithCode(text);
     const result = await scan(byId<HTMLVideoElement>('video'), onCode, () => this.stopCamera('failed'));
     const isStillNeeded = cameraGeneration === this.cameraGeneration;

@@ -3,12 +3,14 @@ const givenNameFieldPattern = /^(prénom|prenom|first_name|firstname|given_name|
 
 /**
  * Splits the fields of a certificate's QR code into the attendee's name and the other fields. If no field
- * looks like a name, the first field is used.
+ * looks like a name, the first field other than the category is used.
  */
 export function splitNameFromData(data: Readonly<Record<string, string>> | null | undefined) {
   const all = Object.entries(data ?? {}).filter(([, value]) => value.trim() !== '');
   const given = all.find(([key]) => givenNameFieldPattern.test(key.trim()));
-  const family = all.find(([key]) => nameFieldPattern.test(key.trim())) ?? (given ? undefined : all[0]);
+  const family =
+    all.find(([key]) => nameFieldPattern.test(key.trim())) ??
+    (given ? undefined : all.find(([key]) => key !== 'category'));
   const parts = [given?.[1], family?.[1]].filter((part) => part !== undefined);
   return { name: parts.join(' '), entries: all.filter((entry) => entry !== given && entry !== family) };
 }

@@ -1,13 +1,20 @@
 import { Camera, CameraError } from '../camera/camera';
-import { createQrDecoder, type QrDecoder } from '../camera/decoder';
+import { createDecoder } from '../camera/decoder';
+import { PictureWatchdog } from '../camera/picture-watchdog';
 import { ScanLoop } from '../camera/scan-loop';
+import type { CodeSet } from '../camera/zxing-options';
 import { L } from '../i18n';
 import { byId, setText, setIcon } from '../ui/dom';
-import { isSoundOn, toggleSound, unlockSound } from './feedback';
+import { ScreenWakeLock } from '../ui/screen-wake-lock';
+import { describeCameraError } from './camera-errors';
+import { CodeSelector } from './code-selector';
+import { isSoundOn, keepSoundAlive, toggleSound } from './feedback';
 import { askForPersistence } from './storage';
 
 /** How long a scan may take before the "checking" hint appears. */
 const checkingHintDelayMs = 400;
+/** A camera that fails again within this time of an automatic restart is left to the start button. */
+const minRestartIntervalMs = 15_000;
 
 /** The camera view and its controls. */
 export class CameraView {
@@ -16,18 +23,31 @@ export class CameraView {
   private readonly message = byId('camera-message');
   private readonly hint = byId('stage-hint');
   private readonly torchButton = byId<HTMLButtonElement>('torch');
-  private readonly camera = new Camera(this.video, () => this.stop());
-  private decoder: Promise<QrDecoder> | null = null;
+  private readonly camera = new Camera(this.video, () => this.watchdog.reportEnded());
+  private readonly watchdog: PictureWatchdog = new PictureWatchdog(
+    this.video,
+    this.camera,
+    () => this.handlePictureChange(),
+    () => this.recover(),
+  );
+  private readonly wakeLock = new ScreenWakeLock();
+  private codeSet: CodeSet = 'qr';
+  private codeSelector = new CodeSelector();
   private scanLoop: ScanLoop | null = null;
   private isStarting = false;
+  private isPaused = false;
   /** The error from the last camera start, or null. `render` describes it in the current language. */
   private startError: unknown = null;
+  /** Whether the camera is off because an automatic restart did not help. */
+  private hasGivenUp = false;
+  private restartedAt = -Infinity;
   private checkingHintTimer = 0;
-  private wakeLock: WakeLockSentinel | null = null;
 
-  constructor(private readonly onCode: (text: string) => void) {
+  /** @param onCode Receives a code, and the other codes on the same ticket, to try if it is unknown. */
+  constructor(private readonly onCode: (text: string, alternatives: readonly string[]) => void) {
+    keepSoundAlive();
     byId('start').addEventListener('click', () => {
-      unlockSound();
+      this.isPaused = false;
       void this.start().then(askForPersistence);
     });
     byId('stop').addEventListener('click', () => {
@@ -53,6 +73,8 @@ export class CameraView {
   }
 
   async start(): Promise<void> {
+    this.codeSelector = new CodeSelector();
+    this.restartedAt = -Infinity;
     await this.startScanning(() => this.camera.start());
   }
 
@@ -61,22 +83,42 @@ export class CameraView {
   }
 
   stop(): void {
-    this.scanLoop?.stop();
+    this.hasGivenUp = false;
+    this.watchdog.stop();
     this.camera.stop();
-    void this.wakeLock?.release();
-    this.wakeLock = null;
+    this.wakeLock.release();
     this.render();
   }
 
   /** Pauses decoding while the page or the camera tab is hidden. */
   pause(): void {
-    this.scanLoop?.stop();
+    this.isPaused = true;
+    this.watchdog.stop();
   }
 
   resume(): void {
-    if (!this.camera.isOn) return;
-    this.scanLoop?.start();
-    void this.keepScreenOn();
+    const wasPaused = this.isPaused;
+    this.isPaused = false;
+    if (!wasPaused || this.isStarting) return;
+    this.codeSelector = new CodeSelector();
+    this.restartedAt = -Infinity;
+    if (this.camera.isOn) this.watchdog.start();
+    // The call or the other app that held the camera may have ended in the meantime.
+    else if (this.hasGivenUp) void this.start();
+  }
+
+  /** Sets whether to read other ticket shops' barcode formats too. Reading only QR codes is faster. */
+  setReadsBarcodes(readsBarcodes: boolean): void {
+    const codeSet = readsBarcodes ? 'all' : 'qr';
+    if (codeSet === this.codeSet) return;
+    this.codeSet = codeSet;
+    if (this.scanLoop || this.isStarting) this.loadDecoder().catch(console.warn);
+    this.showHint();
+  }
+
+  /** Reports that the last code belongs to no ticket, so that another code next to it is scanned. */
+  reportUnknownCode(): void {
+    this.codeSelector.rejectLastScan();
   }
 
   setBusy(busy: boolean): void {
@@ -103,56 +145,84 @@ export class CameraView {
 
   private showMessage(): void {
     if (this.isStarting) setText(this.message, L('Starting the camera…'));
-    else setText(this.message, this.startError === null ? '' : this.describeError(this.startError));
+    else if (this.startError !== null) setText(this.message, this.describeStartError());
+    else setText(this.message, this.hasGivenUp ? L('The camera stopped. Start it again.') : '');
+  }
+
+  private describeStartError(): string {
+    const error = this.startError;
+    const reason = error instanceof Error ? error.message : String(error);
+    return describeCameraError(error instanceof CameraError ? error.kind : 'failed', reason);
   }
 
   private showHint(): void {
-    setText(this.hint, this.camera.isOn ? L('Point at the ticket’s QR code') : '');
+    setText(this.hint, this.getHint());
+  }
+
+  private getHint(): string {
+    switch (this.watchdog.state) {
+      case 'live':
+        return this.codeSet === 'all' ? L('Point at the ticket’s code') : L('Point at the ticket’s QR code');
+      case 'frozen':
+        return L('Waiting for the camera…');
+      case 'unknown':
+        return '';
+    }
   }
 
   private async startScanning(start: () => Promise<void>): Promise<void> {
     if (this.isStarting) return;
+    // WebKit grants the wake lock only inside the tap, so request it before waiting for the camera.
+    void this.wakeLock.acquire();
     this.isStarting = true;
-    this.scanLoop?.stop();
+    this.hasGivenUp = false;
+    this.watchdog.stop();
     this.startError = null;
     this.showMessage();
     this.root.dataset.camera = 'starting';
     try {
-      const decoder = (this.decoder ??= createQrDecoder());
-      // Prevent an "unhandled rejection" error if the decoder fails while the camera is starting. The failure
-      // is handled at `await decoder` below.
-      decoder.catch(() => {});
-      await start();
-      this.scanLoop ??= new ScanLoop(this.video, await decoder, this.onCode);
-      setText(this.message, '');
-      this.scanLoop.start();
+      await Promise.all([this.loadDecoder(), start()]);
       this.torchButton.hidden = !this.camera.hasTorch;
       this.torchButton.setAttribute('aria-pressed', 'false');
       byId('switch').hidden = !(await this.camera.canSwitch());
-      void this.keepScreenOn();
     } catch (error) {
-      this.decoder = null;
-      this.camera.stop();
+      this.stop();
       this.startError = error;
     } finally {
       this.isStarting = false;
+      if (this.camera.isOn && !this.isPaused) this.watchdog.start();
       this.render();
     }
   }
 
-  private describeError(error: unknown): string {
-    const errorKind = error instanceof CameraError ? error.kind : 'failed';
-    const reason = error instanceof Error ? error.message : String(error);
-    switch (errorKind) {
-      case 'denied':
-        return L('Camera access is blocked. Allow it in your browser’s site settings, then try again.');
-      case 'missing':
-        return L('No camera found. Use a barcode scanner or type the code.');
-      case 'busy':
-        return L('Another app is using the camera. Close it and try again.');
-      case 'failed':
-        return L('The camera could not start: {reason}', { reason });
+  private async loadDecoder(): Promise<void> {
+    const decoder = await createDecoder(this.codeSet);
+    this.scanLoop ??= new ScanLoop(this.video, decoder, (texts) => this.handleFrame(texts));
+    if (decoder.codeSet === this.codeSet) this.scanLoop.decoder = decoder;
+  }
+
+  private handleFrame(texts: readonly string[]): void {
+    const scans = this.codeSelector.recordFrame(texts, performance.now(), this.codeSet);
+    for (const { text, alternatives } of scans) this.onCode(text, alternatives);
+  }
+
+  /** Decodes only a live picture. A frozen one may still show the last ticket. */
+  private handlePictureChange(): void {
+    if (this.watchdog.state === 'live') this.scanLoop?.start();
+    else this.scanLoop?.stop();
+    this.showHint();
+  }
+
+  /** Restarts a camera that delivers no frames. If that did not help last time, shows the start button. */
+  private recover(): void {
+    if (performance.now() - this.restartedAt < minRestartIntervalMs) {
+      this.stop();
+      this.hasGivenUp = true;
+      this.render();
+      return;
     }
+    this.restartedAt = performance.now();
+    void this.startScanning(() => this.camera.start());
   }
 
   private async toggleTorch(): Promise<void> {
@@ -165,16 +235,6 @@ export class CameraView {
       this.torchButton.hidden = true;
     }
     this.render();
-  }
-
-  /** Keeps the screen on while the camera is running. */
-  private async keepScreenOn(): Promise<void> {
-    try {
-      this.wakeLock = (await navigator.wakeLock?.request('screen')) ?? null;
-    } catch {
-      // The wake lock can be denied on low battery. Scanning works without it.
-      this.wakeLock = null;
-    }
   }
 }
 

@@ -2,12 +2,14 @@ import { getLanguage, L, N } from '../i18n';
 import type { Door } from '../peers/doors';
 import { byId, create, setText } from '../ui/dom';
 import type { CameraView } from './camera-view';
+import { notices } from './notices';
 import { PairingPanel } from './pairing-panel';
 import { PeerManager } from './peer-manager';
 import type { ReaderSession } from './reader-session';
+import type { Sheets } from './sheets';
 import { formatAgo } from './time-format';
 
-/** The maximum number of doors on the main screen. The details dialog lists every door. */
+/** The maximum number of doors in the details sheet. The doors dialog lists every door. */
 const maxVisibleDoors = 3;
 /** A door counts as active if this phone has had news of it within this time. */
 const activeWithinSeconds = 600;
@@ -24,23 +26,18 @@ export class DoorsView {
   constructor(
     private readonly session: ReaderSession,
     cameraView: CameraView,
+    sheets: Sheets,
     onChange: () => void,
-    showCamera: () => void,
   ) {
     this.peers = new PeerManager(session, onChange);
     session.doors = this;
-    this.pairing = new PairingPanel(this.peers, cameraView, showCamera);
-    byId('doors-list').addEventListener('click', () => {
-      this.dialog.showModal();
+    this.pairing = new PairingPanel(this.peers, cameraView, () => sheets.closeAll());
+    byId('doors').addEventListener('click', () => {
+      sheets.openDialog(this.dialog);
       this.render(this.lastSyncAt);
     });
     byId('doors-close').addEventListener('click', () => this.dialog.close());
-    for (const id of ['doors-connect', 'doors-add']) {
-      byId(id).addEventListener('click', () => {
-        this.dialog.close();
-        void this.pairing.open();
-      });
-    }
+    byId('doors-add').addEventListener('click', () => void this.pairing.open());
   }
 
   /** The names of the directly linked doors. */
@@ -80,16 +77,19 @@ export class DoorsView {
     const isIsolated = supportsLinks && isOffline && doors.every(({ route }) => route === 'silent');
     const root = byId('doors');
     root.hidden = !this.session.reader.tally || (doors.length === 0 && !isIsolated);
-    root.dataset.linked = String(this.linkedDoorNames.length > 0);
-    root.dataset.trouble = String(isOffline && hasUnreachableDoor);
-    byId('doors-connect').hidden = !isIsolated && !(supportsLinks && isOffline && hasUnreachableDoor);
+    const isCutOff = isOffline && hasUnreachableDoor;
+    root.dataset.tone = isCutOff ? 'warning' : 'neutral';
+    document.body.dataset.linked = String(this.linkedDoorNames.length > 0);
+    notices.toggle('doors', isCutOff && supportsLinks && !root.hidden, {
+      text: () => L('No internet. Connect to the other door to catch tickets used twice.'),
+      actions: [[() => L('Connect'), () => void this.pairing.open()]],
+    });
     byId('doors-add').hidden = !supportsLinks;
-    byId('doors-advice').hidden = !isIsolated;
     const advice =
       doors.length > 0
         ? L('No internet. Connect to the other door to catch tickets used twice.')
         : L('No internet. If there is another door, connect to it to catch tickets used twice.');
-    setText(byId('doors-advice'), advice);
+    setText(byId('doors-advice'), isIsolated ? advice : '');
     const lines = doors
       .slice(0, maxVisibleDoors)
       .map((door) => ({ route: door.route, text: this.summariseDoor(door) }));
@@ -123,7 +123,7 @@ export class DoorsView {
     setText(byId('doors-text'), explanation);
   }
 
-  /** Returns the door's line on the main screen. */
+  /** Returns the door's line in the details sheet. */
   private summariseDoor({ route, name, upToDateAt }: Door): string {
     const ago = formatAgo(Math.max(0, this.session.now - upToDateAt));
     switch (route) {
@@ -140,7 +140,7 @@ export class DoorsView {
     }
   }
 
-  /** Returns the door's explanation in the details dialog. */
+  /** Returns the door's explanation in the doors dialog. */
   private describeDoor({ route, upToDateAt }: Door): string {
     const ago = formatAgo(Math.max(0, this.session.now - upToDateAt));
     switch (route) {

@@ -11,6 +11,12 @@ export function describeApiError(code: string): string {
       return L('This scanner link is not active yet.');
     case 'reader_not_tallying':
       return L('Check-in is turned off for this scanner.');
+    case 'walk_ins_not_allowed':
+      return L('This scanner is not allowed to add walk-ins. Ask the organiser to add the attendee.');
+    case 'too_many_walk_ins':
+      return L('This scanner has added too many walk-ins. Ask the organiser to add the attendee.');
+    case 'walk_in_voided':
+      return L('The organiser has voided this scanner’s walk-ins.');
     default:
       return L('Server error: {code}', { code });
   }

@@ -1,8 +1,8 @@
 import type { ScanResult } from './scan-result';
+import { AudioOutput } from '../ui/audio-output';
 import { localData } from '../ui/site-data';
 
 const storageKey = 'actors.sound';
-let audioContext: AudioContext | null = null;
 
 const createNote =
   (wave: OscillatorType, frequency: number, start: number, seconds: number) =>
@@ -49,21 +49,20 @@ const feedbackByTone = {
 
 export const isSoundOn = (): boolean => localData.getItem(storageKey) !== 'off';
 
+const audioOutput = new AudioOutput(isSoundOn);
+
 export function toggleSound(): void {
   localData.setItem(storageKey, isSoundOn() ? 'off' : 'on');
-  unlockSound();
+  if (isSoundOn()) audioOutput.wake();
+  else audioOutput.close();
 }
 
-/** Enables audio. Call it from a user gesture, which browsers require before playing sound. */
-export function unlockSound(): void {
-  if (!isSoundOn() || !('AudioContext' in self)) return;
-  audioContext ??= new AudioContext();
-  if (audioContext.state === 'suspended') void audioContext.resume();
-}
+/** Enables sound at the first tap or key press, and restores it after a call or the lock screen. */
+export const keepSoundAlive = (): void => audioOutput.keepAlive();
 
-export function playFeedback(tone: ScanResult['tone']): void {
+export function playFeedback(tone: ScanResult['tone'], output = audioOutput): void {
   const { vibration, notes } = feedbackByTone[tone];
   navigator.vibrate?.(vibration);
-  if (!isSoundOn() || audioContext?.state !== 'running') return;
-  for (const play of notes) play(audioContext);
+  const playNotes = (context: AudioContext) => notes.forEach((play) => play(context));
+  output.play(playNotes).catch(console.warn);
 }

@@ -1,12 +1,14 @@
 import { looksLikeCertificate, parseCertificateText } from '../shared/certificate';
 
-type Keystroke = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'altKey' | 'timeStamp'>;
+type Keystroke = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'altKey' | 'timeStamp'> &
+  Partial<Pick<KeyboardEvent, 'getModifierState'>>;
 
 interface TypedCharacter {
   /** The character that the key produces in the device's keyboard layout. */
   readonly typed: string;
   /** The character that the key produces on a US keyboard, which is the layout that most scanners assume. */
   readonly usLayout: string;
+  readonly isCapsLockOn: boolean;
   readonly time: number;
   /** The value of the focused field before this character was typed. */
   readonly previousFieldValue: string;
@@ -15,6 +17,8 @@ interface TypedCharacter {
 /** A code typed by a barcode scanner that acts as a keyboard. */
 export interface KeyboardScan {
   readonly text: string;
+  /** Other readings of the same keystrokes, in case the keyboard layout or Caps Lock changed the text. */
+  readonly alternatives: readonly string[];
   /** The value of the focused field before the scanner typed into it. */
   readonly previousFieldValue: string;
 }
@@ -24,9 +28,14 @@ export interface KeyboardScan {
  * busy phones can stall.
  */
 const maxPauseMs = 5_000;
-/** Keystrokes that are at most this far apart are assumed to come from a scanner, not a person. */
+/** A longer pause separates a code that is recognised by its speed from what was typed before it. */
+const maxBurstGapMs = 150;
+/** Keystrokes that are on average at most this far apart come from a scanner, not a person. */
 const maxFastTypingGapMs = 50;
 const minFastTypedLength = 6;
+/** A person can hit a few keys almost at once, so a shorter code must be typed faster. */
+const maxShortCodeGapMs = 35;
+const minBarcodeLength = 4;
 const minCertificateLength = 20;
 const maxScanLength = 8_192;
 const carriageReturn = 13;
@@ -39,11 +48,13 @@ export class KeyboardScanDetector {
   private characters: TypedCharacter[] = [];
   private altCode = 0;
 
+  /** @param readsBarcodes Whether the event has other shops' barcodes, which can be short. */
+  constructor(private readonly readsBarcodes: () => boolean = () => false) {}
+
   /** Processes a keystroke. Returns the scan when Enter or Tab completes one, otherwise null. */
-  handleKey(
-    { key, code, shiftKey, altKey, timeStamp: time }: Keystroke,
-    previousFieldValue = '',
-  ): KeyboardScan | null {
+  handleKey(keystroke: Keystroke, previousFieldValue = ''): KeyboardScan | null {
+    const { code, shiftKey, altKey, timeStamp: time } = keystroke;
+    let { key } = keystroke;
     const pauseMs = time - (this.characters.at(-1)?.time ?? time);
     if (pauseMs > maxPauseMs || this.characters.length >= maxScanLength) this.characters = [];
     let usLayout = getUsLayoutCharacter(code, shiftKey);
@@ -56,15 +67,18 @@ export class KeyboardScanDetector {
     }
     this.altCode = 0;
     if (['Enter', 'Tab', '\r'].includes(key) || code === 'Enter') return this.finishScan(time);
-    // Certificates are upper case, so convert the letter in case Caps Lock changed it. If `key` is a name
-    // such as "Dead" (an accent key), use the character from the US layout.
-    const typed = key.length === 1 ? key.toUpperCase().charAt(0) : usLayout;
-    if (typed) this.characters.push({ typed, usLayout: usLayout ?? typed, time, previousFieldValue });
+    // If `key` is a name such as "Dead" (an accent key), use the character from the US layout.
+    const typed = key.length === 1 ? key : usLayout;
+    if (!typed) return null;
+    const isCapsLockOn = keystroke.getModifierState?.('CapsLock') ?? false;
+    this.characters.push({ typed, usLayout: usLayout ?? typed, isCapsLockOn, time, previousFieldValue });
     return null;
   }
 
-  /** Whether the characters typed so far include a certificate's `AC1:` prefix. */
+  /** Whether the last two characters came at a scanner's speed, or a certificate's `AC1:` prefix was typed. */
   get isScanning(): boolean {
+    const [previous, last] = this.characters.slice(-2);
+    if (previous && last && last.time - previous.time <= maxFastTypingGapMs) return true;
     return this.findCertificateCandidates().length > 0;
   }
 
@@ -84,9 +98,14 @@ export class KeyboardScanDetector {
    */
   private findCertificateCandidates(): KeyboardScan[] {
     return (['typed', 'usLayout'] as const).flatMap((layout) => {
-      const all = this.characters.map((character) => character[layout]).join('');
+      // Certificates are upper case, so convert each letter in case Caps Lock changed it.
+      const all = this.characters.map((character) => character[layout].toUpperCase().charAt(0)).join('');
       return this.characters
-        .map(({ previousFieldValue }, start) => ({ text: all.slice(start), previousFieldValue }))
+        .map(({ previousFieldValue }, start) => ({
+          text: all.slice(start),
+          alternatives: [],
+          previousFieldValue,
+        }))
         .filter(({ text }) => looksLikeCertificate(text));
     });
   }
@@ -94,34 +113,60 @@ export class KeyboardScanDetector {
   /** Returns the trailing characters that arrived faster than a person can type. */
   private findFastTypedText(end: number): KeyboardScan | null {
     const all = this.characters;
-    const pause = all.findLastIndex(({ time }, i) => (all[i + 1]?.time ?? end) - time > maxFastTypingGapMs);
+    const pause = all.findLastIndex(({ time }, i) => (all[i + 1]?.time ?? end) - time > maxBurstGapMs);
     const burst = all.slice(pause + 1);
-    if (burst.length < minFastTypedLength) return null;
-    return {
-      text: burst.map(({ typed }) => typed).join(''),
-      previousFieldValue: burst[0]!.previousFieldValue,
-    };
+    const [first] = burst;
+    const minLength = this.readsBarcodes() ? minBarcodeLength : minFastTypedLength;
+    if (!first || burst.length < minLength) return null;
+    const maxGapMs = burst.length < minFastTypedLength ? maxShortCodeGapMs : maxFastTypingGapMs;
+    if ((end - first.time) / burst.length > maxGapMs) return null;
+    const [text = '', ...alternatives] = listReadings(burst);
+    return { text, alternatives, previousFieldValue: first.previousFieldValue };
   }
 }
+
+/**
+ * Returns the distinct texts that the keystrokes can mean, the most likely first. The page cannot know whether
+ * the scanner is set to the device's keyboard layout or to the US layout.
+ */
+function listReadings(characters: readonly TypedCharacter[]): string[] {
+  const typed = characters.map((character) => character.typed).join('');
+  const usLayout = characters.map((character) => character.usLayout).join('');
+  const withoutCapsLock = characters
+    .map((character) => (character.isCapsLockOn ? invertCase(character.typed) : character.typed))
+    .join('');
+  // Barcodes are almost always ASCII. A US scanner types "é" for "2" on a French layout, and "ф" for "a" on a
+  // Russian one.
+  const isAscii = /^[ -~]*$/.test(typed);
+  return [...new Set(isAscii ? [typed, usLayout, withoutCapsLock] : [usLayout, typed, withoutCapsLock])];
+}
+
+const invertCase = (letter: string): string =>
+  letter === letter.toLowerCase() ? letter.toUpperCase() : letter.toLowerCase();
 
 /**
  * Listens for a barcode scanner that acts as a keyboard. Removes what the scanner typed from the focused
  * field.
  */
-export function listenToKeyboardScanner(onScan: (text: string) => void): void {
-  const detector = new KeyboardScanDetector();
+export function listenToKeyboardScanner(
+  onScan: (text: string, alternatives: readonly string[]) => void,
+  readsBarcodes: () => boolean,
+): void {
+  const detector = new KeyboardScanDetector(readsBarcodes);
   document.addEventListener(
     'keydown',
     (event) => {
       // Ignore shortcuts and held-down keys. Allow Ctrl+Alt, because Windows reports the AltGr key that way.
       if (event.metaKey || (event.ctrlKey && !event.altKey) || event.repeat) return;
-      const field = event.target instanceof HTMLInputElement ? event.target : null;
+      const { target } = event;
+      const field =
+        target instanceof HTMLInputElement || target instanceof HTMLTextAreaElement ? target : null;
       const scan = detector.handleKey(event, field?.value);
       if (!scan) {
         // While a scanner is typing, block the keys that trigger browser actions. For example, Space presses
         // the focused button, a slash opens Firefox's quick find, and letters change a drop-down list.
         const triggersBrowserAction =
-          event.target instanceof HTMLSelectElement ||
+          target instanceof HTMLSelectElement ||
           event.code === 'Space' ||
           [' ', '/', "'"].includes(event.key);
         if (triggersBrowserAction && !field && detector.isScanning) event.preventDefault();
@@ -129,8 +174,12 @@ export function listenToKeyboardScanner(onScan: (text: string) => void): void {
       }
       event.preventDefault();
       event.stopPropagation();
-      if (field) field.value = scan.previousFieldValue;
-      onScan(scan.text);
+      if (field) {
+        field.value = scan.previousFieldValue;
+        // Let the field's listeners undo what they did with the code, such as searching for it.
+        field.dispatchEvent(new Event('input', { bubbles: true }));
+      }
+      onScan(scan.text, scan.alternatives);
     },
     { capture: true },
   );
@@ -145,6 +194,11 @@ const usSymbolKeys: Readonly<Record<string, readonly [string, string]>> = {
   Comma: [',', '<'],
   Slash: ['/', '?'],
   Semicolon: [';', ':'],
+  Quote: ["'", '"'],
+  Backquote: ['`', '~'],
+  BracketLeft: ['[', '{'],
+  BracketRight: [']', '}'],
+  Backslash: ['\\', '|'],
   Space: [' ', ' '],
   NumpadAdd: ['+', '+'],
   NumpadSubtract: ['-', '-'],
@@ -153,10 +207,10 @@ const usSymbolKeys: Readonly<Record<string, readonly [string, string]>> = {
   NumpadDecimal: ['.', '.'],
 };
 
-/** Returns the US-layout character of a physical key, or null for keys that certificates do not use. */
+/** Returns the US-layout character of a physical key, or null if the key types no character. */
 function getUsLayoutCharacter(code: string, shift: boolean): string | null {
   const letter = /^Key([A-Z])$/.exec(code)?.[1];
-  if (letter) return letter;
+  if (letter) return shift ? letter : letter.toLowerCase();
   const digit = /^(?:Digit|Numpad)([0-9])$/.exec(code)?.[1];
   if (digit) return shift && code.startsWith('Digit') ? shiftedDigits.charAt(Number(digit)) : digit;
   return usSymbolKeys[code]?.[shift ? 1 : 0] ?? null;

@@ -1,6 +1,7 @@
 import { L, N } from '../i18n';
-import { byId, setText } from '../ui/dom';
+import { byId, setIcon, setText } from '../ui/dom';
 import { KioskModeLock, kioskStorageKey, minUnlockCodeLength } from './kiosk-mode-lock';
+import type { Sheets } from './sheets';
 
 /** Locks the page for unattended use and unlocks it with a code. */
 export class KioskMode {
@@ -8,13 +9,11 @@ export class KioskMode {
   private readonly field = byId<HTMLInputElement>('kiosk-code');
   private readonly lock = new KioskModeLock();
 
-  constructor(private readonly onChange: (isLocked: boolean) => void) {
-    byId('kiosk').addEventListener('click', () => {
-      this.field.value = '';
-      setText(byId('kiosk-error'), '');
-      this.dialog.showModal();
-      this.field.focus();
-    });
+  constructor(
+    private readonly sheets: Sheets,
+    private readonly onChange: (isLocked: boolean) => void,
+  ) {
+    byId('kiosk').addEventListener('click', () => this.askForCode());
     byId('kiosk-cancel').addEventListener('click', () => this.dialog.close());
     byId('kiosk-form').addEventListener('submit', (event) => {
       event.preventDefault();
@@ -27,12 +26,25 @@ export class KioskMode {
     this.render();
   }
 
+  get isLocked(): boolean {
+    return this.lock.isLocked;
+  }
+
+  /** Asks for the code that locks or unlocks the page. */
+  askForCode(): void {
+    this.field.value = '';
+    setText(byId('kiosk-error'), '');
+    this.sheets.openDialog(this.dialog);
+    this.field.focus();
+  }
+
   render(): void {
     const { isLocked } = this.lock;
     document.body.dataset.kiosk = String(isLocked);
     const label = isLocked ? L('Exit kiosk mode') : L('Start kiosk mode');
-    byId('kiosk').setAttribute('aria-label', label);
-    byId('kiosk').title = label;
+    // In kiosk mode, the status line asks for the code instead of opening the details.
+    setIcon(byId('status-action-icon'), isLocked ? 'lock' : 'down');
+    setText(byId('status-action'), isLocked ? label : L('Details and settings'));
     setText(byId('kiosk-title'), label);
     setText(byId('kiosk-submit'), isLocked ? L('Unlock') : L('Lock'));
     byId('kiosk-text').hidden = isLocked;

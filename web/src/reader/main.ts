@@ -5,22 +5,25 @@ import { L } from '../i18n';
 import { setUpLanguage } from '../i18n/page';
 import { parseReaderPath } from '../shared/worker-bridge';
 import { getValidityAt } from '../shared/certificate';
-import { onDatabaseTrouble, openDatabase, type StoredReader } from '../shared/database';
+import { onDatabaseTrouble, openDatabase, runWithDatabase, type StoredReader } from '../shared/database';
 import { countPending } from '../shared/tally/outbox';
 import { create } from '../ui/dom';
 import { registerServiceWorker } from '../ui/service-worker';
 import { ReaderController } from './reader-controller';
-import { notices, offerInstallation, showDatabaseErrorNotice, showDismissibleNotice } from './notices';
+import { installationOffer } from './installation';
+import { notices, showDatabaseErrorNotice } from './notices';
+import type { ServiceWorkerState } from './offline-readiness';
 import { fetchAndStoreReader, ReaderSession } from './reader-session';
 import { StartScreen } from './start-screen';
 import { openStorage } from './storage';
+import { reopenDatabase } from './storage-recovery';
 
-const offlineReadyNoticeMs = 8_000;
 const retryDelayMs = 5_000;
 
 const startScreen = new StartScreen();
 let session: ReaderSession | null = null;
 let controller: ReaderController | null = null;
+let serviceWorkerState: ServiceWorkerState = 'installing';
 
 function main(): void {
   const address = parseReaderPath(location.pathname);
@@ -34,16 +37,26 @@ function main(): void {
     manifest.rel = 'manifest';
     manifest.href = `/qrcode/${encodeURIComponent(address.campaign)}/reader/${address.reader}/manifest.webmanifest`;
     document.head.append(manifest);
-    offerInstallation();
+    installationOffer.listen();
     onDatabaseTrouble((trouble) => {
       if (trouble === 'blocked') showDatabaseErrorNotice();
-      else void controller?.refresh();
+      else void reopenDatabase(reloadWithDirection).then(resumeAfterStorageLoss).catch(console.error);
     });
     void openReader(address.reader);
-    registerServiceWorker({ onOfflineReady, onUpdate: showUpdateNotice }).catch((error: unknown) =>
-      console.error(error),
-    );
+    void installForOfflineUse();
   }
+}
+
+/** Reloads the page. The history entry keeps the direction, because session storage ends with the storage process. */
+function reloadWithDirection(): void {
+  history.replaceState(session?.selectedDirection, '');
+  location.reload();
+}
+
+async function resumeAfterStorageLoss(): Promise<void> {
+  // WebKit's storage process also holds the network connections.
+  session?.reconnectAndSync();
+  await onSessionChanged();
 }
 
 function onLanguageChanged(): void {
@@ -52,9 +65,21 @@ function onLanguageChanged(): void {
   controller?.renderAfterLanguageChange();
 }
 
-function onOfflineReady(): void {
-  self.setTimeout(() => notices.hide('offline-ready'), offlineReadyNoticeMs);
-  showDismissibleNotice('offline-ready', () => L('This scanner now works offline.'));
+/** Registers the service worker, which stores the page, and reports its state to the status line. */
+async function installForOfflineUse(): Promise<void> {
+  const setState = (state: ServiceWorkerState) => {
+    serviceWorkerState = state;
+    controller?.render();
+  };
+  try {
+    if (navigator.serviceWorker.controller) setState('ready');
+    await registerServiceWorker({ onOfflineReady: () => setState('ready'), onUpdate: showUpdateNotice });
+    // After a forced reload, an installed worker does not control the page and `onOfflineReady` is not called.
+    if ((await navigator.serviceWorker.getRegistration())?.active?.state === 'activated') setState('ready');
+  } catch (error) {
+    console.error(error);
+    if (serviceWorkerState !== 'ready') setState('unavailable');
+  }
 }
 
 function showUpdateNotice(apply: () => void): void {
@@ -67,7 +92,8 @@ function showUpdateNotice(apply: () => void): void {
 /** Opens the reader with its stored configuration. On the first visit, fetches it from the API. */
 async function openReader(uuid: string): Promise<void> {
   try {
-    const stored = await (await openStorage()).get('readers', uuid);
+    await openStorage();
+    const stored = await runWithDatabase((db) => db.get('readers', uuid));
     if (!stored) preloadLibraries();
     const reply = stored ? ({ kind: 'ok', value: stored } as const) : await fetchAndStoreReader(uuid);
     if (reply.kind === 'ok') await startReader(reply.value);
@@ -76,6 +102,7 @@ async function openReader(uuid: string): Promise<void> {
   } catch (error) {
     console.error(error);
     startScreen.show({ kind: 'storage' });
+    if (!session) self.setTimeout(() => void openReader(uuid), retryDelayMs);
   }
 }
 
@@ -90,7 +117,8 @@ function preloadLibraries(): void {
 
 async function startReader(reader: StoredReader): Promise<void> {
   session = new ReaderSession(reader, () => void onSessionChanged());
-  controller = new ReaderController(session);
+  if (history.state === 'exit') session.selectedDirection = 'exit';
+  controller = new ReaderController(session, () => serviceWorkerState);
   await onSessionChanged();
   const refreshed = session.refreshConfiguration();
   await controller.start();

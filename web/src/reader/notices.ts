@@ -1,6 +1,5 @@
 import { L } from '../i18n';
 import { button, byId, create } from '../ui/dom';
-import { offerInstallWhenAvailable } from '../ui/install-offer';
 
 /** The severity of each notice. If there is not room for all, those higher in this list are shown. */
 const noticeLevels = {
@@ -10,11 +9,12 @@ const noticeLevels = {
   undone: 'info',
   evicted: 'error',
   conflict: 'warning',
+  incomplete: 'warning',
+  doors: 'warning',
   eviction: 'warning',
   memory: 'warning',
   update: 'info',
   install: 'info',
-  'offline-ready': 'info',
 } as const;
 
 export type NoticeId = keyof typeof noticeLevels;
@@ -46,6 +46,12 @@ class Notices {
     if (this.activeNotices.delete(id)) this.render();
   }
 
+  /** Shows or hides a notice whose content does not change. It is cheap enough to call on every render. */
+  toggle(id: NoticeId, isShown: boolean, notice: Notice): void {
+    if (!isShown) this.hide(id);
+    else if (!this.activeNotices.has(id)) this.show(id, notice);
+  }
+
   render(): void {
     const all = (Object.keys(noticeLevels) as NoticeId[]).filter((id) => this.activeNotices.has(id));
     const firstInfoId = all.find((id) => noticeLevels[id] === 'info');
@@ -74,21 +80,5 @@ export function showDismissibleNotice(id: NoticeId, text: () => string): void {
 export function showDatabaseErrorNotice(): void {
   notices.show('database', {
     text: () => L('Scans cannot be saved on this device. Close other tabs or restart the browser.'),
-  });
-}
-
-/** Shows an installation notice if the browser supports installation. */
-export function offerInstallation(target: Pick<Notices, 'show' | 'hide'> = notices): void {
-  offerInstallWhenAvailable('actors.install-later', {
-    show(install, later) {
-      target.show('install', {
-        text: () => L('Add the scanner to your home screen to open it in one tap, even offline.'),
-        actions: [
-          [() => L('Install'), install],
-          [() => L('Not now'), later],
-        ],
-      });
-    },
-    hide: () => target.hide('install'),
   });
 }

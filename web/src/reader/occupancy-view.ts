@@ -1,4 +1,4 @@
-import { formatNumber, L } from '../i18n';
+import { formatNumber, L, N } from '../i18n';
 import type { Occupancy } from '../shared/tally/counters';
 import { getReaderZone, getRules } from '../shared/tally/readers';
 import { byId, create, setText } from '../ui/dom';
@@ -6,6 +6,7 @@ import { playFeedback } from './feedback';
 import { notices } from './notices';
 import type { ReaderSession } from './reader-session';
 import { getZoneName } from './refusal-texts';
+import type { Sheets } from './sheets';
 import { formatAgo } from './time-format';
 
 /** An occupancy that is based on counters from the API. */
@@ -24,11 +25,14 @@ export class OccupancyView {
   private isFull = false;
   private isEstimate = false;
 
-  constructor(private readonly session: ReaderSession) {
+  constructor(
+    private readonly session: ReaderSession,
+    sheets: Sheets,
+  ) {
     this.button.addEventListener('click', () => {
       this.renderDialog();
       void this.refreshReaders();
-      this.dialog.showModal();
+      sheets.openDialog(this.dialog);
     });
     byId('counter-close').addEventListener('click', () => this.dialog.close());
   }
@@ -46,11 +50,10 @@ export class OccupancyView {
     if (!counters) return;
     const age = Math.max(0, this.session.now - counters.heardAt);
     this.isEstimate = this.session.connectivity.status !== 'online' || age > estimateAfterSeconds;
-    this.button.dataset.estimate = String(this.isEstimate);
     const doorsAge = Math.min(age, Math.max(0, this.session.now - (doorsKnownAt ?? 0)));
     setText(byId('counter-text'), formatOccupancy(counters, this.isEstimate ? doorsAge : null));
     const isFull = counters.limit !== null && counters.inside >= counters.limit;
-    this.button.dataset.full = String(isFull);
+    this.button.dataset.tone = isFull ? 'error' : 'neutral';
     if (isFull && !this.isFull) {
       playFeedback('refused');
       notices.show('full', { text: () => this.describeFullCapacity() });
@@ -58,6 +61,17 @@ export class OccupancyView {
     if (!isFull && this.isFull) notices.hide('full');
     this.isFull = isFull;
     if (this.dialog.open) this.renderDialog();
+  }
+
+  /** Returns the text for the status line, such as "521 inside", or an empty string if there is nothing to count. */
+  getSummary(): string {
+    if (!this.counters || this.button.hidden) return '';
+    const { inside, limit } = this.counters;
+    if (this.isEstimate) return N('About {count} inside', 'About {count} inside', inside);
+    if (limit === null) return N('{count} inside', '{count} inside', inside);
+    return N('{count} of {limit} inside', '{count} of {limit} inside', inside, {
+      limit: formatNumber(limit),
+    });
   }
 
   /** Returns the warning to show at check-in when the venue is full, or an empty string. */

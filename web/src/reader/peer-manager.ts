@@ -6,6 +6,7 @@ import { AutoConnector } from '../peers/auto-connector';
 import { onDatabaseChanged } from '../shared/worker-bridge';
 import { isOwn } from '../shared/tally/readers';
 import type { ReaderLastSeen } from '../shared/reader-api';
+import { recordsPerStep } from '../shared/scan-priority';
 import type { ReaderSession } from './reader-session';
 import { isInMemory } from './storage';
 
@@ -21,6 +22,8 @@ const pruneIntervalMs = 3_600_000;
  * goes first, and the others see the scans in the scan log and skip them.
  */
 const maxRelayJitterMs = 3_000;
+/** While a phone catches up on missed scans, the page is refreshed at most this often. */
+const catchUpRefreshIntervalMs = 2_000;
 
 /** Manages a session's links to other phones. Does not access the DOM. */
 export class PeerManager {
@@ -32,6 +35,8 @@ export class PeerManager {
   private prunedAt = Number.NEGATIVE_INFINITY;
   private pendingLockRequest: Promise<void> = Promise.resolve();
   private relayTimer: number | null = null;
+  private refreshTimer: number | null = null;
+  private knownScanCount = 0;
 
   constructor(
     private readonly session: ReaderSession,
@@ -117,7 +122,8 @@ export class PeerManager {
     this.readersLastSeen = await this.session.loadReadersLastSeen();
     const ledger = await Ledger.open(this.session);
     if (this.mesh) return;
-    this.mesh = new Mesh(ledger, (kind) => (kind === 'scans' ? this.onPeerScans() : this.onChange()));
+    this.knownScanCount = ledger.peerScanCount;
+    this.mesh = new Mesh(ledger, (kind) => (kind === 'scans' ? this.onPeerScans(ledger) : this.onChange()));
     this.autoConnector = new AutoConnector(this.session, this.mesh, () => this.onPolled(ledger));
     this.autoConnector.pollNow();
     this.shareNewScans();
@@ -131,13 +137,23 @@ export class PeerManager {
     this.onChange();
   }
 
-  private onPeerScans(): void {
-    this.session.notifyDatabaseChanged();
+  private onPeerScans(ledger: Ledger): void {
+    const isCatchingUp = ledger.peerScanCount - this.knownScanCount > recordsPerStep;
+    this.knownScanCount = ledger.peerScanCount;
+    if (isCatchingUp) this.scheduleRefresh();
+    else this.session.notifyDatabaseChanged();
     if (this.session.connectivity.status !== 'online') return;
     this.relayTimer ??= self.setTimeout(() => {
       this.relayTimer = null;
       void this.session.syncIfRelayNeeded();
     }, Math.random() * maxRelayJitterMs);
+  }
+
+  private scheduleRefresh(): void {
+    this.refreshTimer ??= self.setTimeout(() => {
+      this.refreshTimer = null;
+      this.session.notifyDatabaseChanged();
+    }, catchUpRefreshIntervalMs);
   }
 
   private async onPolled(ledger: Ledger): Promise<void> {

@@ -2,24 +2,28 @@ import { L } from '../i18n';
 import { byId } from '../ui/dom';
 import { requestBackgroundSync } from '../ui/service-worker';
 import { CameraView } from './camera-view';
+import { DirectionSwitch } from './direction-switch';
 import { OccupancyView } from './occupancy-view';
 import type { DoorsView } from './doors-view';
 import { describeApiError } from './error-messages';
-import { playFeedback, unlockSound } from './feedback';
+import { playFeedback } from './feedback';
+import { installationOffer } from './installation';
 import { listenToKeyboardScanner } from './keyboard-scanner';
 import { KioskMode } from './kiosk-mode';
-import { LastScanView } from './last-scan-view';
 import { notices, showDatabaseErrorNotice } from './notices';
+import type { ServiceWorkerState } from './offline-readiness';
+import { RecentScansView } from './recent-scans-view';
 import { ReviewList } from './review-list';
 import { isAcceptedWithIncompleteData, type ScanResult } from './scan-result';
 import { ScanResultView } from './scan-result-view';
 import { ScanQueue } from './scan-queue';
+import { Screens } from './screens';
 import { SearchPanel } from './search-panel';
-import type { ReaderSession, SessionSnapshot } from './reader-session';
-import { setUpShortCodeForm } from './short-code-form';
+import type { ReaderSession, SessionStatus } from './reader-session';
+import { Sheets } from './sheets';
 import { StatusBar } from './status-bar';
 import { checkEviction, warnIfAtRisk } from './storage';
-import { setUpTabs } from './tabs';
+import { WalkInForm } from './walk-in-form';
 
 const renderIntervalMs = 1_000;
 const undoNoticeMs = 4_000;
@@ -29,62 +33,74 @@ export class ReaderController {
   private readonly resultView: ScanResultView = new ScanResultView(
     () => this.occupancyView.getCapacityWarning(),
     () => this.doorsView?.linkedDoorNames ?? [],
-    () => this.render(),
+    () => {
+      this.render();
+      this.searchPanel.restoreFocus();
+    },
     (event) => void this.undo(event),
     (attempt) => this.scanQueue.continueScan(attempt),
   );
-  private readonly lastScanView = new LastScanView((event) => void this.undo(event));
-  private readonly cameraView = new CameraView((text) => this.handleScannedText(text));
+  private readonly sheets = new Sheets();
+  private readonly screens = new Screens(this.sheets, () => this.handleScreenChange());
+  private readonly cameraView = new CameraView((text, alternatives) =>
+    this.handleScannedText(text, alternatives),
+  );
   private readonly kioskMode: KioskMode;
   private readonly scanQueue: ScanQueue;
   private readonly statusBar: StatusBar;
   private readonly occupancyView: OccupancyView;
   private readonly reviewList: ReviewList;
   private readonly searchPanel: SearchPanel;
-  private readonly selectTab: ReturnType<typeof setUpTabs>;
+  private readonly directionSwitch: DirectionSwitch;
+  private readonly recentScans: RecentScansView;
+  private readonly walkInForm: WalkInForm;
   /** The view of the other doors. It is loaded lazily, so that it does not delay the first scan. */
   private doorsView: DoorsView | null = null;
-  private snapshot: SessionSnapshot | null = null;
+  private status: SessionStatus | null = null;
   private isRefreshing = false;
   private isRefreshPending = false;
 
-  constructor(private readonly session: ReaderSession) {
+  constructor(
+    private readonly session: ReaderSession,
+    getServiceWorkerState: () => ServiceWorkerState,
+  ) {
     this.scanQueue = new ScanQueue(
       session,
       this.resultView,
       (busy) => this.cameraView.setBusy(busy),
       (result) => this.handleResult(result),
     );
-    this.statusBar = new StatusBar(session);
-    this.occupancyView = new OccupancyView(session);
-    this.reviewList = new ReviewList(session);
-    this.searchPanel = new SearchPanel(session, (certificate) => this.scanQueue.enqueue(certificate));
-    setUpShortCodeForm(session, (certificate) => this.scanQueue.enqueue(certificate));
-    this.selectTab = setUpTabs((mode) => {
-      if (mode === 'scan') this.cameraView.resume();
-      else this.cameraView.pause();
-      if (mode === 'code') byId('code').focus();
-      if (mode === 'search') this.searchPanel.open();
+    this.statusBar = new StatusBar(session, getServiceWorkerState);
+    this.directionSwitch = new DirectionSwitch(session);
+    this.occupancyView = new OccupancyView(session, this.sheets);
+    this.reviewList = new ReviewList(session, this.sheets);
+    this.recentScans = new RecentScansView(session, this.sheets, (event) => void this.undo(event));
+    this.searchPanel = new SearchPanel(session, (certificate) =>
+      this.scanQueue.enqueueCertificate(certificate),
+    );
+    this.walkInForm = new WalkInForm(session, (certificate) => {
+      this.sheets.closeAll();
+      this.scanQueue.enqueueCertificate(certificate, 'entry');
     });
-    this.kioskMode = new KioskMode((isLocked) => {
+    this.kioskMode = new KioskMode(this.sheets, (isLocked) => {
       this.resultView.isKioskMode = isLocked;
-      byId<HTMLButtonElement>('counter').disabled = isLocked;
-      byId<HTMLButtonElement>('doors-list').disabled = isLocked;
-      if (!isLocked) return;
+      if (!isLocked) return this.reloadRecentScans();
       this.doorsView?.pairing.close();
-      this.selectTab('scan');
-      for (const dialog of document.querySelectorAll('dialog')) dialog.close();
+      this.sheets.closeAll();
+      this.resultView.dismiss();
     });
-    listenToKeyboardScanner((text) => {
-      // Ignore hardware scanners while an error screen replaces the reader.
-      if (byId('app').hidden) return;
-      unlockSound();
-      this.handleScannedText(text);
-    });
+    this.setUpNavigation();
+    listenToKeyboardScanner(
+      (text, alternatives) => {
+        // Ignore hardware scanners while an error screen replaces the reader.
+        if (byId('app').hidden) return;
+        this.handleScannedText(text, alternatives);
+      },
+      () => Boolean(session.reader.barcodes),
+    );
     document.addEventListener('visibilitychange', () => this.handleVisibilityChange());
     self.addEventListener('online', () => this.reconnectAndSync());
     self.addEventListener('offline', () => this.reconnectAndSync());
-    document.addEventListener('pointerdown', unlockSound, { once: true });
     self.setInterval(() => void session.correctForClockJump().then(() => this.tick()), renderIntervalMs);
   }
 
@@ -99,6 +115,7 @@ export class ReaderController {
 
   /** Stops scanning while the reader cannot be used. */
   stopScanning(): void {
+    this.sheets.closeAll();
     this.cameraView.stop();
     this.resultView.dismiss();
   }
@@ -112,14 +129,20 @@ export class ReaderController {
     }
     this.isRefreshing = true;
     try {
-      this.snapshot = await this.session.loadSnapshot();
-      const { cursor, pending } = this.snapshot;
+      const previous = this.status;
+      this.status = await this.session.loadStatus();
+      const { cursor, pending, openQuestions } = this.status;
+      // The API's answers to this phone's scans have arrived, or another tab has scanned.
+      if (pending !== previous?.pending || openQuestions !== previous.openQuestions) this.reloadRecentScans();
+      this.cameraView.setReadsBarcodes(Boolean(this.session.reader.barcodes));
       notices.hide('database');
       this.reviewList.scheduleRefresh();
-      this.searchPanel.refresh();
+      if (this.status.isComplete === previous?.isComplete) this.searchPanel.scheduleRefresh();
+      else this.searchPanel.refresh();
       if (cursor.refusal) showUploadRefusedNotice(cursor.refusal.code);
       else notices.hide('refused');
       await warnIfAtRisk(pending);
+      await installationOffer.refresh();
       await this.scanQueue.refreshUnconfirmedResult();
     } catch (error) {
       console.error(error);
@@ -134,16 +157,56 @@ export class ReaderController {
   }
 
   renderAfterLanguageChange(): void {
-    for (const part of [this.cameraView, this.kioskMode, this.lastScanView, this.reviewList, this])
-      part.render();
-    this.searchPanel.refresh();
+    for (const part of [this.cameraView, this.kioskMode, this.reviewList, this]) part.render();
+    this.reloadLists();
   }
 
   /** Renders the status views. Called every second. */
   render(): void {
-    this.statusBar.render(this.snapshot);
-    this.doorsView?.render(this.snapshot?.cursor.lastSync ?? null);
-    this.occupancyView.render(this.snapshot?.occupancy ?? null, this.doorsView?.allDoorsUpToDateAt ?? null);
+    this.doorsView?.render(this.status?.cursor.lastSync ?? null);
+    this.occupancyView.render(this.status?.occupancy ?? null, this.doorsView?.allDoorsUpToDateAt ?? null);
+    this.statusBar.render(this.status, this.occupancyView.getSummary());
+    for (const part of [this.directionSwitch, this.recentScans, this.walkInForm]) part.render();
+  }
+
+  private setUpNavigation(): void {
+    const details = byId<HTMLDialogElement>('details');
+    byId('status').addEventListener('click', () => {
+      if (this.kioskMode.isLocked) this.kioskMode.askForCode();
+      else this.sheets.openDialog(details);
+    });
+    byId('details-close').addEventListener('click', () => details.close());
+    // Show the effect of the camera's buttons. This must run before their own handlers move the focus.
+    for (const id of ['switch', 'stop']) {
+      byId(id).addEventListener('click', () => this.sheets.closeAll(), { capture: true });
+    }
+    byId('open-search').addEventListener('click', () => {
+      this.searchPanel.clear();
+      this.screens.open('search', byId('open-search'));
+      byId('search').focus();
+    });
+    for (const id of ['add-walk-in', 'search-add-walk-in']) {
+      byId(id).addEventListener('click', () => {
+        this.screens.open('walk-in', byId(id));
+        this.walkInForm.start();
+      });
+    }
+  }
+
+  private handleScreenChange(): void {
+    if (this.screens.current === 'scan') this.cameraView.resume();
+    else this.cameraView.pause();
+    this.reloadLists();
+  }
+
+  /** Reloads the list that is visible, if any. */
+  private reloadLists(): void {
+    this.reloadRecentScans();
+    this.searchPanel.refresh();
+  }
+
+  private reloadRecentScans(): void {
+    if (this.screens.current === 'scan' && !this.resultView.isKioskMode) void this.recentScans.reload();
   }
 
   private tick(): void {
@@ -155,12 +218,7 @@ export class ReaderController {
   private async loadDoorsView(): Promise<void> {
     try {
       const { DoorsView } = await import('./doors-view');
-      this.doorsView ??= new DoorsView(
-        this.session,
-        this.cameraView,
-        () => this.render(),
-        () => this.selectTab('scan'),
-      );
+      this.doorsView ??= new DoorsView(this.session, this.cameraView, this.sheets, () => this.render());
       await this.doorsView.peers.startOrRefreshLinks();
     } catch (error) {
       // The module could not be downloaded. The import is retried when the network returns.
@@ -174,25 +232,26 @@ export class ReaderController {
   }
 
   /** Handles a scanned certificate or pairing code. Pairing codes are ignored in kiosk mode. */
-  private handleScannedText(text: string): void {
-    if (!text.startsWith('AL1:')) this.scanQueue.enqueue(text);
+  private handleScannedText(text: string, alternatives: readonly string[]): void {
+    if (!text.startsWith('AL1:')) this.scanQueue.enqueueCode(text, alternatives);
     else if (!this.resultView.isKioskMode) void this.doorsView?.pairing.handlePairingCode(text);
   }
 
   private handleVisibilityChange(): void {
     if (document.visibilityState === 'hidden') {
       this.cameraView.pause();
-      if (this.snapshot && this.snapshot.pending + this.snapshot.openQuestions > 0)
-        void requestBackgroundSync();
+      if (this.status && this.status.pending + this.status.openQuestions > 0) void requestBackgroundSync();
       return;
     }
     this.reconnectAndSync();
-    this.cameraView.resume();
+    if (this.screens.current === 'scan') this.cameraView.resume();
   }
 
   private handleResult(result: ScanResult): void {
     playFeedback(isAcceptedWithIncompleteData(result) ? 'unconfirmed' : result.tone);
-    this.lastScanView.showIfAccepted(result, this.session.now);
+    installationOffer.handleScan();
+    if (!result.certificate) this.cameraView.reportUnknownCode();
+    this.reloadLists();
     if (result.tone !== 'refused') void this.showMetadata(result.certificate.certificate);
     void this.refresh();
     void this.syncIfNeeded().catch(console.warn);
@@ -211,7 +270,7 @@ export class ReaderController {
 
   private async undo(event: string): Promise<void> {
     await this.session.undo(event);
-    this.lastScanView.clear();
+    this.reloadLists();
     notices.show('undone', { text: () => L('Scan undone.') });
     self.setTimeout(() => notices.hide('undone'), undoNoticeMs);
     await this.refresh();

@@ -2,6 +2,7 @@ import { broadcastDatabaseChange, onDatabaseChanged } from '../shared/worker-bri
 import { ClockJumpDetector, estimateOffsetAfterJump, estimateApiTime } from '../shared/clock';
 import {
   openDatabase,
+  runWithDatabase,
   type Direction,
   type StoredCertificate,
   type StoredReader,
@@ -9,8 +10,9 @@ import {
 } from '../shared/database';
 import { ReconnectingHub } from '../shared/hub';
 import { hasScansToRelay } from '../shared/relay';
-import { listOtherReaders, listReviewItems, type OtherReader, type ReviewItem } from '../shared/review';
+import { listOtherReaders, type OtherReader, type ReviewItem } from '../shared/review';
 import {
+  fetchCertificateByBarcode,
   fetchCertificateByShortCode,
   fetchReaderConfiguration,
   fetchReadersLastSeen,
@@ -24,30 +26,31 @@ import {
   type ReaderLastSeen,
   type ApiReply,
 } from '../shared/reader-api';
-import {
-  getBackoffMs,
-  syncWithoutLock,
-  syncCertificates,
-  sendQuestion,
-  syncReader,
-  type SyncResult,
-} from '../shared/sync';
+import { loadSnapshot } from '../shared/snapshot/storage';
+import { getBackoffMs, syncCertificates, sendQuestion, type SyncResult } from '../shared/sync';
+import { findCertificate } from '../shared/tally/certificates';
 import { loadOccupancy, saveCounters } from '../shared/tally/counters';
-import { loadCursor } from '../shared/tally/cursors';
+import { isIncomplete, loadCursor } from '../shared/tally/cursors';
 import { countPending, saveClockOffset } from '../shared/tally/outbox';
 import { countOpenQuestions } from '../shared/tally/questions';
 import { isOwn } from '../shared/tally/readers';
+import { listRecentScans, type RecentScan } from '../shared/tally/recent-scans';
 import { deleteOldData } from '../shared/tally/retention';
-import { applyPush, recordOutcome } from '../shared/tally/scan-log';
+import { listNewestScans, loadReviewItems } from '../shared/tally/review-items';
+import { applyPush, recordOutcomes } from '../shared/tally/scan-log';
 import { recordResolve, recordUndo } from '../shared/tally/scans';
+import { recordWalkIn, uploadWalkIns, type WalkInDetails } from '../shared/tally/walk-ins';
+import { AttendeeSearch } from './attendee-search';
 import { ConnectivityTracker } from './connectivity-tracker';
 import { ScanEvaluator } from './scan-evaluator';
+import type { BarcodeProblem } from './scan-result';
 import { isInMemory } from './storage';
 import { SyncLoop } from './sync-loop';
+import { Synchroniser } from './synchroniser';
 
-export type SessionSnapshot = Awaited<ReturnType<ReaderSession['loadSnapshot']>>;
+export type SessionStatus = Awaited<ReturnType<ReaderSession['loadStatus']>>;
 
-export type ShortCodeProblem = 'invalid' | 'not-found' | 'offline' | 'limited';
+export type ShortCodeProblem = 'not-found' | 'offline' | 'limited';
 
 // How long to wait for SignalR's response before sending a scan again over HTTP. The wait is short, because a
 // dead connection gives no error. Sending twice is safe: both requests have the same event ID.
@@ -55,7 +58,6 @@ const hubTimeoutMs = 800;
 const httpTimeoutMs = 2_000;
 /** How long a refusal waits for the newest rules and certificates. */
 const refreshTimeoutMs = 1_500;
-const certificateSyncIntervalMs = 60_000;
 const pruneIntervalMs = 3_600_000;
 
 /**
@@ -64,6 +66,7 @@ const pruneIntervalMs = 3_600_000;
  */
 export class ReaderSession {
   readonly evaluator = new ScanEvaluator(this);
+  readonly search = new AttendeeSearch(this);
   readonly connectivity: ConnectivityTracker;
   readonly syncLoop: SyncLoop;
   /** The direction that the operator selected. Used only if the reader scans both entries and exits. */
@@ -73,6 +76,7 @@ export class ReaderSession {
   /** The links to other phones, or null until `DoorsView`, which is loaded lazily, sets this field. */
   doors: { readonly areAllReachable: boolean } | null = null;
   private readonly hub: ReconnectingHub;
+  private readonly synchroniser: Synchroniser;
   private readonly clockJumpDetector = new ClockJumpDetector();
   /**
    * Forward jumps of the device clock that were treated as the phone waking from sleep, in seconds. Cleared
@@ -82,7 +86,6 @@ export class ReaderSession {
   private pendingClockCorrection: Promise<unknown> = Promise.resolve();
   private needsConfigurationRefresh = false;
   private isHubConnected = false;
-  private certificatesSyncedAt = Number.NEGATIVE_INFINITY;
   private prunedAt = Number.NEGATIVE_INFINITY;
 
   constructor(
@@ -90,6 +93,8 @@ export class ReaderSession {
     private readonly onChange: () => void,
   ) {
     this.connectivity = new ConnectivityTracker(onChange);
+    // Web Locks are unavailable when storage is blocked.
+    this.synchroniser = new Synchroniser(!isInMemory, onChange);
     this.syncLoop = new SyncLoop(
       () => this.synchronise(),
       (result) => this.onSyncStateChanged(result),
@@ -126,6 +131,11 @@ export class ReaderSession {
     return estimateApiTime(this.reader);
   }
 
+  /** The progress of a large download, from 0 to 1, or null if none is running. */
+  get downloadProgress(): number | null {
+    return this.synchroniser.downloadProgress;
+  }
+
   get isApiDown(): boolean {
     return this.connectivity.isKnownToBeDown;
   }
@@ -152,7 +162,7 @@ export class ReaderSession {
    * Returns the sync state, the number of unsent scans and the occupancy. The occupancy also counts the scans
    * that have not reached the API yet.
    */
-  async loadSnapshot() {
+  async loadStatus() {
     const db = await openDatabase();
     const [cursor, pending, openQuestions, occupancy] = await Promise.all([
       loadCursor(db, this.reader.uuid),
@@ -160,7 +170,7 @@ export class ReaderSession {
       countOpenQuestions(db, this.reader.uuid),
       loadOccupancy(db, this.reader, this.now),
     ]);
-    return { cursor, pending, openQuestions, occupancy };
+    return { cursor, pending, openQuestions, occupancy, isComplete: !isIncomplete(this.reader, cursor) };
   }
 
   /** Returns whether there are unsent events or open questions. */
@@ -169,18 +179,18 @@ export class ReaderSession {
     return (await countPending(db, this.reader.uuid)) + (await countOpenQuestions(db, this.reader.uuid)) > 0;
   }
 
-  /**
-   * Returns the scans that need review. Reads all of the campaign's scans, so do not call it on every change.
-   */
   async listReviewItems(): Promise<ReviewItem[]> {
-    return listReviewItems(this.reader, await this.loadCampaignScans());
+    return loadReviewItems(await openDatabase(), this.reader);
   }
 
-  /** Returns the other readers. Reads all of the campaign's scans, so do not call it on every change. */
+  async listRecentScans(limit: number): Promise<RecentScan[]> {
+    return listRecentScans(await openDatabase(), this.reader, limit);
+  }
+
+  /** Returns the other readers. Reads a few hundred scans, so do not call it on every change. */
   async listOtherReaders(): Promise<OtherReader[]> {
-    return listOtherReaders(await this.loadCampaignScans(), await this.loadReadersLastSeen(), (id) =>
-      isOwn(this.reader, id),
-    );
+    const scans = await listNewestScans(await openDatabase(), this.reader);
+    return listOtherReaders(scans, await this.loadReadersLastSeen(), (id) => isOwn(this.reader, id));
   }
 
   /** Returns when each reader was last online, from the local cache. */
@@ -208,13 +218,28 @@ export class ReaderSession {
     return true;
   }
 
-  async listCertificates(): Promise<StoredCertificate[]> {
-    return (await openDatabase()).getAllFromIndex('certificates', 'campaign', this.reader.campaign.slug);
+  async findCertificate(certificate: string): Promise<StoredCertificate | undefined> {
+    const db = await openDatabase();
+    return findCertificate(db, await loadSnapshot(db, this.reader), certificate);
+  }
+
+  /** Adds an attendee at the door. If the API cannot issue the ticket at once, a later sync requests it again. */
+  async addWalkIn(details: WalkInDetails): Promise<StoredCertificate> {
+    const db = await openDatabase();
+    const certificate = await recordWalkIn(db, this.reader, details);
+    // The walk-in is stored. An error from here on must not make the operator add the attendee again.
+    try {
+      if (!this.isApiDown) await withTimeout(httpTimeoutMs, uploadWalkIns(db, this.reader.uuid));
+      return (await this.findCertificate(certificate.certificate)) ?? certificate;
+    } catch (error) {
+      console.warn(error);
+      return certificate;
+    }
   }
 
   /** Undoes an entry or exit made on this device. */
   async undo(event: string): Promise<void> {
-    await recordUndo(await openDatabase(), this.reader, event);
+    await runWithDatabase((db) => recordUndo(db, this.reader, event));
     this.syncLoop.requestSync();
     this.notifyDatabaseChanged();
   }
@@ -234,6 +259,16 @@ export class ReaderSession {
     return reply.kind === 'offline' || reply.retryAfterSeconds === null ? 'offline' : 'limited';
   }
 
+  async findByBarcode(barcode: string): Promise<StoredCertificate | BarcodeProblem> {
+    if (this.isApiDown) return 'unsynced-barcode';
+    const reply = await fetchCertificateByBarcode(this.reader.uuid, barcode, httpTimeoutMs);
+    if (reply.kind === 'ok') return { ...reply.value, campaign: this.reader.campaign.slug };
+    if (reply.kind === 'refused') return 'unknown-barcode';
+    if (reply.kind === 'unknown' && reply.isRateLimited) return 'too-many-barcodes';
+    this.connectivity.recordResult(reply.kind);
+    return 'unsynced-barcode';
+  }
+
   /** Fetches a certificate's metadata. Returns null if the API is unreachable. */
   async fetchMetadata(certificate: string): Promise<Record<string, string> | null> {
     if (this.reader.readableMetadata.length === 0) return {};
@@ -243,12 +278,14 @@ export class ReaderSession {
   }
 
   async refreshConfiguration(): Promise<void> {
+    const { snapshotKind } = this.reader;
     const reply = await fetchAndStoreReader(this.reader.uuid);
     this.needsConfigurationRefresh = reply.kind !== 'ok';
     if (reply.kind === 'ok') {
       this.reader = reply.value;
       this.readerRejection = null;
       this.ignoredJumps = [];
+      if (this.reader.snapshotKind !== snapshotKind) this.syncLoop.requestSync();
     }
     if (reply.kind === 'refused') this.readerRejection = reply;
     this.onChange();
@@ -259,7 +296,8 @@ export class ReaderSession {
     if (this.connectivity.isKnownToBeDown) return false;
     const getKeyIds = () => this.reader.keys.map(({ kid }) => kid).join();
     const before = getKeyIds();
-    await this.refreshConfiguration();
+    // A storage error must not stop the scan queue.
+    await this.refreshConfiguration().catch(console.warn);
     return getKeyIds() !== before;
   }
 
@@ -267,7 +305,7 @@ export class ReaderSession {
     if (this.isApiDown) return;
     const downloads = Promise.allSettled([
       this.refreshConfiguration(),
-      openDatabase().then((db) => syncCertificates(db, this.reader)),
+      openDatabase().then((db) => syncCertificates(db, this.reader, { maxPages: 1, isForScan: true })),
     ]);
     if (!(await withTimeout(refreshTimeoutMs, downloads))) this.connectivity.recordResult('unknown');
   }
@@ -281,7 +319,7 @@ export class ReaderSession {
     const hasOtherUnsent = (await countPending(db, this.reader.uuid)) > 1;
     const decision = hasOtherUnsent ? null : await this.askOverHub(question);
     if (decision) {
-      await recordOutcome(db, question.event_uuid, decision);
+      await recordOutcomes(db, this.reader, [[question.event_uuid, decision]]);
       this.connectivity.recordResult('ok');
       broadcastDatabaseChange();
       return 'asked';
@@ -317,10 +355,6 @@ export class ReaderSession {
     return `contacts-${this.reader.campaign.slug}`;
   }
 
-  private async loadCampaignScans(): Promise<TallyRecord[]> {
-    return (await openDatabase()).getAllFromIndex('pointage', 'campaign', this.reader.campaign.slug);
-  }
-
   private async synchronise(): Promise<SyncResult> {
     const result = await this.syncScansAndCertificates();
     // Delete data only while the API is reachable, which is when it can be downloaded again if needed.
@@ -335,18 +369,12 @@ export class ReaderSession {
   private async syncScansAndCertificates(): Promise<SyncResult> {
     await this.correctForClockJump();
     const db = await openDatabase();
-    const { tally } = this.reader;
-    // Web Locks are unavailable when storage is blocked.
-    const sync = isInMemory ? syncWithoutLock : syncReader;
-    const result: SyncResult = tally ? await sync(db, this.reader) : { kind: 'synced', unconfirmedCount: 0 };
-    if (result.kind !== 'synced') return result;
-    if (this.needsConfigurationRefresh) await this.refreshConfiguration();
-    if (performance.now() - this.certificatesSyncedAt < certificateSyncIntervalMs) return result;
-    const reply = await syncCertificates(db, this.reader);
-    if (reply.kind === 'offline' || reply.kind === 'unknown') return tally ? result : reply;
-    this.certificatesSyncedAt = performance.now();
+    await this.evaluator.interruptedScan.undoIfStored(db);
+    const result = await this.synchroniser.run(db, this.reader);
     // A reader that only verifies has no hub connection, so it polls for changes of the rules.
-    if (!tally) this.needsConfigurationRefresh = true;
+    if (result.kind === 'synced' && (this.needsConfigurationRefresh || !this.reader.tally)) {
+      await this.refreshConfiguration();
+    }
     return result;
   }
 
@@ -368,7 +396,7 @@ export class ReaderSession {
   }
 
   private async handleConfigurationChange(): Promise<void> {
-    this.certificatesSyncedAt = Number.NEGATIVE_INFINITY;
+    this.synchroniser.requestCertificates();
     await this.refreshConfiguration();
     this.syncLoop.requestSync();
   }
@@ -382,8 +410,9 @@ const withTimeout = <T>(timeoutMs: number, work: Promise<T> | null): Promise<T |
 export async function fetchAndStoreReader(uuid: string): Promise<ApiReply<StoredReader>> {
   const reply = await fetchReaderConfiguration(uuid);
   if (reply.kind !== 'ok') return reply;
-  const tx = (await openDatabase()).transaction('readers', 'readwrite', { durability: 'strict' });
-  await tx.store.put(reply.value);
-  await tx.done;
+  await runWithDatabase((db) => {
+    const tx = db.transaction('readers', 'readwrite', { durability: 'strict' });
+    return Promise.all([tx.store.put(reply.value), tx.done]);
+  });
   return reply;
 }

@@ -23,12 +23,13 @@ export interface RefusalContext {
 /** A window up to this long counts as one day, even if it ends after midnight or the clocks go back. */
 const longestDaySeconds = 25 * 3600;
 
+const deviceTimeZone = new Intl.DateTimeFormat().resolvedOptions().timeZone;
+
 /**
  * Returns the time zone in which to show times. UTC is the default of a campaign that has no time zone, and would
  * mislead the operator, so the device's time zone replaces it.
  */
-const getDisplayTimeZone = ({ timeZone }: Rules): string =>
-  timeZone === 'UTC' ? new Intl.DateTimeFormat().resolvedOptions().timeZone : timeZone;
+const getDisplayTimeZone = ({ timeZone }: Rules): string => (timeZone === 'UTC' ? deviceTimeZone : timeZone);
 
 export function getZoneName(rules: Rules, zone: string): string {
   return getZone(rules, zone).name ?? (zone === mainZone ? L('Main entrance') : zone);
@@ -65,6 +66,12 @@ export function explainRefusal(reason: RejectionReason, context: RefusalContext)
       return L('Ticket for another event, or a fake.');
     case 'unknown':
       return L('Ticket not recognised.');
+    case 'unknown-barcode':
+      return L('This barcode is not on the list of tickets.');
+    case 'unsynced-barcode':
+      return L('Unknown barcode. The ticket may have been sold since the last sync.');
+    case 'too-many-barcodes':
+      return L('Too many unknown barcodes. Wait a moment and scan again.');
     case 'revoked':
       return L('Ticket revoked.');
     case 'blocked':
@@ -197,13 +204,26 @@ function countDaysFromToday(time: number, { rules, now }: RefusalContext): numbe
 export const formatEventTime = (time: number, { rules, now }: RefusalContext): string =>
   formatTime(time, new Date(now * 1000), getDisplayTimeZone(rules));
 
+/** Formats a Unix time for a row in a list: without seconds, and with a short date unless it is today. */
+export function formatShortTime(time: number, context: RefusalContext): string {
+  if (countDaysFromToday(time, context) === 0) return formatClock(time, context);
+  return format(time, context, { day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit' });
+}
+
 const formatClock = (time: number, context: RefusalContext): string =>
   format(time, context, { hour: '2-digit', minute: '2-digit' });
 
 const formatDay = (time: number, context: RefusalContext): string =>
   format(time, context, { weekday: 'long', day: 'numeric', month: 'long' });
 
-const format = (time: number, { rules }: RefusalContext, options: Intl.DateTimeFormatOptions): string =>
-  new Intl.DateTimeFormat(getLocale(), { ...options, timeZone: getDisplayTimeZone(rules) }).format(
-    time * 1000,
-  );
+/** Creating a formatter is slow, and the search formats a time for each result after every key. */
+const formatters = new Map<string, Intl.DateTimeFormat>();
+
+function format(time: number, { rules }: RefusalContext, fields: Intl.DateTimeFormatOptions): string {
+  const locale = getLocale();
+  const options = { ...fields, timeZone: getDisplayTimeZone(rules) };
+  const key = JSON.stringify([locale, options]);
+  const formatter = formatters.get(key) ?? new Intl.DateTimeFormat(locale, options);
+  formatters.set(key, formatter);
+  return formatter.format(time * 1000);
+}

@@ -1,14 +1,15 @@
-import { getLanguage, L, N } from '../i18n';
-import { openDatabase, type StoredCertificate, type TallyRecord } from '../shared/database';
+import { formatNumber, getLanguage, L, N } from '../i18n';
+import type { StoredCertificate, TallyRecord } from '../shared/database';
 import type { ReviewItem } from '../shared/review';
 import { getReaderZone, getRules, isOwn } from '../shared/tally/readers';
 import { button, byId, create, setText } from '../ui/dom';
-import { splitNameFromData } from './attendee-name';
 import { describeApiError } from './error-messages';
 import { playFeedback } from './feedback';
 import { notices } from './notices';
 import { explainDuplicate, explainRefusal } from './refusal-texts';
 import type { ReaderSession } from './reader-session';
+import type { Sheets } from './sheets';
+import { getDisplayName } from './ticket-rows';
 import { formatTime } from './time-format';
 
 const minRefreshDelayMs = 250;
@@ -28,8 +29,12 @@ export class ReviewList {
   private refreshTimer: number | null = null;
   private refreshDelayMs = 0;
 
-  constructor(private readonly session: ReaderSession) {
+  constructor(
+    private readonly session: ReaderSession,
+    private readonly sheets: Sheets,
+  ) {
     byId('review').addEventListener('click', () => this.open());
+    byId('details-review').addEventListener('click', () => this.open());
     byId('review-close').addEventListener('click', () => this.dialog.close());
   }
 
@@ -42,8 +47,11 @@ export class ReviewList {
     const count = this.items.length;
     byId('review').hidden = count === 0;
     byId('review-empty').hidden = count > 0;
-    byId('review').dataset.count = String(count);
-    setText(byId('review-count'), N('{count} scan to review', '{count} scans to review', count));
+    byId('details-review').hidden = count === 0;
+    const text = N('{count} scan to review', '{count} scans to review', count);
+    setText(byId('review-number'), formatNumber(count));
+    setText(byId('review-count'), text);
+    setText(byId('details-review-count'), text);
     if (this.dialog.open) void this.renderRows();
   }
 
@@ -80,7 +88,7 @@ export class ReviewList {
   private open(): void {
     notices.hide('conflict');
     void this.renderRows();
-    if (!this.dialog.open) this.dialog.showModal();
+    this.sheets.openDialog(this.dialog);
   }
 
   private async renderRows(): Promise<void> {
@@ -90,14 +98,17 @@ export class ReviewList {
     const content = JSON.stringify([getLanguage(), items]);
     if (content === this.lastRenderedJson) return;
     this.lastRenderedJson = content;
-    const db = await openDatabase();
     const rows = items.map(async (item) => {
-      const certificate = await db.get('certificates', item.certificate);
+      const certificate = await this.session.findCertificate(item.certificate);
       const row = create(
         'li',
         'review-item',
         create('p', 'review-kind', getItemTitle(item)),
-        create('p', 'review-name', splitNameFromData(certificate?.data).name || item.certificate.slice(0, 8)),
+        create(
+          'p',
+          'review-name',
+          getDisplayName(certificate ?? { certificate: item.certificate, data: null }),
+        ),
         create('p', '', this.describeItem(item, certificate)),
         button('button button-quiet', L('Mark as resolved'), () => {
           byId('review-close').focus();
@@ -123,6 +134,7 @@ export class ReviewList {
     }
     const time = formatTime(record.time);
     if (item.kind === 'not-taken') return `${time} · ${describeApiError(record.refusal ?? '')}`;
+    if (item.kind === 'walk-in-rejected') return `${time} · ${describeApiError(item.code)}`;
     if (item.kind === 'not-withdrawn') {
       return `${time} · ${L('This scan still counts. Ask the organiser to void it.')}`;
     }
@@ -152,6 +164,8 @@ function getItemTitle({ kind }: ReviewItem): string {
       return L('Accepted offline, refused later');
     case 'not-taken':
       return L('Scan could not sync');
+    case 'walk-in-rejected':
+      return L('No ticket was issued for this walk-in');
     case 'not-withdrawn':
       return L('Unconfirmed scan could not be undone');
   }

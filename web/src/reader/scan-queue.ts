@@ -1,4 +1,5 @@
-import { openDatabase, type StoredCertificate } from '../shared/database';
+import { openDatabase, type Direction, type StoredCertificate } from '../shared/database';
+import { runWithPriority } from '../shared/scan-priority';
 import {
   isAnswered,
   isOpenQuestion,
@@ -9,8 +10,15 @@ import type { ReaderSession } from './reader-session';
 import type { ScanAttempt, ScanResult } from './scan-result';
 import type { ScanResultView } from './scan-result-view';
 
-/** The text of a QR code, a certificate from a lookup, or the continuation of an earlier scan. */
-type ScanInput = string | StoredCertificate | ScanAttempt;
+/** A scanned code, a certificate from a lookup, or the continuation of an earlier scan. */
+type ScanInput =
+  | { readonly kind: 'code'; readonly text: string; readonly alternatives: readonly string[] }
+  | {
+      readonly kind: 'certificate';
+      readonly certificate: StoredCertificate;
+      readonly direction: Direction | undefined;
+    }
+  | { readonly kind: 'attempt'; readonly attempt: ScanAttempt };
 
 const maxQueuedScans = 8;
 /** A refused code that is read again within this time of its last reading is still being held up. */
@@ -18,8 +26,8 @@ const heldCodeIntervalMs = 5_000;
 const questionRenewalIntervalMs = (questionLifetimeSeconds * 1000) / 4;
 
 /**
- * Queues scans and evaluates them one at a time. They come from the camera, a hardware scanner, the short
- * code field or the name search.
+ * Queues scans and evaluates them one at a time. They come from the camera, a hardware scanner, the search
+ * or the walk-in form.
  */
 export class ScanQueue {
   private readonly queuedScans: ScanInput[] = [];
@@ -38,16 +46,19 @@ export class ScanQueue {
     self.setInterval(() => void this.keepShownQuestionOpen().catch(console.warn), questionRenewalIntervalMs);
   }
 
-  /** Queues a scan. Scans are ignored while a note waits for the operator's choice. */
-  enqueue(input: string | StoredCertificate): void {
-    if (this.view.result?.tone === 'note') return;
-    if (this.queuedScans.length < maxQueuedScans) this.queuedScans.push(input);
-    if (!this.isRunning) void this.processQueue();
+  /** @param alternatives See `ScanEvaluator.evaluateCode`. */
+  enqueueCode(text: string, alternatives: readonly string[] = []): void {
+    this.enqueue({ kind: 'code', text, alternatives });
+  }
+
+  /** @param direction By default, the direction in which the reader currently scans. */
+  enqueueCertificate(certificate: StoredCertificate, direction?: Direction): void {
+    this.enqueue({ kind: 'certificate', certificate, direction });
   }
 
   /** Continues the displayed scan, ahead of any queued scans. */
   continueScan(attempt: ScanAttempt): void {
-    this.queuedScans.unshift(attempt);
+    this.queuedScans.unshift({ kind: 'attempt', attempt });
     if (!this.isRunning) void this.processQueue();
   }
 
@@ -68,6 +79,13 @@ export class ScanQueue {
     if (event && !document.hidden) await keepQuestionOpen(await openDatabase(), this.session.reader, event);
   }
 
+  /** Queues a scan. Scans are ignored while a note waits for the operator's choice. */
+  private enqueue(input: ScanInput): void {
+    if (this.view.result?.tone === 'note') return;
+    if (this.queuedScans.length < maxQueuedScans) this.queuedScans.push(input);
+    if (!this.isRunning) void this.processQueue();
+  }
+
   private async processQueue(): Promise<void> {
     this.isRunning = true;
     while (this.queuedScans.length > 0) {
@@ -76,11 +94,11 @@ export class ScanQueue {
       if (this.isHeldCode(input)) continue;
       this.onBusy(true);
       await this.session.correctForClockJump();
-      const result = await this.evaluate(input);
+      const result = await runWithPriority(() => this.evaluate(input));
       this.onBusy(false);
       const isRefused = result.tone === 'refused' || result.tone === 'seen';
       this.lastRefusal =
-        isRefused && typeof input === 'string' ? { text: input, result, readAt: performance.now() } : null;
+        isRefused && input.kind === 'code' ? { text: input.text, result, readAt: performance.now() } : null;
       this.view.show(result, this.session.reader, this.session.now);
       this.onResult(result);
     }
@@ -90,7 +108,8 @@ export class ScanQueue {
   /** Detects a code whose refusal is still on the screen, so that holding it up records only one refusal. */
   private isHeldCode(input: ScanInput): boolean {
     const { lastRefusal } = this;
-    if (lastRefusal?.text !== input || lastRefusal.result !== this.view.result) return false;
+    if (input.kind !== 'code' || lastRefusal?.text !== input.text || lastRefusal.result !== this.view.result)
+      return false;
     if (performance.now() - lastRefusal.readAt > heldCodeIntervalMs) return false;
     lastRefusal.readAt = performance.now();
     this.view.keepShowing();
@@ -100,9 +119,9 @@ export class ScanQueue {
   private async evaluate(input: ScanInput): Promise<ScanResult> {
     const { evaluator } = this.session;
     let result: ScanResult;
-    if (typeof input === 'string') result = await evaluator.evaluateQrCode(input);
-    else if ('direction' in input) result = await evaluator.evaluateAttempt(input);
-    else result = await evaluator.evaluateCertificate(input);
+    if (input.kind === 'code') result = await evaluator.evaluateCode(input.text, input.alternatives);
+    else if (input.kind === 'attempt') result = await evaluator.evaluateAttempt(input.attempt);
+    else result = await evaluator.evaluateCertificate(input.certificate, input.direction);
     if (result.tone !== 'note' || !this.view.isKioskMode) return result;
     // A kiosk has no operator who could confirm the note.
     return evaluator.evaluateAttempt({ ...result.attempt, isDeclined: true });

@@ -3,7 +3,7 @@ import { getZone } from '../shared/admission/rules';
 import type { StoredReader } from '../shared/database';
 import { getReaderZone, getRules } from '../shared/tally/readers';
 import { byId, create, setText, setIcon } from '../ui/dom';
-import { formatShortId, splitNameFromData } from './attendee-name';
+import { splitNameFromData } from './attendee-name';
 import {
   describeUsage,
   explainDuplicate,
@@ -20,6 +20,7 @@ import {
   type ScanAttempt,
   type ScanResult,
 } from './scan-result';
+import { getDisplayName } from './ticket-rows';
 import { createTicketTypeLabel } from './ticket-type-label';
 import { formatAgo } from './time-format';
 
@@ -114,13 +115,14 @@ export class ScanResultView {
     setText(byId('answer-mark'), isLocal ? describeOfflineCheck(linked) : '');
     const needsStaff = this.isKioskMode && tone === 'refused' && result.reason === 'declined';
     const reasons = needsStaff ? [L('Please see a member of staff')] : getReasonLines(result, context);
+    if (tone === 'refused' && result.reason === 'unsynced-barcode' && reader.barcodes?.hasOnlineOnly)
+      reasons.push(L('Short barcodes can only be checked online.'));
     byId('answer-reason').replaceChildren(...reasons.filter(Boolean).map((line) => create('p', '', line)));
     byId('answer-type').replaceChildren(...createTicketTypeLabel(context.rules, certificate));
     const showsNote = !this.isKioskMode && ['note', 'refused', 'seen'].includes(tone);
     setText(byId('answer-ticket-note'), showsNote ? (certificate?.note ?? '') : '');
-    const { name, entries } = splitNameFromData(certificate?.data);
-    const fallbackName = certificate ? L('Ticket {id}', { id: formatShortId(certificate) }) : '';
-    setText(byId('answer-name'), name || fallbackName);
+    setText(byId('answer-name'), certificate ? getDisplayName(certificate) : '');
+    const { entries } = splitNameFromData(certificate?.data);
     const fields = entries.filter((entry) => !isReplacedByTicketType(entry, context));
     byId('answer-data').replaceChildren(...createDefinitionRows(fields));
     const lines = [tone === 'first' ? this.getCapacityWarning() : '', ...getRemarks(result, context)];
@@ -278,6 +280,8 @@ function getRemarks(result: ScanResult, context: RefusalContext): string[] {
   const lines: string[] = [];
   if (isAcceptedScan(result) && result.local)
     lines.push(L('Scan saved. It will sync when you are back online.'));
+  if (isAcceptedScan(result) && result.local && result.certificate.isAwaitingIssue)
+    lines.push(L('The ticket will be issued at the next sync.'));
   if (result.tone === 'refused' && result.reason === 'absent')
     lines.push(L('The check-out was recorded anyway.'));
   if (result.incomplete && !isAcceptedWithIncompleteData(result))

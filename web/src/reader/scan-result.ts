@@ -3,7 +3,15 @@ import type { StoredCertificate, StoredReader } from '../shared/database';
 import type { Scan } from '../shared/tally/scans';
 
 export type RejectionReason =
-  Exclude<Refusal, 'duplicate'> | 'absent' | 'malformed' | 'too-large' | 'not-saved';
+  Exclude<Refusal, 'duplicate'> | 'absent' | 'malformed' | 'too-large' | 'not-saved' | BarcodeProblem;
+
+/**
+ * Why another shop's barcode led to no ticket.
+ * - `unknown-barcode`: the API does not know it.
+ * - `unsynced-barcode`: this device does not know it, and could not ask the API.
+ * - `too-many-barcodes`: the API refuses lookups for a while, after too many unknown codes.
+ */
+export type BarcodeProblem = 'unknown-barcode' | 'unsynced-barcode' | 'too-many-barcodes';
 
 /** A scan, with the choices that the operator has made about it so far. */
 export interface ScanAttempt extends Scan {

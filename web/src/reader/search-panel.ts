@@ -1,96 +1,169 @@
-import { getLanguage, L, N } from '../i18n';
+import { L, N } from '../i18n';
+import { parseShortCode } from '../shared/certificate';
 import type { StoredCertificate } from '../shared/database';
-import { matchesName, splitNameIntoWords } from '../shared/names';
-import { getRules } from '../shared/tally/readers';
-import { byId, create, setText } from '../ui/dom';
-import { formatShortId, splitNameFromData } from './attendee-name';
-import type { ReaderSession } from './reader-session';
-import { createTicketTypeLabel } from './ticket-type-label';
+import { getReaderZone, getRules } from '../shared/tally/readers';
+import { byId, setText } from '../ui/dom';
+import { createAttendeeRow } from './attendee-row';
+import type { SearchResult } from './attendee-search';
+import type { ReaderSession, ShortCodeProblem } from './reader-session';
+import { updateRows } from './ticket-rows';
 
-const maxResults = 30;
-const debounceMs = 150;
+/** Other doors' scans arrive all the time, so they update the results at most this often. */
+const refreshIntervalMs = 2_000;
+const doubleTapMs = 500;
 
-/** Searches the certificates stored on this device by name. */
+/** Finds attendees on this phone by name, email or ticket number, and through the API by their short code. */
 export class SearchPanel {
-  private readonly searchField = byId<HTMLInputElement>('search');
-  private readonly results = byId('search-results');
-  private debounceTimer = 0;
-  private lastRenderedJson = '';
+  private readonly root = byId('panel-search');
+  private readonly field = byId<HTMLInputElement>('search');
+  private readonly list = byId('search-results');
+  private readonly codeButton = byId('check-code');
+  private refreshTimer: number | null = null;
+  private chosenAt = Number.NEGATIVE_INFINITY;
+  private chosenCertificate = '';
+  private isCheckingCode = false;
 
   constructor(
     private readonly session: ReaderSession,
-    private readonly onCertificateChosen: (certificate: StoredCertificate) => void,
+    private readonly onChosen: (certificate: StoredCertificate) => void,
   ) {
-    this.searchField.addEventListener('input', () => this.scheduleSearch());
+    this.field.addEventListener('input', () => {
+      this.showCodeProblem(null);
+      void this.search();
+    });
+    byId('search-form').addEventListener('submit', (event) => {
+      event.preventDefault();
+      void this.checkShortCode();
+    });
+    this.codeButton.addEventListener('click', () => void this.checkShortCode());
   }
 
-  open(): void {
-    this.searchField.focus();
-    void this.search();
+  clear(): void {
+    this.field.value = '';
+    this.list.replaceChildren();
+    delete this.list.dataset.query;
+    this.codeButton.hidden = true;
+    this.showCodeProblem(null);
   }
 
-  /** Repeats the search after the data or the language has changed. */
+  /** Repeats the search with the current data, if the panel is visible. */
   refresh(): void {
-    if (!byId('panel-search').hidden) this.scheduleSearch();
+    if (this.root.hidden) return;
+    // Searches use the previous tickets until the current ones are loaded. `search` reports failures.
+    void this.session.search
+      .prepare()
+      .catch(console.warn)
+      .then(() => this.search());
   }
 
-  private scheduleSearch(): void {
-    self.clearTimeout(this.debounceTimer);
-    this.debounceTimer = self.setTimeout(() => void this.search(), debounceMs);
+  scheduleRefresh(): void {
+    if (this.root.hidden) return;
+    this.refreshTimer ??= self.setTimeout(() => {
+      this.refreshTimer = null;
+      this.refresh();
+    }, refreshIntervalMs);
   }
 
-  private async search(): Promise<void> {
-    const named = (await this.session.listCertificates()).filter(({ data }) => data !== null);
-    const found = findByName(named, this.searchField.value);
-    setText(byId('search-status'), this.describeResults(found.length, named.length));
-    this.show(found.slice(0, maxResults));
+  /** Returns the focus to the chosen row after its answer. The scan has replaced the button that had the focus. */
+  restoreFocus(): void {
+    if (this.root.hidden || this.root.contains(document.activeElement)) return;
+    this.list.querySelector<HTMLElement>(`[data-key="${this.chosenCertificate}"] button`)?.focus();
   }
 
-  /** Renders the results if they have changed, preserving the focus. */
-  private show(found: readonly StoredCertificate[]): void {
-    const content = JSON.stringify([getLanguage(), found]);
-    if (content === this.lastRenderedJson) return;
-    this.lastRenderedJson = content;
-    const focused = this.results.querySelector<HTMLElement>(':focus')?.dataset.certificate;
-    const items = found.map((certificate) => this.createResultButton(certificate));
-    this.results.replaceChildren(...items.map((item) => create('li', '', item)));
-    if (focused) items.find((item) => item.dataset.certificate === focused)?.focus();
+  /** Shows the results for the text in the field. Returns null if a newer search has replaced this one. */
+  private async search(): Promise<SearchResult | null> {
+    const text = this.field.value;
+    try {
+      const results = await this.session.search.find(text);
+      if (results) this.showResults(text, results);
+      return results;
+    } catch (error) {
+      console.error(error);
+      setText(byId('search-status'), L('The search failed. Try again.'));
+      return null;
+    }
   }
 
-  private describeResults(found: number, known: number): string {
-    if (known === 0) return L('No tickets on this device yet.');
-    if (this.searchField.value.trim() === '') return '';
-    if (found > 0) return N('{count} attendee found', '{count} attendees found', found);
-    return N(
-      'No match in the {count} ticket on this device.',
-      'No match in the {count} tickets on this device.',
-      known,
-    );
-  }
-
-  private createResultButton(certificate: StoredCertificate): HTMLElement {
-    const { name, entries } = splitNameFromData(certificate.data);
-    const details = entries.map(([, value]) => value).join(' · ') || formatShortId(certificate);
-    const typeLabel = createTicketTypeLabel(getRules(this.session.reader), certificate);
-    const button = create(
-      'button',
-      'result',
-      create(
-        'span',
-        '',
-        create('span', 'result-name', name),
-        create('span', 'result-more', ...typeLabel, details),
+  private showResults(text: string, results: SearchResult): void {
+    const { reader, direction, now } = this.session;
+    const context = { rules: getRules(reader), zone: getReaderZone(reader), now };
+    const rows = results.attendees.map((attendee) =>
+      createAttendeeRow(attendee, reader.tally ? direction : null, context, () =>
+        this.choose(attendee.certificate),
       ),
-      create('span', 'result-action', L('Check ticket')),
     );
-    button.type = 'button';
-    button.dataset.certificate = certificate.certificate;
-    button.addEventListener('click', () => this.onCertificateChosen(certificate));
-    return button;
+    updateRows(this.list, rows);
+    if (this.list.dataset.query !== text) this.list.dataset.query = text;
+    setText(byId('search-status'), this.describeResults(text, results));
+    // Many names and ticket numbers are also well-formed codes, so offer the lookup only if nothing matches.
+    this.codeButton.hidden = rows.length > 0 || parseShortCode(text) === null;
+    setText(this.codeButton, L('Check code {code}', { code: text.trim().toUpperCase() }));
+  }
+
+  private describeResults(text: string, { attendees, hasMore, ticketCount }: SearchResult): string {
+    const count = attendees.length;
+    if (hasMore) return L('Showing the first {count}. Keep typing to find the others.', { count });
+    if (count > 0) return N('{count} attendee found', '{count} attendees found', count);
+    const lines = [describeEmptyResults(text, ticketCount)];
+    if (this.session.reader.holdsNames === false)
+      lines.push(
+        L('This scanner has no attendee list. It finds only the names on tickets that it has scanned.'),
+      );
+    return lines.join(' ');
+  }
+
+  private choose(certificate: StoredCertificate): void {
+    if (performance.now() - this.chosenAt < doubleTapMs) return;
+    this.chosenAt = performance.now();
+    this.chosenCertificate = certificate.certificate;
+    this.onChosen(certificate);
+  }
+
+  /** Asks the API for the ticket with the typed code. The API limits failed lookups, so this is not automatic. */
+  private async checkShortCode(): Promise<void> {
+    const text = this.field.value;
+    const code = parseShortCode(text);
+    if (code === null || this.isCheckingCode) return;
+    this.isCheckingCode = true;
+    try {
+      const results = await this.search();
+      if (this.field.value !== text || results?.attendees.length) return;
+      const found = await this.session.findByShortCode(code);
+      // The operator has moved on to another attendee.
+      if (this.field.value !== text || this.root.hidden) return;
+      if (typeof found === 'string') return this.showCodeProblem(found);
+      this.clear();
+      this.field.focus();
+      this.onChosen(found);
+    } finally {
+      this.isCheckingCode = false;
+    }
+  }
+
+  private showCodeProblem(problem: ShortCodeProblem | null): void {
+    this.field.setAttribute('aria-invalid', String(problem !== null));
+    setText(byId('code-error'), problem ? describeCodeProblem(problem) : '');
   }
 }
 
-function findByName(certificates: readonly StoredCertificate[], typed: string): StoredCertificate[] {
-  const words = splitNameIntoWords(typed);
-  return certificates.filter(({ data }) => matchesName(Object.values(data ?? {}).join(' '), words));
+function describeEmptyResults(text: string, ticketCount: number): string {
+  if (text.trim() === '')
+    return L('Type a name, a whole email address, a ticket number or the code under the QR code.');
+  if (ticketCount === 0) return L('No tickets on this device yet.');
+  return N(
+    'No match in the {count} ticket on this device.',
+    'No match in the {count} tickets on this device.',
+    ticketCount,
+  );
+}
+
+function describeCodeProblem(problem: ShortCodeProblem): string {
+  switch (problem) {
+    case 'not-found':
+      return L('No ticket has this code. Check it and try again.');
+    case 'offline':
+      return L('Typed codes need an internet connection. Scan the QR code or try again.');
+    case 'limited':
+      return L('Too many attempts. Wait a moment and try again.');
+  }
 }

@@ -46,7 +46,7 @@ export class StartScreen {
   hide(): void {
     byId('opening').hidden = true;
     byId('app').hidden = false;
-    moveLanguageSwitch(byId('bar-language'));
+    moveLanguageSwitch(byId('details-language'));
   }
 }
 

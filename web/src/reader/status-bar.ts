@@ -1,96 +1,143 @@
-import { L, N } from '../i18n';
-import type { Direction } from '../shared/database';
-import { getLastFullSync, isIncomplete } from '../shared/tally/cursors';
+import { getLanguage, L, N } from '../i18n';
+import { getLastFullSync } from '../shared/tally/cursors';
 import { getReaderZone, getRules } from '../shared/tally/readers';
-import { byId, setText } from '../ui/dom';
+import { byId, setIcon, setText } from '../ui/dom';
 import type { Connectivity } from './connectivity-tracker';
-import type { ReaderSession, SessionSnapshot } from './reader-session';
+import { notices } from './notices';
+import { getOfflineProgress, type ServiceWorkerState } from './offline-readiness';
+import type { ReaderSession, SessionStatus } from './reader-session';
 import { getZoneName } from './refusal-texts';
 import { formatAgo } from './time-format';
 
-const directions: readonly Direction[] = ['entry', 'exit'];
 const syncStaleAfterSeconds = 300;
+/** How long the status line says that the phone has become ready for offline use. */
+const readyMessageMs = 4_000;
 
-/** Shows the reader's name, connectivity, unsent scans, last sync time and direction. */
+/** What the status line says. With an icon other than `online`, the line is amber. */
+interface Summary {
+  readonly icon: 'online' | 'offline' | 'alert';
+  readonly text: string;
+}
+
+/** Shows the status line, and the connection and sync state in the details sheet that it opens. */
 export class StatusBar {
-  private readonly root = document.querySelector<HTMLElement>('.status')!;
+  private readonly root = byId('status-line');
+  private readonly progressBar = byId<HTMLProgressElement>('download-progress');
+  private wasPreparing = false;
+  private becameReadyAt = Number.NEGATIVE_INFINITY;
 
-  constructor(private readonly session: ReaderSession) {
+  constructor(
+    private readonly session: ReaderSession,
+    private readonly getServiceWorkerState: () => ServiceWorkerState,
+  ) {
     byId('sync').addEventListener('click', () => session.syncLoop.requestSync());
-    for (const direction of directions) {
-      byId(`direction-${direction}`).addEventListener('click', () => this.selectDirection(direction));
-    }
-    byId('direction').addEventListener('keydown', ({ key }) => {
-      if (key !== 'ArrowLeft' && key !== 'ArrowRight') return;
-      const other = session.direction === 'entry' ? 'exit' : 'entry';
-      this.selectDirection(other);
-      byId(`direction-${other}`).focus();
-    });
   }
 
-  render(snapshot: SessionSnapshot | null): void {
-    const { reader, connectivity, syncLoop } = this.session;
+  /** @param occupancy The short text for the number of attendees inside, or an empty string. */
+  render(status: SessionStatus | null, occupancy: string): void {
+    this.renderNames();
+    if (!status) return;
+    const { connectivity, downloadProgress } = this.session;
+    const progress = getOfflineProgress(downloadProgress, status.isComplete, this.getServiceWorkerState());
+    this.renderReadiness(status, progress);
+    this.renderSync(status);
+    const { icon, text } = this.summarise(status, progress, occupancy);
+    this.root.dataset.trouble = String(icon !== 'online');
+    setIcon(byId('status-icon'), icon);
+    setText(byId('status-text'), text);
+    // Announce only changes of state. The counts change with every scan.
+    const state = describeConnectivity(connectivity.status);
+    const isReadyNews = this.hasJustBecomeReady && connectivity.status === 'online';
+    setText(byId('status-announcement'), isReadyNews ? L('Ready for offline use') : state);
+  }
+
+  private get hasJustBecomeReady(): boolean {
+    return performance.now() - this.becameReadyAt < readyMessageMs;
+  }
+
+  private summarise(status: SessionStatus, progress: number | null, occupancy: string): Summary {
+    const connectivity = this.session.connectivity.status;
+    const state = describeConnectivity(connectivity);
+    const unsent = N('{count} to sync', '{count} to sync', status.pending);
+    const stateAndUnsent = status.pending > 0 ? `${state} · ${unsent}` : state;
+    if (connectivity !== 'online') return { icon: 'offline', text: stateAndUnsent };
+    if (progress !== null) {
+      const percent = new Intl.NumberFormat(getLanguage(), { style: 'percent' }).format(progress);
+      return { icon: 'online', text: L('Downloading… {percent}', { percent }) };
+    }
+    if (status.cursor.refusal) return { icon: 'alert', text: stateAndUnsent };
+    const { isRunning } = this.session.syncLoop;
+    if (!status.isComplete && isRunning) return { icon: 'online', text: L('Downloading…') };
+    if (!status.isComplete) return { icon: 'alert', text: L('Data incomplete') };
+    const age = this.getSyncAge(status);
+    if (age !== null && this.isStale(age) && !isRunning)
+      return { icon: 'alert', text: L('Synced {ago}', { ago: formatAgo(age) }) };
+    if (this.hasJustBecomeReady) return { icon: 'online', text: L('Ready for offline use') };
+    return { icon: 'online', text: occupancy || state };
+  }
+
+  private renderNames(): void {
+    const { reader } = this.session;
     const name = reader.name || reader.uuid.slice(0, 8);
+    if (document.title !== name) document.title = name;
     setText(byId('reader-name'), name);
-    byId('reader-name').title = document.title = name;
+    setText(byId('details-title'), name);
     setText(byId('campaign-name'), reader.campaign.name || reader.campaign.slug);
     const rules = getRules(reader);
     byId('zone-name').hidden = rules.zones.size <= 1;
     setText(byId('zone-name'), getZoneName(rules, getReaderZone(reader)));
-    byId('link').dataset.link = connectivity.status;
+  }
+
+  private renderReadiness({ isComplete }: SessionStatus, progress: number | null): void {
+    const isReady = isComplete && progress === null && this.getServiceWorkerState() === 'ready';
+    if (isReady && this.wasPreparing) this.becameReadyAt = performance.now();
+    this.wasPreparing = !isReady;
+    byId('app').dataset.ready = String(isReady);
+    setText(byId('offline-readiness'), isReady ? L('Ready for offline use') : L('Not ready for offline use'));
+    this.progressBar.hidden = progress === null;
+    this.progressBar.value = progress ?? 0;
+  }
+
+  private renderSync(status: SessionStatus): void {
+    const { reader, connectivity, syncLoop } = this.session;
+    const { pending, isComplete } = status;
     setText(byId('link'), describeConnectivity(connectivity.status));
-    const lacksData = snapshot !== null && isIncomplete(reader, snapshot.cursor);
-    this.root.hidden = !reader.tally && !lacksData;
-    const pending = snapshot?.pending ?? 0;
-    byId('pending').dataset.count = String(pending);
+    byId('pending').hidden = !reader.tally;
     setText(
       byId('pending'),
       pending > 0 ? N('{count} scan to sync', '{count} scans to sync', pending) : L('All scans sent'),
     );
-    this.renderSync(snapshot && getLastFullSync(reader, snapshot.cursor), syncLoop.isRunning);
-    this.renderDirection();
+    const age = this.getSyncAge(status);
+    this.root.dataset.stale = String(age === null || (this.isStale(age) && !syncLoop.isRunning));
+    byId('sync').setAttribute('aria-busy', String(syncLoop.isRunning));
+    setText(byId('last-sync'), isComplete ? this.describeLastSync(age) : this.describeIncompleteData());
+    notices.toggle('incomplete', !isComplete && connectivity.status !== 'online', {
+      text: () => L('Data incomplete: connect to the internet'),
+    });
   }
 
-  /**
-   * Shows the time since the last sync. `lastSync` is null until all scans and revocations are downloaded.
-   */
-  private renderSync(lastSync: number | null, isSyncing: boolean): void {
-    const age = lastSync === null ? null : Math.max(0, this.session.now - lastSync);
-    const isStale = age === null || (age > syncStaleAfterSeconds && !this.session.doors?.areAllReachable);
-    this.root.dataset.stale = String(age === null || (isStale && !isSyncing));
-    byId('sync').setAttribute('aria-busy', String(isSyncing));
-    byId('sync').title = L('Sync now');
-    if (age === null) {
-      const warning = isSyncing
-        ? L('Data incomplete: downloading…')
-        : L('Data incomplete: connect to the internet');
-      setText(byId('last-sync'), warning);
-      return;
-    }
+  /** Returns the seconds since the phone last had all scans and revocations, or null if that is unknown. */
+  private getSyncAge({ cursor }: SessionStatus): number | null {
+    const lastSync = getLastFullSync(this.session.reader, cursor);
+    return lastSync === null ? null : Math.max(0, this.session.now - lastSync);
+  }
+
+  private isStale(age: number): boolean {
+    return age > syncStaleAfterSeconds && !this.session.doors?.areAllReachable;
+  }
+
+  private describeLastSync(age: number | null): string {
+    if (age === null) return '';
     const ago = formatAgo(age);
-    const text = isStale
+    return this.isStale(age)
       ? L('Synced {ago}. Results may be out of date.', { ago })
       : L('Synced {ago}', { ago });
-    setText(byId('last-sync'), text);
   }
 
-  /** Renders the entry/exit switch. It is hidden if the reader scans only entries. */
-  private renderDirection(): void {
-    const { reader, direction } = this.session;
-    byId('direction').hidden = !reader.tally || (reader.direction ?? 'entry') === 'entry';
-    document.body.dataset.direction = direction;
-    for (const each of directions) {
-      const button = byId(`direction-${each}`);
-      const isChosen = each === direction;
-      button.setAttribute('aria-checked', String(isChosen));
-      button.tabIndex = isChosen ? 0 : -1;
-      button.hidden = reader.direction !== 'both' && !isChosen;
-    }
-  }
-
-  private selectDirection(direction: Direction): void {
-    this.session.selectedDirection = direction;
-    this.renderDirection();
+  private describeIncompleteData(): string {
+    return this.session.syncLoop.isRunning
+      ? L('Data incomplete: downloading…')
+      : L('Data incomplete: connect to the internet');
   }
 }
 

@@ -1,7 +1,9 @@
 import { L } from '../i18n';
-import { openDatabase, type ActorsDb } from '../shared/database';
+import { openDatabase, runWithDatabase, setFallbackOpener, type ActorsDb } from '../shared/database';
+import { isStorageProcessLost } from '../shared/database-connection';
 import { localData } from '../ui/site-data';
 import { notices, showDismissibleNotice } from './notices';
+import { openThroughNewFrame } from './storage-recovery';
 
 // The same random marker is stored in the database and in local storage, to detect the loss of the database.
 const databaseMarkerKey = 'marker';
@@ -13,12 +15,14 @@ export let isInMemory = false;
 
 /** Opens the database. Falls back to one in memory if IndexedDB is unavailable, as when site data is blocked. */
 export async function openStorage(): Promise<ActorsDb> {
+  setFallbackOpener(openThroughNewFrame);
   try {
     return await openDatabase();
   } catch (error) {
     console.warn(error);
     // A database existed before and may hold unsent scans. Retry it instead of hiding it behind an empty one.
-    if (localData.getItem(localMarkerKey) !== null) return openDatabase();
+    // While the storage process is down, local storage may look empty too.
+    if (localData.getItem(localMarkerKey) !== null || isStorageProcessLost(error)) return openDatabase();
     // @ts-expect-error This entry point only replaces the globals, and has no types.
     await import('fake-indexeddb/auto');
     isInMemory = true;
@@ -33,8 +37,10 @@ export async function openStorage(): Promise<ActorsDb> {
 
 /** Shows a warning if the browser has erased the database since the last visit. */
 export async function checkEviction(): Promise<void> {
-  if (isInMemory) return;
-  const db = await openDatabase();
+  if (!isInMemory) await runWithDatabase(compareMarkers);
+}
+
+async function compareMarkers(db: ActorsDb): Promise<void> {
   const marker = await db.get('meta', databaseMarkerKey);
   const expected = localData.getItem(localMarkerKey);
   const current = typeof marker === 'string' ? marker : crypto.randomUUID();
@@ -67,8 +73,7 @@ export async function warnIfAtRisk(pending: number): Promise<void> {
   }
   if (isPersistenceDenied) {
     notices.show('eviction', {
-      text: () =>
-        L('This browser may erase unsynced scans. Install the scanner, or go online before closing it.'),
+      text: () => L('This browser may erase unsynced scans. Go online before closing it.'),
     });
     return;
   }

@@ -56,6 +56,7 @@ export class SyncLoop {
       case 'refused':
         return delayAfterRejectionMs;
       case 'synced':
+        if (result.isBehind) return 0;
         return result.unconfirmedCount > 0 ? getBackoffMs(2) : syncIntervalMs;
       case 'offline':
         return getBackoffMs(this.failureCount);

@@ -1,5 +1,5 @@
 import {
-  openDB,
+  unwrap,
   type DBSchema,
   type IDBPDatabase,
   type IDBPObjectStore,
@@ -10,6 +10,7 @@ import type { Answer, OverridableRefusal } from './admission/answers';
 import type { Rules, Ticket } from './admission/rules';
 import type { Terms } from './admission/terms';
 import type { SigningKey } from './certificate';
+import { DatabaseConnection, type DatabaseOpener, type DatabaseTrouble } from './database-connection';
 import type { FirstScan, Outcome } from './outcomes';
 
 /**
@@ -74,10 +75,12 @@ export interface TallyRecord {
   readonly unshared?: string | undefined;
   /** Whether the event came from an offline linked phone and is not in the API's log yet. */
   readonly awaited?: boolean | undefined;
-  /** How the event changed the occupancy when it was stored. */
+  /** How the event changed the occupancy when it was stored. It is cleared once the API's counters include it. */
   readonly occupancyChanges?: readonly OccupancyChange[] | undefined;
-  /** The campaign's slug, while the API's counters do not include `occupancyChanges`. */
-  readonly uncountedIn?: string | undefined;
+  /** The campaign's slug, if the event's certificate may need review. */
+  readonly reviewIn?: string | undefined;
+  /** Derived by `withIndexKeys`: the reader's UUID, for a scan that was made on this device. */
+  readonly scannedBy?: string | undefined;
   /** Derived by `withIndexKeys`: the direction of an event that took an attendee through the door. */
   readonly passage?: Direction | undefined;
   /** Derived by `withIndexKeys`: when a refusal may be deleted. */
@@ -92,12 +95,11 @@ export interface TallyRecord {
   readonly peerChange?: number | undefined;
 }
 
-/** A change in the number of attendees in a zone. It lapses at `until`, the automatic check-out. */
-export interface OccupancyChange {
-  readonly zone: string;
-  readonly count: number;
-  readonly until: number | null;
-}
+/**
+ * A change in the number of attendees in a zone. It lapses at `until`, the automatic check-out, which is `Infinity`
+ * if there is none. It is a tuple because it is an index key, so that changes can be counted without being read.
+ */
+export type OccupancyChange = [campaign: string, zone: string, count: 1 | -1, until: number];
 
 /** A JSON text and its signature (ECDSA with P-256 and SHA-256, in base64). */
 export interface Signed {
@@ -107,14 +109,27 @@ export interface Signed {
 
 /** A scan as its phone signed it. It is stored for forwarding to other phones and to the API. */
 export interface PeerScan {
-  readonly phone: string;
   readonly number: number;
-  readonly campaign: string;
   readonly event: string;
   readonly time: number;
   readonly signed: Signed;
-  /** When to upload the scan to the API. Undefined if no upload is needed. */
+  /** When to check that the API has the scan, and upload it if not. Undefined once that is settled. */
   readonly due: number | undefined;
+  /** Whether the API has confirmed an upload of the scan. */
+  readonly isUploaded?: boolean;
+}
+
+/** Consecutive scans of one phone. They are stored together, because the cost of IndexedDB is per record. */
+export interface PeerScanBatch {
+  readonly phone: string;
+  readonly campaign: string;
+  /** The number of the last scan. */
+  readonly number: number;
+  /** The latest `time` of the scans. */
+  readonly time: number;
+  /** The earliest `due` of the scans. */
+  readonly due: number | undefined;
+  readonly scans: readonly PeerScan[];
 }
 
 /** The zone in which a phone scanned until its reader was moved. */
@@ -150,6 +165,18 @@ export interface StoredReader {
   /** Whether the reader may override refusals. */
   readonly supervisor?: boolean;
   readonly rules?: Rules;
+  /** Whether the reader may download the attendees' names. */
+  readonly holdsNames?: boolean;
+  /** Whether the reader may add walk-ins. */
+  readonly walkIns?: boolean;
+  /** Whether the API can email a ticket to a walk-in. */
+  readonly sendsTickets?: boolean;
+  /** The key of the hashes in `CertificateAliases`, in base64url. */
+  readonly lookupKey?: string | undefined;
+  /** Set if tickets have barcodes of other shops. Phones get no hashes of the ones that are checked online only. */
+  readonly barcodes?: { readonly hasOnlineOnly: boolean } | null;
+  /** Changes with what the reader's snapshot may contain. Missing if the API has no snapshots. */
+  readonly snapshotKind?: string | undefined;
   readonly readableMetadata: readonly string[];
   readonly validityStart: number | null;
   readonly validityEnd: number | null;
@@ -171,6 +198,15 @@ export interface StoredReader {
  */
 export interface StoredCursor {
   readonly reader: string;
+  /** The snapshot that the two positions continue from. Missing before the first download. */
+  readonly snapshot?:
+    | {
+        readonly id: string;
+        readonly kind: string;
+        readonly entryLimit: number;
+        readonly isOutdated?: boolean;
+      }
+    | undefined;
   /** The position in the scan log. Missing before the first download. */
   readonly logPosition?: string | undefined;
   /** The position in the certificates feed. Missing before the first download. */
@@ -199,6 +235,60 @@ export interface StoredCertificate extends Ticket {
   readonly data: Readonly<Record<string, string>> | null;
   /** The version that `data` belongs to. */
   readonly dataVersion: number;
+  /** Missing unless the certificate came from the snapshot or the certificates feed. */
+  readonly aliases?: CertificateAliases | undefined;
+  /** Whether this is a walk-in that the API has not issued yet. */
+  readonly isAwaitingIssue?: boolean | undefined;
+  /** The error code with which the API rejected this walk-in. */
+  readonly walkInError?: string | undefined;
+}
+
+/** The other ways to refer to a certificate's ticket. See `lookup-hashes.ts`. */
+export interface CertificateAliases {
+  /** The certificate's revision when it had these aliases. */
+  readonly revision: number;
+  /** The hashes of its barcodes. */
+  readonly barcodes: readonly string[];
+  /** The hashes of its email address and ticket number. */
+  readonly lookups: readonly string[];
+  /** For a revoked certificate, the UUID that its replacement has or would have. */
+  readonly replacedBy?: string | undefined;
+}
+
+/** The first section of a snapshot. See `snapshot/format.ts`. */
+export interface SnapshotHeader {
+  readonly kind: string;
+  readonly logCursor: string;
+  readonly feedCursor: string;
+  readonly pageCount: number;
+  readonly ticketCount: number;
+  /** A shortened history gives the right answers for zones that allow up to this many entries. */
+  readonly entryLimit: number;
+  /** How many passages of a shortened history can be undone before its answers may be wrong. */
+  readonly spare: number;
+  readonly readers: readonly { readonly id: string; readonly name: string; readonly staff: boolean }[];
+  readonly terms: readonly (Terms | undefined)[];
+  /** The certificates that most recently had a conflict. */
+  readonly conflicts: readonly string[];
+}
+
+/** The tickets whose UUIDs have the same page number. Both texts have one line per ticket, in the same order. */
+export interface SnapshotPage {
+  /** Each line is a UUID, a tab and a JSON object. */
+  readonly tickets: string;
+  /** Each line is a search key. See `createSearchKey`. */
+  readonly keys: string;
+}
+
+/** A request to issue a ticket for an attendee who was added at the door. */
+export interface PendingWalkIn {
+  readonly certificate: string;
+  /** The UUID of the reader that added the attendee. */
+  readonly reader: string;
+  readonly firstName: string;
+  readonly surname: string;
+  readonly email: string | null;
+  readonly type: string | null;
 }
 
 interface ActorsSchema extends DBSchema {
@@ -209,7 +299,6 @@ interface ActorsSchema extends DBSchema {
       certificate_uuid: string;
       event_uuid: string;
       sent: number;
-      reader: string;
       outbox: [string, number];
       settled: [number, number];
       campaign: string;
@@ -218,15 +307,29 @@ interface ActorsSchema extends DBSchema {
       passages: [string, string, Direction, number];
       related: string;
       questions: [string, number];
-      uncountedIn: string;
+      occupancyChanges: OccupancyChange;
       discardAt: number;
+      review: [string, number];
+      recent: [string, number];
     };
   };
-  peerScans: { key: [string, number]; value: PeerScan; indexes: { due: [string, number]; time: number } };
+  peerScans: {
+    key: [string, number];
+    value: PeerScanBatch;
+    indexes: { due: [string, number]; time: number };
+  };
   phones: { key: string; value: StoredPhone; indexes: { campaign: string } };
   readers: { key: string; value: StoredReader };
   cursors: { key: string; value: StoredCursor };
-  certificates: { key: string; value: StoredCertificate; indexes: { campaign: string; code: string } };
+  certificates: {
+    key: string;
+    value: StoredCertificate;
+    indexes: { campaign: string; code: string; barcodes: string };
+  };
+  /** The header of each reader's current snapshot, by the reader's UUID. */
+  snapshotHeaders: { key: string; value: SnapshotHeader };
+  snapshotPages: { key: [reader: string, snapshot: string, number: number]; value: SnapshotPage };
+  walkIns: { key: string; value: PendingWalkIn; indexes: { reader: string } };
   meta: { key: string; value: unknown };
 }
 
@@ -252,7 +355,6 @@ const upgradeSteps: readonly ((db: ActorsDb, tx: UpgradeTransaction) => void)[] 
     tally.createIndex('certificate_uuid', 'certificate_uuid');
     tally.createIndex('event_uuid', 'event_uuid', { unique: true });
     tally.createIndex('sent', 'sent');
-    tally.createIndex('reader', 'reader');
     tally.createIndex('outbox', ['reader', 'sent']);
     tally.createIndex('campaign', 'campaign');
     db.createObjectStore('readers', { keyPath: 'uuid' });
@@ -280,65 +382,46 @@ const upgradeSteps: readonly ((db: ActorsDb, tx: UpgradeTransaction) => void)[] 
     tally.createIndex('passages', ['certificate_uuid', 'zone', 'passage', 'time']);
     tally.createIndex('related', 'related');
     tally.createIndex('questions', ['reader', 'questionExpiresAt']);
-    tally.createIndex('uncountedIn', 'uncountedIn');
     tally.createIndex('discardAt', 'discardAt');
+  },
+  (db, tx) => {
+    db.createObjectStore('snapshotHeaders');
+    db.createObjectStore('snapshotPages');
+    db.createObjectStore('walkIns', { keyPath: 'certificate' }).createIndex('reader', 'reader');
+    tx.objectStore('certificates').createIndex('barcodes', 'aliases.barcodes', { multiEntry: true });
+    tx.objectStore('pointage').createIndex('occupancyChanges', 'occupancyChanges', { multiEntry: true });
+    // Version 0.1.0 created this index but never read it. Every index slows down every write.
+    const untypedScans = unwrap(tx).objectStore('pointage');
+    if (untypedScans.indexNames.contains('reader')) untypedScans.deleteIndex('reader');
+    tx.objectStore('pointage').createIndex('review', ['reviewIn', 'time']);
+    tx.objectStore('pointage').createIndex('recent', ['scannedBy', 'time']);
   },
 ];
 
-/**
- * - `blocked`: an older page prevents the upgrade of the database.
- * - `terminated`: the browser closed the connection.
- */
-export type DatabaseTrouble = 'blocked' | 'terminated';
+const connection = new DatabaseConnection<ActorsSchema>(
+  databaseName,
+  upgradeSteps.length,
+  (db, tx, oldVersion) => {
+    for (const step of upgradeSteps.slice(oldVersion)) step(db, tx);
+  },
+);
 
-let opening: Promise<ActorsDb> | null = null;
-let report: (trouble: DatabaseTrouble) => void = () => {};
+export function onDatabaseTrouble(listener: (trouble: DatabaseTrouble) => void): void {
+  connection.onTrouble = listener;
+}
 
-export function onDatabaseTrouble(listener: typeof report): void {
-  report = listener;
+export function setFallbackOpener(opener: DatabaseOpener): void {
+  connection.fallbackOpener = opener;
 }
 
 /** Returns the connection of this page or worker. Reopens it if it failed or was closed. */
-export function openDatabase(): Promise<ActorsDb> {
-  opening ??= open().catch((error: unknown) => {
-    opening = null;
-    throw error;
-  });
-  return opening;
-}
+export const openDatabase = (): Promise<ActorsDb> => connection.open();
 
-async function open(): Promise<ActorsDb> {
-  const callbacks = {
-    blocked: () => report('blocked'),
-    blocking(_current: number, _blocked: number | null, event: IDBVersionChangeEvent) {
-      // A newer page is waiting to upgrade the database. The next call reopens the connection.
-      (event.target as IDBDatabase).close();
-      opening = null;
-    },
-    terminated() {
-      opening = null;
-      report('terminated');
-    },
-  };
-  try {
-    return await openDB<ActorsSchema>(databaseName, upgradeSteps.length, {
-      ...callbacks,
-      upgrade(db, oldVersion, _newVersion, tx) {
-        for (const step of upgradeSteps.slice(oldVersion)) step(db, tx);
-      },
-    });
-  } catch (error) {
-    // A newer page has upgraded the database. Upgrades are additive, so this page can keep scanning.
-    if (!(error instanceof Error) || error.name !== 'VersionError') throw error;
-    return openDB<ActorsSchema>(databaseName, undefined, callbacks);
-  }
-}
+export const closeDatabase = (): Promise<void> => connection.close();
 
-export async function closeDatabase(): Promise<void> {
-  const current = opening;
-  opening = null;
-  (await current)?.close();
-}
+/** Runs `work`, which must be safe to repeat, and retries it if the connection is lost meanwhile. */
+export const runWithDatabase = <T>(work: (db: ActorsDb) => Promise<T>, open = openDatabase): Promise<T> =>
+  connection.runWithRetry(work, open);
 
 /** Returns the readers on this device, most recently opened first. */
 export async function listReaders(): Promise<StoredReader[]> {

@@ -5,6 +5,8 @@ export const isJsonObject = (value: unknown): value is JsonObject =>
 
 export const asString = (value: unknown): string => (typeof value === 'string' ? value : '');
 
+export const asStringList = (value: unknown): string[] => (Array.isArray(value) ? value.map(asString) : []);
+
 export const asNumberOrNull = (value: unknown): number | null => (typeof value === 'number' ? value : null);
 
 export const asObjectList = (value: unknown): readonly JsonObject[] =>

@@ -4,11 +4,12 @@ import { mainZone } from './admission/rules';
 import type { Terms } from './admission/terms';
 import { getClockOrigin } from './clock';
 import type { SigningKey } from './certificate';
-import type { Signed, StoredCertificate, StoredReader, TallyRecord } from './database';
+import type { PendingWalkIn, Signed, StoredCertificate, StoredReader, TallyRecord } from './database';
 import {
   asNumberOrNull,
   asObjectList,
   asString,
+  asStringList,
   isJsonObject,
   parseMap,
   parseUnixSeconds,
@@ -26,7 +27,7 @@ export type ApiFailure =
   /** The request failed with a network error. */
   | { readonly kind: 'offline' }
   /** The request may have been processed, but there was no usable response. */
-  | { readonly kind: 'unknown'; readonly retryAfterSeconds: number | null };
+  | { readonly kind: 'unknown'; readonly retryAfterSeconds: number | null; readonly isRateLimited?: true };
 
 /** The API's decision on one scan, such as checked in or duplicate. */
 export interface EventOutcome {
@@ -99,6 +100,12 @@ export interface CertificatePage {
   readonly certificates: readonly CertificateRecord[];
 }
 
+/** The API's decision on a walk-in. `outcome` is `issued`, `rejected` (with an error code) or `unconfirmed`. */
+export interface WalkInOutcome {
+  readonly outcome: string;
+  readonly code: string;
+}
+
 export interface SyncOptions {
   /** The maximum number of log events in the response. */
   readonly limit: number;
@@ -165,6 +172,40 @@ export const fetchCertificateByShortCode = (
   code: string,
 ): Promise<ApiReply<CertificateRecord>> =>
   request(`/pointage/code/${code}?uuid=${reader}`, parseCertificate, interactiveTimeoutMs);
+
+/** Looks up another shop's barcode. It is sent in the body, because it is a secret and URLs are logged. */
+export const fetchCertificateByBarcode = (
+  reader: string,
+  barcode: string,
+  timeoutMs: number,
+): Promise<ApiReply<CertificateRecord>> =>
+  request(`/pointage/barcode?uuid=${reader}`, parseCertificate, timeoutMs, createJsonPost({ barcode }));
+
+/** Returns the outcomes by certificate UUID. */
+export const postWalkIns = (
+  reader: string,
+  pending: readonly PendingWalkIn[],
+  timeoutMs?: number,
+): Promise<ApiReply<Map<string, WalkInOutcome>>> => {
+  const walkIns = pending.map(({ certificate, firstName, surname, email, type }) => ({
+    certificate,
+    firstName,
+    surname,
+    email: email || undefined,
+    type: type || undefined,
+  }));
+  return request(
+    `/pointage/walk-ins?uuid=${reader}`,
+    parseWalkInOutcomes,
+    timeoutMs,
+    createJsonPost({ walkIns }),
+  );
+};
+
+const parseWalkInOutcomes = (data: unknown): Map<string, WalkInOutcome> | null =>
+  isJsonObject(data)
+    ? parseMap(data.outcomes, ({ outcome, code }) => ({ outcome: asString(outcome), code: asString(code) }))
+    : null;
 
 export const fetchCertificateMetadata = (
   campaign: string,
@@ -271,7 +312,8 @@ async function request<T>(
       throw error;
     });
   } catch (error) {
-    const timedOut = error instanceof DOMException && error.name === 'TimeoutError';
+    // Before version 124, Chrome reports a timeout as an AbortError.
+    const timedOut = error instanceof DOMException && ['TimeoutError', 'AbortError'].includes(error.name);
     return timedOut ? { kind: 'unknown', retryAfterSeconds: null } : { kind: 'offline' };
   }
   const { ok, status, headers } = response;
@@ -285,7 +327,8 @@ async function request<T>(
     return { kind: 'refused', status, code, description };
   }
   const retryAfter = Number(headers.get('retry-after') ?? Number.NaN);
-  return { kind: 'unknown', retryAfterSeconds: Number.isFinite(retryAfter) ? retryAfter : null };
+  const retryAfterSeconds = Number.isFinite(retryAfter) ? retryAfter : null;
+  return { kind: 'unknown', retryAfterSeconds, ...(status === 429 && { isRateLimited: true }) };
 }
 
 /** Parses an object as a string map, converting numbers and booleans to strings. */
@@ -302,7 +345,7 @@ const parseCursor = (value: unknown): string | null =>
 function parseReaderConfiguration(body: unknown, deviceNow: number): StoredReader | null {
   if (!isJsonObject(body) || !isJsonObject(body.reader) || !isJsonObject(body.campaign)) return null;
   const { reader, campaign } = { reader: body.reader, campaign: body.campaign };
-  const { direction, readableMetadata } = reader;
+  const { direction } = reader;
   return {
     uuid: asString(reader.uuid),
     id: asString(reader.id),
@@ -312,7 +355,13 @@ function parseReaderConfiguration(body: unknown, deviceNow: number): StoredReade
     zone: asString(reader.zone) || mainZone,
     supervisor: reader.supervisor === true,
     rules: parseRules(body.rules),
-    readableMetadata: Array.isArray(readableMetadata) ? readableMetadata.map(asString) : [],
+    holdsNames: reader.holdsNames === true,
+    walkIns: reader.walkIns === true,
+    sendsTickets: body.sendsTickets === true,
+    lookupKey: asString(body.lookupKey) || undefined,
+    barcodes: isJsonObject(body.barcodes) ? { hasOnlineOnly: body.barcodes.hasOnlineOnly === true } : null,
+    snapshotKind: typeof body.snapshotKind === 'string' ? body.snapshotKind : undefined,
+    readableMetadata: asStringList(reader.readableMetadata),
     validityStart: parseUnixSeconds(reader.validityStart),
     validityEnd: parseUnixSeconds(reader.validityEnd),
     campaign: { slug: asString(campaign.slug), name: asString(campaign.name) },
@@ -455,7 +504,19 @@ function parseCertificate(value: unknown): CertificateRecord | null {
   return { certificate: asString(value.certificate), ...parseCertificateState(value) };
 }
 
-function parseCertificateState(value: JsonObject): Omit<CertificateRecord, 'certificate'> {
+function parseFeedEntry(value: JsonObject): CertificateRecord[] {
+  const certificate = parseCertificate(value);
+  if (!certificate) return [];
+  const aliases = {
+    revision: asNumber(value.revision),
+    barcodes: asStringList(value.barcodes),
+    lookups: asStringList(value.lookups),
+    replacedBy: asString(value.replacedBy) || undefined,
+  };
+  return [{ ...certificate, aliases }];
+}
+
+export function parseCertificateState(value: JsonObject): Omit<CertificateRecord, 'certificate'> {
   const version = parseUnixSeconds(value.version) ?? 0;
   const data = parseStringMap(value.data);
   return {
@@ -475,8 +536,6 @@ function parseCertificateState(value: JsonObject): Omit<CertificateRecord, 'cert
 function parseCertificatePage(value: unknown): CertificatePage | null {
   if (!isJsonObject(value)) return null;
   const cursor = parseCursor(value.cursor);
-  const certificates = asObjectList(value.certificates)
-    .map(parseCertificate)
-    .filter((certificate) => certificate !== null);
+  const certificates = asObjectList(value.certificates).flatMap(parseFeedEntry);
   return cursor === null ? null : { cursor, more: value.more === true, certificates };
 }

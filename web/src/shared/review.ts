@@ -1,20 +1,22 @@
-import { isRefusal, type Refusal } from './admission/answers';
+import type { Refusal } from './admission/answers';
 import { fold } from './admission/fold';
 import type { StoredReader, TallyRecord } from './database';
 import type { ReaderLastSeen } from './reader-api';
 import { getReaderZone } from './tally/readers';
-import { getAnswer, isPassageRecord, isScan, toAdmissionEvents } from './tally/records';
+import { findLaterRefusal, isPassageRecord, isScan, toAdmissionEvents } from './tally/records';
 
 /**
  * A scan that needs manual review.
  * - `conflict`: an entry that exceeded the zone's policy. `first` is the entry before it.
  * - `refused-later`: a scan that a door accepted offline, but that the API would have refused.
+ * - `walk-in-rejected`: the scan of a walk-in for which the API did not issue a ticket.
  * - `not-taken`: an event that the API permanently rejected as invalid.
  * - `not-withdrawn`: a question that still counts as a passage, because the API rejected its withdrawal.
  */
 export type ReviewItem = { readonly certificate: string; readonly record: TallyRecord } & (
   | { readonly kind: 'conflict'; readonly first: TallyRecord }
   | { readonly kind: 'refused-later'; readonly reason: Refusal }
+  | { readonly kind: 'walk-in-rejected'; readonly code: string }
   | { readonly kind: 'not-taken' }
   | { readonly kind: 'not-withdrawn' }
 );
@@ -77,9 +79,8 @@ function listUploadProblems(record: TallyRecord): ReviewItem[] {
   if (!record.own) return [];
   const certificate = record.certificate_uuid;
   if (record.refusal) return [{ kind: 'not-taken', certificate, record }];
-  const wasAccepted = record.acceptedLocally === true || record.answer === 'local';
-  const reason = getAnswer(record);
-  return wasAccepted && isRefusal(reason) ? [{ kind: 'refused-later', certificate, record, reason }] : [];
+  const reason = findLaterRefusal(record);
+  return reason ? [{ kind: 'refused-later', certificate, record, reason }] : [];
 }
 
 /** Another reader of the campaign. Times are Unix seconds (API clock). */

@@ -10,21 +10,29 @@ import {
   type SyncResponse,
   type SyncOptions,
 } from './reader-api';
+import type { Priority } from './scan-priority';
+import { deleteSnapshot } from './snapshot/storage';
 import { applyCertificates } from './tally/certificates';
 import { loadCursor, updateCursor } from './tally/cursors';
 import { countPending, listPending } from './tally/outbox';
 import { countOpenQuestions, giveUpExpiredQuestions, isOpenQuestion } from './tally/questions';
 import { updateRecord } from './tally/records';
 import { applySync } from './tally/scan-log';
+import { countPendingWalkIns, listUnissuedCertificates, uploadWalkIns } from './tally/walk-ins';
 
-/** The result of a sync. `unconfirmedCount` counts the open questions and the uploads that must be repeated. */
+/**
+ * The result of a sync. `unconfirmedCount` counts the open questions and the uploads that must be repeated. `isBehind`
+ * is set if the sync stopped at its limit of pages before it had downloaded everything.
+ */
 export type SyncResult =
-  | { readonly kind: 'synced'; readonly unconfirmedCount: number }
+  | { readonly kind: 'synced'; readonly unconfirmedCount: number; readonly isBehind?: true }
   | ApiFailure
   /** Another tab or the service worker is already syncing. */
   | { readonly kind: 'busy' };
 
 const batchSize = 500;
+/** The number of log events that come with the answer to a question. The operator waits while they are stored. */
+const questionPageSize = 20;
 /** The maximum number of requests that each loop in this file sends, so that a sync always ends. */
 const maxRequestsPerLoop = 400;
 /**
@@ -43,29 +51,42 @@ export function getBackoffMs(failures: number, random: () => number = Math.rando
   return Math.round(ceiling * (0.5 + random() / 2));
 }
 
-/** Uploads all of the reader's unsent scans and downloads all new scan events of other readers. */
-export async function syncReader(db: ActorsDb, reader: StoredReader): Promise<SyncResult> {
+/**
+ * Uploads all of the reader's walk-ins and unsent scans, and downloads the new scan events of other readers.
+ * @param maxPages How many pages of the scan log to download after the uploads.
+ */
+export async function syncReader(db: ActorsDb, reader: StoredReader, maxPages?: number): Promise<SyncResult> {
   return navigator.locks.request(`actors-sync-${reader.uuid}`, { ifAvailable: true }, (lock) =>
-    lock ? syncWithoutLock(db, reader) : { kind: 'busy' as const },
+    lock ? syncWithoutLock(db, reader, maxPages) : { kind: 'busy' as const },
   );
 }
 
 /** Like `syncReader`, but takes no Web Lock. Safe only if no other tab shares the database. */
-export async function syncWithoutLock(db: ActorsDb, reader: StoredReader): Promise<SyncResult> {
+export async function syncWithoutLock(
+  db: ActorsDb,
+  reader: StoredReader,
+  maxPages = maxRequestsPerLoop,
+): Promise<SyncResult> {
   await giveUpExpiredQuestions(db, reader);
   const correctionResult = await correctTimestamps(db, reader.uuid);
   if (correctionResult.kind === 'offline' || correctionResult.kind === 'unknown') return correctionResult;
-  const relayed = await relayPeerScans(db, reader);
+  // If only the walk-ins fail, they hold back no scans but their own.
+  const issued = await uploadWalkIns(db, reader.uuid);
+  if (issued.kind === 'offline') return issued;
+  const relayed = await relayPeerScans(db, reader, maxPages);
   if (relayed.kind === 'offline' || relayed.kind === 'unknown') return relayed;
+  return exchangeEvents(db, reader, maxPages);
+}
+
+async function exchangeEvents(db: ActorsDb, reader: StoredReader, maxPages: number): Promise<SyncResult> {
   const tried = new Set<string>();
   let size = batchSize;
   let unconfirmed = 0;
+  let pageCount = 0;
+  let isBehind = false;
   for (let round = 0; round < maxRequestsPerLoop; round++) {
-    const pending = await listPending(db, reader.uuid, tried.size + size + 1);
-    const untried = pending.filter(({ event_uuid }) => !tried.has(event_uuid));
-    const batch = untried.slice(0, size);
-    const more = untried.length > size;
-    const reply = await sendSyncRequest(db, reader, batch, { limit: batchSize, more });
+    const { batch, more, isHoldingBack } = await selectBatch(db, reader.uuid, tried, size);
+    const reply = await sendSyncRequest(db, reader, batch, { limit: batchSize, more: more || isHoldingBack });
     if (reply.kind === 'refused' && [400, 413, 422].includes(reply.status)) {
       // One invalid scan must not block the other unsent scans. Retry with smaller batches until that scan is
       // found.
@@ -80,26 +101,49 @@ export async function syncWithoutLock(db: ActorsDb, reader: StoredReader): Promi
     for (const { event_uuid } of batch) tried.add(event_uuid);
     const outcomes = [...reply.value.outcomes.values()];
     unconfirmed += outcomes.filter(({ outcome }) => outcome === 'unconfirmed').length;
-    if (reply.value.more || more) continue;
+    isBehind = reply.value.more;
+    if (more || (isBehind && ++pageCount < maxPages)) continue;
     // The response may have shown that an ID is taken. That event is now unsent again, under a new ID.
     const remaining = await listPending(db, reader.uuid);
     if (!remaining.some(({ hasNewId, event_uuid }) => hasNewId && !tried.has(event_uuid))) break;
   }
-  unconfirmed += await countOpenQuestions(db, reader.uuid);
-  return { kind: 'synced', unconfirmedCount: unconfirmed };
+  unconfirmed += (await countOpenQuestions(db, reader.uuid)) + (await countPendingWalkIns(db, reader.uuid));
+  return { kind: 'synced', unconfirmedCount: unconfirmed, ...(isBehind && { isBehind }) };
+}
+
+/** Returns the next unsent events that are not in `tried`, except those of walk-ins that have not been issued. */
+async function selectBatch(db: ActorsDb, reader: string, tried: ReadonlySet<string>, size: number) {
+  const isHoldingBack = (await countPendingWalkIns(db, reader)) > 0;
+  const pending = await listPending(db, reader, isHoldingBack ? undefined : tried.size + size + 1);
+  // Read this after the events. A walk-in is stored before its first scan.
+  const unissued = await listUnissuedCertificates(db);
+  const ready = pending.filter(
+    (record) => !tried.has(record.event_uuid) && !unissued.has(record.certificate_uuid),
+  );
+  return { batch: ready.slice(0, size), more: ready.length > size, isHoldingBack };
 }
 
 /** Uploads other phones' scans. Reads the API's log first, to skip scans that another phone has uploaded. */
-async function relayPeerScans(db: ActorsDb, reader: StoredReader): Promise<ApiReply<unknown>> {
+async function relayPeerScans(
+  db: ActorsDb,
+  reader: StoredReader,
+  maxPages: number,
+): Promise<ApiReply<unknown>> {
   if (!(await hasScansToRelay(db, reader))) return { kind: 'ok', value: null };
-  const read = await downloadScanLog(db, reader);
-  return read.kind === 'ok' && (await relayScans(db, reader)) ? downloadScanLog(db, reader) : read;
+  const read = await downloadScanLog(db, reader, maxPages);
+  // A phone that is still behind relays once it has caught up.
+  if (read.kind === 'ok' && !read.value.more) await relayScans(db, reader);
+  return read;
 }
 
-async function downloadScanLog(db: ActorsDb, reader: StoredReader): Promise<ApiReply<unknown>> {
-  for (let round = 1; ; round++) {
+async function downloadScanLog(
+  db: ActorsDb,
+  reader: StoredReader,
+  maxPages: number,
+): Promise<ApiReply<SyncResponse>> {
+  for (let page = 1; ; page++) {
     const reply = await sendSyncRequest(db, reader, [], { limit: batchSize, more: true });
-    if (reply.kind !== 'ok' || !reply.value.more || round === maxRequestsPerLoop) return reply;
+    if (reply.kind !== 'ok' || !reply.value.more || page >= maxPages) return reply;
   }
 }
 
@@ -132,12 +176,16 @@ async function recoverFromInvalidRequest(
 ): Promise<boolean> {
   const probe = rejectedScan && (await sendSyncRequest(db, reader, [], { limit: 1, more: true }));
   if (rejectedScan && probe?.kind === 'ok') {
-    await updateRecord(db, rejectedScan.event_uuid, { sent: 1, refusal: errorCode, uncountedIn: undefined });
+    await updateRecord(db, rejectedScan.event_uuid, {
+      sent: 1,
+      refusal: errorCode,
+      occupancyChanges: undefined,
+    });
     return true;
   }
   const { logPosition } = await loadCursor(db, reader.uuid);
   if (logPosition === undefined || (probe && probe.kind !== 'refused')) return false;
-  await updateCursor(db, reader.uuid, { logPosition: undefined });
+  await deleteSnapshot(db, reader.uuid);
   return true;
 }
 
@@ -157,7 +205,7 @@ export async function sendQuestion(
   const ofSameTicket = others.filter((record) => record.certificate_uuid === question.certificate_uuid);
   const records = [...ofSameTicket.slice(1 - batchSize), question];
   const more = others.length >= records.length;
-  return sendSyncRequest(db, reader, records, { limit: 50, more, timeoutMs });
+  return sendSyncRequest(db, reader, records, { limit: questionPageSize, more, timeoutMs, isForScan: true });
 }
 
 /** Sends one sync request and stores the response. */
@@ -165,7 +213,7 @@ async function sendSyncRequest(
   db: ActorsDb,
   reader: StoredReader,
   records: readonly TallyRecord[],
-  options: SyncOptions,
+  options: SyncOptions & Priority,
 ): Promise<ApiReply<SyncResponse>> {
   const [{ logPosition: since }, pending] = await Promise.all([
     loadCursor(db, reader.uuid),
@@ -175,18 +223,21 @@ async function sendSyncRequest(
   // Questions go last, so that the API answers them with the other events taken into account.
   const ordered = [...records.filter((record) => !isOpenQuestion(record)), ...records.filter(isOpenQuestion)];
   const reply = await postSync(reader.uuid, ordered, since, { ...options, unsent });
-  if (reply.kind === 'ok') await applySync(db, reader, since, reply.value);
+  if (reply.kind === 'ok') await applySync(db, reader, since, reply.value, options);
   return reply;
 }
 
-/** Downloads certificate updates and revocations, page by page. */
-export async function syncCertificates(db: ActorsDb, reader: StoredReader): Promise<ApiReply<null>> {
-  for (let round = 0; round < maxRequestsPerLoop; round++) {
+/** Downloads certificate updates and revocations, page by page. The value says whether more pages remain. */
+export async function syncCertificates(
+  db: ActorsDb,
+  reader: StoredReader,
+  { maxPages = maxRequestsPerLoop, isForScan }: Priority & { readonly maxPages?: number } = {},
+): Promise<ApiReply<{ readonly isBehind: boolean }>> {
+  for (let page = 1; ; page++) {
     const since = (await loadCursor(db, reader.uuid)).feedPosition;
     const reply = await fetchCertificates(reader.uuid, since);
     if (reply.kind !== 'ok') return reply;
-    await applyCertificates(db, reader, since, reply.value);
-    if (!reply.value.more) break;
+    await applyCertificates(db, reader, since, reply.value, { isForScan });
+    if (!reply.value.more || page >= maxPages) return { kind: 'ok', value: { isBehind: reply.value.more } };
   }
-  return { kind: 'ok', value: null };
 }

@@ -43,6 +43,8 @@ self.addEventListener('fetch', (event) => {
     event.respondWith(cacheFirst('/reader.html', request));
     // Some browsers lack Background Sync, so also upload waiting scans whenever a reader page opens.
     event.waitUntil(sendUnsentScans());
+  } else if (request.mode === 'navigate' && /^\/scanner-check\/?$/.test(pathname)) {
+    event.respondWith(cacheFirst('/scanner-check.html', request));
   } else if (request.mode === 'navigate' && pathname === '/') {
     event.respondWith(networkFirst('/index.html', request));
   } else if (__PRECACHE__.urls.includes(pathname) && !pathname.endsWith('.html')) {

@@ -6,6 +6,7 @@ import { defaultRules, type Ticket } from '../../src/shared/admission/rules';
 import { computeTerms } from '../../src/shared/admission/terms';
 import type { Signed } from '../../src/shared/database';
 import { toLegacyReason } from '../../src/shared/outcomes';
+import { writeSnapshot, type SnapshotTicket } from './snapshot';
 
 export interface UploadedEvent {
   readonly certificate?: string | undefined;
@@ -36,6 +37,12 @@ export class Door {
     string,
     Partial<Ticket> & { version: number; revision: number; note?: string }
   >();
+  /** The tickets of the snapshot, in addition to those that have been scanned. */
+  readonly snapshotTickets: SnapshotTicket[] = [];
+  /** The UUIDs of the issued walk-ins. */
+  readonly walkIns: string[] = [];
+  /** The outcome of every request for a walk-in. */
+  walkInOutcome: { outcome: string; code?: string } = { outcome: 'issued' };
   rules = defaultRules;
   /** Answers "unconfirmed" instead of deciding. */
   undecided = false;
@@ -57,6 +64,28 @@ export class Door {
     const page = this.isLegacy ? rows.map((row) => ({ ...row, answer: undefined, terms: undefined })) : rows;
     const cursor = `p${(from + page.length).toString(36)}`;
     return { timestamp: cursor, more: from + page.length < this.log.length, events: page, outcomes };
+  }
+
+  createSnapshot(): string {
+    this.updateIndexes();
+    const scanned = [...this.byCertificate.keys()].filter((certificate) => certificate !== undefined);
+    const all = [...scanned.map((certificate) => ({ certificate })), ...this.snapshotTickets];
+    const tickets = new Map(all.map((ticket) => [ticket.certificate, ticket]));
+    const events = this.log.map((row) => ({
+      ...toAdmissionEvent(row),
+      certificate: row.certificate ?? '',
+      readerName: row.reader_name,
+    }));
+    const conflicts = scanned.filter(
+      (certificate) => fold(this.byCertificate.get(certificate)!.map(toAdmissionEvent)).conflicts.length > 0,
+    );
+    const cursors = { logCursor: `p${this.log.length.toString(36)}`, feedCursor: 'p1' };
+    return writeSnapshot([...tickets.values()], events, cursors, conflicts);
+  }
+
+  issueWalkIns(certificates: readonly string[]): Record<string, object> {
+    if (this.walkInOutcome.outcome === 'issued') this.walkIns.push(...certificates);
+    return Object.fromEntries(certificates.map((certificate) => [certificate, this.walkInOutcome]));
   }
 
   /**

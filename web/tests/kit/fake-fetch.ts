@@ -43,6 +43,13 @@ export function fakeNetwork(door: Door): FakeNetwork {
       const certificates = url.searchParams.has('cursor') ? [] : door.feed;
       return reply(200, { err: 0, data: { cursor: 'p1', more: false, certificates } });
     }
+    if (url.pathname === '/pointage/snapshot') return new Response(door.createSnapshot());
+    if (url.pathname === '/pointage/walk-ins') {
+      const { walkIns } = JSON.parse(init?.body as string) as { walkIns: { certificate: string }[] };
+      const outcomes = door.issueWalkIns(walkIns.map(({ certificate }) => certificate));
+      if (fault === 'answer-lost') throw new TypeError('Failed to fetch');
+      return reply(200, { err: 0, data: { outcomes } });
+    }
     if (url.pathname === '/pointage/relay') {
       const { passes, scans } = JSON.parse(init?.body as string) as Record<'passes' | 'scans', Signed[]>;
       const outcomes = door.relay(passes, scans);

@@ -1,9 +1,14 @@
 import fc from 'fast-check';
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { fold, getVisit, type Visit } from '../../src/shared/admission/fold';
 import { parseRules } from '../../src/shared/admission/parsing';
-import { policies, type Rules } from '../../src/shared/admission/rules';
+import { defaultRules, policies, type Rules } from '../../src/shared/admission/rules';
+import type { TallyRecord } from '../../src/shared/database';
+import { hasScansToRelay } from '../../src/shared/relay';
 import { listReviewItems } from '../../src/shared/review';
+import { downloadSnapshot } from '../../src/shared/snapshot/download';
+import { Snapshot } from '../../src/shared/snapshot/snapshot';
+import { loadSnapshot } from '../../src/shared/snapshot/storage';
 import { syncReader } from '../../src/shared/sync';
 import { loadOccupancy } from '../../src/shared/tally/counters';
 import { applyPush } from '../../src/shared/tally/scan-log';
@@ -53,7 +58,14 @@ const summarise = ({ entries, exits, last, lastEntry }: Visit) => [
 ];
 
 async function loadVisit({ db, reader }: TestPhone, certificate: string, zone: string): Promise<Visit> {
-  const records = await readVisitRecords(db.transaction('pointage').store, reader, certificate, zone);
+  const snapshot = await loadSnapshot(db, reader);
+  const records = await readVisitRecords(
+    db.transaction('pointage').store,
+    reader,
+    snapshot,
+    certificate,
+    zone,
+  );
   return computeVisit(reader, records, zone);
 }
 
@@ -188,9 +200,102 @@ describe('Admission on phones', { timeout: 300_000 }, () => {
     const tx = db.transaction('pointage', 'readwrite');
     await Promise.all([...history, ...undos].map((entry) => tx.store.add(entry)));
 
-    const records = await readVisitRecords(db.transaction('pointage').store, reader, certificate, 'main');
+    const records = await readVisitRecords(
+      db.transaction('pointage').store,
+      reader,
+      Snapshot.empty,
+      certificate,
+      'main',
+    );
     expect(records.length).toBeLessThan(20);
     expect(computeVisit(reader, records, 'main').last).toMatchObject({ type: 'seen', time: 396 });
     expect(await previewScan(db, reader, scanOf(certificate))).toMatchObject({ answer: 'duplicate' });
+  });
+});
+
+describe('Linked phones with a snapshot', () => {
+  let door: Door;
+  let sender: TestPhone;
+  let receiver: TestPhone;
+  let scan: TallyRecord;
+
+  beforeEach(async () => {
+    const venue = await openVenue(defaultRules, ['main', 'main']);
+    door = venue.door;
+    [sender, receiver] = venue.phones as [TestPhone, TestPhone];
+    scan = await sender.scan();
+    await syncReader(sender.db, sender.reader);
+  });
+
+  const download = async () =>
+    expect(await downloadSnapshot(receiver.db, receiver.reader, () => {})).toBe('stored');
+  const getAnswer = async () =>
+    (await previewScan(receiver.db, receiver.reader, scanOf(scan.certificate_uuid))).answer;
+  /** The fake API sends no counters, so this is what the phone would add to them. */
+  const countUncounted = async () => (await loadOccupancy(receiver.db, receiver.reader, receiver.now)).inside;
+  const voidScan = () =>
+    door.receive('staff', {
+      certificate: scan.certificate_uuid,
+      event: crypto.randomUUID(),
+      timestamp: scan.time + 1,
+      type: 'undo',
+      related: scan.event_uuid,
+    });
+
+  async function syncTwice(): Promise<void> {
+    await syncReader(receiver.db, receiver.reader);
+    passTime(30);
+    await syncReader(receiver.db, receiver.reader);
+  }
+
+  it('counts a scan of the snapshot once, and does not relay it', async () => {
+    await download();
+    await forward(sender, receiver);
+    expect(await getAnswer()).toBe('duplicate');
+    expect(await countUncounted()).toBe(0);
+    expect(await hasScansToRelay(receiver.db, receiver.reader)).toBe(false);
+    expect(await receiver.ledger.readScans(receiver.ledger.logs.get(sender.id)!, 0, 10)).toHaveLength(1);
+  });
+
+  it('stops waiting for a scan that a later snapshot contains', async () => {
+    await forward(sender, receiver);
+    expect(await countUncounted()).toBe(1);
+    await download();
+    const relay = vi.spyOn(door, 'relay');
+    await syncReader(receiver.db, receiver.reader);
+    expect(relay).not.toHaveBeenCalled();
+    expect(await countUncounted()).toBe(0);
+    expect(await getAnswer()).toBe('duplicate');
+  });
+
+  it('keeps a scan void that staff voided before the snapshot', async () => {
+    voidScan();
+    await download();
+    await forward(sender, receiver);
+    expect([await getAnswer(), await countUncounted()]).toEqual(['admitted', 0]);
+    await syncTwice();
+    expect([await getAnswer(), await countUncounted()]).toEqual(['admitted', 0]);
+  });
+
+  it('stops waiting for a relayed scan whose row is neither in the snapshot nor after it', async () => {
+    await forward(sender, receiver);
+    voidScan();
+    await download();
+    const relay = vi.spyOn(door, 'relay');
+    await syncTwice();
+    expect(relay).toHaveBeenCalledOnce();
+    expect(await countUncounted()).toBe(0);
+    expect((await receiver.db.get('pointage', scan.event_uuid))?.awaited).toBeUndefined();
+    expect(await hasScansToRelay(receiver.db, receiver.reader)).toBe(false);
+  });
+
+  it('counts and relays a scan whose ID another reader has used in the snapshot', async () => {
+    const other = await sender.scan();
+    const { certificate_uuid: certificate, event_uuid: event, time: timestamp } = other;
+    door.receive('rogue', { certificate, event, timestamp, type: 'exit', answer: 'absent' });
+    await download();
+    await forward(sender, receiver);
+    expect((await previewScan(receiver.db, receiver.reader, scanOf(certificate))).answer).toBe('duplicate');
+    expect(await hasScansToRelay(receiver.db, receiver.reader)).toBe(true);
   });
 });

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { openDatabase, type ActorsDb } from '../../src/shared/database';
+import { Snapshot } from '../../src/shared/snapshot/snapshot';
 import { syncCertificates, syncReader } from '../../src/shared/sync';
 import { rememberCertificate } from '../../src/shared/tally/certificates';
 import { getLastFullSync, isIncomplete, loadCursor, updateCursor } from '../../src/shared/tally/cursors';
@@ -119,7 +120,7 @@ describe('the certificates feed', () => {
   it.each([4, 5, 6])('is not overwritten by a QR code of version %d', async (version) => {
     door.feed.push({ ...fromFeed, validityEnd: 99 });
     await syncCertificates(db, reader);
-    expect(await rememberCertificate(db, { ...fromCode, version })).toMatchObject({
+    expect(await rememberCertificate(db, Snapshot.empty, { ...fromCode, version })).toMatchObject({
       type: 'vip',
       blocked: true,
       note: 'Check ID',
@@ -130,7 +131,7 @@ describe('the certificates feed', () => {
   });
 
   it('unblocks a ticket with a newer revision, and ignores an older one', async () => {
-    await rememberCertificate(db, fromCode);
+    await rememberCertificate(db, Snapshot.empty, fromCode);
     door.feed.push(fromFeed, { ...fromFeed, revision: 3, blocked: false, note: null }, fromFeed);
     await syncCertificates(db, reader);
     expect(await db.get('certificates', 'c')).toMatchObject({

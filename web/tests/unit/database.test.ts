@@ -97,6 +97,7 @@ describe('a database of the previous page', () => {
         tally.createIndex('outbox', ['reader', 'sent']);
         tally.createIndex('peerChange', ['campaign', 'peerChange']);
         created.createObjectStore('cursors', { keyPath: 'reader' });
+        created.createObjectStore('certificates', { keyPath: 'certificate' });
         created.createObjectStore('meta');
       },
     });

@@ -1,9 +1,12 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { offerInstallation, type Notice, type NoticeId } from '../../src/reader/notices';
+import { InstallationOffer } from '../../src/reader/installation';
+import type { Notice, NoticeId } from '../../src/reader/notices';
 
 let browser: EventTarget;
 let memory: Map<string, string>;
 let shown: (Notice & { readonly id: NoticeId }) | null;
+let installation: InstallationOffer;
+let hasUnsentScans: boolean;
 let prompts: number;
 let answer: 'accepted' | 'dismissed';
 
@@ -18,13 +21,23 @@ beforeEach(() => {
     getItem: (key: string) => memory.get(key) ?? null,
     setItem: (key: string, value: string) => memory.set(key, value),
   });
-  offerInstallation({ show: (id, notice) => (shown = { id, ...notice }), hide: () => (shown = null) });
+  hasUnsentScans = false;
 });
+
+async function openPage(device: object = { userAgent: 'Android' }): Promise<void> {
+  vi.stubGlobal('navigator', device);
+  installation = new InstallationOffer(
+    { show: (id, notice) => (shown = { id, ...notice }), hide: () => (shown = null) },
+    () => Promise.resolve(hasUnsentScans),
+  );
+  installation.listen();
+  await installation.refresh();
+}
 
 afterEach(() => vi.unstubAllGlobals());
 
 /** Fires `beforeinstallprompt` and returns whether the browser's own banner was suppressed. */
-function offer(): boolean {
+async function offer(): Promise<boolean> {
   const event = Object.assign(new Event('beforeinstallprompt', { cancelable: true }), {
     prompt: () => {
       prompts++;
@@ -32,6 +45,7 @@ function offer(): boolean {
     },
   });
   browser.dispatchEvent(event);
+  await installation.refresh();
   return event.defaultPrevented;
 }
 
@@ -42,32 +56,65 @@ const press = async (index: number) => {
 };
 
 describe('installation', () => {
+  beforeEach(() => openPage());
+
   it('is offered in a notice and installs the app', async () => {
-    expect(offer()).toBe(true);
+    expect(await offer()).toBe(true);
     expect(shown?.id).toBe('install');
     await press(0);
     expect([prompts, shown]).toEqual([1, null]);
-    offer();
+    await offer();
     expect(shown).not.toBeNull();
   });
 
   it('is not offered for a week after "later" or a dismissed prompt', async () => {
-    offer();
+    await offer();
     await press(1);
-    offer();
+    await offer();
     expect([prompts, shown]).toEqual([0, null]);
 
     memory.clear();
     answer = 'dismissed';
-    offer();
+    await offer();
     await press(0);
-    offer();
+    await offer();
     expect([prompts, shown]).toEqual([1, null]);
   });
 
-  it('is not offered any more once installed', () => {
-    offer();
+  it('is not offered any more once installed', async () => {
+    await offer();
     browser.dispatchEvent(new Event('appinstalled'));
+    expect(shown).toBeNull();
+  });
+
+  it('is not offered while scans are unsent, or after the first scan', async () => {
+    hasUnsentScans = true;
+    await offer();
+    expect(shown).toBeNull();
+    hasUnsentScans = false;
+    await installation.refresh();
+    expect(shown).not.toBeNull();
+    installation.handleScan();
+    await offer();
+    expect(shown).toBeNull();
+  });
+});
+
+describe('installation on iOS', () => {
+  it.each([
+    [{ userAgent: 'iPhone' }, true],
+    [{ userAgent: 'Macintosh', maxTouchPoints: 5 }, true],
+    [{ userAgent: 'Macintosh', maxTouchPoints: 0 }, false],
+    [{ userAgent: 'iPhone', standalone: true }, false],
+  ])('on %j is explained: %s', async (device, isExplained) => {
+    await openPage(device);
+    expect(shown?.text().includes('Add to Home Screen') ?? false).toBe(isExplained);
+  });
+
+  it('stays dismissed', async () => {
+    await openPage({ userAgent: 'iPhone' });
+    await press(0);
+    await openPage({ userAgent: 'iPhone' });
     expect(shown).toBeNull();
   });
 });

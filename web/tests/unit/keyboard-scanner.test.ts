@@ -1,6 +1,7 @@
-import { describe, expect, it } from 'vitest';
-import { CodeDeduplicator } from '../../src/camera/scan-loop';
-import { KeyboardScanDetector } from '../../src/reader/keyboard-scanner';
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import { CodeDeduplicator } from '../../src/camera/code-deduplicator';
+import { KeyboardScanDetector, listenToKeyboardScanner } from '../../src/reader/keyboard-scanner';
+import { FakeElement } from '../kit/fake-page';
 import { Issuer } from '../kit/issuer';
 
 const symbols = ' $%*+-./:';
@@ -70,6 +71,74 @@ describe('WedgeDetector', () => {
     expect(scan(keysOf('7K2M9QXD'), () => 140)).toEqual([]);
     expect(scan(keysOf('ABC'))).toEqual([]);
     expect(scan(keysOf('ABCDEFGH'), (place) => (place === 8 ? 1000 : 8))).toEqual([]);
+  });
+});
+
+describe('other shops’ barcodes', () => {
+  type Key = ReturnType<typeof key>;
+  const letters = (text: string) => [...text].map((letter) => key(letter, `Key${letter.toUpperCase()}`));
+
+  function read(keys: Key[], { gapsMs = [8], readsBarcodes = true, isCapsLockOn = false } = {}) {
+    const detector = new KeyboardScanDetector(() => readsBarcodes);
+    let timeStamp = 0;
+    return [...keys, key('Enter')].flatMap((stroke, place) => {
+      timeStamp += gapsMs[place % gapsMs.length]!;
+      const found = detector.handleKey({ ...stroke, timeStamp, getModifierState: () => isCapsLockOn });
+      return found ? [found.text, ...found.alternatives] : [];
+    });
+  }
+
+  afterEach(() => vi.unstubAllGlobals());
+
+  it('keep their case and punctuation', () => {
+    const punctuation = [key('_', 'Minus', true), key('|', 'Backslash', true), key("'", 'Quote')];
+    expect(read([...letters('ab'), key('C', 'KeyC', true), ...punctuation])).toEqual(["abC_|'"]);
+  });
+
+  it.each([
+    ['French', 'q&éz', ['a12w', 'q&éz']],
+    ['Russian', 'ф12ц', ['a12w', 'ф12ц']],
+    ['Dvorak', 'a12,', ['a12,', 'a12w']],
+  ])('are also read as a US scanner meant them on the layout: %s', (_, typed, expected) => {
+    const codes = ['KeyA', 'Digit1', 'Digit2', 'KeyW'];
+    expect(read([...typed].map((character, place) => key(character, codes[place])))).toEqual(expected);
+  });
+
+  it('are also read without Caps Lock', () => {
+    const german = [key('Z', 'KeyY'), key('Y', 'KeyZ'), key('a', 'KeyA', true), key('B', 'KeyB')];
+    expect(read(german, { isCapsLockOn: true })).toEqual(['ZYaB', 'yzAb', 'zyAb']);
+  });
+
+  it('can have four characters only if the event has barcodes', () => {
+    expect(read(letters('abcd'))).toEqual(['abcd']);
+    expect(read(letters('abc'))).toEqual([]);
+    expect(read(letters('abcd'), { readsBarcodes: false })).toEqual([]);
+  });
+
+  it('are not cut at a short stall', () => {
+    expect(read(letters('abcdefghij'), { gapsMs: [8, 8, 8, 120, 8, 8, 8] })).toEqual(['abcdefghij']);
+  });
+
+  it('are not confused with a fast typist', () => {
+    expect(read(letters('anna'), { gapsMs: [45] })).toEqual([]);
+    expect(read(letters('martinez'), { gapsMs: [20, 110, 60] })).toEqual([]);
+  });
+
+  it('do not stay in the focused field', () => {
+    const field = Object.assign(new FakeElement(), { value: 'Mar' });
+    const onInput = vi.fn();
+    const onScan = vi.fn();
+    field.addEventListener('input', onInput);
+    vi.stubGlobal('document', field);
+    vi.stubGlobal('HTMLInputElement', FakeElement);
+    vi.stubGlobal('HTMLSelectElement', class {});
+    listenToKeyboardScanner(onScan, () => true);
+    for (const stroke of [...letters('abcd'), key('Enter')]) {
+      const event = Object.assign(new Event('keydown', { cancelable: true }), stroke);
+      Object.defineProperty(event, 'timeStamp', { value: 0 });
+      if (field.dispatchEvent(event)) field.value += stroke.key;
+    }
+    expect([field.value, onInput.mock.calls.length, onScan.mock.calls]).toEqual(['Mar', 1, [['abcd', []]]]);
   });
 });
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { matchesName, splitNameIntoWords } from '../../src/shared/names';
+import { NameQuery, splitNameIntoWords } from '../../src/shared/names';
 
 const namesFile = new URL('../../../tests/names.json', import.meta.url);
 const names = JSON.parse(readFileSync(namesFile, 'utf8')) as string[][];
@@ -22,5 +22,8 @@ test.each([
   ['Anna Smith', 'Smith, Bob', false],
   ['Anna Smith', ' - ', false],
 ])('%s is found by "%s": %s', (name, typed, isFound) => {
-  expect(matchesName(name, splitNameIntoWords(typed))).toBe(isFound);
+  const key = ` ${splitNameIntoWords(name).join(' ')}`;
+  const query = new NameQuery(typed);
+  expect(query.matchesWordStarts(key)).toBe(isFound);
+  if (isFound) expect(query.findCandidate(` other\n${key}\n`, 0, false)).toBeGreaterThan(' other'.length);
 });

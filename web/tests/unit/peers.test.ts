@@ -13,6 +13,7 @@ import type { Gossip } from '../../src/peers/gossip';
 import { listDoors } from '../../src/peers/doors';
 import { hasScansToRelay, relayScans } from '../../src/shared/relay';
 import { listReviewItems } from '../../src/shared/review';
+import { runWithPriority } from '../../src/shared/scan-priority';
 import { syncReader } from '../../src/shared/sync';
 import { parseRules } from '../../src/shared/admission/parsing';
 import { loadOccupancy } from '../../src/shared/tally/counters';
@@ -446,6 +447,44 @@ describe('zones', () => {
     await a.scan();
     await hears(b, 'AA');
     expect(b.ledger.logs.has(vip.id)).toBe(false);
+  });
+});
+
+describe('catching up', () => {
+  const signScans = (count: number) =>
+    Promise.all(Array.from({ length: count }, (_, index) => scanBy(a, { number: index + 1, offline: true })));
+
+  it('repeats a transaction that a scan has interrupted, and stores each scan once', async () => {
+    const [log, scans] = [await logOf(a, b), await signScans(50)];
+    const abort = vi.spyOn(IDBTransaction.prototype, 'abort');
+    const add = vi.spyOn(IDBObjectStore.prototype, 'add').mockImplementationOnce(function (
+      this: IDBObjectStore,
+      value,
+    ) {
+      queueMicrotask(() => void runWithPriority(() => Promise.resolve()));
+      return this.add(value);
+    });
+    expect(await b.ledger.acceptScans(log, 1, scans)).toBe(50);
+    expect(abort).toHaveBeenCalledOnce();
+    expect(await countInside(b)).toBe(50);
+    for (const spy of [abort, add]) spy.mockRestore();
+  });
+
+  it('stores news from another door while a scan is being answered', async () => {
+    const [log, scans] = [await logOf(a, b), await signScans(1)];
+    vi.useFakeTimers({ toFake: ['setTimeout'] });
+    expect(await runWithPriority(() => b.ledger.acceptScans(log, 1, scans))).toBe(1);
+  });
+
+  it('forwards from the middle of a stored batch', async () => {
+    const [log, scans] = [await logOf(a, b), await signScans(9)];
+    await b.ledger.acceptScans(log, 1, scans.slice(0, 4));
+    await b.ledger.acceptScans(log, 1, scans);
+    const readNumbers = async (after: number, limit: number) =>
+      (await b.ledger.readScans(log, after, limit)).map(({ number }) => number);
+    expect(await readNumbers(2, 4)).toEqual([3, 4, 5, 6]);
+    expect(await readNumbers(5, 2)).toEqual([6, 7]);
+    expect(await readNumbers(9, 2)).toEqual([]);
   });
 });
 

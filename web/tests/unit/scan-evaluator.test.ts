@@ -1,18 +1,20 @@
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { ScanEvaluator, type ReaderSessionView } from '../../src/reader/scan-evaluator';
+import { ScanEvaluator } from '../../src/reader/scan-evaluator';
 import { ScanQueue } from '../../src/reader/scan-queue';
 import { createOverrideAttempt, type ScanResult } from '../../src/reader/scan-result';
 import { parseRules } from '../../src/shared/admission/parsing';
-import { openDatabase, type ActorsDb } from '../../src/shared/database';
-import { sendQuestion, syncCertificates, syncReader } from '../../src/shared/sync';
+import type { ActorsDb } from '../../src/shared/database';
+import { Snapshot } from '../../src/shared/snapshot/snapshot';
+import { syncCertificates, syncReader } from '../../src/shared/sync';
 import { rememberCertificate } from '../../src/shared/tally/certificates';
 import { countPending } from '../../src/shared/tally/outbox';
 import { questionLifetimeSeconds } from '../../src/shared/tally/questions';
 import { applyPush } from '../../src/shared/tally/scan-log';
-import { Door } from '../kit/door';
-import { fakeNetwork, type FakeNetwork } from '../kit/fake-fetch';
+import type { Door } from '../kit/door';
+import type { FakeNetwork } from '../kit/fake-fetch';
 import { Issuer } from '../kit/issuer';
-import { freshDatabase, north, record, scanOf, south, storedReader } from '../kit/readers';
+import { north, record, scanOf, south } from '../kit/readers';
+import { createScanner, type Scanner } from '../kit/scanner';
 
 const certificate = '33333333-3333-4333-8333-333333333333';
 let issuer: Issuer;
@@ -20,7 +22,7 @@ let code: string;
 let db: ActorsDb;
 let door: Door;
 let network: FakeNetwork;
-let session: { -readonly [Key in keyof ReaderSessionView]: ReaderSessionView[Key] };
+let session: Scanner['session'];
 let evaluator: ScanEvaluator;
 
 beforeAll(async () => {
@@ -29,25 +31,7 @@ beforeAll(async () => {
 });
 
 beforeEach(async () => {
-  await freshDatabase();
-  db = await openDatabase();
-  door = new Door();
-  door.addReader(north, 'Nord', 'public-north');
-  door.addReader(south, 'Sud');
-  network = fakeNetwork(door);
-  session = {
-    reader: { ...storedReader(north, 'Nord', [issuer.jwk]), id: 'public-north' },
-    direction: 'entry',
-    isApiDown: false,
-    refreshKeys: () => Promise.resolve(false),
-    refreshRulesAndCertificates: async () => void (await syncCertificates(db, session.reader)),
-    ask: async (question) => {
-      if (session.isApiDown) return 'offline';
-      const reply = await sendQuestion(db, session.reader, question, 60_000);
-      return reply.kind === 'offline' ? 'offline' : 'asked';
-    },
-  };
-  evaluator = new ScanEvaluator(session);
+  ({ db, door, network, session, evaluator } = await createScanner([issuer.jwk]));
 });
 
 afterEach(() => {
@@ -55,7 +39,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-const scan = (text = code) => evaluator.evaluateQrCode(text);
+const scan = (text = code) => evaluator.evaluateCode(text);
 const sync = () => syncReader(db, session.reader);
 const passTime = (seconds: number) => vi.setSystemTime(Date.now() + seconds * 1000);
 const listLog = () => door.log.map(({ type, answer }) => answer ?? type);
@@ -181,7 +165,7 @@ describe.each([false, true])('an exit (offline: %s)', (isOffline) => {
   it('is allowed with a revoked ticket, and warns if the attendee is not inside', async () => {
     session.isApiDown = isOffline;
     await scan();
-    await rememberCertificate(db, { ...scanOf(certificate).certificate, revoked: true });
+    await rememberCertificate(db, Snapshot.empty, { ...scanOf(certificate).certificate, revoked: true });
     session.direction = 'exit';
     expect(await scan()).toMatchObject({ tone: 'left', local: isOffline });
     expect(await scan()).toMatchObject({ tone: 'refused', reason: 'absent' });
@@ -283,7 +267,11 @@ describe.each(['on the phone', 'on an offline phone', 'only to the API'])(
     beforeEach(async () => {
       door.tickets.set(certificate, { version: 100, revision: 2, note });
       if (where !== 'only to the API')
-        await rememberCertificate(db, { ...scanOf(certificate).certificate, revision: 2, note });
+        await rememberCertificate(db, Snapshot.empty, {
+          ...scanOf(certificate).certificate,
+          revision: 2,
+          note,
+        });
       session.isApiDown = where === 'on an offline phone';
     });
 
@@ -359,7 +347,7 @@ describe('ScanQueue', () => {
 
   it('records one refusal for a code that is held up', async () => {
     const { queue, shown, waitForResults } = createQueue();
-    for (const text of [code, code, code, code, code, 'hello']) queue.enqueue(text);
+    for (const text of [code, code, code, code, code, 'hello']) queue.enqueueCode(text);
     await waitForResults(3);
     expect(shown).toEqual(['first', 'seen', 'refused']);
     expect(listLog()).toEqual(['admitted', 'duplicate']);
@@ -368,7 +356,7 @@ describe('ScanQueue', () => {
   it('turns a ticket with a note away in kiosk mode', async () => {
     door.tickets.set(certificate, { version: 100, revision: 2, note: 'Check ID' });
     const { queue, shown, waitForResults } = createQueue(true);
-    queue.enqueue(code);
+    queue.enqueueCode(code);
     await waitForResults(1);
     await sync();
     expect(shown).toEqual(['refused']);

@@ -4,7 +4,7 @@ import { listReviewItems } from '../../src/shared/review';
 import { syncReader } from '../../src/shared/sync';
 import { listPending } from '../../src/shared/tally/outbox';
 import { closeQuestion, recordQuestion, withdrawQuestion } from '../../src/shared/tally/questions';
-import { applyPush, recordOutcome } from '../../src/shared/tally/scan-log';
+import { applyPush, recordOutcomes } from '../../src/shared/tally/scan-log';
 import { previewScan, recordLocalScan, recordResolve, recordUndo } from '../../src/shared/tally/scans';
 import { Door } from '../kit/door';
 import { fakeNetwork } from '../kit/fake-fetch';
@@ -58,11 +58,11 @@ describe('an offline admission whose ID is taken', () => {
 
   it('is uploaded again only once after an unknown outcome without an answer', async () => {
     const entry = await admit();
-    await recordOutcome(db, entry.event_uuid, { outcome: 'unknown', first: null });
+    await recordOutcomes(db, reader, [[entry.event_uuid, { outcome: 'unknown', first: null }]]);
     const pending = await listPending(db, north);
     expect(pending).toMatchObject([{ decision: 'admitted', terms: entry.terms }]);
     expect(pending[0]!.event_uuid).not.toBe(entry.event_uuid);
-    await recordOutcome(db, pending[0]!.event_uuid, { outcome: 'unknown', first: null });
+    await recordOutcomes(db, reader, [[pending[0]!.event_uuid, { outcome: 'unknown', first: null }]]);
     expect(await listPending(db, north)).toEqual([]);
     expect(await review()).toMatchObject([{ kind: 'refused-later', reason: 'unknown' }]);
   });
@@ -84,7 +84,7 @@ it.each(['unknown', 'foreign', 'direction'] as const)(
   'does not upload an admission again after the verdict %s',
   async (answer) => {
     const entry = await admit();
-    await recordOutcome(db, entry.event_uuid, { outcome: answer, answer, first: null });
+    await recordOutcomes(db, reader, [[entry.event_uuid, { outcome: answer, answer, first: null }]]);
     await push({ ...toRow(entry), answer });
     expect(await listPending(db, north)).toEqual([]);
     expect(await review()).toMatchObject([{ kind: 'refused-later', reason: answer }]);

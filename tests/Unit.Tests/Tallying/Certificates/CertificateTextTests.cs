@@ -50,7 +50,7 @@ public sealed class CertificateTextTests : IDisposable
     {
         var claims = s_claims with { Data = [new("k", new string('v', CertificateLimits.MaxDataBytes - 7))] };
         Assert.Equal(CertificateLimits.MaxDataBytes, ClaimsCodec.GetEncodedByteCount(claims.Data));
-        // The largest QR code holds 2,420 characters in alphanumeric mode with error correction level Q.
-        Assert.InRange(CertificateText.Sign(ClaimsCodec.Encode(claims), _key).Length, 2_000, 2_420);
+        // The largest QR code holds 3,391 characters in alphanumeric mode with error correction level M.
+        Assert.InRange(CertificateText.Sign(ClaimsCodec.Encode(claims), _key).Length, 2_000, 3_391);
     }
 }

@@ -1,7 +1,83 @@
+/**
+ * A certificate's state is its entry in the snapshot, merged with the `certificates` store. That store holds only what
+ * is newer than the snapshot or missing from it.
+ */
 import { estimateApiTime } from '../clock';
 import type { ActorsDb, Store, StoredCertificate, StoredReader } from '../database';
 import type { CertificatePage } from '../reader-api';
+import { processInSteps, yieldToScans, type Priority } from '../scan-priority';
+import type { Snapshot } from '../snapshot/snapshot';
+import { loadSnapshot } from '../snapshot/storage';
 import { createEmptyCursor } from './cursors';
+
+const certificatesPerRead = 200;
+
+/** Returns the newest known state of a certificate. */
+export async function findCertificate(
+  db: ActorsDb,
+  snapshot: Snapshot,
+  certificate: string,
+): Promise<StoredCertificate | undefined> {
+  return mergeWithSnapshot(snapshot, certificate, await db.get('certificates', certificate));
+}
+
+export function mergeWithSnapshot(
+  snapshot: Snapshot,
+  certificate: string,
+  stored: StoredCertificate | undefined,
+): StoredCertificate | undefined {
+  const inSnapshot = snapshot.findCertificate(certificate);
+  return stored && inSnapshot ? merge(stored, inSnapshot) : (stored ?? inSnapshot);
+}
+
+/** Returns the certificate that has a barcode with this hash. */
+export async function findCertificateByBarcode(
+  db: ActorsDb,
+  reader: StoredReader,
+  hash: string,
+): Promise<StoredCertificate | undefined> {
+  const snapshot = await loadSnapshot(db, reader);
+  const changedOwners = await db.getAllKeysFromIndex('certificates', 'barcodes', hash);
+  for (const owner of [...changedOwners, snapshot.findBarcodeOwner(hash)]) {
+    const certificate = owner === undefined ? undefined : await findCertificate(db, snapshot, owner);
+    // The barcode may have been removed from this certificate since.
+    if (certificate?.aliases?.barcodes.includes(hash)) return certificate;
+  }
+  return undefined;
+}
+
+/** Yields the whole `certificates` store in small batches, and lets scans go first. */
+export async function* readStoredCertificates(db: ActorsDb): AsyncGenerator<StoredCertificate[]> {
+  let range: IDBKeyRange | null = null;
+  while (true) {
+    await yieldToScans();
+    const batch: StoredCertificate[] = await db.getAll('certificates', range, certificatesPerRead);
+    yield batch;
+    const last = batch[certificatesPerRead - 1];
+    if (!last) return;
+    range = IDBKeyRange.lowerBound(last.certificate, true);
+  }
+}
+
+/** Deletes the stored certificates that add nothing to a new snapshot, so that searches stay fast. */
+export async function deleteSupersededCertificates(db: ActorsDb, snapshot: Snapshot): Promise<void> {
+  // Another reader of the campaign in this browser may have an older snapshot, and still need them.
+  const readers = await db.getAll('readers');
+  const isShared = (campaign: string) =>
+    readers.filter((reader) => reader.campaign.slug === campaign).length > 1;
+  for await (const batch of readStoredCertificates(db)) {
+    const candidates = batch.filter(({ campaign }) => !isShared(campaign));
+    await processInSteps(candidates, async (certificates) => {
+      const tx = db.transaction('certificates', 'readwrite');
+      const deletions = certificates.map(async ({ certificate }) => {
+        const inSnapshot = snapshot.findCertificate(certificate);
+        const stored = inSnapshot && (await tx.store.get(certificate));
+        if (stored && isUnchanged(inSnapshot, merge(stored, inSnapshot))) await tx.store.delete(certificate);
+      });
+      await Promise.all([...deletions, tx.done]);
+    });
+  }
+}
 
 /**
  * Stores a page of the certificates feed. The cursor advances only if it is still at `since`, so that a delayed
@@ -12,15 +88,23 @@ export async function applyCertificates(
   reader: StoredReader,
   since: string | undefined,
   page: CertificatePage,
+  priority?: Priority,
 ): Promise<void> {
-  const tx = db.transaction(['certificates', 'cursors'], 'readwrite');
-  for (const entry of page.certificates) {
-    await mergeCertificate(tx.objectStore('certificates'), { ...entry, campaign: reader.campaign.slug });
-  }
-  const cursors = tx.objectStore('cursors');
-  const cursor = (await cursors.get(reader.uuid)) ?? createEmptyCursor(reader.uuid);
+  const snapshot = await loadSnapshot(db, reader);
+  const campaign = reader.campaign.slug;
+  await processInSteps(
+    page.certificates,
+    async (entries) => {
+      const tx = db.transaction('certificates', 'readwrite');
+      for (const entry of entries) await mergeCertificate(tx.store, snapshot, { ...entry, campaign });
+      await tx.done;
+    },
+    priority,
+  );
+  const tx = db.transaction('cursors', 'readwrite');
+  const cursor = (await tx.store.get(reader.uuid)) ?? createEmptyCursor(reader.uuid);
   if (cursor.feedPosition === since) {
-    await cursors.put({
+    await tx.store.put({
       ...cursor,
       feedPosition: page.cursor,
       hasAllCertificates: !page.more,
@@ -33,28 +117,32 @@ export async function applyCertificates(
 /** Stores a certificate from a verified QR code or from the API. Returns its newest known state. */
 export async function rememberCertificate(
   db: ActorsDb,
+  snapshot: Snapshot,
   entry: StoredCertificate,
 ): Promise<StoredCertificate> {
   // Most scans change nothing. A read-only transaction answers those faster.
-  const known = await db.get('certificates', entry.certificate);
+  const known = await findCertificate(db, snapshot, entry.certificate);
   if (known && isUnchanged(known, merge(known, entry))) return known;
   const tx = db.transaction('certificates', 'readwrite');
-  const [merged] = await Promise.all([mergeCertificate(tx.store, entry), tx.done]);
+  const [merged] = await Promise.all([mergeCertificate(tx.store, snapshot, entry), tx.done]);
   return merged;
 }
 
 export async function mergeCertificate(
   store: Store<'certificates'>,
+  snapshot: Snapshot,
   entry: StoredCertificate,
 ): Promise<StoredCertificate> {
-  const known = await store.get(entry.certificate);
+  const known = mergeWithSnapshot(snapshot, entry.certificate, await store.get(entry.certificate));
   const merged = known ? merge(known, entry) : entry;
   if (!known || !isUnchanged(known, merged)) await store.put(merged);
   return merged;
 }
 
-const isUnchanged = (known: StoredCertificate, merged: StoredCertificate): boolean =>
-  JSON.stringify(known) === JSON.stringify(merged);
+function isUnchanged(known: StoredCertificate, merged: StoredCertificate): boolean {
+  const names = new Set([...Object.keys(known), ...Object.keys(merged)]) as Set<keyof StoredCertificate>;
+  return [...names].every((name) => JSON.stringify(known[name]) === JSON.stringify(merged[name]));
+}
 
 /**
  * Combines two states of a certificate. A QR code has no revision, so it never replaces the type, block or note,
@@ -66,6 +154,7 @@ function merge(known: StoredCertificate, entry: StoredCertificate): StoredCertif
     entry.version > known.version || (entry.version === known.version && hasNewestRevision);
   const hasNewestData =
     entry.data !== null && (known.data === null || entry.dataVersion >= known.dataVersion);
+  const hasNewestAliases = entry.aliases && entry.aliases.revision >= (known.aliases?.revision ?? 0);
   const { version, validityStart, validityEnd } = hasNewestValidity ? entry : known;
   const { data, dataVersion } = hasNewestData ? entry : known;
   return {
@@ -75,6 +164,7 @@ function merge(known: StoredCertificate, entry: StoredCertificate): StoredCertif
     validityEnd,
     data,
     dataVersion,
+    aliases: hasNewestAliases ? entry.aliases : known.aliases,
     revoked: known.revoked || entry.revoked,
   };
 }

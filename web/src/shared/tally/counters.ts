@@ -38,13 +38,10 @@ export async function loadOccupancy(db: ActorsDb, reader: StoredReader, now: num
   const { inside, entries, exits, limit, checkOuts } = selectZone(reader, stored);
   const checkedOut = sum(checkOuts.filter(({ at }) => at <= now).map(({ count }) => count));
 
-  const uncounted = await db.getAllFromIndex('pointage', 'uncountedIn', reader.campaign.slug);
-  const changes = uncounted
-    .flatMap(({ occupancyChanges = [] }) => occupancyChanges)
-    .filter((change) => change.zone === zone && now < (change.until ?? Infinity));
+  const change = await sumUncountedChanges(db, reader, now);
   const legacyChange = zone === mainZone ? await sumLegacyChanges(db, reader) : 0;
   return {
-    inside: Math.max(0, inside - checkedOut + sum(changes.map(({ count }) => count)) + legacyChange),
+    inside: Math.max(0, inside - checkedOut + change + legacyChange),
     entries,
     exits,
     limit,
@@ -59,6 +56,17 @@ function selectZone(reader: StoredReader, counters: Counters | undefined): ZoneC
   if (ofZone) return ofZone;
   if (counters && zone === mainZone) return { ...counters, checkOuts: [] };
   return { inside: 0, entries: 0, exits: 0, limit: getZone(getRules(reader), zone).capacity, checkOuts: [] };
+}
+
+/** Sums the occupancy changes that have not lapsed and that the API has not counted. It reads no records. */
+async function sumUncountedChanges(db: ActorsDb, reader: StoredReader, now: number): Promise<number> {
+  const changes = db.transaction('pointage').store.index('occupancyChanges');
+  const countChanges = (count: 1 | -1) => {
+    const prefix = [reader.campaign.slug, getReaderZone(reader), count];
+    return changes.count(IDBKeyRange.bound([...prefix, now], [...prefix, Infinity], true));
+  };
+  const [entered, left] = await Promise.all([countChanges(1), countChanges(-1)]);
+  return entered - left;
 }
 
 /** Sums the occupancy changes that version 0.1.0 stored and the API has not counted. */

@@ -1,4 +1,5 @@
 import type { ActorsDb, StoredCursor, StoredReader } from '../database';
+import { getRules } from './readers';
 
 /** Certificates are fetched once a minute, so they usually lag a little behind the scan log. */
 const certificatesLagSeconds = 120;
@@ -23,9 +24,20 @@ export async function updateCursor(
   await tx.done;
 }
 
+/** Returns the highest number of entries that a zone counts. */
+export const getEntryLimit = (reader: StoredReader): number =>
+  Math.max(1, ...[...getRules(reader).zones.values()].map(({ max }) => max ?? 1));
+
+/** Returns whether the reader has a snapshot that may no longer give the right answers. */
+export function isSnapshotOutdated(reader: StoredReader, { snapshot }: StoredCursor): boolean {
+  if (!snapshot) return false;
+  const hasOtherKind = reader.snapshotKind !== undefined && reader.snapshotKind !== snapshot.kind;
+  return snapshot.isOutdated === true || hasOtherKind || getEntryLimit(reader) > snapshot.entryLimit;
+}
+
 /** Returns whether this device lacks scans or certificate changes that the reader's answers depend on. */
 export const isIncomplete = (reader: StoredReader, cursor: StoredCursor): boolean =>
-  !cursor.hasAllCertificates || (reader.tally && !cursor.hasAllEvents);
+  !cursor.hasAllCertificates || (reader.tally && !cursor.hasAllEvents) || isSnapshotOutdated(reader, cursor);
 
 /** Returns when this device last had all scans and certificate changes, or null while it lacks some. */
 export function getLastFullSync(reader: StoredReader, cursor: StoredCursor): number | null {

@@ -10,10 +10,12 @@ import { isInside } from '../admission/fold';
 import { mainZone } from '../admission/rules';
 import { estimateApiTime } from '../clock';
 import type { ActorsDb, Store, StoredReader, TallyRecord } from '../database';
+import type { Snapshot } from '../snapshot/snapshot';
+import { loadSnapshot } from '../snapshot/storage';
 import { getReaderZone } from './readers';
 import { createRecord, isPassageRecord, withIndexKeys, withTime } from './records';
 import { addUndo, createRefusal, createScanRecord, durable, type Scan } from './scans';
-import { computeVisit, readVisitRecords, withOccupancyChanges } from './visits';
+import { computeVisit, readVisitRecords, withEffects } from './visits';
 
 /** How long a question stays open after it was last shown. It gives the operator time to scan again. */
 export const questionLifetimeSeconds = 20;
@@ -63,7 +65,10 @@ export async function resumeQuestion(
   if (isSameScan && !isExpired(reader, question) && !question.refusal) {
     return keepQuestionOpen(db, reader, question.event_uuid);
   }
-  await changeOpenQuestion(db, question.event_uuid, (store, record) => giveUp(store, reader, record));
+  const snapshot = await loadSnapshot(db, reader);
+  await changeOpenQuestion(db, question.event_uuid, (store, record) =>
+    giveUp(store, reader, snapshot, record),
+  );
   return null;
 }
 
@@ -92,13 +97,15 @@ export function closeQuestion(
 
 /** Withdraws a question, so that the door can record its own answer instead. */
 export async function withdrawQuestion(db: ActorsDb, reader: StoredReader, event: string): Promise<void> {
-  await changeOpenQuestion(db, event, (store, question) => withdraw(store, reader, question));
+  const snapshot = await loadSnapshot(db, reader);
+  await changeOpenQuestion(db, event, (store, question) => withdraw(store, reader, snapshot, question));
 }
 
 export async function giveUpExpiredQuestions(db: ActorsDb, reader: StoredReader): Promise<void> {
   for (const event of await db.getAllKeysFromIndex('pointage', 'questions', getOpenRange(reader.uuid))) {
+    const snapshot = await loadSnapshot(db, reader);
     await changeOpenQuestion(db, event, async (store, question) => {
-      if (isExpired(reader, question)) await giveUp(store, reader, question);
+      if (isExpired(reader, question)) await giveUp(store, reader, snapshot, question);
     });
   }
 }
@@ -122,16 +129,22 @@ async function changeOpenQuestion(
 async function withdraw(
   store: Store<'pointage'>,
   reader: StoredReader,
+  snapshot: Snapshot,
   question: TallyRecord,
 ): Promise<void> {
   await store.put({ ...question, sent: 1, questionExpiresAt: undefined });
   if (!isRefusal(question.decision)) {
-    await addUndo(store, reader, question, { withdrawnQuestion: question.event_uuid });
+    await addUndo(store, reader, snapshot, question, { withdrawnQuestion: question.event_uuid });
   }
 }
 
 /** Ends a question whose answer the operator never saw. An entry did not happen, but an exit did. */
-async function giveUp(store: Store<'pointage'>, reader: StoredReader, question: TallyRecord): Promise<void> {
+async function giveUp(
+  store: Store<'pointage'>,
+  reader: StoredReader,
+  snapshot: Snapshot,
+  question: TallyRecord,
+): Promise<void> {
   const { certificate_uuid: certificate, zone = mainZone, time } = question;
   const isExit = question.type === 'exit';
   if (isRefusal(question.decision) || (isExit && isPassageRecord(question))) {
@@ -139,12 +152,12 @@ async function giveUp(store: Store<'pointage'>, reader: StoredReader, question: 
     return;
   }
 
-  await withdraw(store, reader, question);
+  await withdraw(store, reader, snapshot, question);
   if (!isExit) {
     await store.add({ ...withTime(createRefusal(reader, certificate, 'unconfirmed'), time), zone });
     return;
   }
-  const known = await readVisitRecords(store, reader, certificate, zone);
+  const known = await readVisitRecords(store, reader, snapshot, certificate, zone);
   const exit: TallyRecord = {
     ...withTime(createRecord(reader, 'exit', certificate), time),
     zone,
@@ -152,5 +165,5 @@ async function giveUp(store: Store<'pointage'>, reader: StoredReader, question: 
     offline: true,
     unshared: reader.uuid,
   };
-  await store.add(withIndexKeys(withOccupancyChanges(reader, exit, known, zone)));
+  await store.add(withIndexKeys(withEffects(reader, exit, known, zone)));
 }

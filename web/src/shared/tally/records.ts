@@ -1,4 +1,4 @@
-import type { Answer } from '../admission/answers';
+import { isRefusal, type Answer, type Refusal } from '../admission/answers';
 import { isPassage, staffReader, type AdmissionEvent } from '../admission/fold';
 import { convertOutcomeToAnswer, inferLegacyAnswer } from '../admission/legacy';
 import { mainZone } from '../admission/rules';
@@ -28,6 +28,19 @@ export function getAnswer(record: TallyRecord): Answer | undefined {
 /** Returns whether a record took an attendee through the door. Events that the API rejected do not count. */
 export const isPassageRecord = (record: TallyRecord): boolean =>
   !record.refusal && isPassage({ type: record.type, answer: getAnswer(record) });
+
+/** Returns why the API refused a scan that this device had accepted without it. */
+export function findLaterRefusal(record: TallyRecord): Refusal | undefined {
+  const wasAccepted = record.acceptedLocally === true || record.answer === 'local';
+  const answer = getAnswer(record);
+  return wasAccepted && isRefusal(answer) ? answer : undefined;
+}
+
+/** Returns whether the API rejected an own event, refused it, or did not accept the withdrawal of a question. */
+function hasUploadProblem(record: TallyRecord): boolean {
+  const isRejectedWithdrawal = record.withdrawnQuestion !== undefined && !record.related;
+  return Boolean(record.refusal) || isRejectedWithdrawal || findLaterRefusal(record) !== undefined;
+}
 
 /** Converts records for the admission model, leaving out those that the API rejected. */
 export function toAdmissionEvents(reader: StoredReader, records: readonly TallyRecord[]): AdmissionEvent[] {
@@ -66,7 +79,16 @@ export function isSameEvent(
 }
 
 /** Sets the derived fields that the database indexes. Call it before every write of a record. */
-export function withIndexKeys(record: TallyRecord): TallyRecord {
+export const withIndexKeys = (record: TallyRecord): TallyRecord =>
+  withPassageKeys(record.own ? withOwnEventKeys(record) : record);
+
+const withOwnEventKeys = (record: TallyRecord): TallyRecord => ({
+  ...record,
+  scannedBy: isScan(record) ? record.reader : undefined,
+  reviewIn: hasUploadProblem(record) ? record.campaign : record.reviewIn,
+});
+
+function withPassageKeys(record: TallyRecord): TallyRecord {
   if (!isScan(record)) return record;
   if (!isPassageRecord(record)) {
     return { ...record, passage: undefined, discardAt: record.time + refusalRetentionSeconds };

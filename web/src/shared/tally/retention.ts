@@ -1,14 +1,14 @@
 import type { ActorsDb, StoredReader } from '../database';
+import { processInSteps } from '../scan-priority';
+import { deleteSnapshot } from '../snapshot/storage';
 import { getCountersKey } from './counters';
-import { createEmptyCursor, loadCursor } from './cursors';
+import { loadCursor } from './cursors';
 import { isOpenQuestion } from './questions';
 
 /** A campaign's data is deleted this long after its last reader on this device expired or was removed. */
 const endedReaderRetentionSeconds = 24 * 3600;
 /** A campaign's data is also deleted if none of its readers was used for this long. */
 const unusedReaderRetentionSeconds = 30 * 86_400;
-/** Records are deleted in batches, so that a scan never waits long for the database. */
-const batchSize = 500;
 
 /** Deletes old refusals and the data of campaigns that are no longer in use. Keeps unsent and rejected events. */
 export async function deleteOldData(db: ActorsDb, now: number): Promise<void> {
@@ -25,7 +25,7 @@ export async function deleteOldData(db: ActorsDb, now: number): Promise<void> {
   for (const campaign of campaigns) {
     // Reset the cursors first. If a reader is used again, it then downloads everything, even after an interruption.
     for (const { uuid } of readers.filter((reader) => reader.campaign.slug === campaign)) {
-      await db.put('cursors', { ...createEmptyCursor(uuid), refusal: (await loadCursor(db, uuid)).refusal });
+      await deleteSnapshot(db, uuid);
     }
     await deleteCampaign(db, campaign);
   }
@@ -51,25 +51,21 @@ async function listCampaignsWithScans(db: ActorsDb): Promise<string[]> {
 async function deleteCampaign(db: ActorsDb, campaign: string): Promise<void> {
   await deleteSettled(db, await db.getAllKeysFromIndex('pointage', 'campaign', campaign));
   const certificates = await db.getAllKeysFromIndex('certificates', 'campaign', campaign);
-  for (const batch of splitIntoBatches(certificates)) {
+  await processInSteps(certificates, async (batch) => {
     const tx = db.transaction('certificates', 'readwrite');
     await Promise.all([...batch.map((certificate) => tx.store.delete(certificate)), tx.done]);
-  }
+  });
   await db.delete('meta', getCountersKey(campaign));
 }
 
 /** Deletes the given events, except those that still need an upload or a review. */
 async function deleteSettled(db: ActorsDb, events: readonly string[]): Promise<void> {
-  for (const batch of splitIntoBatches(events)) {
+  await processInSteps(events, async (batch) => {
     const tx = db.transaction('pointage', 'readwrite');
     for (const event of batch) {
       const record = await tx.store.get(event);
       if (record?.sent === 1 && !record.refusal && !isOpenQuestion(record)) await tx.store.delete(event);
     }
     await tx.done;
-  }
-}
-
-function* splitIntoBatches(keys: readonly string[]): Generator<readonly string[]> {
-  for (let start = 0; start < keys.length; start += batchSize) yield keys.slice(start, start + batchSize);
+  });
 }

@@ -1,17 +1,22 @@
 import type { Answer } from '../admission/answers';
 import { convertOutcomeToAnswer } from '../admission/legacy';
+import { mainZone } from '../admission/rules';
 import { estimateApiTime } from '../clock';
 import type { ActorsDb, Store, StoredReader, TallyRecord } from '../database';
 import { isJsonObject } from '../json';
 import { parseEvents, type EventOutcome, type LoggedEvent, type SyncResponse } from '../reader-api';
+import { processInSteps, type Priority } from '../scan-priority';
+import type { Snapshot } from '../snapshot/snapshot';
+import { loadSnapshot, markSnapshotOutdated } from '../snapshot/storage';
 import { mergeCertificate } from './certificates';
 import { saveCounters } from './counters';
 import { createEmptyCursor } from './cursors';
 import { isAnswered, isOpenQuestion } from './questions';
 import { getAnswer, isPassageRecord, isSameEvent, isScan, withIndexKeys } from './records';
+import { hasConflicts, readVisitRecords } from './visits';
 
 /** Clears the fields that mark an event as missing from the API's counters. */
-const notUncounted = { uncountedIn: undefined, occupancyChanges: undefined, peerChange: undefined };
+const notUncounted = { occupancyChanges: undefined, peerChange: undefined };
 
 /**
  * Stores a sync response. The cursor advances only if it is still at `since`, so that a delayed response cannot
@@ -22,17 +27,15 @@ export async function applySync(
   reader: StoredReader,
   since: string | undefined,
   response: SyncResponse,
+  priority?: Priority,
 ): Promise<void> {
   // Store the counters first. Otherwise, they could replace newer ones that are pushed in the meantime.
   await saveCounters(db, reader, response.counters);
-  const tx = db.transaction(['pointage', 'certificates', 'cursors'], 'readwrite');
-  const tally = tx.objectStore('pointage');
-  for (const [event, outcome] of response.outcomes) {
-    await storeOutcome(tally, tx.objectStore('certificates'), event, outcome);
-  }
-  await storeLoggedEvents(tally, reader, response.events);
+  await processInSteps([...response.outcomes], (outcomes) => recordOutcomes(db, reader, outcomes), priority);
+  await storeLoggedEvents(db, reader, response.events, priority);
 
-  const cursors = tx.objectStore('cursors');
+  const tx = db.transaction('cursors', 'readwrite');
+  const cursors = tx.store;
   const cursor = (await cursors.get(reader.uuid)) ?? createEmptyCursor(reader.uuid);
   const hasAllEvents = !response.more && !response.gap;
   const lastSync = hasAllEvents ? estimateApiTime(reader) : cursor.lastSync;
@@ -48,22 +51,28 @@ export async function applySync(
  */
 export async function applyPush(db: ActorsDb, reader: StoredReader, message: unknown): Promise<boolean> {
   if (!isJsonObject(message)) return false;
-  const tx = db.transaction('pointage', 'readwrite');
-  await storeLoggedEvents(tx.store, reader, parseEvents(message.events));
-  await tx.done;
+  await storeLoggedEvents(db, reader, parseEvents(message.events));
   return message.more !== true;
 }
 
-/** Stores the API's reply to one uploaded event. */
-export async function recordOutcome(db: ActorsDb, event: string, outcome: EventOutcome): Promise<void> {
+/** Stores the API's replies to uploaded events. */
+export async function recordOutcomes(
+  db: ActorsDb,
+  reader: StoredReader,
+  outcomes: readonly (readonly [event: string, outcome: EventOutcome])[],
+): Promise<void> {
+  const snapshot = await loadSnapshot(db, reader);
   const tx = db.transaction(['pointage', 'certificates'], 'readwrite');
-  await storeOutcome(tx.objectStore('pointage'), tx.objectStore('certificates'), event, outcome);
+  for (const [event, outcome] of outcomes) {
+    await storeOutcome(tx.objectStore('pointage'), tx.objectStore('certificates'), snapshot, event, outcome);
+  }
   await tx.done;
 }
 
 async function storeOutcome(
   tally: Store<'pointage'>,
   certificates: Store<'certificates'>,
+  snapshot: Snapshot,
   event: string,
   reply: EventOutcome,
 ): Promise<void> {
@@ -77,7 +86,7 @@ async function storeOutcome(
   }
   if (reply.ticket) {
     const { certificate_uuid: certificate, campaign } = record;
-    await mergeCertificate(certificates, { ...reply.ticket, certificate, campaign });
+    await mergeCertificate(certificates, snapshot, { ...reply.ticket, certificate, campaign });
   }
   // A reply without a time comes from an older API, and has no terms or override either.
   const stored =
@@ -125,20 +134,60 @@ function inferAnswerFromOutcome(record: TallyRecord, { outcome }: EventOutcome):
 
 /** Stores rows of the scan log. A row replaces this device's copy, so that all devices fold the same events. */
 async function storeLoggedEvents(
-  tally: Store<'pointage'>,
+  db: ActorsDb,
   reader: StoredReader,
   events: readonly LoggedEvent[],
+  priority?: Priority,
 ): Promise<void> {
-  for (const event of events) {
-    const row = { ...event, campaign: reader.campaign.slug };
-    const known = await tally.get(event.event_uuid);
-    if (known && isSameEvent(reader, known, row) && !contradictsDoor(known, row.decision)) {
-      await tally.put(withIndexKeys(replaceWithRow(known, row)));
-      continue;
-    }
-    if (known && known.type !== 'refused') await moveToNewId(tally, known);
-    await tally.put(withIndexKeys({ ...row, decision: getAnswer(row) }));
-  }
+  const rows = events.map((event) => ({ ...event, campaign: reader.campaign.slug }));
+  await processInSteps(rows, (batch) => storeRows(db, reader, batch), priority);
+}
+
+async function storeRows(db: ActorsDb, reader: StoredReader, rows: readonly TallyRecord[]): Promise<void> {
+  const snapshot = await loadSnapshot(db, reader);
+  const tx = db.transaction('pointage', 'readwrite');
+  const written = await Promise.all(rows.map((row) => storeRow(tx.store, reader, row)));
+  const checks = written
+    .filter((record) => record !== null)
+    .filter((record) => isPassageRecord(record) || record.type === 'undo')
+    .map((record) => checkHistory(tx.store, reader, snapshot, record));
+  const [results] = await Promise.all([Promise.all(checks), tx.done]);
+  if (results.includes('snapshot-outdated')) await markSnapshotOutdated(db, reader.uuid);
+}
+
+/** Returns the stored record, or null if the row had already been stored. */
+async function storeRow(
+  tally: Store<'pointage'>,
+  reader: StoredReader,
+  row: TallyRecord,
+): Promise<TallyRecord | null> {
+  const known = await tally.get(row.event_uuid);
+  const isKnown = known && isSameEvent(reader, known, row) && !contradictsDoor(known, row.decision);
+  // Most rows arrive twice: as a push, and again with the next sync.
+  if (isKnown && !known.own && known.received !== undefined && known.received === row.received) return null;
+  if (known && !isKnown && known.type !== 'refused') await moveToNewId(tally, known);
+  const record = withIndexKeys(isKnown ? replaceWithRow(known, row) : { ...row, decision: getAnswer(row) });
+  await tally.put(record);
+  return record;
+}
+
+/** Marks a new row for review if its certificate has a conflict, and checks that the snapshot still suffices. */
+async function checkHistory(
+  tally: Store<'pointage'>,
+  reader: StoredReader,
+  snapshot: Snapshot,
+  record: TallyRecord,
+): Promise<'ok' | 'snapshot-outdated'> {
+  const { certificate_uuid: certificate, zone = mainZone } = record;
+  const known = await readVisitRecords(tally, reader, snapshot, certificate, zone);
+  if (hasConflicts(reader, known)) await tally.put({ ...record, reviewIn: record.campaign });
+  if (record.type !== 'undo') return 'ok';
+
+  // Each undo of a passage in a shortened history brings an older passage, which may be missing, closer to the top.
+  const { records, isShortened } = snapshot.findHistory(certificate);
+  const passages = new Set(records.filter(isPassageRecord).map(({ event_uuid }) => event_uuid));
+  const undoCount = known.filter(({ type, related = '' }) => type === 'undo' && passages.has(related)).length;
+  return isShortened && undoCount >= (snapshot.header?.spare ?? 0) ? 'snapshot-outdated' : 'ok';
 }
 
 function replaceWithRow(known: TallyRecord, row: TallyRecord): TallyRecord {

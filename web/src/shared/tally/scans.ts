@@ -1,13 +1,15 @@
 import type { Answer, OverridableRefusal } from '../admission/answers';
 import { decide, type DecidedEvent } from '../admission/decide';
-import { exceedsPolicy, isPassage, type Visit } from '../admission/fold';
+import { exceedsPolicy, isInside, isPassage, type Visit } from '../admission/fold';
 import { getZone, mainZone } from '../admission/rules';
 import { estimateApiTime } from '../clock';
 import type { ActorsDb, Direction, Store, StoredCertificate, StoredReader, TallyRecord } from '../database';
+import type { Snapshot } from '../snapshot/snapshot';
+import { loadSnapshot } from '../snapshot/storage';
 import { loadOccupancy } from './counters';
 import { getReaderZone, getRules } from './readers';
 import { createRecord, withIndexKeys, withTime } from './records';
-import { computeVisit, readVisitRecords, withOccupancyChanges } from './visits';
+import { computeVisit, readVisitRecords, withEffects } from './visits';
 
 /** A genuine ticket that is presented at this door. */
 export interface Scan {
@@ -55,9 +57,11 @@ export async function previewScan(
 ): Promise<{ readonly answer: Answer; readonly dependsOnPeers: boolean }> {
   const zone = getReaderZone(reader);
   const occupancy = await loadOccupancyIfEnforced(db, reader);
+  const snapshot = await loadSnapshot(db, reader);
   const known = await readVisitRecords(
     db.transaction('pointage').store,
     reader,
+    snapshot,
     scan.certificate.certificate,
     zone,
   );
@@ -72,21 +76,58 @@ export async function previewScan(
   return { answer: event.answer, dependsOnPeers: isApiBehind && isAffected };
 }
 
+/** A ticket's state in the reader's zone. Times are Unix seconds. */
+export interface EntryPreview {
+  readonly certificate: StoredCertificate;
+  /** The answer that this device would give to an entry now, if the zone is not full. */
+  readonly answer: Answer;
+  readonly isInside: boolean;
+  readonly lastEntryAt: number | null;
+  /** Set only if the last passage is an exit. */
+  readonly lastExitAt: number | null;
+}
+
+export async function previewEntries(
+  db: ActorsDb,
+  reader: StoredReader,
+  certificates: readonly StoredCertificate[],
+): Promise<EntryPreview[]> {
+  const zone = getReaderZone(reader);
+  const snapshot = await loadSnapshot(db, reader);
+  const { store } = db.transaction('pointage');
+  const previews = certificates.map(async (certificate) => {
+    const known = await readVisitRecords(store, reader, snapshot, certificate.certificate, zone);
+    const visit = computeVisit(reader, known, zone);
+    const { answer, time } = decideScan(reader, { certificate, direction: 'entry', override: [] }, visit, 0);
+    return {
+      certificate,
+      answer,
+      isInside: isInside(visit, time),
+      lastEntryAt: visit.lastEntry?.time ?? null,
+      lastExitAt: visit.last?.type === 'exit' ? visit.last.time : null,
+    };
+  });
+  return Promise.all(previews);
+}
+
 /**
  * Answers a scan from the events on this device and stores it durably.
  * @param mayAdmit If false, an entry that would be admitted is not stored, and the result is null.
+ * @param onStoring Receives the event's ID before the write, which may be committed even if it reports an error.
  */
 export async function recordLocalScan(
   db: ActorsDb,
   reader: StoredReader,
   scan: Scan,
   mayAdmit = true,
+  onStoring?: (event: string) => void,
 ): Promise<TallyRecord | null> {
   const zone = getReaderZone(reader);
   const occupancy = await loadOccupancyIfEnforced(db, reader);
+  const snapshot = await loadSnapshot(db, reader);
   // Read and write in one transaction, so that two tabs cannot both admit the ticket.
   const tx = db.transaction('pointage', 'readwrite', durable);
-  const known = await readVisitRecords(tx.store, reader, scan.certificate.certificate, zone);
+  const known = await readVisitRecords(tx.store, reader, snapshot, scan.certificate.certificate, zone);
   const visit = computeVisit(reader, known, zone);
   const event = decideScan(reader, scan, visit, occupancy);
   if (event.answer === 'admitted' && !mayAdmit) return null;
@@ -106,8 +147,9 @@ export async function recordLocalScan(
       acceptedLocally: true,
       unshared: reader.uuid,
     };
-    record = withOccupancyChanges(reader, passage, known, zone);
+    record = withEffects(reader, passage, known, zone);
   }
+  onStoring?.(record.event_uuid);
   await Promise.all([tx.store.add(withIndexKeys(record)), tx.done]);
   return record;
 }
@@ -127,9 +169,10 @@ export async function recordRefusal(
 
 /** Undoes an entry or exit that was made on this device. */
 export async function recordUndo(db: ActorsDb, reader: StoredReader, event: string): Promise<void> {
+  const snapshot = await loadSnapshot(db, reader);
   const tx = db.transaction('pointage', 'readwrite', durable);
   const target = await tx.store.get(event);
-  if (target?.own) await addUndo(tx.store, reader, target);
+  if (target?.own) await addUndo(tx.store, reader, snapshot, target);
   await tx.done;
 }
 
@@ -137,6 +180,7 @@ export async function recordUndo(db: ActorsDb, reader: StoredReader, event: stri
 export async function addUndo(
   store: Store<'pointage'>,
   reader: StoredReader,
+  snapshot: Snapshot,
   target: TallyRecord,
   { withdrawnQuestion }: Pick<TallyRecord, 'withdrawnQuestion'> = {},
 ): Promise<void> {
@@ -150,8 +194,8 @@ export async function addUndo(
     withdrawnQuestion,
     unshared: reader.uuid,
   };
-  const known = await readVisitRecords(store, reader, certificate, zone);
-  await store.add(withOccupancyChanges(reader, undo, known, zone));
+  const known = await readVisitRecords(store, reader, snapshot, certificate, zone);
+  await store.add(withEffects(reader, undo, known, zone));
 }
 
 /** Marks a scan as resolved. A scan that the API rejected was kept only for review, so it is deleted instead. */

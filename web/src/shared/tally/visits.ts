@@ -1,6 +1,7 @@
 import { fold, getVisit, isUndoOf, type Visit } from '../admission/fold';
-import { getZone } from '../admission/rules';
+import { getZone, mainZone } from '../admission/rules';
 import type { Direction, OccupancyChange, Store, StoredReader, TallyRecord } from '../database';
+import type { Snapshot, SnapshotHistory } from '../snapshot/snapshot';
 import { getRules } from './readers';
 import { isPassageRecord, toAdmissionEvents } from './records';
 
@@ -10,12 +11,54 @@ type ScanStore = Store<'pointage', 'readonly'> | Store<'pointage'>;
 const shortHistoryLength = 50;
 
 /**
- * Reads the events that the next answer for a certificate in a zone depends on. For a long history, these are
- * the newest exits and as many of the newest entries as the zone's policy counts, with their undos.
+ * Returns the events that the next answer for a certificate in a zone depends on, from the snapshot and the store.
  */
 export async function readVisitRecords(
   store: ScanStore,
   reader: StoredReader,
+  snapshot: Snapshot,
+  certificate: string,
+  zone: string,
+): Promise<TallyRecord[]> {
+  const history = snapshot.findHistory(certificate);
+  return mergeHistories(history, await readStoredRecords(store, reader, history, certificate, zone));
+}
+
+/**
+ * Combines a certificate's events in the snapshot with stored ones. The snapshot has the API's rows, so its copy of
+ * an event counts, unless this device has yet to upload that event.
+ */
+export function mergeHistories(
+  { records, isShortened }: SnapshotHistory,
+  stored: TallyRecord[],
+): TallyRecord[] {
+  if (records.length === 0) return stored;
+  const merged = new Map(records.map((record) => [record.event_uuid, record]));
+  for (const record of stored) {
+    const row = merged.get(record.event_uuid);
+    if (record.sent === 0) merged.set(record.event_uuid, record);
+    else if (row) merged.set(record.event_uuid, { ...record, ...row, own: record.own, awaited: undefined });
+    else if (!isShortened || !precedesPassages(record, records)) merged.set(record.event_uuid, record);
+  }
+  return [...merged.values()];
+}
+
+/** A passage from before a shortened history changes no answer. Without its neighbours, it could look like a conflict. */
+function precedesPassages(record: TallyRecord, history: readonly TallyRecord[]): boolean {
+  const passages = history.filter(
+    (other) => isPassageRecord(other) && other.zone === (record.zone ?? mainZone),
+  );
+  return isPassageRecord(record) && passages.length > 0 && passages.every(({ time }) => time > record.time);
+}
+
+/**
+ * For a long history, reads only the newest exits and as many of the newest entries as the zone's policy counts, with
+ * their undos.
+ */
+async function readStoredRecords(
+  store: ScanStore,
+  reader: StoredReader,
+  history: SnapshotHistory,
   certificate: string,
   zone: string,
 ): Promise<TallyRecord[]> {
@@ -41,7 +84,8 @@ export async function readVisitRecords(
       ]);
       const undos = related.filter((record) => record.certificate_uuid === certificate);
       records.push(passage, ...undos);
-      if (!isUndone(reader, passage, undos)) remaining--;
+      const earlierUndos = history.records.filter(({ related }) => related === passage.event_uuid);
+      if (!isUndone(reader, passage, [...undos, ...earlierUndos])) remaining--;
       cursor = next;
     }
     return records;
@@ -49,10 +93,16 @@ export async function readVisitRecords(
   // One passage more than the policy needs gives the state before a new undo as well as after it.
   const entryLimit = getZone(getRules(reader), zone).max ?? 1;
   const [entries, exits] = await Promise.all([readNewest('entry', entryLimit + 1), readNewest('exit', 2)]);
-  return [...entries, ...exits];
+  // The undos of the snapshot's passages are not reached from any stored passage.
+  const laterUndos = await Promise.all(
+    history.records
+      .filter(isPassageRecord)
+      .map(({ event_uuid }) => store.index('related').getAll(event_uuid)),
+  );
+  return [...entries, ...exits, ...laterUndos.flat().filter((undo) => undo.certificate_uuid === certificate)];
 }
 
-function isUndone(reader: StoredReader, passage: TallyRecord, undos: readonly TallyRecord[]): boolean {
+export function isUndone(reader: StoredReader, passage: TallyRecord, undos: readonly TallyRecord[]): boolean {
   const [event] = toAdmissionEvents(reader, [passage]);
   return event !== undefined && toAdmissionEvents(reader, undos).some((undo) => isUndoOf(undo, event));
 }
@@ -60,21 +110,29 @@ function isUndone(reader: StoredReader, passage: TallyRecord, undos: readonly Ta
 export const computeVisit = (reader: StoredReader, records: readonly TallyRecord[], zone: string): Visit =>
   getVisit(fold(toAdmissionEvents(reader, records)), zone);
 
+export const hasConflicts = (reader: StoredReader, records: readonly TallyRecord[]): boolean =>
+  fold(toAdmissionEvents(reader, records)).conflicts.length > 0;
+
 /**
- * Marks a new event as missing from the API's counters, and stores how it changes the occupancy of its zone.
+ * Records the effects of a new event that the API has not counted: how it changes the occupancy of its zone, and
+ * whether its certificate needs review.
  * @param known The result of `readVisitRecords` for the event's certificate and zone.
  */
-export function withOccupancyChanges(
+export function withEffects(
   reader: StoredReader,
   record: TallyRecord,
   known: readonly TallyRecord[],
   zone: string,
 ): TallyRecord {
+  const state = fold(toAdmissionEvents(reader, [...known, record]));
+  const marked = state.conflicts.length > 0 ? { ...record, reviewIn: record.campaign } : record;
   const before = computeVisit(reader, known, zone).last;
-  const after = computeVisit(reader, [...known, record], zone).last;
-  if (before?.id === after?.id) return record;
+  const after = getVisit(state, zone).last;
+  if (before?.id === after?.id) return marked;
   const occupancyChanges: OccupancyChange[] = [];
-  if (before?.type === 'seen') occupancyChanges.push({ zone, count: -1, until: before.terms?.until ?? null });
-  if (after?.type === 'seen') occupancyChanges.push({ zone, count: 1, until: after.terms?.until ?? null });
-  return { ...record, occupancyChanges, uncountedIn: record.campaign };
+  if (before?.type === 'seen')
+    occupancyChanges.push([record.campaign, zone, -1, before.terms?.until ?? Infinity]);
+  if (after?.type === 'seen')
+    occupancyChanges.push([record.campaign, zone, 1, after.terms?.until ?? Infinity]);
+  return { ...marked, occupancyChanges };
 }

@@ -1,0 +1,300 @@
+using Actors.Api.Importing;
+
+namespace Actors.Api.Tallying;
+
+/// <summary>
+/// Matches the rows of one import to existing certificates. Each certificate is matched to at most one row.
+/// </summary>
+internal sealed class AttendeeMatcher
+{
+    private static readonly ImportProblem s_ambiguousMatch = new(
+        "ambiguous",
+        Translatable(
+            "Several attendees match this row. Give each one their own email address or ticket number, both in "
+                + "the file and in the attendee list."
+        )
+    );
+
+    private static readonly ImportProblem s_barcodeOfOtherTicket = new(
+        TallyProblems.BarcodeTaken.Code,
+        Translatable("This barcode belongs to a ticket with another ticket number. Correct the barcode or the number.")
+    );
+
+    private readonly List<PersonRow> _rows;
+    private readonly CertificateSecret _secret;
+
+    /// <summary>The campaign's certificates, unrevoked ones first.</summary>
+    private readonly List<Candidate> _known;
+    private readonly Dictionary<Guid, Holder> _holdersById;
+    private readonly Dictionary<Guid, PersonRow> _rowsByCertificate = [];
+
+    /// <summary>The certificates whose barcode is in the file. No row with another barcode may take them.</summary>
+    private readonly HashSet<Guid> _listedByBarcode = [];
+
+    private AttendeeMatcher(List<PersonRow> rows, IReadOnlyList<Holder> known, CertificateSecret secret)
+    {
+        _rows = rows;
+        _secret = secret;
+        _known = [.. known.OrderBy(holder => holder.Revoked).Select(holder => new Candidate(holder))];
+        _holdersById = known.ToDictionary(holder => holder.Id);
+    }
+
+    /// <summary>Sets the certificate of each row, or rejects the row.</summary>
+    /// <param name="rows">One row per ticket, valid tickets first.</param>
+    /// <param name="allRows">All rows of the file, including rejected ones.</param>
+    public static void Match(
+        List<PersonRow> rows,
+        List<PersonRow> allRows,
+        IReadOnlyList<Holder> known,
+        CertificateSecret secret
+    )
+    {
+        var matcher = new AttendeeMatcher(rows, known, secret);
+        matcher.MatchByBarcode(allRows);
+        matcher.MatchByNumberAndName();
+        matcher.DeriveRemainingIds();
+    }
+
+    private static bool IsUnmatched(PersonRow row) => row is { ExistingCertificate: null, Result.Problem: null };
+
+    private static bool HasBarcode(Holder? holder) => holder?.Barcodes is { Length: > 0 };
+
+    private void MatchByBarcode(List<PersonRow> allRows)
+    {
+        var owners = FindBarcodeOwners(allRows);
+        _listedByBarcode.UnionWith(owners.Values.Select(owner => FindCurrent(owner).Id));
+        var numbersInUse = _known
+            .Where(candidate => !candidate.Holder.Revoked)
+            .Select(candidate => candidate.Key.TicketNumber)
+            .ToHashSet();
+        foreach (var row in _rows.Where(owners.ContainsKey).OrderBy(row => owners[row].Revoked))
+        {
+            var current = FindCurrent(owners[row]);
+            if (_rowsByCertificate.TryGetValue(current.Id, out var earlier))
+            {
+                if (!row.IsCancelled)
+                {
+                    var text = Translatable("Same ticket as on line {line}.", earlier.Result.Source.Line);
+                    row.Result = row.Result.RejectIfProblem(new("duplicate", text));
+                }
+            }
+            else if (IsOtherTicket(row, PersonKey.From(current), numbersInUse))
+            {
+                row.Result = row.Result.RejectIfProblem(s_barcodeOfOtherTicket);
+            }
+            else
+            {
+                Assign(row, current);
+                row.IsMatchedByBarcode = true;
+                row.IsBarcodeLost = current.Id != owners[row].Id;
+            }
+        }
+    }
+
+    /// <summary>Returns whether a row's ticket number contradicts the certificate that has its barcode.</summary>
+    private static bool IsOtherTicket(PersonRow row, PersonKey owner, HashSet<string> numbersInUse)
+    {
+        var number = row.Key.TicketNumber;
+        if (number.Length == 0 || number == owner.TicketNumber)
+        {
+            return false;
+        }
+
+        var ownerHasNumber =
+            owner.TicketNumber.Length > 0 && owner.TicketNumber != PersonKey.NormalizeNumber(row.BarcodeCell);
+        return numbersInUse.Contains(number) || (ownerHasNumber && owner.Name != row.Key.Name);
+    }
+
+    private Dictionary<PersonRow, Holder> FindBarcodeOwners(List<PersonRow> allRows)
+    {
+        var byHash = _known
+            .SelectMany(candidate => candidate.Holder.Barcodes ?? [], (candidate, barcode) => (candidate, barcode))
+            .ToLookup(pair => pair.barcode.Value, pair => pair.candidate);
+
+        // Earlier versions stored the barcode as the ticket number. Prefer a certificate that was replaced: it is
+        // revoked and so keeps that clear copy, which must not become a valid barcode of its replacement.
+        var byNumber = _known
+            .Where(candidate => candidate.Key.TicketNumber.Length > 0 && !HasBarcode(candidate.Holder))
+            .OrderBy(candidate => FindReplacement(candidate.Holder) is null)
+            .DistinctBy(candidate => candidate.Key.TicketNumber)
+            .ToDictionary(candidate => candidate.Key.TicketNumber);
+        var owners = new Dictionary<PersonRow, Holder>();
+        foreach (var row in allRows)
+        {
+            if (row.Barcode is { } hash && (byHash[hash.Value].FirstOrDefault() ?? FindByNumber(row)) is { } owner)
+            {
+                owners.Add(row, owner.Holder);
+            }
+        }
+
+        return owners;
+
+        Candidate? FindByNumber(PersonRow row)
+        {
+            var found = byNumber.GetValueOrDefault(PersonKey.NormalizeNumber(row.BarcodeCell));
+
+            // A short barcode can equal the real ticket number of another attendee by chance.
+            var isCoincidence =
+                row.BarcodeCell.Length < BarcodeDetector.MinDistinctiveLength && row.Key.Name != found?.Key.Name;
+            return isCoincidence ? null : found;
+        }
+    }
+
+    private Holder? FindReplacement(Holder holder) =>
+        holder.Revoked ? _holdersById.GetValueOrDefault(_secret.GetReplacementId(holder.Id)) : null;
+
+    /// <summary>Returns the last replacement of a certificate, or the certificate itself if it has none.</summary>
+    private Holder FindCurrent(Holder holder) =>
+        FindReplacement(holder) is { } replacement ? FindCurrent(replacement) : holder;
+
+    private void MatchByNumberAndName()
+    {
+        // A replaced certificate and its replacement have the same ticket number, email address and name. Keep only the
+        // one that is not revoked. Certificates with different barcodes are different tickets.
+        var candidates = _known
+            .DistinctBy(candidate => (candidate.Key, candidate.Holder.Barcodes?.FirstOrDefault()))
+            .ToList();
+        var withoutNumber = candidates.FindAll(candidate => candidate.Key.TicketNumber.Length == 0);
+
+        // First, match by ticket number.
+        MatchBy(
+            _rows.Where(row => row.Key.TicketNumber.Length > 0),
+            candidates,
+            key => key.TicketNumber,
+            mayReplaceBarcode: true
+        );
+
+        // Then match by email address and name. Skip pairs in which both the row and the certificate have a ticket
+        // number. The first step would have matched them if the numbers were equal.
+        var namedRows = _rows.FindAll(row => row.Key.Name.Length > 0);
+        foreach (var group in namedRows.GroupBy(row => row.Key.TicketNumber.Length > 0))
+        {
+            var hasNumber = group.Key;
+            MatchBy(group, hasNumber ? withoutNumber : candidates, key => $"{key.Email}\n{key.Name}");
+        }
+
+        // Finally, match by name alone, unless both the row and the certificate have an email address.
+        var groups = namedRows
+            .Where(row => !row.IsCancelled)
+            .GroupBy(row => (HasNumber: row.Key.TicketNumber.Length > 0, HasEmail: row.Key.Email.Length > 0));
+        foreach (var group in groups)
+        {
+            var (hasNumber, hasEmail) = group.Key;
+
+            // A scanner could add a walk-in with a buyer's name and another address, to receive the buyer's ticket.
+            var eligible = (hasNumber ? withoutNumber : candidates).Where(candidate => !candidate.Holder.IsWalkIn);
+            MatchBy(group, eligible.Where(candidate => !hasEmail || candidate.Key.Email.Length == 0), key => key.Name);
+        }
+    }
+
+    /// <param name="mayReplaceBarcode">
+    /// Whether the key identifies a ticket. The same name with a new barcode is usually a second purchase.
+    /// </param>
+    private void MatchBy(
+        IEnumerable<PersonRow> rows,
+        IEnumerable<Candidate> candidates,
+        Func<PersonKey, string> getKey,
+        bool mayReplaceBarcode = false
+    )
+    {
+        var unmatched = rows.Where(IsUnmatched).ToList();
+        if (unmatched.Count == 0)
+        {
+            return;
+        }
+
+        var eligible = candidates.ToList();
+        var notListed = eligible.FindAll(candidate => !_listedByBarcode.Contains(candidate.Holder.Id));
+
+        // A new barcode can replace that of a valid certificate. It is a new ticket if the old barcode was revoked.
+        MatchGroup(
+            unmatched.FindAll(row => row is { Barcode: not null, IsCancelled: false }),
+            notListed
+                .Where(candidate => !HasBarcode(candidate.Holder) || (mayReplaceBarcode && !candidate.Holder.Revoked))
+                .Where(candidate => FindReplacement(candidate.Holder) is null),
+            getKey
+        );
+        MatchGroup(unmatched.FindAll(row => row.Barcode is null), eligible, getKey);
+
+        // Cancelling one barcode must not revoke a certificate that has another.
+        MatchGroup(
+            unmatched.FindAll(row => row is { Barcode: not null, IsCancelled: true }),
+            notListed.Where(candidate => !HasBarcode(candidate.Holder)),
+            getKey
+        );
+    }
+
+    private void MatchGroup(List<PersonRow> rows, IEnumerable<Candidate> candidates, Func<PersonKey, string> getKey)
+    {
+        if (rows.Count == 0)
+        {
+            return;
+        }
+
+        var available = candidates
+            .Where(candidate => !_rowsByCertificate.ContainsKey(candidate.Holder.Id))
+            .GroupBy(candidate => getKey(candidate.Key), candidate => candidate.Holder)
+            .ToDictionary(group => group.Key, group => new Queue<Holder>(group));
+
+        // A match is ambiguous if a row fits several unrevoked certificates, or if a certificate fits several rows with
+        // different email addresses.
+        var sharedByRows = _rows
+            .Where(row => row is { ExistingCertificate: null, IsCancelled: false })
+            .Select(row => (Key: getKey(row.Key), row.Key.Email))
+            .Where(pair => available.ContainsKey(pair.Key))
+            .Distinct()
+            .CountBy(pair => pair.Key)
+            .Where(count => count.Value > 1)
+            .Select(count => count.Key);
+        var sharedByCertificates = available
+            .Where(pair => pair.Value.Count(holder => !holder.Revoked) > 1)
+            .Select(pair => pair.Key);
+        var ambiguous = sharedByRows.Concat(sharedByCertificates).ToHashSet();
+        foreach (var row in rows)
+        {
+            var key = getKey(row.Key);
+            if (ambiguous.Contains(key))
+            {
+                row.Result = row.Result.RejectIfProblem(s_ambiguousMatch);
+            }
+            else if (available.TryGetValue(key, out var queue) && queue.TryDequeue(out var holder))
+            {
+                Assign(row, holder);
+            }
+        }
+    }
+
+    /// <summary>
+    /// Derives the UUID of each unmatched row from its identity. Two concurrent imports of a file then create the same
+    /// certificate. A later import also finds it again, even if staff have edited its email address.
+    /// </summary>
+    /// <remarks>
+    /// The UUID is derived with the campaign's secret, which readers do not have. They cannot test guesses of a barcode
+    /// against it.
+    /// </remarks>
+    private void DeriveRemainingIds()
+    {
+        foreach (var row in _rows.Where(IsUnmatched))
+        {
+            // Skip a certificate that was created for this barcode but has been given another one since.
+            row.CertificateId = Enumerable
+                .Range(0, int.MaxValue)
+                .Select(attempt => _secret.GetAttendeeId($"{attempt}:{row.Identity}"))
+                .Where(id => row.Barcode is null || !HasBarcode(_holdersById.GetValueOrDefault(id)))
+                .First(id => _rowsByCertificate.TryAdd(id, row));
+            row.ExistingCertificate = _holdersById.GetValueOrDefault(row.CertificateId);
+        }
+    }
+
+    private void Assign(PersonRow row, Holder holder)
+    {
+        row.ExistingCertificate = holder;
+        row.CertificateId = holder.Id;
+        _rowsByCertificate.Add(holder.Id, row);
+    }
+
+    private sealed record Candidate(Holder Holder)
+    {
+        public PersonKey Key { get; } = PersonKey.From(Holder);
+    }
+}

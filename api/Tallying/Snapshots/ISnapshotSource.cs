@@ -1,0 +1,10 @@
+namespace Actors.Api.Tallying;
+
+/// <summary>Builds the snapshots for a <see cref="SnapshotCache"/>.</summary>
+internal interface ISnapshotSource
+{
+    Task<Snapshot> BuildAsync(SnapshotKey key, CancellationToken cancellationToken);
+
+    /// <summary>Returns whether a phone that starts from this snapshot would have little to catch up.</summary>
+    Task<bool> IsRecentAsync(SnapshotKey key, Snapshot snapshot, CancellationToken cancellationToken);
+}

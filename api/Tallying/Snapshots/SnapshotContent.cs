@@ -1,0 +1,35 @@
+namespace Actors.Api.Tallying;
+
+/// <summary>What a reader may hold for offline use, from a snapshot or from the certificates feed.</summary>
+/// <param name="HasNames">Whether it gets the certificates' data, and the hashes of emails and ticket numbers.</param>
+internal sealed record SnapshotContent(bool HasNames, bool HasGuessableBarcodes, bool HasScans)
+{
+    /// <summary>An opaque text for this content. A phone downloads a new snapshot when the text changes.</summary>
+    public string Kind => $"{(HasNames ? 'n' : '-')}{(HasGuessableBarcodes ? 'g' : '-')}{(HasScans ? 's' : '-')}";
+
+    public static SnapshotContent For(ReaderInfo reader, DoorSettings? doors) =>
+        new(
+            ReaderRules.ApplyCampaignPermissions(reader, doors).OfflineRoster,
+            HasGuessableBarcodes: doors?.OfflineGuessableBarcodes is true,
+            reader.Tally
+        );
+
+    public static async Task<SnapshotContent> LoadAsync(ReaderInfo reader, IGrainFactory grains) =>
+        For(reader, (await grains.GetCampaignGrain(reader.Campaign).GetAsync())!.Doors);
+
+    /// <summary>Returns the hashes of a certificate's barcodes that the reader may hold.</summary>
+    public string[] GetBarcodes(CertificateChange certificate)
+    {
+        if (certificate.Barcodes is not { } barcodes)
+        {
+            return [];
+        }
+
+        var allowed = barcodes.Where(barcode => HasGuessableBarcodes || !barcode.IsGuessable);
+        return [.. allowed.Select(barcode => barcode.Value)];
+    }
+
+    /// <summary>Returns the hashes of a certificate's email and ticket number, if the reader may hold them.</summary>
+    public string[] GetLookups(CertificateChange certificate, LookupHasher hasher) =>
+        HasNames && certificate.LookupTexts is { } texts ? Array.ConvertAll(texts, hasher.Hash) : [];
+}

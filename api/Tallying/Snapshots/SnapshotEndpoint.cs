@@ -1,0 +1,92 @@
+using System.IO.Compression;
+using System.Net.Mime;
+using Microsoft.Net.Http.Headers;
+
+namespace Actors.Api.Tallying;
+
+/// <summary>The endpoint from which a phone downloads its copy of a campaign.</summary>
+internal static class SnapshotEndpoint
+{
+    private const string Gzip = "gzip";
+    private const int ChunkBytes = 64 << 10;
+
+    /// <summary>A running download keeps its snapshot in memory, even after the cache has replaced it.</summary>
+    private static readonly TimeSpan s_downloadTimeout = TimeSpan.FromMinutes(15);
+
+    public static void MapSnapshot(this IEndpointRouteBuilder pages) =>
+        pages
+            .MapGet("/pointage/snapshot", DownloadAsync)
+            .Produces(StatusCodes.Status200OK, contentType: MediaTypeNames.Text.Plain)
+            .WithName("readerSnapshot")
+            .WithSummary("Returns all tickets with their check-in state, and the cursors from which to follow changes.")
+            .WithDescription(
+                "The body consists of sections that each end with a form feed: a JSON header, and then the tickets and "
+                    + "the search keys of each page. An example of a header is "
+                    + $"`{Examples.SnapshotHeader.ReplaceLineEndings("")}`. "
+                    + "Returns 503 with `Retry-After` while a large snapshot is being built."
+            );
+
+    private static async Task<IResult> DownloadAsync(
+        HttpContext http,
+        IGrainFactory grains,
+        EntryRulesLookup rules,
+        SnapshotCache snapshots,
+        SnapshotDownloadLimiter limiter,
+        AuditTrail audit,
+        TimeProvider time,
+        string? uuid
+    )
+    {
+        var (reader, problem) = await grains.FindValidReaderAsync(uuid, time);
+        if (reader is null)
+        {
+            return problem!.ToResult();
+        }
+
+        using var lease = limiter.Acquire(reader.Id);
+        var content = await SnapshotContent.LoadAsync(reader, grains);
+        var entryLimit = SnapshotEvents.GetEntryLimit(await rules.GetCurrentAsync(reader.Campaign));
+        var snapshot = await snapshots.GetAsync(new(reader.Campaign, content, entryLimit), http.RequestAborted);
+        if (content.HasNames && snapshot.TicketCount > 0)
+        {
+            await audit.AddAccessAsync(reader.ToCaller(http), reader.Campaign);
+        }
+
+        await using var timer = time.CreateTimer(_ => http.Abort(), null, s_downloadTimeout, Timeout.InfiniteTimeSpan);
+        await WriteAsync(http, snapshot.Gzip);
+        return Results.Empty;
+    }
+
+    private static async Task WriteAsync(HttpContext http, byte[] compressed)
+    {
+        var response = http.Response;
+        response.ContentType = "text/plain; charset=utf-8";
+        response.Headers.CacheControl = "no-store";
+        response.Headers.Append(HeaderNames.Vary, HeaderNames.AcceptEncoding);
+        if (!AcceptsGzip(http.Request))
+        {
+            // Naming the encoding keeps the compression middleware from compressing the body again for each request.
+            response.Headers.ContentEncoding = "identity";
+            await using var text = new GZipStream(new MemoryStream(compressed), CompressionMode.Decompress);
+            await text.CopyToAsync(response.Body, ChunkBytes, http.RequestAborted);
+            return;
+        }
+
+        response.Headers.ContentEncoding = Gzip;
+        response.ContentLength = compressed.Length;
+
+        // A single write would copy the whole snapshot into the buffer of each connection.
+        for (var start = 0; start < compressed.Length; start += ChunkBytes)
+        {
+            var chunk = compressed.AsMemory(start, Math.Min(ChunkBytes, compressed.Length - start));
+            await response.Body.WriteAsync(chunk, http.RequestAborted);
+        }
+    }
+
+    private static bool AcceptsGzip(HttpRequest request) =>
+        request
+            .GetTypedHeaders()
+            .AcceptEncoding.Any(encoding =>
+                encoding.Value.Equals(Gzip, StringComparison.OrdinalIgnoreCase) && (encoding.Quality ?? 1) > 0
+            );
+}

@@ -1,0 +1,5 @@
+namespace Actors.Api.Tallying;
+
+/// <summary>Identifies the snapshots that readers can share.</summary>
+/// <param name="EntryLimit">See <see cref="SnapshotEvents.GetEntryLimit"/>.</param>
+internal sealed record SnapshotKey(string Campaign, SnapshotContent Content, int EntryLimit);

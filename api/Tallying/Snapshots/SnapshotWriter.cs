@@ -1,0 +1,217 @@
+using System.Buffers;
+using System.IO.Compression;
+
+namespace Actors.Api.Tallying;
+
+/// <summary>
+/// Writes the body of one snapshot: the header, and then the tickets and the keys of each page. Every section ends with
+/// a form feed. <c>web/src/shared/snapshot/format.ts</c> reads it.
+/// </summary>
+internal sealed class SnapshotWriter : IDisposable
+{
+    private const int FormatVersion = 1;
+    private const int UuidLength = 36;
+
+    /// <summary>Level 1 is faster, but uses fixed Huffman codes, which do not compress UUIDs.</summary>
+    private const int GzipLevel = 2;
+
+    private readonly SnapshotKey _key;
+    private readonly CertificateSecret _secret;
+    private readonly SnapshotScans _scans;
+    private readonly LookupHasher _lookups;
+    private readonly SnapshotEventWriter _events = new();
+    private readonly Dictionary<Guid, TicketLines> _tickets = [];
+    private readonly ArrayBufferWriter<byte> _buffer = new();
+    private readonly Utf8JsonWriter _json;
+
+    public SnapshotWriter(SnapshotKey key, CertificateSecret secret, SnapshotScans scans)
+    {
+        _key = key;
+        _secret = secret;
+        _scans = scans;
+        _lookups = secret.CreateLookupHasher();
+
+        // The default encoder escapes control and non-ASCII characters, which the format relies on.
+        _json = new Utf8JsonWriter(_buffer, new JsonWriterOptions { SkipValidation = true });
+    }
+
+    /// <summary>Adds a ticket, or replaces its earlier copy.</summary>
+    public void Add(CertificateChange certificate)
+    {
+        _buffer.ResetWrittenCount();
+        WriteTicketLine(certificate);
+        var keysStart = _buffer.WrittenCount;
+        WriteKeysLine(certificate);
+        _tickets[certificate.Id] = new TicketLines(_buffer.WrittenSpan.ToArray(), keysStart);
+    }
+
+    /// <summary>Arranges the tickets in pages and compresses them.</summary>
+    public async Task<Snapshot> FinishAsync(SnapshotCursors cursors, CancellationToken cancellationToken)
+    {
+        var pageCount = SnapshotPages.GetCount(_tickets.Count);
+        var pages = _tickets.ToLookup(pair => SnapshotPages.GetNumber(pair.Key, pageCount), pair => pair.Value);
+        var options = new ZLibCompressionOptions { CompressionLevel = GzipLevel };
+        await using var output = new MemoryStream();
+        await using (var gzip = new GZipStream(output, options, leaveOpen: true))
+        {
+            _buffer.ResetWrittenCount();
+            WriteHeader(cursors, pageCount);
+            for (var number = 0; number < pageCount; number++)
+            {
+                WritePage(pages[number]);
+                await gzip.WriteAsync(_buffer.WrittenMemory, cancellationToken);
+                _buffer.ResetWrittenCount();
+
+                // Let waiting scans use this thread.
+                await Task.Yield();
+            }
+        }
+
+        return new Snapshot(output.ToArray(), cursors, _tickets.Count);
+    }
+
+    public void Dispose()
+    {
+        _json.Dispose();
+        _lookups.Dispose();
+    }
+
+    private void WriteHeader(SnapshotCursors cursors, int pageCount)
+    {
+        var feedPrefix = CertificateResponses.GetCursorPrefix(_key.Content.HasNames);
+        _json.WriteStartObject();
+        _json.WriteNumber("format", FormatVersion);
+        _json.WriteString("kind", _key.Content.Kind);
+        _json.WriteString("logCursor", Cursors.Format(Math.Max(cursors.Log, SyncRequest.LogStartCursor)));
+        _json.WriteString("feedCursor", Cursors.Format(cursors.Feed, feedPrefix));
+        _json.WriteNumber("pages", pageCount);
+        _json.WriteNumber("tickets", _tickets.Count);
+        _json.WriteNumber("entryLimit", _key.EntryLimit);
+        _json.WriteNumber("spare", SnapshotEvents.Spare);
+        _events.WriteTables(_json);
+        _json.WriteStartArray("conflicts");
+        foreach (var certificate in _scans.Conflicts.Where(_tickets.ContainsKey))
+        {
+            _json.WriteStringValue(certificate);
+        }
+
+        _json.WriteEndArray();
+        EndJsonObject();
+        _buffer.Write("\f"u8);
+    }
+
+    private void WritePage(IEnumerable<TicketLines> tickets)
+    {
+        TicketLines[] page = [.. tickets];
+        foreach (var lines in page)
+        {
+            _buffer.Write<byte>(lines.Bytes.AsSpan(0, lines.KeysStart));
+        }
+
+        _buffer.Write("\f"u8);
+        foreach (var lines in page)
+        {
+            _buffer.Write<byte>(lines.Bytes.AsSpan(lines.KeysStart));
+        }
+
+        _buffer.Write("\f"u8);
+    }
+
+    private void WriteTicketLine(CertificateChange certificate)
+    {
+        certificate.Id.TryFormat(_buffer.GetSpan(UuidLength), out _);
+        _buffer.Advance(UuidLength);
+        _buffer.Write("\t"u8);
+        _json.WriteStartObject();
+        _json.WriteNumber("version"u8, certificate.Version);
+        _json.WriteNumber("revision"u8, certificate.Revision);
+        WriteIfSet("type"u8, certificate.Type);
+        WriteIfSet("revoked"u8, certificate.Revoked);
+        WriteIfSet("blocked"u8, certificate.Blocked);
+        WriteIfSet("note"u8, certificate.Note);
+        WriteIfSet("validityStart"u8, certificate.ValidityStart);
+        WriteIfSet("validityEnd"u8, certificate.ValidityEnd);
+        if (_key.Content.HasNames && !certificate.Data.IsEmpty)
+        {
+            _json.WriteStartObject("data"u8);
+            foreach (var pair in certificate.Data)
+            {
+                _json.WriteString(pair.Key, pair.Value);
+            }
+
+            _json.WriteEndObject();
+        }
+
+        if (certificate.Revoked)
+        {
+            _json.WriteString("replacedBy"u8, _secret.GetReplacementId(certificate.Id));
+        }
+
+        if (_scans.ByCertificate.TryGetValue(certificate.Id, out var history))
+        {
+            var selected = SnapshotEvents.Select(history, _key.EntryLimit);
+            _events.WriteEvents(_json, selected.Events);
+            WriteIfSet("truncated"u8, selected.IsTruncated);
+        }
+
+        EndJsonObject();
+        _buffer.Write("\n"u8);
+    }
+
+    private void WriteKeysLine(CertificateChange certificate)
+    {
+        if (_key.Content.HasNames)
+        {
+            Encoding.UTF8.GetBytes(SearchWords.From(certificate.Data).AsSpan(), _buffer);
+        }
+
+        WriteHashes("\t#"u8, _key.Content.GetLookups(certificate, _lookups));
+        WriteHashes("\t!"u8, _key.Content.GetBarcodes(certificate));
+        _buffer.Write("\n"u8);
+    }
+
+    private void WriteHashes(ReadOnlySpan<byte> prefix, string[] hashes)
+    {
+        foreach (var hash in hashes)
+        {
+            _buffer.Write(prefix);
+            Encoding.UTF8.GetBytes(hash.AsSpan(), _buffer);
+        }
+    }
+
+    private void WriteIfSet(ReadOnlySpan<byte> name, string? value)
+    {
+        if (!string.IsNullOrEmpty(value))
+        {
+            _json.WriteString(name, value);
+        }
+    }
+
+    private void WriteIfSet(ReadOnlySpan<byte> name, bool value)
+    {
+        if (value)
+        {
+            _json.WriteBoolean(name, value);
+        }
+    }
+
+    /// <summary>Writes whole seconds, which is the precision of the certificates feed.</summary>
+    private void WriteIfSet(ReadOnlySpan<byte> name, DateTimeOffset? value)
+    {
+        if (value is { } time)
+        {
+            _json.WriteNumber(name, time.ToUnixTimeSeconds());
+        }
+    }
+
+    /// <summary>Ends a top-level object, so that other bytes can be written to the buffer.</summary>
+    private void EndJsonObject()
+    {
+        _json.WriteEndObject();
+        _json.Flush();
+        _json.Reset();
+    }
+
+    /// <summary>A ticket's line in the tickets section, followed by its line in the keys section.</summary>
+    private readonly record struct TicketLines(byte[] Bytes, int KeysStart);
+}

@@ -1,0 +1,106 @@
+using System.Collections.Concurrent;
+
+namespace Actors.Api.Tallying;
+
+/// <summary>Issues certificates for the walk-ins that a reader uploads.</summary>
+internal sealed partial class WalkInService(
+    IGrainFactory grains,
+    CodeMailStore mails,
+    MailOptions mailOptions,
+    PublicOptions organisation,
+    AuditTrail audit,
+    TimeProvider time,
+    IOptions<TallyingOptions> options,
+    ILogger<WalkInService> logger
+)
+{
+    /// <summary>Each walk-in takes several writes, which must leave database connections free for scans.</summary>
+    private const int MaxConcurrentWalkIns = 8;
+
+    /// <summary>Returns the outcomes by certificate UUID. An item that fails does not affect the others.</summary>
+    /// <param name="caller">The reader, as the audit log shows it.</param>
+    public async Task<IReadOnlyDictionary<string, WalkInOutcome>> IssueAsync(
+        Caller caller,
+        ReaderInfo reader,
+        WalkInsRequest request,
+        CancellationToken cancellationToken
+    )
+    {
+        var items = request.WalkIns.Select(WalkInItem.Parse).OfType<WalkInItem>().DistinctBy(item => item.Key).ToList();
+        var sendsMail =
+            mailOptions.Host is not null && reader.WalkIns is true && items.Exists(item => item.Email is not null);
+        if (sendsMail)
+        {
+            await EnsureMailTemplateAsync(reader.Campaign, cancellationToken);
+        }
+
+        var outcomes = new ConcurrentDictionary<string, WalkInOutcome>();
+        var parallelism = new ParallelOptions
+        {
+            MaxDegreeOfParallelism = MaxConcurrentWalkIns,
+            CancellationToken = cancellationToken,
+        };
+        await Parallel.ForEachAsync(items, parallelism, async (item, _) =>
+            outcomes[item.Key] = await IssueOneAsync(caller, reader, item, sendsMail)
+        );
+        return outcomes;
+    }
+
+    private async Task<WalkInOutcome> IssueOneAsync(Caller caller, ReaderInfo reader, WalkInItem item, bool sendsMail)
+    {
+        if (item.Certificate is not { } id)
+        {
+            return WalkInOutcome.Reject("uuid_invalid");
+        }
+
+        if (item.Name is not { } name)
+        {
+            return WalkInOutcome.Reject("name_invalid");
+        }
+
+        var isMailed = sendsMail && item.Email is not null;
+        var command = new IssueWalkIn(reader.Campaign, reader.Id, name, item.Email, item.Type, isMailed);
+        try
+        {
+            var status = await grains
+                .GetCertificateAdminGrain(id)
+                .IssueWalkInAsync(command)
+                .WaitAsync(options.Value.CallTimeout, time);
+            if (status is IssueWalkInStatus.Issued or IssueWalkInStatus.IssuedWithoutMail)
+            {
+                // Repeats are only counted, so that a reader cannot flood the audit log.
+                await audit.AddAccessAsync(caller, reader.Campaign, $"walk-in {id}");
+            }
+
+            return WalkInOutcome.FromStatus(status, item.Warning);
+        }
+        catch (Exception exception) when (exception is not OutOfMemoryException)
+        {
+            LogUnconfirmed(exception, new MaskedUuid(id));
+            return WalkInOutcome.Unconfirmed;
+        }
+    }
+
+    /// <summary>Gives the campaign the default template if staff have not sent its tickets yet.</summary>
+    private async Task EnsureMailTemplateAsync(string slug, CancellationToken cancellationToken)
+    {
+        if (await mails.FindTemplateAsync(slug, cancellationToken) is not null)
+        {
+            return;
+        }
+
+        var campaign = (await grains.GetCampaignGrain(slug).GetAsync())!;
+
+        // Never take the link's address from the request. A reader could point it to another site with its Host header.
+        var template = new CodeMailTemplate(
+            slug,
+            DefaultCodeMail.GetSubject(organisation.DefaultLanguage, campaign.Name),
+            DefaultCodeMail.GetText(organisation.DefaultLanguage, campaign.Name),
+            organisation.Url?.GetLeftPart(UriPartial.Authority) ?? ""
+        );
+        await mails.AddTemplateAsync(template, cancellationToken);
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Walk-in {Certificate} is unconfirmed. Its reader will retry.")]
+    private partial void LogUnconfirmed(Exception exception, MaskedUuid certificate);
+}

@@ -1,0 +1,16 @@
+namespace Actors.Tallying;
+
+/// <summary>The command to issue a certificate for a visitor who was added on a reader.</summary>
+/// <param name="Reader">The UUID of the reader that added the visitor.</param>
+/// <param name="Email">A valid email address, or null.</param>
+/// <param name="Type">The ID of the ticket type, or null. The type does not have to exist.</param>
+/// <param name="SendsMail">Whether to email the ticket. The campaign must then have a mail template.</param>
+[GenerateSerializer, Immutable, Alias("actors.tallying.issue-walk-in")]
+public sealed record IssueWalkIn(
+    string Campaign,
+    Guid Reader,
+    string Name,
+    string? Email = null,
+    string? Type = null,
+    bool SendsMail = false
+);

@@ -1,0 +1,26 @@
+namespace Actors.Tallying;
+
+/// <summary>The columns of <c>tally_event</c> that a snapshot needs.</summary>
+internal sealed record SnapshotScanRow(
+    long Id,
+    Guid Certificate,
+    Guid EventId,
+    TallyEventType Type,
+    Guid? RelatedEvent,
+    Guid Reader,
+    string ReaderName,
+    DateTimeOffset Time,
+    string? Zone,
+    ScanAnswer? Answer,
+    string? Terms,
+    string? Waived,
+    string? Conflicts
+)
+{
+    public const string Columns =
+        "id, certificate, event_id, type, related_event, reader, reader_name, time, zone, answer, terms, waived, "
+        + "conflicts";
+
+    /// <summary>Returns whether this is an entry or exit that version 0.1.0 stored without an answer.</summary>
+    public bool IsLegacyScan() => this is { Answer: null, Type: TallyEventType.Seen or TallyEventType.Exit };
+}

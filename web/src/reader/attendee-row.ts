@@ -1,0 +1,84 @@
+import { L, P } from '../i18n';
+import { isRefusal } from '../shared/admission/answers';
+import type { Direction } from '../shared/database';
+import { button, create } from '../ui/dom';
+import { splitNameFromData } from './attendee-name';
+import type { FoundAttendee } from './attendee-search';
+import {
+  explainRefusal,
+  formatShortTime,
+  isReplacedByTicketType,
+  type RefusalContext,
+} from './refusal-texts';
+import { createIcon, createRowText, getDisplayName, type RowStatus } from './ticket-rows';
+import { createTicketTypeLabel } from './ticket-type-label';
+
+/**
+ * Creates a search result: the attendee's name, ticket type and status, and a button that scans the ticket.
+ * @param direction The direction of that scan, or null if the reader only verifies tickets.
+ */
+export function createAttendeeRow(
+  attendee: FoundAttendee,
+  direction: Direction | null,
+  readerContext: RefusalContext,
+  onChosen: () => void,
+): HTMLElement {
+  const { certificate } = attendee;
+  const context = { ...readerContext, ticket: certificate };
+  const name = getDisplayName(certificate);
+  const fields = splitNameFromData(certificate.data).entries.filter(
+    (entry) => !isReplacedByTicketType(entry, context),
+  );
+  const parts = [...createTicketTypeLabel(context.rules, certificate), ...fields.map(([, value]) => value)];
+  const details = create('p', 'row-detail', ...parts.flatMap((part) => [' · ', part]).slice(1));
+  const { tone, icon, text } = describeAttendee(attendee, direction, context);
+  const status = create('p', 'row-status', ...createIcon(icon), text);
+  status.dataset.tone = tone;
+  const action = createActionButton(getActionLabel(attendee, direction), name, onChosen);
+  const row = create('li', 'row', createRowText(name, details, status), action);
+  row.dataset.key = certificate.certificate;
+  return row;
+}
+
+/** Returns what a scan would do, or null if it would be refused. */
+function getActionLabel({ answer, isInside }: FoundAttendee, direction: Direction | null): string | null {
+  if (direction === 'exit') return isInside ? L('Check out') : null;
+  if (isRefusal(answer)) return null;
+  return direction === 'entry' ? L('Check in') : L('Check ticket');
+}
+
+/** A ticket that would be refused can be scanned too. The answer explains why, and a supervisor can override it. */
+function createActionButton(label: string | null, name: string, onClick: () => void): HTMLElement {
+  const action = button('button', label ?? '', onClick);
+  if (label === null) {
+    action.classList.add('button-plain', 'button-square');
+    action.append(...createIcon('next'));
+  } else {
+    action.classList.add('button-primary');
+  }
+  action.setAttribute('aria-label', `${label ?? L('Check ticket')}, ${name}`);
+  return action;
+}
+
+function describeAttendee(
+  { answer, isInside, lastEntryAt, lastExitAt }: FoundAttendee,
+  direction: Direction | null,
+  context: RefusalContext,
+): RowStatus {
+  const isLeaving = direction === 'exit' && isInside;
+  if (isRefusal(answer) && answer !== 'duplicate' && !isLeaving)
+    return { tone: 'error', icon: 'refused', text: explainRefusal(answer, context) };
+  if (direction === null) return { tone: 'success', icon: 'valid', text: L('Valid ticket') };
+  if (isInside && lastEntryAt !== null) {
+    const time = formatShortTime(lastEntryAt, context);
+    return { tone: 'success', icon: 'first', text: L('Checked in at {time}', { time }) };
+  }
+  if (answer === 'duplicate')
+    return { tone: 'warning', icon: 'seen', text: P('scan result', 'No entries left') };
+  if (lastEntryAt === null) return { tone: 'neutral', icon: null, text: L('Not arrived') };
+  // A zone can check everyone out at the end of the day, without an exit.
+  if (lastExitAt === null || lastExitAt < lastEntryAt)
+    return { tone: 'neutral', icon: 'left', text: P('scan result', 'Checked out') };
+  const time = formatShortTime(lastExitAt, context);
+  return { tone: 'neutral', icon: 'left', text: L('Checked out at {time}', { time }) };
+}

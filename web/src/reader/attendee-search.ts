@@ -1,0 +1,186 @@
+import { openDatabase, type ActorsDb, type StoredCertificate, type StoredReader } from '../shared/database';
+import { hashLookup } from '../shared/lookup-hashes';
+import { NameQuery, splitNameIntoWords } from '../shared/names';
+import { yieldThread, yieldToScans } from '../shared/scan-priority';
+import { createSearchKey, toLookupToken } from '../shared/snapshot/format';
+import { getLineAt } from '../shared/snapshot/lines';
+import { getCertificateAtKey, type Snapshot } from '../shared/snapshot/snapshot';
+import { loadSnapshot } from '../shared/snapshot/storage';
+import { mergeWithSnapshot, readStoredCertificates } from '../shared/tally/certificates';
+import { previewEntries, type EntryPreview } from '../shared/tally/scans';
+import { splitNameFromData } from './attendee-name';
+
+export type FoundAttendee = EntryPreview;
+
+export interface SearchResult {
+  /** The best matches. A ticket that was replaced is left out, so each attendee appears once. */
+  readonly attendees: readonly FoundAttendee[];
+  readonly hasMore: boolean;
+  /** The number of tickets on this device. */
+  readonly ticketCount: number;
+}
+
+/** What is searched: the snapshot, and the certificates that have changed since. */
+interface SearchIndex {
+  readonly snapshot: Snapshot;
+  readonly changed: ReadonlyMap<string, { readonly certificate: StoredCertificate; readonly key: string }>;
+  readonly ticketCount: number;
+}
+
+const maxResults = 20;
+/** A search gives the thread back after this long, so that a scan or the next key does not wait for it. */
+const timeSliceMs = 12;
+
+/** Searches the tickets on this device by name, email address or ticket number. */
+export class AttendeeSearch {
+  private index: Promise<SearchIndex> | null = null;
+  private searchCount = 0;
+
+  constructor(
+    private readonly session: { readonly reader: StoredReader },
+    private readonly getDatabase: () => Promise<ActorsDb> = openDatabase,
+  ) {}
+
+  /** Loads the current tickets. Call it when the search opens, and when the data has changed. */
+  async prepare(): Promise<void> {
+    const loading = this.loadIndex();
+    // Until the new index is loaded, searches use the previous one.
+    const isFirst = this.index === null;
+    if (isFirst) this.index = loading;
+    try {
+      await loading;
+      this.index = loading;
+    } catch (error) {
+      if (isFirst) this.index = null;
+      throw error;
+    }
+  }
+
+  /** Returns null if another search has started in the meantime. */
+  async find(text: string): Promise<SearchResult | null> {
+    const number = ++this.searchCount;
+    const isSuperseded = () => number !== this.searchCount;
+    const { reader } = this.session;
+    if (!this.index) await this.prepare();
+    const index = await this.index!;
+    const lookupHash = reader.lookupKey ? await hashLookup(reader.lookupKey, text) : null;
+    const matches = new Matches(index, new NameQuery(text), lookupHash && toLookupToken(lookupHash));
+
+    matches.addChanged();
+    let sliceStart = performance.now();
+    for (const page of index.snapshot.pages) {
+      matches.addPage(page);
+      if (performance.now() - sliceStart < timeSliceMs) continue;
+      await yieldThread();
+      await yieldToScans();
+      if (isSuperseded()) return null;
+      sliceStart = performance.now();
+    }
+
+    const found = matches.list();
+    await yieldToScans();
+    const attendees = await previewEntries(await this.getDatabase(), reader, found.slice(0, maxResults));
+    return isSuperseded()
+      ? null
+      : { attendees, hasMore: found.length > maxResults, ticketCount: index.ticketCount };
+  }
+
+  private async loadIndex(): Promise<SearchIndex> {
+    const { reader } = this.session;
+    const db = await this.getDatabase();
+    const snapshot = await loadSnapshot(db, reader);
+    const changed = new Map<string, { certificate: StoredCertificate; key: string }>();
+    let ticketCount = snapshot.header?.ticketCount ?? 0;
+    for await (const batch of readStoredCertificates(db)) {
+      for (const stored of batch.filter(({ campaign }) => campaign === reader.campaign.slug)) {
+        const certificate = mergeWithSnapshot(snapshot, stored.certificate, stored) ?? stored;
+        if (certificate === stored) ticketCount++;
+        changed.set(stored.certificate, { certificate, key: createSearchKey(certificate) });
+      }
+    }
+    return { snapshot, changed, ticketCount };
+  }
+}
+
+/** Collects matching tickets by rank. Each rank keeps one more than is shown, which proves that there are more. */
+class Matches {
+  private readonly byLookup: StoredCertificate[] = [];
+  private readonly byWholeWords: StoredCertificate[] = [];
+  private readonly byWordStarts: StoredCertificate[] = [];
+
+  constructor(
+    private readonly index: SearchIndex,
+    private readonly query: NameQuery,
+    private readonly lookupToken: string | null,
+  ) {}
+
+  addChanged(): void {
+    for (const { certificate, key } of this.index.changed.values()) {
+      if (this.lookupToken && key.includes(this.lookupToken)) this.add(this.byLookup, () => certificate);
+      else this.add(this.rankByName(key), () => certificate);
+    }
+  }
+
+  addPage(page: Snapshot['pages'][number]): void {
+    const { lookupToken, query } = this;
+    const { keys } = page;
+    const load = (offset: number) => () => {
+      const id = getCertificateAtKey(page, offset);
+      return this.index.changed.has(id) ? undefined : this.index.snapshot.findCertificate(id);
+    };
+    if (lookupToken) {
+      for (
+        let at = keys.indexOf(lookupToken);
+        at !== -1;
+        at = keys.indexOf(lookupToken, keys.indexOf('\n', at))
+      ) {
+        this.add(this.byLookup, load(at));
+      }
+    }
+    if (isFull(this.byWholeWords)) return;
+    // Once enough names start with the typed words, only a name with the whole words can improve the result.
+    const needsWholeWords = isFull(this.byWordStarts);
+    let at = query.findCandidate(keys, 0, needsWholeWords);
+    while (at !== -1) {
+      const key = getLineAt(keys, at);
+      if (!lookupToken || !key.includes(lookupToken)) this.add(this.rankByName(key), load(at));
+      at = query.findCandidate(keys, keys.indexOf('\n', at), needsWholeWords);
+    }
+  }
+
+  list(): StoredCertificate[] {
+    return [this.byLookup, this.byWholeWords, this.byWordStarts].flatMap(sortByName);
+  }
+
+  private rankByName(key: string): StoredCertificate[] | null {
+    if (!this.query.matchesWordStarts(key)) return null;
+    return this.query.matchesWholeWords(key) ? this.byWholeWords : this.byWordStarts;
+  }
+
+  /** @param load Parses the ticket. It is called only if the rank has room. */
+  private add(rank: StoredCertificate[] | null, load: () => StoredCertificate | undefined): void {
+    if (!rank || isFull(rank)) return;
+    const certificate = load();
+    if (certificate && !this.isReplaced(certificate)) rank.push(certificate);
+  }
+
+  private isReplaced({ aliases }: StoredCertificate): boolean {
+    const { changed, snapshot } = this.index;
+    const replacement = aliases?.replacedBy;
+    return (
+      replacement !== undefined &&
+      (changed.has(replacement) || snapshot.findCertificate(replacement) !== undefined)
+    );
+  }
+}
+
+const isFull = (rank: readonly StoredCertificate[]): boolean => rank.length > maxResults;
+
+function sortByName(certificates: readonly StoredCertificate[]): StoredCertificate[] {
+  const getSortKey = ({ data, certificate }: StoredCertificate) =>
+    `${splitNameIntoWords(splitNameFromData(data).name).join(' ')}\t${certificate}`;
+  return certificates
+    .map((certificate) => ({ certificate, key: getSortKey(certificate) }))
+    .sort((a, b) => (a.key < b.key ? -1 : 1))
+    .map(({ certificate }) => certificate);
+}

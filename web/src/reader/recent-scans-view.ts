@@ -1,0 +1,137 @@
+import { L, P } from '../i18n';
+import { getReaderZone, getRules } from '../shared/tally/readers';
+import type { RecentScan } from '../shared/tally/recent-scans';
+import { button, byId, create } from '../ui/dom';
+import type { ReaderSession } from './reader-session';
+import {
+  explainDuplicate,
+  explainRefusal,
+  formatShortTime,
+  getTypeName,
+  type RefusalContext,
+} from './refusal-texts';
+import type { Sheets } from './sheets';
+import { createIcon, createRowText, getDisplayName, updateRows, type RowStatus } from './ticket-rows';
+
+const maxExpandedScans = 30;
+
+/** Shows this phone's last scan, or its recent scans when expanded, with buttons to undo them. */
+export class RecentScansView {
+  private readonly root = byId('recent');
+  private readonly toggle = byId('recent-toggle');
+  private readonly list = byId('recent-list');
+  private isExpanded = false;
+  private latestRequest = 0;
+
+  constructor(
+    private readonly session: ReaderSession,
+    sheets: Sheets,
+    private readonly onUndo: (event: string) => void,
+  ) {
+    this.toggle.addEventListener('click', () => {
+      if (this.isExpanded) return sheets.close(this.root);
+      sheets.open(this.root, () => this.setExpanded(false));
+      this.setExpanded(true);
+    });
+  }
+
+  render(): void {
+    const { reader, connectivity } = this.session;
+    this.toggle.hidden = !reader.tally;
+    byId('recent-scans').hidden = !reader.tally;
+    byId('recent-offline').hidden = !this.isExpanded || connectivity.status === 'online';
+  }
+
+  async reload(): Promise<void> {
+    this.latestRequest++;
+    const request = this.latestRequest;
+    try {
+      const scans = await this.session.listRecentScans(this.isExpanded ? maxExpandedScans : 1);
+      if (request !== this.latestRequest) return;
+      byId('recent-empty').hidden = scans.length > 0;
+      updateRows(
+        this.list,
+        scans.map((scan, index) => this.createRow(scan, index === 0)),
+      );
+    } catch (error) {
+      // The controller reports storage failures.
+      console.warn(error);
+    }
+  }
+
+  private setExpanded(isExpanded: boolean): void {
+    this.isExpanded = isExpanded;
+    this.root.dataset.expanded = String(isExpanded);
+    this.toggle.setAttribute('aria-expanded', String(isExpanded));
+    if (!isExpanded) this.list.replaceChildren(...[...this.list.children].slice(0, 1));
+    this.render();
+    void this.reload();
+  }
+
+  private createRow(scan: RecentScan, isLast: boolean): HTMLElement {
+    const { record, certificate, canUndo } = scan;
+    const { reader, now } = this.session;
+    const zone = record.zone ?? getReaderZone(reader);
+    const context = { rules: getRules(reader), zone, ticket: certificate, now };
+    const time = formatShortTime(record.time, context);
+    const { tone, icon, text } = describeScan(scan, time, { ...context, now: record.time });
+    const name = getName(scan);
+    const type = tone === 'success' && certificate?.type ? getTypeName(context.rules, certificate.type) : '';
+    const details = [text, type].filter(Boolean).join(' · ');
+    const row = create(
+      'li',
+      'row',
+      create('span', 'row-mark', ...createIcon(icon)),
+      createRowText(name, create('p', 'row-detail', details)),
+      canUndo ? this.createUndoButton(record.event_uuid, name, isLast) : create('span', 'row-time', time),
+    );
+    Object.assign(row.dataset, { key: record.event_uuid, tone });
+    return row;
+  }
+
+  private createUndoButton(event: string, name: string, isLast: boolean): HTMLElement {
+    const label = P('last scan', 'Undo');
+    const undo = button('button button-link', label, () => {
+      // The button is about to disappear.
+      this.toggle.focus();
+      undo.disabled = true;
+      this.onUndo(event);
+    });
+    undo.setAttribute('aria-label', `${label}, ${name}`);
+    if (isLast) undo.id = 'last-scan-undo';
+    return undo;
+  }
+}
+
+function getName({ certificate, record }: RecentScan): string {
+  if (!record.certificate_uuid) return L('Unknown code');
+  return getDisplayName(certificate ?? { certificate: record.certificate_uuid, data: null });
+}
+
+/** @param context Its time is that of the scan, so that a refusal is explained as it was then. */
+function describeScan(
+  { answer, record, isUndone }: RecentScan,
+  time: string,
+  context: RefusalContext,
+): RowStatus {
+  if (isUndone) return { tone: 'neutral', icon: 'undone', text: L('Scan undone.') };
+  switch (answer) {
+    case 'admitted':
+      return { tone: 'success', icon: 'first', text: L('Checked in at {time}', { time }) };
+    case 'left':
+      return { tone: 'success', icon: 'left', text: L('Checked out at {time}', { time }) };
+    case 'absent':
+      return { tone: 'warning', icon: 'left', text: P('scan result', 'No check-in found') };
+    case 'ask':
+    case 'unconfirmed':
+      return { tone: 'warning', icon: 'unconfirmed', text: P('scan result', 'Not confirmed') };
+    case 'duplicate': {
+      const explanation = explainDuplicate(record.first?.time ?? null, context);
+      return { tone: 'warning', icon: 'seen', text: explanation || P('scan result', 'Already checked in') };
+    }
+    default: {
+      const reason = explainRefusal(answer, context);
+      return { tone: 'error', icon: 'refused', text: L('Refused: {reason}', { reason }) };
+    }
+  }
+}

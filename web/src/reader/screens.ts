@@ -1,0 +1,36 @@
+import { byId } from '../ui/dom';
+import type { Sheets } from './sheets';
+
+export type Screen = 'scan' | 'search' | 'walk-in';
+
+/** Shows the search or the walk-in form in place of the camera, and returns to the screen that opened it. */
+export class Screens {
+  current: Screen = 'scan';
+
+  constructor(
+    private readonly sheets: Sheets,
+    private readonly onChange: (screen: Screen) => void,
+  ) {
+    for (const screen of ['search', 'walk-in']) {
+      byId(`${screen}-back`).addEventListener('click', () => sheets.close(byId(`panel-${screen}`)));
+    }
+  }
+
+  /** @param opener The button that gets the focus back when the screen closes. */
+  open(screen: Exclude<Screen, 'scan'>, opener: HTMLElement): void {
+    const previous = this.current;
+    this.sheets.open(byId(`panel-${screen}`), () => {
+      this.show(previous);
+      opener.focus();
+    });
+    this.show(screen);
+  }
+
+  private show(screen: Screen): void {
+    this.current = screen;
+    byId('screens').dataset.screen = screen;
+    byId('panel-search').hidden = screen !== 'search';
+    byId('panel-walk-in').hidden = screen !== 'walk-in';
+    this.onChange(screen);
+  }
+}

@@ -1,0 +1,128 @@
+import { L } from '../i18n';
+import { getZone, isWithin } from '../shared/admission/rules';
+import type { StoredCertificate } from '../shared/database';
+import { getReaderZone, getRules } from '../shared/tally/readers';
+import { byId, create, setText } from '../ui/dom';
+import type { ReaderSession } from './reader-session';
+import { getTypeName } from './refusal-texts';
+
+/** The browser accepts an address without a dot in its domain, which is nearly always a typing mistake. */
+const emailDomainPattern = /@.+\..+$/;
+
+/** Adds an attendee who has no ticket. */
+export class WalkInForm {
+  private readonly form = byId<HTMLFormElement>('panel-walk-in');
+  private readonly firstName = byId<HTMLInputElement>('walk-in-first-name');
+  private readonly surname = byId<HTMLInputElement>('walk-in-surname');
+  private readonly email = byId<HTMLInputElement>('walk-in-email');
+  private isSubmitting = false;
+
+  constructor(
+    private readonly session: ReaderSession,
+    private readonly onAdded: (certificate: StoredCertificate) => void,
+  ) {
+    this.form.addEventListener('submit', (event) => {
+      event.preventDefault();
+      void this.submit();
+    });
+    this.form.addEventListener('input', () => this.clearErrors());
+  }
+
+  /** Whether the reader may add walk-ins and check them in. */
+  get isAvailable(): boolean {
+    const { walkIns, tally, direction } = this.session.reader;
+    return walkIns === true && tally && direction !== 'exit';
+  }
+
+  /** Shows an empty form. The form must be visible. */
+  start(): void {
+    this.form.reset();
+    this.clearErrors();
+    const choices = this.listTicketTypes().map((type, index) => this.createTypeChoice(type, index === 0));
+    byId('walk-in-type').hidden = choices.length === 0;
+    byId('walk-in-types').replaceChildren(...choices);
+    this.firstName.focus();
+  }
+
+  render(): void {
+    const { reader, connectivity } = this.session;
+    byId('add-walk-in').hidden = !this.isAvailable;
+    byId('search-footer').hidden = !this.isAvailable;
+    byId('walk-in-offline').hidden = connectivity.status === 'online';
+    setText(
+      byId('walk-in-email-hint'),
+      reader.sendsTickets ? L('We’ll send the ticket to this address.') : '',
+    );
+  }
+
+  /** Returns the ticket types that this door admits now. If there are none, returns all types. */
+  private listTicketTypes(): string[] {
+    const { reader, now } = this.session;
+    const rules = getRules(reader);
+    const zoneTypes = getZone(rules, getReaderZone(reader)).types;
+    const all = [...rules.types];
+    const admitted = all.filter(
+      ([id, { windows }]) => (zoneTypes?.includes(id) ?? true) && isWithin(windows, now),
+    );
+    return (admitted.length > 0 ? admitted : all).map(([id]) => id);
+  }
+
+  private createTypeChoice(type: string, checked: boolean): HTMLElement {
+    const radio = Object.assign(create('input', ''), { type: 'radio', name: 'type', value: type, checked });
+    return create('label', 'choice', radio, getTypeName(getRules(this.session.reader), type));
+  }
+
+  private async submit(): Promise<void> {
+    if (this.isSubmitting || this.form.hidden || !this.validate()) return;
+    this.isSubmitting = true;
+    byId('walk-in-submit').setAttribute('aria-disabled', 'true');
+    try {
+      const certificate = await this.session.addWalkIn({
+        firstName: readLine(this.firstName),
+        surname: readLine(this.surname),
+        email: readLine(this.email) || null,
+        type: this.form.querySelector<HTMLInputElement>(':checked')?.value ?? null,
+      });
+      this.form.reset();
+      this.onAdded(certificate);
+    } catch (error) {
+      console.error(error);
+      setText(byId('walk-in-error'), L('The walk-in could not be saved on this device. Try again.'));
+    } finally {
+      this.isSubmitting = false;
+      byId('walk-in-submit').removeAttribute('aria-disabled');
+    }
+  }
+
+  /** Returns whether the form can be submitted. If not, explains why and focuses the field. */
+  private validate(): boolean {
+    if (readLine(this.firstName) === '' && readLine(this.surname) === '') {
+      showError(this.firstName, 'walk-in-name-error', L('Enter a first name or a surname.'));
+      return false;
+    }
+    const email = readLine(this.email);
+    if (email !== '' && (this.email.validity.typeMismatch || !emailDomainPattern.test(email))) {
+      showError(
+        this.email,
+        'walk-in-email-error',
+        L('Enter an address like name@example.org, or leave this empty.'),
+      );
+      return false;
+    }
+    return true;
+  }
+
+  private clearErrors(): void {
+    for (const error of this.form.querySelectorAll<HTMLElement>('.form-error')) setText(error, '');
+    for (const field of [this.firstName, this.email]) field.removeAttribute('aria-invalid');
+  }
+}
+
+/** Returns a field's text without the tabs and control characters that pasted text can contain. */
+const readLine = (field: HTMLInputElement): string => field.value.replace(/[\s\p{Cc}]+/gu, ' ').trim();
+
+function showError(field: HTMLInputElement, errorId: string, message: string): void {
+  setText(byId(errorId), message);
+  field.setAttribute('aria-invalid', 'true');
+  field.focus();
+}

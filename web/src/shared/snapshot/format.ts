@@ -1,0 +1,99 @@
+/** The format of `GET /pointage/snapshot`. It is specified in docs/reference/scanner-snapshot.md. */
+import { parseAnswer, parseOverride, parseTerms } from '../admission/parsing';
+import { mainZone } from '../admission/rules';
+import type { CertificateAliases, SnapshotHeader, StoredCertificate, TallyRecord } from '../database';
+import { asNumberOrNull, asObjectList, asString, asStringList, isJsonObject } from '../json';
+import { splitNameIntoWords } from '../names';
+
+const supportedFormat = 1;
+
+/** Returns null if the text is not a header of the supported format, such as the page of a captive portal. */
+export function parseHeader(text: string): SnapshotHeader | null {
+  let header: unknown;
+  try {
+    header = JSON.parse(text);
+  } catch {
+    return null;
+  }
+  if (!isJsonObject(header) || header.format !== supportedFormat) return null;
+  return {
+    kind: asString(header.kind),
+    logCursor: asString(header.logCursor),
+    feedCursor: asString(header.feedCursor),
+    pageCount: asNumberOrNull(header.pages) ?? 1,
+    ticketCount: asNumberOrNull(header.tickets) ?? 0,
+    entryLimit: asNumberOrNull(header.entryLimit) ?? 0,
+    spare: asNumberOrNull(header.spare) ?? 0,
+    readers: asObjectList(header.readers).map(({ id, name, staff }) => ({
+      id: asString(id),
+      name: asString(name),
+      staff: staff === true,
+    })),
+    terms: asObjectList(header.terms).map(parseTerms),
+    conflicts: asStringList(header.conflicts),
+  };
+}
+
+/** Returns the page of a certificate. The hash (FNV-1a) spreads UUIDs that a client has numbered in sequence. */
+export function getPageNumber(certificate: string, pageCount: number): number {
+  let hash = 0x811c9dc5;
+  for (let index = 0; index < certificate.length; index++) {
+    hash = Math.imul(hash ^ certificate.charCodeAt(index), 0x01000193);
+  }
+  return (hash >>> 0) % pageCount;
+}
+
+/** Converts an item of a ticket's `events` to a record. */
+export function parseEvent(
+  event: readonly unknown[],
+  header: SnapshotHeader,
+  ticket: Pick<StoredCertificate, 'certificate' | 'campaign'>,
+): TallyRecord {
+  const [id, type, timestamp, readerIndex, zone, answer, termsIndex, override, related] = event;
+  const reader = header.readers[asNumberOrNull(readerIndex) ?? -1];
+  const time = asNumberOrNull(timestamp) ?? 0;
+  return {
+    event_uuid: asString(id),
+    certificate_uuid: ticket.certificate,
+    campaign: ticket.campaign,
+    type: asString(type),
+    timestamp: time,
+    time,
+    reader: reader?.id ?? '',
+    reader_name: reader?.name ?? '',
+    staff: reader?.staff,
+    zone: asString(zone) || mainZone,
+    decision: parseAnswer(answer),
+    terms: header.terms[asNumberOrNull(termsIndex) ?? -1],
+    override: parseOverride(override),
+    related: asString(related) || undefined,
+    own: false,
+    sent: 1,
+  };
+}
+
+const lookupPrefix = '#';
+const barcodePrefix = '!';
+
+/** Returns the text by which a search key contains the hash of an email address or a ticket number. */
+export const toLookupToken = (hash: string): string => `\t${lookupPrefix}${hash}`;
+
+/** Returns the text by which a search key contains the hash of a barcode. */
+export const toBarcodeToken = (hash: string): string => `\t${barcodePrefix}${hash}`;
+
+/** Returns a ticket's search key: its normalised words, each after a space, and then the tokens of its hashes. */
+export function createSearchKey({ data, aliases }: StoredCertificate): string {
+  const words = splitNameIntoWords(Object.values(data ?? {}).join(' ')).map((word) => ` ${word}`);
+  const tokens = [
+    ...(aliases?.lookups ?? []).map(toLookupToken),
+    ...(aliases?.barcodes ?? []).map(toBarcodeToken),
+  ];
+  return [...words, ...tokens].join('');
+}
+
+export function parseHashes(searchKey: string): Pick<CertificateAliases, 'barcodes' | 'lookups'> {
+  const [, ...tokens] = searchKey.split('\t');
+  const select = (prefix: string) =>
+    tokens.filter((token) => token.startsWith(prefix)).map((token) => token.slice(prefix.length));
+  return { barcodes: select(barcodePrefix), lookups: select(lookupPrefix) };
+}

@@ -1,0 +1,73 @@
+/** Reads what needs review. It reads only the marked certificates, because a phone may hold 100,000 scans. */
+import type { ActorsDb, StoredReader, TallyRecord } from '../database';
+import { listReviewItems, type ReviewItem } from '../review';
+import { processInSteps } from '../scan-priority';
+import { loadSnapshot } from '../snapshot/storage';
+import { isScan, updateRecord, withIndexKeys } from './records';
+import { mergeHistories } from './visits';
+
+/** Only this many of the newest marked events are reviewed. The console lists every conflict. */
+const maxMarkedEvents = 500;
+const maxNewestScans = 200;
+
+export async function loadReviewItems(db: ActorsDb, reader: StoredReader): Promise<ReviewItem[]> {
+  await markOlderRecordsOnce(db, reader);
+  const snapshot = await loadSnapshot(db, reader);
+  const certificates = new Set([
+    ...(snapshot.header?.conflicts ?? []),
+    ...(await listMarkedCertificates(db, reader)),
+  ]);
+  const records: TallyRecord[] = [];
+  await processInSteps([...certificates], async (batch) => {
+    const byCertificate = db.transaction('pointage').store.index('certificate_uuid');
+    const histories = batch.map(async (certificate) =>
+      mergeHistories(snapshot.findHistory(certificate), await byCertificate.getAll(certificate)),
+    );
+    records.push(...(await Promise.all(histories)).flat());
+  });
+  const ofCampaign = records.filter(({ campaign }) => campaign === reader.campaign.slug);
+  return Promise.all(listReviewItems(reader, ofCampaign).map((item) => explainRejectedWalkIn(db, item)));
+}
+
+async function listMarkedCertificates(db: ActorsDb, { campaign }: StoredReader): Promise<string[]> {
+  const range = IDBKeyRange.bound([campaign.slug, -Infinity], [campaign.slug, Infinity]);
+  const events = await db.getAllKeysFromIndex('pointage', 'review', range);
+  const certificates: string[] = [];
+  await processInSteps(events.slice(-maxMarkedEvents), async (batch) => {
+    const { store } = db.transaction('pointage');
+    const records = await Promise.all(batch.map((event) => store.get(event)));
+    certificates.push(...records.flatMap((record) => record?.certificate_uuid ?? []));
+  });
+  return certificates;
+}
+
+async function explainRejectedWalkIn(db: ActorsDb, item: ReviewItem): Promise<ReviewItem> {
+  if (item.kind !== 'refused-later' || item.reason !== 'unknown') return item;
+  const code = (await db.get('certificates', item.certificate))?.walkInError;
+  return code === undefined
+    ? item
+    : { kind: 'walk-in-rejected', certificate: item.certificate, record: item.record, code };
+}
+
+/** Version 0.1.0 did not mark the events that need review. */
+async function markOlderRecordsOnce(db: ActorsDb, reader: StoredReader): Promise<void> {
+  const key = `review-marks-${reader.uuid}`;
+  if (await db.get('meta', key)) return;
+  const ownEvents = IDBKeyRange.bound([reader.uuid, 0], [reader.uuid, 1]);
+  for (const record of await db.getAllFromIndex('pointage', 'outbox', ownEvents)) {
+    if (withIndexKeys(record).reviewIn !== record.reviewIn) await updateRecord(db, record.event_uuid, {});
+  }
+  await db.put('meta', true, key);
+}
+
+/** Returns the campaign's newest scans that have reached the API or came from a linked phone. */
+export async function listNewestScans(db: ActorsDb, { campaign }: StoredReader): Promise<TallyRecord[]> {
+  const records: TallyRecord[] = [];
+  const sent = IDBKeyRange.bound([1, -Infinity], [1, Infinity]);
+  let cursor = await db.transaction('pointage').store.index('settled').openCursor(sent, 'prev');
+  while (cursor && records.length < maxNewestScans) {
+    records.push(cursor.value);
+    cursor = await cursor.continue();
+  }
+  return records.filter((record) => isScan(record) && record.campaign === campaign.slug);
+}

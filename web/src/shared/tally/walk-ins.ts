@@ -1,0 +1,75 @@
+/**
+ * A walk-in is an attendee who is added at the door. The phone chooses the ticket's UUID, so it can check the attendee
+ * in at once. The ticket's scans are neither uploaded nor shared until the API has issued it, because the API would log
+ * them as scans of an unknown ticket.
+ */
+import type { ActorsDb, PendingWalkIn, StoredCertificate, StoredReader } from '../database';
+import { postWalkIns, type ApiReply, type WalkInOutcome } from '../reader-api';
+import { durable } from './scans';
+
+export type WalkInDetails = Omit<PendingWalkIn, 'certificate' | 'reader'>;
+
+const walkInsPerRequest = 50;
+
+/** Stores a walk-in durably, and returns its provisional certificate. */
+export async function recordWalkIn(
+  db: ActorsDb,
+  reader: StoredReader,
+  details: WalkInDetails,
+): Promise<StoredCertificate> {
+  const certificate: StoredCertificate = {
+    certificate: crypto.randomUUID(),
+    campaign: reader.campaign.slug,
+    type: details.type,
+    revoked: false,
+    validityStart: null,
+    validityEnd: null,
+    version: 0,
+    data: { name: `${details.firstName} ${details.surname}`.trim() },
+    dataVersion: 0,
+    isAwaitingIssue: true,
+  };
+  const tx = db.transaction(['walkIns', 'certificates'], 'readwrite', durable);
+  await Promise.all([
+    tx.objectStore('walkIns').add({ ...details, certificate: certificate.certificate, reader: reader.uuid }),
+    tx.objectStore('certificates').add(certificate),
+    tx.done,
+  ]);
+  return certificate;
+}
+
+/** Returns the UUIDs of the certificates that the API has yet to issue. */
+export const listUnissuedCertificates = async (db: ActorsDb): Promise<ReadonlySet<string>> =>
+  new Set(await db.getAllKeys('walkIns'));
+
+export const countPendingWalkIns = (db: ActorsDb, reader: string): Promise<number> =>
+  db.countFromIndex('walkIns', 'reader', reader);
+
+/** Asks the API to issue the reader's walk-ins. Those without a final outcome stay queued. */
+export async function uploadWalkIns(
+  db: ActorsDb,
+  reader: string,
+  timeoutMs?: number,
+): Promise<ApiReply<null>> {
+  const pending = await db.getAllFromIndex('walkIns', 'reader', reader);
+  for (let start = 0; start < pending.length; start += walkInsPerRequest) {
+    const reply = await postWalkIns(reader, pending.slice(start, start + walkInsPerRequest), timeoutMs);
+    if (reply.kind !== 'ok') return reply;
+    await storeOutcomes(db, reply.value);
+  }
+  return { kind: 'ok', value: null };
+}
+
+async function storeOutcomes(db: ActorsDb, outcomes: ReadonlyMap<string, WalkInOutcome>): Promise<void> {
+  const tx = db.transaction(['walkIns', 'certificates'], 'readwrite');
+  const certificates = tx.objectStore('certificates');
+  for (const [id, { outcome, code }] of outcomes) {
+    if (outcome !== 'issued' && outcome !== 'rejected') continue;
+    await tx.objectStore('walkIns').delete(id);
+    const certificate = await certificates.get(id);
+    if (!certificate?.isAwaitingIssue) continue;
+    const rejection = outcome === 'rejected' ? { revoked: true, walkInError: code } : {};
+    await certificates.put({ ...certificate, isAwaitingIssue: undefined, ...rejection });
+  }
+  await tx.done;
+}

@@ -1,0 +1,36 @@
+import { ScanEvaluator, type ReaderSessionView } from '../../src/reader/scan-evaluator';
+import type { SigningKey } from '../../src/shared/certificate';
+import { openDatabase } from '../../src/shared/database';
+import { sendQuestion, syncCertificates } from '../../src/shared/sync';
+import { Door } from './door';
+import { fakeNetwork } from './fake-fetch';
+import { freshDatabase, north, south, storedReader } from './readers';
+import { snapshotKind } from './snapshot';
+
+export const lookupKey = 'AAECAwQFBgcICQoLDA0ODw';
+
+export type Scanner = Awaited<ReturnType<typeof createScanner>>;
+
+/** Creates the north door's scanner, with an empty database and a fake API that also knows the south door. */
+export async function createScanner(keys: readonly SigningKey[] = []) {
+  await freshDatabase();
+  const db = await openDatabase();
+  const door = new Door();
+  door.addReader(north, 'Nord', 'public-north');
+  door.addReader(south, 'Sud');
+  const session: { -readonly [Key in keyof ReaderSessionView]: ReaderSessionView[Key] } = {
+    reader: { ...storedReader(north, 'Nord', keys), id: 'public-north', snapshotKind, lookupKey },
+    direction: 'entry',
+    isApiDown: false,
+    refreshKeys: () => Promise.resolve(false),
+    refreshRulesAndCertificates: async () =>
+      void (await syncCertificates(db, session.reader, { isForScan: true })),
+    findByBarcode: () => Promise.resolve(session.isApiDown ? 'unsynced-barcode' : 'unknown-barcode'),
+    ask: async (question) => {
+      if (session.isApiDown) return 'offline';
+      const reply = await sendQuestion(db, session.reader, question, 60_000);
+      return reply.kind === 'offline' ? 'offline' : 'asked';
+    },
+  };
+  return { db, door, network: fakeNetwork(door), session, evaluator: new ScanEvaluator(session) };
+}

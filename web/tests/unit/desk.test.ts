@@ -1,0 +1,240 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { AttendeeSearch } from '../../src/reader/attendee-search';
+import { hashBarcode, hashLookup } from '../../src/shared/lookup-hashes';
+import { downloadSnapshot } from '../../src/shared/snapshot/download';
+import { syncCertificates, syncReader } from '../../src/shared/sync';
+import { updateCursor } from '../../src/shared/tally/cursors';
+import { listRecentScans } from '../../src/shared/tally/recent-scans';
+import { recordOutcomes } from '../../src/shared/tally/scan-log';
+import { loadReviewItems } from '../../src/shared/tally/review-items';
+import { recordUndo } from '../../src/shared/tally/scans';
+import { recordWalkIn } from '../../src/shared/tally/walk-ins';
+import { scanOf, south } from '../kit/readers';
+import { createScanner, lookupKey, type Scanner } from '../kit/scanner';
+import type { SnapshotTicket } from '../kit/snapshot';
+
+let scanner: Scanner;
+
+beforeEach(async () => {
+  scanner = await createScanner();
+  scanner.session.reader = { ...scanner.session.reader, barcodes: { hasOnlineOnly: false } };
+  scanner.session.isApiDown = true;
+});
+
+afterEach(() => vi.unstubAllGlobals());
+
+const sync = () => syncReader(scanner.db, scanner.session.reader);
+
+const createTicket = (name: string, more: object = {}): SnapshotTicket => ({
+  certificate: crypto.randomUUID(),
+  data: { name },
+  ...more,
+});
+
+async function download(...tickets: SnapshotTicket[]): Promise<void> {
+  scanner.door.snapshotTickets.push(...tickets);
+  await downloadSnapshot(scanner.db, scanner.session.reader, () => {});
+}
+
+async function change(...tickets: SnapshotTicket[]): Promise<void> {
+  scanner.door.feed.push(...tickets.map((ticket) => ({ version: 101, revision: 2, ...ticket })));
+  await updateCursor(scanner.db, scanner.session.reader.uuid, { feedPosition: undefined });
+  await syncCertificates(scanner.db, scanner.session.reader);
+}
+
+describe('the search', () => {
+  const find = async (text: string) => (await new AttendeeSearch(scanner.session).find(text))!;
+  const findNames = async (text: string) =>
+    (await find(text)).attendees.map(({ certificate }) => certificate.data?.name);
+
+  it('finds names in the snapshot and in later changes', async () => {
+    const renamed = createTicket('Anna Costa');
+    await download(renamed, createTicket('Rui Côsta'), createTicket('Acosta'));
+    await change({ ...renamed, data: { name: 'Anna Silva' } }, createTicket('Beatriz Costa'));
+
+    expect(await findNames('costa')).toEqual(['Beatriz Costa', 'Rui Côsta']);
+    expect(await findNames('silva an')).toEqual(['Anna Silva']);
+    expect(await find(' ')).toEqual({ attendees: [], hasMore: false, ticketCount: 4 });
+  });
+
+  it('finds a whole email address or ticket number by its hash', async () => {
+    const lookups = [await hashLookup(lookupKey, 'a.c@example.org'), await hashLookup(lookupKey, '42')];
+    await download(createTicket('Anna Costa', { lookups }), createTicket('Rui Costa'));
+
+    expect(await findNames(' A.C@Example.org')).toEqual(['Anna Costa']);
+    expect(await findNames('0042')).toEqual(['Anna Costa']);
+  });
+
+  it('shows a replaced ticket once, and a revoked ticket that has no replacement', async () => {
+    const replacement = createTicket('Anna Costa');
+    const lost = createTicket('Anna Costa');
+    await download(lost, createTicket('Rui Costa', { revoked: true, replacedBy: crypto.randomUUID() }));
+    await change({ ...lost, revoked: true, replacedBy: replacement.certificate }, replacement);
+
+    expect((await find('costa')).attendees).toMatchObject([
+      { certificate: { certificate: replacement.certificate }, answer: 'admitted' },
+      { answer: 'revoked' },
+    ]);
+  });
+
+  it('puts a short name before the many longer ones that start with it', async () => {
+    await download(...Array.from({ length: 100 }, () => createTicket('Lisa Nadal')), createTicket('Na Li'));
+    const { attendees, hasMore } = await find('li na');
+    expect([attendees[0]?.certificate.data?.name, attendees.length, hasMore]).toEqual(['Na Li', 20, true]);
+  });
+
+  it('tells who is inside', async () => {
+    const ticket = createTicket('Anna Costa');
+    const entry = { event: crypto.randomUUID(), type: 'seen', timestamp: 1000, answer: 'admitted' };
+    scanner.door.receive(south, { ...entry, certificate: ticket.certificate });
+    await download(ticket);
+    expect((await find('anna')).attendees).toMatchObject([
+      { answer: 'duplicate', isInside: true, lastEntryAt: 1000 },
+    ]);
+  });
+
+  it('drops the result of a search that a later one has replaced', async () => {
+    await download(createTicket('Anna Costa'));
+    const search = new AttendeeSearch(scanner.session);
+    const [first, second] = await Promise.all([search.find('a'), search.find('an')]);
+    expect([first, second?.attendees.length]).toEqual([null, 1]);
+  });
+});
+
+describe('a barcode of another shop', () => {
+  const barcode = 'zZ-9/k4tdgcacx6bb3bgemq69cxj';
+  const scan = (text: string, alternatives?: string[]) => scanner.evaluator.evaluateCode(text, alternatives);
+  const createSoldTicket = async (code = barcode) =>
+    createTicket('Anna', { barcodes: [await hashBarcode(lookupKey, code)] });
+
+  it('is the same ticket as the certificate', async () => {
+    const ticket = await createSoldTicket();
+    await download(ticket);
+    expect(await scan(barcode)).toMatchObject({ tone: 'first' });
+    expect(await scanner.evaluator.evaluateCertificate(scanOf(ticket.certificate).certificate)).toMatchObject(
+      {
+        tone: 'seen',
+      },
+    );
+  });
+
+  it('is case sensitive, but other readings of the keystrokes are tried', async () => {
+    await download(await createSoldTicket());
+    expect(await scan(barcode.toUpperCase())).toEqual({ tone: 'refused', reason: 'unsynced-barcode' });
+    expect(await scan(barcode.replace('zZ', 'yY'), [barcode])).toMatchObject({ tone: 'first' });
+  });
+
+  it('stops working when the shop has issued a new one', async () => {
+    const ticket = await createSoldTicket();
+    await download(ticket);
+    await change({ ...(await createSoldTicket('a-new-code')), certificate: ticket.certificate });
+    expect(await scan(barcode)).toMatchObject({ tone: 'refused' });
+    expect(await scan('a-new-code')).toMatchObject({ tone: 'first' });
+  });
+
+  it('is looked up online if this device does not know it', async () => {
+    scanner.session.isApiDown = false;
+    expect(await scan(barcode)).toEqual({ tone: 'refused', reason: 'unknown-barcode' });
+    scanner.session.findByBarcode = () => Promise.resolve(scanOf(crypto.randomUUID()).certificate);
+    expect(await scan(barcode)).toMatchObject({ tone: 'first', local: false });
+  });
+
+  it('is neither stored nor uploaded, whether it is known or not', async () => {
+    await download(await createSoldTicket());
+    await scan(barcode);
+    await scan(`${barcode}-unknown`);
+    await sync();
+    const stores = await Promise.all([...scanner.db.objectStoreNames].map((name) => scanner.db.getAll(name)));
+    expect(scanner.door.log).toHaveLength(2);
+    expect(JSON.stringify([stores, scanner.network.posts])).not.toContain(barcode);
+  });
+});
+
+describe('a walk-in', () => {
+  async function addAndCheckIn(): Promise<string> {
+    const details = { firstName: 'Beatriz', surname: 'Costa', email: 'b@example.org', type: null };
+    const certificate = await recordWalkIn(scanner.db, scanner.session.reader, details);
+    expect(await scanner.evaluator.evaluateCertificate(certificate)).toMatchObject({
+      tone: 'first',
+      local: true,
+    });
+    return certificate.certificate;
+  }
+
+  it('is found and counts as checked in before the API knows it', async () => {
+    await addAndCheckIn();
+    expect((await new AttendeeSearch(scanner.session).find('beat'))?.attendees).toMatchObject([
+      { isInside: true },
+    ]);
+  });
+
+  it('holds back its own scan, but no other, until its ticket is issued', async () => {
+    const { door, evaluator, session, network, db } = scanner;
+    session.isApiDown = false;
+    const walkIn = await addAndCheckIn();
+    session.isApiDown = true;
+    await evaluator.evaluateCertificate(scanOf(south).certificate);
+
+    door.walkInOutcome = { outcome: 'unconfirmed' };
+    expect(await sync()).toEqual({ kind: 'synced', unconfirmedCount: 1 });
+    expect(door.log.map(({ certificate }) => certificate)).toEqual([south]);
+    expect(network.posts.at(-1)?.more).toBe(true);
+
+    door.walkInOutcome = { outcome: 'issued' };
+    expect(await sync()).toEqual({ kind: 'synced', unconfirmedCount: 0 });
+    expect(door.log.map(({ certificate }) => certificate)).toEqual([south, walkIn]);
+    expect(await db.count('walkIns')).toBe(0);
+  });
+
+  it('is requested again under the same UUID if the reply was lost', async () => {
+    const walkIn = await addAndCheckIn();
+    scanner.network.fault = 'answer-lost';
+    await sync();
+    scanner.network.fault = null;
+    await sync();
+    expect(scanner.door.walkIns).toEqual([walkIn, walkIn]);
+    expect(scanner.door.log).toHaveLength(1);
+  });
+
+  it('that the API rejects is listed for review with the reason', async () => {
+    const { db, door, session } = scanner;
+    await addAndCheckIn();
+    door.walkInOutcome = { outcome: 'rejected', code: 'walk_ins_not_allowed' };
+    door.undecided = true;
+    await sync();
+    const [scan] = await db.getAll('pointage');
+    await recordOutcomes(db, session.reader, [
+      [scan!.event_uuid, { outcome: 'unknown', answer: 'unknown', first: null }],
+    ]);
+
+    expect(await loadReviewItems(db, session.reader)).toMatchObject([
+      { kind: 'walk-in-rejected', code: 'walk_ins_not_allowed' },
+    ]);
+  });
+});
+
+it('lists the recent scans of this device, newest first, with what can be undone', async () => {
+  const { db, door, evaluator, session } = scanner;
+  const [first, second] = [createTicket('Anna'), createTicket('Rui')];
+  door.receive(south, {
+    certificate: south,
+    event: crypto.randomUUID(),
+    type: 'seen',
+    timestamp: 1,
+    answer: 'admitted',
+  });
+  await sync();
+  await download(first, second);
+  for (const [index, { certificate }] of [first, second, second].entries()) {
+    session.reader = { ...session.reader, clockOffset: index };
+    await evaluator.evaluateCertificate(scanOf(certificate).certificate);
+  }
+  const oldest = (await listRecentScans(db, session.reader, 10)).at(-1)!;
+  await recordUndo(db, session.reader, oldest.record.event_uuid);
+
+  expect(await listRecentScans(db, session.reader, 10)).toMatchObject([
+    { answer: 'duplicate', canUndo: false },
+    { answer: 'admitted', canUndo: true, certificate: { data: { name: 'Rui' } } },
+    { answer: 'admitted', canUndo: false, isUndone: true },
+  ]);
+});
