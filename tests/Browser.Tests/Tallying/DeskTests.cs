@@ -128,8 +128,8 @@ public sealed class DeskTests : IAsyncLifetime
         await Expect(Page.Locator("#walk-in-offline")).ToBeVisibleAsync();
         await Page.Locator("#walk-in-first-name").FillAsync("Daniel");
         await Page.Locator("#walk-in-submit").ClickAsync();
-        await _desk.ExpectTextAsync("#answer-notes", "The ticket will be issued at the next sync");
         await CloseAcceptedResultAsync();
+        await _desk.ExpectTextAsync("#answer-notes", "The ticket will be issued at the next sync");
 
         await Page.Locator("#recent-toggle").ClickAsync();
         await Expect(_desk.RecentScans).ToContainTextAsync(["Daniel", "Beatriz Costa", "Anna Costa"]);

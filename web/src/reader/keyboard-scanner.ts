@@ -153,6 +153,7 @@ export function listenToKeyboardScanner(
   readsBarcodes: () => boolean,
 ): void {
   const detector = new KeyboardScanDetector(readsBarcodes);
+  let scannedAt = Number.NEGATIVE_INFINITY;
   document.addEventListener(
     'keydown',
     (event) => {
@@ -163,6 +164,10 @@ export function listenToKeyboardScanner(
         target instanceof HTMLInputElement || target instanceof HTMLTextAreaElement ? target : null;
       const scan = detector.handleKey(event, field?.value);
       if (!scan) {
+        // Some scanners end a code with two line breaks. The second one must not submit a form.
+        const isRepeatedEnter =
+          event.key === 'Enter' && Math.abs(event.timeStamp - scannedAt) <= maxBurstGapMs;
+        if (isRepeatedEnter) event.preventDefault();
         // While a scanner is typing, block the keys that trigger browser actions. For example, Space presses
         // the focused button, a slash opens Firefox's quick find, and letters change a drop-down list.
         const triggersBrowserAction =
@@ -172,6 +177,7 @@ export function listenToKeyboardScanner(
         if (triggersBrowserAction && !field && detector.isScanning) event.preventDefault();
         return;
       }
+      scannedAt = event.timeStamp;
       event.preventDefault();
       event.stopPropagation();
       if (field) {

@@ -78,8 +78,8 @@ export class ReaderController {
     this.searchPanel = new SearchPanel(session, (certificate) =>
       this.scanQueue.enqueueCertificate(certificate),
     );
-    this.walkInForm = new WalkInForm(session, (certificate) => {
-      this.sheets.closeAll();
+    this.walkInForm = new WalkInForm(session, (certificate, isFormFinished) => {
+      if (isFormFinished) this.sheets.closeAll();
       this.scanQueue.enqueueCertificate(certificate, 'entry');
     });
     this.kioskMode = new KioskMode(this.sheets, (isLocked) => {
@@ -252,7 +252,9 @@ export class ReaderController {
     installationOffer.handleScan();
     if (!result.certificate) this.cameraView.reportUnknownCode();
     this.reloadLists();
-    if (result.tone !== 'refused') void this.showMetadata(result.certificate.certificate);
+    // Metadata is for staff, and a kiosk faces the attendees.
+    if (result.tone !== 'refused' && !this.resultView.isKioskMode)
+      void this.showMetadata(result.certificate.certificate);
     void this.refresh();
     void this.syncIfNeeded().catch(console.warn);
   }

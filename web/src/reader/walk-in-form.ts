@@ -16,10 +16,13 @@ export class WalkInForm {
   private readonly surname = byId<HTMLInputElement>('walk-in-surname');
   private readonly email = byId<HTMLInputElement>('walk-in-email');
   private isSubmitting = false;
+  /** The UUID of the ticket that is being entered. A retry uses it again, so that it cannot add a second attendee. */
+  private certificate = '';
 
   constructor(
     private readonly session: ReaderSession,
-    private readonly onAdded: (certificate: StoredCertificate) => void,
+    /** `isFormFinished` is false if the operator has already begun to enter the next attendee. */
+    private readonly onAdded: (certificate: StoredCertificate, isFormFinished: boolean) => void,
   ) {
     this.form.addEventListener('submit', (event) => {
       event.preventDefault();
@@ -36,6 +39,7 @@ export class WalkInForm {
 
   /** Shows an empty form. The form must be visible. */
   start(): void {
+    this.certificate = crypto.randomUUID();
     this.form.reset();
     this.clearErrors();
     const choices = this.listTicketTypes().map((type, index) => this.createTypeChoice(type, index === 0));
@@ -78,13 +82,15 @@ export class WalkInForm {
     byId('walk-in-submit').setAttribute('aria-disabled', 'true');
     try {
       const certificate = await this.session.addWalkIn({
+        certificate: this.certificate,
         firstName: readLine(this.firstName),
         surname: readLine(this.surname),
         email: readLine(this.email) || null,
         type: this.form.querySelector<HTMLInputElement>(':checked')?.value ?? null,
       });
-      this.form.reset();
-      this.onAdded(certificate);
+      const isFormFinished = certificate.certificate === this.certificate;
+      if (isFormFinished) this.form.reset();
+      this.onAdded(certificate, isFormFinished);
     } catch (error) {
       console.error(error);
       setText(byId('walk-in-error'), L('The walk-in could not be saved on this device. Try again.'));

@@ -152,7 +152,13 @@ describe('a barcode of another shop', () => {
 
 describe('a walk-in', () => {
   async function addAndCheckIn(): Promise<string> {
-    const details = { firstName: 'Beatriz', surname: 'Costa', email: 'b@example.org', type: null };
+    const details = {
+      certificate: crypto.randomUUID(),
+      firstName: 'Beatriz',
+      surname: 'Costa',
+      email: 'b@example.org',
+      type: null,
+    };
     const certificate = await recordWalkIn(scanner.db, scanner.session.reader, details);
     expect(await scanner.evaluator.evaluateCertificate(certificate)).toMatchObject({
       tone: 'first',
@@ -166,6 +172,19 @@ describe('a walk-in', () => {
     expect((await new AttendeeSearch(scanner.session).find('beat'))?.attendees).toMatchObject([
       { isInside: true },
     ]);
+  });
+
+  it('is stored once if saving it is repeated', async () => {
+    const details = {
+      certificate: crypto.randomUUID(),
+      firstName: 'Rui',
+      surname: '',
+      email: null,
+      type: null,
+    };
+    const first = await recordWalkIn(scanner.db, scanner.session.reader, details);
+    expect(await recordWalkIn(scanner.db, scanner.session.reader, details)).toEqual(first);
+    expect(await scanner.db.count('walkIns')).toBe(1);
   });
 
   it('holds back its own scan, but no other, until its ticket is issued', async () => {

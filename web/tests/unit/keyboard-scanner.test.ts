@@ -124,7 +124,7 @@ describe('other shops’ barcodes', () => {
     expect(read(letters('martinez'), { gapsMs: [20, 110, 60] })).toEqual([]);
   });
 
-  it('do not stay in the focused field', () => {
+  it('do not stay in the focused field, and a second Enter does not reach it', () => {
     const field = Object.assign(new FakeElement(), { value: 'Mar' });
     const onInput = vi.fn();
     const onScan = vi.fn();
@@ -133,7 +133,7 @@ describe('other shops’ barcodes', () => {
     vi.stubGlobal('HTMLInputElement', FakeElement);
     vi.stubGlobal('HTMLSelectElement', class {});
     listenToKeyboardScanner(onScan, () => true);
-    for (const stroke of [...letters('abcd'), key('Enter')]) {
+    for (const stroke of [...letters('abcd'), key('Enter'), key('Enter')]) {
       const event = Object.assign(new Event('keydown', { cancelable: true }), stroke);
       Object.defineProperty(event, 'timeStamp', { value: 0 });
       if (field.dispatchEvent(event)) field.value += stroke.key;

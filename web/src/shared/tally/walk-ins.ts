@@ -7,18 +7,18 @@ import type { ActorsDb, PendingWalkIn, StoredCertificate, StoredReader } from '.
 import { postWalkIns, type ApiReply, type WalkInOutcome } from '../reader-api';
 import { durable } from './scans';
 
-export type WalkInDetails = Omit<PendingWalkIn, 'certificate' | 'reader'>;
+export type WalkInDetails = Omit<PendingWalkIn, 'reader'>;
 
 const walkInsPerRequest = 50;
 
-/** Stores a walk-in durably, and returns its provisional certificate. */
+/** Stores a walk-in durably, and returns its provisional certificate. Repeating the call changes nothing. */
 export async function recordWalkIn(
   db: ActorsDb,
   reader: StoredReader,
   details: WalkInDetails,
 ): Promise<StoredCertificate> {
   const certificate: StoredCertificate = {
-    certificate: crypto.randomUUID(),
+    certificate: details.certificate,
     campaign: reader.campaign.slug,
     type: details.type,
     revoked: false,
@@ -30,8 +30,10 @@ export async function recordWalkIn(
     isAwaitingIssue: true,
   };
   const tx = db.transaction(['walkIns', 'certificates'], 'readwrite', durable);
+  const stored = await tx.objectStore('certificates').get(details.certificate);
+  if (stored) return stored;
   await Promise.all([
-    tx.objectStore('walkIns').add({ ...details, certificate: certificate.certificate, reader: reader.uuid }),
+    tx.objectStore('walkIns').add({ ...details, reader: reader.uuid }),
     tx.objectStore('certificates').add(certificate),
     tx.done,
   ]);
