@@ -88,6 +88,8 @@ public sealed class DoorPhone : ScriptedPhone, IAsyncDisposable
             $$"""
             (([modules, path]) => {
               const canvas = Object.assign(document.createElement('canvas'), { width: 480, height: 480 }), picture = canvas.getContext('2d');
+              const video = {{BuildElementScript("video")}}, stream = canvas.captureStream();
+              self.isShowingCode = true;
               clearInterval(self.filming);
               self.filming = setInterval(() => {
                 picture.reset();
@@ -99,15 +101,20 @@ public sealed class DoorPhone : ScriptedPhone, IAsyncDisposable
                 picture.translate(-modules / 2, -modules / 2);
                 picture.fillStyle = '#222';
                 picture.fill(new Path2D(path));
+                // On a busy machine, the page may take the camera for frozen and restart it.
+                if (!self.isShowingCode || !video.srcObject || video.srcObject === stream) return;
+                video.srcObject = stream;
+                video.play().catch(() => {});
               }, 150);
-              {{BuildElementScript("video")}}.srcObject = canvas.captureStream();
-              return {{BuildElementScript("video")}}.play();
+              video.srcObject = stream;
+              return video.play();
             })({{drawing}})
             """
         );
         await WaitUntilAsync(
             $"!{BuildElementScript("pairing")}.hidden && !['starting', 'scan', 'again', 'no-network'].includes({BuildElementScript("pairing")}.dataset.state)"
         );
+        await EvaluateAsync("self.isShowingCode = false");
     }
 
     /// <summary>
