@@ -24,7 +24,7 @@ for (const project of projects) {
 
 const failedSteps = read('failed-steps').split('\n').filter(Boolean);
 for (const failure of [...failures, ...failedSteps.map((step) => `step "${step}"`)]) {
-  console.log(`FAILED: ${failure.split('\n').slice(0, 7).join('\n    ')}`);
+  console.log(`FAILED: ${failure.split('\n').slice(0, 30).join('\n    ')}`);
 }
 
 // A failed test also fails its step, so steps count only if no test explains them.

@@ -39,6 +39,7 @@ public abstract class PairedPhonesTests(bool isFirefox)
         await a.Chromium!.Page.AssertAccessibleAndResponsiveAsync("hand-4-isolated");
 
         // Retry the pairing. This time B scans first. A waits until B's screen asks whether both QR codes were scanned.
+        await Task.WhenAll(a.WatchSpareConnectionsAsync(), b.WatchSpareConnectionsAsync());
         await a.Host.IsolateAsync(isIsolated: false);
         await a.TapAsync("pairing-retry");
         await b.TapAsync("pairing-retry");
@@ -49,6 +50,8 @@ public abstract class PairedPhonesTests(bool isFirefox)
         await ExpectLinkedAsync(a, b, "hand-5-connected");
         await ExpectAlreadyScannedAsync(b, guests[0], "Door A", inside: 1);
 
+        // Firefox cannot revive a dropped connection, so the phones need their spare ones before they lose contact.
+        await Task.WhenAll(a.WaitForSpareConnectionsAsync(), b.WaitForSpareConnectionsAsync());
         await b.Host.SetOutOfRangeAsync(isOutOfRange: true);
         await Task.WhenAll(
             a.ExpectTextAsync("doors", "Door B: out of range"),
