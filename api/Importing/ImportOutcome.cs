@@ -12,7 +12,7 @@ public enum ImportOutcome
     /// </summary>
     Accepted,
 
-    /// <summary>The file marks the ticket as cancelled, and there is no valid certificate to revoke.</summary>
+    /// <summary>The file marks the ticket as cancelled, unpaid or blocked, and it has no valid certificate.</summary>
     Cancelled,
 
     /// <summary>The file marks the ticket as cancelled, and the import revokes its certificate.</summary>

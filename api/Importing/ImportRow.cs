@@ -10,7 +10,7 @@ public sealed record ImportRow(
     ImportProblem? Problem = null
 )
 {
-    /// <summary>A warning for a row that is imported but should be reviewed, or null.</summary>
+    /// <summary>A warning for a row that is not rejected but should be reviewed, or null.</summary>
     public ImportProblem? Warning { get; init; }
 
     internal static string JoinDetails(params string?[] values) =>

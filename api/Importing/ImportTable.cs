@@ -17,6 +17,9 @@ public sealed partial record ImportTable(
     private const int MinPartlyShownSecretLength = 12;
     private const int ShownSecretCharacters = 3;
 
+    internal static ImportProblem NumberRounded { get; } =
+        new("number_rounded", Translatable("A spreadsheet has rounded the number. Import the original file."));
+
     /// <summary>
     /// The numbers of the extra columns to store as metadata. Each column's header becomes the metadata key.
     /// </summary>
@@ -119,10 +122,7 @@ public sealed partial record ImportTable(
 
         if (idFields.Any(field => ScientificNotationRegex().IsMatch(GetCell(row, field))))
         {
-            return new(
-                "number_rounded",
-                Translatable("A spreadsheet has rounded the number. Import the original file.")
-            );
+            return NumberRounded;
         }
 
         return null;
@@ -253,6 +253,6 @@ public sealed partial record ImportTable(
     )]
     private static partial Regex YearLastDateRegex();
 
-    [GeneratedRegex(@"^\d[.,]?\d*[Ee]\+\d+$", RegexOptions.NonBacktracking)]
+    [GeneratedRegex(@"^\d(\d*[Ee]\+|[.,]\d*[Ee]\+?)\d+$", RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
     private static partial Regex ScientificNotationRegex();
 }

@@ -46,40 +46,34 @@ internal sealed class AttendanceService(
     }
 
     /// <summary>Returns the totals and the arrivals, without the breakdown.</summary>
-    public async Task<Attendance> GetAttendanceAsync(
+    public Task<Attendance> GetAttendanceAsync(
         Caller caller,
         string slug,
         AttendeeQuery filters,
         CancellationToken cancellationToken
-    )
-    {
-        var filter = await CreateFilterAsync(caller, slug, filters);
-        return await ReadCachedAsync(
+    ) =>
+        ReadFilteredAsync(
             caller,
             slug,
             filters,
-            cancel => store.GetAttendanceAsync(slug, filter, cancel),
+            (filter, cancel) => store.GetAttendanceAsync(slug, filter, cancel),
             cancellationToken
         );
-    }
 
     /// <summary>Returns the attendance by zone, day and ticket type.</summary>
-    public async Task<IReadOnlyList<AttendanceCount>> GetBreakdownAsync(
+    public Task<IReadOnlyList<AttendanceCount>> GetBreakdownAsync(
         Caller caller,
         string slug,
         AttendeeQuery filters,
         CancellationToken cancellationToken
-    )
-    {
-        var filter = await CreateFilterAsync(caller, slug, filters);
-        return await ReadCachedAsync(
+    ) =>
+        ReadFilteredAsync(
             caller,
             slug,
             filters,
-            cancel => store.GetBreakdownAsync(slug, filter, cancel),
+            (filter, cancel) => store.GetBreakdownAsync(slug, filter, cancel),
             cancellationToken
         );
-    }
 
     public async Task<ListPage<OpenConflict>> ListOpenConflictsAsync(
         Caller caller,
@@ -328,6 +322,18 @@ internal sealed class AttendanceService(
         return Barcodes.IsValid(search) && await secrets.FindAsync(slug) is { } secret
             ? await barcodes.FindOwnerAsync(slug, secret.HashBarcode(search), cancellationToken)
             : null;
+    }
+
+    private async Task<T> ReadFilteredAsync<T>(
+        Caller caller,
+        string slug,
+        AttendeeQuery filters,
+        Func<AttendeeFilter, CancellationToken, Task<T>> read,
+        CancellationToken cancellationToken
+    )
+    {
+        var filter = await CreateFilterAsync(caller, slug, filters);
+        return await ReadCachedAsync(caller, slug, filters, cancel => read(filter, cancel), cancellationToken);
     }
 
     private async Task<T> ReadCachedAsync<T>(

@@ -59,6 +59,9 @@ internal sealed class AttendeeMatcher
 
     private static bool HasBarcode(Holder? holder) => holder?.Barcodes is { Length: > 0 };
 
+    private static bool MayBeSameAttendee(PersonKey row, PersonKey known) =>
+        row.Identity == known.Identity || row.Name == known.Name || row.Name.Length == 0 || known.Name.Length == 0;
+
     private void MatchByBarcode(List<PersonRow> allRows)
     {
         var owners = FindBarcodeOwners(allRows);
@@ -72,7 +75,7 @@ internal sealed class AttendeeMatcher
             var current = FindCurrent(owners[row]);
             if (_rowsByCertificate.TryGetValue(current.Id, out var earlier))
             {
-                if (!row.IsCancelled)
+                if (row.IsValidInShop)
                 {
                     var text = Translatable("Same ticket as on line {line}.", earlier.Result.Source.Line);
                     row.Result = row.Result.RejectIfProblem(new("duplicate", text));
@@ -118,16 +121,39 @@ internal sealed class AttendeeMatcher
             .OrderBy(candidate => FindReplacement(candidate.Holder) is null)
             .DistinctBy(candidate => candidate.Key.TicketNumber)
             .ToDictionary(candidate => candidate.Key.TicketNumber);
+        var hashesNotInFile = byHash.Select(group => group.Key).ToHashSet(StringComparer.Ordinal);
+        hashesNotInFile.ExceptWith(allRows.Select(row => row.Barcode?.Value).OfType<string>());
         var owners = new Dictionary<PersonRow, Holder>();
         foreach (var row in allRows)
         {
-            if (row.Barcode is { } hash && (byHash[hash.Value].FirstOrDefault() ?? FindByNumber(row)) is { } owner)
+            if (row.Barcode is not { } hash)
+            {
+                continue;
+            }
+
+            var owner = byHash[hash.Value].FirstOrDefault();
+            if (owner is null && hashesNotInFile.Count > 0)
+            {
+                owner = FindByPaddedBarcode(row);
+                row.HasLostLeadingZeros = owner is not null;
+            }
+
+            owner ??= FindByNumber(row);
+            if (owner is not null)
             {
                 owners.Add(row, owner.Holder);
             }
         }
 
         return owners;
+
+        Candidate? FindByPaddedBarcode(PersonRow row) =>
+            SpreadsheetDamage
+                .ListZeroPaddedForms(row.BarcodeCell)
+                .Select(padded => _secret.HashBarcode(padded).Value)
+                .Where(hashesNotInFile.Contains)
+                .SelectMany(paddedHash => byHash[paddedHash])
+                .FirstOrDefault(candidate => MayBeSameAttendee(row.Key, candidate.Key));
 
         Candidate? FindByNumber(PersonRow row)
         {
@@ -175,7 +201,7 @@ internal sealed class AttendeeMatcher
 
         // Finally, match by name alone, unless both the row and the certificate have an email address.
         var groups = namedRows
-            .Where(row => !row.IsCancelled)
+            .Where(row => row.IsValidInShop)
             .GroupBy(row => (HasNumber: row.Key.TicketNumber.Length > 0, HasEmail: row.Key.Email.Length > 0));
         foreach (var group in groups)
         {
@@ -208,7 +234,7 @@ internal sealed class AttendeeMatcher
 
         // A new barcode can replace that of a valid certificate. It is a new ticket if the old barcode was revoked.
         MatchGroup(
-            unmatched.FindAll(row => row is { Barcode: not null, IsCancelled: false }),
+            unmatched.FindAll(row => row is { Barcode: not null, IsValidInShop: true }),
             notListed
                 .Where(candidate => !HasBarcode(candidate.Holder) || (mayReplaceBarcode && !candidate.Holder.Revoked))
                 .Where(candidate => FindReplacement(candidate.Holder) is null),
@@ -218,7 +244,7 @@ internal sealed class AttendeeMatcher
 
         // Cancelling one barcode must not revoke a certificate that has another.
         MatchGroup(
-            unmatched.FindAll(row => row is { Barcode: not null, IsCancelled: true }),
+            unmatched.FindAll(row => row is { Barcode: not null, IsValidInShop: false }),
             notListed.Where(candidate => !HasBarcode(candidate.Holder)),
             getKey
         );
@@ -239,7 +265,7 @@ internal sealed class AttendeeMatcher
         // A match is ambiguous if a row fits several unrevoked certificates, or if a certificate fits several rows with
         // different email addresses.
         var sharedByRows = _rows
-            .Where(row => row is { ExistingCertificate: null, IsCancelled: false })
+            .Where(row => row is { ExistingCertificate: null, IsValidInShop: true })
             .Select(row => (Key: getKey(row.Key), row.Key.Email))
             .Where(pair => available.ContainsKey(pair.Key))
             .Distinct()

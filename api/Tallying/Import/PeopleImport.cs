@@ -51,6 +51,31 @@ internal sealed class PeopleImport(
         )
     );
 
+    private static readonly ImportProblem s_leadingZerosLost = new(
+        "barcode_zeros_lost",
+        Translatable(
+            "The barcode has lost its leading zeros, so the stored one is kept. Import the original file, or new "
+                + "tickets may not scan."
+        )
+    );
+
+    private static readonly ImportProblem s_onHoldLeftOut = new(
+        "on_hold",
+        Translatable("The ticket is unpaid, pending or blocked in the file. Import it again when it is valid.")
+    );
+
+    private static readonly ImportProblem s_onHoldBlocked = new(
+        "on_hold_blocked",
+        Translatable(
+            "The ticket is unpaid, pending or blocked in the file, so it is blocked here until you unblock it."
+        )
+    );
+
+    private static readonly ImportProblem s_stillBlocked = new(
+        "still_blocked",
+        Translatable("The ticket is valid in the file, but stays blocked here until you unblock it.")
+    );
+
     private static readonly ImportProblem s_barcodeLost = new(
         "barcode_lost",
         Translatable("This ticket was replaced, so this barcode stays invalid. The attendee needs their new code.")
@@ -264,18 +289,18 @@ internal sealed class PeopleImport(
     private static List<PersonRow> WithoutDuplicates(List<PersonRow> rows)
     {
         var firsts = new Dictionary<string, PersonRow>();
-        var valid = rows.Where(row => !row.IsCancelled)
+        var valid = rows.Where(row => row.IsValidInShop)
             .SelectMany(row => new[] { row.Identity, row.Key.Identity })
             .ToHashSet();
-        foreach (var row in rows.Where(row => row.Result.Problem is null).OrderBy(row => row.IsCancelled))
+        foreach (var row in rows.Where(row => row.Result.Problem is null).OrderBy(row => !row.IsValidInShop))
         {
-            var isSuperseded = row.IsCancelled && valid.Contains(row.Identity);
+            var isSuperseded = !row.IsValidInShop && valid.Contains(row.Identity);
             if (!isSuperseded && firsts.TryAdd(row.Identity, row))
             {
                 continue;
             }
 
-            if (row.IsCancelled)
+            if (!row.IsValidInShop)
             {
                 row.Result = row.Result with { Outcome = ImportOutcome.Cancelled };
             }
@@ -308,6 +333,11 @@ internal sealed class PeopleImport(
     /// <param name="namesNotInFile">The normalised names of attendees with a valid certificate but no row in the file.</param>
     private static ImportProblem? GetWarning(PersonRow row, HashSet<string> namesNotInFile)
     {
+        if (row.Status is ShopStatus.OnHold)
+        {
+            return row.Result.Outcome is ImportOutcome.Cancelled ? s_onHoldLeftOut : s_onHoldBlocked;
+        }
+
         if (!row.IsImported)
         {
             return null;
@@ -339,9 +369,19 @@ internal sealed class PeopleImport(
             return new("renamed", Translatable("Takes over the ticket of {name}.", known.Name));
         }
 
-        if (row.SetsBarcode && known.Barcodes is { Length: > 0 })
+        if (row.ReplacesBarcode)
         {
             return s_barcodeChanged;
+        }
+
+        if (known.Blocked)
+        {
+            return s_stillBlocked;
+        }
+
+        if (row.HasLostLeadingZeros)
+        {
+            return s_leadingZerosLost;
         }
 
         var isEmailMissing = old.Email.Length == 0 || row.Key.Email.Length == 0;
@@ -353,11 +393,18 @@ internal sealed class PeopleImport(
     {
         var result = row.Result;
         var known = row.ExistingCertificate;
-        if (row.IsCancelled)
+        if (!row.IsValidInShop)
         {
             if (known is null || known.Revoked)
             {
                 return result with { Outcome = ImportOutcome.Cancelled };
+            }
+
+            // Blocking can be undone, so it needs no confirmation. An import never unblocks, because staff may have
+            // blocked the ticket for a reason that the shop does not know.
+            if (row.Status is ShopStatus.OnHold)
+            {
+                return result with { Outcome = known.Blocked ? ImportOutcome.Unchanged : ImportOutcome.Updated };
             }
 
             return revoke
@@ -371,6 +418,12 @@ internal sealed class PeopleImport(
         if (known is { Revoked: true })
         {
             return result.RejectIfProblem(s_ticketRevoked);
+        }
+
+        // A real barcode can end in zeros too, so the row is only rejected if a working barcode would be lost.
+        if (row.ReplacesBarcode && SpreadsheetDamage.LooksRounded(row.BarcodeCell))
+        {
+            return result.RejectIfProblem(ImportTable.NumberRounded);
         }
 
         var body = row.ToCertificateBody();

@@ -14,7 +14,7 @@ internal sealed partial class PersonRow
         Translatable("Name or last name"),
         "attendee name, attendee last name, attendee surname, ticket full name, nom participant, nom adhérent, "
             + "full name, nom complet, nom et prénom, prénom et nom, nom prénom, prénom nom, "
-            + "name des teilnehmers, teilnehmername, nachname, "
+            + "name des teilnehmers, name teilnehmer*in, teilnehmername, nachname, "
             + "last name, surname, family name, nom de famille, nom, name, data.name, фио, фамилия, "
             + "nom acheteur, nom payeur, invoice address name"
     )
@@ -32,7 +32,7 @@ internal sealed partial class PersonRow
     private static readonly ImportField s_email = new(
         "email",
         Translatable("Email"),
-        "attendee email, ticket email, email participant, email, metadata.email, почта"
+        "attendee email, ticket email, email participant, e-mail teilnehmer*in, email, metadata.email, почта"
     );
 
     private static readonly ImportField s_buyerEmail = new(
@@ -65,13 +65,13 @@ internal sealed partial class PersonRow
     private static readonly ImportField s_category = new(
         "category",
         Translatable("Category (shown on the badge)"),
-        "ticket type, ticket name, type de billet, tarif, product, produit, category, catégorie"
+        "ticket type, ticket name, type de billet, tarif, product, produit, produkt, category, catégorie"
     );
 
     private static readonly ImportField s_ticketType = new(
         "type",
         Translatable("Ticket type"),
-        "ticket type, type de billet, ticket name, product name, tarif, product, produit"
+        "ticket type, type de billet, ticket name, product name, tarif, product, produit, produkt"
     )
     {
         SharesColumn = true,
@@ -81,11 +81,24 @@ internal sealed partial class PersonRow
         "status",
         Translatable("Order status"),
         "attendee status, void status, approval status, supprimé, statut du billet, statut du participant, "
-            + "order status, statut de la commande, annulé, cancelled, canceled, status, statut, état"
+            + "order status, statut de la commande, bestellstatus, registration state, annulé, cancelled, canceled, "
+            + "storniert, status, statut, état"
     )
     {
         ExportHeader = AttendanceLabels.StatusHeader,
     };
+
+    private static readonly ImportField s_paid = new(
+        "paid",
+        Translatable("Paid (yes or no)"),
+        "paid, payé, payée, bezahlt, payment status, statut du paiement, zahlungsstatus"
+    );
+
+    private static readonly ImportField s_blocked = new(
+        "blocked",
+        Translatable("Blocked (yes or no)"),
+        "blocked, bloqué, bloquée, gesperrt, blockiert"
+    );
 
     private static readonly ImportField s_validityStart = new(
         "validityStart",
@@ -100,22 +113,6 @@ internal sealed partial class PersonRow
         "valid until, valid to, validity end, valable jusqu’au, fin de validité",
         IsDate: true
     );
-
-    private static readonly string[] s_cancelledStatusPrefixes =
-    [
-        "CANCELED",
-        "CANCELLED",
-        "REFUNDED",
-        "EXPIRE",
-        "DELETED",
-        "NOTATTENDING",
-        "VOID",
-        "DECLINED",
-        "ANNULE",
-        "REMBOURSE",
-        "SUPPRIME",
-        "REFUSE",
-    ];
 
     private readonly ImportTable _table;
     private readonly BarcodeDetector _detector;
@@ -166,9 +163,9 @@ internal sealed partial class PersonRow
             (_validityStart ?? _validityEnd) is null ? null : $"{Local(_validityStart)} → {Local(_validityEnd)}"
         );
         Key = PersonKey.Create(_reference, _email, name);
-        IsCancelled = HasCancelledStatus(table, row);
+        Status = ReadStatus(table, row);
         var problem = table.Validate(row, s_ticketNumber, s_barcode);
-        if (problem is null && !IsCancelled)
+        if (problem is null && IsValidInShop)
         {
             problem = ValidateBarcode() ?? Validate(name, hasDates);
         }
@@ -197,6 +194,8 @@ internal sealed partial class PersonRow
         s_ticketType,
         s_category,
         s_status,
+        s_paid,
+        s_blocked,
         s_validityStart,
         s_validityEnd,
     ];
@@ -223,14 +222,25 @@ internal sealed partial class PersonRow
     /// <summary>Whether the barcode belongs to a ticket that staff replaced as lost. It must stay invalid.</summary>
     public bool IsBarcodeLost { get; set; }
 
+    /// <summary>Whether the barcode is the certificate's, without its leading zeros. The stored one is kept.</summary>
+    public bool HasLostLeadingZeros { get; set; }
+
     /// <summary>Whether the import gives the certificate a barcode that it does not have yet.</summary>
     public bool SetsBarcode =>
-        Barcode is not null && !IsBarcodeLost && ExistingCertificate?.Barcodes?.Contains(Barcode) != true;
+        Barcode is not null
+        && !IsBarcodeLost
+        && !HasLostLeadingZeros
+        && ExistingCertificate?.Barcodes?.Contains(Barcode) != true;
 
-    public bool IsCancelled { get; }
+    public bool ReplacesBarcode => SetsBarcode && ExistingCertificate?.Barcodes is { Length: > 0 };
+
+    public ShopStatus Status { get; }
+
+    public bool IsValidInShop => Status is ShopStatus.Valid;
 
     /// <summary>Whether the row's ticket is valid after the import.</summary>
-    public bool IsImported => Result.Outcome is ImportOutcome.New or ImportOutcome.Updated or ImportOutcome.Unchanged;
+    public bool IsImported =>
+        IsValidInShop && Result.Outcome is ImportOutcome.New or ImportOutcome.Updated or ImportOutcome.Unchanged;
 
     public ImportRow Result { get; set; }
 
@@ -250,10 +260,22 @@ internal sealed partial class PersonRow
     /// <summary>
     /// Builds the certificate to save. If the attendee already has one, the fields that are not in the file are kept,
     /// unless they contain a barcode. An empty cell does not clear an existing name, email address, ticket number or
-    /// barcode.
+    /// barcode. A ticket that is on hold is only blocked.
     /// </summary>
     public CertificateBody ToCertificateBody()
     {
+        if (Status is ShopStatus.OnHold && ExistingCertificate is { } held)
+        {
+            return new()
+            {
+                Data = held.Data,
+                Metadata = held.Metadata,
+                ValidityStart = held.ValidityStart,
+                ValidityEnd = held.ValidityEnd,
+                Blocked = true,
+            };
+        }
+
         var data = WithoutBarcodes(ExistingCertificate?.Data ?? []);
         var keepsName = ExistingCertificate is { } known && (Result.Name.Length == 0 || known.Name == Result.Name);
         if (!keepsName)
@@ -286,28 +308,13 @@ internal sealed partial class PersonRow
         };
     }
 
-    /// <summary>Returns whether the row's status column marks the ticket as cancelled.</summary>
-    private static bool HasCancelledStatus(ImportTable table, SheetRow row)
-    {
-        var cell = table.GetCell(row, s_status);
-
-        // The pretix ticket shop exports the statuses cancelled, expired and refunded as single letters.
-        if (cell is "c" or "e" or "r")
-        {
-            return true;
-        }
-
-        var status = NameKey.From(cell);
-        if (status is "YES" or "OUI" or "TRUE" or "VRAI" or "1" or "X")
-        {
-            // For a yes/no column, use its header as the status: "Yes" under "Cancelled" means cancelled.
-            status = NameKey.From(table.Headers[table.Columns[s_status] - 1]);
-        }
-
-        // A partial refund or cancellation leaves the ticket valid.
-        return !status.Contains("PARTI", StringComparison.Ordinal)
-            && s_cancelledStatusPrefixes.Any(word => status.StartsWith(word, StringComparison.Ordinal));
-    }
+    private static ShopStatus ReadStatus(ImportTable table, SheetRow row) =>
+        ShopStatusParser.Parse(
+            table.Headers.ElementAtOrDefault(table.Columns[s_status] - 1) ?? "",
+            table.GetCell(row, s_status),
+            table.GetCell(row, s_paid),
+            table.GetCell(row, s_blocked)
+        );
 
     private string ReadText(SheetRow row, ImportField field) => ReadText(row, _table.Columns[field]);
 

@@ -10,6 +10,7 @@ namespace Actors.Tallying;
 /// <param name="Type">The ID of the ticket type, or null.</param>
 /// <param name="Barcodes">The barcodes of other ticket shops, or null if there are none.</param>
 /// <param name="IsWalkIn">Whether a reader added the certificate at the door.</param>
+/// <param name="Blocked">Whether the certificate is refused at every door until it is unblocked.</param>
 public sealed record Holder(
     Guid Id,
     ImmutableArray<TextPair> Data,
@@ -22,7 +23,8 @@ public sealed record Holder(
     long Change,
     string? Type = null,
     BarcodeHash[]? Barcodes = null,
-    bool IsWalkIn = false
+    bool IsWalkIn = false,
+    bool Blocked = false
 )
 {
     public const string CategoryField = "category";

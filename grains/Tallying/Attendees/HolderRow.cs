@@ -1,29 +1,11 @@
 namespace Actors.Tallying;
 
 /// <summary>The columns in <see cref="HolderStore.Columns"/>.</summary>
-internal record HolderRow
+internal record HolderRow : CertificateRowBase
 {
-    public required Guid Certificate { get; init; }
-
-    public required string Data { get; init; }
-
-    public required string Metadata { get; init; }
-
-    public required DateTimeOffset? ValidityStart { get; init; }
-
-    public required DateTimeOffset? ValidityEnd { get; init; }
-
-    public required bool Revoked { get; init; }
-
     public required string Code { get; init; }
 
-    public required string QrText { get; init; }
-
     public required long Change { get; init; }
-
-    public required string? TicketType { get; init; }
-
-    public required string? Barcodes { get; init; }
 
     public required bool IsWalkIn { get; init; }
 
@@ -40,6 +22,7 @@ internal record HolderRow
             Change,
             TicketType,
             ColumnTypes.FromJsonOrNull<BarcodeHash[]>(Barcodes),
-            IsWalkIn
+            IsWalkIn,
+            Blocked
         );
 }

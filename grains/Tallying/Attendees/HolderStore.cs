@@ -8,7 +8,7 @@ public sealed class HolderStore(Tables tables)
     /// </summary>
     public const string Columns =
         "c.certificate, c.data, c.metadata, c.validity_start, c.validity_end, c.revoked, c.code, c.qr_text, c.change, "
-        + "c.ticket_type, c.barcodes, "
+        + "c.ticket_type, c.blocked, c.barcodes, "
         + "EXISTS (SELECT 1 FROM tally_walk_in walk_in WHERE walk_in.certificate = c.certificate) AS is_walk_in";
 
     private const int RowsPerRead = 2_000;

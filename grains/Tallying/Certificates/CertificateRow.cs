@@ -1,41 +1,21 @@
 namespace Actors.Tallying;
 
 /// <summary>The columns of <c>tally_certificate</c> that make up a <see cref="CertificateInfo"/>.</summary>
-internal record CertificateRow
+internal record CertificateRow : CertificateRowBase
 {
     public const string Columns =
         "certificate, campaign, version, revoked, validity_start, validity_end, data, metadata, qr_text, revision, "
         + "ticket_type, blocked, note, past_terms, barcodes";
 
-    public required Guid Certificate { get; init; }
-
     public required string Campaign { get; init; }
 
     public required long Version { get; init; }
 
-    public required bool Revoked { get; init; }
-
-    public required DateTimeOffset? ValidityStart { get; init; }
-
-    public required DateTimeOffset? ValidityEnd { get; init; }
-
-    public required string Data { get; init; }
-
-    public required string Metadata { get; init; }
-
-    public required string QrText { get; init; }
-
     public required long Revision { get; init; }
-
-    public required string? TicketType { get; init; }
-
-    public required bool Blocked { get; init; }
 
     public required string? Note { get; init; }
 
     public required string? PastTerms { get; init; }
-
-    public required string? Barcodes { get; init; }
 
     public CertificateInfo ToCertificate() =>
         new(

@@ -161,6 +161,63 @@ public sealed partial class ImportTests
         Assert.Equal("1 new", await ImportAsync($"Secret\n{FirstBarcode}"));
     }
 
+    [Theory]
+    [InlineData("Ada;17", "00012345", "12345", "1 unchanged, line 2 barcode_zeros_lost")]
+    [InlineData(";", "0001234567890", "1234567890", "1 unchanged, line 2 barcode_zeros_lost")]
+    [InlineData("Ada;17", "1234567890123", "1.23457E+12", "1 refused, line 2 number_rounded")]
+    [InlineData("Ada;17", "1234567890123", "1,23457E12", "1 refused, line 2 number_rounded")]
+    [InlineData("Ada;17", "1234567890123", "1234570000000", "1 refused, line 2 number_rounded")]
+    [InlineData("Ada;17", "123456789012345678", "123456789012345000", "1 refused, line 2 number_rounded")]
+    public async Task Reimport_WithABarcodeDamagedByASpreadsheet_KeepsTheWorkingOne(
+        string attendee,
+        string barcode,
+        string damaged,
+        string summary
+    )
+    {
+        await ImportAsync($"Name;Ticket #;Barcode\n{attendee};{barcode}");
+
+        Assert.Equal(summary, await ImportAsync($"Name;Ticket #;Barcode\n{attendee};{damaged}"));
+
+        Assert.Equal(Assert.Single(await ListAttendeesAsync()).Id, await FindBarcodeOwnerAsync(barcode));
+        Assert.Null(await FindBarcodeOwnerAsync(damaged));
+    }
+
+    [Theory]
+    [InlineData("Bob;12345", "1 new")]
+    [InlineData("Ada;12345\nAda;0012345", "1 new, 1 unchanged")]
+    public async Task Import_AnotherTicketsBarcodeWithoutLeadingZeros_IsANewTicket(string rows, string summary)
+    {
+        await ImportAsync("Name;Barcode\nAda;0012345");
+
+        Assert.Equal(summary, await ImportAsync($"Name;Barcode\n{rows}"));
+    }
+
+    [Theory]
+    [InlineData("Attendee name;Secret;Paid;Blocked", "Yes", "No")]
+    [InlineData("Nom du participant;Secret;Payé;Bloqué", "Oui", "Non")]
+    [InlineData("Name Teilnehmer*in;Secret;Bezahlt;Gesperrt", "Ja", "Nein")]
+    public async Task Import_UnpaidAndBlockedTickets_AreLeftOutUntilTheyAreValid(string header, string yes, string no)
+    {
+        var summary = await ImportAsync($"{header}\nAda;{FirstBarcode};{no};\nBob;{SecondBarcode};{yes};{yes}");
+
+        Assert.Equal("2 cancelled, line 2 on_hold, line 3 on_hold", summary);
+        Assert.Empty(await ListAttendeesAsync());
+        Assert.Equal("1 new", await ImportAsync($"{header}\nAda;{FirstBarcode};{yes};"));
+    }
+
+    [Fact]
+    public async Task Reimport_OfATicketThatIsNowOnHold_BlocksItWithoutRevokingIt()
+    {
+        const string Row = $"Name;Secret;Blocked\nAda;{FirstBarcode};";
+        await ImportAsync(Row);
+
+        Assert.Equal("1 updated, line 2 on_hold_blocked", await ImportAsync($"{Row}Yes", "revoke=true"));
+        Assert.Equal("1 unchanged, line 2 on_hold_blocked", await ImportAsync($"{Row}Yes"));
+        Assert.Equal("1 unchanged, line 2 still_blocked", await ImportAsync(Row));
+        Assert.True(Assert.Single(await ListAttendeesAsync()).Blocked);
+    }
+
     [Fact]
     public async Task Reimport_WithTheBuyersBarcodeInARefusedOrCancelledRow_LeavesTheOtherTicketAlone()
     {

@@ -17,6 +17,11 @@ export function describeApiError(code: string): string {
       return L('This scanner has added too many walk-ins. Ask the organiser to add the attendee.');
     case 'walk_in_voided':
       return L('The organiser has voided this scanner’s walk-ins.');
+    case 'uuid_in_use':
+    case 'uuid_invalid':
+      return L('This walk-in could not be registered. Add the attendee again.');
+    case 'name_invalid':
+      return L('This walk-in’s name is empty, too long or has invalid characters. Add the attendee again.');
     default:
       return L('Server error: {code}', { code });
   }

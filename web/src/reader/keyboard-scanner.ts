@@ -9,6 +9,7 @@ interface TypedCharacter {
   /** The character that the key produces on a US keyboard, which is the layout that most scanners assume. */
   readonly usLayout: string;
   readonly isCapsLockOn: boolean;
+  /** When the key was pressed. A busy page can handle it much later. */
   readonly time: number;
   /** The value of the focused field before this character was typed. */
   readonly previousFieldValue: string;
@@ -28,13 +29,20 @@ export interface KeyboardScan {
  * busy phones can stall.
  */
 const maxPauseMs = 5_000;
-/** A longer pause separates a code that is recognised by its speed from what was typed before it. */
+/** A longer gap is a pause. It either separates a code from what was typed before it, or is a scanner's stall. */
 const maxBurstGapMs = 150;
+/** A pause of this length is never taken for a stall in a code that is recognised by its speed. */
+const stallLimitMs = 1_000;
+/** The same limit for a stall after the first few characters, which a person could have typed. */
+const earlyStallLimitMs = 500;
+const minFastGapsPerStall = 3;
 /** Keystrokes that are on average at most this far apart come from a scanner, not a person. */
 const maxFastTypingGapMs = 50;
 const minFastTypedLength = 6;
 /** A person can hit a few keys almost at once, so a shorter code must be typed faster. */
 const maxShortCodeGapMs = 35;
+/** People also pause between a few quick keys, so a short code with a stall must be typed faster still. */
+const maxStalledShortCodeGapMs = 15;
 const minBarcodeLength = 4;
 const minCertificateLength = 20;
 const maxScanLength = 8_192;
@@ -75,10 +83,11 @@ export class KeyboardScanDetector {
     return null;
   }
 
-  /** Whether the last two characters came at a scanner's speed, or a certificate's `AC1:` prefix was typed. */
+  /** Whether the last character continues a scanner's typing, or a certificate's `AC1:` prefix was typed. */
   get isScanning(): boolean {
     const [previous, last] = this.characters.slice(-2);
     if (previous && last && last.time - previous.time <= maxFastTypingGapMs) return true;
+    if (last && findBurst(this.characters.slice(0, -1), last.time).length >= minBarcodeLength) return true;
     return this.findCertificateCandidates().length > 0;
   }
 
@@ -112,18 +121,51 @@ export class KeyboardScanDetector {
 
   /** Returns the trailing characters that arrived faster than a person can type. */
   private findFastTypedText(end: number): KeyboardScan | null {
-    const all = this.characters;
-    const pause = all.findLastIndex(({ time }, i) => (all[i + 1]?.time ?? end) - time > maxBurstGapMs);
-    const burst = all.slice(pause + 1);
+    const burst = findBurst(this.characters, end);
     const [first] = burst;
     const minLength = this.readsBarcodes() ? minBarcodeLength : minFastTypedLength;
     if (!first || burst.length < minLength) return null;
-    const maxGapMs = burst.length < minFastTypedLength ? maxShortCodeGapMs : maxFastTypingGapMs;
-    if ((end - first.time) / burst.length > maxGapMs) return null;
     const [text = '', ...alternatives] = listReadings(burst);
     return { text, alternatives, previousFieldValue: first.previousFieldValue };
   }
 }
+
+/** Returns the longest run of characters up to the time `end` that only a scanner can have typed. */
+function findBurst(characters: readonly TypedCharacter[], end: number): readonly TypedCharacter[] {
+  const gapsAfter = characters.map(({ time }, i) => (characters[i + 1]?.time ?? end) - time);
+  const start = characters.findIndex((_, i) => {
+    const gapBefore = gapsAfter[i - 1] ?? Infinity;
+    return isPause(gapBefore) && hasScannerRhythm(gapBefore, gapsAfter.slice(i));
+  });
+  return start < 0 ? [] : characters.slice(start);
+}
+
+/** Whether keystrokes with these gaps, in milliseconds, are one code from a scanner that may have stalled. */
+function hasScannerRhythm(gapBefore: number, gaps: readonly number[]): boolean {
+  const stalls = gaps.filter(isPause);
+  const fastGaps = gaps.filter((gap) => !isPause(gap));
+  const isShort = fastGaps.length < minFastTypedLength;
+  const [firstStall] = stalls;
+  if (firstStall === undefined) return average(gaps) <= (isShort ? maxShortCodeGapMs : maxFastTypingGapMs);
+  if (stalls.some((stall) => stall >= stallLimitMs)) return false;
+  if (fastGaps.length < stalls.length * minFastGapsPerStall) return false;
+  // Pauses in close succession are a person's rhythm.
+  const isNearNextPause = (place: number) =>
+    gaps.slice(place + 1, place + 1 + minFastGapsPerStall).some(isPause);
+  if (gaps.some((gap, place) => isPause(gap) && isNearNextPause(place))) return false;
+  if (average(fastGaps) > (isShort ? maxStalledShortCodeGapMs : maxShortCodeGapMs)) return false;
+
+  // The part before the first stall must not be something that a person typed just before scanning.
+  const firstGaps = gaps.slice(0, gaps.indexOf(firstStall));
+  if (average(firstGaps) > maxShortCodeGapMs) return false;
+  if (firstGaps.length >= minFastGapsPerStall) return true;
+  return gapBefore >= stallLimitMs && firstStall < earlyStallLimitMs;
+}
+
+const isPause = (gapMs: number): boolean => gapMs > maxBurstGapMs;
+
+const average = (values: readonly number[]): number =>
+  values.reduce((sum, value) => sum + value, 0) / Math.max(values.length, 1);
 
 /**
  * Returns the distinct texts that the keystrokes can mean, the most likely first. The page cannot know whether

@@ -119,12 +119,50 @@ describe('other shops’ barcodes', () => {
     expect(read(letters('abcdefghij'), { gapsMs: [8, 8, 8, 120, 8, 8, 8] })).toEqual(['abcdefghij']);
   });
 
+  /** Returns the gap before each key of a code and its Enter. */
+  const withStalls = (code: string, stalls: Record<number, number>, gapMs = 8) =>
+    Array.from({ length: code.length + 1 }, (_, place) => stalls[place] ?? gapMs);
+
+  it.each(['abcd', 'abcdefghijklm'])('are not cut at a longer stall anywhere in %s', (code) => {
+    for (let place = 1; place <= code.length; place++) {
+      expect(read(letters(code), { gapsMs: withStalls(code, { [place]: 400 }) })).toEqual([code]);
+    }
+  });
+
+  it('are not cut at two stalls of a slow scanner', () => {
+    const code = 'abcdefghijklm';
+    expect(read(letters(code), { gapsMs: withStalls(code, { 4: 900, 11: 200 }, 30) })).toEqual([code]);
+  });
+
+  it.each([
+    ['a quickly typed word', 'anna', [0, 60, 50, 70, 300]],
+    ['a word that ends with two quick keys', 'anna', [0, 200, 200, 10, 300]],
+    ['a single letter', 'a', [0, 600]],
+    ['an abandoned scan', 'wxyz', [0, 8, 8, 8, 1_500]],
+  ])('do not include %s before them', (_, before, gapsMs) => {
+    const keys = letters(`${before}abcdefgh`);
+    expect(read(keys, { gapsMs: [...gapsMs, ...Array<number>(8).fill(8)] })).toEqual(['abcdefgh']);
+  });
+
+  it('still count as being scanned at the first key after a stall', () => {
+    const detector = new KeyboardScanDetector(() => true);
+    letters('abcdef').forEach((stroke, place) => detector.handleKey({ ...stroke, timeStamp: place * 8 }));
+    detector.handleKey({ ...key(' ', 'Space'), timeStamp: 400 });
+    expect(detector.isScanning).toBe(true);
+  });
+
+  it('are not confused with a typist who pauses between quick keys', () => {
+    expect(read(letters('were'), { gapsMs: [0, 25, 25, 25, 300] })).toEqual([]);
+    expect(read(letters('martinez'), { gapsMs: [200, 10] })).toEqual([]);
+    expect(read(letters('martinez'), { gapsMs: withStalls('martinez', { 4: 200, 8: 300 }, 45) })).toEqual([]);
+  });
+
   it('are not confused with a fast typist', () => {
     expect(read(letters('anna'), { gapsMs: [45] })).toEqual([]);
     expect(read(letters('martinez'), { gapsMs: [20, 110, 60] })).toEqual([]);
   });
 
-  it('do not stay in the focused field, and a second Enter does not reach it', () => {
+  it('do not stay in the focused field after a stall, and a second Enter does not reach it', () => {
     const field = Object.assign(new FakeElement(), { value: 'Mar' });
     const onInput = vi.fn();
     const onScan = vi.fn();
@@ -133,9 +171,9 @@ describe('other shops’ barcodes', () => {
     vi.stubGlobal('HTMLInputElement', FakeElement);
     vi.stubGlobal('HTMLSelectElement', class {});
     listenToKeyboardScanner(onScan, () => true);
-    for (const stroke of [...letters('abcd'), key('Enter'), key('Enter')]) {
+    for (const [place, stroke] of [...letters('abcd'), key('Enter'), key('Enter')].entries()) {
       const event = Object.assign(new Event('keydown', { cancelable: true }), stroke);
-      Object.defineProperty(event, 'timeStamp', { value: 0 });
+      Object.defineProperty(event, 'timeStamp', { value: place < 2 ? 0 : 300 });
       if (field.dispatchEvent(event)) field.value += stroke.key;
     }
     expect([field.value, onInput.mock.calls.length, onScan.mock.calls]).toEqual(['Mar', 1, [['abcd', []]]]);

@@ -1,3 +1,5 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { describeApiError } from '../../src/reader/error-messages';
 import { formatAgo, formatTime } from '../../src/reader/time-format';
@@ -6,6 +8,22 @@ import { useLanguage } from '../kit/language';
 afterEach(() => {
   vi.unstubAllGlobals();
   useLanguage('en');
+});
+
+describe('a rejected walk-in', () => {
+  const folder = join(import.meta.dirname, '../../../api/Tallying/WalkIns');
+  const source = readdirSync(folder).map((file) => readFileSync(join(folder, file), 'utf8'));
+  const codes = source.join().match(/(?<=Reject\(")\w+/g) ?? [];
+
+  it.each(['en', 'fr', 'de'])('is explained in %s for every code that the API returns', (language) => {
+    const english = codes.map(describeApiError);
+    useLanguage(language);
+    expect(codes).toContain('name_invalid');
+    for (const code of codes) {
+      expect(describeApiError(code)).not.toContain(code);
+      expect(english.includes(describeApiError(code))).toBe(language === 'en');
+    }
+  });
 });
 
 describe('formatAgo', () => {

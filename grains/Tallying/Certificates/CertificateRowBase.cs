@@ -1,0 +1,25 @@
+namespace Actors.Tallying;
+
+/// <summary>The columns that <see cref="CertificateRow"/> and <see cref="HolderRow"/> share.</summary>
+internal abstract record CertificateRowBase
+{
+    public required Guid Certificate { get; init; }
+
+    public required bool Revoked { get; init; }
+
+    public required DateTimeOffset? ValidityStart { get; init; }
+
+    public required DateTimeOffset? ValidityEnd { get; init; }
+
+    public required string Data { get; init; }
+
+    public required string Metadata { get; init; }
+
+    public required string QrText { get; init; }
+
+    public required string? TicketType { get; init; }
+
+    public required bool Blocked { get; init; }
+
+    public required string? Barcodes { get; init; }
+}
