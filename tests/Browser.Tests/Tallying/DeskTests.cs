@@ -143,11 +143,15 @@ public sealed class DeskTests : IAsyncLifetime
         await _desk.ExpectTextAsync("#pending", "All scans sent");
     }
 
-    /// <summary>Closes the result without a tap or key, because it may already have closed by itself.</summary>
+    /// <summary>
+    /// Waits for an accepted result and closes it. It may already have closed by itself, so this waits for its tone,
+    /// which stays on the closed dialog. Removing the tone makes the next call wait for a new result.
+    /// </summary>
     private async Task CloseAcceptedResultAsync()
     {
-        await _desk.ExpectResultAsync("first");
-        await Page.EvaluateAsync("() => document.getElementById('answer').close()");
+        var result = Page.Locator("#answer[data-tone=first]");
+        await result.WaitForAsync(new() { State = WaitForSelectorState.Attached });
+        await result.EvaluateAsync("dialog => { dialog.close(); delete dialog.dataset.tone; }");
     }
 
     private async Task CheckScreenAsync(string name)

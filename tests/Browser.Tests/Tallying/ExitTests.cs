@@ -39,6 +39,7 @@ public sealed class ExitTests
         await entrance.ScanAsync(ada, "first");
         await entrance.ExpectTextAsync("#answer-word", "Retour validé");
         await exit.ExpectTextAsync("#counter", "2 sur 2");
+        await Expect(entrance.RecentScans).ToContainTextAsync("Ada Lovelace");
         // The "scan undone" notice is shown for only a few seconds, so start waiting for it before clicking Undo.
         var noticeShown = north.Page.WaitForFunctionAsync(
             "() => document.getElementById('notices').textContent.includes('Scan annulé')"
@@ -79,6 +80,9 @@ public sealed class ExitTests
         await Expect(phone.Page.Locator("#search")).Not.ToBeVisibleAsync();
         await Expect(phone.Page.Locator("#video")).ToBeVisibleAsync();
         await Expect(phone.Page.Locator("#details")).Not.ToBeVisibleAsync();
+
+        // The page goes back in its history after it has closed the sheets. That must not interrupt the reload.
+        await phone.Page.WaitForFunctionAsync("() => history.state === null");
 
         // A reload does not end kiosk mode. In kiosk mode, every scan result closes automatically.
         await phone.Page.ReloadAsync();

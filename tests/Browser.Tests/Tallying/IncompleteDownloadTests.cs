@@ -49,6 +49,8 @@ public sealed class IncompleteDownloadTests
         Interlocked.Exchange(ref pagesLeft, int.MaxValue);
         await phone.Browser.SetOfflineAsync(false);
         await page.ExpectTextAsync("#last-sync", "Synchronisé");
+        // The browser's offline mode does not stop the service worker, which must not download the next scans.
+        Interlocked.Exchange(ref pagesLeft, 0);
         await phone.Browser.SetOfflineAsync(true);
         await page.ScanWithHandScannerAsync(unused);
         await page.ExpectTextAsync("#answer-word", "Entrée validée sur cet appareil");

@@ -106,7 +106,7 @@ public sealed class OfflineTests
         var page = new ReaderPage(phone);
         await page.OpenAsync(await door.AddReaderAsync("Porte nord", Cancellation));
 
-        await page.ScanResult.WaitForAsync();
+        await Expect(phone.Page.Locator("#answer")).ToHaveAttributeAsync("data-tone", "first");
         await api.KillAsync();
         await page.StopCameraAsync();
         await api.RestartAsync(Cancellation);
@@ -137,8 +137,9 @@ public sealed class OfflineTests
         await phone.OpenAsync();
         var page = new ReaderPage(phone);
         await page.OpenAsync(address);
-        await page.ExpectResultAsync("first");
-        Assert.Equal("true", await page.ScanResult.GetAttributeAsync("data-local"));
+        // The result closes by itself, but keeps its attributes.
+        await Expect(phone.Page.Locator("#answer")).ToHaveAttributeAsync("data-tone", "first");
+        await Expect(phone.Page.Locator("#answer")).ToHaveAttributeAsync("data-local", "true");
         return page;
     }
 }

@@ -47,8 +47,10 @@ public sealed class ReaderPage(Phone phone)
     /// </summary>
     public async Task ScanAsync(string code, string resultKind)
     {
+        // An accepted scan's result may close by itself before a busy machine has seen it. It keeps its tone.
+        await Page.EvaluateAsync("() => delete document.getElementById('answer').dataset.tone");
         await ScanWithHandScannerAsync(code);
-        await ExpectResultAsync(resultKind);
+        await WaitForResultAsync("#answer", resultKind);
         await Page.Keyboard.PressAsync("Escape");
         await Expect(ScanResult).Not.ToBeVisibleAsync();
     }
@@ -122,11 +124,20 @@ public sealed class ReaderPage(Phone phone)
     /// The kind of result: first (checked in), seen (already checked in), left (checked out), refused, unconfirmed,
     /// note (the ticket's note awaits confirmation) or valid.
     /// </param>
-    public async Task ExpectResultAsync(string resultKind)
+    public Task ExpectResultAsync(string resultKind) => WaitForResultAsync("#answer[open]", resultKind);
+
+    public Task ExpectTextAsync(string selector, string text) =>
+        Expect(Page.Locator(selector)).ToContainTextAsync(text);
+
+    /// <summary>Saves a screenshot in the folder named by ACTORS_PICTURES, if that variable is set.</summary>
+    public Task SaveScreenshotAsync(string name) => phone.SaveScreenshotAsync(name);
+
+    private async Task WaitForResultAsync(string selector, string resultKind)
     {
+        var options = new LocatorWaitForOptions { State = WaitForSelectorState.Attached };
         try
         {
-            await Page.Locator($"#answer[open][data-tone={resultKind}]").WaitForAsync();
+            await Page.Locator($"{selector}[data-tone={resultKind}]").WaitForAsync(options);
         }
         catch (TimeoutException exception)
         {
@@ -137,10 +148,4 @@ public sealed class ReaderPage(Phone phone)
             );
         }
     }
-
-    public Task ExpectTextAsync(string selector, string text) =>
-        Expect(Page.Locator(selector)).ToContainTextAsync(text);
-
-    /// <summary>Saves a screenshot in the folder named by ACTORS_PICTURES, if that variable is set.</summary>
-    public Task SaveScreenshotAsync(string name) => phone.SaveScreenshotAsync(name);
 }

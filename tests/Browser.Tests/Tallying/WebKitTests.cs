@@ -75,8 +75,11 @@ public sealed class WebKitTests
 
         await phone.ExpectTextAsync("run", "Start the test");
         await phone.TapAsync("run");
+        // The page drops a sound that starts late, as it may on a busy machine.
+        await phone.WaitUntilAsync(
+            "devices.audioContexts[0].noteCount > 0 || document.getElementById('sound-again').click()"
+        );
         await phone.TapAsync("sound-heard");
-        Assert.NotEqual("0", await phone.EvaluateAsync("devices.audioContexts[0].noteCount"));
         await ExpectStatusAsync(phone, "camera", "passed");
         // The browser may refuse to make the storage persistent.
         await ExpectStatusAsync(phone, "storage", "passed", "warning");

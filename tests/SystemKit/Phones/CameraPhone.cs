@@ -16,8 +16,6 @@ public sealed class CameraPhone : ScriptedPhone, IAsyncDisposable
 
     private CameraPhone(Uri server) => _network = TcpRelay.Start(new IPEndPoint(IPAddress.Loopback, server.Port));
 
-    protected override bool WaitsForConfirmation => true;
-
     /// <param name="server">The API, which must listen on the loopback address.</param>
     public static async Task<CameraPhone> StartAsync(
         BrowserEngine engine,

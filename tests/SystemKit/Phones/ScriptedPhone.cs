@@ -6,9 +6,6 @@ public abstract class ScriptedPhone
     /// <summary>The Chromium phone, or null if this phone runs another engine.</summary>
     public Phone? Chromium { get; protected set; }
 
-    /// <summary>Whether a scan waits for the result that replaces "unconfirmed" when the API is slow.</summary>
-    protected virtual bool WaitsForConfirmation => false;
-
     /// <summary>Evaluates a JavaScript expression in the page, awaits it and returns the result as a string.</summary>
     public Task<string> EvaluateAsync(string expression) =>
         EvaluateToStringAsync($"(async () => String(await ({expression})))()");
@@ -45,7 +42,7 @@ public abstract class ScriptedPhone
     /// <summary>Taps an element once it is visible.</summary>
     public async Task TapAsync(string id)
     {
-        await WaitUntilAsync($"{BuildElementScript(id)}.checkVisibility()");
+        await WaitUntilAsync($"{BuildElementScript(id)}?.checkVisibility()");
         await EvaluateAsync($"{BuildElementScript(id)}.click()");
     }
 
@@ -68,10 +65,12 @@ public abstract class ScriptedPhone
     /// <summary>Evaluates a JavaScript expression whose value is a promise of a string.</summary>
     protected abstract Task<string> EvaluateToStringAsync(string expression);
 
-    /// <summary>Runs a script that causes a scan. Returns the scan's result and dismisses it.</summary>
+    /// <summary>
+    /// Runs a script that causes a scan. Returns the scan's result and dismisses it. If the API is slow, waits for the
+    /// result that replaces "unconfirmed".
+    /// </summary>
     protected async Task<string> ReadScanResultAsync(string scanScript, string? screenshotName)
     {
-        var skippedTone = WaitsForConfirmation ? "unconfirmed" : "";
         var answer = await EvaluateAsync(
             $$"""
             new Promise((resolve, reject) => {
@@ -79,7 +78,7 @@ public abstract class ScriptedPhone
               const fail = () => reject(new Error(`No scan result. The page shows: ${document.body.innerText}`));
               const timer = setTimeout(fail, {{(int)Phone.TimeoutMs}});
               const observer = new MutationObserver(() => {
-                if (!answer.open || answer.dataset.tone === '{{skippedTone}}') return;
+                if (!answer.open || answer.dataset.tone === 'unconfirmed') return;
                 observer.disconnect();
                 clearTimeout(timer);
                 resolve(`${answer.dataset.tone}: ${answer.innerText}`);

@@ -71,6 +71,8 @@ export class ScanResultView {
       if (this.result?.tone === 'note') event.preventDefault();
     });
     this.dialog.addEventListener('close', () => {
+      // The event is delivered late. The next result may already have opened the dialog again.
+      if (this.dialog.open) return;
       this.dismissAfter(null);
       this.result = null;
       this.onReplaceable?.();
