@@ -154,6 +154,10 @@ internal static class ReaderEndpoints
         HttpContext http,
         TallyService tally,
         IWebHostEnvironment environment,
+        IGrainFactory grains,
+        EntryRulesLookup rules,
+        SnapshotCache snapshots,
+        TimeProvider time,
         string campaign,
         string uuid
     )
@@ -164,10 +168,17 @@ internal static class ReaderEndpoints
             return TallyProblems.ReaderUnknown.ToResult();
         }
 
-        var known = await tally.FindReaderAsync(campaign, uuid) is not null;
+        var reader = await tally.FindReaderAsync(campaign, uuid);
+        var known = reader is not null;
         if (!known && await http.CountFailedAttemptAsync(GuessKind.Readers) is { } wait)
         {
             return http.CreateTooManyAttemptsResult(wait);
+        }
+
+        // Only a new phone requests the page. Building its snapshot takes about as long as loading the page does.
+        if (reader is not null && ReaderRules.GetValidityStatus(reader, time.GetUtcNow()) == ReaderStatus.Usable)
+        {
+            snapshots.Prepare(await SnapshotKey.LoadAsync(reader, grains, rules));
         }
 
         http.Response.StatusCode = known ? StatusCodes.Status200OK : StatusCodes.Status404NotFound;

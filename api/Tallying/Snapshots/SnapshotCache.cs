@@ -43,6 +43,9 @@ internal sealed partial class SnapshotCache(ISnapshotSource source, TimeProvider
         }
     }
 
+    /// <summary>Starts building a snapshot that will be requested soon, unless a recent one exists.</summary>
+    public void Prepare(SnapshotKey key) => GetOrStartLoadAsync(key).Ignore();
+
     public void Dispose()
     {
         _shutdown.Cancel();

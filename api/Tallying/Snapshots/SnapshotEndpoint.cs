@@ -44,10 +44,9 @@ internal static class SnapshotEndpoint
         }
 
         using var lease = limiter.Acquire(reader.Id);
-        var content = await SnapshotContent.LoadAsync(reader, grains);
-        var entryLimit = SnapshotEvents.GetEntryLimit(await rules.GetCurrentAsync(reader.Campaign));
-        var snapshot = await snapshots.GetAsync(new(reader.Campaign, content, entryLimit), http.RequestAborted);
-        if (content.HasNames && snapshot.TicketCount > 0)
+        var key = await SnapshotKey.LoadAsync(reader, grains, rules);
+        var snapshot = await snapshots.GetAsync(key, http.RequestAborted);
+        if (key.Content.HasNames && snapshot.TicketCount > 0)
         {
             await audit.AddAccessAsync(reader.ToCaller(http), reader.Campaign);
         }
