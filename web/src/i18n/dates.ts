@@ -1,3 +1,4 @@
+import { getDateFormat } from './formats';
 import { getLanguage } from './translate';
 
 /**
@@ -25,7 +26,7 @@ export const formatCalendarDate = (iso: string): string =>
   withNonBreakingSpaces(format(iso, { dateStyle: 'long', timeZone: 'UTC' }));
 
 const format = (time: string | Date, options: Intl.DateTimeFormatOptions): string =>
-  new Intl.DateTimeFormat(getLocale(), options).format(new Date(time));
+  getDateFormat(getLocale(), options).format(new Date(time));
 
 /** Replaces spaces with non-breaking ones, so that a date stays on one line. */
 const withNonBreakingSpaces = (date: string): string => date.replaceAll(' ', '\u00a0');

@@ -1,4 +1,5 @@
 import type { Catalog } from './catalog';
+import { getNumberFormat } from './formats';
 
 /** The values to insert into a text. For example, `{ name: 'Ada' }` turns "Hello {name}" into "Hello Ada". */
 export type PlaceholderValues = Readonly<Record<string, string | number>>;
@@ -36,7 +37,7 @@ export function P(context: string, english: string, values: PlaceholderValues = 
 
 export function formatNumber(value: number, digits = 0): string {
   const options = { minimumFractionDigits: digits, maximumFractionDigits: digits };
-  return new Intl.NumberFormat(language, options).format(value);
+  return getNumberFormat(language, options).format(value);
 }
 
 const findTranslations = (key: string) => catalog?.translations[key];

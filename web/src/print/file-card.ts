@@ -1,4 +1,4 @@
-import { formatDateTime, getLanguage, L, N, translateElements } from '../i18n';
+import { formatDateTime, getLanguage, getNumberFormat, L, N, translateElements } from '../i18n';
 import { byId, setText } from '../ui/dom';
 import { isPhoto } from './formats';
 import { describeJob } from './job-status';
@@ -171,7 +171,7 @@ export class FileCard {
     if (phase === 'checking' && format !== 'pdf') return L('Preparing the preview…');
     if (phase === 'checking') return L('Checking your file…');
     if (phase === 'waiting') return L('Waiting to upload');
-    const percent = new Intl.NumberFormat(getLanguage(), { style: 'percent' }).format(progress);
+    const percent = getNumberFormat(getLanguage(), { style: 'percent' }).format(progress);
     return phase === 'sending' ? L('Uploading… {percent}', { percent }) : '';
   }
 

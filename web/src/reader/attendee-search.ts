@@ -1,10 +1,16 @@
-import { openDatabase, type ActorsDb, type StoredCertificate, type StoredReader } from '../shared/database';
+import {
+  openDatabase,
+  type ActorsDb,
+  type SnapshotPage,
+  type StoredCertificate,
+  type StoredReader,
+} from '../shared/database';
 import { hashLookup } from '../shared/lookup-hashes';
 import { NameQuery, splitNameIntoWords } from '../shared/names';
 import { yieldThread, yieldToScans } from '../shared/scan-priority';
-import { createSearchKey, toLookupToken } from '../shared/snapshot/format';
-import { getLineAt } from '../shared/snapshot/lines';
-import { getCertificateAtKey, type Snapshot } from '../shared/snapshot/snapshot';
+import { createSearchKey, findToken, getWords, toLookupToken } from '../shared/snapshot/format';
+import { getLineAt, getParallelLine } from '../shared/snapshot/lines';
+import { getCertificateAt, type Snapshot } from '../shared/snapshot/snapshot';
 import { loadSnapshot } from '../shared/snapshot/storage';
 import { mergeWithSnapshot, readStoredCertificates } from '../shared/tally/certificates';
 import { previewEntries, type EntryPreview } from '../shared/tally/scans';
@@ -67,15 +73,8 @@ export class AttendeeSearch {
     const matches = new Matches(index, new NameQuery(text), lookupHash && toLookupToken(lookupHash));
 
     matches.addChanged();
-    let sliceStart = performance.now();
-    for (const page of index.snapshot.pages) {
-      matches.addPage(page);
-      if (performance.now() - sliceStart < timeSliceMs) continue;
-      await yieldThread();
-      await yieldToScans();
-      if (isSuperseded()) return null;
-      sliceStart = performance.now();
-    }
+    await visitPages(index.snapshot, (page) => matches.addPage(page), isSuperseded);
+    if (isSuperseded()) return null;
 
     const found = matches.list();
     await yieldToScans();
@@ -98,7 +97,24 @@ export class AttendeeSearch {
         changed.set(stored.certificate, { certificate, key: createSearchKey(certificate) });
       }
     }
+    await visitPages(snapshot, getWords);
     return { snapshot, changed, ticketCount };
+  }
+}
+
+async function visitPages(
+  snapshot: Snapshot,
+  visit: (page: SnapshotPage) => unknown,
+  isCancelled = () => false,
+): Promise<void> {
+  let sliceStart = performance.now();
+  for (const page of snapshot.pages) {
+    visit(page);
+    if (performance.now() - sliceStart < timeSliceMs) continue;
+    await yieldThread();
+    await yieldToScans();
+    if (isCancelled()) return;
+    sliceStart = performance.now();
   }
 }
 
@@ -121,30 +137,28 @@ class Matches {
     }
   }
 
-  addPage(page: Snapshot['pages'][number]): void {
+  addPage(page: SnapshotPage): void {
     const { lookupToken, query } = this;
     const { keys } = page;
-    const load = (offset: number) => () => {
-      const id = getCertificateAtKey(page, offset);
+    const load = (lines: string, offset: number) => () => {
+      const id = getCertificateAt(page, lines, offset);
       return this.index.changed.has(id) ? undefined : this.index.snapshot.findCertificate(id);
     };
-    if (lookupToken) {
-      for (
-        let at = keys.indexOf(lookupToken);
-        at !== -1;
-        at = keys.indexOf(lookupToken, keys.indexOf('\n', at))
-      ) {
-        this.add(this.byLookup, load(at));
-      }
+    let at = lookupToken ? findToken(keys, lookupToken) : -1;
+    const lookupInPage = at === -1 ? null : lookupToken;
+    while (lookupInPage && at !== -1) {
+      this.add(this.byLookup, load(keys, at));
+      at = findToken(keys, lookupInPage, keys.indexOf('\n', at));
     }
     if (isFull(this.byWholeWords)) return;
     // Once enough names start with the typed words, only a name with the whole words can improve the result.
     const needsWholeWords = isFull(this.byWordStarts);
-    let at = query.findCandidate(keys, 0, needsWholeWords);
+    const words = getWords(page);
+    at = query.findMatch(words, 0, needsWholeWords);
     while (at !== -1) {
-      const key = getLineAt(keys, at);
-      if (!lookupToken || !key.includes(lookupToken)) this.add(this.rankByName(key), load(at));
-      at = query.findCandidate(keys, keys.indexOf('\n', at), needsWholeWords);
+      const isListed = lookupInPage && getParallelLine(words, at, keys).includes(lookupInPage);
+      if (!isListed) this.add(this.rankByName(getLineAt(words, at)), load(words, at));
+      at = query.findMatch(words, words.indexOf('\n', at), needsWholeWords);
     }
   }
 

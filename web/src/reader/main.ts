@@ -96,7 +96,7 @@ async function openReader(uuid: string): Promise<void> {
     const stored = await runWithDatabase((db) => db.get('readers', uuid));
     if (!stored) preloadLibraries();
     const reply = stored ? ({ kind: 'ok', value: stored } as const) : await fetchAndStoreReader(uuid);
-    if (reply.kind === 'ok') await startReader(reply.value);
+    if (reply.kind === 'ok') await startReader(reply.value, stored !== undefined);
     else if (reply.kind === 'refused') await showReaderRejection(uuid, reply);
     else waitForNetwork(uuid);
   } catch (error) {
@@ -115,12 +115,17 @@ function preloadLibraries(): void {
   void Promise.allSettled([import('@microsoft/signalr'), ...files]);
 }
 
-async function startReader(reader: StoredReader): Promise<void> {
-  session = new ReaderSession(reader, () => void onSessionChanged());
+async function startReader(reader: StoredReader, mayBeOutdated: boolean): Promise<void> {
+  session = new ReaderSession(
+    reader,
+    () => void onSessionChanged(),
+    () => controller?.render(),
+  );
+  session.preloadSnapshot().catch(console.warn);
   if (history.state === 'exit') session.selectedDirection = 'exit';
   controller = new ReaderController(session, () => serviceWorkerState);
   await onSessionChanged();
-  const refreshed = session.refreshConfiguration();
+  const refreshed = mayBeOutdated ? session.refreshConfiguration() : null;
   await controller.start();
   await refreshed;
 }

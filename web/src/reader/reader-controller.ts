@@ -211,7 +211,9 @@ export class ReaderController {
 
   private tick(): void {
     // While a sync runs, reload the state from the database so that the status bar shows the progress.
-    if (this.session.syncLoop.isRunning && !this.isRefreshing) void this.refresh();
+    // A snapshot download reports its own progress.
+    const { syncLoop, downloadProgress } = this.session;
+    if (syncLoop.isRunning && downloadProgress === null && !this.isRefreshing) void this.refresh();
     else this.render();
   }
 

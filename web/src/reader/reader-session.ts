@@ -91,10 +91,11 @@ export class ReaderSession {
   constructor(
     public reader: StoredReader,
     private readonly onChange: () => void,
+    onDownloadProgress: () => void = onChange,
   ) {
     this.connectivity = new ConnectivityTracker(onChange);
     // Web Locks are unavailable when storage is blocked.
-    this.synchroniser = new Synchroniser(!isInMemory, onChange);
+    this.synchroniser = new Synchroniser(!isInMemory, onDownloadProgress);
     this.syncLoop = new SyncLoop(
       () => this.synchronise(),
       (result) => this.onSyncStateChanged(result),
@@ -110,8 +111,8 @@ export class ReaderSession {
       },
       (connected) => {
         if (connected) this.connectivity.recordResult('ok');
-        // A change of the rules is announced only over the hub, and may now be missed.
-        if (!connected) this.needsConfigurationRefresh = true;
+        // A change of the rules is announced only over the hub, so it is missed until the connection is up.
+        this.needsConfigurationRefresh = true;
         if (connected !== this.isHubConnected) this.syncLoop.requestSync();
         this.isHubConnected = connected;
       },
@@ -138,6 +139,11 @@ export class ReaderSession {
 
   get isApiDown(): boolean {
     return this.connectivity.isKnownToBeDown;
+  }
+
+  /** Loads the snapshot into memory, so that the first scan does not have to wait for it. */
+  async preloadSnapshot(): Promise<void> {
+    await loadSnapshot(await openDatabase(), this.reader);
   }
 
   /** Detects a jump of the device clock and waits until `now` has been corrected for it. */
@@ -279,8 +285,13 @@ export class ReaderSession {
 
   async refreshConfiguration(): Promise<void> {
     const { snapshotKind } = this.reader;
-    const reply = await fetchAndStoreReader(this.reader.uuid);
-    this.needsConfigurationRefresh = reply.kind !== 'ok';
+    // Clear the flag first, so that a request during the download is not lost.
+    this.needsConfigurationRefresh = false;
+    const reply = await fetchAndStoreReader(this.reader.uuid).catch((error: unknown) => {
+      this.needsConfigurationRefresh = true;
+      throw error;
+    });
+    if (reply.kind !== 'ok') this.needsConfigurationRefresh = true;
     if (reply.kind === 'ok') {
       this.reader = reply.value;
       this.readerRejection = null;

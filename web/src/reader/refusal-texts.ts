@@ -1,4 +1,4 @@
-import { formatNumber, getLanguage, getLocale, L, N } from '../i18n';
+import { formatNumber, getDateFormat, getLanguage, getLocale, L, N } from '../i18n';
 import { getLocalDay } from '../shared/admission/days';
 import {
   findTicketType,
@@ -23,13 +23,18 @@ export interface RefusalContext {
 /** A window up to this long counts as one day, even if it ends after midnight or the clocks go back. */
 const longestDaySeconds = 25 * 3600;
 
-const deviceTimeZone = new Intl.DateTimeFormat().resolvedOptions().timeZone;
+/** Looked up on first use, because loading the time zone data would delay the start of the page. */
+let deviceTimeZone: string | undefined;
 
 /**
  * Returns the time zone in which to show times. UTC is the default of a campaign that has no time zone, and would
  * mislead the operator, so the device's time zone replaces it.
  */
-const getDisplayTimeZone = ({ timeZone }: Rules): string => (timeZone === 'UTC' ? deviceTimeZone : timeZone);
+function getDisplayTimeZone({ timeZone }: Rules): string {
+  if (timeZone !== 'UTC') return timeZone;
+  deviceTimeZone ??= new Intl.DateTimeFormat().resolvedOptions().timeZone;
+  return deviceTimeZone;
+}
 
 export function getZoneName(rules: Rules, zone: string): string {
   return getZone(rules, zone).name ?? (zone === mainZone ? L('Main entrance') : zone);
@@ -216,14 +221,6 @@ const formatClock = (time: number, context: RefusalContext): string =>
 const formatDay = (time: number, context: RefusalContext): string =>
   format(time, context, { weekday: 'long', day: 'numeric', month: 'long' });
 
-/** Creating a formatter is slow, and the search formats a time for each result after every key. */
-const formatters = new Map<string, Intl.DateTimeFormat>();
-
 function format(time: number, { rules }: RefusalContext, fields: Intl.DateTimeFormatOptions): string {
-  const locale = getLocale();
-  const options = { ...fields, timeZone: getDisplayTimeZone(rules) };
-  const key = JSON.stringify([locale, options]);
-  const formatter = formatters.get(key) ?? new Intl.DateTimeFormat(locale, options);
-  formatters.set(key, formatter);
-  return formatter.format(time * 1000);
+  return getDateFormat(getLocale(), { ...fields, timeZone: getDisplayTimeZone(rules) }).format(time * 1000);
 }

@@ -1,4 +1,4 @@
-import { getLanguage, L, N } from '../i18n';
+import { getLanguage, getNumberFormat, L, N } from '../i18n';
 import { getLastFullSync } from '../shared/tally/cursors';
 import { getReaderZone, getRules } from '../shared/tally/readers';
 import { byId, setIcon, setText } from '../ui/dom';
@@ -62,7 +62,7 @@ export class StatusBar {
     const stateAndUnsent = status.pending > 0 ? `${state} · ${unsent}` : state;
     if (connectivity !== 'online') return { icon: 'offline', text: stateAndUnsent };
     if (progress !== null) {
-      const percent = new Intl.NumberFormat(getLanguage(), { style: 'percent' }).format(progress);
+      const percent = getNumberFormat(getLanguage(), { style: 'percent' }).format(progress);
       return { icon: 'online', text: L('Downloading… {percent}', { percent }) };
     }
     if (status.cursor.refusal) return { icon: 'alert', text: stateAndUnsent };

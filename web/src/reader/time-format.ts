@@ -1,4 +1,4 @@
-import { getLanguage, getLocale, L } from '../i18n';
+import { getDateFormat, getLanguage, getLocale, L } from '../i18n';
 
 /** Formats how long ago something happened, such as "1 minute ago". */
 export function formatAgo(seconds: number): string {
@@ -15,12 +15,12 @@ export function formatAgo(seconds: number): string {
  */
 export function formatTime(seconds: number, now = new Date(), timeZone?: string): string {
   const date = new Date(seconds * 1000);
-  const dateFormat = new Intl.DateTimeFormat('en', { timeZone });
+  const dateFormat = getDateFormat('en', { timeZone });
   const isToday = dateFormat.format(date) === dateFormat.format(now);
   const hour: Intl.DateTimeFormatOptions = { hour: '2-digit', minute: '2-digit' };
   const day: Intl.DateTimeFormatOptions = { day: 'numeric', month: 'long', year: 'numeric' };
   const options: Intl.DateTimeFormatOptions = isToday ? { ...hour, second: '2-digit' } : { ...day, ...hour };
-  return new Intl.DateTimeFormat(getLocale(), { ...options, timeZone }).format(date);
+  return getDateFormat(getLocale(), { ...options, timeZone }).format(date);
 }
 
 function toLargestUnit(seconds: number): [number, Intl.RelativeTimeFormatUnit] {

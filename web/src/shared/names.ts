@@ -38,50 +38,41 @@ function foldCharacters(characters: string): string {
  * word breaks are ignored: "obrien" finds "O'Brien", and "Mc Donald" finds "McDonald".
  */
 export class NameQuery {
-  private readonly wordStarts: WordPatterns | null;
-  private readonly wholeWords: WordPatterns | null;
+  private readonly wordStarts: RegExp | null;
+  private readonly wholeWords: RegExp | null;
 
   constructor(text: string) {
     const words = splitNameIntoWords(text.slice(0, maxQueryLength));
-    this.wordStarts = createPatterns(words, '');
-    this.wholeWords = createPatterns(words, '(?![^ \\t\\n])');
+    this.wordStarts = createPattern(words, '');
+    this.wholeWords = createPattern(words, '(?![^ \\t\\n])');
   }
 
   /** Returns whether every typed word matches the start of a word in `key`. */
-  matchesWordStarts = (key: string): boolean => matches(this.wordStarts, key);
+  matchesWordStarts = (key: string): boolean => this.findMatch(key, 0, false) !== -1;
 
   /** Returns whether every typed word is a whole word in `key`. */
-  matchesWholeWords = (key: string): boolean => matches(this.wholeWords, key);
+  matchesWholeWords = (key: string): boolean => this.findMatch(key, 0, true) !== -1;
 
-  /** Searches many lines of keys at once. Returns an offset in the next line that may match, or -1. */
-  findCandidate(keys: string, from: number, needsWholeWords: boolean): number {
-    const pattern = (needsWholeWords ? this.wholeWords : this.wordStarts)?.candidate;
+  /** Searches many lines of keys at once. Returns an offset in the next line that matches, or -1. */
+  findMatch(keys: string, from: number, needsWholeWords: boolean): number {
+    const pattern = needsWholeWords ? this.wholeWords : this.wordStarts;
     if (!pattern) return -1;
     pattern.lastIndex = from;
     return pattern.exec(keys)?.index ?? -1;
   }
 }
 
-interface WordPatterns {
-  readonly each: readonly RegExp[];
-  /** Matches the typed words as one word. */
-  readonly joined: RegExp;
-  /** Matches the longest word, which is usually the rarest, or the joined words. */
-  readonly candidate: RegExp;
-}
-
-/** @param words They consist of letters and digits, so they need no escaping. */
-function createPatterns(words: readonly string[], suffix: string): WordPatterns | null {
+/**
+ * Creates a pattern for a line that has all the words, in any order, or has them joined into one word.
+ * @param words They consist of letters and digits, so they need no escaping.
+ */
+function createPattern(words: readonly string[], suffix: string): RegExp | null {
   if (words.length === 0) return null;
   const toSource = (word: string) => ` ${[...word].join(' ?')}${suffix}`;
-  const longest = words.reduce((a, b) => (b.length > a.length ? b : a));
   const joined = toSource(words.join(''));
-  return {
-    each: words.map((word) => new RegExp(toSource(word))),
-    joined: new RegExp(joined),
-    candidate: new RegExp(words.length === 1 ? joined : `${toSource(longest)}|${joined}`, 'g'),
-  };
+  if (words.length === 1) return new RegExp(joined, 'g');
+  // The longest word is usually the rarest, so it rules out most lines. The words of a line end at its first tab.
+  const longestFirst = [...new Set(words)].sort((a, b) => b.length - a.length);
+  const allWords = longestFirst.map((word) => `(?=[^\\t\\n]*?${toSource(word)})`).join('');
+  return new RegExp(`^${allWords} |${joined}`, 'gm');
 }
-
-const matches = (patterns: WordPatterns | null, key: string): boolean =>
-  patterns !== null && (patterns.each.every((pattern) => pattern.test(key)) || patterns.joined.test(key));

@@ -5,7 +5,7 @@ import { getPageNumber } from '../../src/shared/snapshot/format';
 export const snapshotKind = 'names';
 export const entryLimit = 5;
 export const spare = 3;
-const pageCount = 16;
+const pageCount = 32;
 
 /** A ticket, with the members of the certificates feed. */
 export interface SnapshotTicket {

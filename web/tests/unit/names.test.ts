@@ -25,5 +25,5 @@ test.each([
   const key = ` ${splitNameIntoWords(name).join(' ')}`;
   const query = new NameQuery(typed);
   expect(query.matchesWordStarts(key)).toBe(isFound);
-  if (isFound) expect(query.findCandidate(` other\n${key}\n`, 0, false)).toBeGreaterThan(' other'.length);
+  if (isFound) expect(query.findMatch(` other\n${key}\n`, 0, false)).toBeGreaterThan(' other'.length);
 });

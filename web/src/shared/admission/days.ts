@@ -29,12 +29,22 @@ export function isKnownTimeZone(timeZone: string): boolean {
   }
 }
 
-/**
- * Returns a time zone's offset from UTC in seconds. It is derived from the local date and time, because older
- * versions of Safari cannot format an offset.
- */
+const maxCachedOffsets = 1_000;
+const offsetCache = new Map<string, number>();
+
+/** Returns a time zone's offset from UTC in seconds. It is cached, because a search asks for it for every result. */
 function getUtcOffset(time: number, timeZone: string): number {
+  if (timeZone === 'UTC') return 0;
   const wholeSeconds = Math.floor(time);
+  const key = `${timeZone} ${wholeSeconds}`;
+  const offset = offsetCache.get(key) ?? computeUtcOffset(wholeSeconds, timeZone);
+  if (offsetCache.size >= maxCachedOffsets) offsetCache.clear();
+  offsetCache.set(key, offset);
+  return offset;
+}
+
+/** Derives the offset from the local date and time, because older versions of Safari cannot format an offset. */
+function computeUtcOffset(wholeSeconds: number, timeZone: string): number {
   const parts = getFormat(timeZone).formatToParts(wholeSeconds * 1000);
   const read = (name: Intl.DateTimeFormatPartTypes) => Number(parts.find(({ type }) => type === name)?.value);
   const date = Date.UTC(read('year'), read('month') - 1, read('day')) / 1000;

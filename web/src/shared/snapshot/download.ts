@@ -7,7 +7,7 @@ import { activateSnapshot, deleteUnusedPages, savePages } from './storage';
 
 /** A download fails after this long without data. It has no total timeout, because a door's network can be slow. */
 const idleTimeoutMs = 30_000;
-const pagesPerTransaction = 8;
+const pagesPerTransaction = 16;
 const sectionTerminator = 0x0c;
 
 /**
@@ -80,16 +80,21 @@ async function receivePages(
 ): Promise<SnapshotPage[]> {
   const pages: SnapshotPage[] = [];
   let savedCount = 0;
+  let saving = Promise.resolve();
   while (pages.length < pageCount) {
     const tickets = await sections.next();
     const keys = await sections.next();
     if (tickets.done || keys.done) break;
     pages.push({ tickets: tickets.value, keys: normaliseSearchKeys(keys.value) });
     if (pages.length - savedCount === pagesPerTransaction || pages.length === pageCount) {
-      await save(savedCount, pages.slice(savedCount));
+      // The next pages are read while the browser stores these. A failure is thrown by the next `await`.
+      await saving;
+      saving = save(savedCount, pages.slice(savedCount));
+      saving.catch(() => {});
       savedCount = pages.length;
     }
   }
+  await saving;
   return pages;
 }
 

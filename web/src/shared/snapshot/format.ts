@@ -1,7 +1,13 @@
 /** The format of `GET /pointage/snapshot`. It is specified in docs/reference/scanner-snapshot.md. */
 import { parseAnswer, parseOverride, parseTerms } from '../admission/parsing';
 import { mainZone } from '../admission/rules';
-import type { CertificateAliases, SnapshotHeader, StoredCertificate, TallyRecord } from '../database';
+import type {
+  CertificateAliases,
+  SnapshotHeader,
+  SnapshotPage,
+  StoredCertificate,
+  TallyRecord,
+} from '../database';
 import { asNumberOrNull, asObjectList, asString, asStringList, isJsonObject } from '../json';
 import { splitNameIntoWords } from '../names';
 
@@ -80,6 +86,26 @@ export const toLookupToken = (hash: string): string => `\t${lookupPrefix}${hash}
 
 /** Returns the text by which a search key contains the hash of a barcode. */
 export const toBarcodeToken = (hash: string): string => `\t${barcodePrefix}${hash}`;
+
+/** Returns the offset of a token in search keys, or -1. */
+export function findToken(keys: string, token: string, from = 0): number {
+  // A search is slow if its first character is frequent, as the tab and the prefix are.
+  const prefixLength = 2;
+  const hash = token.slice(prefixLength);
+  for (let at = keys.indexOf(hash, from); at !== -1; at = keys.indexOf(hash, at + 1)) {
+    if (keys.startsWith(token, at - prefixLength)) return at - prefixLength;
+  }
+  return -1;
+}
+
+const wordsByPage = new WeakMap<SnapshotPage, string>();
+
+/** Returns a page's search keys without their tokens, which make up most of the text. */
+export function getWords(page: SnapshotPage): string {
+  const words = wordsByPage.get(page) ?? page.keys.replace(/\t[^\n]*/g, '');
+  wordsByPage.set(page, words);
+  return words;
+}
 
 /** Returns a ticket's search key: its normalised words, each after a space, and then the tokens of its hashes. */
 export function createSearchKey({ data, aliases }: StoredCertificate): string {

@@ -1,7 +1,7 @@
 import type { SnapshotHeader, SnapshotPage, StoredCertificate, TallyRecord } from '../database';
 import { asString, type JsonObject } from '../json';
 import { parseCertificateState } from '../reader-api';
-import { getPageNumber, parseEvent, parseHashes, toBarcodeToken } from './format';
+import { findToken, getPageNumber, parseEvent, parseHashes, toBarcodeToken } from './format';
 import { getLineAt, getParallelLine } from './lines';
 
 /** The events of one certificate in a snapshot. */
@@ -57,8 +57,8 @@ export class Snapshot {
   findBarcodeOwner(hash: string): string | undefined {
     const token = toBarcodeToken(hash);
     for (const page of this.pages) {
-      const offset = page.keys.indexOf(token);
-      if (offset !== -1) return getCertificateAtKey(page, offset);
+      const offset = findToken(page.keys, token);
+      if (offset !== -1) return getCertificateAt(page, page.keys, offset);
     }
     return undefined;
   }
@@ -76,8 +76,11 @@ export class Snapshot {
   }
 }
 
-/** Returns the UUID of the certificate whose search key is at the given offset of a page's keys. */
-export function getCertificateAtKey(page: SnapshotPage, offset: number): string {
-  const line = getParallelLine(page.keys, offset, page.tickets);
+/**
+ * Returns the UUID of the certificate whose line is at the given offset.
+ * @param lines A text with one line for each ticket of the page, such as its keys.
+ */
+export function getCertificateAt(page: SnapshotPage, lines: string, offset: number): string {
+  const line = getParallelLine(lines, offset, page.tickets);
   return line.slice(0, line.indexOf('\t'));
 }
