@@ -51,17 +51,9 @@ internal static class LinkedPhones
         await b.Chromium!.CloseAsync();
         await api.RestartAsync(CancellationToken.None);
         await c.TapInDetailsAsync("sync");
-        Console.WriteLine(
-            $"  C uploads them to the API and reads them back:  {await MeasureSecondsUntilPeerScanCountAsync(c, "=== 0"):0.0} s"
-        );
-
-        var began = Stopwatch.GetTimestamp();
-        await using var late = await OpenAsync("D");
-        await late.WaitUntilAsync($"await {BuildCountScript("store.count()")} >= {MissedScanCount}");
-        Console.WriteLine(
-            "  baseline, a new phone opens and gets them from the API:  "
-                + $"{Stopwatch.GetElapsedTime(began).TotalSeconds:0.0} s"
-        );
+        var uncounted = BuildCountScript("store.index('occupancyChanges').count()");
+        var uploadSeconds = await MeasureSecondsUntilAsync(c, $"await {uncounted} === 0");
+        Console.WriteLine($"  C uploads them to the API and reads them back:  {uploadSeconds:0.0} s");
 
         async Task<DoorPhone> OpenAsync(string name)
         {
@@ -169,10 +161,11 @@ internal static class LinkedPhones
         await a.WaitUntilAsync($"await {BuildCountScript("store.index('unshared').count()")} === 0");
         await a.Host.SetOutOfRangeAsync(isOutOfRange: false);
         await b.ExpectTextAsync("doors", "Connected to A");
-        var seconds = await Task.WhenAll(
-            MeasureSecondsUntilPeerScanCountAsync(b, $">= {MissedScanCount}"),
-            MeasureSecondsUntilPeerScanCountAsync(c, $">= {MissedScanCount}")
-        );
+
+        // A phone's scan count is stored in the same transaction as its scans. Counting those would slow them down.
+        var phones = BuildRequestScript("phones", "store.getAll()");
+        var hasAll = $"(await {phones}).some(({{ count }}) => count >= {MissedScanCount})";
+        var seconds = await Task.WhenAll(MeasureSecondsUntilAsync(b, hasAll), MeasureSecondsUntilAsync(c, hasAll));
         Console.WriteLine(
             $"{MissedScanCount} scans from A caught up after a broken link, each one verified and stored."
         );
@@ -181,18 +174,11 @@ internal static class LinkedPhones
         );
     }
 
-    /// <summary>
-    /// Polls the number of scans on the phone that the API has not counted yet. Returns the seconds until that number
-    /// meets the condition, such as <c>&gt;= 10</c>.
-    /// </summary>
-    private static async Task<double> MeasureSecondsUntilPeerScanCountAsync(DoorPhone phone, string condition)
+    /// <param name="condition">A JavaScript expression.</param>
+    private static async Task<double> MeasureSecondsUntilAsync(DoorPhone phone, string condition)
     {
         var began = Stopwatch.GetTimestamp();
-        while (
-            await phone.EvaluateAsync(
-                $"await {BuildCountScript("store.index('occupancyChanges').count()")} {condition}"
-            ) != "true"
-        )
+        while (await phone.EvaluateAsync(condition) != "true")
         {
             await Task.Delay(TimeSpan.FromMilliseconds(500), TimeProvider.System);
         }
@@ -200,10 +186,12 @@ internal static class LinkedPhones
         return Stopwatch.GetElapsedTime(began).TotalSeconds;
     }
 
-    private static string BuildCountScript(string request) =>
+    private static string BuildCountScript(string request) => BuildRequestScript("pointage", request);
+
+    private static string BuildRequestScript(string store, string request) =>
         $$"""
             new Promise(resolve => indexedDB.open('actors').onsuccess = ({ target: { result: db } }) => {
-              const store = db.transaction('pointage').objectStore('pointage');
+              const store = db.transaction('{{store}}').objectStore('{{store}}');
               {{request}}.onsuccess = ({ target }) => (db.close(), resolve(target.result));
             })
             """;
