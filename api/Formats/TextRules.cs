@@ -33,10 +33,26 @@ internal static class TextRules
     public static bool IsValidName(string? text) =>
         text is { Length: <= MaxNameLength } && !string.IsNullOrWhiteSpace(text) && IsSingleLine(text);
 
+    /// <summary>Returns whether the text shows anything. <c>web/src/shared/names.ts</c> has the same rule.</summary>
+    public static bool HasVisibleCharacter(string text) => text.EnumerateRunes().Any(IsVisible);
+
     /// <summary>Returns whether the text is free of control characters.</summary>
     public static bool IsSingleLine(string text) => !text.Any(char.IsControl);
 
     /// <summary>Returns whether the text is free of control characters other than line breaks and tabs.</summary>
     public static bool IsMultilineText(string text) =>
         !text.Any(c => char.IsControl(c) && c is not ('\n' or '\r' or '\t'));
+
+    private static bool IsVisible(Rune character)
+    {
+        // The Hangul fillers and the empty Braille pattern are blank, although they count as letters or symbols.
+        var isBlank = character.Value is 0x115F or 0x1160 or 0x2800 or 0x3164 or 0xFFA0;
+        return !isBlank
+            && (
+                Rune.IsLetter(character)
+                || Rune.IsNumber(character)
+                || Rune.IsPunctuation(character)
+                || Rune.IsSymbol(character)
+            );
+    }
 }

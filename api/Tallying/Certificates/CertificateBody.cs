@@ -71,6 +71,12 @@ internal sealed class CertificateBody : ValidityBody
                 BarcodeRules.MaxLength
             );
         }
+        else if (Barcodes is not null && Array.Exists(Barcodes, BarcodeRules.HasReservedPrefix))
+        {
+            yield return Translatable(
+                "A barcode must not start with AC1: or AL1:, which scanners reserve for their own codes."
+            );
+        }
 
         foreach (var pair in Data.Concat(Metadata))
         {

@@ -302,7 +302,8 @@ internal sealed class PeopleImport(
 
             if (!row.IsValidInShop)
             {
-                row.Result = row.Result with { Outcome = ImportOutcome.Cancelled };
+                var warning = GetConflictWarning(row, firsts.GetValueOrDefault(row.Identity));
+                row.Result = row.Result with { Outcome = ImportOutcome.Cancelled, Warning = warning };
             }
             else
             {
@@ -311,6 +312,27 @@ internal sealed class PeopleImport(
         }
 
         return [.. firsts.Values];
+    }
+
+    /// <summary>
+    /// Returns a warning if the barcode of a cancelled or held row is valid in another row. The valid row wins, because
+    /// a shop may reissue a ticket with the same barcode.
+    /// </summary>
+    private static ImportProblem? GetConflictWarning(PersonRow ignored, PersonRow? used)
+    {
+        if (ignored.Barcode is null || used is not { IsValidInShop: true })
+        {
+            return null;
+        }
+
+        return new(
+            "barcode_status_conflict",
+            Translatable(
+                "This row is cancelled, unpaid or blocked, but line {line} has the same barcode and is valid, so this "
+                    + "row is ignored. Check the ticket in your shop.",
+                used.Result.Source.Line
+            )
+        );
     }
 
     private static ImportProblem CreateDuplicateProblem(PersonRow first)

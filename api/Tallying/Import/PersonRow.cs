@@ -359,6 +359,14 @@ internal sealed partial class PersonRow
             );
         }
 
+        if (Barcodes.HasReservedPrefix(_barcodeText))
+        {
+            return new(
+                "barcode_invalid",
+                Translatable("A barcode must not start with AC1: or AL1:, which scanners reserve for their own codes.")
+            );
+        }
+
         if (_barcodeText.Length > 0 && Barcode is null)
         {
             return new(

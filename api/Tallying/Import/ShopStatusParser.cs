@@ -8,6 +8,10 @@ internal static class ShopStatusParser
     // Zero is not listed, because a column named "Paid" can hold the price of a free ticket.
     private static readonly string[] s_no = ToKeys("no, n, non, nein, false, faux, falsch");
 
+    private static readonly string[] s_notBlocked = ToKeys(
+        "0, -, [], none, null, not blocked, unblocked, aucun, non bloqué, non bloquée, nicht gesperrt, nicht blockiert"
+    );
+
     private static readonly string[] s_cancelledPrefixes = ToKeys(
         "canceled, cancelled, refunded, expire, deleted, not attending, void, declined, rejected, withdrawn, "
             + "annulé, remboursé, supprimé, refusé, "
@@ -34,9 +38,17 @@ internal static class ShopStatusParser
         [
             ParseStatusColumn(statusHeader, status),
             s_no.Contains(NameKey.From(paid)) ? ShopStatus.OnHold : ParseWords(paid),
-            s_yes.Contains(NameKey.From(blocked)) ? ShopStatus.OnHold : ParseWords(blocked),
+            IsBlocked(blocked) ? ShopStatus.OnHold : ShopStatus.Valid,
+            ParseWords(blocked),
         ];
         return statuses.Max();
+    }
+
+    /// <remarks>Anything but a clear "no" blocks, because pretix lists reasons, such as "api:fraud".</remarks>
+    private static bool IsBlocked(string cell)
+    {
+        var key = NameKey.From(cell);
+        return key.Length > 0 && !s_no.Contains(key) && !s_notBlocked.Contains(key);
     }
 
     private static ShopStatus ParseStatusColumn(string header, string cell)

@@ -63,7 +63,7 @@ internal sealed record WalkInItem(
         var firstName = ReadLine(item, "firstName", MaxNamePartLength);
         var surname = ReadLine(item, "surname", MaxNamePartLength);
         var name = $"{firstName} {surname}".Trim();
-        return firstName is null || surname is null || name.Length == 0 ? null : name;
+        return firstName is null || surname is null || !TextRules.HasVisibleCharacter(name) ? null : name;
     }
 
     /// <summary>Returns a trimmed line, an empty string if the property is missing, or null if it is invalid.</summary>

@@ -9,6 +9,7 @@ public static class Barcodes
 
     private const int Ean13Length = 13;
     private const int MinUnguessableBits = 80;
+    private const string PairingCodePrefix = "AL1:";
 
     /// <summary>
     /// Returns the form of a barcode that is hashed. Case and punctuation are kept. A scanner may report a UPC-A code
@@ -22,6 +23,17 @@ public static class Barcodes
     }
 
     public static bool IsValid(string barcode) => Normalize(barcode).Length is >= MinLength and <= MaxLength;
+
+    /// <summary>
+    /// Returns whether a scanner would take the barcode for a certificate or a pairing code. Case is ignored, because a
+    /// hand scanner may change it.
+    /// </summary>
+    public static bool HasReservedPrefix(string barcode)
+    {
+        var canonical = Normalize(barcode);
+        return canonical.StartsWith(CertificateText.Prefix, StringComparison.OrdinalIgnoreCase)
+            || canonical.StartsWith(PairingCodePrefix, StringComparison.OrdinalIgnoreCase);
+    }
 
     /// <summary>
     /// Returns whether a barcode could be recovered from its hash by trying every text of its length and alphabet. This

@@ -87,15 +87,26 @@ public sealed partial class ImportTests
             Flo;6;#NAME?
             Gus;7;123
             ;8;
+            Hal;9;AC1:1234
             """,
             "preview=true"
         );
 
         Assert.Equal(
-            "1 new, 6 refused, line 2 barcode_taken, line 4 duplicate, line 5 number_rounded, "
-                + "line 6 barcode_invalid, line 7 barcode_invalid, line 8 name_missing",
+            "1 new, 7 refused, line 2 barcode_taken, line 4 duplicate, line 5 number_rounded, "
+                + "line 6 barcode_invalid, line 7 barcode_invalid, line 8 name_missing, line 9 barcode_invalid",
             summary
         );
+    }
+
+    [Theory]
+    [InlineData(FirstBarcode, "1 new, 1 cancelled, line 2 barcode_status_conflict")]
+    [InlineData(SecondBarcode, "1 new, 1 cancelled")]
+    public async Task Import_CancelledAndValidRow_WarnsOnlyIfTheBarcodeIsTheSame(string reissued, string summary)
+    {
+        var file = $"Name;Secret;Status\nAda;{FirstBarcode};canceled\nAda;{reissued};paid";
+
+        Assert.Equal(summary, await ImportAsync(file));
     }
 
     [Fact]

@@ -22,6 +22,12 @@ public sealed class ShopStatusParserTests
 
     [Theory]
     [InlineData("", "0", "No", nameof(ShopStatus.Valid))]
+    [InlineData("", "Yes", "0", nameof(ShopStatus.Valid))]
+    [InlineData("", "Yes", "-", nameof(ShopStatus.Valid))]
+    [InlineData("", "Yes", "Non bloqué", nameof(ShopStatus.Valid))]
+    [InlineData("", "Yes", "admin", nameof(ShopStatus.OnHold))]
+    [InlineData("", "Yes", "api:fraud", nameof(ShopStatus.OnHold))]
+    [InlineData("", "Yes", "admin, api:x", nameof(ShopStatus.OnHold))]
     [InlineData("paid", "Yes", "Yes", nameof(ShopStatus.OnHold))]
     [InlineData("canceled", "No", "", nameof(ShopStatus.Cancelled))]
     public void Parse_SeveralColumns_ReturnsTheStrictest(string status, string paid, string blocked, string expected) =>

@@ -134,7 +134,7 @@ public sealed class WalkInTests(WalkInApi api) : IClassFixture<WalkInApi>, IAsyn
     public async Task Issue_BadItems_DoNotAffectTheOthers()
     {
         var derived = HashedUuid.Create("replacement"u8).ToString();
-        string[] ids = [.. Enumerable.Range(0, 7).Select(_ => NewId())];
+        string[] ids = [.. Enumerable.Range(0, 8).Select(_ => NewId())];
         var json = $$"""
             {"walkIns":[null,7,{"surname":"No UUID"},
             {"certificate":"{{derived}}","surname":"Derived"},
@@ -144,6 +144,7 @@ public sealed class WalkInTests(WalkInApi api) : IClassFixture<WalkInApi>, IAsyn
             {"certificate":"{{ids[3]}}","surname":"{{new string('a', 101)}}"},
             {"certificate":"{{ids[4]}}","surname":"Ada","email":"ada at home"},
             {"certificate":"{{ids[5]}}","surname":"Ada","type":"Not an ID"},
+            {"certificate":"{{ids[7]}}","firstName":"\u200b","surname":"\u3164\ufe0f"},
             {"certificate":"{{ids[6]}}","surname":"Ada","email":null}]}
             """;
 
@@ -151,6 +152,7 @@ public sealed class WalkInTests(WalkInApi api) : IClassFixture<WalkInApi>, IAsyn
 
         Assert.Equal("rejected uuid_invalid", Describe(outcomes[derived]));
         Assert.All(ids.Take(4), id => Assert.Equal("rejected name_invalid", Describe(outcomes[id])));
+        Assert.Equal("rejected name_invalid", Describe(outcomes[ids[7]]));
         Assert.Equal("issued email_invalid", Describe(outcomes[ids[4]]));
         Assert.Equal("issued type_invalid", Describe(outcomes[ids[5]]));
         Assert.Equal("issued", Describe(outcomes[ids[6]]));

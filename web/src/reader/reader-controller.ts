@@ -181,6 +181,7 @@ export class ReaderController {
       byId(id).addEventListener('click', () => this.sheets.closeAll(), { capture: true });
     }
     byId('open-search').addEventListener('click', () => {
+      this.session.requestNewTickets();
       this.searchPanel.clear();
       this.screens.open('search', byId('open-search'));
       byId('search').focus();

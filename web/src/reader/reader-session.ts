@@ -47,6 +47,7 @@ import type { BarcodeProblem } from './scan-result';
 import { isInMemory } from './storage';
 import { SyncLoop } from './sync-loop';
 import { Synchroniser } from './synchroniser';
+import { throttle } from './throttle';
 
 export type SessionStatus = Awaited<ReturnType<ReaderSession['loadStatus']>>;
 
@@ -58,6 +59,7 @@ const hubTimeoutMs = 800;
 const httpTimeoutMs = 2_000;
 /** How long a refusal waits for the newest rules and certificates. */
 const refreshTimeoutMs = 1_500;
+const newTicketsIntervalMs = 4_000;
 const pruneIntervalMs = 3_600_000;
 
 /**
@@ -69,6 +71,13 @@ export class ReaderSession {
   readonly search = new AttendeeSearch(this);
   readonly connectivity: ConnectivityTracker;
   readonly syncLoop: SyncLoop;
+  /** Downloads new tickets ahead of the regular sync, so that the search finds another door's walk-in. */
+  readonly requestNewTickets = throttle(newTicketsIntervalMs, () => {
+    // Leave a failing API to the sync loop's backoff.
+    if (this.connectivity.status !== 'online' || this.readerRejection) return;
+    this.synchroniser.requestCertificates();
+    this.syncLoop.requestSync();
+  });
   /** The direction that the operator selected. Used only if the reader scans both entries and exits. */
   selectedDirection: Direction = 'entry';
   /** The error with which the API last rejected this reader, or null if the API accepts the reader. */

@@ -31,6 +31,7 @@ const questionRenewalIntervalMs = (questionLifetimeSeconds * 1000) / 4;
  */
 export class ScanQueue {
   private readonly queuedScans: ScanInput[] = [];
+  private scanInProgress: ScanInput | null = null;
   private isRunning = false;
   private lastRefusal: { readonly text: string; readonly result: ScanResult; readAt: number } | null = null;
 
@@ -38,7 +39,7 @@ export class ScanQueue {
     private readonly session: Pick<ReaderSession, 'evaluator' | 'reader' | 'now' | 'correctForClockJump'>,
     private readonly view: Pick<
       ScanResultView,
-      'result' | 'isKioskMode' | 'show' | 'keepShowing' | 'waitUntilReplaceable'
+      'result' | 'isKioskMode' | 'show' | 'keepShowing' | 'showWaitingCount' | 'waitUntilReplaceable'
     >,
     private readonly onBusy: (busy: boolean) => void,
     private readonly onResult: (result: ScanResult) => void,
@@ -83,6 +84,7 @@ export class ScanQueue {
   private enqueue(input: ScanInput): void {
     if (this.view.result?.tone === 'note') return;
     if (this.queuedScans.length < maxQueuedScans) this.queuedScans.push(input);
+    this.reportWaitingScans();
     if (!this.isRunning) void this.processQueue();
   }
 
@@ -92,6 +94,7 @@ export class ScanQueue {
       await this.view.waitUntilReplaceable();
       const input = this.queuedScans.shift()!;
       if (this.isHeldCode(input)) continue;
+      this.scanInProgress = input;
       this.onBusy(true);
       await this.session.correctForClockJump();
       const result = await runWithPriority(() => this.evaluate(input));
@@ -99,10 +102,21 @@ export class ScanQueue {
       const isRefused = result.tone === 'refused' || result.tone === 'seen';
       this.lastRefusal =
         isRefused && input.kind === 'code' ? { text: input.text, result, readAt: performance.now() } : null;
+      this.scanInProgress = null;
+      this.reportWaitingScans();
       this.view.show(result, this.session.reader, this.session.now);
       this.onResult(result);
     }
     this.isRunning = false;
+  }
+
+  /** Reports the scans that came after the displayed one. Repeats of a refused code do not count. */
+  private reportWaitingScans(): void {
+    const waiting = [this.scanInProgress, ...this.queuedScans].filter(
+      (input) =>
+        input?.kind === 'certificate' || (input?.kind === 'code' && input.text !== this.lastRefusal?.text),
+    );
+    this.view.showWaitingCount(waiting.length);
   }
 
   /** Detects a code whose refusal is still on the screen, so that holding it up records only one refusal. */

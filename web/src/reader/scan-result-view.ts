@@ -1,4 +1,4 @@
-import { L, P } from '../i18n';
+import { L, N, P } from '../i18n';
 import { getZone } from '../shared/admission/rules';
 import type { StoredReader } from '../shared/database';
 import { getReaderZone, getRules } from '../shared/tally/readers';
@@ -31,7 +31,9 @@ const metadataDismissAfterMs = 6_000;
 const kioskDismissAfterMs = 5_000;
 /** The minimum time for which an accepted scan is displayed before the next result replaces it. */
 const acceptedMinDisplayMs = 700;
-/** The minimum time for which a warning or rejection is displayed, so that the operator can read it. */
+/** The minimum time for which an operator sees a refusal. A longer one makes the screen lag behind a hand scanner. */
+const refusedMinDisplayMs = 1_000;
+/** The minimum time for which a warning, or a refusal at a kiosk, is displayed, so that it can be read. */
 const problemMinDisplayMs = 2_000;
 /** How long the buttons are disabled after a choice has led to another result. */
 const doubleTapMs = 500;
@@ -84,10 +86,7 @@ export class ScanResultView {
   async waitUntilReplaceable(): Promise<void> {
     const { result } = this;
     if (!result || this.hasChosen) return;
-    const isAccepted =
-      (isAcceptedScan(result) || result.tone === 'valid') && !isAcceptedWithIncompleteData(result);
-    const remainingMs =
-      (isAccepted ? acceptedMinDisplayMs : problemMinDisplayMs) - (performance.now() - this.shownAt);
+    const remainingMs = this.getMinDisplayMs(result) - (performance.now() - this.shownAt);
     if (remainingMs <= 0 && result.tone !== 'note') return;
     await new Promise<void>((resolve) => {
       this.onReplaceable = resolve;
@@ -156,6 +155,13 @@ export class ScanResultView {
     );
   }
 
+  /** Marks the displayed result as older than the last scan, so that it is not taken for that scan's answer. */
+  showWaitingCount(count: number): void {
+    this.dialog.dataset.waiting = String(count > 0);
+    const text = N('{count} more scan waiting', '{count} more scans waiting', count);
+    setText(byId('answer-waiting'), count > 0 ? text : '');
+  }
+
   /** Restarts the time after which a kiosk dismisses a refusal. */
   keepShowing(): void {
     if (this.isKioskMode) this.dismissAfter(kioskDismissAfterMs);
@@ -163,6 +169,13 @@ export class ScanResultView {
 
   dismiss(): void {
     if (this.dialog.open) this.dialog.close();
+  }
+
+  private getMinDisplayMs(result: ScanResult): number {
+    if (isAcceptedWithIncompleteData(result)) return problemMinDisplayMs;
+    if (isAcceptedScan(result) || result.tone === 'valid') return acceptedMinDisplayMs;
+    const isRefused = result.tone === 'refused' || result.tone === 'seen';
+    return isRefused && !this.isKioskMode ? refusedMinDisplayMs : problemMinDisplayMs;
   }
 
   private renderButtons(result: ScanResult, reader: StoredReader): void {

@@ -28,6 +28,7 @@ export class SearchPanel {
     private readonly onChosen: (certificate: StoredCertificate) => void,
   ) {
     this.field.addEventListener('input', () => {
+      session.requestNewTickets();
       this.showCodeProblem(null);
       void this.search();
     });
@@ -93,6 +94,8 @@ export class SearchPanel {
       ),
     );
     updateRows(this.list, rows);
+    const isUnmatched = rows.length === 0 && text.trim() !== '';
+    if (isUnmatched && !document.hidden) this.session.requestNewTickets();
     if (this.list.dataset.query !== text) this.list.dataset.query = text;
     setText(byId('search-status'), this.describeResults(text, results));
     // Many names and ticket numbers are also well-formed codes, so offer the lookup only if nothing matches.

@@ -1,6 +1,7 @@
 import { L } from '../i18n';
 import { getZone, isWithin } from '../shared/admission/rules';
 import type { StoredCertificate } from '../shared/database';
+import { hasVisibleCharacter } from '../shared/names';
 import { getReaderZone, getRules } from '../shared/tally/readers';
 import { byId, create, setText } from '../ui/dom';
 import type { ReaderSession } from './reader-session';
@@ -102,7 +103,7 @@ export class WalkInForm {
 
   /** Returns whether the form can be submitted. If not, explains why and focuses the field. */
   private validate(): boolean {
-    if (readLine(this.firstName) === '' && readLine(this.surname) === '') {
+    if (!hasVisibleCharacter(this.firstName.value + this.surname.value)) {
       showError(this.firstName, 'walk-in-name-error', L('Enter a first name or a surname.'));
       return false;
     }

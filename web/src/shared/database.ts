@@ -235,7 +235,7 @@ export interface StoredCertificate extends Ticket {
   readonly data: Readonly<Record<string, string>> | null;
   /** The version that `data` belongs to. */
   readonly dataVersion: number;
-  /** Missing unless the certificate came from the snapshot or the certificates feed. */
+  /** Missing unless the certificate came from the snapshot, the certificates feed or the walk-in form. */
   readonly aliases?: CertificateAliases | undefined;
   /** Whether this is a walk-in that the API has not issued yet. */
   readonly isAwaitingIssue?: boolean | undefined;

@@ -16,6 +16,13 @@ export const splitNameIntoWords = (text: string): string[] =>
     .split(/[^\p{L}\p{N}]|[\u02b9-\u02bf]/u)
     .filter(Boolean);
 
+/** The Hangul fillers and the empty Braille pattern are blank, although they count as letters or symbols. */
+const blankCharacters = /[\u115f\u1160\u2800\u3164\uffa0]/g;
+
+/** Returns whether a text shows anything. The rule matches that of `TextRules` in the C# code. */
+export const hasVisibleCharacter = (text: string): boolean =>
+  /[\p{L}\p{N}\p{P}\p{S}]/u.test(text.replace(blankCharacters, ''));
+
 const maxCachedFolds = 10_000;
 const foldCache = new Map<string, string>();
 

@@ -174,6 +174,11 @@ describe('a walk-in', () => {
     ]);
   });
 
+  it('is found by its email address before the API knows it', async () => {
+    await addAndCheckIn();
+    expect((await new AttendeeSearch(scanner.session).find('B@example.org'))?.attendees).toHaveLength(1);
+  });
+
   it('is stored once if saving it is repeated', async () => {
     const details = {
       certificate: crypto.randomUUID(),

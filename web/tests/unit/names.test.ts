@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { NameQuery, splitNameIntoWords } from '../../src/shared/names';
+import { hasVisibleCharacter, NameQuery, splitNameIntoWords } from '../../src/shared/names';
 
 const namesFile = new URL('../../../tests/names.json', import.meta.url);
 const names = JSON.parse(readFileSync(namesFile, 'utf8')) as string[][];
@@ -26,4 +26,9 @@ test.each([
   const query = new NameQuery(typed);
   expect(query.matchesWordStarts(key)).toBe(isFound);
   if (isFound) expect(query.findMatch(` other\n${key}\n`, 0, false)).toBeGreaterThan(' other'.length);
+});
+
+test('detects names that show nothing', () => {
+  expect(['', ' \u200b', '\u3164\ufe0f', '\u2800\u00ad'].filter(hasVisibleCharacter)).toEqual([]);
+  expect(['李', '\u200bA', '?'].every(hasVisibleCharacter)).toBe(true);
 });

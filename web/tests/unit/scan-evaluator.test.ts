@@ -326,6 +326,8 @@ describe('ScanQueue', () => {
       isKioskMode,
       show: (result: ScanResult) => void (view.result = result),
       keepShowing: () => {},
+      waitingCounts: [] as number[],
+      showWaitingCount: (count: number) => void view.waitingCounts.push(count),
       waitUntilReplaceable: () => Promise.resolve(),
     };
     const shown: string[] = [];
@@ -342,7 +344,7 @@ describe('ScanQueue', () => {
       ({ tone }) => shown.push(tone),
     );
     const waitForResults = (count: number) => vi.waitUntil(() => shown.length >= count, { timeout: 30_000 });
-    return { queue, shown, waitForResults };
+    return { queue, view, shown, waitForResults };
   }
 
   it('records one refusal for a code that is held up', async () => {
@@ -351,6 +353,13 @@ describe('ScanQueue', () => {
     await waitForResults(3);
     expect(shown).toEqual(['first', 'seen', 'refused']);
     expect(listLog()).toEqual(['admitted', 'duplicate']);
+  });
+
+  it('reports how many scans came after the displayed one', async () => {
+    const { queue, view, waitForResults } = createQueue();
+    for (const text of [code, 'hello', 'other']) queue.enqueueCode(text);
+    await waitForResults(3);
+    expect(view.waitingCounts).toEqual([1, 2, 3, 2, 1, 0]);
   });
 
   it('turns a ticket with a note away in kiosk mode', async () => {

@@ -35,6 +35,14 @@ public sealed class BarcodesTests
         Assert.Equal(expected, Barcodes.IsValid($" {new string('a', length)} "));
 
     [Theory]
+    [InlineData("AC1:1234", true)]
+    [InlineData(" ac1:1234", true)]
+    [InlineData("AL1:1234", true)]
+    [InlineData("AC1-1234", false)]
+    public void HasReservedPrefix_AnyBarcode_DetectsTheScannersOwnCodes(string barcode, bool expected) =>
+        Assert.Equal(expected, Barcodes.HasReservedPrefix(barcode));
+
+    [Theory]
     [InlineData("4006381333931", true)]
     [InlineData("123456789012345678901234", true)]
     [InlineData("1234567890123456789012345", false)]
