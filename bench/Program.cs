@@ -49,6 +49,12 @@ Scenario[] scenarios =
         AttendeeLists.RunAsync
     ),
     new(
+        "deletion",
+        "time to delete an event with 100,000 tickets while another event scans, and the latency of those scans "
+            + "compared with rest; exits with 1 if a scan fails (argument: anonymise, to anonymise it first)",
+        EventDeletion.RunAsync
+    ),
+    new(
         "answer-on-screen",
         "from the first camera frame with a code to the result on screen (argument: online or offline; default: both)",
         ScanResultLatency.RunAsync

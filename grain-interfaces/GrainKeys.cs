@@ -36,6 +36,13 @@ public static class GrainKeys
     public static ICampaignCapacityGrain GetCampaignCapacityGrain(this IGrainFactory grains, string slug) =>
         grains.GetGrain<ICampaignCapacityGrain>(GrainId.Create("campaign", "campaign:" + slug));
 
+    public static ICampaignLifecycleGrain GetCampaignLifecycleGrain(this IGrainFactory grains, string slug) =>
+        grains.GetGrain<ICampaignLifecycleGrain>(GrainId.Create("campaign", "campaign:" + slug));
+
+    /// <summary>Gets the grain that creates a campaign as a copy. Pass the slug of the copy.</summary>
+    public static ICampaignCopyGrain GetCampaignCopyGrain(this IGrainFactory grains, string slug) =>
+        grains.GetGrain<ICampaignCopyGrain>(GrainId.Create("campaigncopy", "campaign:" + slug));
+
     public static IEntryRulesGrain GetEntryRulesGrain(this IGrainFactory grains, string slug) =>
         grains.GetGrain<IEntryRulesGrain>(GrainId.Create("entryrules", "campaign:" + slug));
 
@@ -80,11 +87,17 @@ public static class GrainKeys
     public static IPrintFileGrain GetPrintFileGrain(this IGrainFactory grains, string pin) =>
         grains.GetGrainCached<IPrintFileGrain>("print-file:" + pin.ToUpperInvariant());
 
+    public static IPrintFileAdminGrain GetPrintFileAdminGrain(this IGrainFactory grains, string pin) =>
+        grains.GetGrain<IPrintFileAdminGrain>(GrainId.Create("printfile", "print-file:" + pin.ToUpperInvariant()));
+
     /// <summary>
     /// Gets a terminal's grain. A terminal's id is the id of the API token that it authenticates with.
     /// </summary>
     public static ITerminalGrain GetTerminalGrain(this IGrainFactory grains, string id) =>
         grains.GetGrain<ITerminalGrain>("terminal:" + id);
+
+    public static ITerminalAdminGrain GetTerminalAdminGrain(this IGrainFactory grains, string id) =>
+        grains.GetGrain<ITerminalAdminGrain>(GrainId.Create("terminal", "terminal:" + id));
 
     /// <summary>Gets the grain that submits print jobs to a terminal.</summary>
     public static IPrintSubmissionGrain GetPrintSubmissionGrain(this IGrainFactory grains, string terminal) =>
@@ -99,6 +112,11 @@ public static class GrainKeys
     public static IPrintQuotaGrain GetPrintQuotaGrain(this IGrainFactory grains, long member) =>
         grains.GetGrain<IPrintQuotaGrain>(string.Create(CultureInfo.InvariantCulture, $"print-quota:{member}"));
 
+    public static IPrintQuotaAdminGrain GetPrintQuotaAdminGrain(this IGrainFactory grains, long member) =>
+        grains.GetGrain<IPrintQuotaAdminGrain>(
+            GrainId.Create("printquota", string.Create(CultureInfo.InvariantCulture, $"print-quota:{member}"))
+        );
+
     /// <summary>
     /// Gets the grain for a pairing code, which a new print terminal displays. Pass the code without dashes.
     /// </summary>
@@ -108,6 +126,9 @@ public static class GrainKeys
     public static IMeetingGrain GetMeetingGrain(this IGrainFactory grains, Guid id) =>
         grains.GetGrain<IMeetingGrain>($"meeting:{id:D}");
 
+    public static IMeetingPrivacyGrain GetMeetingPrivacyGrain(this IGrainFactory grains, Guid id) =>
+        grains.GetGrain<IMeetingPrivacyGrain>(GrainId.Create("meeting", $"meeting:{id:D}"));
+
     /// <summary>Gets a BigBlueButton server by its configured name.</summary>
     public static IBbbServerGrain GetBbbServerGrain(this IGrainFactory grains, string name) =>
         grains.GetGrain<IBbbServerGrain>("bbb-server:" + name);
@@ -115,6 +136,9 @@ public static class GrainKeys
     /// <summary>Gets a notification recipient by the id that the API client assigned (1 to 128 characters).</summary>
     public static IUserGrain GetUserGrain(this IGrainFactory grains, string id) =>
         grains.GetGrain<IUserGrain>("user:" + EncodePortalId(id));
+
+    public static IUserAdminGrain GetUserAdminGrain(this IGrainFactory grains, string id) =>
+        grains.GetGrain<IUserAdminGrain>(GrainId.Create("user", "user:" + EncodePortalId(id)));
 
     /// <summary>Gets a group of recipients by the id that the API client assigned (1 to 128 characters).</summary>
     public static IGroupGrain GetGroupGrain(this IGrainFactory grains, string id) =>
@@ -126,6 +150,9 @@ public static class GrainKeys
     public static IPushQueueGrain GetPushQueueGrain(this IGrainFactory grains, PushQueueKey key) =>
         grains.GetGrain<IPushQueueGrain>(key.ToString());
 
+    public static IPushQueueAdminGrain GetPushQueueAdminGrain(this IGrainFactory grains, PushQueueKey key) =>
+        grains.GetGrain<IPushQueueAdminGrain>(GrainId.Create("pushqueue", key.ToString()));
+
     /// <summary>Gets the singleton grain that holds the statistics of Web Push deliveries.</summary>
     public static IPushStatisticsGrain GetPushStatisticsGrain(this IGrainFactory grains) =>
         grains.GetGrain<IPushStatisticsGrain>("push-statistics");
@@ -134,11 +161,17 @@ public static class GrainKeys
     public static IDossierGrain GetDossierGrain(this IGrainFactory grains, string key) =>
         grains.GetGrain<IDossierGrain>("dossier:" + key);
 
+    public static IDossierAdminGrain GetDossierAdminGrain(this IGrainFactory grains, string key) =>
+        grains.GetGrain<IDossierAdminGrain>(GrainId.Create("dossier", "dossier:" + key));
+
     public static IScheduleGrain GetScheduleGrain(this IGrainFactory grains, string name) =>
         grains.GetGrain<IScheduleGrain>("schedule:" + name);
 
     public static IReportGrain GetReportGrain(this IGrainFactory grains, ReportKey key) =>
         grains.GetGrain<IReportGrain>(key.ToString());
+
+    public static IReportAdminGrain GetReportAdminGrain(this IGrainFactory grains, ReportKey key) =>
+        grains.GetGrain<IReportAdminGrain>(GrainId.Create("report", key.ToString()));
 
     /// <summary>Gets the grain that counts a caller's failed attempts.</summary>
     /// <param name="kind">The kind of secret that is being guessed.</param>
@@ -166,8 +199,10 @@ public static class GrainKeys
     /// <summary>
     /// Returns the id that the portal gave to a notification user or group. The grain's key holds it in Base64url.
     /// </summary>
-    public static string GetPortalId(this IAddressable grain) =>
-        Encoding.UTF8.GetString(Base64Url.DecodeFromChars(grain.GetId()));
+    public static string GetPortalId(this IAddressable grain) => DecodePortalId(grain.GetId());
+
+    /// <summary>Decodes the part of a notification user's or group's key that follows the prefix.</summary>
+    public static string DecodePortalId(string id) => Encoding.UTF8.GetString(Base64Url.DecodeFromChars(id));
 
     private static string EncodePortalId(string id) => Base64Url.EncodeToString(Encoding.UTF8.GetBytes(id));
 }

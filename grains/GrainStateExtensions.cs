@@ -28,4 +28,8 @@ internal static class GrainStateExtensions
             throw;
         }
     }
+
+    /// <summary>Deletes the state if it is stored. Deactivates the grain on failure.</summary>
+    public static Task ClearIfStoredAsync<TState>(this IGrainBase grain, IPersistentState<TState> state) =>
+        state.RecordExists ? grain.WriteOrDeactivateAsync(state.ClearStateAsync) : Task.CompletedTask;
 }

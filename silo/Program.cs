@@ -3,6 +3,7 @@ using Actors.Mail;
 using Actors.Meetings;
 using Actors.Notifications;
 using Actors.Operations;
+using Actors.Privacy;
 using Actors.Silo.Hosting;
 using Actors.Silo.Telemetry;
 
@@ -49,10 +50,16 @@ if (connections.Actors is not { } database)
 builder.AddLogs();
 builder.AddTelemetry(ProcessRole.Silo);
 builder.Services.AddActorsStorage(builder.Services.GetSettings<DataOptions>().FullPath, database, exclusive: true);
+if (arguments.Command != status)
+{
+    builder.Services.ApplySecretsKeyAtStartup();
+}
+
 builder.AddClusterSilo(builder.Services.GetSettings<ClusterOptions>(), connections.Redis);
 builder.Services.AddSharedMeetingServices().AddPushSending().AddMail();
 builder.Services.AddHostedService<MembershipLog>();
 ProcessHeartbeat.Register(builder.Services, ProcessRole.Silo);
+RetentionReporter.Register(builder.Services, ProcessRole.Silo);
 
 try
 {

@@ -8,6 +8,8 @@ internal static class AuthExtensions
     public static void AddAuthenticationAndScopes(this IServiceCollection services)
     {
         services.AddSingleton<LocalAdminToken>();
+        services.AddSingleton<CampaignLimitValidator>();
+        services.AddSingleton<RoleAssignmentValidator>();
         services.AddSingleton<TokenService>();
         services.AddSingleton<InitialAdminToken>();
         services.AddSingleton<SessionService>();
@@ -26,13 +28,17 @@ internal static class AuthExtensions
         var authorization = services.AddAuthorizationBuilder();
         foreach (var scope in Scopes.All)
         {
-            authorization.AddPolicy(scope, policy =>
-                policy.RequireAuthenticatedUser().RequireAssertion(context => Caller.HasScope(context.User, scope))
-            );
+            ScopeTarget[] targets = CampaignScopes.CanBeLimited(scope)
+                ? Enum.GetValues<ScopeTarget>()
+                : [ScopeTarget.Installation];
+            foreach (var required in targets.Select(target => new RequiredScope(scope, target)))
+            {
+                authorization.AddPolicy(required.PolicyName, required.ToPolicy());
+            }
         }
     }
 
-    /// <summary>Restricts an endpoint to callers that have this scope or the admin scope.</summary>
+    /// <summary>Restricts an endpoint to callers that have this scope without a limit, or the admin scope.</summary>
     public static TBuilder RequireScope<TBuilder>(this TBuilder builder, string scope)
         where TBuilder : IEndpointConventionBuilder
     {
@@ -44,7 +50,39 @@ internal static class AuthExtensions
         return builder.WithMetadata(new RequiredScope(scope)).RequireAuthorization(scope);
     }
 
+    /// <summary>
+    /// Restricts an endpoint to callers that have this scope for the campaign in the route parameter <c>slug</c> or
+    /// <c>campaign</c>.
+    /// </summary>
+    /// <param name="alternative">Another scope that is also enough, or null.</param>
+    public static TBuilder RequireCampaignScope<TBuilder>(
+        this TBuilder builder,
+        string scope,
+        string? alternative = null
+    )
+        where TBuilder : IEndpointConventionBuilder =>
+        RequireLimitableScope(builder, new RequiredScope(scope, ScopeTarget.RouteCampaign, alternative));
+
+    /// <summary>
+    /// Restricts an endpoint to callers that have this scope for at least one campaign. The endpoint must return only
+    /// the caller's campaigns.
+    /// </summary>
+    public static TBuilder RequireScopeForAnyCampaign<TBuilder>(this TBuilder builder, string scope)
+        where TBuilder : IEndpointConventionBuilder =>
+        RequireLimitableScope(builder, new RequiredScope(scope, ScopeTarget.AnyCampaign));
+
     /// <summary>Adds a Basic authentication challenge, so that a browser prompts for a token as the password.</summary>
     public static TBuilder WithBasicChallenge<TBuilder>(this TBuilder builder)
         where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new BasicAuthentication());
+
+    private static TBuilder RequireLimitableScope<TBuilder>(TBuilder builder, RequiredScope required)
+        where TBuilder : IEndpointConventionBuilder
+    {
+        if (!CampaignScopes.CanBeLimited(required.Scope))
+        {
+            throw new ArgumentException($"The scope '{required.Scope}' cannot be limited.", nameof(required));
+        }
+
+        return builder.WithMetadata(required).RequireAuthorization(required.ToPolicy());
+    }
 }

@@ -72,10 +72,47 @@ internal sealed record Caller(
     {
         if (!HasScope(scope))
         {
-            throw new ProblemException(Problem.MissingScope, Translatable("The token lacks the scope {scope}.", scope));
+            throw new ProblemException(Problem.MissingScope, ExplainMissingScope(scope));
         }
     }
 
+    /// <summary>Throws unless the caller has this scope for this campaign or for all campaigns.</summary>
+    /// <exception cref="ProblemException">The caller lacks the scope. The campaign may or may not exist.</exception>
+    public void EnsureScope(string scope, string campaign) => ForCampaign(campaign).EnsureScope(scope);
+
+    /// <summary>Throws unless the caller has this scope for at least one campaign.</summary>
+    /// <exception cref="ProblemException">The caller lacks the scope.</exception>
+    public void EnsureScopeForAnyCampaign(string scope)
+    {
+        if (!HasScopeForAnyCampaign(scope))
+        {
+            throw new ProblemException(Problem.MissingScope, ExplainMissingScope(scope));
+        }
+    }
+
+    public LocalizableText ExplainMissingScope(string scope) =>
+        HasScopeForAnyCampaign(scope)
+            ? Translatable("Your access is limited to certain events, and does not allow this. Ask your administrator.")
+            : Translatable("The token lacks the scope {scope}.", scope);
+
+    /// <summary>
+    /// Returns a copy in which the scopes that are limited to this campaign count as unlimited. Use it only to check
+    /// access to that campaign, and never pass it to a service.
+    /// </summary>
+    public Caller ForCampaign(string campaign)
+    {
+        var granted = CampaignScopes.Limitable.Where(scope => HasScope(scope, campaign));
+        return this with { Scopes = Scopes.AddRange(granted) };
+    }
+
+    /// <summary>Returns whether the caller has this scope for this campaign or for all campaigns.</summary>
+    public bool HasScope(string scope, string campaign) =>
+        HasScope(scope) || Scopes.Contains(CampaignScopes.Format(scope, campaign), StringComparer.Ordinal);
+
+    public bool HasScopeForAnyCampaign(string scope) =>
+        HasScope(scope) || Scopes.Any(granted => CampaignScopes.Parse(granted).Name == scope);
+
+    /// <summary>Returns whether the caller has this scope without a limit to campaigns, or the admin scope.</summary>
     public bool HasScope(string scope) =>
         Scopes.Contains(scope, StringComparer.Ordinal) || Scopes.Contains(Auth.Scopes.Admin, StringComparer.Ordinal);
 

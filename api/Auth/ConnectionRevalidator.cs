@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Actors.Api.Notifications;
 
 namespace Actors.Api.Auth;
 
@@ -8,7 +9,8 @@ namespace Actors.Api.Auth;
 /// </summary>
 internal sealed partial class ConnectionRevalidator(
     TokenService tokens,
-    SessionStore sessions,
+    SessionService sessions,
+    UserTokenKeys userTokenKeys,
     IGrainFactory grains,
     TimeProvider time,
     ILogger<ConnectionRevalidator> logger
@@ -35,12 +37,12 @@ internal sealed partial class ConnectionRevalidator(
         {
             var credentials = _connections.Values.Select(connection => connection.Credential).ToHashSet();
             var tokenIds = credentials.OfType<TokenCredential>().Select(token => token.Id).ToList();
-            var sessionIds = credentials.OfType<SessionCredential>().Select(session => session.Id).ToList();
+            var sessionCredentials = credentials.OfType<SessionCredential>().ToList();
             var others = credentials.Where(credential => credential is not (TokenCredential or SessionCredential));
             var checks = new List<Task>();
-            if (sessionIds.Count > 0)
+            if (sessionCredentials.Count > 0)
             {
-                checks.Add(TryCheckAsync(() => CheckSessionsAsync(sessionIds)));
+                checks.Add(TryCheckAsync(() => CheckSessionsAsync(sessionCredentials)));
             }
 
             if (tokenIds.Count > 0)
@@ -80,10 +82,12 @@ internal sealed partial class ConnectionRevalidator(
         CloseConnections(invalid.Select(id => new TokenCredential(id)));
     }
 
-    private async Task CheckSessionsAsync(IReadOnlyCollection<string> ids)
+    /// <summary>Closes the connections of sessions that have ended, or whose roles have changed or expired.</summary>
+    private async Task CheckSessionsAsync(List<SessionCredential> credentials)
     {
-        var valid = await sessions.FindValidIdsAsync(ids, CancellationToken.None);
-        CloseConnections(ids.Except(valid).Select(id => new SessionCredential(id)));
+        var ids = credentials.ConvertAll(credential => credential.Id);
+        var current = await sessions.FindCredentialsAsync(ids, CancellationToken.None);
+        CloseConnections(credentials.Except(current));
     }
 
     private async Task CheckCredentialAsync(Credential credential)
@@ -94,7 +98,8 @@ internal sealed partial class ConnectionRevalidator(
                 await grains.GetReaderGrain(reader).GetAsync(),
                 time.GetUtcNow()
             ) is ReaderStatus.Usable,
-            UserCredential { ExpiresAt: var expires } => time.GetUtcNow() < expires,
+            UserCredential user => time.GetUtcNow() < user.ExpiresAt
+                && await userTokenKeys.IsValidAsync(user.KeyGeneration, CancellationToken.None),
             _ => true,
         };
         if (!isValid)

@@ -9,6 +9,9 @@ internal static class Scopes
     public const string TallyAdmin = "tally.admin";
     public const string TallyRead = "tally.read";
     public const string TallyWrite = "tally.write";
+
+    /// <summary>Allows finding single attendees and checking them in and out, but not listing them.</summary>
+    public const string TallyDesk = "tally.desk";
     public const string ConsoleRead = "console.read";
     public const string PrintUserCreate = "print.user.create";
     public const string PrintUserUpdate = "print.user.update";
@@ -26,6 +29,7 @@ internal static class Scopes
     public const string PermitsRead = "permits.read";
     public const string PermitsWrite = "permits.write";
     public const string PermitsAdmin = "permits.admin";
+    public const string PrivacyManage = "privacy.manage";
 
     public static IReadOnlyList<string> All { get; } =
     [
@@ -34,6 +38,7 @@ internal static class Scopes
         TallyAdmin,
         TallyRead,
         TallyWrite,
+        TallyDesk,
         ConsoleRead,
         PrintUserCreate,
         PrintUserUpdate,
@@ -51,6 +56,7 @@ internal static class Scopes
         PermitsRead,
         PermitsWrite,
         PermitsAdmin,
+        PrivacyManage,
     ];
 
     public static bool IsKnown(string scope) => All.Contains(scope, StringComparer.Ordinal);

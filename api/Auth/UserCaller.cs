@@ -3,4 +3,5 @@ namespace Actors.Api.Auth;
 /// <summary>The notification recipient who made a request, authenticated by a user token or a device token.</summary>
 /// <param name="Device">The device id for a device token, or null for a user token.</param>
 /// <param name="ExpiresAt">When the token expires. Null for a device token, which lasts as long as the device.</param>
-internal sealed record UserCaller(string User, string? Device, DateTimeOffset? ExpiresAt);
+/// <param name="KeyGeneration">Identifies the key that signed the token.</param>
+internal sealed record UserCaller(string User, string? Device, DateTimeOffset? ExpiresAt, int KeyGeneration);

@@ -37,6 +37,7 @@ internal static class BackupCommands
             s_fileArgument,
             s_replaceOption,
             s_allowUnencryptedOption,
+            ErasureCommands.ErasuresOption,
         };
 
     /// <summary>
@@ -72,6 +73,8 @@ internal static class BackupCommands
         )
         {
             AllowUnencrypted = parsed.GetValue(s_allowUnencryptedOption),
+            Secrets = settings.GetSettings<SecretsOptions>(),
+            AdditionalErasures = ErasureCommands.ReadOption(parsed),
         };
         var file = parsed.GetRequiredValue(s_fileArgument);
         var isBackup = parsed.CommandResult.Command == Backup;
@@ -102,6 +105,27 @@ internal static class BackupCommands
         var summary = $"{counts} as of {contents.MadeAt:yyyy-MM-dd HH:mm:ss} UTC";
         var output = isBackup && file == StandardStreamArgument ? Console.Error : Console.Out;
         await output.WriteLineAsync(FormatResult(summary, isBackup, isEncrypted: passphrase is not null));
+        if (isBackup && !contents.HasEncryptedSecrets)
+        {
+            await output.WriteLineAsync(
+                "The signing keys and other secrets are stored in clear, so anyone who can open the backup has them. "
+                    + "Set Secrets:Key and restart Actors."
+            );
+        }
+
+        if (contents.OmitsLocalAuthority)
+        {
+            await Console.Error.WriteLineAsync(
+                "The backup omits the certificate authority of --https. "
+                    + "To include it, set Secrets:Key for this command."
+            );
+        }
+
+        if (contents.Erasures is { } erasures)
+        {
+            var lines = ErasureCommands.DescribeRestore(erasures, contents.ReplacedFolder);
+            await output.WriteLineAsync(string.Join('\n', lines));
+        }
 
         if (contents.MissingUploadCount > 0)
         {
@@ -139,7 +163,8 @@ internal static class BackupCommands
         if (!isBackup)
         {
             return $"Restored and compared: {summary}.\n"
-                + "Tokens that were revoked after the backup are valid again. Revoke them again.";
+                + "Tokens that were revoked after the backup are valid again. Revoke them again.\n"
+                + "Keys and secrets that were replaced after the backup are back. Replace them again.";
         }
 
         if (isEncrypted)
@@ -148,7 +173,7 @@ internal static class BackupCommands
         }
 
         return $"Backed up: {summary}.\n"
-            + "The backup contains the signing keys and is not encrypted. Store it securely, or set Backup:Passphrase.";
+            + "The backup contains personal data and is not encrypted. Store it securely, or set Backup:Passphrase.";
     }
 
     /// <summary>Returns an error message, or null if the file argument is valid.</summary>

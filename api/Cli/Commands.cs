@@ -18,6 +18,12 @@ internal static class Commands
         AllowMultipleArgumentsPerToken = true,
     };
 
+    public static readonly Option<string[]> CampaignOption = new("--campaign")
+    {
+        Description = "The slugs of the campaigns to which the tally.* scopes are limited. Default: all campaigns.",
+        AllowMultipleArgumentsPerToken = true,
+    };
+
     public static readonly Option<string> ExpiresOption = new("--expires")
     {
         Description = "The expiry, such as 2027-07-01 or 2027-07-01T18:00. Default: never.",
@@ -42,6 +48,7 @@ internal static class Commands
     {
         NameOption,
         ScopeOption,
+        CampaignOption,
         ExpiresOption,
     };
     public static readonly Command TokenList = new("list", "List the active tokens, without their secrets.");
@@ -86,6 +93,7 @@ internal static class Commands
             },
             BackupCommands.Backup,
             BackupCommands.Restore,
+            ErasureCommands.Erasures,
             CheckStatus,
             RecordBackup,
             Vapid,

@@ -20,6 +20,11 @@ internal static class ToolCommands
         }
 
         await using var app = build();
+        if (command == ErasureCommands.Erasures)
+        {
+            return await ErasureCommands.RunAsync(parsed, app.Services);
+        }
+
         if (command == Commands.CheckStatus)
         {
             return PrintBbbChecks(
@@ -39,10 +44,21 @@ internal static class ToolCommands
                 );
             }
 
+            IEnumerable<string> granted;
+            try
+            {
+                var campaigns = (parsed.GetValue(Commands.CampaignOption) ?? []).SelectMany(text => text.Split(','));
+                granted = await tokens.LimitScopesAsync(scopes, [.. campaigns], CancellationToken.None);
+            }
+            catch (ProblemException exception)
+            {
+                return Exit.WithMessage(Exit.InvalidUsage, exception.Message);
+            }
+
             var origin = new TokenOrigin($"{Environment.UserName} on the command line", expiresAt);
             var (token, secret) = await tokens.CreateAsync(
                 parsed.GetRequiredValue(Commands.NameOption),
-                scopes,
+                granted,
                 origin,
                 CancellationToken.None
             );
@@ -64,7 +80,7 @@ internal static class ToolCommands
             {
                 var expiry = token.ExpiresAt is null ? "" : $"  expires {Times.Format(token.ExpiresAt)}";
                 var creator = token.CreatedBy is null ? "" : $"  created by {token.CreatedBy}";
-                var details = string.Join(' ', token.Scopes) + expiry + creator;
+                var details = TokenService.DescribeScopes(token) + expiry + creator;
                 Console.WriteLine($"{token.Id}  {token.CreatedAt:yyyy-MM-dd}  {token.Name}  {details}");
             }
 

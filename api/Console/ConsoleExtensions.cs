@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using Actors.Api.StaffConsole.Accounts;
 using Actors.Api.StaffConsole.Shell;
 using Microsoft.AspNetCore.Components.Endpoints;
 using Microsoft.AspNetCore.Components.Server.Circuits;
@@ -23,7 +24,7 @@ internal static class ConsoleExtensions
         services.AddCascadingAuthenticationState();
         services.AddScoped<ConsoleState>();
         services.AddScoped<CircuitHandler>(provider => provider.GetRequiredService<ConsoleState>());
-        if (services.GetSettings<OidcOptions>() is { Authority: not null } oidc)
+        if (services.GetSettings<OidcOptions>() is { IsActive: true } oidc)
         {
             services.AddOidcProvider(oidc);
         }
@@ -31,10 +32,10 @@ internal static class ConsoleExtensions
         services.AddDataProtection().SetApplicationName("actors").SetDefaultKeyLifetime(TimeSpan.FromDays(36_500));
         services
             .AddOptions<KeyManagementOptions>()
-            .Configure<SettingStore>((keys, store) => keys.XmlRepository = new DatabaseKeyRepository(store));
+            .Configure<SecretStore>((keys, store) => keys.XmlRepository = new DatabaseKeyRepository(store));
 
-        // Suppress the warning that the data protection key is stored unencrypted. Encrypting it would gain little,
-        // because the same database holds other unencrypted keys.
+        // Suppress the warning that the data protection key is stored unencrypted. SecretStore encrypts it if
+        // Secrets:Key is set, and otherwise the status page warns.
         services.AddLogging(logging => logging.AddFilter(typeof(XmlKeyManager).FullName, LogLevel.Error));
 
         // Load the data protection key when the first page is opened, instead of at startup.
@@ -44,6 +45,7 @@ internal static class ConsoleExtensions
     public static void MapStaffConsole(this WebApplication app)
     {
         app.MapSignIn();
+        app.MapAccountPages();
         app.MapRazorComponents<App>()
             .AddInteractiveServerRenderMode(server =>
             {
@@ -67,18 +69,18 @@ internal static class ConsoleExtensions
     /// Shares one data protection key between all API processes, so that a page and its WebSocket can be served by
     /// different processes. If several processes create a key, the first one stored is kept.
     /// </summary>
-    private sealed class DatabaseKeyRepository(SettingStore store) : IXmlRepository
+    private sealed class DatabaseKeyRepository(SecretStore store) : IXmlRepository
     {
-        private const string Name = "data-protection-key";
+        private static readonly SecretSetting s_key = SecretSetting.DataProtectionKey;
 
         public IReadOnlyCollection<XElement> GetAllElements() =>
-            Wait(() => store.ReadAsync(Name, CancellationToken.None)) is { } key
+            Wait(() => store.ReadAsync(s_key, CancellationToken.None)) is { } key
                 ? [XElement.Parse(Encoding.UTF8.GetString(key))]
                 : [];
 
         public void StoreElement(XElement element, string friendlyName) =>
             Wait(() =>
-                store.GetOrCreateAsync(Name, () => Encoding.UTF8.GetBytes(element.ToString()), CancellationToken.None)
+                store.GetOrCreateAsync(s_key, () => Encoding.UTF8.GetBytes(element.ToString()), CancellationToken.None)
             );
 
 #pragma warning disable VSTHRD002 // IXmlRepository is synchronous, and is called only once a day.

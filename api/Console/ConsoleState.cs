@@ -1,4 +1,5 @@
 using System.Security.Claims;
+using Actors.Api.StaffConsole.Accounts;
 using Actors.Silo.Telemetry;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Authorization;
@@ -14,6 +15,7 @@ internal sealed partial class ConsoleState(
     AuthenticationStateProvider authentication,
     NavigationManager navigation,
     SessionService sessions,
+    AuditTrail audit,
     TimeProvider time,
     ILogger<ConsoleState> logger
 ) : CircuitHandler
@@ -68,6 +70,7 @@ internal sealed partial class ConsoleState(
     public string PageArea =>
         Path.StartsWith("/console/print/", StringComparison.OrdinalIgnoreCase)
         || Path.TrimEnd('/') is "/console" or SessionService.SignInPath
+        || AccountEndpoints.IsPublicPage(Path)
             ? PrintArea
             : GeneralArea;
 
@@ -89,6 +92,8 @@ internal sealed partial class ConsoleState(
             IsConsole = true,
         };
 
+    public string? SessionId => SessionService.GetSessionId(_user);
+
     public List<LiveComponent> LiveComponents { get; } = [];
 
     /// <summary>The number of open dialogs. Polling pauses while a dialog is open.</summary>
@@ -99,8 +104,8 @@ internal sealed partial class ConsoleState(
 
     public override async Task OnCircuitOpenedAsync(Circuit circuit, CancellationToken cancellationToken)
     {
-        // Reload the page if it reconnects with a different session, because another user may have signed in on this
-        // browser in the meantime.
+        // Reload the page if it reconnects with a different session or different scopes. Another user may have signed
+        // in on this browser in the meantime, or the user's roles may have changed.
         authentication.AuthenticationStateChanged += state => _ = ReloadIfSessionChangedAsync(state);
         _user = (await authentication.GetAuthenticationStateAsync()).User;
         navigation.LocationChanged += (_, _) => RecordActivity();
@@ -110,10 +115,7 @@ internal sealed partial class ConsoleState(
     public void RecordActivity()
     {
         var now = time.GetUtcNow();
-        if (
-            now - _activityRecordedAt >= sessions.ActivityReportInterval
-            && SessionService.GetSessionId(_user) is { } session
-        )
+        if (now - _activityRecordedAt >= sessions.ActivityReportInterval && SessionId is { } session)
         {
             _activityRecordedAt = now;
             _ = sessions.RecordActivityAsync(session);
@@ -204,6 +206,7 @@ internal sealed partial class ConsoleState(
         }
         catch (ProblemException exception)
         {
+            await audit.AddDenialAsync(Caller, exception);
             return PageLanguage.Translate(exception.Text);
         }
         catch (Exception exception) when (Outages.IsOutage(exception) || exception is OperationCanceledException)
@@ -223,7 +226,7 @@ internal sealed partial class ConsoleState(
 
     private async Task ReloadIfSessionChangedAsync(Task<AuthenticationState> state)
     {
-        if (SessionService.GetSessionId((await state).User) != SessionService.GetSessionId(_user))
+        if (SessionCredential.Find((await state).User) != SessionCredential.Find(_user))
         {
             _user = new();
             navigation.Refresh(forceReload: true);

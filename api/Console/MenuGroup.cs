@@ -19,6 +19,12 @@ internal sealed record MenuGroup(LocalizableText Title, string Area, MenuEntry[]
                     Translatable("Campaigns"),
                     Translatable("Import people, hand out codes, set up readers, see who comes.")
                 ),
+                new(
+                    "desk",
+                    Scopes.TallyDesk,
+                    Translatable("Check-in desk"),
+                    Translatable("Find an attendee by name and check them in.")
+                ),
             ]
         ),
         new(
@@ -86,12 +92,30 @@ internal sealed record MenuGroup(LocalizableText Title, string Area, MenuEntry[]
                     Translatable("What is in force; test mail, push and BigBlueButton.")
                 ),
                 new(
+                    "team",
+                    Scopes.Admin,
+                    Translatable("Team"),
+                    Translatable("Invite colleagues, and choose what they can do.")
+                ),
+                new(
                     "tokens",
                     Scopes.Admin,
                     Translatable("Tokens"),
                     Translatable("Give colleagues and programs access, or take it back.")
                 ),
                 new("webhooks", Scopes.Admin, Translatable("Webhooks"), Translatable("Post events to other systems.")),
+                new(
+                    "personal-data",
+                    Scopes.PrivacyManage,
+                    Translatable("Personal data"),
+                    Translatable("Find, export and erase what is stored about a person.")
+                ),
+                new(
+                    "retention",
+                    Scopes.Admin,
+                    Translatable("Retention"),
+                    Translatable("How long personal data is kept.")
+                ),
                 new("audit", Scopes.AuditRead, Translatable("Security log"), Translatable("Who did what, and when.")),
             ]
         ),
@@ -102,12 +126,13 @@ internal sealed record MenuGroup(LocalizableText Title, string Area, MenuEntry[]
             .Select(group =>
                 group with
                 {
-                    Entries = Array.FindAll(group.Entries, entry => caller.HasScope(entry.Scope)),
+                    Entries = Array.FindAll(group.Entries, entry => caller.HasScopeForAnyCampaign(entry.Scope)),
                 }
             )
             .Where(group => group.Entries.Length > 0);
 }
 
 /// <summary>An entry in the menu and on the start page. It is shown only to users who have its scope.</summary>
+/// <param name="Scope">The required scope. It may be limited to campaigns, so the page must filter its lists.</param>
 /// <param name="Path">The page's path, relative to /console/.</param>
 internal sealed record MenuEntry(string Path, string Scope, LocalizableText Title, LocalizableText Hint);

@@ -2,6 +2,7 @@ using Actors.Api.StaffConsole.Shell;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
+using static Actors.Api.StaffConsole.ConsoleForms;
 
 namespace Actors.Api.StaffConsole;
 
@@ -46,7 +47,7 @@ internal static class SignInEndpoints
         ProviderLogout logout
     )
     {
-        if (provider.Authority is null)
+        if (!provider.IsActive)
         {
             return Problem.NotFound.ToResult();
         }
@@ -73,9 +74,7 @@ internal static class SignInEndpoints
     {
         if (sessions.IsCrossSite(http.Request))
         {
-            return Problem.Forbidden.ToResult(
-                Translatable("Cross-site sign-in is not allowed. Use the console's sign-in page.")
-            );
+            return RejectCrossSite();
         }
 
         if (
@@ -101,21 +100,13 @@ internal static class SignInEndpoints
 
     private static async Task<string?> ReadFieldAsync(HttpRequest request, string name)
     {
-        try
-        {
-            return request.HasFormContentType
-                ? (await request.ReadFormAsync(request.HttpContext.RequestAborted))[name].FirstOrDefault()
-                : null;
-        }
-        catch (Exception exception) when (exception is InvalidDataException or IOException or NotSupportedException)
-        {
-            return null;
-        }
+        var form = await ReadAsync(request);
+        return form?[name].FirstOrDefault();
     }
 
     private static async Task<IResult> ChallengeAsync(string? next, HttpContext http, OidcOptions provider)
     {
-        if (provider.Authority is null)
+        if (!provider.IsActive)
         {
             return Problem.NotFound.ToResult();
         }
@@ -134,15 +125,4 @@ internal static class SignInEndpoints
             return Results.Redirect(OpenIdConnect.FailureUrl);
         }
     }
-
-    /// <summary>
-    /// Returns the URL to open after sign-in. To prevent open redirects, any URL outside the console is replaced with
-    /// /console.
-    /// </summary>
-    private static string GetSafeReturnUrl(string? next) =>
-        next is not null
-        && next.StartsWith("/console/", StringComparison.Ordinal)
-        && next.All(character => character is > ' ' and <= '~')
-            ? next
-            : "/console";
 }

@@ -38,10 +38,11 @@ internal static class ApiDocs
                 (operation, context, _) =>
                 {
                     var metadata = context.Description.ActionDescriptor.EndpointMetadata;
-                    var scopes = metadata.OfType<RequiredScope>().Select(item => item.Scope).Distinct().ToList();
+                    var required = metadata.OfType<RequiredScope>().Distinct().ToList();
+                    var scopes = required.ConvertAll(item => item.Scope);
                     if (scopes.Count > 0)
                     {
-                        var scopeList = string.Join(" and ", scopes.Select(scope => $"`{scope}`"));
+                        var scopeList = string.Join(" and ", required.Select(DescribeScope));
                         var requirement = $"Requires a token with scope {scopeList}.";
                         operation.Description = operation.Description is { Length: > 0 } text
                             ? $"{text}\n\n{requirement}"
@@ -111,6 +112,9 @@ internal static class ApiDocs
     /// <param name="response">An example response body, or null if the response is not JSON.</param>
     public static TBuilder WithExample<TBuilder>(this TBuilder builder, string? body = null, string? response = null)
         where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new JsonExampleMetadata(body, response));
+
+    private static string DescribeScope(RequiredScope required) =>
+        required.Alternative is null ? $"`{required.Scope}`" : $"`{required.Scope}` or `{required.Alternative}`";
 
     private static OpenApiSecurityScheme CreateBearerScheme(string description) =>
         new()

@@ -13,6 +13,7 @@ namespace Actors.Api.Hosting;
 internal sealed class StartupAnnouncer(
     IServer server,
     InitialAdminToken adminToken,
+    InitialAdminLink adminLink,
     RunningServerFile running,
     HttpsOptions https,
     PublicOptions publicOptions,
@@ -28,11 +29,17 @@ internal sealed class StartupAnnouncer(
         var addresses = server.Features.Get<IServerAddressesFeature>()?.Addresses.ToArray() ?? [];
         var bindings = Array.ConvertAll(addresses, BindingAddress.Parse);
         var adminMessage = await adminToken.EnsureExistsAsync(cancellationToken);
+        var linkMessage = await adminLink.CreateIfNeededAsync(GetPublicUrl(bindings), cancellationToken);
         running.Write(addresses, GetPublicUrl(bindings));
         var lines = bindings.Zip(addresses, DescribeAddress).ToList();
         if (bindings.Length > 0)
         {
             lines.Add($"Staff sign in at {GetPublicUrl(bindings)}/console");
+        }
+
+        if (linkMessage is not null && bindings.Length > 0)
+        {
+            lines.Add(linkMessage);
         }
 
         if (adminMessage is not null)

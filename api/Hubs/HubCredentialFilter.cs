@@ -38,12 +38,12 @@ internal sealed class HubCredentialFilter(ConnectionRevalidator connections) : I
             && caller is UserCaller { ExpiresAt: { } expires } user
         )
         {
-            return new UserCredential(user.User, expires);
+            return new UserCredential(user.User, expires, user.KeyGeneration);
         }
 
-        if (SessionService.GetSessionId(http.User) is { } session)
+        if (SessionCredential.Find(http.User) is { } session)
         {
-            return new SessionCredential(session);
+            return session;
         }
 
         var requiresScope = http.GetEndpoint()?.Metadata.GetMetadata<RequiredScope>() is not null;

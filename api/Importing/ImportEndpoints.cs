@@ -13,7 +13,7 @@ internal static class ImportEndpoints
 
     public static void MapPeopleImport(this IEndpointRouteBuilder app) =>
         app.MapPost("/api/campaigns/{slug}/import", ImportPeopleAsync)
-            .RequireScope(Scopes.TallyWrite)
+            .RequireCampaignScope(Scopes.TallyWrite)
             .AcceptsImportFile()
             .ProducesProblem(StatusCodes.Status404NotFound)
             .WithTags("Certificates")

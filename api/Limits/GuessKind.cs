@@ -7,6 +7,10 @@ namespace Actors.Api.Limits;
 internal sealed record GuessKind(string Name, params string[] ExemptScopes)
 {
     public static readonly GuessKind Tokens = new("tokens");
+    public static readonly GuessKind Passwords = new("passwords");
+
+    /// <summary>The one-time links and the passkeys of staff accounts.</summary>
+    public static readonly GuessKind AccountCredentials = new("account-credentials");
     public static readonly GuessKind UserTokens = new("user-tokens", Auth.Scopes.PushUser);
     public static readonly GuessKind Readers = new("readers", Auth.Scopes.TallyRead, Auth.Scopes.TallyWrite);
     public static readonly GuessKind Campaigns = new("campaigns", Auth.Scopes.TallyRead, Auth.Scopes.TallyWrite);

@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Actors.Api.Limits;
 
-/// <summary>Registers the <see cref="GuessLimiter"/> and applies it to endpoints.</summary>
+/// <summary>Registers the rate limiters and applies them to endpoints.</summary>
 internal static class LimitExtensions
 {
     public static void AddAttemptLimits(this IServiceCollection services)
@@ -13,6 +13,35 @@ internal static class LimitExtensions
             isSingleNode ? null : provider.GetRequiredService<IGrainFactory>()
         ));
         services.AddSingleton<GuessLimiter>();
+        services.AddSingleton<ActionLimiter>();
+    }
+
+    /// <summary>
+    /// Applies <see cref="LimitsOptions.Reads"/>, if it is set, to every route that needs a scope. Call it after
+    /// authorization.
+    /// </summary>
+    public static void UseReadLimit(this WebApplication app)
+    {
+        if (app.Services.GetRequiredService<LimitsOptions>().Reads is not { } max)
+        {
+            return;
+        }
+
+        var limit = ActionLimit.ForRequests("reads", max);
+        app.Use(
+            async (http, next) =>
+            {
+                var needsScope = http.GetEndpoint()?.Metadata.GetMetadata<RequiredScope>() is not null;
+                if (needsScope && HttpMethods.IsGet(http.Request.Method))
+                {
+                    var caller = Caller.From(http.User).WithRequest(http).WithoutPath();
+                    var limiter = http.RequestServices.GetRequiredService<ActionLimiter>();
+                    await limiter.CountReadAsync(caller, limit, about: "", http.RequestAborted);
+                }
+
+                await next(http);
+            }
+        );
     }
 
     /// <summary>

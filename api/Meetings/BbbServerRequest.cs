@@ -11,6 +11,10 @@ namespace Actors.Api.Meetings;
 /// The server's capacity relative to the others in its pool, 0 to 1,000. With 0, it gets no new conferences.
 /// </param>
 /// <param name="Algorithm">The checksum algorithm. The default for a new server is SHA-256.</param>
+/// <param name="KeepPreviousSecret">
+/// True, together with a new secret, keeps the old one too. Actors then uses whichever the server accepts. False drops
+/// the old secret, and so does a new secret without this property.
+/// </param>
 public sealed record BbbServerRequest(
     [property: StringLength(500)] string? Url = null,
     [property:
@@ -20,7 +24,8 @@ public sealed record BbbServerRequest(
         string? Secret = null,
     [property: StringLength(50)] string? Pool = null,
     [property: Range(0d, 1_000d)] double? Weight = null,
-    BbbAlgorithm? Algorithm = null
+    BbbAlgorithm? Algorithm = null,
+    bool? KeepPreviousSecret = null
 )
 {
     /// <summary>

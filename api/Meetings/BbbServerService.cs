@@ -59,7 +59,8 @@ internal sealed class BbbServerService(
                     server.Value.Algorithm,
                     server.Value.Weight,
                     !known.RuntimeServers.ContainsKey(server.Key),
-                    await grains.GetBbbServerGrain(server.Key).GetStatusAsync()
+                    await grains.GetBbbServerGrain(server.Key).GetStatusAsync(),
+                    server.Value.PreviousSecret is not null
                 ))
         );
         return listed
@@ -140,6 +141,16 @@ internal sealed class BbbServerService(
         + (body.Weight is null ? "" : $", weight {body.Weight}")
         + (body.Secret is null ? "" : ", secret set");
 
+    private static string? GetPreviousSecret(BbbServerRequest body, BbbServerOptions current)
+    {
+        if (body.Secret is not null && body.Secret != current.Secret)
+        {
+            return body.KeepPreviousSecret is true ? current.Secret : null;
+        }
+
+        return body.KeepPreviousSecret is false ? null : current.PreviousSecret;
+    }
+
     /// <summary>
     /// Returns a BigBlueButton server that was added at run time. Throws if the server is unknown or is defined in the
     /// settings.
@@ -183,6 +194,7 @@ internal sealed class BbbServerService(
             {
                 Url = url,
                 Secret = secret,
+                PreviousSecret = GetPreviousSecret(body, server.Settings),
                 Algorithm = body.Algorithm ?? server.Settings.Algorithm,
                 Weight = body.Weight ?? server.Settings.Weight,
             }

@@ -4,6 +4,7 @@ namespace Actors.Api.Meetings;
 /// <param name="Url">The server's URL, or null for the simulated demo server.</param>
 /// <param name="Slugs">The pools that contain the server, or its own name if it is in no pool.</param>
 /// <param name="FromSettings">Whether the server is defined in the settings, which makes it read-only.</param>
+/// <param name="HasPreviousSecret">Whether the previous secret is tried too, during a rotation.</param>
 internal sealed record ListedServer(
     string Name,
     string? Url,
@@ -11,5 +12,6 @@ internal sealed record ListedServer(
     BbbAlgorithm Algorithm,
     double Weight,
     bool FromSettings,
-    BbbServerStatus Status
+    BbbServerStatus Status,
+    bool HasPreviousSecret
 );

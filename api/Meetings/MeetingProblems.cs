@@ -21,7 +21,7 @@ internal static class MeetingProblems
         "id_not_unique",
         200,
         Translatable(
-            "This idempotent_id belongs to a meeting with different content. "
+            "This idempotent_id belongs to a meeting with different content, or to one that was erased. "
                 + "Meetings cannot be updated, so use a new id."
         )
     );
@@ -33,7 +33,10 @@ internal static class MeetingProblems
     public static readonly Problem LinkIdInUse = new(
         "id_not_unique",
         200,
-        Translatable("This id belongs to a link with different content. Revoke that link first, or use a new id.")
+        Translatable(
+            "This id belongs to a link with different content, or to one that was erased. "
+                + "Revoke the link if it exists, or use a new id."
+        )
     );
     public static readonly Problem TooManyLinks = new(
         "too_many_links",

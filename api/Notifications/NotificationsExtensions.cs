@@ -6,6 +6,7 @@ internal static class NotificationsExtensions
     public static void AddNotificationsServices(this IServiceCollection services)
     {
         services.AddPushSending();
+        services.AddSingleton<UserTokenKeys>();
         services.AddSingleton<UserTokens>();
         services.AddSingleton<NotificationService>();
         services.AddSingleton<PushHistoryService>();

@@ -18,6 +18,16 @@ internal static class PushProblems
         403,
         Translatable("A device token cannot be used for this request. Use a user token.")
     );
+
+    /// <summary>
+    /// The status is not 401, because a service worker would then forget its device. It keeps the device after a 403,
+    /// and the portal's page fetches a new token the next time it loads.
+    /// </summary>
+    public static readonly Problem DeviceTokenOutdated = new(
+        "device_token_outdated",
+        403,
+        Translatable("The key of this device token was replaced. Subscribe again with a user token.")
+    );
     public static readonly Problem DeviceUnknown = new(
         "device_unknown",
         404,

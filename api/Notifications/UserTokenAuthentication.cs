@@ -63,7 +63,8 @@ internal static class UserTokenAuthentication
 
         if (isExpired)
         {
-            return PushProblems.UserTokenExpired.ToResult();
+            var problem = caller.Device is null ? PushProblems.UserTokenExpired : PushProblems.DeviceTokenOutdated;
+            return problem.ToResult();
         }
 
         http.Items[typeof(UserCaller)] = caller;

@@ -10,14 +10,12 @@ namespace Actors.Api.Notifications;
 /// service worker, and is valid until the device is removed. Neither is stored: a token contains its own claims, signed
 /// with HMAC-SHA-256 (RFC 2104).
 /// </remarks>
-internal sealed class UserTokens(SettingStore settings, TimeProvider time)
+internal sealed class UserTokens(UserTokenKeys keys, TimeProvider time)
 {
     public const string Prefix = "usr_";
 
     private const char Separator = '\n';
     private const int MaxTokenLength = 1_024;
-
-    private byte[]? _signingKey;
 
     public ValueTask<string> CreateUserTokenAsync(
         string user,
@@ -34,7 +32,7 @@ internal sealed class UserTokens(SettingStore settings, TimeProvider time)
 
     /// <summary>
     /// Validates a token. <c>Caller</c> is the token's user, or null if the token is invalid. An expired token still
-    /// returns its user, with <c>IsExpired</c> set.
+    /// returns its user, with <c>IsExpired</c> set. A token also expires with the grace period of a replaced key.
     /// </summary>
     public async ValueTask<(UserCaller? Caller, bool IsExpired)> ValidateAsync(
         string token,
@@ -60,8 +58,12 @@ internal sealed class UserTokens(SettingStore settings, TimeProvider time)
         }
 
         var claims = Base64Url.DecodeFromChars(encodedClaims);
-        var expectedSignature = await ComputeSignatureAsync(claims, cancellationToken);
-        if (!CryptographicOperations.FixedTimeEquals(expectedSignature, Base64Url.DecodeFromChars(encodedSignature)))
+        var signature = Base64Url.DecodeFromChars(encodedSignature);
+
+        // If no cached key matches, another process may just have added one.
+        var key = FindKey(await keys.GetAsync(cancellationToken), claims, signature)
+            ?? FindKey(await keys.ReadOrUseCacheAsync(cancellationToken), claims, signature);
+        if (key is null)
         {
             return default;
         }
@@ -70,23 +72,17 @@ internal sealed class UserTokens(SettingStore settings, TimeProvider time)
         var seconds = long.Parse(parts[0], CultureInfo.InvariantCulture);
         DateTimeOffset? expires = seconds > 0 ? DateTimeOffset.FromUnixTimeSeconds(seconds) : null;
         var device = parts[1].Length > 0 ? parts[1] : null;
-        return (new UserCaller(parts[2], device, expires), time.GetUtcNow() >= expires);
+        var now = time.GetUtcNow();
+        return (new UserCaller(parts[2], device, expires, key.Generation), now >= expires || !key.IsValidAt(now));
     }
+
+    private static UserTokenKey? FindKey(UserTokenKeyRing ring, byte[] claims, byte[] signature) =>
+        ring.GetKeys().FirstOrDefault(key => CryptographicOperations.FixedTimeEquals(key.Sign(claims), signature));
 
     private async ValueTask<string> SignAsync(string claims, CancellationToken cancellationToken)
     {
         var bytes = Encoding.UTF8.GetBytes(claims);
-        var hash = await ComputeSignatureAsync(bytes, cancellationToken);
+        var hash = (await keys.ReadOrUseCacheAsync(cancellationToken)).Current.Sign(bytes);
         return $"{Prefix}{Base64Url.EncodeToString(bytes)}.{Base64Url.EncodeToString(hash)}";
-    }
-
-    private async ValueTask<byte[]> ComputeSignatureAsync(byte[] claims, CancellationToken cancellationToken)
-    {
-        _signingKey ??= await settings.GetOrCreateAsync(
-            "push-token-key",
-            static () => RandomNumberGenerator.GetBytes(32),
-            cancellationToken
-        );
-        return HMACSHA256.HashData(_signingKey, claims);
     }
 }

@@ -7,7 +7,7 @@ internal static class OperationsEndpoints
 {
     public static void AddOperationsServices(this IServiceCollection services)
     {
-        services.AddSingleton<StatusService>().AddSingleton<SettingsService>();
+        services.AddSingleton<StatusService>().AddSingleton<SettingsService>().AddSingleton<SecretsService>();
         ProcessHeartbeat.Register(
             services,
             services.GetSettings<ConnectionStringsOptions>().Actors is null ? ProcessRole.Standalone : ProcessRole.Api
@@ -69,6 +69,25 @@ internal static class OperationsEndpoints
             .MapPost("tests/bbb", (Caller caller, SettingsService service) => service.TestBbbAsync(caller))
             .WithName("testBbb")
             .WithSummary("Tests the connection from each silo to each BigBlueButton server.");
+        settings
+            .MapGet("secrets", (Caller caller, SecretsService service, CancellationToken cancellationToken) =>
+                service.GetSecretsAsync(caller, cancellationToken)
+            )
+            .WithName("getSecretsStatus")
+            .WithSummary("Returns whether stored secrets are encrypted, and when the user token key was replaced.");
+        settings
+            .MapPost(
+                "secrets/user-token-key",
+                (
+                    Caller caller,
+                    SecretsService service,
+                    RotateUserTokenKeyRequest request,
+                    CancellationToken cancellationToken
+                ) => service.RotateUserTokenKeyAsync(caller, request, cancellationToken)
+            )
+            .WithExample("""{"graceDays":30}""")
+            .WithName("rotateUserTokenKey")
+            .WithSummary("Replaces the key that signs user and device tokens. Old tokens work for the grace period.");
     }
 
     private static Task<ListPage<SettingInfo>> ListAsync(

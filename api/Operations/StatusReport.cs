@@ -17,7 +17,7 @@ internal sealed record StatusReport(
 {
     /// <summary>
     /// The detected problems, most severe first. Empty if the system is healthy. A finding's subject is
-    /// <c>processes</c>, <c>storage</c>, <c>queues</c>, <c>backup</c> or <c>readers</c>.
+    /// <c>processes</c>, <c>storage</c>, <c>queues</c>, <c>backup</c>, <c>readers</c> or <c>privacy</c>.
     /// </summary>
     public IReadOnlyList<Finding> Findings =>
         [.. StatusRules.Evaluate(this).OrderByDescending(finding => finding.Level)];

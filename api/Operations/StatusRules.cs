@@ -5,12 +5,14 @@ namespace Actors.Api.Operations;
 /// <summary>Detects problems in a status report and suggests remedies.</summary>
 internal static class StatusRules
 {
-    /// <summary>The subject of findings about processes. The next four constants are the other subjects.</summary>
+    /// <summary>The subject of findings about processes. The following constants are the other subjects.</summary>
     public const string Processes = "processes";
     public const string Storage = "storage";
     public const string Queues = "queues";
     public const string Backup = "backup";
     public const string Readers = "readers";
+    public const string Campaigns = "campaigns";
+    public const string PersonalData = "privacy";
 
     private const int MaxClockSkewSeconds = 5;
     private const long MinFreeBytes = 1_000_000_000;
@@ -22,7 +24,9 @@ internal static class StatusRules
             .. CheckProcesses(status),
             .. status.Stored is { } stored ? CheckQueues(status, stored).Concat(CheckBackup(status, stored)) : [],
             .. GetRunningProcesses(status).SelectMany(process => process.JobProblems ?? [], DescribeJobProblem),
+            .. (status.Stored?.Anonymisations ?? []).Select(DescribeAnonymisation),
             .. (status.Stored?.SpeedWarnings ?? []).Select(DescribeSpeedWarning),
+            .. CheckPersonalData(status),
         ];
 
     private static bool IsStandalone(StatusReport status) => status.Processes[0].Role is ProcessRole.Standalone;
@@ -214,6 +218,29 @@ internal static class StatusRules
         }
     }
 
+    private static IEnumerable<Finding> CheckPersonalData(StatusReport status)
+    {
+        if (status.Stored is { RetentionAwaitsConfirmation: true })
+        {
+            yield return Findings.Create(
+                PersonalData,
+                Warning,
+                Translatable("The retention periods are not confirmed, so some personal data is kept indefinitely."),
+                Translatable("Ask an administrator to review and confirm them on the Retention page.")
+            );
+        }
+
+        if (status.Stored is { FailingErasures: > 0 and var count })
+        {
+            yield return Findings.Create(
+                PersonalData,
+                Warning,
+                TranslatablePlural("{count} erasure keeps failing.", "{count} erasures keep failing.", count),
+                Translatable("Search the log for ErasureJob (in a cluster, the silos’ logs). Retries are automatic.")
+            );
+        }
+    }
+
     private static Finding DescribeJobProblem(ProcessInfo process, JobProblem problem)
     {
         var job = problem.Job;
@@ -230,6 +257,19 @@ internal static class StatusRules
         var detail = problem.Error is null ? null : $"{problem.Count} × {problem.Error}";
         return Findings.Create(Queues, Warning, message, remedy, detail);
     }
+
+    private static Finding DescribeAnonymisation(ScheduledAnonymisation scheduled) =>
+        Findings.Create(
+            Campaigns,
+            Warning,
+            Translatable(
+                "The event {slug} is unused and will be anonymised on {date}.",
+                scheduled.Campaign,
+                $"{scheduled.At:yyyy-MM-dd}"
+            ),
+            Translatable("Export what you still need, or postpone the anonymisation in the event’s settings."),
+            $"/console/campaigns/{scheduled.Campaign}/settings"
+        );
 
     private static Finding DescribeSpeedWarning(SpeedWarning warning) =>
         Findings.Create(
@@ -255,6 +295,18 @@ internal static class StatusRules
                 Warning,
                 Translatable("No backup was recorded in the last two days."),
                 Translatable("Make a backup now and schedule one every night. See “How to back up”.")
+            );
+        }
+
+        if (stored.SecretsAreUnencrypted)
+        {
+            yield return Findings.Create(
+                Backup,
+                Warning,
+                Translatable("Keys and other secrets are not encrypted in the database and its backups."),
+                Translatable(
+                    "Stop all processes, set Secrets:Key to the same long passphrase in each, and start them again."
+                )
             );
         }
     }

@@ -1,3 +1,4 @@
+using Actors.Privacy;
 using Actors.Silo.Hosting;
 
 namespace Actors.Api.Operations;
@@ -13,7 +14,11 @@ internal sealed partial class StatusService(
     StatusStore store,
     ScheduleRunStore runs,
     SpeedWarningStore speedWarnings,
+    CampaignStore campaigns,
+    RetentionPeriods retention,
+    ErasureStore erasures,
     DatabaseHealthCheck database,
+    SecretCipher cipher,
     DataOptions data,
     AuditTrail audit,
     TimeProvider time,
@@ -21,13 +26,22 @@ internal sealed partial class StatusService(
 )
 {
     private const int MaxSpeedWarnings = 20;
+    private const int MaxAnonymisations = 20;
 
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(5);
 
     public async Task<StatusReport> GetStatusAsync(Caller caller, CancellationToken cancellationToken)
     {
         caller.EnsureScope(Scopes.ConsoleRead);
-        return await ReadStatusAsync(cancellationToken);
+        var status = await ReadStatusAsync(cancellationToken);
+        if (status.Stored is not { } stored || CampaignScopes.GetCampaigns(caller.Scopes).Count == 0)
+        {
+            return status;
+        }
+
+        // A caller who is limited to certain campaigns must not learn about the others.
+        var warnings = stored.SpeedWarnings.Where(warning => caller.HasScope(Scopes.TallyRead, warning.Campaign));
+        return status with { Stored = stored with { SpeedWarnings = [.. warnings] } };
     }
 
     /// <summary>Returns the status without an authorization check, for use within this process.</summary>
@@ -105,9 +119,21 @@ internal sealed partial class StatusService(
         )
         {
             TicketMails = await store.ReadTicketMailQueueAsync(cancellationToken),
+            Anonymisations = await ListAnonymisationsAsync(cancellationToken),
             SpeedWarnings = await speedWarnings.ListNewestAsync(MaxSpeedWarnings, cancellationToken),
+            RetentionAwaitsConfirmation = await retention.GetConfirmedAtAsync(cancellationToken) is null,
+            SecretsAreUnencrypted = !cipher.IsEncrypting,
+            FailingErasures = await erasures.CountFailingAsync(cancellationToken),
         };
     }
+
+    private async Task<List<ScheduledAnonymisation>> ListAnonymisationsAsync(CancellationToken cancellationToken) =>
+        (await campaigns.ListAsync(cancellationToken))
+            .Where(line => line.AnonymiseAt is not null)
+            .Select(line => new ScheduledAnonymisation(line.Slug, line.AnonymiseAt.GetValueOrDefault()))
+            .OrderBy(scheduled => scheduled.At)
+            .Take(MaxAnonymisations)
+            .ToList();
 
     /// <summary>Runs a query with a timeout, and returns a fallback value if it fails or times out.</summary>
     private async Task<T> QueryOrFallbackAsync<T>(

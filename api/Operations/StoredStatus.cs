@@ -16,4 +16,16 @@ internal sealed record StoredStatus(
 
     /// <summary>The readers that scanned faster than people can walk in the last 24 hours, newest first.</summary>
     public IReadOnlyList<SpeedWarning> SpeedWarnings { get; init; } = [];
+
+    /// <summary>Whether an upgraded installation waits for an administrator to confirm the retention periods.</summary>
+    public bool RetentionAwaitsConfirmation { get; init; }
+
+    /// <summary>Whether secrets are stored in clear, because Secrets:Key is not set.</summary>
+    public bool SecretsAreUnencrypted { get; init; }
+
+    /// <summary>The number of erasures that keep failing.</summary>
+    public int FailingErasures { get; init; }
+
+    /// <summary>The campaigns that retention is about to anonymise, soonest first.</summary>
+    public IReadOnlyList<ScheduledAnonymisation> Anonymisations { get; init; } = [];
 }

@@ -46,7 +46,9 @@ internal static class SmallPage
             ),
             401 or 403 => (
                 language.L("Access denied"),
-                language.L("Ask the person who gave you this address for access.")
+                language.L("If you had access before, it may have ended.")
+                    + " "
+                    + language.L("Ask the person who gave you this address for access.")
             ),
             429 or >= 500 => (language.L("Temporarily unavailable"), language.L("Try again in a few minutes.")),
             _ => (language.L("This address is not valid"), language.L("Check that you copied the whole address.")),

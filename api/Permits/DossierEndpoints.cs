@@ -41,7 +41,8 @@ internal static class DossierEndpoints
             .WithName("putDossier")
             .WithSummary(
                 "Creates or updates a dossier from a record in the Kinto format. "
-                    + "Missing or invalid data is reported in 'faults'. The request is idempotent."
+                    + "Missing or invalid data is reported in 'faults'. The request is idempotent. "
+                    + "A dossier that was erased or has expired is rejected with `dossier_erased` or `dossier_expired`."
             )
             .Produces<SavedDossierResponse>()
             .ProducesProblem(StatusCodes.Status400BadRequest)
@@ -57,7 +58,10 @@ internal static class DossierEndpoints
             .MapDelete("{key}", DeleteAsync)
             .RequireScope(Scopes.PermitsWrite)
             .WithName("deleteDossier")
-            .WithSummary("Deletes a dossier, its alerts and its permit.")
+            .WithSummary(
+                "Deletes a dossier, its alerts and its permit, and soon afterwards its copies in emails, webhook "
+                    + "deliveries and reports. Unlike an erased dossier, it can be stored again."
+            )
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status404NotFound);
         dossiers
@@ -144,9 +148,16 @@ internal static class DossierEndpoints
             }
         });
         var status = await permits.SaveDossierAsync(caller, dossier, isBulk: false);
-        if (status is SaveDossierStatus.Outdated)
+        var refusal = status switch
         {
-            throw new ProblemException(PermitProblems.DossierOutdated);
+            SaveDossierStatus.Outdated => PermitProblems.DossierOutdated,
+            SaveDossierStatus.Erased => PermitProblems.DossierErased,
+            SaveDossierStatus.Expired => PermitProblems.DossierExpired,
+            _ => null,
+        };
+        if (refusal is not null)
+        {
+            throw new ProblemException(refusal);
         }
 
         var faults = DossierFaultTexts.Translate(dossier.Faults, http.GetStaffLanguage());
@@ -265,7 +276,9 @@ internal static class DossierEndpoints
             Count(SaveDossierStatus.Outdated),
             refusedCount,
             refused,
-            repeated
+            repeated,
+            Count(SaveDossierStatus.Erased),
+            Count(SaveDossierStatus.Expired)
         );
 
         long Count(SaveDossierStatus status) => counts.GetValueOrDefault(status);

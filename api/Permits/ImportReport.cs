@@ -10,11 +10,15 @@ namespace Actors.Api.Permits;
 /// The first 1,000 lines that repeat the dossier key of an earlier line. The most recently updated version of such a
 /// dossier is kept. Only the first million dossiers are checked for repeats.
 /// </param>
+/// <param name="Erased">The number of dossiers that were ignored because they were erased on request.</param>
+/// <param name="Expired">The number of dossiers that were ignored because retention has deleted them.</param>
 internal sealed record ImportReport(
     long Saved,
     long Unchanged,
     long Outdated,
     long RefusedCount,
     IReadOnlyList<RejectedImportLine> Refused,
-    IReadOnlyList<RepeatedImportLine> Repeated
+    IReadOnlyList<RepeatedImportLine> Repeated,
+    long Erased,
+    long Expired
 );

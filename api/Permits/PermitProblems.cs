@@ -33,6 +33,18 @@ internal static class PermitProblems
         409,
         Translatable("A newer version of the dossier is already stored.")
     );
+    public static readonly Problem DossierErased = new(
+        "dossier_erased",
+        409,
+        Translatable("This dossier was erased on request and cannot be stored again. Stop sending it.")
+    );
+    public static readonly Problem DossierExpired = new(
+        "dossier_expired",
+        409,
+        Translatable(
+            "This dossier was deleted at the end of its retention period. Send it again only if it is reopened or decided again."
+        )
+    );
     public static readonly Problem NoValidPermit = new(
         "permit_not_valid",
         409,

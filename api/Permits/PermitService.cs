@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using Actors.Api.Tallying;
+using Actors.Privacy;
 
 namespace Actors.Api.Permits;
 
@@ -13,6 +14,8 @@ internal sealed class PermitService(
     PermitStore permits,
     DashboardBuilder dashboards,
     CertificateLinks links,
+    ErasureStore erasures,
+    AttendeeErasures attendeeErasures,
     WorkCalendar calendar,
     AuditTrail audit,
     IOptions<PermitOptions> options,
@@ -57,13 +60,25 @@ internal sealed class PermitService(
         return dossier;
     }
 
-    /// <summary>Deletes a dossier, its alerts and its permit.</summary>
+    /// <summary>Deletes a dossier, its alerts and its permit, and requests the erasure of its copies.</summary>
     public Task<bool> DeleteDossierAsync(Caller caller, string key) =>
         audit.DoAsync(caller, Scopes.PermitsWrite, key, async () =>
-            await GetDossierGrainOrThrow(key).DeleteAsync()
-                ? true
-                : throw new ProblemException(PermitProblems.DossierUnknown)
-        );
+        {
+            var grain = GetDossierGrainOrThrow(key);
+            var dossier = await grain.GetAsync();
+            if (!await grain.DeleteAsync())
+            {
+                throw new ProblemException(PermitProblems.DossierUnknown);
+            }
+
+            await erasures.RequestAsync(DossierErasureKinds.Deletion, key, CancellationToken.None);
+            if (dossier?.Certificate is { } certificate)
+            {
+                await attendeeErasures.RequestAsync(certificate.Campaign, certificate.Id, CancellationToken.None);
+            }
+
+            return true;
+        });
 
     /// <summary>Returns a page of the dossiers that have missing or invalid data.</summary>
     public async ValueTask<ImmutableArray<FaultyDossier>> ListFaultyAsync(
@@ -190,10 +205,16 @@ internal sealed class PermitService(
                 await FanOut.RunAndCountAsync(
                     keys,
                     options.Value.FanOut,
-                    key => grains.GetDossierGrain(key).DeleteAlertsAsync(),
+                    async key =>
+                    {
+                        // Count the dossier's alerts and not the page's, because some of them can be on later pages.
+                        var grain = grains.GetDossierGrain(key);
+                        var dossier = await grain.GetAsync();
+                        Interlocked.Add(ref count, dossier?.Alerts.Length ?? 0);
+                        return await grain.DeleteAlertsAsync();
+                    },
                     cancellationToken
                 );
-                count += page.Length;
             }
 
             return count;
@@ -244,13 +265,13 @@ internal sealed class PermitService(
             return existing;
         }
 
-        var counts = await dossiers.CountByGroupAndStateAsync(cancellationToken);
-        var department = counts.FirstOrDefault(count => count.Group.Id == group)
+        var departments = await reports.ListDepartmentsAsync(cancellationToken);
+        var department = departments.FirstOrDefault(candidate => candidate.Id == group)
             ?? throw new ProblemException(
                 PermitProblems.ReportUnknown,
                 Translatable("This department has no dossiers.")
             );
-        await grains.GetReportGrain(new ReportKey(group, month)).ComputeAsync(department.Group.Label);
+        await grains.GetReportGrain(new ReportKey(group, month)).ComputeAsync(department.Label);
         return (await reports.ReadAsync(group, month, cancellationToken))!;
     }
 

@@ -54,16 +54,18 @@ internal static class JobEndpoints
         HttpRequest request,
         TerminalQrCodes codes,
         DocumentConverter converter,
+        FileLifetime fileLifetime,
         IOptions<PrintingOptions> options
     )
     {
         var print = options.Value;
+        var lifetime = await fileLifetime.GetAsync(request.HttpContext.RequestAborted);
         return Results.Ok(
             new PrintConfiguration(
                 print.Prefix,
                 print.MaxSize,
                 print.MaxPageCount,
-                print.StorageTime,
+                (int)lifetime.TotalHours,
                 print.PinLength,
                 print.PinSymbols,
                 codes.GetPrefix(request),

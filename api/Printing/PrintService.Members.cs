@@ -60,14 +60,10 @@ internal sealed partial class PrintService
             static added => $"member {added.Id} {added.Surname}"
         );
 
+    /// <summary>Deletes and erases a member. The audit event has no surname, because it outlasts the erasure.</summary>
     public Task RemoveMemberAsync(Caller caller, long id, CancellationToken cancellationToken) =>
-        WithMemberAsync(
-            caller,
-            Scopes.PrintUserDelete,
-            id,
-            change: "",
-            () => members.DeleteAsync(id, cancellationToken).AsTask(),
-            cancellationToken
+        audit.DoAsync(caller, Scopes.PrintUserDelete, $"member {id}", async () =>
+            await remover.DeleteAsync(id, cancellationToken) ? true : throw CreateUnknownMemberException()
         );
 
     /// <summary>Revokes all personal printers of a member, for example after a device is lost.</summary>
@@ -77,7 +73,8 @@ internal sealed partial class PrintService
             Scopes.PrintUserUpdate,
             id,
             change: "",
-            () => printers.DeleteMemberPrintersAsync(id, cancellationToken),
+            async () =>
+                await printerEraser.EraseAsync(await printers.ListAsync([id], cancellationToken), cancellationToken),
             cancellationToken
         );
 
@@ -125,6 +122,9 @@ internal sealed partial class PrintService
             cancellationToken
         );
 
+    private static ProblemException CreateUnknownMemberException() =>
+        new(Problem.NotFound, Translatable("This member is no longer in the list."));
+
     private static string? NormalizeNumberOrNull(string? text) =>
         MemberEndpoints.NormalizeNumber(text) is { Length: > 0 } number ? number : null;
 
@@ -160,6 +160,7 @@ internal sealed partial class PrintService
     }
 
     /// <summary>Runs an audited action on an existing member.</summary>
+    /// <remarks>Erasures parse the audit event's target to find the surname, so its format must not change.</remarks>
     /// <param name="change">The text that follows the member's name in the audit log.</param>
     private async Task WithMemberAsync(
         Caller caller,
@@ -178,7 +179,7 @@ internal sealed partial class PrintService
         {
             if (member is null)
             {
-                throw new ProblemException(Problem.NotFound, Translatable("This member is no longer in the list."));
+                throw CreateUnknownMemberException();
             }
 
             await act();

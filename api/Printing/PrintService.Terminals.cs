@@ -20,7 +20,7 @@ internal sealed partial class PrintService
             async () =>
             {
                 ValidateTerminalName(name);
-                var origin = await tokens.GetOriginAsync(caller, cancellationToken);
+                var origin = await tokens.GetOriginAsync(caller, Scopes.PrintTerminalService, cancellationToken);
                 return await tokens.CreateAsync(name, [Scopes.PrintQrTaskGet], origin, cancellationToken);
             },
             static created => TokenService.Describe(created.Token)
@@ -32,7 +32,7 @@ internal sealed partial class PrintService
         {
             ValidateTerminalName(name);
             code = string.Concat(code.Where(char.IsAsciiLetterOrDigit)).ToUpperInvariant();
-            var origin = await tokens.GetOriginAsync(caller, CancellationToken.None);
+            var origin = await tokens.GetOriginAsync(caller, Scopes.PrintTerminalService, CancellationToken.None);
             var createdBy = $"{origin.CreatedBy}, kiosk pairing";
             if (
                 !PairingEndpoints.IsWellFormedCode(code)

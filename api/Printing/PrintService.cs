@@ -6,11 +6,13 @@ internal sealed partial class PrintService(
     TokenService tokens,
     TerminalNames names,
     MemberDirectory members,
+    MemberRemover remover,
     PrintLog printLog,
     AuditTrail audit,
     TimeProvider time,
     QuotaStore quotas,
     PrinterStore printers,
+    PrinterEraser printerEraser,
     PublicOptions organisation,
     IOptions<PrintingOptions> options
 )
@@ -118,17 +120,24 @@ internal sealed partial class PrintService(
         return await members.ListAsync(after, limit, cancellationToken);
     }
 
-    /// <summary>Deletes the members with this union or student number.</summary>
+    /// <summary>Deletes and erases the members with this union or student number.</summary>
     public async Task<bool> DeleteMemberAsync(Caller caller, string number, CancellationToken cancellationToken)
     {
         // Write member IDs to the audit log instead of the number, because the number is a credential.
         var ids = await members.FindIdsByNumberAsync(number, cancellationToken);
         var about = string.Join(", ", ids.Select(id => $"member {id}"));
         return await audit.DoAsync(caller, Scopes.PrintUserDelete, about, async () =>
-            await members.DeleteAsync(number, cancellationToken)
+        {
+            var isDeleted = false;
+            foreach (var id in ids)
+            {
+                isDeleted |= await remover.DeleteAsync(id, cancellationToken);
+            }
+
+            return isDeleted
                 ? true
-                : throw new ProblemException(Problem.NotFound, Translatable("No member has this number."))
-        );
+                : throw new ProblemException(Problem.NotFound, Translatable("No member has this number."));
+        });
     }
 
     private static bool HasDuplicates(IEnumerable<string?> numbers) =>

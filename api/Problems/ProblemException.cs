@@ -26,6 +26,12 @@ internal sealed class ProblemException(
 
     public IReadOnlyList<(string Name, object? Value)> ExtensionMembers { get; } = members;
 
+    /// <summary>The value of the Retry-After header, or null.</summary>
+    public TimeSpan? RetryAfter { get; init; }
+
+    /// <summary>Whether the rejection is already in the audit log, so that it is not recorded again.</summary>
+    public bool IsAudited { get; set; }
+
     /// <summary>
     /// Validates the top-level properties of a request body, and throws if one is invalid. Use it for objects that
     /// ASP.NET Core does not validate because they are not endpoint parameters.

@@ -78,6 +78,7 @@ internal sealed class ProblemWriter(
         if (exception is ProblemException rejection)
         {
             rejection.Problem.ApplyTo(problem);
+            http.SetRetryAfter(rejection.RetryAfter);
             texts = new ProblemTexts(rejection.Problem.Title, rejection.Detail);
             foreach (var (name, value) in rejection.ExtensionMembers)
             {

@@ -11,6 +11,7 @@ internal static class KnownSettings
     public static SettingsCatalog Catalog { get; } =
         SiloSettings
             .Create()
+            .Add<AccountOptions>()
             .Add<AdminOptions>()
             .Add<AuditOptions>()
             .Add<BackupOptions>()

@@ -15,4 +15,22 @@ internal sealed class LimitsOptions : ISettings
     /// </summary>
     [Range(1, 1_000_000, ErrorMessage = "{0} must be {1} to {2}")]
     public int Misses { get; set; } = 30;
+
+    /// <summary>
+    /// How many attendance lists, sheets of tickets and data-subject exports a token or user may download in ten
+    /// minutes. Default: 120.
+    /// </summary>
+    [Range(1, 1_000_000, ErrorMessage = "{0} must be {1} to {2}")]
+    public int Exports { get; set; } = 120;
+
+    /// <summary>How often a token or user may request ticket emails in ten minutes. Default: 600.</summary>
+    [Range(1, 1_000_000, ErrorMessage = "{0} must be {1} to {2}")]
+    public int Mailings { get; set; } = 600;
+
+    /// <summary>
+    /// How many GET requests a token or user may make to routes that need a scope in ten minutes. By default there is
+    /// no limit, because existing programs poll and page through whole lists.
+    /// </summary>
+    [Range(1, 1_000_000, ErrorMessage = "{0} must be {1} to {2}")]
+    public int? Reads { get; set; }
 }

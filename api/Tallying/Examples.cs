@@ -22,7 +22,7 @@ internal static class Examples
         {"reader":{"uuid":"3d5c9e0a-7b21-4f6d-8e90-1a2b3c4d5e6f","name":"Door A","tally":true,
         "readableMetadata":["seat"],"validityStart":null,"validityEnd":null,"zone":"main","supervisor":false,
         "holdsNames":false,"walkIns":false},"lookupKey":"AAECAwQFBgcICQoLDA0ODw","barcodes":{"hasOnlineOnly":false},
-        "snapshotKind":"--s","sendsTickets":true,
+        "snapshotKind":"--s","dataGeneration":0,"sendsTickets":true,
         "campaign":{"slug":"fair","name":"The fair"},"keys":[{"kty":"EC","crv":"P-256","kid":"ugpsPf-Oa44","x":"…",
         "y":"…"}],"now":1795350020.5,
         "rules":{"timeZone":"Europe/Paris","zones":{"main":{"name":null,"policy":"afterExit","max":null,"types":null,

@@ -13,6 +13,30 @@ internal static class TallyProblems
         409,
         Translatable("An event already has, or once had, this name. Choose another, for example by adding the year.")
     );
+    public static readonly Problem CampaignArchived = new(
+        "campaign_archived",
+        409,
+        Translatable("This event is archived. Take it out of the archive in its settings first.")
+    );
+
+    public static readonly Problem CampaignAnonymised = new(
+        "campaign_anonymised",
+        409,
+        Translatable("This event is anonymised and can no longer be changed. Copy it to use its settings again.")
+    );
+
+    public static readonly Problem CampaignDeleted = new(
+        "campaign_deleted",
+        409,
+        Translatable("This event was deleted, and its name stays reserved. Create an event with another name.")
+    );
+
+    public static readonly Problem CampaignClosed = new(
+        "campaign_closed",
+        409,
+        Translatable("This event has just been anonymised or deleted.")
+    );
+
     public static readonly Problem ScanUnknown = new(
         "scan_unknown",
         404,
@@ -94,6 +118,11 @@ internal static class TallyProblems
         409,
         Translatable("This ticket is revoked and can no longer be changed. Replace it first.")
     );
+    public static readonly Problem CertificateErased = new(
+        "certificate_erased",
+        409,
+        Translatable("This attendee was erased, and the ticket cannot be restored. Add a new attendee instead.")
+    );
     public static readonly Problem CertificateChanged = new(
         "certificate_changed",
         409,
@@ -134,6 +163,7 @@ internal static class TallyProblems
         status switch
         {
             SaveCertificateStatus.UnknownCampaign => CampaignUnknown,
+            SaveCertificateStatus.CampaignClosed => CampaignClosed,
             SaveCertificateStatus.OtherCampaign => OtherCampaign,
             SaveCertificateStatus.Revoked => CertificateRevoked,
             SaveCertificateStatus.TooLarge => CertificateTooLarge,
@@ -142,12 +172,16 @@ internal static class TallyProblems
             _ => null,
         };
 
+    /// <summary>Returns why a certificate was rejected, or null if it was saved.</summary>
+    public static Problem? FromOutcome(SaveCertificateOutcome outcome) =>
+        outcome.IsErased ? CertificateErased : FromStatus(outcome.Status);
+
     /// <summary>Returns why a certificate was not saved as requested, or null if it was.</summary>
     public static Problem? FromOutcome(SaveCertificate command, SaveCertificateOutcome outcome)
     {
         if (command.Ticket is not { } change || outcome.Certificate is not { } saved)
         {
-            return FromStatus(outcome.Status);
+            return FromOutcome(outcome);
         }
 
         // A silo of version 0.1.0 ignores the ticket type, the note, the block and the barcodes.
@@ -163,6 +197,7 @@ internal static class TallyProblems
         status switch
         {
             SaveReaderStatus.UnknownCampaign => CampaignUnknown,
+            SaveReaderStatus.CampaignClosed => CampaignClosed,
             SaveReaderStatus.OtherCampaign => OtherCampaign,
             _ => null,
         };

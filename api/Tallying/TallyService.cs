@@ -6,18 +6,23 @@ internal sealed class TallyService(
     CertificateSecrets secrets,
     CertificateLinks links,
     CampaignStore campaigns,
+    CampaignLifecycleStore lifecycles,
     PollCache cache,
     AuditTrail audit
 )
 {
+    /// <param name="archived">Whether to list the archived campaigns instead of the others.</param>
     public async Task<ListPage<CampaignLine>> ListCampaignsAsync(
         Caller caller,
         ListQuery query,
+        bool archived,
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.TallyRead);
-        return (await campaigns.ListAsync(cancellationToken)).Page(
+        caller.EnsureScopeForAnyCampaign(Scopes.TallyRead);
+        var all = await campaigns.ListAsync(cancellationToken);
+        var readable = all.Where(line => line.IsArchived == archived && caller.HasScope(Scopes.TallyRead, line.Slug));
+        return readable.Page(
             query,
             line => $"{line.Name} {line.Slug}",
             ("name", line => line.Name),
@@ -47,7 +52,16 @@ internal sealed class TallyService(
 
     /// <summary>Creates a campaign with a signing key, or updates its name and settings.</summary>
     public Task<CampaignInfo> SaveCampaignAsync(Caller caller, string slug, SaveCampaign campaign) =>
-        audit.DoAsync(caller, Scopes.TallyAdmin, slug, () => StoreAsync(slug, campaign));
+        audit.DoForCampaignAsync(caller, Scopes.TallyAdmin, slug, slug, async () =>
+        {
+            // A limited scope can name a campaign that does not exist, for example in the setting Oidc:Roles.
+            if (!caller.HasScope(Scopes.TallyAdmin) && await GetCampaignGrain(slug).GetAsync() is null)
+            {
+                caller.EnsureScope(Scopes.TallyAdmin);
+            }
+
+            return await StoreAsync(slug, campaign);
+        });
 
     /// <summary>Sets what the campaign's readers may see, and leaves its name and other settings unchanged.</summary>
     public Task<CampaignInfo> RestrictReadersAsync(
@@ -56,12 +70,14 @@ internal sealed class TallyService(
         string[] readableMetadata,
         bool offlineRoster
     ) =>
-        audit.DoAsync(
+        audit.DoForCampaignAsync(
             caller,
             Scopes.TallyAdmin,
             slug,
+            slug,
             async () =>
             {
+                await grains.EnsureCampaignIsOpenAsync(slug);
                 var fields = ValidateFieldNames(readableMetadata);
                 return await GetCampaignGrain(slug).ConfigureAsync(new DoorSettings(Gates: null, fields, offlineRoster))
                     ?? throw new ProblemException(TallyProblems.CampaignUnknown);
@@ -71,7 +87,7 @@ internal sealed class TallyService(
 
     public async Task<CampaignInfo> GetCampaignAsync(Caller caller, string slug)
     {
-        caller.EnsureScope(Scopes.TallyRead);
+        caller.EnsureScope(Scopes.TallyRead, slug);
         return await GetCampaignOrThrowAsync(slug);
     }
 
@@ -81,9 +97,10 @@ internal sealed class TallyService(
 
     /// <summary>Creates a new signing key. Certificates signed with older keys remain valid.</summary>
     public Task<CampaignInfo> RotateKeyAsync(Caller caller, string slug) =>
-        audit.DoAsync(
+        audit.DoForCampaignAsync(
             caller,
             Scopes.TallyAdmin,
+            slug,
             slug,
             async () =>
                 await GetCampaignGrain(slug).RotateKeyAsync() switch
@@ -101,7 +118,7 @@ internal sealed class TallyService(
     /// <param name="after">The log position after which to read, or 0 for the beginning.</param>
     public async Task<EventPage> ReadEventsAsync(Caller caller, string slug, long after, int limit)
     {
-        caller.EnsureScope(Scopes.TallyRead);
+        caller.EnsureScope(Scopes.TallyRead, slug);
         var page = await GetCampaignGrain(slug).ReadEventsAsync(Math.Max(SyncRequest.LogStartCursor, after), limit)
             ?? throw new ProblemException(TallyProblems.CampaignUnknown);
         await audit.AddAccessAsync(caller, slug);
@@ -111,7 +128,7 @@ internal sealed class TallyService(
     /// <summary>Reads a page of conflicts, in the order detected.</summary>
     public async Task<ConflictPage> ReadConflictsAsync(Caller caller, string slug, long after, int limit)
     {
-        caller.EnsureScope(Scopes.TallyRead);
+        caller.EnsureScope(Scopes.TallyRead, slug);
         var page = await GetCampaignGrain(slug).ReadConflictsAsync(after, limit)
             ?? throw new ProblemException(TallyProblems.CampaignUnknown);
         await audit.AddAccessAsync(caller, slug);
@@ -120,8 +137,9 @@ internal sealed class TallyService(
 
     /// <summary>Marks a conflict as resolved for all readers.</summary>
     public Task<ConflictInfo> ResolveConflictAsync(Caller caller, string slug, string eventId) =>
-        audit.DoAsync(caller, Scopes.TallyWrite, eventId, async () =>
+        audit.DoForCampaignAsync(caller, Scopes.TallyWrite, slug, eventId, async () =>
         {
+            await grains.EnsureCampaignIsOpenAsync(slug);
             var conflict = await GetCampaignGrain(slug)
                 .ResolveConflictAsync(ParseUuid(eventId, TallyProblems.ConflictUnknown));
             cache.Invalidate(caller);
@@ -130,7 +148,7 @@ internal sealed class TallyService(
 
     public async Task<CampaignStatistics> GetStatisticsAsync(Caller caller, string slug)
     {
-        caller.EnsureScope(Scopes.TallyRead);
+        caller.EnsureScope(Scopes.TallyRead, slug);
         return await GetCampaignGrain(slug).GetStatisticsAsync()
             ?? throw new ProblemException(TallyProblems.CampaignUnknown);
     }
@@ -146,11 +164,12 @@ internal sealed class TallyService(
         string uuid,
         CertificateBody certificate,
         CertificateContent? expected = null
-    ) => audit.DoCountedAsync(caller, Scopes.TallyWrite, campaign, uuid, async () =>
+    ) => audit.DoCountedAsync(caller.ForCampaign(campaign), Scopes.TallyWrite, campaign, uuid, async () =>
         {
             ThrowIfInvalidSlug(campaign);
             ProblemException.ThrowIfInvalid(certificate);
             var id = ParseUuid(uuid, TallyProblems.CertificateUnknown);
+            await grains.EnsureCampaignIsEditableAsync(campaign);
             var command = await certificate.ToCommandAsync(campaign, secrets, expected);
             var outcome = await grains.GetCertificateGrain(id).SaveAsync(command);
             cache.Invalidate(caller);
@@ -171,10 +190,10 @@ internal sealed class TallyService(
         string uuid
     )
     {
-        var mayWrite = caller.HasScope(Scopes.TallyWrite);
+        var mayWrite = caller.HasScope(Scopes.TallyWrite, campaign);
         if (!mayWrite)
         {
-            caller.EnsureScope(Scopes.TallyRead);
+            caller.EnsureScope(Scopes.TallyRead, campaign);
         }
 
         var id = ParseUuid(uuid, TallyProblems.CertificateUnknown);
@@ -192,9 +211,10 @@ internal sealed class TallyService(
         Caller caller,
         string campaign,
         string uuid
-    ) => audit.DoAsync(caller, Scopes.TallyWrite, uuid, async () =>
+    ) => audit.DoForCampaignAsync(caller, Scopes.TallyWrite, campaign, uuid, async () =>
         {
             var id = ParseUuid(uuid, TallyProblems.CertificateUnknown);
+            await grains.EnsureCampaignIsOpenAsync(campaign);
             var certificate = await grains.GetCertificateGrain(id).RevokeAsync(campaign)
                 ?? throw new ProblemException(TallyProblems.CertificateUnknown);
             cache.Invalidate(caller);
@@ -209,13 +229,15 @@ internal sealed class TallyService(
         Language language,
         CancellationToken cancellationToken
     ) =>
-        audit.DoAsync(
+        audit.DoForCampaignAsync(
             caller,
             Scopes.TallyWrite,
+            slug,
             slug,
             async () =>
             {
                 var campaign = await GetCampaignOrThrowAsync(slug);
+                CampaignChecks.EnsureEditable(campaign.Lifecycle);
                 var import = new BatchImport(grains, secrets, links, caller, language);
                 var report = await import.RunAsync(rows, cancellationToken);
                 var hint = import.HasSavedGuessableBarcodes ? BarcodeHints.GetHint(campaign, language) : null;
@@ -231,8 +253,10 @@ internal sealed class TallyService(
     {
         ThrowIfInvalidSlug(campaign);
         var id = ParseUuid(uuid, TallyProblems.ReaderUnknown);
-        return audit.DoAsync(caller, Scopes.TallyWrite, $"reader {ReaderRules.GetPublicId(id)}", async () =>
+        var about = $"reader {ReaderRules.GetPublicId(id)}";
+        return audit.DoForCampaignAsync(caller, Scopes.TallyWrite, campaign, about, async () =>
         {
+            await grains.EnsureCampaignIsEditableAsync(campaign);
             var grain = grains.GetReaderGrain(id);
             var zone = await grains.ValidateReaderZoneAsync(campaign, reader.Zone);
             var status = await grain.SaveAsync(reader.ToReader(campaign, $"Reader {id.ToString()[..8]}", zone));
@@ -254,7 +278,7 @@ internal sealed class TallyService(
 
     public async Task<ReaderInfo> GetReaderAsync(Caller caller, string campaign, string uuid)
     {
-        caller.EnsureScope(Scopes.TallyWrite);
+        caller.EnsureScope(Scopes.TallyWrite, campaign);
         return await FindReaderAsync(campaign, uuid) ?? throw new ProblemException(TallyProblems.ReaderUnknown);
     }
 
@@ -281,6 +305,8 @@ internal sealed class TallyService(
             throw new ProblemException(new Dictionary<string, LocalizableText[]> { ["slug"] = [error] });
         }
 
+        // The lifecycle is read from its table, because it outlives a deleted campaign.
+        CampaignChecks.EnsureEditable(await lifecycles.GetAsync(slug, CancellationToken.None));
         var change = ToChange(campaign);
         var details = await ParseEventDetailsAsync(slug, campaign);
         var saved = await grains.GetCampaignAdminGrain(slug).ApplyAsync(change);

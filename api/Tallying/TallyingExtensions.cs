@@ -26,6 +26,7 @@ internal static class TallyingExtensions
         services.AddSingleton<ReaderConfiguration>();
         services.AddSingleton<ISnapshotSource, SnapshotSource>();
         services.AddSingleton<SnapshotCache>();
+        services.AddSingleton<SnapshotKeyLookup>();
         services.AddSingleton<SnapshotDownloadLimiter>();
         services.AddSingleton<TallySync>();
         services.AddSingleton<PeerService>();
@@ -38,8 +39,11 @@ internal static class TallyingExtensions
         services.AddSingleton<AdmissionCheckService>();
         services.AddSingleton<StaffZones>();
         services.AddSingleton<TicketService>();
+        services.AddSingleton<AttendeeErasureService>();
+        services.AddSingleton<DeskService>();
         services.AddSingleton<BulkScanService>();
         services.AddSingleton<TallyService>();
+        services.AddSingleton<CampaignLifecycleService>();
     }
 
     public static void MapTallyingEndpoints(this IEndpointRouteBuilder app)
@@ -50,9 +54,12 @@ internal static class TallyingExtensions
         app.MapCodes();
         app.MapReaders();
         app.MapCampaigns();
+        app.MapCampaignLifecycle();
         app.MapEntryRules();
         app.MapAttendance();
         app.MapStaffActions();
+        app.MapAttendeeErasure();
+        app.MapDesk();
         app.MapStatistics();
         app.MapCertificateBatch();
         ReadersHub.Map(app);

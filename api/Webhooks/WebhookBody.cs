@@ -10,6 +10,10 @@ namespace Actors.Api.Webhooks;
 /// One or more of tally.first_entry, tally.conflict, print.printed, meeting.ended, message.failed and alert.opened.
 /// </param>
 /// <param name="Email">The address to notify when the webhook is disabled after a day of failures.</param>
+/// <param name="Campaigns">
+/// The slugs of up to 50 campaigns to which the webhook is limited, or an empty list for all campaigns. A limited
+/// webhook can have only tally.* events. An update can widen the limit but not narrow it, and keeps it if omitted.
+/// </param>
 public sealed record WebhookBody(
     [property:
         Required,
@@ -29,5 +33,6 @@ public sealed record WebhookBody(
         StringLength(254),
         RegularExpression(ValidationPatterns.SingleLine, ErrorMessage = ValidationPatterns.ControlCharactersMessage)
     ]
-        string Email
+        string Email,
+    IReadOnlyList<string>? Campaigns = null
 );

@@ -89,7 +89,9 @@ internal static class WebhookEndpoints
             .WithSummary("Skips a pending delivery, so that later events can be delivered.");
         one.MapPost("secret", ReplaceSecretAsync)
             .WithName("replaceWebhookSecret")
-            .WithSummary("Replaces the signing secret. The new secret takes effect immediately.");
+            .WithSummary("Replaces the signing secret. The new secret takes effect immediately.")
+            .WithDescription("With `overlapHours` (up to 168), events also carry a signature by the old secret.")
+            .ProducesProblem(StatusCodes.Status400BadRequest);
         one.MapDelete("", DeleteAsync)
             .WithName("deleteWebhook")
             .WithSummary("Deletes a webhook and its deliveries.")
@@ -110,11 +112,12 @@ internal static class WebhookEndpoints
     private static Task<WebhookSecret> ReplaceSecretAsync(
         Caller caller,
         string id,
+        int? overlapHours,
         WebhookService hooks,
         HttpContext http
     )
     {
-        return hooks.ReplaceSecretAsync(caller, id, http.RequestAborted);
+        return hooks.ReplaceSecretAsync(caller, id, overlapHours ?? 0, http.RequestAborted);
     }
 
     private static async Task<IResult> DeleteAsync(

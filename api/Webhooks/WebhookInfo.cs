@@ -13,6 +13,7 @@ namespace Actors.Api.Webhooks;
 /// <param name="RetryAt">The time of the next retry, or null if none is scheduled.</param>
 /// <param name="Waiting">The number of pending deliveries.</param>
 /// <param name="Next">The oldest pending delivery, or null if there is none.</param>
+/// <param name="Campaigns">The campaigns to which the webhook is limited. Empty means all campaigns.</param>
 public sealed record WebhookInfo(
     string Id,
     string Name,
@@ -23,5 +24,6 @@ public sealed record WebhookInfo(
     int Failures,
     DateTimeOffset? RetryAt,
     long Waiting,
-    WebhookDelivery? Next
+    WebhookDelivery? Next,
+    IReadOnlyList<string> Campaigns
 );

@@ -13,10 +13,13 @@ internal sealed class WebhookService(
     WebhookQueue queue,
     IGrainFactory grains,
     WebhookOptions options,
+    CampaignLimitValidator limits,
     AuditTrail audit,
     TimeProvider time
 )
 {
+    public const int MaxOverlapHours = 168;
+
     private static readonly Problem s_webhookUnknown = new(
         "webhook_unknown",
         404,
@@ -96,7 +99,8 @@ internal sealed class WebhookService(
                     Secret: WebhookSender.CreateSecret(),
                     Site: caller.BaseUrl
                 );
-                var hook = ValidateAndApply(body, blank);
+                var hook = ValidateAndApply(body, blank, body.Campaigns ?? []);
+                await limits.EnsureValidAsync(body.Campaigns ?? [], cancellationToken);
                 if (!await hooks.AddAsync(hook, cancellationToken))
                 {
                     throw new ProblemException(
@@ -123,7 +127,10 @@ internal sealed class WebhookService(
             id,
             async old =>
             {
-                var hook = ValidateAndApply(body, old);
+                var campaigns = body.Campaigns ?? old.GetCampaigns();
+                var hook = ValidateAndApply(body, old, campaigns);
+                ThrowIfNarrowed(old.GetCampaigns(), campaigns);
+                await limits.EnsureValidAsync(campaigns, cancellationToken, accepted: old.GetCampaigns());
                 if (await IsNameTakenAsync(hook, cancellationToken))
                 {
                     throw new ProblemException(s_nameTaken);
@@ -151,13 +158,20 @@ internal sealed class WebhookService(
             cancellationToken
         );
 
-    public async Task<WebhookSecret> ReplaceSecretAsync(Caller caller, string id, CancellationToken cancellationToken)
+    /// <summary>Replaces a webhook's secret and returns the new one.</summary>
+    /// <param name="overlapHours">For how many hours the replaced secret signs events too.</param>
+    public async Task<WebhookSecret> ReplaceSecretAsync(
+        Caller caller,
+        string id,
+        int overlapHours,
+        CancellationToken cancellationToken
+    )
     {
         var secret = WebhookSender.CreateSecret();
         await ChangeAsync(
             caller,
             id,
-            hook => hooks.SetSecretAsync(hook.Id, secret, cancellationToken),
+            hook => hooks.SetSecretAsync(hook.Id, secret, GetOverlapEnd(overlapHours), cancellationToken),
             cancellationToken
         );
         return new(id, secret);
@@ -216,7 +230,35 @@ internal sealed class WebhookService(
     private static string GetHost(WebhookBody body) =>
         Uri.TryCreate(body.Url, UriKind.Absolute, out var url) ? url.Host : "";
 
-    private Webhook ValidateAndApply(WebhookBody body, Webhook hook)
+    /// <summary>
+    /// Rejects a narrower limit. The webhook's queue and history would still hold the events of the other campaigns,
+    /// and could be sent to a receiver that must not see them.
+    /// </summary>
+    private static void ThrowIfNarrowed(IReadOnlyList<string> current, IReadOnlyList<string> requested)
+    {
+        if (requested.Count > 0 && (current.Count == 0 || current.Except(requested).Any()))
+        {
+            throw new ProblemException(
+                Problem.Invalid,
+                Translatable("An existing webhook cannot be limited to fewer events. Create a new webhook instead.")
+            );
+        }
+    }
+
+    private DateTimeOffset? GetOverlapEnd(int hours)
+    {
+        if (hours is < 0 or > MaxOverlapHours)
+        {
+            throw new ProblemException(
+                Problem.Invalid,
+                Translatable("The overlap must be between 0 and {max} hours.", MaxOverlapHours)
+            );
+        }
+
+        return hours == 0 ? null : time.GetUtcNow().AddHours(hours);
+    }
+
+    private Webhook ValidateAndApply(WebhookBody body, Webhook hook, IReadOnlyList<string> campaigns)
     {
         ProblemException.ThrowIfInvalid(body);
         if (body.Events.Count == 0)
@@ -229,6 +271,14 @@ internal sealed class WebhookService(
             throw new ProblemException(
                 Problem.Invalid,
                 Translatable("'events' must contain only {types}.", string.Join(", ", WebhookEventTypes.All))
+            );
+        }
+
+        if (campaigns.Count > 0 && body.Events.Any(type => !type.StartsWith("tally.", StringComparison.Ordinal)))
+        {
+            throw new ProblemException(
+                Problem.Invalid,
+                Translatable("A webhook that is limited to events can report only check-ins and conflicts (tally.*).")
             );
         }
 
@@ -249,7 +299,7 @@ internal sealed class WebhookService(
         {
             Name = body.Name.Trim(),
             Url = body.Url.Trim(),
-            Events = string.Join(' ', WebhookEventTypes.All.Intersect(body.Events)),
+            Events = Webhook.FormatEvents(WebhookEventTypes.All.Intersect(body.Events), campaigns),
             Email = body.Email,
         };
     }
@@ -298,12 +348,13 @@ internal sealed class WebhookService(
             hook.Id,
             hook.Name,
             hook.Url,
-            hook.Events.Split(' '),
+            hook.GetEventTypes(),
             hook.Email,
             hook.Enabled,
             hook.Failures,
             hook.RetryAt,
             await queue.CountWaitingAsync(hook.Id, cancellationToken),
-            (await queue.ReadWaitingAsync(hook.Id, limit: 1, cancellationToken)).FirstOrDefault()
+            (await queue.ReadWaitingAsync(hook.Id, limit: 1, cancellationToken)).FirstOrDefault(),
+            hook.GetCampaigns()
         );
 }

@@ -52,6 +52,9 @@ internal sealed class StadiumCampaign : IAsyncDisposable
         return new(saved.GetProperty("data").GetProperty("url").GetString()!);
     }
 
+    /// <summary>Creates another campaign on the same API process, with as many readers.</summary>
+    public Task<TallyBenchFixture> CreateOtherCampaignAsync() => _fixture.SpreadOverCampaignsAsync(1);
+
     public StadiumTicket TakeUnusedTicket() => _tickets[Interlocked.Increment(ref _lastUsedIndex)];
 
     public Task<string> TakeUnusedQrTextAsync() => ReadQrTextAsync(TakeUnusedTicket());

@@ -6,7 +6,7 @@ public interface IDossierGrain : IGrainWithStringKey
 {
     /// <summary>
     /// Stores a version of the dossier and re-evaluates its alerts. The change is durable when the call returns. An
-    /// identical or outdated version is ignored.
+    /// identical or outdated version is ignored, and so is a dossier that was erased or has expired.
     /// </summary>
     /// <param name="isBulk">
     /// Whether the call is part of a bulk import. If so, the grain deactivates after the call, to save memory.
@@ -14,7 +14,10 @@ public interface IDossierGrain : IGrainWithStringKey
     [Alias("save"), Idempotent]
     Task<SaveDossierStatus> SaveAsync(Dossier record, bool isBulk);
 
-    /// <summary>Deletes the dossier, its alerts and its permit, and revokes its certificate.</summary>
+    /// <summary>
+    /// Deletes the dossier, its alerts, its permit and the log of its validity checks. Revokes and anonymises its
+    /// certificate. The dossier can be saved again.
+    /// </summary>
     /// <returns>False if the dossier did not exist.</returns>
     [Alias("delete"), AtMostOnce]
     Task<bool> DeleteAsync();

@@ -12,4 +12,13 @@ public enum SaveDossierStatus
 
     /// <summary>A newer version is already stored, so nothing was written.</summary>
     Outdated,
+
+    /// <summary>The dossier was erased on request and cannot be stored again, so nothing was written.</summary>
+    Erased,
+
+    /// <summary>
+    /// The dossier was deleted at the end of its retention period and has had no activity since, so nothing was
+    /// written.
+    /// </summary>
+    Expired,
 }

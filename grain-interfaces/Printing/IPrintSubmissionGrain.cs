@@ -17,4 +17,8 @@ public interface IPrintSubmissionGrain : IGrainWithStringKey
     /// </remarks>
     [Alias("submit"), Idempotent]
     Task<PrintSubmissionOutcome> SubmitAsync(QueuePrintJob command);
+
+    /// <summary>Removes the stored submissions that have a file of one of these members.</summary>
+    [Alias("forget-members"), Idempotent]
+    Task ForgetMembersAsync(ImmutableArray<long> members);
 }

@@ -8,6 +8,7 @@ namespace Actors.Tallying;
 /// <param name="LookupTexts">
 /// The attendee's email address and ticket number, or null. Readers may receive only their hashes.
 /// </param>
+/// <param name="Erased">Whether readers must delete the personal data that they hold about it.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.certificate-change")]
 public sealed record CertificateChange(
     Guid Id,
@@ -21,5 +22,6 @@ public sealed record CertificateChange(
     bool Blocked = false,
     string? Note = null,
     BarcodeHash[]? Barcodes = null,
-    string[]? LookupTexts = null
+    string[]? LookupTexts = null,
+    bool Erased = false
 );

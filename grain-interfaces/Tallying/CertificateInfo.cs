@@ -10,6 +10,9 @@ namespace Actors.Tallying;
 /// <param name="Note">The text that the door must confirm, or null.</param>
 /// <param name="PastTerms">The most recent former terms, oldest first, or null if the terms have never changed.</param>
 /// <param name="Barcodes">The barcodes of other ticket shops that stand for this certificate, or null if none.</param>
+/// <param name="Erased">
+/// Whether the personal data has been erased. The data, the metadata and the QR code text are then empty for good.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.certificate-info")]
 public sealed record CertificateInfo(
     Guid Id,
@@ -26,7 +29,8 @@ public sealed record CertificateInfo(
     bool Blocked = false,
     string? Note = null,
     PastTicketTerms[]? PastTerms = null,
-    BarcodeHash[]? Barcodes = null
+    BarcodeHash[]? Barcodes = null,
+    bool Erased = false
 )
 {
     public TicketTerms GetCurrentTerms() => new(Type, ValidityStart, ValidityEnd, Revoked, Blocked);
@@ -39,5 +43,5 @@ public sealed record CertificateInfo(
 
     /// <summary>Returns what every reader of the campaign may know about the certificate.</summary>
     public CertificateChange ToChangeWithoutData() =>
-        new(Id, Version, Revoked, ValidityStart, ValidityEnd, Data: [], Revision, Type, Blocked, Note);
+        new(Id, Version, Revoked, ValidityStart, ValidityEnd, Data: [], Revision, Type, Blocked, Note, Erased: Erased);
 }

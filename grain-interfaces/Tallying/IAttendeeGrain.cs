@@ -16,7 +16,7 @@ public interface IAttendeeGrain : IGrainWithStringKey
     /// </summary>
     /// <returns>
     /// The replacement's UUID, which is the same for every call, or null if the certificate does not exist in this
-    /// campaign.
+    /// campaign or has been erased.
     /// </returns>
     [Alias("replace"), Idempotent]
     Task<Guid?> ReplaceAsync(string campaign);

@@ -17,4 +17,8 @@ public interface IBulkScanGrain : IGrainWithStringKey
     /// <summary>Returns the progress of the latest command, or null if there has been none.</summary>
     [Alias("progress"), Idempotent, AlwaysInterleave]
     Task<BulkScanProgress?> GetProgressAsync();
+
+    /// <summary>Stops the work and deletes the command, because its campaign is being erased.</summary>
+    [Alias("clear"), Idempotent]
+    Task ClearAsync();
 }

@@ -23,6 +23,13 @@ public interface ICertificateAdminGrain : IGrainWithStringKey
     [Alias("issue-walk-in"), Idempotent]
     Task<IssueWalkInStatus> IssueWalkInAsync(IssueWalkIn command);
 
+    /// <summary>
+    /// Removes the data, the metadata, the note and the QR code for good. The certificate can then only be revoked.
+    /// Does nothing if it does not exist in this campaign.
+    /// </summary>
+    [Alias("erase"), Idempotent]
+    Task EraseAsync(string campaign, bool revoke);
+
     /// <summary>Migrates the scans that version 0.1.0 stored for this certificate, and corrects their counts.</summary>
     [Alias("migrate"), Idempotent]
     Task MigrateScansAsync();

@@ -45,4 +45,17 @@ public interface IReaderAdminGrain : IGrainWithStringKey
     /// <summary>Deletes the warning that the reader scanned too fast. Further scans can raise a new one.</summary>
     [Alias("dismiss-speed-warning"), Idempotent]
     Task DismissSpeedWarningAsync();
+
+    /// <summary>
+    /// Notes that a reader that only verifies is online. It sends no scans, so retention would otherwise take its
+    /// campaign for unused.
+    /// </summary>
+    [Alias("record-use"), Idempotent, AlwaysInterleave]
+    Task RecordUseAsync();
+
+    /// <summary>
+    /// Deletes the reader, or ends it and removes its name and gate. Does nothing to a reader of another campaign.
+    /// </summary>
+    [Alias("erase"), Idempotent]
+    Task EraseAsync(string campaign, CampaignErasure erasure);
 }

@@ -10,7 +10,7 @@ public enum SaveCertificateStatus
     /// <summary>The UUID belongs to a certificate of another campaign.</summary>
     OtherCampaign,
 
-    /// <summary>The certificate is revoked and can no longer be changed.</summary>
+    /// <summary>The certificate is revoked or erased, and can no longer be changed.</summary>
     Revoked,
 
     /// <summary>The data, the metadata or the barcodes exceed a limit, or a key is used twice.</summary>
@@ -21,4 +21,7 @@ public enum SaveCertificateStatus
 
     /// <summary>One of the barcodes belongs to another certificate of the campaign.</summary>
     BarcodeTaken,
+
+    /// <summary>The campaign is being anonymised or deleted, or has been.</summary>
+    CampaignClosed,
 }

@@ -9,4 +9,7 @@ public enum SaveReaderStatus
 
     /// <summary>The UUID belongs to a reader of another campaign.</summary>
     OtherCampaign,
+
+    /// <summary>The campaign is being anonymised or deleted, or has been.</summary>
+    CampaignClosed,
 }

@@ -43,6 +43,11 @@ internal sealed partial class MeetingGrain
             return await SendPendingInvitationAsync(meeting, existing);
         }
 
+        if (await WasErasedAsync(command.Content))
+        {
+            return new(LinkStatus.NotUnique);
+        }
+
         if (_links.Count(link => link.Revoked is null) >= _options.MaxLinks)
         {
             return new(LinkStatus.Full);
@@ -69,7 +74,14 @@ internal sealed partial class MeetingGrain
         // drop the oldest revoked link.
         var kept =
             _links.Length < _options.MaxLinks ? _links : _links.Remove(_links.First(old => old.Revoked is not null));
+        var dropsLink = kept.Length < _links.Length;
+        await records.AddAsync([MeetingRecord.ForLink(Id, link)], CancellationToken.None);
         await StoreAsync(state.State with { Links = [.. kept, link], LastLink = link.Number });
+        if (dropsLink)
+        {
+            await UpdateRecordIndexAsync();
+        }
+
         return await SendPendingInvitationAsync(meeting, link);
     }
 

@@ -106,7 +106,7 @@ internal sealed partial class MeetingGrain
         }
 
         var isWriteDue =
-            _meeting!.LastTimeRunning is not { } written
+            _meeting?.LastTimeRunning is not { } written
             || presence.Running != wasRunning
             || seen - written > s_lastSeenWriteInterval;
         if (isWriteDue)

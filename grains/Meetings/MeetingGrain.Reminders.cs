@@ -22,30 +22,15 @@ internal sealed partial class MeetingGrain
             return;
         }
 
-        if (_meeting is { } meeting && GetRetentionStart(meeting) > time.GetUtcNow() - _options.KeepFor)
+        if (!await DeleteIfExpiredAsync())
         {
-            await SendPendingInvitationsAsync(meeting);
+            await SendPendingInvitationsAsync(_meeting!);
             await UpdateMeetingListAsync();
-            return;
+
+            // Add the links that a silo of version 0.1.0 created during an upgrade, and remove rows left by a crash.
+            await UpdateRecordIndexAsync();
         }
-
-        await list.RemoveAsync(Id, CancellationToken.None);
-        await this.WriteOrDeactivateAsync(state.ClearStateAsync);
-        _meeting = null;
-        _links = [];
-        await UnregisterOrleansReminderAsync(ExpiryReminderName);
-        await UnregisterOrleansReminderAsync(NotifyReminderName);
-        LogExpired(Id);
     }
-
-    /// <summary>
-    /// Returns when the meeting's retention period (<c>Bbb:KeepFor</c>) starts. For a closed meeting, that is when it
-    /// was closed. For an open meeting, it is the latest of four times: its last update, its planned start, its
-    /// <c>NotAfter</c>, and when it was last seen running.
-    /// </summary>
-    private DateTimeOffset? GetRetentionStart(StoredMeeting meeting) =>
-        meeting.Closed
-        ?? new[] { meeting.Updated, GetStartTime(meeting), meeting.Content.NotAfter, LastTimeRunning }.Max();
 
     private async Task UnregisterOrleansReminderAsync(string name)
     {
@@ -108,11 +93,7 @@ internal sealed partial class MeetingGrain
 
     private async Task SendPushReminderAsync(StoredMeeting meeting, StoredLink link, DateTimeOffset now)
     {
-        // The message ID is the same on every attempt, so a retry sends no duplicate. It must also be unguessable,
-        // because the message contains the personal link.
-        var id =
-            "meeting-"
-            + await secrets.DeriveAsync($"reminder-{link.Number}-{link.Created.UtcTicks}", Id, CancellationToken.None);
+        var id = await DerivePushReminderIdAsync(link);
         var command = new SendMessage(
             [.. SHA256.HashData(Encoding.UTF8.GetBytes(id))],
             await CreateReminderContentAsync(meeting, link, now),
@@ -122,6 +103,14 @@ internal sealed partial class MeetingGrain
         );
         await GrainFactory.GetMessageGrain(id).SendAsync(command);
     }
+
+    /// <remarks>
+    /// The message ID is the same on every attempt, so a retry sends no duplicate. It must also be unguessable, because
+    /// the message contains the personal link.
+    /// </remarks>
+    private async Task<string> DerivePushReminderIdAsync(StoredLink link) =>
+        "meeting-"
+        + await secrets.DeriveAsync($"reminder-{link.Number}-{link.Created.UtcTicks}", Id, CancellationToken.None);
 
     private async Task SendPendingInvitationsAsync(StoredMeeting meeting)
     {

@@ -1,21 +1,27 @@
+using Actors.Notifications;
+using Actors.Privacy;
+
 namespace Actors.Meetings;
 
 /// <inheritdoc cref="IMeetingGrain"/>
 internal sealed partial class MeetingGrain(
-    [PersistentState("meeting")] IPersistentState<MeetingState> state,
+    [PersistentState(MeetingState.Name)] IPersistentState<MeetingState> state,
     IBbbApi bbb,
     BbbServerProvider servers,
     MeetingList list,
+    MeetingRecordIndex records,
+    RetentionPeriods retention,
     MeetingSecrets secrets,
     InvitationSender invitations,
     MeetingEndedWebhooks events,
+    MessageStore messages,
     SkippedItemTracker skipped,
     MeetingInstruments instruments,
     IOptions<MeetingOptions> options,
     IOptions<PublicOptions> organisation,
     TimeProvider time,
     ILogger<MeetingGrain> logger
-) : Grain, IMeetingGrain, IRemindable, IMayBeEmpty
+) : Grain, IMeetingGrain, IMeetingPrivacyGrain, IRemindable, IMayBeEmpty
 {
     private const string UserKeyPurpose = "join-user";
     private const string AgentKeyPurpose = "join-agent";
@@ -52,6 +58,12 @@ internal sealed partial class MeetingGrain(
                 : new(MeetingStatus.NotUnique);
         }
 
+        if (state.State.ErasedAt is not null)
+        {
+            // The keys of the shared links depend only on the GUID, so a new meeting would make the old links work.
+            return new(MeetingStatus.NotUnique);
+        }
+
         var now = time.GetUtcNow();
         var next = new StoredMeeting(
             command.Content,
@@ -70,6 +82,7 @@ internal sealed partial class MeetingGrain(
 
         // Register the reminder before writing the state, so that a crash cannot leave a meeting that never expires.
         await this.RegisterOrUpdateReminder(ExpiryReminderName, s_expiryCheckInterval, s_expiryCheckInterval);
+        await records.AddAsync([MeetingRecord.ForMeeting(Id, next)], CancellationToken.None);
         await StoreAsync(
             state.State with
             {

@@ -41,6 +41,33 @@ public sealed class MeetingList(Tables tables)
     internal async Task RemoveAsync(Guid id, CancellationToken cancellationToken) =>
         await tables.WriteAsync("DELETE FROM meeting WHERE id = @id", new { id = $"{id}" }, cancellationToken);
 
+    /// <summary>Returns a page of the meetings that may have expired. Only their grains know their last use.</summary>
+    /// <param name="cutoff">Meetings that were closed or that started up to this time are included.</param>
+    /// <param name="createdCutoff">Meetings created up to this time are included, whenever they start.</param>
+    /// <param name="after">The cursor. Only meetings with a greater number are returned.</param>
+    internal ValueTask<ImmutableArray<ListedMeeting>> ListOldAsync(
+        DateTimeOffset cutoff,
+        DateTimeOffset createdCutoff,
+        long after,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            $"""
+            SELECT {Columns} FROM meeting
+            WHERE number > @after AND created <= @cutoff
+              AND (coalesce(closed, starts, created) <= @cutoff OR created <= @createdCutoff)
+            ORDER BY number LIMIT 1000
+            """,
+            new
+            {
+                cutoff,
+                createdCutoff,
+                after,
+            },
+            (MeetingRow row) => row.ToMeeting(),
+            cancellationToken
+        );
+
     public ValueTask<ListedMeeting?> FindAsync(long number, CancellationToken cancellationToken) =>
         tables.FindAsync(
             $"SELECT {Columns} FROM meeting WHERE number = @number",

@@ -11,7 +11,7 @@ internal sealed class MeetingListMigration(
     public override Task MigrateAsync(CancellationToken cancellationToken) =>
         states.CopyAsync<MeetingState>(
             nameof(MeetingListMigration),
-            "meeting",
+            MeetingState.Name,
             batch => InsertBatchAsync(batch, cancellationToken),
             cancellationToken
         );

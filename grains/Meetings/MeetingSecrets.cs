@@ -4,7 +4,7 @@ namespace Actors.Meetings;
 /// Derives meeting GUIDs, join keys and passwords with HMAC-SHA-256 (RFC 2104). The master key is stored in the
 /// database, so every process derives the same values.
 /// </summary>
-public sealed class MeetingSecrets(SettingStore settings)
+public sealed class MeetingSecrets(SecretStore secrets)
 {
     private const int SecretBytes = 16;
 
@@ -35,8 +35,8 @@ public sealed class MeetingSecrets(SettingStore settings)
 
     private async ValueTask<byte[]> HashAsync(string text, CancellationToken cancellationToken)
     {
-        _masterKey ??= await settings.GetOrCreateAsync(
-            "meetings-key",
+        _masterKey ??= await secrets.GetOrCreateAsync(
+            SecretSetting.MeetingsKey,
             static () => RandomNumberGenerator.GetBytes(32),
             cancellationToken
         );

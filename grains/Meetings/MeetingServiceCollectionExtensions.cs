@@ -1,9 +1,11 @@
+using Actors.Privacy;
+
 namespace Actors.Meetings;
 
 /// <summary>Registers the services for meetings.</summary>
 public static class MeetingServiceCollectionExtensions
 {
-    /// <summary>Adds metrics, the list migration and BigBlueButton monitoring to a silo.</summary>
+    /// <summary>Adds metrics, the migrations, the cleanup and BigBlueButton monitoring to a silo.</summary>
     /// <remarks>The host must register the options, the storage and <see cref="IBbbApi"/>.</remarks>
     internal static IServiceCollection AddMeetings(this IServiceCollection services)
     {
@@ -12,6 +14,8 @@ public static class MeetingServiceCollectionExtensions
             .AddSingleton<MeetingInstruments>()
             .AddSingleton<MeetingListMigration>()
             .AddHostedService(provider => provider.GetRequiredService<MeetingListMigration>())
+            .AddHostedService<MeetingRecordMigration>()
+            .AddHostedService<MeetingCleanUp>()
             .AddHostedService<ServerWatch>()
             .AddHostedService<ConferenceEndPoller>();
     }
@@ -28,5 +32,15 @@ public static class MeetingServiceCollectionExtensions
 
     /// <summary>Adds the stores, which every process needs. Call it after registering the database.</summary>
     internal static IServiceCollection AddMeetingStores(this IServiceCollection services) =>
-        services.AddSingleton<MeetingList>().AddSingleton<BbbServerStore>().AddSingleton<MeetingEndedWebhooks>();
+        services
+            // BigBlueButton's response, which the state keeps, contains the conference's passwords.
+            .AddSingleton(new SecretGrainState(MeetingState.Name, typeof(MeetingState)))
+            .AddSingleton<MeetingList>()
+            .AddSingleton<MeetingRecordIndex>()
+            .AddSingleton<BbbServerStore>()
+            .AddSingleton<MeetingEndedWebhooks>()
+            .AddSingleton<IPersonalDataHandler, MeetingDataHandler>()
+            .AddSingleton<IPersonalDataHandler, ParticipantDataHandler>()
+            .AddSingleton(MeetingRetention.Meetings)
+            .AddSingleton(MeetingRetention.UnusedMeetings);
 }

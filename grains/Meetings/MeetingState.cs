@@ -4,6 +4,8 @@ namespace Actors.Meetings;
 [GenerateSerializer, Alias("actors.meetings.state")]
 internal sealed record MeetingState
 {
+    public const string Name = "meeting";
+
     [Id(0)]
     public StoredMeeting? Meeting { get; set; }
 
@@ -14,4 +16,12 @@ internal sealed record MeetingState
     /// <summary>The number assigned to the most recently created link.</summary>
     [Id(2)]
     public int LastLink { get; set; }
+
+    /// <summary>Keyed hashes of the most recently erased links, or null. Limited by <c>Bbb:MaxLinks</c>.</summary>
+    [Id(3)]
+    public List<string>? ErasedLinks { get; set; }
+
+    /// <summary>When the meeting was erased, or null. An erased meeting's state holds nothing else.</summary>
+    [Id(4)]
+    public DateTimeOffset? ErasedAt { get; set; }
 }

@@ -1,29 +1,35 @@
+using Actors.Privacy;
+
 namespace Actors.Notifications;
 
 /// <summary>
-/// An hourly job that deletes old notifications and removes devices that are registered to more than one user.
+/// An hourly job that applies the rules of <see cref="NotificationRetention"/>. It also removes devices that are
+/// registered to more than one user.
 /// </summary>
 internal sealed class NotificationCleanUp(
     IGrainFactory grains,
     NotificationStore notifications,
     MessageStore messages,
     DeliveryStore deliveries,
+    GroupStore groups,
+    PushUserStore users,
+    PushUserMigration migration,
+    RetentionPeriods periods,
     IOptions<PushOptions> options,
     JobScheduler scheduler,
     TimeProvider time,
     ILogger<NotificationCleanUp> logger
 ) : ClusterJob(TimeSpan.FromHours(1), scheduler, time, logger)
 {
-    private readonly PushOptions _options = options.Value;
-
-    protected override Task RunOnceAsync(CancellationToken cancellationToken)
-    {
-        var now = Time.GetUtcNow();
-        return FanOut.RunStepsAsync(
-            [() => RemoveSharedDevicesAsync(cancellationToken), () => DeleteOldDataAsync(now, cancellationToken)],
+    protected override Task RunOnceAsync(CancellationToken cancellationToken) =>
+        FanOut.RunStepsAsync(
+            [
+                () => RemoveSharedDevicesAsync(cancellationToken),
+                () => DeleteOldMessagesAsync(cancellationToken),
+                () => DeleteInactiveUsersAndMembersAsync(cancellationToken),
+            ],
             cancellationToken
         );
-    }
 
     /// <summary>
     /// Removes devices whose push endpoint is registered to several users. There is no way to know which user owns the
@@ -40,17 +46,44 @@ internal sealed class NotificationCleanUp(
             cancellationToken
         );
 
-    private async Task DeleteOldDataAsync(DateTimeOffset now, CancellationToken cancellationToken)
+    private async Task DeleteOldMessagesAsync(CancellationToken cancellationToken)
     {
         // Delete deliveries first, then notifications, and last the messages that hold their content.
-        await Tables.DeleteInBatchesAsync(limit =>
-            deliveries.DeleteOldAsync(now - _options.KeepDeliveries, limit, cancellationToken)
-        );
-        await Tables.DeleteInBatchesAsync(limit =>
-            notifications.DeleteOldAsync(now - _options.KeepNotifications, limit, cancellationToken)
-        );
-        await Tables.DeleteInBatchesAsync(limit =>
-            messages.DeleteOldAsync(now - _options.KeepNotifications, limit, cancellationToken)
+        if (await periods.GetCutoffAsync(NotificationRetention.Deliveries, cancellationToken) is { } queued)
+        {
+            await Tables.DeleteInBatchesAsync(limit => deliveries.DeleteOldAsync(queued, limit, cancellationToken));
+        }
+
+        if (await periods.GetCutoffAsync(NotificationRetention.Notifications, cancellationToken) is { } sent)
+        {
+            await Tables.DeleteInBatchesAsync(limit => notifications.DeleteOldAsync(sent, limit, cancellationToken));
+            await Tables.DeleteInBatchesAsync(limit => messages.DeleteOldAsync(sent, limit, cancellationToken));
+        }
+    }
+
+    private async Task DeleteInactiveUsersAndMembersAsync(CancellationToken cancellationToken)
+    {
+        // Both rules need the list of users. Without it, the users of version 0.1.0 would lose their memberships.
+        await migration.RunAsync(cancellationToken);
+        if (await periods.GetCutoffAsync(NotificationRetention.GroupMembers, cancellationToken) is { } added)
+        {
+            await Tables.DeleteInBatchesAsync(limit => groups.DeleteUnusedAsync(added, limit, cancellationToken));
+        }
+
+        if (await periods.GetCutoffAsync(NotificationRetention.Users, cancellationToken) is not { } cutoff)
+        {
+            return;
+        }
+
+        await KeysetPaging.FanOutAsync(
+            KeysetPaging.ReadAsync<UserActivity>(last => users.ListInactiveAsync(cutoff, last, cancellationToken)),
+            options.Value.FanOut,
+            async user =>
+            {
+                await grains.GetUserAdminGrain(user.UserId).ExpireAsync(cutoff).WaitAsync(cancellationToken);
+                return true;
+            },
+            cancellationToken
         );
     }
 }

@@ -1,4 +1,5 @@
 using Actors.Http;
+using Actors.Privacy;
 
 namespace Actors.Notifications;
 
@@ -35,5 +36,13 @@ public static class NotificationServiceCollectionExtensions
             .AddSingleton<NotificationStore>()
             .AddSingleton<PushHistory>()
             .AddSingleton<DeliveryStore>()
-            .AddSingleton<GroupStore>();
+            .AddSingleton<GroupStore>()
+            .AddSingleton<PushUserStore>()
+            .AddSingleton<PushUserMigration>()
+            .AddSingleton<UserDataStore>()
+            .AddSingleton<IPersonalDataHandler, NotificationUserHandler>()
+            .AddSingleton(NotificationRetention.Notifications)
+            .AddSingleton(NotificationRetention.Deliveries)
+            .AddSingleton(NotificationRetention.Users)
+            .AddSingleton(NotificationRetention.GroupMembers);
 }

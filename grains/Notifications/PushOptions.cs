@@ -35,13 +35,13 @@ public sealed class PushOptions : ISettings
     [Range(typeof(TimeSpan), "00:00:00.1000000", "01:00:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan SweepInterval { get; set; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>How long notifications are kept. Default: 90 days.</summary>
+    /// <summary>If set, fixes the period of <see cref="NotificationRetention.Notifications"/>.</summary>
     [Range(typeof(TimeSpan), "1.00:00:00", "3650.00:00:00", ErrorMessage = "{0} must be {1} to {2}")]
-    public TimeSpan KeepNotifications { get; set; } = TimeSpan.FromDays(90);
+    public TimeSpan KeepNotifications { get; set; } = NotificationRetention.Notifications.Default;
 
-    /// <summary>How long deliveries are kept. Default: 30 days.</summary>
+    /// <summary>If set, fixes the period of <see cref="NotificationRetention.Deliveries"/>.</summary>
     [Range(typeof(TimeSpan), "1.00:00:00", "3650.00:00:00", ErrorMessage = "{0} must be {1} to {2}")]
-    public TimeSpan KeepDeliveries { get; set; } = TimeSpan.FromDays(30);
+    public TimeSpan KeepDeliveries { get; set; } = NotificationRetention.Deliveries.Default;
 
     /// <summary>
     /// The mailto: or https: address at which push services can contact the operator (RFC 8292, section 2.1). Apple

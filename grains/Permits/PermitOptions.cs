@@ -114,9 +114,9 @@ public sealed class PermitOptions : ISettings
     [Range(1, 1_000, ErrorMessage = "{0} must be {1} to {2}")]
     public int FanOut { get; set; } = 64;
 
-    /// <summary>How long the log of validity checks is retained. Default: 90 days.</summary>
+    /// <summary>If set, fixes the period of <see cref="PermitRetention.Lookups"/>.</summary>
     [Range(typeof(TimeSpan), "1.00:00:00", "3650.00:00:00", ErrorMessage = "{0} must be {1} to {2}")]
-    public TimeSpan KeepLookups { get; set; } = TimeSpan.FromDays(90);
+    public TimeSpan KeepLookups { get; set; } = PermitRetention.Lookups.Default;
 
     public string? DashboardTo => DashboardRecipient ?? ReportRecipient;
 

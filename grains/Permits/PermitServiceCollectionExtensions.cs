@@ -1,3 +1,5 @@
+using Actors.Privacy;
+
 namespace Actors.Permits;
 
 /// <summary>Registers the permit services. The host provides options, storage and the mail queue.</summary>
@@ -11,7 +13,8 @@ public static class PermitServiceCollectionExtensions
             .AddSingleton<IDossierSource, KintoSource>()
             .AddSingleton<IPermitMailer, PermitMailer>()
             .AddSingleton<PermitJobs>()
-            .AddHostedService<PermitScheduler>();
+            .AddHostedService<PermitScheduler>()
+            .AddHostedService<PermitCleanUp>();
 
     /// <summary>Adds the services that both silos and API processes need.</summary>
     public static IServiceCollection AddCommonPermitServices(this IServiceCollection services) =>
@@ -29,5 +32,13 @@ public static class PermitServiceCollectionExtensions
             .AddSingleton<AlertStore>()
             .AddSingleton<PermitStore>()
             .AddSingleton<ReportStore>()
-            .AddSingleton<ScheduleRunStore>();
+            .AddSingleton<ScheduleRunStore>()
+            .AddSingleton<DossierCopies>()
+            .AddSingleton<IPersonalDataHandler, DossierHandler>()
+            .AddSingleton<IPersonalDataHandler, DeletedDossierHandler>()
+            .AddSingleton(PermitRetention.DecidedDossiers)
+            .AddSingleton(PermitRetention.IntroductionPermits)
+            .AddSingleton(PermitRetention.OpenDossiers)
+            .AddSingleton(PermitRetention.Lookups)
+            .AddSingleton(PermitRetention.Runs);
 }

@@ -80,5 +80,16 @@ public sealed class PermitStore(Tables tables)
             cancellationToken
         );
 
+    /// <summary>Deletes up to <paramref name="limit"/> logged checks of one permit, and returns how many.</summary>
+    internal ValueTask<int> DeleteLookupsAsync(long number, int limit, CancellationToken cancellationToken) =>
+        tables.WriteAsync(
+            """
+            DELETE FROM permit_lookup WHERE place IN (
+              SELECT place FROM permit_lookup WHERE number = @number LIMIT @limit)
+            """,
+            new { number, limit },
+            cancellationToken
+        );
+
     private sealed record LookupRow(long Place, DateTimeOffset At, long Number, bool Valid, string Client);
 }

@@ -3,7 +3,8 @@ using Actors.Outbox;
 namespace Actors.Printing;
 
 /// <summary>
-/// The print log: an append-only table with one row each time a file is printed. Quotas and statistics use it.
+/// The print log: a table with one row each time a file is printed. Quotas and statistics use it. Rows are never
+/// deleted, but they lose their member ID.
 /// </summary>
 public sealed class PrintLog(Tables tables)
 {
@@ -35,6 +36,19 @@ public sealed class PrintLog(Tables tables)
             cancellationToken
         );
     }
+
+    /// <summary>Removes the member IDs from the prints before a time.</summary>
+    internal Task AnonymiseOldAsync(DateTimeOffset before, CancellationToken cancellationToken) =>
+        Tables.DeleteInBatchesAsync(limit =>
+            tables.WriteAsync(
+                """
+                UPDATE print_fact SET member = NULL
+                WHERE place IN (SELECT place FROM print_fact WHERE member IS NOT NULL AND at < @before LIMIT @limit)
+                """,
+                new { before, limit },
+                cancellationToken
+            )
+        );
 
     /// <summary>
     /// Returns the number of prints and sheets in a period, grouped by day, member or terminal. The groups are sorted

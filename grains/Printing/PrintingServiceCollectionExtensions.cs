@@ -1,3 +1,6 @@
+using Actors.Notifications;
+using Actors.Privacy;
+
 namespace Actors.Printing;
 
 /// <summary>Registers the services for printing.</summary>
@@ -5,7 +8,11 @@ internal static class PrintingServiceCollectionExtensions
 {
     /// <summary>Adds the metrics and background jobs for printing to a silo.</summary>
     public static void AddPrinting(this IServiceCollection services) =>
-        services.AddSingleton<PrintingInstruments>().AddHostedService<FileCleanUp>().AddHostedService<PrintBackfill>();
+        services
+            .AddSingleton<PrintingInstruments>()
+            .AddSingleton<MemberCleanUp>()
+            .AddHostedService<FileCleanUp>()
+            .AddHostedService<PrintBackfill>();
 
     /// <summary>
     /// Adds the printing stores, which both silos and API processes need. Call it after registering the database.
@@ -21,7 +28,32 @@ internal static class PrintingServiceCollectionExtensions
             .AddSingleton<PrintFileList>()
             .AddSingleton<QuotaStore>()
             .AddSingleton<PrinterStore>()
-            .AddSingleton<MailCodeStore>();
+            .AddSingleton<MailCodeStore>()
+            .AddSingleton<TerminalIndex>()
+            .AddSingleton<FileLifetime>()
+            .AddPrintingPrivacy();
+
+    private static IServiceCollection AddPrintingPrivacy(this IServiceCollection services) =>
+        services
+            .AddSingleton<MemberDataStore>()
+            .AddSingleton<MemberAuditNames>()
+            .AddSingleton<MemberFiles>()
+            .AddSingleton<MemberRemover>()
+            .AddSingleton<MemberEraser>()
+            .AddSingleton<MemberExporter>()
+            .AddSingleton(provider => new PrinterEraser(
+                provider.GetRequiredService<PrinterStore>(),
+                provider.GetRequiredService<UserDataStore>(),
+                provider.GetRequiredService<ErasureStore>(),
+                provider.GetRequiredService<IGrainFactory>()
+            ))
+            .AddSingleton<IPersonalDataHandler, MemberDataHandler>()
+            .AddSingleton(PrintRetention.Files)
+            .AddSingleton(PrintRetention.History)
+            .AddSingleton(PrintRetention.Members)
+            .AddSingleton(PrintRetention.Printers)
+            .AddSingleton(PrintRetention.MailCodes)
+            .AddSingleton(PrintRetention.Mailbox);
 
     /// <summary>Replaces the default file store with the configured upload folder, if there is one.</summary>
     private static IServiceCollection UseUploadFolder(this IServiceCollection services)

@@ -1,3 +1,5 @@
+using Actors.Privacy;
+
 namespace Actors.Tallying;
 
 /// <summary>Registers the services that the tallying grains need in a silo.</summary>
@@ -13,6 +15,8 @@ internal static class TallyingServiceCollectionExtensions
         services.AddSingleton<EntryRulesCache>();
         services.AddSingleton<ScanServices>();
         services.AddSingleton<WalkInMailer>();
+        services.AddSingleton<AnonymisationMailer>();
+        services.AddSingleton<CampaignRetention>();
         services.AddSingleton<GossipService>();
         services.AddHostedService(provider => provider.GetRequiredService<GossipService>());
         services.AddHostedService<AttendanceIndexer>();
@@ -23,6 +27,7 @@ internal static class TallyingServiceCollectionExtensions
     /// <summary>Adds the stores, which every process needs. Call it after registering the database.</summary>
     public static IServiceCollection AddTallyingStores(this IServiceCollection services) =>
         services
+            .AddSingleton(new SecretGrainState("campaign", typeof(CampaignState)))
             .AddSingleton<ITallyLog, TallyLog>()
             .AddSingleton<PassageStore>()
             .AddSingleton<BulkScanStore>()
@@ -38,6 +43,25 @@ internal static class TallyingServiceCollectionExtensions
             .AddSingleton<AttendanceBacklog>()
             .AddSingleton<AttendanceIndex>()
             .AddSingleton<HolderStore>()
+            .AddSingleton<DataGenerationStore>()
+            .AddSingleton<DataGenerations>()
+            .AddSingleton<AttendeeRecordStore>()
+            .AddSingleton<CertificateEraser>()
+            .AddSingleton<AttendeeErasures>()
+            .AddSingleton<IPersonalDataHandler, AttendeeDataHandler>()
+            .AddSingleton<CampaignLifecycleStore>()
+            .AddSingleton<CampaignRetentionStore>()
+            .AddSingleton<CampaignErasureStore>()
+            .AddSingleton<CampaignEraser>()
+            .AddCampaignErasure(CampaignErasure.Anonymisation)
+            .AddCampaignErasure(CampaignErasure.Deletion)
+            .AddSingleton(TallyingRetention.Campaigns)
+            .AddSingleton(TallyingRetention.ScanLog)
             .AddSingleton<SnapshotStore>()
             .AddSingleton<CodeMailStore>();
+
+    private static IServiceCollection AddCampaignErasure(this IServiceCollection services, CampaignErasure erasure) =>
+        services.AddSingleton<IPersonalDataHandler>(provider =>
+            ActivatorUtilities.CreateInstance<CampaignErasureHandler>(provider, erasure)
+        );
 }

@@ -21,20 +21,22 @@ internal sealed class TallyEvents(Tables tables, SkippedItemTracker skipped)
         """;
 
     /// <summary>
-    /// Converts the scans after a log position, in all campaigns, to webhook events. Also returns the cursor for the
-    /// next call.
+    /// Converts the scans after a log position to webhook events. Also returns the cursor for the next call.
     /// </summary>
     /// <param name="end">The last log position to read. It must not be beyond the current end of the log.</param>
     /// <param name="limit">The maximum number of log rows to convert. One row can produce several events.</param>
+    /// <param name="campaigns">The campaigns to read. Empty means all campaigns.</param>
     public async Task<(WebhookEvent[] Events, long Cursor)> ReadAsync(
         long after,
         long end,
         int limit,
+        IReadOnlyList<string> campaigns,
         CancellationToken cancellationToken
     )
     {
         List<ScanRow> rows = [];
-        foreach (var campaign in await ListCampaignsAsync(after, cancellationToken))
+        var active = await ListCampaignsAsync(after, cancellationToken);
+        foreach (var campaign in active.Where(slug => campaigns.Count == 0 || campaigns.Contains(slug)))
         {
             // The condition on related_event omits the passages that were copied to a replacement certificate.
             var found = await tables.ListAsync<ScanRow>(
@@ -79,7 +81,7 @@ internal sealed class TallyEvents(Tables tables, SkippedItemTracker skipped)
     private static List<WebhookEvent> CreateEvents(ScanRow stored)
     {
         var row = stored.ToTallyRow();
-        var recorded = DateTimeOffset.UnixEpoch.AddTicks(row.Position * TimeSpan.TicksPerMicrosecond);
+        var recorded = LogPositionCounter.GetTimeAt(row.Position);
         var scan = row.Scan;
         var holder = (ColumnTypes.FromJsonOrNull<TextPair[]>(stored.Data) ?? [])
             .DistinctBy(pair => pair.Key)

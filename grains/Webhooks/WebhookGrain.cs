@@ -1,3 +1,4 @@
+using Actors.Privacy;
 using Actors.Tallying;
 
 namespace Actors.Webhooks;
@@ -15,7 +16,7 @@ internal sealed partial class WebhookGrain(
     TallyEvents scans,
     MailQueue mails,
     IHostApplicationLifetime lifetime,
-    IOptions<WebhookOptions> options,
+    RetentionPeriods periods,
     IOptions<PublicOptions> organisation,
     WebhookInstruments instruments,
     SkippedItemTracker skipped,
@@ -102,9 +103,13 @@ internal sealed partial class WebhookGrain(
         var cursor = hook.TallyCursor;
         while (cursor < end)
         {
-            var batch = await scans.ReadAsync(cursor, end, BatchSize, _stopping);
+            var batch = await scans.ReadAsync(cursor, end, BatchSize, hook.GetCampaigns(), _stopping);
             cursor = batch.Cursor;
-            await queue.AddAsync(hook.Id, batch.Events, cursor, _stopping);
+            if (!await queue.AddAsync(hook.Id, batch.Events, cursor, _stopping, hook.Version))
+            {
+                // Staff changed the webhook, or a person was erased. The next poll reads these scans again.
+                return;
+            }
         }
     }
 
@@ -124,6 +129,12 @@ internal sealed partial class WebhookGrain(
         var startedAt = time.GetTimestamp();
         foreach (var delivery in waiting)
         {
+            // The delivery may have been erased or skipped since the batch was read.
+            if (!await queue.IsWaitingAsync(hook.Id, delivery.Id, _stopping))
+            {
+                break;
+            }
+
             var attempt = await sender.SendAsync(hook, delivery, _stopping);
             attempts.Add(attempt);
             instruments.DeliveryAttempts.Increment(attempt.IsDelivered ? "Done" : "Failed");
@@ -131,6 +142,11 @@ internal sealed partial class WebhookGrain(
             {
                 break;
             }
+        }
+
+        if (attempts.Count == 0)
+        {
+            return true;
         }
 
         if (attempts[0].IsDelivered && hook.Failures > 0)
@@ -164,10 +180,12 @@ internal sealed partial class WebhookGrain(
         }
         else if ((await hooks.FindAsync(hook.Id, _stopping))?.Version == hook.Version)
         {
+            var retentionDays = await WebhookRetentionRules.GetDaysAsync(periods, _stopping);
+
             // Queue the email before disabling the webhook, so that a crash cannot lose it. Repeating this step sends
             // no second email, because the email's ID stays the same.
             await skipped.RunOrSkipAsync(nameof(WebhookGrain), $"the email about webhook {hook.Id}", async () =>
-                await mails.EnqueueAsync(CreateDisabledMail(hook, result), _stopping)
+                await mails.EnqueueAsync(CreateDisabledMail(hook, result, retentionDays), _stopping)
             );
             LogDisabled(hook.Id, result);
         }
@@ -183,7 +201,7 @@ internal sealed partial class WebhookGrain(
         );
     }
 
-    private OutgoingMail CreateDisabledMail(Webhook hook, string result)
+    private OutgoingMail CreateDisabledMail(Webhook hook, string result, int retentionDays)
     {
         var host = new Uri(hook.Url).Host;
         var language = organisation.Value.DefaultLanguage;
@@ -197,7 +215,7 @@ internal sealed partial class WebhookGrain(
         var retention = language.N(
             "Events are kept for {count} day.",
             "Events are kept for {count} days.",
-            options.Value.Retention.Days
+            retentionDays
         );
         var remedy = language.L("Fix the receiver, then enable the webhook again to deliver the pending events.");
         return new(

@@ -12,20 +12,36 @@ public sealed class WebhookQueue(Tables tables)
     /// Queues events for one webhook, and records how far the scan log has been read for it. The stored cursor never
     /// moves backwards.
     /// </summary>
-    public async Task AddAsync(string hook, WebhookEvent[] events, long cursor, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
+    /// <param name="version">The webhook's version before the events were built, or null to accept any.</param>
+    /// <returns>False if nothing was queued, because the webhook has another version or was deleted.</returns>
+    public async Task<bool> AddAsync(
+        string hook,
+        WebhookEvent[] events,
+        long cursor,
+        CancellationToken cancellationToken,
+        int? version = null
+    )
+    {
+        // Update first. That locks the row, so its version cannot change until the events are committed.
+        const string IsCurrentSql =
+            "webhook.id = @hook AND webhook.version = coalesce(CAST(@version AS integer), webhook.version)";
+        var changed = await tables.WriteAsync(
             $"""
-            {WebhookOutbox.BuildInsertSql(tables, events, "webhook.id = @hook")}
-            UPDATE webhook SET tally_cursor = @cursor WHERE id = @hook AND tally_cursor < @cursor
+            UPDATE webhook SET tally_cursor = CASE WHEN tally_cursor < @cursor THEN @cursor ELSE tally_cursor END
+            WHERE {IsCurrentSql};
+            {WebhookOutbox.BuildInsertSql(tables, events, IsCurrentSql)}
             """,
             new
             {
                 hook,
                 cursor,
+                version,
                 events = ColumnTypes.ToJson(events),
             },
             cancellationToken
         );
+        return changed > 0;
+    }
 
     /// <summary>Returns a webhook's pending deliveries, oldest first.</summary>
     public ValueTask<ImmutableArray<WebhookDelivery>> ReadWaitingAsync(
@@ -99,20 +115,74 @@ public sealed class WebhookQueue(Tables tables)
         return changed > 0;
     }
 
+    /// <summary>Returns whether a delivery is still pending.</summary>
+    internal async Task<bool> IsWaitingAsync(string hook, string id, CancellationToken cancellationToken)
+    {
+        // Test the state here. In SQL, the planner could choose the index of all pending deliveries.
+        var states = await tables.ListAsync<WebhookDeliveryState>(
+            "SELECT state FROM webhook_delivery WHERE hook = @hook AND id = @id",
+            new { hook, id },
+            cancellationToken
+        );
+        return states is [WebhookDeliveryState.Waiting];
+    }
+
+    /// <summary>Makes <see cref="AddAsync"/> refuse the scan events that are being built now.</summary>
+    internal async Task InvalidateUnqueuedScansAsync(CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "UPDATE webhook SET version = version + 1 WHERE events LIKE '%tally.%'",
+            parameters: null,
+            cancellationToken
+        );
+
+    /// <summary>Returns the deliveries of all webhooks in insertion order, starting after a place.</summary>
+    internal ValueTask<ImmutableArray<StoredBody>> ReadBodiesAsync(
+        long after,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync<StoredBody>(
+            "SELECT place, type, body FROM webhook_delivery WHERE place > @after ORDER BY place LIMIT @limit",
+            new { after, limit },
+            cancellationToken
+        );
+
     /// <summary>
-    /// Checks the first <paramref name="limit"/> deliveries in insertion order, and deletes those that have expired.
-    /// Deliveries are inserted roughly in time order, so the expired ones come first.
+    /// Deletes deliveries. If a webhook is waiting to retry one of them, it continues with the next one at once.
+    /// </summary>
+    internal async Task DeleteAsync(IEnumerable<long> places, CancellationToken cancellationToken)
+    {
+        var selected = $"place IN (SELECT item.place FROM {tables.JsonRowsSql("@rows", "place bigint")})";
+        await tables.WriteAsync(
+            $"""
+            UPDATE webhook SET {WebhookStore.ResetBackoffSql}
+            WHERE id IN (SELECT hook FROM webhook_delivery WHERE {selected} AND state = 0 AND attempts > 0);
+            DELETE FROM webhook_delivery WHERE {selected}
+            """,
+            new { rows = ColumnTypes.ToJson(places.Select(place => new { place })) },
+            cancellationToken
+        );
+    }
+
+    /// <summary>
+    /// Deletes up to <paramref name="limit"/> expired deliveries in any state, including those of deleted webhooks.
+    /// They are found webhook by webhook, because there is no index on the time alone.
     /// </summary>
     /// <returns>The number of deleted deliveries.</returns>
     internal ValueTask<int> DeleteExpiredAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
         tables.WriteAsync(
             """
-            DELETE FROM webhook_delivery
-            WHERE place IN (
-              SELECT place FROM (SELECT place, at FROM webhook_delivery ORDER BY place LIMIT @limit) AS oldest
-              WHERE at < @before)
+            DELETE FROM webhook_delivery WHERE place IN (
+              WITH RECURSIVE found (hook) AS (
+                SELECT min(hook) FROM webhook_delivery
+                UNION ALL SELECT (SELECT min(hook) FROM webhook_delivery d WHERE d.hook > found.hook)
+                FROM found WHERE found.hook IS NOT NULL)
+              SELECT d.place FROM found CROSS JOIN webhook_delivery d
+              WHERE d.hook = found.hook AND d.at < @before LIMIT @limit)
             """,
             new { before, limit },
             cancellationToken
         );
+
+    internal sealed record StoredBody(long Place, string Type, string Body);
 }

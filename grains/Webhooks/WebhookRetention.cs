@@ -1,16 +1,21 @@
+using Actors.Privacy;
+
 namespace Actors.Webhooks;
 
 /// <summary>Deletes expired deliveries every hour.</summary>
 internal sealed class WebhookRetention(
     WebhookQueue queue,
-    IOptions<WebhookOptions> options,
+    RetentionPeriods periods,
     JobScheduler scheduler,
     TimeProvider time,
     ILogger<WebhookRetention> logger
 ) : ClusterJob(TimeSpan.FromHours(1), scheduler, time, logger)
 {
-    protected override Task RunOnceAsync(CancellationToken cancellationToken) =>
-        Tables.DeleteInBatchesAsync(limit =>
-            queue.DeleteExpiredAsync(Time.GetUtcNow() - options.Value.Retention, limit, cancellationToken)
-        );
+    protected override async Task RunOnceAsync(CancellationToken cancellationToken)
+    {
+        if (await periods.GetCutoffAsync(WebhookRetentionRules.Deliveries, cancellationToken) is { } cutoff)
+        {
+            await Tables.DeleteInBatchesAsync(limit => queue.DeleteExpiredAsync(cutoff, limit, cancellationToken));
+        }
+    }
 }

@@ -28,7 +28,7 @@ public sealed class WebhookSender(INetwork network, IOptions<WebhookOptions> opt
         var now = time.GetUtcNow();
         // Validate the URL again, because the settings may have changed since the webhook was registered.
         var result = options.Value.IsUrlAllowed(hook.Url)
-            ? await PostAsync(hook, delivery, now.ToUnixTimeSeconds(), cancellationToken)
+            ? await PostAsync(hook, delivery, now, cancellationToken)
             : "address";
         return new(delivery.Id, ColumnTypes.ToTicks(now), result);
     }
@@ -38,12 +38,13 @@ public sealed class WebhookSender(INetwork network, IOptions<WebhookOptions> opt
     private async Task<string> PostAsync(
         Webhook hook,
         WebhookDelivery delivery,
-        long timestamp,
+        DateTimeOffset now,
         CancellationToken cancellationToken
     )
     {
-        var key = Convert.FromBase64String(hook.Secret[SecretPrefix.Length..]);
-        var signature = HMACSHA256.HashData(key, Encoding.UTF8.GetBytes($"{delivery.Id}.{timestamp}.{delivery.Body}"));
+        var timestamp = now.ToUnixTimeSeconds();
+        var signed = Encoding.UTF8.GetBytes($"{delivery.Id}.{timestamp}.{delivery.Body}");
+        var signatures = hook.GetSecrets(now).Select(secret => Sign(secret, signed));
         using var request = new HttpRequestMessage(HttpMethod.Post, hook.Url)
         {
             Content = new StringContent(delivery.Body, Encoding.UTF8, "application/json"),
@@ -51,7 +52,7 @@ public sealed class WebhookSender(INetwork network, IOptions<WebhookOptions> opt
         request.Headers.Add("User-Agent", "Actors");
         request.Headers.Add("webhook-id", delivery.Id);
         request.Headers.Add("webhook-timestamp", $"{timestamp}");
-        request.Headers.Add("webhook-signature", $"v1,{Convert.ToBase64String(signature)}");
+        request.Headers.Add("webhook-signature", string.Join(' ', signatures));
         try
         {
             using var response = await _http.SendAsync(
@@ -72,6 +73,12 @@ public sealed class WebhookSender(INetwork network, IOptions<WebhookOptions> opt
                 _ => "connection",
             };
         }
+    }
+
+    private static string Sign(string secret, byte[] content)
+    {
+        var key = Convert.FromBase64String(secret[SecretPrefix.Length..]);
+        return $"v1,{Convert.ToBase64String(HMACSHA256.HashData(key, content))}";
     }
 
     private static HttpClient CreateClient(INetwork network, WebhookOptions options)

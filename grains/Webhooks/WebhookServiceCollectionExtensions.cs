@@ -1,4 +1,5 @@
 using Actors.Http;
+using Actors.Privacy;
 
 namespace Actors.Webhooks;
 
@@ -11,11 +12,16 @@ internal static class WebhookServiceCollectionExtensions
         services.AddSingleton<WebhookInstruments>();
         return services
             .AddSingleton<WebhookSender>()
+            .AddSingleton<ICopyEraser, WebhookCopyEraser>()
             .AddHostedService<WebhookActivator>()
             .AddHostedService<WebhookRetention>();
     }
 
     /// <summary>Adds the stores, which every process needs. Call it after registering the database.</summary>
     public static IServiceCollection AddWebhookStores(this IServiceCollection services) =>
-        services.AddSingleton<WebhookStore>().AddSingleton<WebhookQueue>().AddSingleton<TallyEvents>();
+        services
+            .AddSingleton<WebhookStore>()
+            .AddSingleton<WebhookQueue>()
+            .AddSingleton<TallyEvents>()
+            .AddSingleton(WebhookRetentionRules.Deliveries);
 }

@@ -1,7 +1,7 @@
 namespace Actors.Webhooks;
 
 /// <summary>Stores the registered webhooks. Update methods return false if the webhook does not exist.</summary>
-public sealed class WebhookStore(Tables tables)
+public sealed class WebhookStore(Tables tables, SecretCipher cipher)
 {
     public const int MaxWebhooks = 20;
 
@@ -19,17 +19,24 @@ public sealed class WebhookStore(Tables tables)
 
     private const int AdvisoryLockId = 16;
     private const string SelectWebhooksSql = """
-        SELECT id, name, url, events, email, secret, site, tally_cursor, enabled, version, failures, retry_at
+        SELECT id, name, url, events, email, secret, site, tally_cursor, enabled, version, failures, retry_at,
+          previous_secret, previous_secret_expires_at
         FROM webhook
         """;
 
     public ValueTask<ImmutableArray<Webhook>> ListAsync(CancellationToken cancellationToken) =>
-        tables.ListAsync<Webhook>($"{SelectWebhooksSql} ORDER BY name, id", parameters: null, cancellationToken);
+        tables.ListAsync<Webhook, Webhook>(
+            $"{SelectWebhooksSql} ORDER BY name, id",
+            parameters: null,
+            Unprotect,
+            cancellationToken
+        );
 
     public ValueTask<Webhook?> FindAsync(string id, CancellationToken cancellationToken) =>
-        tables.FindAsync<Webhook>(
+        tables.FindAsync<Webhook, Webhook>(
             $"{SelectWebhooksSql} WHERE id = @id",
             new { id = ColumnText.Truncate(id) },
+            Unprotect,
             cancellationToken
         );
 
@@ -45,7 +52,7 @@ public sealed class WebhookStore(Tables tables)
             WHERE (SELECT count(*) FROM webhook) < {MaxWebhooks}
               AND NOT EXISTS (SELECT 1 FROM webhook WHERE name = @Name)
             """,
-            hook,
+            Protect(hook),
             cancellationToken
         ) > 0;
 
@@ -59,7 +66,7 @@ public sealed class WebhookStore(Tables tables)
             name = @Name, url = @Url, events = @Events, email = @Email,
             tally_cursor = CASE WHEN events LIKE '%tally.%' THEN tally_cursor ELSE ({LogPositionCounter.ScanLog.SelectSql}) END
             """,
-            hook,
+            Protect(hook),
             cancellationToken
         );
 
@@ -73,8 +80,27 @@ public sealed class WebhookStore(Tables tables)
             cancellationToken
         ) > 0;
 
-    public Task<bool> SetSecretAsync(string id, string secret, CancellationToken cancellationToken) =>
-        ChangeAsync("secret = @secret", new { Id = id, secret }, cancellationToken);
+    /// <summary>Replaces a webhook's secret.</summary>
+    /// <param name="overlapUntil">Until when the replaced secret signs events too, or null to drop it.</param>
+    public Task<bool> SetSecretAsync(
+        string id,
+        string secret,
+        DateTimeOffset? overlapUntil,
+        CancellationToken cancellationToken
+    ) =>
+        ChangeAsync(
+            $"""
+            previous_secret = {(overlapUntil is null ? "NULL" : "secret")},
+            previous_secret_expires_at = CAST(@overlapUntil AS bigint), secret = @secret
+            """,
+            new
+            {
+                Id = id,
+                secret = cipher.Protect(SecretColumns.WebhookSecret, secret),
+                overlapUntil = ColumnTypes.ToTicks(overlapUntil),
+            },
+            cancellationToken
+        );
 
     public async Task<bool> ResetBackoffAsync(string id, CancellationToken cancellationToken) =>
         await tables.WriteAsync($"UPDATE webhook SET {ResetBackoffSql} WHERE id = @id", new { id }, cancellationToken)
@@ -120,6 +146,23 @@ public sealed class WebhookStore(Tables tables)
         );
         return deleted > 0;
     }
+
+    private Webhook Protect(Webhook hook) =>
+        hook with
+        {
+            Url = cipher.Protect(SecretColumns.WebhookUrl, hook.Url),
+            Secret = cipher.Protect(SecretColumns.WebhookSecret, hook.Secret),
+        };
+
+    private Webhook Unprotect(Webhook row) =>
+        row with
+        {
+            Url = cipher.Unprotect(SecretColumns.WebhookUrl, row.Url),
+            Secret = cipher.Unprotect(SecretColumns.WebhookSecret, row.Secret),
+            PreviousSecret = row.PreviousSecret is { } previous
+                ? cipher.Unprotect(SecretColumns.WebhookSecret, previous)
+                : null,
+        };
 
     private async Task<bool> ChangeAsync(string assignments, object parameters, CancellationToken cancellationToken) =>
         await tables.WriteAsync(

@@ -43,6 +43,7 @@ public abstract partial class PeriodicService(
 
     protected sealed override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
+        WriteWaitTracker.MarkAsBackground();
         using var timer = new PeriodicTimer(initialDelay ?? interval, time);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {

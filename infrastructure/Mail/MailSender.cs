@@ -16,9 +16,7 @@ internal sealed partial class MailSender(
     // no other process sends them too.
     private static readonly TimeSpan s_leaseDuration = TimeSpan.FromMinutes(30);
     private static readonly TimeSpan s_maxPollInterval = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan s_retention = TimeSpan.FromDays(30);
     private static readonly TimeSpan s_storageRetryDelay = TimeSpan.FromSeconds(5);
-    private DateTimeOffset _nextCleanupAt = DateTimeOffset.MinValue;
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -39,7 +37,7 @@ internal sealed partial class MailSender(
             {
                 if (await SendDueAsync(stoppingToken) == 0)
                 {
-                    await CleanUpAndWaitAsync(stoppingToken);
+                    await WaitForDueMailAsync(stoppingToken);
                 }
             }
             catch (Exception exception)
@@ -60,6 +58,12 @@ internal sealed partial class MailSender(
         string? connectionError = null;
         foreach (var mail in due)
         {
+            // A batch can take minutes, during which an email can be erased.
+            if (!await store.IsQueuedAsync(mail.Id, cancellationToken))
+            {
+                continue;
+            }
+
             SmtpResult result;
             try
             {
@@ -139,17 +143,9 @@ internal sealed partial class MailSender(
         await store.MarkFailedAsync(mail.Id, storedReason, retryAt, cancellationToken);
     }
 
-    private async Task CleanUpAndWaitAsync(CancellationToken cancellationToken)
+    private async Task WaitForDueMailAsync(CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
-        if (now >= _nextCleanupAt)
-        {
-            _nextCleanupAt = now + TimeSpan.FromHours(1);
-            await Tables.DeleteInBatchesAsync(limit =>
-                store.DeleteFinishedAsync(now - s_retention, limit, cancellationToken)
-            );
-        }
-
         var wait = await store.GetNextDueTimeAsync(cancellationToken) - now ?? s_maxPollInterval;
         if (wait > TimeSpan.Zero)
         {

@@ -4,8 +4,18 @@ namespace Actors.Mail;
 public class MailStore(Tables tables)
 {
     private const string Columns = "id, payload, tries, next_attempt_at, state, last_error";
+    private const int EraseBatchSize = 500;
 
-    /// <summary>Queues an email. Returns false if a row with this id already exists, in any state.</summary>
+    /// <summary>The last Unicode character. Appended to a prefix, it gives the end of the prefix's range.</summary>
+    private const string LastCharacter = "\U0010FFFF";
+
+    /// <summary>
+    /// The state of a tombstone, which keeps an erased email from being queued again. Its id is a hash, because a row's
+    /// id contains the address. Tombstones expire like sent emails.
+    /// </summary>
+    private const int TombstoneState = 4;
+
+    /// <summary>Queues an email. Returns false if a row with this id exists, in any state, or was erased.</summary>
     public virtual async ValueTask<bool> EnqueueAsync(
         string id,
         byte[] payload,
@@ -14,7 +24,8 @@ public class MailStore(Tables tables)
     ) =>
         await tables.WriteAsync(
             """
-            INSERT INTO mail (id, state, tries, next_attempt_at, payload) VALUES (@id, 1, 0, @dueAt, @payload)
+            INSERT INTO mail (id, state, tries, next_attempt_at, payload) SELECT @id, 1, 0, @dueAt, @payload
+            WHERE NOT EXISTS (SELECT 1 FROM mail WHERE id IN (@rowTombstone, @mailTombstone))
             ON CONFLICT (id) DO NOTHING
             """,
             new
@@ -22,6 +33,8 @@ public class MailStore(Tables tables)
                 id,
                 payload,
                 dueAt,
+                rowTombstone = GetTombstoneId(id),
+                mailTombstone = GetTombstoneId(id.Split('>')[0]),
             },
             cancellationToken
         ) == 1;
@@ -66,38 +79,46 @@ public class MailStore(Tables tables)
     }
 
     /// <summary>
-    /// Marks an email as sent. If an earlier attempt reports a failure afterwards, that failure is ignored.
+    /// Marks an email as sent and drops its content. If an earlier attempt reports a failure afterwards, that failure
+    /// is ignored.
     /// </summary>
     public async ValueTask MarkSentAsync(string id, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
-            "UPDATE mail SET state = 2, last_error = NULL WHERE id = @id AND state <> 2",
-            new { id },
+            "UPDATE mail SET state = 2, last_error = NULL, payload = @empty WHERE id = @id AND state <> 2",
+            new { id, empty = Array.Empty<byte>() },
             cancellationToken
         );
 
     /// <summary>Records a failed attempt.</summary>
-    /// <param name="retryAt">When to retry, or null to fail the email permanently.</param>
+    /// <param name="retryAt">When to retry, or null to fail the email permanently and drop its content.</param>
     public async ValueTask MarkFailedAsync(
         string id,
         string reason,
         DateTimeOffset? retryAt,
         CancellationToken cancellationToken
-    ) =>
+    )
+    {
+        var outcome = retryAt is null ? "state = 3, payload = @empty" : "next_attempt_at = @retryAt";
         await tables.WriteAsync(
-            """
-            UPDATE mail SET state = @state, last_error = @reason,
-              next_attempt_at = coalesce(CAST(@retryAt AS bigint), next_attempt_at)
-            WHERE id = @id AND state <> 2
-            """,
+            $"UPDATE mail SET last_error = @reason, {outcome} WHERE id = @id AND state = 1",
             new
             {
                 id,
                 reason,
                 retryAt,
-                state = retryAt is null ? MailState.Failed : MailState.Queued,
+                empty = Array.Empty<byte>(),
             },
             cancellationToken
         );
+    }
+
+    /// <summary>Returns whether an email is still waiting to be sent.</summary>
+    public async ValueTask<bool> IsQueuedAsync(string id, CancellationToken cancellationToken) =>
+        await tables.FindAsync<long>(
+            "SELECT count(*) FROM mail WHERE id = @id AND state = 1",
+            new { id },
+            cancellationToken
+        ) > 0;
 
     public ValueTask<QueuedMail?> ReadAsync(string id, CancellationToken cancellationToken) =>
         tables.FindAsync<QueuedMail>($"SELECT {Columns} FROM mail WHERE id = @id", new { id }, cancellationToken);
@@ -124,4 +145,90 @@ public class MailStore(Tables tables)
             new { before, limit },
             cancellationToken
         );
+
+    /// <summary>
+    /// Deletes up to <paramref name="limit"/> emails that have been due since before <paramref name="before"/>. This
+    /// happens while no mail server is set.
+    /// </summary>
+    /// <returns>The number of rows deleted.</returns>
+    public ValueTask<int> DeleteUnsentAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
+        tables.WriteAsync(
+            """
+            DELETE FROM mail WHERE id IN (
+              SELECT id FROM mail WHERE state = 1 AND next_attempt_at < @before LIMIT @limit)
+            """,
+            new { before, limit },
+            cancellationToken
+        );
+
+    /// <summary>Deletes emails in any state, and keeps them from being queued again.</summary>
+    /// <param name="ids">The ids of emails, which cover all their recipients, or the ids of single rows.</param>
+    /// <param name="prefixes">Emails whose ids start with one of these texts are erased too.</param>
+    public async Task EraseAsync(
+        IReadOnlyCollection<string> ids,
+        IReadOnlyCollection<string> prefixes,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    )
+    {
+        // These ids get a tombstone even if they have no row, because their email may be on its way to the queue.
+        foreach (var batch in ids.Chunk(EraseBatchSize))
+        {
+            await ReplaceWithTombstonesAsync(batch, now, cancellationToken);
+        }
+
+        var ranges = ids.Select(id => $"{id}>")
+            .Concat(prefixes.Where(prefix => prefix.Length > 0))
+            .Select(prefix => new { FromId = prefix, ToId = prefix + LastCharacter });
+        foreach (var batch in ranges.Chunk(EraseBatchSize))
+        {
+            var json = ColumnTypes.ToJson(batch);
+            ImmutableArray<string> found;
+            do
+            {
+                found = await tables.ListAsync<string>(
+                    $"""
+                    SELECT mail.id FROM {tables.JsonRowsSql("@json", "from_id text, to_id text")} CROSS JOIN mail
+                    WHERE mail.id >= item.from_id AND mail.id < item.to_id AND mail.state <> {TombstoneState}
+                    LIMIT {EraseBatchSize}
+                    """,
+                    new { json },
+                    cancellationToken
+                );
+                await ReplaceWithTombstonesAsync(found, now, cancellationToken);
+            } while (found.Length == EraseBatchSize);
+        }
+    }
+
+    private static string GetTombstoneId(string id) =>
+        $"erased-{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(id)))}";
+
+    private async Task ReplaceWithTombstonesAsync(
+        IReadOnlyCollection<string> ids,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    )
+    {
+        if (ids.Count == 0)
+        {
+            return;
+        }
+
+        await tables.WriteAsync(
+            $"""
+            INSERT INTO mail (id, state, tries, next_attempt_at, payload)
+            SELECT item.id, {TombstoneState}, 0, @now, @empty FROM {tables.JsonRowsSql("@tombstones", "id text")}
+            WHERE true ON CONFLICT (id) DO NOTHING;
+            DELETE FROM mail WHERE id IN {tables.JsonValuesSql("@ids")}
+            """,
+            new
+            {
+                now,
+                empty = Array.Empty<byte>(),
+                tombstones = ColumnTypes.ToJson(ids.Select(id => new { Id = GetTombstoneId(id) })),
+                ids = ColumnTypes.ToJson(ids),
+            },
+            cancellationToken
+        );
+    }
 }

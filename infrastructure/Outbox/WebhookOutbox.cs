@@ -9,7 +9,8 @@ public static class WebhookOutbox
     /// </summary>
     /// <remarks>
     /// Run the SQL in the same transaction as the change that the events report. Serialize the events with
-    /// <see cref="ColumnTypes.ToJson{T}(T)"/> and pass them as <c>@events</c>.
+    /// <see cref="ColumnTypes.ToJson{T}(T)"/> and pass them as <c>@events</c>. The SQL ignores a webhook's limit
+    /// to campaigns, so the caller must apply it to <c>tally.*</c> events.
     /// </remarks>
     /// <param name="condition">An additional SQL condition for the insert.</param>
     public static string BuildInsertSql(Tables tables, WebhookEvent[]? events, string condition = "1 = 1") =>
@@ -19,7 +20,8 @@ public static class WebhookOutbox
                 INSERT INTO webhook_delivery (hook, id, type, at, body)
                   SELECT webhook.id, item.id, item.type, item.at, item.body
                   FROM webhook CROSS JOIN {tables.JsonRowsSql("@events", "id text, type text, at bigint, body text")}
-                  WHERE ' ' || webhook.events || ' {WebhookEvent.TestType} ' LIKE '% ' || item.type || ' %'
+                  WHERE ' ' || replace(webhook.events, '@', ' ') || ' {WebhookEvent.TestType} '
+                      LIKE '% ' || item.type || ' %'
                     AND {condition}
                   ON CONFLICT DO NOTHING;
                 """;

@@ -1,6 +1,6 @@
 namespace Actors.Settings;
 
-/// <summary>The organisation's public URL, time zone and language.</summary>
+/// <summary>The organisation's public URL, time zone, language and privacy notice.</summary>
 public sealed class PublicOptions : ISettings
 {
     public static string Section => "Public";
@@ -22,6 +22,10 @@ public sealed class PublicOptions : ISettings
     /// </summary>
     [NotSecret]
     public string Language { get; set; } = "fr";
+
+    /// <summary>The URL of the organisation's privacy notice, to which the public pages link. Default: none.</summary>
+    [NotSecret]
+    public Uri? PrivacyUrl { get; set; }
 
     public Language DefaultLanguage => Languages.Find(Language) ?? Localization.Language.English;
 

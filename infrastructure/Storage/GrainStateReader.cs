@@ -8,7 +8,7 @@ namespace Actors.Storage;
 /// an application table. A SQL script cannot do such a copy, because SQLite keeps grain state and application tables in
 /// different files.
 /// </summary>
-public sealed class GrainStateReader(OrleansDatabase database, SkippedItemTracker skipped)
+public sealed class GrainStateReader(OrleansDatabase database, SecretCipher cipher, SkippedItemTracker skipped)
 {
     private const int BatchSize = 500;
 
@@ -33,14 +33,16 @@ public sealed class GrainStateReader(OrleansDatabase database, SkippedItemTracke
         {
             try
             {
-                await copy([.. rows.Select(Parse<TState>)]);
+                await copy([.. rows.Select(row => Parse<TState>(stateName, row))]);
             }
             catch (Exception exception) when (Failures.IsCausedByInvalidItem(exception))
             {
                 foreach (var row in rows)
                 {
                     // The key is not logged, because it can be a credential, such as a PIN.
-                    await skipped.RunOrSkipAsync(migration, $"a {stateName}", () => copy([Parse<TState>(row)]));
+                    await skipped.RunOrSkipAsync(migration, $"a {stateName}", () =>
+                        copy([Parse<TState>(stateName, row)])
+                    );
                 }
             }
 
@@ -48,10 +50,11 @@ public sealed class GrainStateReader(OrleansDatabase database, SkippedItemTracke
         }
     }
 
-    private static StoredGrainState<TState> Parse<TState>(StateRow row)
+    private StoredGrainState<TState> Parse<TState>(string stateName, StateRow row)
     {
         var id = row.Key[(row.Key.IndexOf(':', StringComparison.Ordinal) + 1)..];
-        var state = s_serializer.Deserialize<TState>(BinaryData.FromString(row.Payload));
+        var json = cipher.Unprotect(SecretGrainState.GetPurpose(stateName), row.Payload);
+        var state = s_serializer.Deserialize<TState>(BinaryData.FromString(json));
         return new StoredGrainState<TState>(id, state, row.Version);
     }
 

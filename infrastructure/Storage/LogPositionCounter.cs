@@ -33,4 +33,8 @@ public sealed class LogPositionCounter(string name)
     /// <summary>Converts a time to a log position, in microseconds since the Unix epoch.</summary>
     public static long GetPositionAt(DateTimeOffset time) =>
         (time - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond;
+
+    /// <summary>Converts a log position to the time at which it was assigned.</summary>
+    public static DateTimeOffset GetTimeAt(long position) =>
+        DateTimeOffset.UnixEpoch.AddTicks(position * TimeSpan.TicksPerMicrosecond);
 }

@@ -1,6 +1,6 @@
 namespace Actors.Storage;
 
-/// <summary>Stores small named values and secrets that all processes share.</summary>
+/// <summary>Stores small named values that all processes share. For keys, use <see cref="SecretStore"/>.</summary>
 public sealed class SettingStore(Tables tables)
 {
     private const string SelectSql = "SELECT value FROM setting WHERE name = @name";
@@ -30,4 +30,22 @@ public sealed class SettingStore(Tables tables)
         );
         return stored[0];
     }
+
+    /// <summary>Replaces a value. Returns false if the stored value is not <paramref name="expected"/>.</summary>
+    internal async Task<bool> TryReplaceAsync(
+        string name,
+        byte[] expected,
+        byte[] value,
+        CancellationToken cancellationToken
+    ) =>
+        await tables.WriteAsync(
+            "UPDATE setting SET value = @value WHERE name = @name AND value = @expected",
+            new
+            {
+                name,
+                expected,
+                value,
+            },
+            cancellationToken
+        ) == 1;
 }

@@ -1,6 +1,7 @@
 using Actors.Jobs;
 using Actors.Mail;
 using Actors.Operations;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Actors.Storage;
 
@@ -27,6 +28,14 @@ public static class StorageServiceCollectionExtensions
                 provider.GetRequiredService<SqliteDatabase>().TablesConnectionString,
                 new StorageHealth(provider.GetService<ILogger<StorageHealth>>())
             ))
+            .AddSingleton<StorageScrubber>(provider => new SqliteScrubber(
+                Path.GetFullPath(dataPath),
+                (SqliteTables)provider.GetRequiredService<Tables>(),
+                (SqliteOrleansDatabase)provider.GetRequiredService<OrleansDatabase>(),
+                provider.GetRequiredService<TimeProvider>(),
+                provider.GetService<ILogger<StorageScrubber>>() ?? NullLogger<StorageScrubber>.Instance
+            ))
+            .AddSingleton(new ErasureFile(Path.Combine(dataPath, ErasureFile.DefaultName)))
             .AddSharedStores()
             .AddSingleton<IFileStore>(_ => new FolderFileStore(
                 Path.Combine(dataPath, FolderFileStore.DefaultFolderName)
@@ -59,6 +68,7 @@ public static class StorageServiceCollectionExtensions
                 provider.GetRequiredService<PostgresDatabase>().GrainPool
             ))
             .AddSingleton<Tables, PostgresTables>()
+            .AddSingleton<StorageScrubber>()
             .AddSharedStores()
             .AddSingleton<IFileStore>(provider => new TableFileStore(
                 provider.GetRequiredService<Tables>(),
@@ -71,8 +81,11 @@ public static class StorageServiceCollectionExtensions
         services
             .AddSingleton<TokenStore>()
             .AddSingleton<SessionStore>()
+            .AddSingleton<StaffAccountStore>()
+            .AddSingleton<PasskeyStore>()
             .AddSingleton<AuditStore>()
             .AddSingleton<SettingStore>()
+            .AddSecretStores()
             .AddSingleton<ProcessStore>()
             .AddSingleton<SkippedItemTracker>()
             .AddSingleton<GrainStateReader>()

@@ -150,6 +150,7 @@ public abstract class Tables(StorageHealth health)
     /// </summary>
     public async ValueTask<bool> ProbeAsync(CancellationToken cancellationToken)
     {
+        WriteWaitTracker.MarkAsBackground();
         try
         {
             await WriteAsync(ProbeSql, parameters: null, cancellationToken);

@@ -11,15 +11,14 @@ namespace Actors.Silo.Hosting;
 /// </summary>
 internal sealed class ClusterCertificate : IDisposable
 {
-    private const string SettingName = "cluster-certificate";
     private const string ServerAuthentication = "1.3.6.1.5.5.7.3.1";
     private const string ClientAuthentication = "1.3.6.1.5.5.7.3.2";
 
     private readonly X509Certificate2Collection _trusted;
 
-    public ClusterCertificate(IOptions<ClusterOptions> options, SettingStore settings)
+    public ClusterCertificate(IOptions<ClusterOptions> options, SecretStore secrets)
     {
-        _trusted = options.Value.Certificate is { } file ? FromFile(file) : LoadOrCreateInDatabase(settings);
+        _trusted = options.Value.Certificate is { } file ? FromFile(file) : LoadOrCreateInDatabase(secrets);
         Tls = CreateTlsOptions(_ => OrleansDatabase.ServiceId);
     }
 
@@ -101,11 +100,11 @@ internal sealed class ClusterCertificate : IDisposable
     }
 
 #pragma warning disable VSTHRD002 // Called once, while the host is being built, which is synchronous.
-    private static X509Certificate2Collection LoadOrCreateInDatabase(SettingStore settings) =>
+    private static X509Certificate2Collection LoadOrCreateInDatabase(SecretStore secrets) =>
         [
             X509CertificateLoader.LoadPkcs12(
-                settings
-                    .GetOrCreateAsync(SettingName, Generate, CancellationToken.None)
+                secrets
+                    .GetOrCreateAsync(SecretSetting.ClusterCertificate, Generate, CancellationToken.None)
                     .AsTask()
                     .GetAwaiter()
                     .GetResult(),

@@ -1,5 +1,7 @@
 using Actors.Jobs;
 using Actors.Mail;
+using Actors.Operations;
+using Actors.Privacy;
 using Actors.Silo.Telemetry;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Orleans.Dashboard;
@@ -50,6 +52,11 @@ public static class SiloHosting
             connections.Actors,
             isServing
         );
+        if (isServing)
+        {
+            builder.Services.ApplySecretsKeyAtStartup();
+        }
+
         if (connections.Actors is null)
         {
             builder.UseOrleans(silo => silo.UseSingleNode().AddTracing().AddActorsGrains().AddDashboard(HideLogStream));
@@ -58,6 +65,7 @@ public static class SiloHosting
         {
             builder.AddClusterClient(builder.Services.GetSettings<ClusterOptions>(), connections.Redis);
             builder.Services.AddSingleton<IJobLeader, LeaseJobLeader>().AddSingleton<JobScheduler>();
+            RetentionReporter.Register(builder.Services, ProcessRole.Api);
         }
 
         builder.Services.AddMail(sendsMail: connections.Actors is null);
@@ -102,12 +110,15 @@ public static class SiloHosting
                 services.GetRequiredService<OrleansDatabase>()
             )
         );
-        silo.AddAdoNetGrainStorage(AdoNetProviderName, options => options.Configure<OrleansDatabase>(
-                (storage, database) =>
+        silo.AddAdoNetGrainStorage(AdoNetProviderName, options => options.Configure<
+                OrleansDatabase,
+                EncryptingStateSerializer
+            >(
+                (storage, database, serializer) =>
                 {
                     storage.Invariant = database.Invariant;
                     storage.DataSource = database.Source;
-                    storage.GrainStorageSerializer = new JsonStateSerializer();
+                    storage.GrainStorageSerializer = serializer;
                     storage.DeleteStateOnClear = true;
                 }
             ));

@@ -15,6 +15,7 @@ public static class SiloSettings
         new SettingsCatalog()
             .Add<DataOptions>()
             .Add<ConnectionStringsOptions>()
+            .Add<SecretsOptions>()
             .Add<ClusterOptions>()
             .Add<MailOptions>(MailTemplates.Validate)
             .Add<OtlpOptions>()

@@ -1,3 +1,4 @@
+using Actors.Mail;
 using Actors.Settings;
 using Actors.Silo.Hosting;
 using Microsoft.Extensions.DependencyInjection;
@@ -26,6 +27,7 @@ public static class AlarmHost
         if (isSilo)
         {
             builder.AddClusterSilo(cluster, redis: null);
+            builder.Services.AddSingleton(new MailOptions()).AddMail(sendsMail: false);
             builder.Services.Configure<ReminderOptions>(reminders =>
                 reminders.MinimumReminderPeriod = AlarmGrain.ReminderPeriod
             );

@@ -1,3 +1,5 @@
+using Actors.Privacy;
+
 namespace Actors.Api.Auth;
 
 /// <summary>Deletes expired audit events every hour.</summary>
@@ -7,12 +9,17 @@ namespace Actors.Api.Auth;
 /// </remarks>
 internal sealed class AuditRetention(
     AuditStore store,
-    AuditOptions options,
+    RetentionPeriods periods,
     JobScheduler scheduler,
     TimeProvider time,
     ILogger<AuditRetention> logger
 ) : ClusterJob(TimeSpan.FromHours(1), scheduler, time, logger)
 {
-    protected override async Task RunOnceAsync(CancellationToken cancellationToken) =>
-        await store.DeleteBeforeAsync(Time.GetUtcNow() - options.Retention, cancellationToken);
+    protected override async Task RunOnceAsync(CancellationToken cancellationToken)
+    {
+        if (await periods.GetCutoffAsync(SharedRetention.AuditLog, cancellationToken) is { } cutoff)
+        {
+            await store.DeleteBeforeAsync(cutoff, cancellationToken);
+        }
+    }
 }

@@ -74,6 +74,7 @@ internal sealed class AuditTrail(AuditStore store, TimeProvider time, ILogger<Au
         {
             // The meetings API reports some errors with status 200. Record those as 400, so that they show as failures.
             outcome = Math.Max(ProblemServices.GetStatusCode(exception), StatusCodes.Status400BadRequest);
+            MarkAsAudited(exception);
             throw;
         }
         finally
@@ -91,6 +92,18 @@ internal sealed class AuditTrail(AuditStore store, TimeProvider time, ILogger<Au
             }
         }
     }
+
+    /// <summary>Runs and audits an action if the caller has the scope for a campaign, or for all campaigns.</summary>
+    /// <exception cref="ProblemException">The caller lacks the scope, or the action was rejected.</exception>
+    public Task<T> DoForCampaignAsync<T>(
+        Caller caller,
+        string scope,
+        string campaign,
+        string about,
+        Func<Task<T>> operation,
+        Func<T, string>? describe = null,
+        [CallerMemberName] string action = ""
+    ) => DoAsync(caller.ForCampaign(campaign), scope, about, operation, describe, action);
 
     /// <summary>
     /// Runs a frequent operation, such as sending a message, if the caller has the scope. Calls by authorized API
@@ -136,6 +149,7 @@ internal sealed class AuditTrail(AuditStore store, TimeProvider time, ILogger<Au
         }
         catch (Exception exception)
         {
+            MarkAsAudited(exception);
             await AddAsync(
                 caller,
                 Math.Max(ProblemServices.GetStatusCode(exception), StatusCodes.Status400BadRequest),
@@ -179,6 +193,16 @@ internal sealed class AuditTrail(AuditStore store, TimeProvider time, ILogger<Au
         return outcome < StatusCodes.Status400BadRequest
             ? AddAsync(auditEvent)
             : AddOrCountAsync(_rejections, auditEvent, GetEventKind(caller, auditEvent, about: ""));
+    }
+
+    /// <summary>Records an exception if it denies access and is not in the audit log yet.</summary>
+    public async Task AddDenialAsync(Caller caller, ProblemException exception)
+    {
+        if (exception is { Problem.Status: StatusCodes.Status403Forbidden, IsAudited: false })
+        {
+            exception.IsAudited = true;
+            await AddAsync(caller, StatusCodes.Status403Forbidden);
+        }
     }
 
     /// <summary>Returns the events after a log position, oldest first.</summary>
@@ -226,6 +250,12 @@ internal sealed class AuditTrail(AuditStore store, TimeProvider time, ILogger<Au
     public Task AddFailedAttemptAsync(AuditEvent auditEvent) =>
         AddOrCountAsync(_failedAttempts, auditEvent, auditEvent with { About = "" });
 
+    /// <summary>
+    /// Writes this process's pending summary rows. Call it before requesting an erasure, which would otherwise miss a
+    /// name or a dossier key in a row that is written up to a minute later.
+    /// </summary>
+    public Task FlushSummariesAsync() => WriteSummariesAsync(startedBefore: DateTimeOffset.MaxValue);
+
     public override async Task StopAsync(CancellationToken cancellationToken)
     {
         _isStopped = true;
@@ -233,7 +263,7 @@ internal sealed class AuditTrail(AuditStore store, TimeProvider time, ILogger<Au
 
         // Write the remaining events even if the host's token is cancelled. Closing connections may have used up the
         // host's shutdown timeout. AuditWriter has a timeout of its own.
-        await Task.WhenAll(_writer.RetryAsync(), WriteSummariesAsync(startedBefore: DateTimeOffset.MaxValue));
+        await Task.WhenAll(_writer.RetryAsync(), FlushSummariesAsync());
     }
 
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
@@ -268,6 +298,14 @@ internal sealed class AuditTrail(AuditStore store, TimeProvider time, ILogger<Au
                 Route = name,
             }
             : caller;
+    }
+
+    private static void MarkAsAudited(Exception exception)
+    {
+        if (exception is ProblemException rejection)
+        {
+            rejection.IsAudited = true;
+        }
     }
 
     private static AuditEvent CreateEvent(Caller caller, int outcome, string about)

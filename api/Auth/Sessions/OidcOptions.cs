@@ -7,9 +7,12 @@ internal sealed class OidcOptions : ISettings
 {
     public static string Section => "Oidc";
 
+    /// <summary>Whether staff can sign in through the provider, if one is configured. Default: true.</summary>
+    public bool Enabled { get; set; } = true;
+
     /// <summary>
     /// The provider's issuer URL, such as https://login.example.org/realms/staff. Default: none, so staff sign in with
-    /// tokens.
+    /// accounts or tokens.
     /// </summary>
     [NotSecret]
     public Uri? Authority { get; set; }
@@ -31,7 +34,8 @@ internal sealed class OidcOptions : ISettings
 
     /// <summary>
     /// Maps values of the role claim to permissions in Actors. Each entry is <c>claimValue=role</c> or
-    /// <c>claimValue=scope</c>. A user whose claim has none of the listed values cannot sign in.
+    /// <c>claimValue=scope</c>. A user whose claim has none of the listed values cannot sign in. To limit a
+    /// tallying role or scope to a campaign, append its slug, as in <c>gala-team=tallying@gala</c>.
     /// </summary>
     [NotSecret]
     public IReadOnlyList<string> Roles { get; set; } = [];
@@ -41,6 +45,8 @@ internal sealed class OidcOptions : ISettings
     /// provider first, or it will reject the sign-out. Default: false.
     /// </summary>
     public bool ReturnAfterSignOut { get; set; }
+
+    public bool IsActive => Enabled && Authority is not null;
 
     public ImmutableArray<string> GetGrantedScopes(ClaimsPrincipal user) =>
         [
@@ -68,7 +74,8 @@ internal sealed class OidcOptions : ISettings
         foreach (var invalid in Roles.Where(role => ParseRoleMapping(role) is { Value: "" } or { Grants: [] }))
         {
             var roleNames = string.Join(", ", Role.All.Select(role => role.Name));
-            yield return $"Oidc:Roles has '{invalid}'. Use value=scope or value=role, with one of: {roleNames}.";
+            yield return $"Oidc:Roles has '{invalid}'. Use value=scope or value=role, with one of: {roleNames}. "
+                + "Only tallying, desk and tally.* can be followed by @ and the slug of a campaign.";
         }
     }
 
@@ -76,13 +83,15 @@ internal sealed class OidcOptions : ISettings
     {
         var separator = text.LastIndexOf('=');
         var value = text[..Math.Max(separator, 0)].Trim();
-        var name = text[(separator + 1)..].Trim();
-        if (Role.All.FirstOrDefault(role => role.Name == name) is { } knownRole)
+        var (name, campaign) = CampaignScopes.Parse(text[(separator + 1)..].Trim());
+        string[] singleScope = Auth.Scopes.IsKnown(name) ? [name] : [];
+        var grants = Role.Find(name)?.GrantedScopes ?? singleScope;
+        if (campaign is null)
         {
-            return (value, knownRole.GrantedScopes);
+            return (value, grants);
         }
 
-        string[] grants = Auth.Scopes.IsKnown(name) ? [name] : [];
-        return (value, grants);
+        string[] limited = TextRules.IsSlug(campaign) ? [.. CampaignScopes.Limit(grants, [campaign])] : [];
+        return (value, limited);
     }
 }

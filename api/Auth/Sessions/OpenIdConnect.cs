@@ -13,6 +13,7 @@ internal static class OpenIdConnect
 {
     public const string Scheme = "Oidc";
     public const string FailureUrl = SessionService.SignInPath + "?problem=provider";
+    private const string CallerIdPrefix = "oidc:";
 
     public static void AddOidcProvider(this IServiceCollection services, OidcOptions provider) =>
         services
@@ -67,7 +68,9 @@ internal static class OpenIdConnect
                 };
             });
 
-    public static string GetCallerId(string subject) => ColumnText.Truncate($"oidc:{subject}");
+    public static string GetCallerId(string subject) => ColumnText.Truncate(CallerIdPrefix + subject);
+
+    public static bool IsCallerId(string id) => id.StartsWith(CallerIdPrefix, StringComparison.Ordinal);
 
     /// <summary>Returns the provider's session id from an ID token or logout token, or null.</summary>
     public static string? GetSid(JsonWebToken token) =>

@@ -33,7 +33,7 @@ internal sealed class ProviderLogout(
     /// <summary>Returns the provider's end-session URL, or null if the provider has none or is unreachable.</summary>
     public async Task<string?> GetEndSessionUrlAsync(HttpContext http, string idToken)
     {
-        if (provider.Authority is null)
+        if (!provider.IsActive)
         {
             return null;
         }

@@ -8,10 +8,13 @@ namespace Actors.Api.Auth;
 /// </summary>
 internal sealed partial class SessionService(
     SessionStore store,
+    StaffAccountStore accounts,
     TokenService tokens,
     AuditTrail audit,
     PublicUrlProvider address,
     ConsoleSessionOptions options,
+    AccountOptions accountOptions,
+    OidcOptions provider,
     TimeProvider time,
     ILogger<SessionService> logger
 )
@@ -56,7 +59,7 @@ internal sealed partial class SessionService(
         }
 
         var session = await store.FindAsync([.. TokenSecret.Hash(secret)], http.RequestAborted);
-        if (session is null)
+        if (session is null || !IsSignInMethodEnabled(session))
         {
             return null;
         }
@@ -68,7 +71,7 @@ internal sealed partial class SessionService(
             await RecordActivityAsync(session.Id);
         }
 
-        var caller = new Caller(session.Subject, session.Name, [.. session.Scopes]).WithRequest(http);
+        var caller = new Caller(session.Subject, session.Name, GetScopes(session)).WithRequest(http);
         var user = caller.ToPrincipal("Session");
         user.Identities.First()
             .AddClaims([
@@ -77,6 +80,16 @@ internal sealed partial class SessionService(
                 new(BaseUrlClaim, caller.BaseUrl),
             ]);
         return user;
+    }
+
+    /// <summary>Returns the current credentials of those sessions that are still valid.</summary>
+    public async Task<IReadOnlyList<SessionCredential>> FindCredentialsAsync(
+        IReadOnlyCollection<string> ids,
+        CancellationToken cancellationToken
+    )
+    {
+        var valid = await store.FindValidAsync(ids, cancellationToken);
+        return [.. valid.Select(session => SessionCredential.Create(session.Id, GetScopes(session)))];
     }
 
     /// <summary>Restarts the idle timeout. A failure is only logged, because the next activity retries.</summary>
@@ -99,32 +112,32 @@ internal sealed partial class SessionService(
     public bool IsCrossSite(HttpRequest request) =>
         BasicAuthentication.IsCrossSite(request) && request.Headers.Origin != address.GetBaseUrl(request);
 
+    /// <summary>Opens a session for a token or a user of the identity provider. Its scopes never change.</summary>
     public async Task SignInAsync(HttpContext http, Caller caller, ProviderLogin? login = null)
     {
-        // Delete the browser's previous session. Otherwise other open tabs could keep using it after a sign-out, which
-        // ends only the new session.
-        if (
-            http.Request.Cookies[GetCookieName(http.Request)] is { } old
-            && await store.FindAsync([.. TokenSecret.Hash(old)], http.RequestAborted) is { } replaced
-        )
-        {
-            await store.DeleteAsync(replaced.Id, http.RequestAborted);
-        }
-
-        var secret = TokenSecret.Create();
         var origin = await tokens.GetOriginAsync(caller, http.RequestAborted);
-        var expiresAt = origin.LimitExpiry(time.GetUtcNow() + s_maxSessionLifetime);
-        var session = new StaffSession(TokenSecret.CreateId(), caller.Id, caller.Name, caller.Scopes, expiresAt)
-        {
-            IdleExpiresAt = time.GetUtcNow() + options.IdleTimeout,
-        };
-        await store.InsertAsync(session, [.. TokenSecret.Hash(secret)], login, http.RequestAborted);
-        await audit.AddAsync(
-            caller.WithRequest(http),
-            StatusCodes.Status200OK,
-            $"session {session.Id}: {string.Join(' ', caller.Scopes)}"
-        );
-        http.Response.Cookies.Append(GetCookieName(http.Request), secret, CreateCookieOptions(http.Request));
+        var session = CreateSession(http, caller);
+        await OpenAsync(http, caller, session with { ExpiresAt = origin.LimitExpiry(session.ExpiresAt) }, login);
+    }
+
+    /// <summary>Opens a session for a staff account. Its scopes follow the current roles.</summary>
+    /// <param name="account">The account as it was when its credential was checked.</param>
+    public async Task SignInAsync(HttpContext http, StaffAccount account)
+    {
+        var caller = new Caller(account.Id, account.Name, RoleAssignments.GetScopes(account.Roles, time.GetUtcNow()));
+        var session = CreateSession(http, caller) with { Scopes = [], AccountStamp = account.Stamp };
+        await accounts.RecordSignInAsync(account.Id, http.RequestAborted);
+        await OpenAsync(http, caller, session, login: null);
+        RememberBrowser(http, account);
+    }
+
+    /// <summary>Makes the request's browser a <see cref="KnownBrowser"/> of the account.</summary>
+    public void RememberBrowser(HttpContext http, StaffAccount account)
+    {
+        var cookie = CreateCookieOptions(http.Request);
+        cookie.Path = "/console";
+        cookie.MaxAge = KnownBrowser.CookieLifetime;
+        http.Response.Cookies.Append(KnownBrowser.CookieName, KnownBrowser.GetCookieValue(account), cookie);
     }
 
     /// <summary>Ends the request's session. Returns its OpenID Connect ID token, or null if it has none.</summary>
@@ -141,10 +154,16 @@ internal sealed partial class SessionService(
         return idToken;
     }
 
-    public Task<ListPage<StaffSession>> ListAsync(Caller caller, ListQuery query, CancellationToken cancellationToken)
+    public async Task<ListPage<StaffSession>> ListAsync(
+        Caller caller,
+        ListQuery query,
+        CancellationToken cancellationToken
+    )
     {
         caller.EnsureScope(Scopes.Admin);
-        return store.ListAsync(query, cancellationToken);
+        await audit.AddAccessAsync(caller, "sessions");
+        var page = await store.ListAsync(query, cancellationToken);
+        return page.Select(session => session with { Scopes = GetScopes(session) });
     }
 
     /// <summary>
@@ -154,6 +173,64 @@ internal sealed partial class SessionService(
         audit.DoAsync(caller, Scopes.Admin, id, async () =>
             await store.DeleteAsync(id, cancellationToken) ? true : throw new ProblemException(Problem.NotFound)
         );
+
+    /// <summary>Lists the sessions of the caller's own account.</summary>
+    public Task<ListPage<StaffSession>> ListOwnAsync(
+        Caller caller,
+        ListQuery query,
+        CancellationToken cancellationToken
+    ) => store.ListBySubjectAsync(caller.Id, query, cancellationToken);
+
+    /// <summary>Ends a session of the caller's own account.</summary>
+    public async Task EndOwnAsync(Caller caller, string id, CancellationToken cancellationToken)
+    {
+        var found = await store.FindValidAsync([id], cancellationToken);
+        if (found is not [var session] || session.Subject != caller.Id)
+        {
+            throw new ProblemException(Problem.NotFound);
+        }
+
+        await store.DeleteAsync(session.Id, cancellationToken);
+        await audit.AddAsync(caller, StatusCodes.Status200OK, $"session {session.Id} ended");
+    }
+
+    private bool IsSignInMethodEnabled(StaffSession session) =>
+        StaffAccount.IsAccountId(session.Subject)
+            ? accountOptions.Enabled
+            : provider.Enabled || !OpenIdConnect.IsCallerId(session.Subject);
+
+    private ImmutableArray<string> GetScopes(StaffSession session) =>
+        session.Roles is { } roles ? RoleAssignments.GetScopes(roles, time.GetUtcNow()) : [.. session.Scopes];
+
+    private StaffSession CreateSession(HttpContext http, Caller caller) =>
+        new(TokenSecret.CreateId(), caller.Id, caller.Name, caller.Scopes, time.GetUtcNow() + s_maxSessionLifetime)
+        {
+            IdleExpiresAt = time.GetUtcNow() + options.IdleTimeout,
+            Address = http.Connection.RemoteIpAddress?.ToString(),
+            Browser = BrowserNames.Describe(http.Request.Headers.UserAgent.ToString()),
+        };
+
+    private async Task OpenAsync(HttpContext http, Caller caller, StaffSession session, ProviderLogin? login)
+    {
+        // Delete the browser's previous session. Otherwise other open tabs could keep using it after a sign-out, which
+        // ends only the new session.
+        if (
+            http.Request.Cookies[GetCookieName(http.Request)] is { } old
+            && await store.FindAsync([.. TokenSecret.Hash(old)], http.RequestAborted) is { } replaced
+        )
+        {
+            await store.DeleteAsync(replaced.Id, http.RequestAborted);
+        }
+
+        var secret = TokenSecret.Create();
+        await store.InsertAsync(session, [.. TokenSecret.Hash(secret)], login, http.RequestAborted);
+        await audit.AddAsync(
+            caller.WithRequest(http),
+            StatusCodes.Status200OK,
+            $"session {session.Id}: {string.Join(' ', caller.Scopes)}"
+        );
+        http.Response.Cookies.Append(GetCookieName(http.Request), secret, CreateCookieOptions(http.Request));
+    }
 
     /// <summary>
     /// Returns whether the browser uses HTTPS. That is the case if the request is HTTPS, or if Public:Url is an https

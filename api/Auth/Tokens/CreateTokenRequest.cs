@@ -8,8 +8,13 @@ namespace Actors.Api.Auth;
 /// <param name="ExpiresAt">
 /// The expiry (ISO 8601), which must be in the future. Default: none. A token never outlives the token that creates it.
 /// </param>
+/// <param name="Campaigns">
+/// The slugs of up to 50 campaigns to which the token is limited. Default: all campaigns. A limited token can have only
+/// <c>tally.*</c> scopes.
+/// </param>
 public sealed record CreateTokenRequest(
     [property: Required, StringLength(TokenService.MaxNameLength, MinimumLength = 1)] string Name,
     [property: Required, MinLength(1), MaxLength(32)] IReadOnlyList<string> Scopes,
-    [property: JsonConverter(typeof(TimeConverter))] DateTimeOffset? ExpiresAt = null
+    [property: JsonConverter(typeof(TimeConverter))] DateTimeOffset? ExpiresAt = null,
+    IReadOnlyList<string>? Campaigns = null
 );

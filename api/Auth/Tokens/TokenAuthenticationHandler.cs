@@ -97,9 +97,10 @@ internal sealed class TokenAuthenticationHandler(
 
     protected override async Task HandleForbiddenAsync(AuthenticationProperties properties)
     {
-        await audit.AddAsync((await Caller.BindAsync(Context))!, StatusCodes.Status403Forbidden);
+        var caller = Caller.From(Context.User).WithRequest(Context);
+        await audit.AddAsync(caller, StatusCodes.Status403Forbidden);
         var needed = Context.GetEndpoint()?.Metadata.GetOrderedMetadata<RequiredScope>() ?? [];
-        var missing = needed.FirstOrDefault(required => !Caller.HasScope(Context.User, required.Scope));
+        var missing = needed.FirstOrDefault(required => !required.IsMetBy(caller, Context));
         if (missing is null)
         {
             await Context.WriteProblemAsync(Problem.Forbidden);
@@ -108,11 +109,7 @@ internal sealed class TokenAuthenticationHandler(
 
         var scope = missing.Scope;
         Response.Headers.WWWAuthenticate = $"Bearer realm=\"actors\", error=\"insufficient_scope\", scope=\"{scope}\"";
-        await Context.WriteProblemAsync(
-            Problem.MissingScope,
-            Translatable("The token lacks the scope {scope}.", scope),
-            ("scope", scope)
-        );
+        await Context.WriteProblemAsync(Problem.MissingScope, caller.ExplainMissingScope(scope), ("scope", scope));
     }
 
     private static string? ReadAnyToken(HttpRequest request)

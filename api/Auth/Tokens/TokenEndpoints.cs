@@ -64,7 +64,14 @@ internal static class TokenEndpoints
     )
     {
         var (token, secret) = await tokens.CreateAsync(caller, body, cancellationToken);
-        var created = new CreateTokenResponse(token.Id, secret, token.Name, token.Scopes, token.ExpiresAt);
+        var created = new CreateTokenResponse(
+            token.Id,
+            secret,
+            token.Name,
+            CampaignScopes.GetNames(token.Scopes),
+            token.ExpiresAt,
+            CampaignScopes.GetCampaigns(token.Scopes)
+        );
         return Results.Created($"/api/tokens/{token.Id}", created);
     }
 
@@ -92,10 +99,12 @@ internal static class TokenEndpoints
 /// <param name="Name">The display name.</param>
 /// <param name="Scopes">The granted scopes.</param>
 /// <param name="ExpiresAt">The expiry, or null if the token does not expire.</param>
+/// <param name="Campaigns">The campaigns to which the scopes are limited. Empty means all campaigns.</param>
 public sealed record CreateTokenResponse(
     string Id,
     string Token,
     string Name,
     IReadOnlyList<string> Scopes,
-    DateTimeOffset? ExpiresAt
+    DateTimeOffset? ExpiresAt,
+    IReadOnlyList<string> Campaigns
 );

@@ -11,6 +11,7 @@ namespace Actors.Api.Auth;
 /// <param name="UsedFor">The method and path of the last request, with secret keys masked, or null.</param>
 /// <param name="ExpiresAt">The expiry, or null if the token does not expire.</param>
 /// <param name="CreatedBy">The creator, or null if none was recorded.</param>
+/// <param name="Campaigns">The campaigns to which the scopes are limited. Empty means all campaigns.</param>
 public sealed record TokenInfo(
     string Id,
     string Name,
@@ -19,5 +20,6 @@ public sealed record TokenInfo(
     DateTimeOffset? UsedAt,
     string? UsedFor,
     DateTimeOffset? ExpiresAt,
-    string? CreatedBy
+    string? CreatedBy,
+    IReadOnlyList<string> Campaigns
 );

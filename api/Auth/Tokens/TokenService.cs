@@ -5,9 +5,11 @@ namespace Actors.Api.Auth;
 /// <summary>Creates, validates and revokes API tokens.</summary>
 internal sealed class TokenService(
     TokenStore store,
+    StaffAccountStore accounts,
     TokenUses uses,
     LocalAdminToken machine,
     AuditTrail audit,
+    CampaignLimitValidator limits,
     TimeProvider time
 )
 {
@@ -66,7 +68,15 @@ internal sealed class TokenService(
     public static string Describe(ApiToken token)
     {
         var expiry = token.ExpiresAt is null ? "" : $", expires {Times.Format(token.ExpiresAt)}";
-        return $"{token.Name} ({token.Id}): {string.Join(' ', token.Scopes)}{expiry}";
+        return $"{token.Name} ({token.Id}): {DescribeScopes(token)}{expiry}";
+    }
+
+    /// <summary>Lists a token's scopes and, if it is limited, its campaigns.</summary>
+    public static string DescribeScopes(ApiToken token)
+    {
+        var names = string.Join(' ', CampaignScopes.GetNames(token.Scopes));
+        var campaigns = CampaignScopes.GetCampaigns(token.Scopes);
+        return campaigns.Count == 0 ? names : $"{names} only for {string.Join(' ', campaigns)}";
     }
 
     /// <summary>Validates a token name. Line breaks are not allowed, because lists show one token per line.</summary>
@@ -90,6 +100,7 @@ internal sealed class TokenService(
                     throw new ProblemException(errors);
                 }
 
+                var scopes = await LimitScopesAsync(token.Scopes, token.Campaigns ?? [], cancellationToken);
                 var origin = await GetOriginAsync(caller, cancellationToken);
                 if (token.ExpiresAt is { } requested)
                 {
@@ -97,17 +108,57 @@ internal sealed class TokenService(
                     origin = origin with { NotAfter = origin.LimitExpiry(requested) };
                 }
 
-                return await CreateAsync(token.Name, token.Scopes, origin, cancellationToken);
+                return await CreateAsync(token.Name, scopes, origin, cancellationToken);
             },
             static created => Describe(created.Token)
         );
 
+    /// <summary>Returns the scopes to store for a token that is limited to campaigns.</summary>
+    /// <param name="campaigns">The slugs. If there are none, the scopes are not limited.</param>
+    /// <exception cref="ProblemException">A scope cannot be limited, or a campaign does not exist.</exception>
+    public async Task<IEnumerable<string>> LimitScopesAsync(
+        IReadOnlyList<string> scopes,
+        IReadOnlyList<string> campaigns,
+        CancellationToken cancellationToken
+    )
+    {
+        // Other scopes would defeat the limit. For example, admin can read every campaign, and audit.read names them.
+        if (campaigns.Count > 0 && scopes.FirstOrDefault(scope => !CampaignScopes.CanBeLimited(scope)) is { } other)
+        {
+            var error = Translatable("The scope {scope} cannot be limited to events. Use a separate API key.", other);
+            throw new ProblemException(new Dictionary<string, LocalizableText[]> { ["scopes"] = [error] });
+        }
+
+        await limits.EnsureValidAsync(campaigns, cancellationToken);
+        return CampaignScopes.Limit(scopes, campaigns);
+    }
+
     /// <summary>
     /// Returns the creator and the latest allowed expiry to use when the caller creates a token or session. The new
-    /// token or session must not outlive the caller's own token.
+    /// token or session must not outlive the caller's own token, or the caller's admin role.
     /// </summary>
-    public async ValueTask<TokenOrigin> GetOriginAsync(Caller caller, CancellationToken cancellationToken) =>
-        new($"{caller.Name} ({caller.Id})", await store.FindExpiryAsync(caller.Id, cancellationToken));
+    public ValueTask<TokenOrigin> GetOriginAsync(Caller caller, CancellationToken cancellationToken) =>
+        GetOriginAsync(caller, Auth.Scopes.Admin, cancellationToken);
+
+    /// <inheritdoc cref="GetOriginAsync(Caller, CancellationToken)"/>
+    /// <param name="scope">The action's scope. For a staff account, the roles with it set the limit.</param>
+    public async ValueTask<TokenOrigin> GetOriginAsync(Caller caller, string scope, CancellationToken cancellationToken)
+    {
+        var createdBy = $"{caller.Name} ({caller.Id})";
+        if (!StaffAccount.IsAccountId(caller.Id))
+        {
+            return new(createdBy, await store.FindExpiryAsync(caller.Id, cancellationToken));
+        }
+
+        var now = time.GetUtcNow();
+        var account = await accounts.FindAsync(caller.Id, cancellationToken);
+        var latest = (account?.Roles ?? [])
+            .Where(role => (caller with { Scopes = RoleAssignments.GetScopes([role], now) }).HasScope(scope))
+            .Select(role => role.ExpiresAt ?? DateTimeOffset.MaxValue)
+            .Append(now)
+            .Max();
+        return latest == DateTimeOffset.MaxValue ? new TokenOrigin(createdBy) : new TokenOrigin(createdBy, latest);
+    }
 
     /// <summary>Creates a token that expires at <see cref="TokenOrigin.NotAfter"/>, or never if that is null.</summary>
     public async ValueTask<(ApiToken Token, string Secret)> CreateAsync(
@@ -156,12 +207,13 @@ internal sealed class TokenService(
                 .Select(token => new TokenInfo(
                     token.Id,
                     token.Name,
-                    token.Scopes,
+                    CampaignScopes.GetNames(token.Scopes),
                     token.CreatedAt,
                     token.UsedAt,
                     token.UsedFor,
                     token.ExpiresAt,
-                    token.CreatedBy
+                    token.CreatedBy,
+                    CampaignScopes.GetCampaigns(token.Scopes)
                 )),
         ];
     }

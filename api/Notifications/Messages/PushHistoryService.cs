@@ -9,14 +9,14 @@ internal sealed class PushHistoryService(IGrainFactory grains, PushHistory histo
         Caller caller,
         ListQuery query,
         CancellationToken cancellationToken
-    ) => GetHistoryIfAuthorized(caller).ListMessagesAsync(query, cancellationToken);
+    ) => ReadPersonalAsync(caller, () => history.ListMessagesAsync(query, cancellationToken));
 
     public async Task<MessageReport> GetMessageAsync(
         Caller caller,
         string reference,
         CancellationToken cancellationToken
     ) =>
-        await GetHistoryIfAuthorized(caller).FindMessageAsync(Ids.EnsureValid(reference), cancellationToken)
+        await ReadPersonalAsync(caller, () => history.FindMessageAsync(Ids.EnsureValid(reference), cancellationToken))
         ?? throw new ProblemException(PushProblems.NotificationUnknown);
 
     public Task<ListPage<RecipientOutcome>> ListRecipientsAsync(
@@ -64,7 +64,11 @@ internal sealed class PushHistoryService(IGrainFactory grains, PushHistory histo
         Caller caller,
         ListQuery query,
         CancellationToken cancellationToken
-    ) => GetHistoryIfAuthorized(caller).ListGroupsAsync(query, cancellationToken);
+    )
+    {
+        caller.EnsureScope(Scopes.PushManage);
+        return history.ListGroupsAsync(query, cancellationToken);
+    }
 
     public Task<ListPage<GroupMembership>> ListMembersAsync(
         Caller caller,
@@ -79,11 +83,5 @@ internal sealed class PushHistoryService(IGrainFactory grains, PushHistory histo
         var result = await read();
         await audit.AddAccessAsync(caller.WithoutPath(), action: action);
         return result;
-    }
-
-    private PushHistory GetHistoryIfAuthorized(Caller caller)
-    {
-        caller.EnsureScope(Scopes.PushManage);
-        return history;
     }
 }

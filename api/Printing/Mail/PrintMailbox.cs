@@ -1,3 +1,4 @@
+using Actors.Privacy;
 using MailKit;
 using MailKit.Net.Imap;
 using MailKit.Search;
@@ -9,6 +10,7 @@ namespace Actors.Api.Printing;
 /// <summary>Polls the mailbox, stores members' attachments as print files, and replies with the PINs.</summary>
 /// <remarks>
 /// A member's message is deleted once the reply is queued. All other messages are marked as read and get no reply.
+/// They are deleted at the end of their retention period.
 /// Processing is idempotent, so a retry creates no second file or reply.
 /// </remarks>
 internal sealed partial class PrintMailbox(
@@ -17,12 +19,14 @@ internal sealed partial class PrintMailbox(
     PrinterStore store,
     MailQueue mails,
     LeaseStore leases,
+    RetentionPeriods retention,
     IOptions<PrintingOptions> options,
     TimeProvider time,
     ILogger<PrintMailbox> logger
 ) : PeriodicService(mailbox.Interval, time, logger)
 {
     private const int MaxMailsPerPoll = 50;
+    private const int MaxMailsPerDeletion = 500;
     private const int MaxAttachments = 10;
     private const int ImplicitTlsPort = 993;
 
@@ -107,10 +111,33 @@ internal sealed partial class PrintMailbox(
             await RenewLeaseAsync(cancellationToken);
         }
 
+        if (client.IsConnected)
+        {
+            await DeleteOldMailsAsync(inbox, cancellationToken);
+        }
+
         await client.DisconnectAsync(quit: true, cancellationToken);
         if (lastFailure is not null)
         {
             throw new IOException("A message in the print mailbox could not be processed.", lastFailure);
+        }
+    }
+
+    /// <summary>Deletes the emails whose retention period has ended, except those that await processing.</summary>
+    private async Task DeleteOldMailsAsync(IMailFolder inbox, CancellationToken cancellationToken)
+    {
+        if (await retention.GetCutoffAsync(PrintRetention.Mailbox, cancellationToken) is not { } cutoff)
+        {
+            return;
+        }
+
+        // Use the arrival date, because a sender chooses the Date header. IMAP compares whole days.
+        var query = SearchQuery.DeliveredBefore(cutoff.UtcDateTime).And(SearchQuery.Seen.Or(SearchQuery.Deleted));
+        foreach (var batch in (await inbox.SearchAsync(query, cancellationToken)).Chunk(MaxMailsPerDeletion))
+        {
+            await inbox.AddFlagsAsync(batch, MessageFlags.Deleted, silent: true, cancellationToken);
+            await inbox.ExpungeAsync(batch, cancellationToken);
+            await RenewLeaseAsync(cancellationToken);
         }
     }
 
@@ -294,7 +321,7 @@ internal sealed partial class PrintMailbox(
         }
 
         var reply = new OutgoingMail(
-            $"print-{HashedUuid.Create(Encoding.UTF8.GetBytes(idempotencyKey))}",
+            PrintMailIds.Create(member, HashedUuid.Create(Encoding.UTF8.GetBytes(idempotencyKey))),
             [new(sender)],
             language.L("{printer}: your files", limits.PrinterName),
             string.Join("\n\n", lines)

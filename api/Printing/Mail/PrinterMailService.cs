@@ -75,7 +75,7 @@ internal sealed class PrinterMailService(
         }
 
         var language = PrinterTexts.GetLanguage(printer);
-        await mails.EnqueueAsync(CreateCodeMail(recipient, code, language), CancellationToken.None);
+        await mails.EnqueueAsync(CreateCodeMail(printer.Member, recipient, code, language), CancellationToken.None);
         return null;
     }
 
@@ -101,7 +101,7 @@ internal sealed class PrinterMailService(
     /// <remarks>
     /// The code is not in the subject. An auto-reply quotes the subject, and could reveal the code to a third party.
     /// </remarks>
-    private OutgoingMail CreateCodeMail(string recipient, string code, Language language)
+    private OutgoingMail CreateCodeMail(long member, string recipient, string code, Language language)
     {
         var minutes = (int)MailCodeStore.CodeLifetime.TotalMinutes;
         var subject = language.L("{printer}: confirm your email address", options.Value.PrinterName);
@@ -118,6 +118,7 @@ internal sealed class PrinterMailService(
                     + "did not request it, ignore this email."
             ),
         ];
-        return new($"print-code-{Guid.NewGuid():N}", [new(recipient)], subject, string.Join("\n\n", paragraphs));
+        var id = PrintMailIds.Create(member, Guid.NewGuid());
+        return new(id, [new(recipient)], subject, string.Join("\n\n", paragraphs));
     }
 }

@@ -45,8 +45,8 @@ internal static class MemberEndpoints
             .RequireScope(Scopes.PrintUserDelete)
             .WithName("deleteMember")
             .WithSummary(
-                "Deletes the members with this union or student number. A number that differs only in spaces, "
-                    + "dashes or leading zeros also matches, but only if it identifies a single member."
+                "Erases the members with this union or student number, and their files. A number that differs only in "
+                    + "spaces, dashes or leading zeros also matches, but only if it identifies a single member."
             )
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status404NotFound);
@@ -69,7 +69,7 @@ internal static class MemberEndpoints
             .MapDelete("", DeleteByIdAsync)
             .RequireScope(Scopes.PrintUserDelete)
             .WithName("removeMember")
-            .WithSummary("Deletes a member by id.")
+            .WithSummary("Erases a member by id, and the member's files.")
             .Produces(StatusCodes.Status204NoContent);
         member
             .MapDelete("printers", RevokePrintersAsync)

@@ -251,11 +251,11 @@ internal static class PrinterEndpoints
         string secret,
         HttpContext http,
         PrinterService printers,
-        PrinterStore store
+        PrinterEraser eraser
     )
     {
         var printer = await GetPrinterBySecretAsync(secret, http, printers);
-        await store.DeleteAsync(printer.Id, http.RequestAborted);
+        await eraser.EraseAsync([printer.Printer], http.RequestAborted);
         return Results.NoContent();
     }
 

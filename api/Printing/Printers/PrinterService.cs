@@ -13,6 +13,7 @@ internal sealed class PrinterService(
     PrinterStore store,
     MemberDirectory members,
     FileIntake intake,
+    FileLifetime fileLifetime,
     UserTokens tokens,
     IGrainFactory grains,
     TimeProvider time,
@@ -115,6 +116,7 @@ internal sealed class PrinterService(
             throw new TimeoutException("This printer is already receiving two documents.");
         }
 
+        var notificationValidTo = time.GetUtcNow() + await fileLifetime.GetAsync(cancellationToken);
         IntakeResult result;
         try
         {
@@ -150,7 +152,7 @@ internal sealed class PrinterService(
         }
 
         job = job with { State = state, Problem = problem, Pin = result.File?.Pin, EndedAt = time.GetUtcNow() };
-        await NotifyAsync(printer.Printer, job);
+        await NotifyAsync(printer.Printer, job, notificationValidTo);
         return job;
     }
 
@@ -177,7 +179,7 @@ internal sealed class PrinterService(
             ? new(printer, owner)
             : null;
 
-    private async Task NotifyAsync(PersonalPrinter printer, PrinterJob job)
+    private async Task NotifyAsync(PersonalPrinter printer, PrinterJob job, DateTimeOffset validTo)
     {
         var language = PrinterTexts.GetLanguage(printer);
         var content = new NotificationContent(
@@ -193,7 +195,7 @@ internal sealed class PrinterService(
             Urgency.Normal,
             Topic: null,
             ValidFrom: null,
-            time.GetUtcNow().AddHours(options.Value.StorageTime)
+            validTo
         );
         // Use a random message ID. The message contains the PIN, and any API client that may send notifications can
         // read a message if it knows the ID.

@@ -10,6 +10,7 @@ namespace Actors.Api.Printing;
 internal sealed partial class TerminalSocketMiddleware(
     RequestDelegate next,
     TokenService tokens,
+    AuditTrail audit,
     IGrainFactory grains,
     TerminalConnections connections,
     ConnectionRevalidator open,
@@ -62,6 +63,10 @@ internal sealed partial class TerminalSocketMiddleware(
                 if (caller is null)
                 {
                     await http.CountFailedAttemptAsync(GuessKind.Tokens);
+                }
+                else if (!caller.HasScope(Scopes.PrintQrTaskGet))
+                {
+                    await audit.AddAsync(caller.WithRequest(http), StatusCodes.Status403Forbidden);
                 }
             }
         }

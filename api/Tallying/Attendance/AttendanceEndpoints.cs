@@ -20,7 +20,7 @@ internal static class AttendanceEndpoints
             .ProducesProblem(StatusCodes.Status404NotFound);
         var read = campaign
             .MapGroup("")
-            .RequireScope(Scopes.TallyRead)
+            .RequireCampaignScope(Scopes.TallyRead)
             .ProducesProblem(StatusCodes.Status400BadRequest);
         read.MapGet("certificates", ListCertificatesAsync)
             .WithName("listCertificates")
@@ -76,7 +76,7 @@ internal static class AttendanceEndpoints
                     + FiltersDescription
             );
 
-        var write = campaign.MapGroup("certificates/{uuid}").RequireScope(Scopes.TallyWrite);
+        var write = campaign.MapGroup("certificates/{uuid}").RequireCampaignScope(Scopes.TallyWrite);
         write
             .MapPost("scans/{eventId}/undo", UndoAsync)
             .Produces(StatusCodes.Status204NoContent)

@@ -17,8 +17,15 @@ internal static class AttendanceLabels
         };
 
     /// <summary>Returns an attendee's name. A ticket without a name is listed under its masked UUID.</summary>
-    public static string GetNameLabel(Guid certificate, string name, Language language) =>
-        name == new MaskedUuid(certificate).ToString() ? language.L("No name ({id})", name) : name;
+    public static string GetNameLabel(Guid certificate, string name, Language language, bool isErased)
+    {
+        if (isErased)
+        {
+            return language.L("Erased attendee");
+        }
+
+        return name == new MaskedUuid(certificate).ToString() ? language.L("No name ({id})", name) : name;
+    }
 
     public static string GetStatusLabel(string status, Language language) =>
         status switch

@@ -1,3 +1,5 @@
+using Actors.Privacy;
+
 namespace Actors.Api.Tallying;
 
 /// <summary>
@@ -8,6 +10,7 @@ internal sealed class AttendanceService(
     AttendanceStore store,
     AttendanceIndex index,
     AttendanceExportLimiter exportLimiter,
+    ActionLimiter actions,
     CertificateStore certificates,
     BarcodeStore barcodes,
     CertificateSecrets secrets,
@@ -15,6 +18,7 @@ internal sealed class AttendanceService(
     AuditTrail audit,
     TimeProvider time,
     IOptions<TallyingOptions> options,
+    RetentionPeriods retention,
     EntryRulesLookup rules
 )
 {
@@ -33,7 +37,8 @@ internal sealed class AttendanceService(
     )
     {
         var filter = await CreateFilterAsync(caller, slug, filters);
-        var exact = await FindExactMatchAsync(caller, slug, query.Search, cancellationToken);
+        var includeCodes = caller.HasScope(Scopes.TallyWrite, slug);
+        var exact = await FindExactMatchAsync(slug, query.Search, includeCodes, cancellationToken);
         query = exact is null ? query : query with { Search = null };
         await audit.AddAccessAsync(caller, slug);
         return await ReadCachedAsync(
@@ -43,6 +48,37 @@ internal sealed class AttendanceService(
             cancel => store.ListAsync(slug, query, filter, exact, cancel),
             cancellationToken
         );
+    }
+
+    /// <summary>
+    /// Finds attendees by a whole code, email address or ticket number, or else by parts of their name. Other fields
+    /// are not searched, because a match would reveal them. <see cref="DeskService"/> limits and audits these calls.
+    /// </summary>
+    public async Task<ListPage<AttendeeLine>> FindByIdentityAsync(
+        Caller caller,
+        string slug,
+        string search,
+        int limit,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(Scopes.TallyDesk, slug);
+        await grains.GetCampaignOrThrowAsync(slug);
+        await WaitForCurrentListsAsync(slug, options.Value.AttendeeListTimeout, cancellationToken);
+
+        var everybody = new AttendeeFilter(await rules.GetCurrentAsync(slug), time.GetUtcNow());
+        var query = new ListQuery(Limit: limit);
+        var exact = await FindExactMatchAsync(slug, search, includeCodes: true, cancellationToken);
+        var filter = exact is null ? everybody with { EmailOrReference = search } : everybody;
+        var matches = await store.ListAsync(slug, query, filter, exact, cancellationToken);
+        if (matches.Total > 0)
+        {
+            return matches;
+        }
+
+        var byName = everybody with { SearchesNamesOnly = true };
+        query = query with { Search = search };
+        return await store.ListAsync(slug, query, byName, certificate: null, cancellationToken);
     }
 
     /// <summary>Returns the totals and the arrivals, without the breakdown.</summary>
@@ -103,8 +139,8 @@ internal sealed class AttendanceService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.TallyRead);
-        await EnsureCampaignExistsAsync(slug);
+        caller.EnsureScope(Scopes.TallyRead, slug);
+        await grains.GetCampaignOrThrowAsync(slug);
         return
         [
             .. (await store.ListMetadataNamesAsync(slug, cancellationToken)).Take(SaveCampaign.MaxGatesOrMetadataKeys),
@@ -125,9 +161,10 @@ internal sealed class AttendanceService(
         AttendanceFile? file = null;
         try
         {
-            return await audit.DoAsync(caller, Scopes.TallyRead, slug, async () =>
+            return await audit.DoForCampaignAsync(caller, Scopes.TallyRead, slug, slug, async () =>
             {
                 var filter = await CreateFilterAsync(caller, slug, filters, AttendeeStatuses.Came);
+                await actions.CountExportAsync(caller, cancellationToken);
                 await WaitForCurrentListsAsync(slug, options.Value.AttendeeListTimeout, cancellationToken);
                 file = await AttendanceFile.CreateAsync(
                     store,
@@ -159,7 +196,7 @@ internal sealed class AttendanceService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.TallyRead);
+        caller.EnsureScope(Scopes.TallyRead, slug);
         var person = await GetAttendeeOrThrowAsync(slug, uuid, cancellationToken);
         await audit.AddAccessAsync(caller, slug, $"{person.Certificate.Id}");
         return person;
@@ -173,7 +210,7 @@ internal sealed class AttendanceService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.TallyRead);
+        caller.EnsureScope(Scopes.TallyRead, slug);
         return await store.FindWalkInReaderNameAsync(slug, certificate, cancellationToken);
     }
 
@@ -187,11 +224,12 @@ internal sealed class AttendanceService(
     )
     {
         var person = await GetAttendeeAsync(caller, slug, uuid, cancellationToken);
+        var period = await retention.GetScanLogPeriodAsync(cancellationToken);
         return person
             .Rows.Where(row => row.Scan.Campaign == slug && !IsBookkeeping(row, person.History))
             .Reverse()
             .Page(query, row => $"{row.Scan.ReaderName} {row.Scan.Gate}")
-            .Select(row => ToScanLine(row, person.History));
+            .Select(row => ToScanLine(row, person.History, period));
     }
 
     /// <summary>
@@ -199,7 +237,7 @@ internal sealed class AttendanceService(
     /// </summary>
     /// <returns>False if the scan was already undone.</returns>
     public Task<bool> UndoScanAsync(Caller caller, string slug, string uuid, string eventId) =>
-        audit.DoAsync(caller, Scopes.TallyWrite, eventId, async () =>
+        audit.DoForCampaignAsync(caller, Scopes.TallyWrite, slug, eventId, async () =>
         {
             var history = (await GetAttendeeOrThrowAsync(slug, uuid, CancellationToken.None)).History;
             if (!Uuids.TryParse(eventId, out var id) || history.FindCurrentRow(id) is not { } target)
@@ -212,11 +250,12 @@ internal sealed class AttendanceService(
                 return false;
             }
 
-            if (!CanUndo(target.Scan, history))
+            if (!CanUndo(target.Scan, history, await retention.GetScanLogPeriodAsync(CancellationToken.None)))
             {
                 throw new ProblemException(TallyProblems.ScanNotUndoable);
             }
 
+            await grains.EnsureCampaignIsOpenAsync(slug);
             await grains.GetAttendeeGrain(target.Certificate).UndoAsync(Guid.NewGuid(), target.Scan);
             cache.Invalidate(caller);
             return true;
@@ -227,15 +266,21 @@ internal sealed class AttendanceService(
     /// returns the same UUID.
     /// </summary>
     public Task<Guid> ReplaceCertificateAsync(Caller caller, string slug, string uuid) =>
-        audit.DoAsync(caller, Scopes.TallyWrite, uuid, async () =>
+        audit.DoForCampaignAsync(caller, Scopes.TallyWrite, slug, uuid, async () =>
         {
-            await EnsureCampaignExistsAsync(slug);
-            if (
-                !Uuids.TryParse(uuid, out var id)
-                || await grains.GetAttendeeGrain(id).ReplaceAsync(slug) is not { } replacement
-            )
+            CampaignChecks.EnsureOpen((await grains.GetCampaignOrThrowAsync(slug)).Lifecycle);
+            if (!Uuids.TryParse(uuid, out var id))
             {
                 throw new ProblemException(TallyProblems.CertificateUnknown);
+            }
+
+            if (await grains.GetAttendeeGrain(id).ReplaceAsync(slug) is not { } replacement)
+            {
+                var stored = (await certificates.FindAsync(id)).Content;
+                var isErased = stored is { Erased: true } && stored.Campaign == slug;
+                throw new ProblemException(
+                    isErased ? TallyProblems.CertificateErased : TallyProblems.CertificateUnknown
+                );
             }
 
             cache.Invalidate(caller);
@@ -253,7 +298,7 @@ internal sealed class AttendanceService(
             _ => false,
         };
 
-    private ScanLine ToScanLine(TallyRow row, AttendeeHistory history)
+    private ScanLine ToScanLine(TallyRow row, AttendeeHistory history, TimeSpan retentionPeriod)
     {
         var scan = row.Scan;
         var isCopy = AttendeeHistory.IsCopy(scan);
@@ -268,7 +313,7 @@ internal sealed class AttendanceService(
             scan.Gate,
             scan.Offline,
             history.IsUndone(scan),
-            CanUndo(scan, history),
+            CanUndo(scan, history, retentionPeriod),
             scan.ZoneId,
             scan.Answer is { } answer ? WireNames.Format(answer) : null,
             scan.Override?.Select(refusal => WireNames.Format(refusal)).ToList()
@@ -276,8 +321,8 @@ internal sealed class AttendanceService(
     }
 
     /// <remarks>The certificate grain rejects the undo of a scan that retention may already have affected.</remarks>
-    private bool CanUndo(Scan scan, AttendeeHistory history) =>
-        history.IsLive(scan) && time.GetUtcNow() - scan.ReceivedAt < options.Value.LogRetention;
+    private bool CanUndo(Scan scan, AttendeeHistory history, TimeSpan retentionPeriod) =>
+        history.IsLive(scan) && time.GetUtcNow() - scan.ReceivedAt < retentionPeriod;
 
     /// <summary>Checks the caller's scope and the campaign, and validates the filters against its rules.</summary>
     private async Task<AttendeeFilter> CreateFilterAsync(
@@ -287,17 +332,17 @@ internal sealed class AttendanceService(
         string defaultStatus = AttendeeStatuses.All
     )
     {
-        caller.EnsureScope(Scopes.TallyRead);
-        await EnsureCampaignExistsAsync(slug);
+        caller.EnsureScope(Scopes.TallyRead, slug);
+        await grains.GetCampaignOrThrowAsync(slug);
         return filters.ToFilter(await rules.GetCurrentAsync(slug), time.GetUtcNow(), defaultStatus);
     }
 
     /// <summary>Returns the certificate whose UUID, short code or barcode equals the search text, or null.</summary>
     /// <remarks>Codes are credentials, so a caller who can only read must not be able to test guesses.</remarks>
     private async Task<Guid?> FindExactMatchAsync(
-        Caller caller,
         string slug,
         string? search,
+        bool includeCodes,
         CancellationToken cancellationToken
     )
     {
@@ -306,7 +351,7 @@ internal sealed class AttendanceService(
             return id;
         }
 
-        if (search is null || !caller.HasScope(Scopes.TallyWrite))
+        if (search is null || !includeCodes)
         {
             return null;
         }
@@ -344,8 +389,8 @@ internal sealed class AttendanceService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.TallyRead);
-        await EnsureCampaignExistsAsync(slug);
+        caller.EnsureScope(Scopes.TallyRead, slug);
+        await grains.GetCampaignOrThrowAsync(slug);
 
         // A console page makes one attempt per poll. Meanwhile, it shows that the list is being updated.
         var timeout = caller.IsConsole ? TimeSpan.Zero : options.Value.AttendeeListTimeout;
@@ -388,15 +433,5 @@ internal sealed class AttendanceService(
         }
 
         throw new ProblemException(TallyProblems.CertificateUnknown);
-    }
-
-    /// <exception cref="ProblemException">The campaign does not exist.</exception>
-    private async Task EnsureCampaignExistsAsync(string slug)
-    {
-        // Only an existing campaign has a secret. Secrets are cached, so this check rarely calls the campaign grain.
-        if (!TextRules.IsSlug(slug) || await secrets.FindAsync(slug) is null)
-        {
-            throw new ProblemException(TallyProblems.CampaignUnknown);
-        }
     }
 }

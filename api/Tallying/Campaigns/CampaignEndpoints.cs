@@ -14,15 +14,16 @@ internal static class CampaignEndpoints
                     Caller caller,
                     TallyService tally,
                     [AsParameters] ListQuery query,
+                    bool? archived,
                     CancellationToken cancellationToken
-                ) => tally.ListCampaignsAsync(caller, query, cancellationToken)
+                ) => tally.ListCampaignsAsync(caller, query, archived is true, cancellationToken)
             )
-            .RequireScope(Scopes.TallyRead)
+            .RequireScopeForAnyCampaign(Scopes.TallyRead)
             .ProducesProblem(StatusCodes.Status400BadRequest)
             .WithTags("Campaigns")
             .WithName("listCampaigns")
-            .WithSummary("Lists campaigns, newest first.")
-            .WithDescription("Sort by `name` or `createdAt`.");
+            .WithSummary("Lists the campaigns that the token can read, newest first.")
+            .WithDescription("Sort by `name` or `createdAt`. Archived campaigns are listed only with `archived=true`.");
         app.MapPost("/api/campaigns", CreateAsync)
             .RequireScope(Scopes.TallyAdmin)
             .WithTags("Campaigns")
@@ -34,14 +35,14 @@ internal static class CampaignEndpoints
         var campaigns = app.MapGroup("/api/campaigns/{slug}").WithTags("Campaigns");
         campaigns
             .MapPut("", SaveAsync)
-            .RequireScope(Scopes.TallyAdmin)
+            .RequireCampaignScope(Scopes.TallyAdmin)
             .WithName("saveCampaign")
             .WithSummary("Creates a campaign with a signing key, or updates its name and settings.")
             .Produces<CampaignResponse>()
             .ProducesValidationProblem();
         campaigns
             .MapGet("", GetAsync)
-            .RequireScope(Scopes.TallyRead)
+            .RequireCampaignScope(Scopes.TallyRead)
             .WithName("getCampaign")
             .WithSummary("Returns a campaign.")
             .Produces<CampaignResponse>()
@@ -56,7 +57,7 @@ internal static class CampaignEndpoints
             .ProducesProblem(StatusCodes.Status404NotFound);
         campaigns
             .MapPost("keys", RotateKeyAsync)
-            .RequireScope(Scopes.TallyAdmin)
+            .RequireCampaignScope(Scopes.TallyAdmin)
             .WithName("rotateKeys")
             .WithSummary("Creates a new signing key. Certificates signed with older keys remain valid.")
             .Produces<CampaignResponse>(StatusCodes.Status201Created)
@@ -64,35 +65,35 @@ internal static class CampaignEndpoints
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaigns
             .MapGet("events", ListEventsAsync)
-            .RequireScope(Scopes.TallyRead)
+            .RequireCampaignScope(Scopes.TallyRead)
             .WithName("campaignEvents")
             .WithSummary("Lists scan events in the order received, from the beginning or after a cursor.")
             .Produces<EventsResponse>()
             .ProducesProblem(StatusCodes.Status404NotFound);
         campaigns
             .MapGet("conflicts", ListConflictsAsync)
-            .RequireScope(Scopes.TallyRead)
+            .RequireCampaignScope(Scopes.TallyRead)
             .WithName("campaignConflicts")
             .WithSummary("Lists conflicts (entries that should have been refused), both open and resolved.")
             .Produces<ConflictsResponse>()
             .ProducesProblem(StatusCodes.Status404NotFound);
         campaigns
             .MapPost("conflicts/{eventId}/resolve", ResolveAsync)
-            .RequireScope(Scopes.TallyWrite)
+            .RequireCampaignScope(Scopes.TallyWrite)
             .WithName("resolveConflict")
             .WithSummary("Marks a conflict as resolved for all readers.")
             .Produces<ConflictView>()
             .ProducesProblem(StatusCodes.Status404NotFound);
         campaigns
             .MapGet("certificates/{uuid}", GetCertificateAsync)
-            .RequireScope(Scopes.TallyRead)
+            .RequireCampaignScope(Scopes.TallyRead)
             .WithName("viewCertificate")
             .WithSummary("Returns a certificate.")
             .Produces<CertificateView>()
             .ProducesProblem(StatusCodes.Status404NotFound);
         campaigns
             .MapPost("certificates/{uuid}/revoke", RevokeAsync)
-            .RequireScope(Scopes.TallyWrite)
+            .RequireCampaignScope(Scopes.TallyWrite)
             .WithName("revokeCertificate")
             .WithSummary("Revokes a certificate permanently.")
             .Produces<CertificateView>()
@@ -153,7 +154,7 @@ internal static class CampaignEndpoints
     {
         var page = await tally.ReadEventsAsync(caller, slug, ParseCursor(cursor), ValidateLimit(limit));
         return new EventsResponse(
-            [.. page.Events.Select(tallied => ToResponse(tallied, GetReaderIdMapper(caller)))],
+            [.. page.Events.Select(tallied => ToResponse(tallied, GetReaderIdMapper(caller, slug)))],
             Cursors.Format(page.Cursor),
             page.More
         );
@@ -212,8 +213,10 @@ internal static class CampaignEndpoints
     /// Returns a function that converts a reader's UUID to the ID to put in a response. Callers with the
     /// <c>tally.write</c> scope get the UUID itself. Others get the public ID, because the UUID is a credential.
     /// </summary>
-    public static Func<Guid, Guid> GetReaderIdMapper(Caller caller) =>
-        caller.HasScope(Scopes.TallyWrite) ? static reader => reader : static reader => ReaderRules.GetPublicId(reader);
+    public static Func<Guid, Guid> GetReaderIdMapper(Caller caller, string slug) =>
+        caller.HasScope(Scopes.TallyWrite, slug)
+            ? static reader => reader
+            : static reader => ReaderRules.GetPublicId(reader);
 
     private static async Task<CampaignResponse> ToResponseAsync(CampaignInfo campaign, EntryRulesService service)
     {
@@ -283,7 +286,8 @@ internal static class CampaignEndpoints
             found.Certificate.Type,
             found.Certificate.Blocked,
             found.Certificate.Note,
-            found.Certificate.Barcodes?.Length ?? 0
+            found.Certificate.Barcodes?.Length ?? 0,
+            found.Certificate.Erased
         );
 }
 

@@ -9,7 +9,9 @@ internal static class StatisticsEndpoints
                 Results.Redirect($"/console/campaigns/{Uri.EscapeDataString(slug)}")
             )
             .ExcludeFromDescription();
-        var campaigns = app.MapGroup("/api/campaigns/{slug}").WithTags("Campaigns").RequireScope(Scopes.TallyRead);
+        var campaigns = app.MapGroup("/api/campaigns/{slug}")
+            .WithTags("Campaigns")
+            .RequireCampaignScope(Scopes.TallyRead);
         campaigns
             .MapGet("statistics", GetStatisticsAsync)
             .WithName("campaignStatistics")
@@ -31,7 +33,7 @@ internal static class StatisticsEndpoints
     }
 
     private static async Task<StatisticsResponse> GetStatisticsAsync(Caller caller, TallyService tally, string slug) =>
-        ToResponse(await tally.GetStatisticsAsync(caller, slug), CampaignEndpoints.GetReaderIdMapper(caller));
+        ToResponse(await tally.GetStatisticsAsync(caller, slug), CampaignEndpoints.GetReaderIdMapper(caller, slug));
 
     private static async Task<IResult> ExportCsvAsync(Caller caller, TallyService tally, string slug) =>
         Results.Text(FormatCsv(await tally.GetStatisticsAsync(caller, slug)), "text/csv", Encoding.UTF8);

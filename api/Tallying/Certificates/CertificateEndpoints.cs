@@ -13,7 +13,7 @@ internal static class CertificateEndpoints
             .DisableBodyTimeout()
             .ProducesProblem(StatusCodes.Status404NotFound)
             .WithTags("Certificates");
-        var staff = passerelle.MapGroup("").RequireScope(Scopes.TallyWrite);
+        var staff = passerelle.MapGroup("").RequireCampaignScope(Scopes.TallyWrite);
         staff
             .MapPost(
                 "save-certificate",
@@ -110,7 +110,7 @@ internal static class CertificateEndpoints
     )
     {
         var hasKey = await links.IsValidKeyAsync(campaign, uuid, key);
-        if (!hasKey && !caller.HasScope(Scopes.TallyWrite))
+        if (!hasKey && !caller.HasScope(Scopes.TallyWrite, campaign))
         {
             return http.User.Identity?.IsAuthenticated == true ? Results.Forbid() : Results.Challenge();
         }
@@ -120,6 +120,11 @@ internal static class CertificateEndpoints
             || await grains.GetCertificateGrain(id).GetAsync() is not { } certificate
             || certificate.Campaign != campaign
         )
+        {
+            return TallyProblems.CertificateUnknown.ToResult();
+        }
+
+        if (certificate.Erased)
         {
             return TallyProblems.CertificateUnknown.ToResult();
         }

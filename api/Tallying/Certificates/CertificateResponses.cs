@@ -23,10 +23,14 @@ internal static class CertificateResponses
             change.Blocked,
             change.Note,
             change.Revision,
-            content.HasNames ? ToDictionary(change.Data) : null,
+            // Empty data makes a page of version 0.1.0 drop the name that it has read from the QR code.
+            content.HasNames || change.Erased
+                ? ToDictionary(change.Data)
+                : null,
             NullIfEmpty(content.GetBarcodes(change)),
             NullIfEmpty(content.GetLookups(change, hasher)),
-            change.Revoked ? secret.GetReplacementId(change.Id) : null
+            change.Revoked ? secret.GetReplacementId(change.Id) : null,
+            change.Erased
         ));
         return new
         {
@@ -101,6 +105,7 @@ internal static class CertificateResponses
         [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] Dictionary<string, string>? Data,
         [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string[]? Barcodes,
         [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string[]? Lookups,
-        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] Guid? ReplacedBy
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] Guid? ReplacedBy,
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool Erased
     );
 }

@@ -16,6 +16,7 @@ namespace Actors.Api.Tallying;
 /// <param name="Blocked">Whether the certificate is blocked. Unlike a revocation, a block can be lifted.</param>
 /// <param name="Note">The text that the door must confirm, or null.</param>
 /// <param name="BarcodeCount">The number of barcodes of other ticket shops. They cannot be read back.</param>
+/// <param name="Erased">Whether the personal data and the QR code have been erased.</param>
 public sealed record CertificateView(
     Guid Uuid,
     IReadOnlyDictionary<string, string> Data,
@@ -29,5 +30,6 @@ public sealed record CertificateView(
     string? Type,
     bool Blocked,
     string? Note,
-    int BarcodeCount
+    int BarcodeCount,
+    bool Erased
 );

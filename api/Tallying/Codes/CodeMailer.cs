@@ -37,6 +37,7 @@ internal sealed class CodeMailer(
             }
         }
 
+        await mails.RemoveErasedFromQueueAsync(requested, cancellationToken);
         await mails.SyncWithQueueAsync(requested.Select(mail => mail.Holder.Id), cancellationToken);
     }
 

@@ -8,6 +8,7 @@ internal sealed class CodeService(
     EntryRulesService entryRules,
     MailOptions mailOptions,
     BulkLimiter limiter,
+    ActionLimiter actions,
     AuditTrail audit
 )
 {
@@ -49,7 +50,7 @@ internal sealed class CodeService(
         string slug,
         PrintCodesRequest request,
         CancellationToken cancellationToken
-    ) => audit.DoAsync(caller, Scopes.TallyWrite, request.Certificate?.ToString() ?? $"part {request.Part}", async () =>
+    ) => audit.DoForCampaignAsync(caller, Scopes.TallyWrite, slug, FormatAuditSubject(request), async () =>
         {
             var campaign = await AuthorizeAndGetCampaignAsync(caller, slug);
             var format = LabelFormat.GetByName(request.Format);
@@ -68,6 +69,11 @@ internal sealed class CodeService(
                 );
             }
 
+            if (request.Certificate is null)
+            {
+                await actions.CountExportAsync(caller, cancellationToken);
+            }
+
             using var lease = request.Certificate is null
                 ? await limiter.AcquireAsync(rows: 0, cancellationToken)
                 : null;
@@ -79,7 +85,7 @@ internal sealed class CodeService(
             [
                 .. new Holder?[request.LabelsToSkip],
                 .. people
-                    .Where(holder => !holder.Revoked)
+                    .Where(holder => !holder.Revoked && !holder.Erased)
                     .OrderBy(holder => NameKey.From(holder.Name), StringComparer.Ordinal)
                     .ThenBy(holder => holder.Id)
                     .Select(holder => WithCurrentCategory(holder, rules)),
@@ -127,15 +133,18 @@ internal sealed class CodeService(
     /// idempotent and continues if the caller disconnects.
     /// </summary>
     public Task<MailCountResponse> SendCodesAsync(Caller caller, string slug, SendCodes request) =>
-        audit.DoAsync(
+        audit.DoForCampaignAsync(
             caller,
             Scopes.TallyWrite,
+            slug,
             slug,
             async () =>
             {
                 await AuthorizeAndGetCampaignAsync(caller, slug);
                 ProblemException.ThrowIfInvalid(request);
                 RequireMailServer();
+                await grains.EnsureCampaignIsEditableAsync(slug);
+                await actions.CountMailingAsync(caller, CancellationToken.None);
                 await mails.SaveTemplateAsync(
                     new(slug, request.Subject, request.Text, caller.BaseUrl),
                     CancellationToken.None
@@ -158,7 +167,7 @@ internal sealed class CodeService(
     /// again.
     /// </summary>
     public Task<MailCountResponse> StopMailingAsync(Caller caller, string slug) =>
-        audit.DoAsync(caller, Scopes.TallyWrite, slug, async () =>
+        audit.DoForCampaignAsync(caller, Scopes.TallyWrite, slug, slug, async () =>
         {
             await AuthorizeAndGetCampaignAsync(caller, slug);
             return new MailCountResponse(await mails.CancelPendingAsync(slug, CancellationToken.None));
@@ -166,11 +175,13 @@ internal sealed class CodeService(
 
     /// <summary>Resends one attendee's QR code, unless an email to the same address is still pending.</summary>
     public Task<MailCountResponse> ResendCodeAsync(Caller caller, string slug, Guid uuid, ResendCode request) =>
-        audit.DoAsync(caller, Scopes.TallyWrite, $"{uuid}", async () =>
+        audit.DoForCampaignAsync(caller, Scopes.TallyWrite, slug, $"{uuid}", async () =>
         {
             await AuthorizeAndGetCampaignAsync(caller, slug);
             ProblemException.ThrowIfInvalid(request);
             RequireMailServer();
+            await grains.EnsureCampaignIsEditableAsync(slug);
+            await actions.CountMailingAsync(caller, CancellationToken.None);
             var holder = await GetHolderAsync(slug, uuid, CancellationToken.None);
             var expected = holder.Content;
             holder = holder with
@@ -193,7 +204,7 @@ internal sealed class CodeService(
             var saved = await grains
                 .GetCertificateGrain(uuid)
                 .SaveAsync(new(slug, holder.Data, holder.Metadata, holder.ValidityStart, holder.ValidityEnd, expected));
-            if (TallyProblems.FromStatus(saved.Status) is { } problem)
+            if (TallyProblems.FromOutcome(saved) is { } problem)
             {
                 throw new ProblemException(problem);
             }
@@ -208,6 +219,9 @@ internal sealed class CodeService(
             );
         });
 
+    private static string FormatAuditSubject(PrintCodesRequest request) =>
+        request.Certificate?.ToString() ?? $"part {request.Part}";
+
     private void RequireMailServer()
     {
         if (mailOptions.Host is null)
@@ -217,12 +231,16 @@ internal sealed class CodeService(
     }
 
     private async Task<Holder> GetHolderAsync(string slug, Guid uuid, CancellationToken cancellationToken) =>
-        await holders.FindAsync(slug, uuid, cancellationToken)
-        ?? throw new ProblemException(TallyProblems.CertificateUnknown);
+        await holders.FindAsync(slug, uuid, cancellationToken) switch
+        {
+            null => throw new ProblemException(TallyProblems.CertificateUnknown),
+            { Erased: true } => throw new ProblemException(TallyProblems.CertificateErased),
+            var holder => holder,
+        };
 
     private async Task<CampaignInfo> AuthorizeAndGetCampaignAsync(Caller caller, string slug)
     {
-        caller.EnsureScope(Scopes.TallyWrite);
+        caller.EnsureScope(Scopes.TallyWrite, slug);
         var campaign = TextRules.IsSlug(slug) ? await grains.GetCampaignGrain(slug).GetAsync() : null;
         return campaign ?? throw new ProblemException(TallyProblems.CampaignUnknown);
     }

@@ -59,6 +59,9 @@ internal sealed class AttendeeMatcher
 
     private static bool HasBarcode(Holder? holder) => holder?.Barcodes is { Length: > 0 };
 
+    /// <summary>Returns whether retention anonymised an ended ticket. An erasure on request also revokes it.</summary>
+    private static bool HasLapsed(Holder holder) => holder is { Erased: true, Revoked: false };
+
     private static bool MayBeSameAttendee(PersonKey row, PersonKey known) =>
         row.Identity == known.Identity || row.Name == known.Name || row.Name.Length == 0 || known.Name.Length == 0;
 
@@ -73,7 +76,12 @@ internal sealed class AttendeeMatcher
         foreach (var row in _rows.Where(owners.ContainsKey).OrderBy(row => owners[row].Revoked))
         {
             var current = FindCurrent(owners[row]);
-            if (_rowsByCertificate.TryGetValue(current.Id, out var earlier))
+            if (HasLapsed(current))
+            {
+                // The row gets a new ticket. A lapsed ticket has no barcodes, so this one is that of a lost ticket.
+                row.IsBarcodeLost = true;
+            }
+            else if (_rowsByCertificate.TryGetValue(current.Id, out var earlier))
             {
                 if (row.IsValidInShop)
                 {
@@ -303,10 +311,12 @@ internal sealed class AttendeeMatcher
         foreach (var row in _rows.Where(IsUnmatched))
         {
             // Skip a certificate that was created for this barcode but has been given another one since.
+            // Skip a lapsed one too, so that a member who renews gets a new ticket.
             row.CertificateId = Enumerable
                 .Range(0, int.MaxValue)
                 .Select(attempt => _secret.GetAttendeeId($"{attempt}:{row.Identity}"))
                 .Where(id => row.Barcode is null || !HasBarcode(_holdersById.GetValueOrDefault(id)))
+                .Where(id => !_holdersById.TryGetValue(id, out var holder) || !HasLapsed(FindCurrent(holder)))
                 .First(id => _rowsByCertificate.TryAdd(id, row));
             row.ExistingCertificate = _holdersById.GetValueOrDefault(row.CertificateId);
         }

@@ -12,7 +12,7 @@ internal static class BatchEndpoint
 
     public static void MapCertificateBatch(this IEndpointRouteBuilder app) =>
         app.MapPost("/api/campaigns/{slug}/certificates", CreateAsync)
-            .RequireScope(Scopes.TallyWrite)
+            .RequireCampaignScope(Scopes.TallyWrite)
             .WithMetadata(new RequestSizeLimitAttribute(MaxBodyBytes))
             .WithStreamedBody()
             .WithExample(

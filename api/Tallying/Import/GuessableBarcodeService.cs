@@ -8,7 +8,7 @@ internal sealed class GuessableBarcodeService(IGrainFactory grains, BarcodeStore
     /// <summary>Returns the campaign's guessable barcodes, or null if it has none.</summary>
     public async Task<GuessableBarcodes?> FindAsync(Caller caller, string slug, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(Scopes.TallyRead);
+        caller.EnsureScope(Scopes.TallyRead, slug);
         var isOffline = await IsCheckedOfflineAsync(slug);
         var counts = await barcodes.CountAsync(slug, cancellationToken);
         return counts.Guessable == 0 ? null : new GuessableBarcodes(counts.Guessable, isOffline);
@@ -23,12 +23,14 @@ internal sealed class GuessableBarcodeService(IGrainFactory grains, BarcodeStore
     }
 
     public Task<CampaignInfo> SetCheckedOfflineAsync(Caller caller, string slug, bool isOffline) =>
-        audit.DoAsync(
+        audit.DoForCampaignAsync(
             caller,
             Scopes.TallyAdmin,
             slug,
+            slug,
             async () =>
             {
+                await grains.EnsureCampaignIsOpenAsync(slug);
                 var change = new DoorSettings(
                     Gates: null,
                     ReadableMetadata: null,

@@ -28,6 +28,14 @@ internal sealed class PeopleImport(
         Translatable("This ticket was revoked. The import does not restore it.")
     );
 
+    private static readonly ImportProblem s_ticketErased = new(
+        TallyProblems.CertificateErased.Code,
+        Translatable(
+            "This attendee was erased, so the import does not restore the ticket. If they have registered again, add "
+                + "them by hand in the attendee list. Otherwise, remove the row from your file."
+        )
+    );
+
     private static readonly ImportProblem s_editedDuringImport = new(
         TallyProblems.CertificateChanged.Code,
         Translatable("This attendee was edited during the import. Import the file again.")
@@ -36,6 +44,7 @@ internal sealed class PeopleImport(
     private static readonly ImportProblem[] s_saveProblems =
     [
         s_ticketRevoked,
+        s_ticketErased,
         s_editedDuringImport,
         new(TallyProblems.CampaignUnknown.Code, TallyProblems.CampaignUnknown.Title),
         new(TallyProblems.OtherCampaign.Code, TallyProblems.OtherCampaign.Title),
@@ -116,13 +125,13 @@ internal sealed class PeopleImport(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.TallyWrite);
+        caller.EnsureScope(Scopes.TallyWrite, slug);
         using var lease = await limiter.AcquireAsync(table.Rows.Count, cancellationToken);
         var (rows, _) = await PlanImportAsync(slug, table, cancellationToken);
         var isOffline = await guessable.IsCheckedOfflineAsync(slug);
         if (table.OfflineGuessableBarcodes is { } requested && requested != isOffline)
         {
-            caller.EnsureScope(Scopes.TallyAdmin);
+            caller.EnsureScope(Scopes.TallyAdmin, slug);
         }
 
         await audit.AddAccessAsync(caller, slug);
@@ -142,9 +151,10 @@ internal sealed class PeopleImport(
         IProgress<int>? progress,
         CancellationToken cancellationToken
     ) =>
-        audit.DoAsync(
+        audit.DoForCampaignAsync(
             caller,
             Scopes.TallyWrite,
+            slug,
             $"{table.Rows.Count} rows",
             async () =>
             {
@@ -223,9 +233,10 @@ internal sealed class PeopleImport(
 
         foreach (var row in rows.Where(row => row.Result.Outcome is ImportOutcome.Revoked))
         {
-            await audit.DoAsync(
+            await audit.DoForCampaignAsync(
                 caller,
                 Scopes.TallyWrite,
+                slug,
                 $"{row.CertificateId}",
                 () => grains.GetCertificateGrain(row.CertificateId).RevokeAsync(slug),
                 action: "Revoke"
@@ -239,6 +250,7 @@ internal sealed class PeopleImport(
         CancellationToken cancellationToken
     )
     {
+        CampaignChecks.EnsureEditable((await grains.GetCampaignOrThrowAsync(slug)).Lifecycle);
         var secret = (TextRules.IsSlug(slug) ? await secrets.FindAsync(slug) : null)
             ?? throw new ProblemException(TallyProblems.CampaignUnknown);
         var known = await holders.ListAsync(slug, since: null, cancellationToken);
@@ -365,6 +377,11 @@ internal sealed class PeopleImport(
             return null;
         }
 
+        if (row.IsBarcodeLost)
+        {
+            return s_barcodeLost;
+        }
+
         ImportProblem? warning = null;
         if (row.ExistingCertificate is { } known)
         {
@@ -380,11 +397,6 @@ internal sealed class PeopleImport(
 
     private static ImportProblem? GetMatchWarning(PersonRow row, Holder known)
     {
-        if (row.IsBarcodeLost)
-        {
-            return s_barcodeLost;
-        }
-
         var old = PersonKey.From(known);
         if (old.Name.Length > 0 && row.Key.Name.Length > 0 && old.Name != row.Key.Name)
         {
@@ -435,6 +447,11 @@ internal sealed class PeopleImport(
                     Outcome = ImportOutcome.Revoked,
                 }
                 : result.RejectIfProblem(CancelledButStillValid);
+        }
+
+        if (known is { Erased: true })
+        {
+            return result.RejectIfProblem(s_ticketErased);
         }
 
         if (known is { Revoked: true })

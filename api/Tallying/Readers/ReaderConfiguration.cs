@@ -11,6 +11,7 @@ internal sealed class ReaderConfiguration(
     EntryRulesLookup rules,
     CertificateSecrets secrets,
     BarcodeStore barcodes,
+    DataGenerationStore generations,
     MailOptions mail,
     TimeProvider time
 )
@@ -20,11 +21,16 @@ internal sealed class ReaderConfiguration(
     /// <summary>Creates the configuration object, which is sent to the page as camel-case JSON.</summary>
     public async Task<object> CreateAsync(ReaderInfo reader)
     {
+        if (!reader.Tally)
+        {
+            grains.GetReaderAdminGrain(reader.Id).RecordUseAsync().Ignore();
+        }
+
         var campaign = (await grains.GetCampaignGrain(reader.Campaign).GetAsync())!;
         var currentRules = await rules.GetCurrentAsync(reader.Campaign);
         var secret = (await secrets.FindAsync(reader.Campaign))!;
         var content = SnapshotContent.For(reader, campaign.Doors);
-        var barcodeKinds = await GetBarcodeKindsAsync(reader.Campaign);
+        var (barcodeKinds, generation) = await ReadStoredStateAsync(reader.Campaign);
         var hasOnlineOnly = barcodeKinds.HasGuessable && !content.HasGuessableBarcodes;
         return new
         {
@@ -50,24 +56,29 @@ internal sealed class ReaderConfiguration(
             Rules = DescribeRules(currentRules),
             LookupKey = Base64Url.EncodeToString(secret.GetLookupKey()),
             Barcodes = barcodeKinds.HasAny ? new { HasOnlineOnly = hasOnlineOnly } : null,
-            SnapshotKind = content.Kind,
+            SnapshotKind = content.GetKind(generation),
+            DataGeneration = generation,
             SendsTickets = mail.IsSendingEnabled,
         };
     }
 
     /// <summary>
     /// A page must get its configuration while the database is unavailable. The campaign is then assumed to have both
-    /// kinds of barcodes, which only makes the page ask the API about a code that it does not know.
+    /// kinds of barcodes, which only makes the page ask the API about a code that it does not know. It is also
+    /// assumed to have had no bulk erasure, which is true of a campaign whose doors are open.
     /// </summary>
-    private async Task<BarcodeKinds> GetBarcodeKindsAsync(string campaign)
+    private async Task<(BarcodeKinds Barcodes, long Generation)> ReadStoredStateAsync(string campaign)
     {
         try
         {
-            return await barcodes.GetKindsAsync(campaign, CancellationToken.None).WaitAsync(s_queryTimeout, time);
+            var kinds = barcodes.GetKindsAsync(campaign, CancellationToken.None);
+            var generation = generations.GetAsync(campaign, CancellationToken.None);
+            await Task.WhenAll(kinds, generation).WaitAsync(s_queryTimeout, time);
+            return (await kinds, await generation);
         }
         catch (Exception exception) when (Outages.IsOutage(exception))
         {
-            return new BarcodeKinds(HasAny: true, HasGuessable: true);
+            return (new BarcodeKinds(HasAny: true, HasGuessable: true), 0);
         }
     }
 

@@ -14,7 +14,7 @@ internal static class ReaderEndpoints
             .DisableBodyTimeout()
             .ProducesProblem(StatusCodes.Status404NotFound)
             .WithTags("Readers");
-        var staff = passerelle.MapGroup("").RequireScope(Scopes.TallyWrite);
+        var staff = passerelle.MapGroup("").RequireCampaignScope(Scopes.TallyWrite);
         staff
             .MapPost(
                 "save-reader",
@@ -59,7 +59,7 @@ internal static class ReaderEndpoints
                     CancellationToken cancellationToken
                 ) => readers.ListReadersAsync(caller, slug, query, cancellationToken)
             )
-            .RequireScope(Scopes.TallyRead)
+            .RequireCampaignScope(Scopes.TallyRead)
             .ProducesProblem(StatusCodes.Status400BadRequest)
             .WithName("listReaders")
             .WithSummary("Lists a campaign's readers.")
@@ -71,13 +71,13 @@ internal static class ReaderEndpoints
             .MapPost("readers", (Caller caller, ReaderService readers, string slug, ReaderSettings body, Guid? uuid) =>
                 readers.AddReaderAsync(caller, slug, body, uuid)
             )
-            .RequireScope(Scopes.TallyWrite)
+            .RequireCampaignScope(Scopes.TallyWrite)
             .ProducesValidationProblem()
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("addReader")
             .WithSummary("Creates a reader. The campaign's settings determine which attendee data it can see.")
             .WithDescription("To make the request idempotent, generate a random UUID and pass it as `uuid`.");
-        var one = campaign.MapGroup("readers/{readerId}").RequireScope(Scopes.TallyWrite);
+        var one = campaign.MapGroup("readers/{readerId}").RequireCampaignScope(Scopes.TallyWrite);
         one.MapPut("", (Caller caller, ReaderService readers, string slug, string readerId, ReaderSettings body) =>
                 readers.UpdateReaderAsync(caller, slug, readerId, body)
             )
@@ -154,8 +154,7 @@ internal static class ReaderEndpoints
         HttpContext http,
         TallyService tally,
         IWebHostEnvironment environment,
-        IGrainFactory grains,
-        EntryRulesLookup rules,
+        SnapshotKeyLookup keys,
         SnapshotCache snapshots,
         TimeProvider time,
         string campaign,
@@ -178,7 +177,7 @@ internal static class ReaderEndpoints
         // Only a new phone requests the page. Building its snapshot takes about as long as loading the page does.
         if (reader is not null && ReaderRules.GetValidityStatus(reader, time.GetUtcNow()) == ReaderStatus.Usable)
         {
-            snapshots.Prepare(await SnapshotKey.LoadAsync(reader, grains, rules));
+            snapshots.Prepare(await keys.GetAsync(reader, http.RequestAborted));
         }
 
         http.Response.StatusCode = known ? StatusCodes.Status200OK : StatusCodes.Status404NotFound;

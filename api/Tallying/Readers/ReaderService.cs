@@ -28,7 +28,7 @@ internal sealed class ReaderService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.TallyRead);
+        caller.EnsureScope(Scopes.TallyRead, slug);
         var lines = await cache.ReadAsync(caller, slug, cancel => LoadReaderListAsync(slug, cancel), cancellationToken);
         return lines.Page(
             query,
@@ -46,9 +46,10 @@ internal sealed class ReaderService(
     /// The UUID for the new reader, or null to generate one. Passing a random UUID makes the call idempotent.
     /// </param>
     public Task<ReaderLink> AddReaderAsync(Caller caller, string slug, ReaderSettings settings, Guid? uuid) =>
-        audit.DoAsync(
+        audit.DoForCampaignAsync(
             caller,
             Scopes.TallyWrite,
+            slug,
             slug,
             async () =>
             {
@@ -57,6 +58,7 @@ internal sealed class ReaderService(
                     throw new ProblemException(Problem.Invalid, Translatable("'uuid' must not be all zeros."));
                 }
 
+                await grains.EnsureCampaignIsEditableAsync(slug);
                 var campaign = ValidateSlug(slug);
                 var (name, gate, direction) = ParseSettings(settings);
                 var reader = new ReaderInfo(
@@ -165,13 +167,15 @@ internal sealed class ReaderService(
         Func<Guid, Task<ReaderInfo?>> operation,
         [CallerMemberName] string action = ""
     ) =>
-        audit.DoAsync(
+        audit.DoForCampaignAsync(
             caller,
             Scopes.TallyWrite,
+            slug,
             slug,
             async () =>
             {
                 var id = await FindUuidAsync(slug, readerId) ?? throw new ProblemException(TallyProblems.ReaderUnknown);
+                await grains.EnsureCampaignIsOpenAsync(slug);
                 var reader = await operation(id);
                 cache.Invalidate(caller);
                 return ToLink(caller, reader);

@@ -18,17 +18,17 @@ internal static class EntryRulesEndpoints
             .ProducesProblem(StatusCodes.Status404NotFound);
         campaign
             .MapGet("zones", ListZonesAsync)
-            .RequireScope(Scopes.TallyRead)
+            .RequireCampaignScope(Scopes.TallyRead)
             .WithName("listZones")
             .WithSummary("Lists a campaign's zones, starting with the zone `main`.");
         campaign
             .MapGet("zones/{zone}", GetZoneAsync)
-            .RequireScope(Scopes.TallyRead)
+            .RequireCampaignScope(Scopes.TallyRead)
             .WithName("getZone")
             .WithSummary("Returns a zone.");
         campaign
             .MapPut("zones/{zone}", SaveZoneAsync)
-            .RequireScope(Scopes.TallyAdmin)
+            .RequireCampaignScope(Scopes.TallyAdmin)
             .WithName("saveZone")
             .WithSummary("Creates or replaces a zone.")
             .WithDescription("A zone cannot be deleted. To close it, set `windows` to an empty list.")
@@ -37,17 +37,17 @@ internal static class EntryRulesEndpoints
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaign
             .MapGet("ticket-types", ListTicketTypesAsync)
-            .RequireScope(Scopes.TallyRead)
+            .RequireCampaignScope(Scopes.TallyRead)
             .WithName("listTicketTypes")
             .WithSummary("Lists a campaign's ticket types.");
         campaign
             .MapGet("ticket-types/{type}", GetTicketTypeAsync)
-            .RequireScope(Scopes.TallyRead)
+            .RequireCampaignScope(Scopes.TallyRead)
             .WithName("getTicketType")
             .WithSummary("Returns a ticket type.");
         campaign
             .MapPut("ticket-types/{type}", SaveTicketTypeAsync)
-            .RequireScope(Scopes.TallyAdmin)
+            .RequireCampaignScope(Scopes.TallyAdmin)
             .WithName("saveTicketType")
             .WithSummary("Creates or replaces a ticket type.")
             .WithExample(TicketTypeExample)
@@ -55,7 +55,7 @@ internal static class EntryRulesEndpoints
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaign
             .MapDelete("ticket-types/{type}", DeleteTicketTypeAsync)
-            .RequireScope(Scopes.TallyAdmin)
+            .RequireCampaignScope(Scopes.TallyAdmin)
             .WithName("deleteTicketType")
             .WithSummary("Deletes a ticket type that no zone lists.")
             .WithDescription("Certificates keep the type's ID, and are no longer limited to its `windows`.")
@@ -63,19 +63,19 @@ internal static class EntryRulesEndpoints
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaign
             .MapGet("presets", ListPresetsAsync)
-            .RequireScope(Scopes.TallyRead)
+            .RequireCampaignScope(Scopes.TallyRead)
             .WithName("listRulePresets")
             .WithSummary("Lists the presets of entry rules, with the changes that each would make.");
         campaign
             .MapPost("presets/{preset}", ApplyPresetAsync)
-            .RequireScope(Scopes.TallyAdmin)
+            .RequireCampaignScope(Scopes.TallyAdmin)
             .WithName("applyRulePreset")
             .WithSummary("Applies a preset atomically, and returns all zones and ticket types.")
             .WithDescription("`entries` is the number of entries for the preset `multi-entry`. Default: 10.")
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaign
             .MapGet("certificates/{uuid}/admission", CheckAdmissionAsync)
-            .RequireScope(Scopes.TallyRead)
+            .RequireCampaignScope(Scopes.TallyRead)
             .WithName("checkAdmission")
             .WithSummary("Returns whether a certificate would be admitted, and why. Nothing is recorded.")
             .WithDescription(

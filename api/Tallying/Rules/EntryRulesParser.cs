@@ -204,7 +204,7 @@ internal static class EntryRulesParser
             : throw Invalid("dayEnds", Translatable("Enter the end of the day as a time from 00:00 to 23:59."));
     }
 
-    private static DateOnly? ParseDate(string field, string text)
+    public static DateOnly? ParseDate(string field, string text)
     {
         if (text.Length == 0)
         {

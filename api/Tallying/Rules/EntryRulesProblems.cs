@@ -52,6 +52,7 @@ internal static class EntryRulesProblems
     public static Problem? FromStatus(ChangeEntryRulesStatus status) =>
         status switch
         {
+            ChangeEntryRulesStatus.CampaignClosed => TallyProblems.CampaignClosed,
             ChangeEntryRulesStatus.TooManyZones => TooManyZones,
             ChangeEntryRulesStatus.TooManyTypes => TooManyTicketTypes,
             ChangeEntryRulesStatus.TooManyWindows => TooManyWindows,

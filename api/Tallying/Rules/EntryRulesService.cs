@@ -6,7 +6,7 @@ internal sealed class EntryRulesService(IGrainFactory grains, AuditTrail audit)
     /// <summary>Returns the rules that are in force now.</summary>
     public async Task<EntryRules> GetRulesAsync(Caller caller, string slug)
     {
-        caller.EnsureScope(Scopes.TallyRead);
+        caller.EnsureScope(Scopes.TallyRead, slug);
         return await ReadAsync(slug);
     }
 
@@ -29,7 +29,7 @@ internal sealed class EntryRulesService(IGrainFactory grains, AuditTrail audit)
     /// <summary>Creates or replaces a zone. The main zone keeps its capacity if the body has none.</summary>
     /// <returns>The rules after the change.</returns>
     public Task<EntryRules> SaveZoneAsync(Caller caller, string slug, string id, ZoneBody body) =>
-        audit.DoAsync(caller, Scopes.TallyAdmin, id, async () =>
+        audit.DoForCampaignAsync(caller, Scopes.TallyAdmin, slug, id, async () =>
         {
             var zone = EntryRulesParser.ParseZone(id, body, await ReadAsync(slug));
             var saved = await ChangeAsync(slug, new EntryRulesChange(Zones: [zone]));
@@ -44,7 +44,7 @@ internal sealed class EntryRulesService(IGrainFactory grains, AuditTrail audit)
 
     /// <summary>Refuses every entry into a zone. Attendees can still check out.</summary>
     public Task<EntryRules> CloseZoneAsync(Caller caller, string slug, string id) =>
-        audit.DoAsync(caller, Scopes.TallyAdmin, id, async () =>
+        audit.DoForCampaignAsync(caller, Scopes.TallyAdmin, slug, id, async () =>
         {
             var zone = GetZoneOrThrow(await ReadAsync(slug), id);
             return await ChangeAsync(slug, new EntryRulesChange(Zones: [zone with { Windows = [] }]));
@@ -52,7 +52,7 @@ internal sealed class EntryRulesService(IGrainFactory grains, AuditTrail audit)
 
     /// <summary>Gives a closed zone the opening times that it had before it was closed.</summary>
     public Task<EntryRules> ReopenZoneAsync(Caller caller, string slug, string id) =>
-        audit.DoAsync(caller, Scopes.TallyAdmin, id, async () =>
+        audit.DoForCampaignAsync(caller, Scopes.TallyAdmin, slug, id, async () =>
         {
             var zone = GetZoneOrThrow(await ReadAsync(slug), id);
             var history = await grains.GetEntryRulesGrain(slug).GetAsync();
@@ -65,7 +65,7 @@ internal sealed class EntryRulesService(IGrainFactory grains, AuditTrail audit)
     /// <summary>Creates or replaces a ticket type.</summary>
     /// <returns>The rules after the change.</returns>
     public Task<EntryRules> SaveTicketTypeAsync(Caller caller, string slug, string id, TicketTypeBody body) =>
-        audit.DoAsync(caller, Scopes.TallyAdmin, id, async () =>
+        audit.DoForCampaignAsync(caller, Scopes.TallyAdmin, slug, id, async () =>
         {
             var type = EntryRulesParser.ParseTicketType(id, body, await ReadAsync(slug));
             return await ChangeAsync(slug, new EntryRulesChange(Types: [type]));
@@ -75,7 +75,7 @@ internal sealed class EntryRulesService(IGrainFactory grains, AuditTrail audit)
     /// Deletes a ticket type, if it exists. Certificates keep the type's ID, and are no longer limited to its days.
     /// </summary>
     public Task<EntryRules> DeleteTicketTypeAsync(Caller caller, string slug, string id) =>
-        audit.DoAsync(caller, Scopes.TallyAdmin, id, async () =>
+        audit.DoForCampaignAsync(caller, Scopes.TallyAdmin, slug, id, async () =>
         {
             var rules = await ReadAsync(slug);
             if (rules.Zones.FirstOrDefault(zone => zone.Types?.Contains(id) is true) is { } user)
@@ -101,7 +101,7 @@ internal sealed class EntryRulesService(IGrainFactory grains, AuditTrail audit)
         string presetId,
         int? entries,
         Language language
-    ) => audit.DoAsync(caller, Scopes.TallyAdmin, presetId, async () =>
+    ) => audit.DoForCampaignAsync(caller, Scopes.TallyAdmin, slug, presetId, async () =>
         {
             var rules = await ReadAsync(slug);
             return await ChangeAsync(slug, new RulePresets(rules, entries, language).CreateChange(presetId));
@@ -130,6 +130,7 @@ internal sealed class EntryRulesService(IGrainFactory grains, AuditTrail audit)
 
     private async Task<EntryRules> ChangeAsync(string slug, EntryRulesChange change)
     {
+        await grains.EnsureCampaignIsEditableAsync(slug);
         var outcome = await grains.GetEntryRulesGrain(slug).ChangeAsync(change);
         if (EntryRulesProblems.FromStatus(outcome.Status) is { } problem)
         {

@@ -3,7 +3,8 @@ namespace Actors.Api.Tallying;
 /// <summary>Shares snapshots between the readers of an API process, and limits the time spent building them.</summary>
 /// <remarks>
 /// A snapshot of any age is correct, because the phone follows the changes from its cursors. A new one is built only to
-/// shorten that catch-up. Builds run one at a time, and continue if the request that started them ends.
+/// shorten that catch-up, or because an attendee has been erased. Builds run one at a time and only on request, and
+/// continue if the request that started them ends.
 /// </remarks>
 internal sealed partial class SnapshotCache(ISnapshotSource source, TimeProvider time, ILogger<SnapshotCache> logger)
     : IDisposable
@@ -19,6 +20,7 @@ internal sealed partial class SnapshotCache(ISnapshotSource source, TimeProvider
 
     private static readonly TimeSpan s_minReuse = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan s_maxReuse = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan s_expiryInterval = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_maxWait = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan s_maxRest = TimeSpan.FromSeconds(10);
 
@@ -27,6 +29,7 @@ internal sealed partial class SnapshotCache(ISnapshotSource source, TimeProvider
     private readonly Dictionary<SnapshotKey, Task<Snapshot>> _loads = [];
     private readonly SemaphoreSlim _buildLock = new(1);
     private readonly CancellationTokenSource _shutdown = new();
+    private ITimer? _expiryTimer;
     private long _lastBuildEndedAt;
     private TimeSpan _lastBuildDuration;
 
@@ -48,6 +51,7 @@ internal sealed partial class SnapshotCache(ISnapshotSource source, TimeProvider
 
     public void Dispose()
     {
+        _expiryTimer?.Dispose();
         _shutdown.Cancel();
         _shutdown.Dispose();
         _buildLock.Dispose();
@@ -74,7 +78,11 @@ internal sealed partial class SnapshotCache(ISnapshotSource source, TimeProvider
     {
         try
         {
-            if (cached is not null && await CanReuseAsync(key, cached, shutdown))
+            if (cached is not null && await source.HasErasedDataAsync(key, cached.Snapshot, shutdown))
+            {
+                await DiscardAndRestAsync(key, cached, shutdown);
+            }
+            else if (cached is not null && await CanReuseAsync(key, cached, shutdown))
             {
                 return cached.Snapshot;
             }
@@ -95,6 +103,24 @@ internal sealed partial class SnapshotCache(ISnapshotSource source, TimeProvider
             {
                 _loads.Remove(key);
             }
+        }
+    }
+
+    /// <summary>
+    /// Waits out the time for which the snapshot would have been reused, so that a series of erasures does not cause
+    /// continuous builds.
+    /// </summary>
+    private async Task DiscardAndRestAsync(SnapshotKey key, CachedSnapshot cached, CancellationToken shutdown)
+    {
+        lock (_lock)
+        {
+            _snapshots.Remove(key);
+        }
+
+        var rest = (ReuseFactor * cached.BuildDuration) - time.GetElapsedTime(cached.BuiltAt);
+        if (rest > TimeSpan.Zero)
+        {
+            await Task.Delay(rest < s_maxRest ? rest : s_maxRest, time, shutdown);
         }
     }
 
@@ -146,7 +172,7 @@ internal sealed partial class SnapshotCache(ISnapshotSource source, TimeProvider
         }
     }
 
-    /// <summary>Adds a snapshot. Evicts the expired ones, and the oldest ones that no longer fit.</summary>
+    /// <summary>Adds a snapshot. Evicts the oldest ones that no longer fit.</summary>
     private void Store(SnapshotKey key, CachedSnapshot built)
     {
         lock (_lock)
@@ -156,13 +182,29 @@ internal sealed partial class SnapshotCache(ISnapshotSource source, TimeProvider
             foreach (var (otherKey, other) in _snapshots.OrderByDescending(pair => pair.Value.BuiltAt).ToList())
             {
                 bytes += other.Snapshot.Gzip.Length;
-                if (bytes > MaxBytes || time.GetElapsedTime(other.BuiltAt) >= s_maxReuse)
+                if (bytes > MaxBytes)
                 {
                     _snapshots.Remove(otherKey);
                 }
             }
 
             _snapshots.Add(key, built);
+            _expiryTimer ??= time.CreateTimer(_ => RemoveExpired(), null, s_expiryInterval, s_expiryInterval);
+        }
+    }
+
+    /// <summary>Keeps names from staying in memory after the last download.</summary>
+    private void RemoveExpired()
+    {
+        lock (_lock)
+        {
+            foreach (var (key, cached) in _snapshots.ToList())
+            {
+                if (time.GetElapsedTime(cached.BuiltAt) >= s_maxReuse)
+                {
+                    _snapshots.Remove(key);
+                }
+            }
         }
     }
 

@@ -4,9 +4,6 @@ namespace Actors.Api.Tallying;
 /// <param name="HasNames">Whether it gets the certificates' data, and the hashes of emails and ticket numbers.</param>
 internal sealed record SnapshotContent(bool HasNames, bool HasGuessableBarcodes, bool HasScans)
 {
-    /// <summary>An opaque text for this content. A phone downloads a new snapshot when the text changes.</summary>
-    public string Kind => $"{(HasNames ? 'n' : '-')}{(HasGuessableBarcodes ? 'g' : '-')}{(HasScans ? 's' : '-')}";
-
     public static SnapshotContent For(ReaderInfo reader, DoorSettings? doors) =>
         new(
             ReaderRules.ApplyCampaignPermissions(reader, doors).OfflineRoster,
@@ -16,6 +13,14 @@ internal sealed record SnapshotContent(bool HasNames, bool HasGuessableBarcodes,
 
     public static async Task<SnapshotContent> LoadAsync(ReaderInfo reader, IGrainFactory grains) =>
         For(reader, (await grains.GetCampaignGrain(reader.Campaign).GetAsync())!.Doors);
+
+    /// <summary>Returns an opaque text for this content. A phone downloads a new snapshot when it changes.</summary>
+    /// <param name="generation">The campaign's data generation.</param>
+    public string GetKind(long generation)
+    {
+        var kind = $"{(HasNames ? 'n' : '-')}{(HasGuessableBarcodes ? 'g' : '-')}{(HasScans ? 's' : '-')}";
+        return generation == 0 ? kind : kind + generation.ToString(CultureInfo.InvariantCulture);
+    }
 
     /// <summary>Returns the hashes of a certificate's barcodes that the reader may hold.</summary>
     public string[] GetBarcodes(CertificateChange certificate)

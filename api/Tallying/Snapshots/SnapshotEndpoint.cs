@@ -29,7 +29,7 @@ internal static class SnapshotEndpoint
     private static async Task<IResult> DownloadAsync(
         HttpContext http,
         IGrainFactory grains,
-        EntryRulesLookup rules,
+        SnapshotKeyLookup keys,
         SnapshotCache snapshots,
         SnapshotDownloadLimiter limiter,
         AuditTrail audit,
@@ -44,7 +44,7 @@ internal static class SnapshotEndpoint
         }
 
         using var lease = limiter.Acquire(reader.Id);
-        var key = await SnapshotKey.LoadAsync(reader, grains, rules);
+        var key = await keys.GetAsync(reader, http.RequestAborted);
         var snapshot = await snapshots.GetAsync(key, http.RequestAborted);
         if (key.Content.HasNames && snapshot.TicketCount > 0)
         {

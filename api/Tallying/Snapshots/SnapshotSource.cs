@@ -28,6 +28,9 @@ internal sealed class SnapshotSource(SnapshotStore store, CertificateSecrets sec
         return await writer.FinishAsync(cursors, cancellationToken);
     }
 
+    public Task<bool> HasErasedDataAsync(SnapshotKey key, Snapshot snapshot, CancellationToken cancellationToken) =>
+        store.HasErasuresSinceAsync(key.Campaign, snapshot.Cursors, cancellationToken);
+
     public Task<bool> IsRecentAsync(SnapshotKey key, Snapshot snapshot, CancellationToken cancellationToken) =>
         store.AreRecentAsync(
             key.Campaign,

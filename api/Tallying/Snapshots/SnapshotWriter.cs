@@ -81,7 +81,7 @@ internal sealed class SnapshotWriter : IDisposable
         var feedPrefix = CertificateResponses.GetCursorPrefix(_key.Content.HasNames);
         _json.WriteStartObject();
         _json.WriteNumber("format", FormatVersion);
-        _json.WriteString("kind", _key.Content.Kind);
+        _json.WriteString("kind", _key.Content.GetKind(_key.Generation));
         _json.WriteString("logCursor", Cursors.Format(Math.Max(cursors.Log, SyncRequest.LogStartCursor)));
         _json.WriteString("feedCursor", Cursors.Format(cursors.Feed, feedPrefix));
         _json.WriteNumber("pages", pageCount);
@@ -127,6 +127,7 @@ internal sealed class SnapshotWriter : IDisposable
         _json.WriteNumber("revision"u8, certificate.Revision);
         WriteIfSet("type"u8, certificate.Type);
         WriteIfSet("revoked"u8, certificate.Revoked);
+        WriteIfSet("erased"u8, certificate.Erased);
         WriteIfSet("blocked"u8, certificate.Blocked);
         WriteIfSet("note"u8, certificate.Note);
         WriteIfSet("validityStart"u8, certificate.ValidityStart);

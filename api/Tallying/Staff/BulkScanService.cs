@@ -29,12 +29,14 @@ internal sealed class BulkScanService(
         bool endReader
     )
     {
-        var reader = await audit.DoAsync(
+        var reader = await audit.DoForCampaignAsync(
             caller,
             Scopes.TallyWrite,
             slug,
+            slug,
             async () =>
             {
+                await grains.EnsureCampaignIsOpenAsync(slug);
                 var id = await GetReaderUuidAsync(slug, readerId);
                 if (endReader)
                 {
@@ -53,7 +55,7 @@ internal sealed class BulkScanService(
     /// <summary>Returns the progress of a reader's latest void.</summary>
     public async Task<BulkScanProgress> GetVoidProgressAsync(Caller caller, string slug, string readerId)
     {
-        caller.EnsureScope(Scopes.TallyWrite);
+        caller.EnsureScope(Scopes.TallyWrite, slug);
         return await GetProgressAsync(GetVoidGrain(slug, await GetReaderUuidAsync(slug, readerId)));
     }
 
@@ -62,9 +64,10 @@ internal sealed class BulkScanService(
     public async Task<BulkScanProgress> CheckOutEverybodyAsync(Caller caller, string slug, string? zone)
     {
         var about = TextRules.IsSlug(zone) ? $"{slug} zone {zone}" : slug;
-        var grain = await audit.DoAsync(caller, Scopes.TallyWrite, about, async () =>
+        var grain = await audit.DoForCampaignAsync(caller, Scopes.TallyWrite, slug, about, async () =>
         {
             await zones.EnsureExistsAsync(slug, zone);
+            await grains.EnsureCampaignIsOpenAsync(slug);
             var started = grains.GetCheckOutGrain(slug, zone);
             await started.StartAsync(BulkScanCommand.CreateCheckOut(slug, zone));
             return started;
@@ -75,7 +78,7 @@ internal sealed class BulkScanService(
     /// <summary>Returns the progress of the latest check-out of a zone, or of all zones.</summary>
     public async Task<BulkScanProgress> GetCheckOutProgressAsync(Caller caller, string slug, string? zone)
     {
-        caller.EnsureScope(Scopes.TallyWrite);
+        caller.EnsureScope(Scopes.TallyWrite, slug);
         await zones.EnsureExistsAsync(slug, zone);
         return await GetProgressAsync(grains.GetCheckOutGrain(slug, zone));
     }

@@ -10,11 +10,17 @@ internal static class StaffEndpoints
     public static void MapStaffActions(this IEndpointRouteBuilder app)
     {
         var campaign = app.MapGroup("/api/campaigns/{slug}")
-            .RequireScope(Scopes.TallyWrite)
+            .RequireCampaignScope(Scopes.TallyWrite)
             .ProducesProblem(StatusCodes.Status404NotFound);
         MapTicketActions(campaign.MapGroup("").WithTags("Campaigns"));
         MapCheckOut(campaign.MapGroup("").WithTags("Campaigns"));
         MapReaderActions(campaign.MapGroup("readers/{readerId}").WithTags("Readers"));
+
+        var desk = app.MapGroup("/api/campaigns/{slug}")
+            .RequireCampaignScope(Scopes.TallyWrite, alternative: Scopes.TallyDesk)
+            .ProducesProblem(StatusCodes.Status404NotFound)
+            .WithTags("Campaigns");
+        MapSingleScans(desk);
     }
 
     private static void MapTicketActions(RouteGroupBuilder campaign)
@@ -26,6 +32,10 @@ internal static class StaffEndpoints
             .WithName("changeCertificate")
             .WithSummary("Blocks or unblocks a certificate, or sets its ticket type or note.")
             .WithDescription("The QR code stays the same. For a replaced certificate, the replacement is changed.");
+    }
+
+    private static void MapSingleScans(RouteGroupBuilder campaign)
+    {
         campaign
             .MapPost(
                 "certificates/{uuid}/check-in",
@@ -38,7 +48,7 @@ internal static class StaffEndpoints
             .WithSummary("Checks an attendee in to a zone, if its rules allow it.")
             .WithDescription(
                 "A refusal is recorded and also has the status 200, so check `answer`. To admit the attendee anyway, "
-                    + "send a new request that lists the refusal in `override`."
+                    + "send a new request that lists the refusal in `override`. That needs the scope `tally.write`."
             );
         campaign
             .MapPost(

@@ -5,7 +5,7 @@ namespace Actors.Api.Tallying;
 /// <param name="Answer">
 /// <c>admitted</c>, <c>left</c>, <c>absent</c> (the attendee was not inside), or the reason for a refusal.
 /// </param>
-/// <param name="CanOverride">Whether the answer is a refusal that a new request can waive.</param>
+/// <param name="CanOverride">Whether the answer is a refusal that the caller can waive with a new request.</param>
 public sealed record StaffScanResult(
     Guid EventId,
     Guid CertificateId,

@@ -1,17 +1,13 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>Validates the campaign and the zone that a staff action names.</summary>
-internal sealed class StaffZones(IGrainFactory grains, CertificateSecrets secrets)
+internal sealed class StaffZones(IGrainFactory grains)
 {
     /// <param name="zone">The ID of a zone, or null to check only the campaign.</param>
     /// <exception cref="ProblemException">The campaign or the zone does not exist.</exception>
     public async Task EnsureExistsAsync(string slug, string? zone)
     {
-        if (!TextRules.IsSlug(slug) || await secrets.FindAsync(slug) is null)
-        {
-            throw new ProblemException(TallyProblems.CampaignUnknown);
-        }
-
+        await grains.GetCampaignOrThrowAsync(slug);
         if (zone is null or Zone.MainId)
         {
             return;

@@ -13,32 +13,38 @@ internal sealed class TicketService(
 )
 {
     /// <summary>Checks an attendee in if the zone's rules allow it. A refusal is recorded and returned.</summary>
+    /// <remarks>The refusal of an erased ticket cannot be overridden.</remarks>
     public Task<StaffScanResult> CheckInAsync(Caller caller, string slug, string uuid, StaffScanRequest request) =>
-        audit.DoAsync(caller, Scopes.TallyWrite, uuid, () =>
+        audit.DoForCampaignAsync(caller, GetScanScope(caller, slug), slug, uuid, () =>
             ScanAsync(caller, slug, uuid, TallyEventType.Seen, request)
         );
 
     public Task<StaffScanResult> CheckOutAsync(Caller caller, string slug, string uuid, StaffScanRequest request) =>
-        audit.DoAsync(caller, Scopes.TallyWrite, uuid, () =>
+        audit.DoForCampaignAsync(caller, GetScanScope(caller, slug), slug, uuid, () =>
             ScanAsync(caller, slug, uuid, TallyEventType.Exit, request)
         );
 
     /// <summary>Changes the ticket type, the block or the note, and returns the changed certificate's UUID.</summary>
     public Task<Guid> ChangeTicketAsync(Caller caller, string slug, string uuid, ChangeTicketRequest request) =>
-        audit.DoAsync(caller, Scopes.TallyWrite, FormatAuditSubject(uuid, request), async () =>
+        audit.DoForCampaignAsync(caller, Scopes.TallyWrite, slug, FormatAuditSubject(uuid, request), async () =>
         {
             var change = ParseChange(request);
             await zones.EnsureExistsAsync(slug, zone: null);
-            var id = await GetCurrentCertificateIdAsync(slug, uuid);
+            await grains.EnsureCampaignIsOpenAsync(slug);
+            var id = (await GetCurrentCertificateAsync(slug, uuid)).Id;
             var outcome = await grains.GetCertificateAdminGrain(id).ChangeAsync(slug, change);
             cache.Invalidate(caller);
-            if (TallyProblems.FromStatus(outcome.Status) is { } problem)
+            if (TallyProblems.FromOutcome(outcome) is { } problem)
             {
                 throw new ProblemException(problem);
             }
 
             return id;
         });
+
+    /// <summary>Returns the scope with which the caller checks attendees in and out. Either scope is enough.</summary>
+    private static string GetScanScope(Caller caller, string slug) =>
+        caller.HasScope(Scopes.TallyDesk, slug) ? Scopes.TallyDesk : Scopes.TallyWrite;
 
     /// <summary>Names what is changed. The note itself is omitted, because it may contain personal data.</summary>
     private static string FormatAuditSubject(string uuid, ChangeTicketRequest request)
@@ -124,9 +130,16 @@ internal sealed class TicketService(
         }
 
         var waived = ParseOverride(request.Override, type);
+        if (waived is not null)
+        {
+            // The desk applies the entry rules, but cannot override them.
+            caller.EnsureScope(Scopes.TallyWrite, slug);
+        }
+
         var zone = request.Zone ?? Zone.MainId;
         await zones.EnsureExistsAsync(slug, zone);
-        var certificate = await GetCurrentCertificateIdAsync(slug, uuid);
+        await grains.EnsureCampaignIsOpenAsync(slug);
+        var certificate = await GetCurrentCertificateAsync(slug, uuid);
 
         // Phones compare times in milliseconds, and must put the scans in the same order as the certificate grain.
         var now = DateTimeOffset.FromUnixTimeMilliseconds(time.GetUtcNow().ToUnixTimeMilliseconds());
@@ -134,9 +147,9 @@ internal sealed class TicketService(
         {
             Zone = zone,
             Answer = ScanAnswer.Ask,
-            Override = waived,
+            Override = certificate.Erased ? null : waived,
         };
-        var response = await grains.GetCertificateGrain(certificate).ScanAsync(scan);
+        var response = await grains.GetCertificateGrain(certificate.Id).ScanAsync(scan);
         cache.Invalidate(caller);
 
         // A silo of version 0.1.0 returns only the outcome.
@@ -149,22 +162,22 @@ internal sealed class TicketService(
 
         return new StaffScanResult(
             stored.EventId,
-            certificate,
+            certificate.Id,
             zone,
             stored.Time,
             WireNames.Format(answer),
-            answer.CanBeOverridden()
+            answer.CanBeOverridden() && !certificate.Erased && caller.HasScope(Scopes.TallyWrite, slug)
         );
     }
 
-    private async Task<Guid> GetCurrentCertificateIdAsync(string slug, string uuid)
+    private async Task<CertificateInfo> GetCurrentCertificateAsync(string slug, string uuid)
     {
         if (
             Uuids.TryParse(uuid, out var id)
             && await attendees.FindAsync(slug, [id], CancellationToken.None) is [var attendee]
         )
         {
-            return attendee.Certificate.Id;
+            return attendee.Certificate;
         }
 
         throw new ProblemException(TallyProblems.CertificateUnknown);

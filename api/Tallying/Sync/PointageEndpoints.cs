@@ -193,6 +193,11 @@ internal static class PointageEndpoints
                 static certificate => certificate is null,
                 http.RequestAborted
             );
+            if (guess.Value is { } match)
+            {
+                await AuditReadAsync(http, reader, match.Id);
+            }
+
             return guess switch
             {
                 { RetryAfter: { } wait } => http.CreateTooManyAttemptsResult(wait),
@@ -224,9 +229,13 @@ internal static class PointageEndpoints
             }
 
             var certificate = guess.Value is { } id ? await grains.GetCertificateGrain(id).GetAsync() : null;
-            return certificate is null
-                ? TallyProblems.CodeUnknown.ToResult()
-                : Envelope.Success(CertificateResponses.ForReader(certificate));
+            if (certificate is null)
+            {
+                return TallyProblems.CodeUnknown.ToResult();
+            }
+
+            await AuditReadAsync(http, reader, certificate.Id);
+            return Envelope.Success(CertificateResponses.ForReader(certificate));
         });
 
     private static Task<IResult> GetMetadataAsync(
@@ -257,10 +266,21 @@ internal static class PointageEndpoints
             var metadata = await grains
                 .GetCertificateGrain(id)
                 .ReadMetadataAsync(campaign, restricted.ReadableMetadata);
-            return metadata is { } pairs
-                ? Envelope.Success(CertificateResponses.ToDictionary(pairs))
-                : TallyProblems.CertificateUnknown.ToResult();
+            if (metadata is not { } pairs)
+            {
+                return TallyProblems.CertificateUnknown.ToResult();
+            }
+
+            await AuditReadAsync(http, opened, id);
+            return Envelope.Success(CertificateResponses.ToDictionary(pairs));
         });
+
+    /// <summary>Audits a reader's read of one certificate, without the path, which can contain a code.</summary>
+    private static Task AuditReadAsync(HttpContext http, ReaderInfo reader, Guid certificate)
+    {
+        var audit = http.RequestServices.GetRequiredService<AuditTrail>();
+        return audit.AddAccessAsync(reader.ToCaller(http).WithoutPath(), reader.Campaign, $"{certificate}");
+    }
 
     /// <summary>
     /// Returns the reader with its permissions adjusted to the campaign's settings: which metadata it may read, and

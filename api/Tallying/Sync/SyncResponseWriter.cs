@@ -288,6 +288,11 @@ internal static class SyncResponseWriter
         json.WriteString("validityEnd", Times.Format(certificate.ValidityEnd));
         json.WriteNumber("version", certificate.Version);
         json.WriteNumber("revision", certificate.Revision);
+        if (certificate.Erased)
+        {
+            json.WriteBoolean("erased", true);
+        }
+
         json.WriteEndObject();
     }
 

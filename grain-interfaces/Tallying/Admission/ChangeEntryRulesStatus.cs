@@ -8,4 +8,7 @@ public enum ChangeEntryRulesStatus
     TooManyZones,
     TooManyTypes,
     TooManyWindows,
+
+    /// <summary>The campaign is being anonymised or deleted, or has been.</summary>
+    CampaignClosed,
 }

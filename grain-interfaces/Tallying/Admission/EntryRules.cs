@@ -28,4 +28,8 @@ public sealed record EntryRules(
     public Zone GetZone(string id) => FindZone(id) ?? new Zone(id);
 
     public TicketType? FindType(string? id) => id is null ? null : Types.FirstOrDefault(type => type.Id == id);
+
+    /// <summary>Returns the time windows of all zones and ticket types.</summary>
+    public IEnumerable<TimeWindow> GetWindows() =>
+        Zones.SelectMany(zone => zone.Windows ?? []).Concat(Types.SelectMany(type => type.Windows ?? []));
 }

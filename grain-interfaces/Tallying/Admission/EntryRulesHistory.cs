@@ -9,6 +9,12 @@ namespace Actors.Tallying;
 [GenerateSerializer, Immutable, Alias("actors.tallying.entry-rules-history")]
 public sealed record EntryRulesHistory(long Revision, ImmutableArray<EntryRules> Versions, int HighestLimit)
 {
+    /// <summary>The revision of a closed campaign's rules. No other revision can replace it in a cache.</summary>
+    public const long ClosedRevision = long.MaxValue;
+
+    /// <summary>Whether the campaign accepts no writes, because it is being erased or has been.</summary>
+    public bool IsClosed => Revision == ClosedRevision;
+
     public EntryRules GetCurrent() => Versions[^1];
 
     /// <summary>Returns the version in force at a time, or the oldest version if the time is before it.</summary>

@@ -24,4 +24,12 @@ public interface IEntryRulesGrain : IGrainWithStringKey
     /// <returns>The rules, or null if the silo already has this revision.</returns>
     [Alias("watch"), Idempotent, AlwaysInterleave]
     Task<EntryRulesHistory?> WatchAsync(IEntryRulesObserver observer, long? knownRevision);
+
+    /// <summary>Tells the silos that the campaign grain has closed the campaign.</summary>
+    [Alias("close"), Idempotent]
+    Task CloseAsync();
+
+    /// <summary>Deletes the rules of a closed campaign.</summary>
+    [Alias("delete"), Idempotent]
+    Task DeleteAsync();
 }

@@ -1,14 +1,13 @@
 namespace Actors.Meetings;
 
 /// <summary>Stores the BigBlueButton servers that were added at run time.</summary>
-public sealed class BbbServerStore(Tables tables)
+public sealed class BbbServerStore(Tables tables, SecretCipher cipher)
 {
     public ValueTask<ImmutableArray<RuntimeBbbServer>> ListAsync(CancellationToken cancellationToken) =>
         tables.ListAsync(
             "SELECT name, pool, settings FROM bbb_server ORDER BY name",
             parameters: null,
-            (ServerRow row) =>
-                new RuntimeBbbServer(row.Name, row.Pool, ColumnTypes.FromJson<BbbServerOptions>(row.Settings)),
+            (ServerRow row) => ToServer(row),
             cancellationToken
         );
 
@@ -16,16 +15,25 @@ public sealed class BbbServerStore(Tables tables)
     /// Adds a server. Returns true if it was added or an identical server exists. Returns false if the name is already
     /// used by a server with different values.
     /// </summary>
-    public Task<bool> AddAsync(RuntimeBbbServer server, CancellationToken cancellationToken) =>
-        WriteAsync(
+    public async Task<bool> AddAsync(RuntimeBbbServer server, CancellationToken cancellationToken)
+    {
+        var isAdded = await WriteAsync(
             """
             INSERT INTO bbb_server (name, pool, settings) VALUES (@Name, @Pool, @settings)
-            ON CONFLICT (name) DO UPDATE SET pool = excluded.pool
-            WHERE bbb_server.settings = excluded.settings AND bbb_server.pool IS NOT DISTINCT FROM excluded.pool
+            ON CONFLICT (name) DO NOTHING
             """,
             server,
             cancellationToken
         );
+        if (isAdded)
+        {
+            return true;
+        }
+
+        // The database cannot compare the settings, because each encryption gives a different text.
+        var json = ColumnTypes.ToJson(server);
+        return (await ListAsync(cancellationToken)).Any(existing => ColumnTypes.ToJson(existing) == json);
+    }
 
     public Task<bool> UpdateAsync(RuntimeBbbServer server, CancellationToken cancellationToken) =>
         WriteAsync(
@@ -44,10 +52,16 @@ public sealed class BbbServerStore(Tables tables)
             {
                 server.Name,
                 server.Pool,
-                settings = ColumnTypes.ToJson(server.Settings),
+                settings = cipher.Protect(SecretColumns.BbbServer, ColumnTypes.ToJson(server.Settings)),
             },
             cancellationToken
         ) == 1;
+
+    private RuntimeBbbServer ToServer(ServerRow row)
+    {
+        var json = cipher.Unprotect(SecretColumns.BbbServer, row.Settings);
+        return new(row.Name, row.Pool, ColumnTypes.FromJson<BbbServerOptions>(json));
+    }
 
     private sealed record ServerRow(string Name, string? Pool, string Settings);
 }

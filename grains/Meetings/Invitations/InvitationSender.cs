@@ -3,6 +3,13 @@ namespace Actors.Meetings;
 /// <summary>Queues invitation and cancellation emails for personal links.</summary>
 internal sealed class InvitationSender(MailQueue mails, MailOptions mail, IOptions<PublicOptions> organisation)
 {
+    /// <summary>Returns the start of the IDs of all emails about a meeting.</summary>
+    public static string GetMailIdPrefix(Guid meeting) => $"meeting-{meeting:N}-";
+
+    /// <summary>Returns the start of the IDs of all emails about a personal link.</summary>
+    public static string GetMailIdPrefix(Guid meeting, int link, DateTimeOffset linkCreatedAt) =>
+        $"{GetMailIdPrefix(meeting)}{link}-{linkCreatedAt.ToUnixTimeSeconds()}-";
+
     /// <summary>
     /// Adds an invitation or cancellation email to the mail queue. Queuing the same one again has no effect.
     /// </summary>
@@ -14,8 +21,8 @@ internal sealed class InvitationSender(MailQueue mails, MailOptions mail, IOptio
 
         // The mail queue ignores an email whose ID it already has. The ID includes the sequence number, which stays the
         // same for a retry but increases when an invitation is resent or cancelled.
-        var created = invitation.LinkCreatedAt.ToUnixTimeSeconds();
-        var id = $"meeting-{invitation.Meeting:N}-{invitation.LinkNumber}-{created}-{invitation.Sequence}";
+        var prefix = GetMailIdPrefix(invitation.Meeting, invitation.LinkNumber, invitation.LinkCreatedAt);
+        var id = $"{prefix}{invitation.Sequence}";
         var recipient = MailAddresses.Parse(invitation.Link.Email!) with { Name = invitation.Link.Name };
         return mails.EnqueueAsync(
             new OutgoingMail(id, [recipient], texts.GetSubject(invitation), texts.GetTextBody(invitation))

@@ -81,6 +81,14 @@ internal sealed class MeetingEndedWebhooks(Tables tables)
         }
     }
 
+    /// <summary>Forgets a deleted meeting's conference, so that no event is sent when it ends.</summary>
+    public async Task RemoveAsync(Guid meeting, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "DELETE FROM webhook_conference WHERE meeting = @meeting",
+            new { meeting },
+            cancellationToken
+        );
+
     private sealed record ConferenceRow(Guid Meeting, string Server, string Data)
     {
         public StartedConference ToConference() =>

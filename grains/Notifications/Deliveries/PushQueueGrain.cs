@@ -13,7 +13,7 @@ internal sealed partial class PushQueueGrain(
     IOptions<PushOptions> options,
     TimeProvider time,
     ILogger<PushQueueGrain> logger
-) : Grain, IPushQueueGrain
+) : Grain, IPushQueueGrain, IPushQueueAdminGrain
 {
     private const int DeliveriesPerLoad = 256;
 
@@ -28,13 +28,14 @@ internal sealed partial class PushQueueGrain(
     private readonly PushOptions _options = options.Value;
     private readonly PushServiceCircuitBreaker _circuitBreaker = new();
     private readonly List<DueDelivery> _buffer = [];
-    private readonly HashSet<(string Notification, string Device, DeliveryKind Kind)> _loadedDeliveryKeys = [];
+    private readonly HashSet<DeliveryKey> _loadedDeliveryKeys = [];
     private TaskCompletionSource _wakeSignal = NewSignal();
     private IGrainTimer? _sendLoopTimer;
     private Task _sendLoop = Task.CompletedTask;
     private int _inFlightRequestCount;
     private bool _shouldCheckDatabase;
     private bool _hasLoadedAllDueDeliveries;
+    private bool _isLoading;
     private bool _isStopping;
 
     private PushQueueKey Key => PushQueueKey.Parse(this.GetId());
@@ -83,10 +84,21 @@ internal sealed partial class PushQueueGrain(
         return WakeAsync();
     }
 
+    public Task<bool> TryDropDeliveriesAsync(string user)
+    {
+        if (_buffer.Exists(due => due.Delivery.User == user))
+        {
+            ClearBuffer();
+        }
+
+        // A query that started before the deliveries were cancelled can still return them.
+        return Task.FromResult(!_isLoading && !_loadedDeliveryKeys.Any(key => key.User == user));
+    }
+
     private static TaskCompletionSource NewSignal() => new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    private static (string Notification, string Device, DeliveryKind Kind) GetDeliveryKey(DueDelivery due) =>
-        (due.Delivery.Notification, due.Delivery.Device, due.Delivery.Kind);
+    private static DeliveryKey GetDeliveryKey(DueDelivery due) =>
+        new(due.Delivery.User, due.Delivery.Notification, due.Delivery.Device, due.Delivery.Kind);
 
     private async Task RunSendLoopAsync()
     {
@@ -189,16 +201,24 @@ internal sealed partial class PushQueueGrain(
     /// <returns>The number of deliveries added.</returns>
     private async Task<int> LoadDueDeliveriesAsync(DeliveryPriority priority, bool atFront)
     {
-        var due = await deliveries.ReadDueDeliveriesAsync(
-            Key,
-            priority,
-            time.GetUtcNow(),
-            DeliveriesPerLoad + _loadedDeliveryKeys.Count,
-            CancellationToken.None
-        );
-        var added = due.Where(delivery => _loadedDeliveryKeys.Add(GetDeliveryKey(delivery))).ToList();
-        _buffer.InsertRange(atFront ? 0 : _buffer.Count, added);
-        return added.Count;
+        _isLoading = true;
+        try
+        {
+            var due = await deliveries.ReadDueDeliveriesAsync(
+                Key,
+                priority,
+                time.GetUtcNow(),
+                DeliveriesPerLoad + _loadedDeliveryKeys.Count,
+                CancellationToken.None
+            );
+            var added = due.Where(delivery => _loadedDeliveryKeys.Add(GetDeliveryKey(delivery))).ToList();
+            _buffer.InsertRange(atFront ? 0 : _buffer.Count, added);
+            return added.Count;
+        }
+        finally
+        {
+            _isLoading = false;
+        }
     }
 
     private void SendBufferedDeliveries()
@@ -246,4 +266,6 @@ internal sealed partial class PushQueueGrain(
         Message = "Could not read or update the deliveries for {Origin} (partition {Part}). Retrying later."
     )]
     private partial void LogDatabaseFailure(Exception exception, string origin, int part);
+
+    private readonly record struct DeliveryKey(string User, string Notification, string Device, DeliveryKind Kind);
 }

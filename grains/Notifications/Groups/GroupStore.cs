@@ -3,8 +3,12 @@ namespace Actors.Notifications;
 /// <summary>Stores group memberships.</summary>
 internal sealed class GroupStore(Tables tables)
 {
+    /// <summary>Adds the new members, and renews the retention period of those who are members already.</summary>
     private string InsertMembersSql =>
         $"""
+            UPDATE push_group_member SET confirmed = @at
+              WHERE group_id = @group AND user_id IN {tables.JsonValuesSql("@users")}
+                AND @at - coalesce(confirmed, added) >= {NotificationRetention.ActivityPrecision.Ticks};
             INSERT INTO push_group_member (group_id, user_id, added)
             SELECT @group, value, @at FROM {tables.JsonValuesSql("@users")} AS item WHERE true ON CONFLICT DO NOTHING
             """;
@@ -83,10 +87,49 @@ internal sealed class GroupStore(Tables tables)
             cancellationToken
         );
 
+    /// <summary>
+    /// Deletes up to <paramref name="limit"/> memberships that were last added before the cutoff, unless their user has
+    /// been active or has received a push since then.
+    /// </summary>
+    /// <returns>The number of memberships found.</returns>
+    public async ValueTask<int> DeleteUnusedAsync(DateTimeOffset cutoff, int limit, CancellationToken cancellationToken)
+    {
+        // Search outside the write, because the search passes over the old memberships of all active users.
+        var unused = await tables.ListAsync<MemberRow>(
+            """
+            SELECT g.group_id, g.user_id FROM push_group_member g
+            WHERE coalesce(confirmed, added) < @cutoff
+              AND NOT EXISTS (SELECT 1 FROM push_user u WHERE u.user_id = g.user_id AND u.active_at >= @cutoff)
+              AND NOT EXISTS (
+                SELECT 1 FROM push_delivery d WHERE d.user_id = g.user_id AND d.state = 2 AND d.last_attempt >= @cutoff)
+            LIMIT @limit
+            """,
+            new { cutoff, limit },
+            cancellationToken
+        );
+        if (!unused.IsEmpty)
+        {
+            var rows = tables.JsonRowsSql("@rows", "group_id text, user_id text");
+            await tables.WriteAsync(
+                $"""
+                DELETE FROM push_group_member
+                WHERE (group_id, user_id) IN (SELECT item.group_id, item.user_id FROM {rows})
+                  AND coalesce(confirmed, added) < @cutoff
+                """,
+                new { cutoff, rows = ColumnTypes.ToJson(unused) },
+                cancellationToken
+            );
+        }
+
+        return unused.Length;
+    }
+
     public ValueTask<int> CountAsync(string group, CancellationToken cancellationToken) =>
         tables.FindAsync<int>(
             "SELECT count(*) FROM push_group_member WHERE group_id = @group",
             new { group },
             cancellationToken
         );
+
+    private sealed record MemberRow(string GroupId, string UserId);
 }

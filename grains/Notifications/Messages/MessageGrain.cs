@@ -161,7 +161,7 @@ internal sealed partial class MessageGrain(
             var created = message.Due > message.Created ? message.Due : message.Created;
             var queues = new HashSet<string>(StringComparer.Ordinal);
             await FanOut.RunAndCountAsync(
-                users,
+                users.RemoveAll(user => user == UserDataStore.ErasedRecipient),
                 _options.FanOut,
                 async user =>
                 {
@@ -182,11 +182,10 @@ internal sealed partial class MessageGrain(
         }
 
         var isLast = isExpired || message.User is not null || users.Length < RecipientBatchSize;
-        var next = new MessageProgress(
-            progress.Notified + (isExpired ? 0 : users.Length),
-            users.IsEmpty ? progress.Last : users[^1],
-            isLast
-        );
+
+        // A user ID is personal data, so store it only while a message to a group needs it to resume.
+        var resumeAfter = isLast || message.Group is null ? null : users[^1];
+        var next = new MessageProgress(progress.Notified + (isExpired ? 0 : users.Length), resumeAfter, isLast);
         await messages.SaveProgressAsync(Id, next, CancellationToken.None);
         return next;
     }

@@ -4,5 +4,8 @@ namespace Actors.Notifications;
 /// <param name="Notified">
 /// The number of recipients processed so far. A message to a list of users resumes at this index.
 /// </param>
-/// <param name="Last">The ID of the last recipient processed. A message to a group resumes after this ID.</param>
+/// <param name="Last">
+/// The ID of the last recipient processed, after which a message to a group resumes. Null for other messages and for
+/// finished ones, unless version 0.1.0 stored it.
+/// </param>
 internal sealed record MessageProgress(int Notified, string? Last, bool IsDone);

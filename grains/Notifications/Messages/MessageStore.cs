@@ -128,17 +128,26 @@ internal sealed class MessageStore(Tables tables)
         );
 
     /// <summary>
-    /// Deletes up to <paramref name="limit"/> finished messages that were created earlier than
+    /// Deletes up to <paramref name="limit"/> finished messages that were due earlier than
     /// <paramref name="before"/>, with their recipient lists.
     /// </summary>
     /// <returns>The number of messages deleted.</returns>
     public async ValueTask<int> DeleteOldAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken)
     {
         var ids = await tables.ListAsync<string>(
-            "SELECT id FROM push_message WHERE done AND created < @before ORDER BY created LIMIT @limit",
+            """
+            SELECT id FROM push_message WHERE done AND created < @before AND due < @before
+            ORDER BY created LIMIT @limit
+            """,
             new { before, limit },
             cancellationToken
         );
+        await DeleteAsync(ids, cancellationToken);
+        return ids.Length;
+    }
+
+    /// <summary>Deletes messages with their recipient lists.</summary>
+    public async ValueTask DeleteAsync(ImmutableArray<string> ids, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             $"""
             DELETE FROM push_message_users WHERE message IN {tables.JsonValuesSql("@ids")};
@@ -147,8 +156,6 @@ internal sealed class MessageStore(Tables tables)
             new { ids = JsonSerializer.Serialize(ids) },
             cancellationToken
         );
-        return ids.Length;
-    }
 
     private sealed record MessageRow(
         string Id,

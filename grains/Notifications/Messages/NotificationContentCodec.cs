@@ -19,4 +19,17 @@ internal static class NotificationContentCodec
             ?? throw new InvalidDataException("The stored message has no content.");
         return content.Actions.IsDefault ? content with { Actions = [] } : content;
     }
+
+    /// <summary>Returns null if the bytes are damaged, so that a search or an export can continue.</summary>
+    public static NotificationContent? DecodeOrNull(ReadOnlyMemory<byte> bytes)
+    {
+        try
+        {
+            return Decode(bytes);
+        }
+        catch (Exception exception) when (exception is JsonException or InvalidDataException)
+        {
+            return null;
+        }
+    }
 }

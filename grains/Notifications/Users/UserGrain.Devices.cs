@@ -9,6 +9,7 @@ internal sealed partial class UserGrain
 
     public async Task<DeviceInfo> SubscribeDeviceAsync(SubscribeDevice command)
     {
+        await RecordActivityAsync();
         var (devices, subscribed, gone) = DeviceRules.Subscribe(
             state.State.Devices,
             command,
@@ -64,6 +65,7 @@ internal sealed partial class UserGrain
             return new(NotificationStatus.Unknown);
         }
 
+        await RecordActivityAsync();
         await StoreDeviceAsync(DeviceRules.ApplyChange(device, command));
         if (command.IsOn is false)
         {

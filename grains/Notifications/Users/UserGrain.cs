@@ -2,14 +2,16 @@ namespace Actors.Notifications;
 
 /// <inheritdoc cref="IUserGrain"/>
 internal sealed partial class UserGrain(
-    [PersistentState("user")] IPersistentState<UserState> state,
+    [PersistentState(UserState.Name)] IPersistentState<UserState> state,
     NotificationStore notifications,
     DeliveryStore deliveries,
     MessageStore messages,
+    PushUserStore users,
+    UserDataStore userData,
     IOptions<PushOptions> options,
     TimeProvider time,
     ILogger<UserGrain> logger
-) : Grain, IUserGrain
+) : Grain, IUserGrain, IUserAdminGrain
 {
     private const int MaxUnreadCount = 1_000;
 
@@ -21,11 +23,20 @@ internal sealed partial class UserGrain(
     public Task<PushPreferences> GetPreferencesAsync() =>
         Task.FromResult(state.State.Preferences ?? new PushPreferences([], Quiet: null));
 
-    public Task SetPreferencesAsync(PushPreferences preferences) =>
-        this.StoreAsync(state, state.State with { Preferences = preferences });
+    public async Task SetPreferencesAsync(PushPreferences preferences)
+    {
+        await RecordActivityAsync();
+        await this.StoreAsync(state, state.State with { Preferences = preferences });
+    }
 
     public async Task<ImmutableArray<string>> NotifyAsync(NotifyUser command)
     {
+        if (command.Created < _erasedAt)
+        {
+            // The message's grain read its recipients before the user was removed from them.
+            return [];
+        }
+
         var plan = DeliveryPlan.CreateDeliveries(UserId, state.State, command, _options.GiveUpAfter, time.GetUtcNow());
         var notification = new StoredNotification(
             UserId,
@@ -66,6 +77,12 @@ internal sealed partial class UserGrain(
             command.Limit + 1,
             CancellationToken.None
         );
+        if (state.RecordExists || listed.Length > 0)
+        {
+            // A user without devices who reads the list must stay in their groups.
+            await RecordActivityAsync();
+        }
+
         ImmutableArray<NotificationInfo> page = [.. listed.Take(command.Limit).Select(ToInfo)];
         var next = listed.Length > command.Limit ? new NotificationCursor(page[^1].Created, page[^1].Id) : null;
         return new(page, await CountUnreadAsync(), next);
@@ -77,6 +94,7 @@ internal sealed partial class UserGrain(
         string? device
     )
     {
+        await RecordActivityIfStoredAsync();
         var now = time.GetUtcNow();
         var sent = await deliveries.ListAsync(notification, _options.MaxDevices * 2, CancellationToken.None);
         var mine = sent.Where(delivery => delivery.User == UserId).ToList();
@@ -111,10 +129,13 @@ internal sealed partial class UserGrain(
         return NotificationStatus.Done;
     }
 
-    public async Task<NotificationStatus> MarkShownAsync(string notification, string device) =>
-        await deliveries.MarkShownAsync(notification, device, time.GetUtcNow(), CancellationToken.None)
+    public async Task<NotificationStatus> MarkShownAsync(string notification, string device)
+    {
+        await RecordActivityIfStoredAsync();
+        return await deliveries.MarkShownAsync(notification, device, time.GetUtcNow(), CancellationToken.None)
             ? NotificationStatus.Done
             : NotificationStatus.Unknown;
+    }
 
     public async Task<Guid> WatchAsync(IPushObserver observer, Guid knownActivationId)
     {

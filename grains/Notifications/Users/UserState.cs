@@ -4,6 +4,9 @@ namespace Actors.Notifications;
 [GenerateSerializer, Alias("actors.notifications.user-state")]
 internal sealed record UserState
 {
+    /// <summary>The name under which the state is stored.</summary>
+    public const string Name = "user";
+
     /// <summary>The devices, oldest first. Limited by <see cref="PushOptions.MaxDevices"/>.</summary>
     [Id(0)]
     public List<StoredDevice> Devices { get; set; } = [];

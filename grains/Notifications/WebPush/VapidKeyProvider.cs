@@ -4,10 +4,8 @@ namespace Actors.Notifications;
 /// Provides the VAPID key pair. If none is configured, one is generated on first use and stored in the database, so
 /// that all processes share it.
 /// </summary>
-public sealed class VapidKeyProvider(IOptions<PushOptions> settings, SettingStore store)
+public sealed class VapidKeyProvider(IOptions<PushOptions> settings, SecretStore store)
 {
-    private const string PrivateKeySettingName = "vapid-key";
-
     private VapidKeyPair? _pair;
 
     public async ValueTask<VapidKeyPair> GetAsync(CancellationToken cancellationToken) =>
@@ -26,13 +24,13 @@ public sealed class VapidKeyProvider(IOptions<PushOptions> settings, SettingStor
         }
 
         var secret = await store.GetOrCreateAsync(
-            PrivateKeySettingName,
+            SecretSetting.VapidKey,
             VapidKeyPair.GeneratePrivateKey,
             cancellationToken
         );
         return VapidKeyPair.FromPrivateKey(secret)
             ?? throw new InvalidDataException(
-                $"The setting {PrivateKeySettingName} in the database is not a valid P-256 key."
+                $"The setting {SecretSetting.VapidKey.Name} in the database is not a valid P-256 key."
             );
     }
 }

@@ -23,6 +23,20 @@ internal static class DossierCodec
         JsonSerializer.Deserialize<T>(bytes, s_options)
         ?? throw new InvalidDataException($"The stored {typeof(T).Name} is null.");
 
+    /// <summary>Returns null if the bytes are damaged, so that a search can continue with the other rows.</summary>
+    public static T? DecodeOrNull<T>(ReadOnlySpan<byte> bytes)
+        where T : class
+    {
+        try
+        {
+            return JsonSerializer.Deserialize<T>(bytes, s_options);
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+
     /// <summary>Compares two dossiers by content. Record equality would compare their arrays by reference.</summary>
     public static bool AreSame(Dossier one, Dossier other) =>
         Encode(UpgradeFaults(one)).AsSpan().SequenceEqual(Encode(UpgradeFaults(other)));

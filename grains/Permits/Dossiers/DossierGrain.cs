@@ -1,3 +1,4 @@
+using Actors.Privacy;
 using Actors.Tallying;
 using Orleans.Storage;
 
@@ -9,6 +10,10 @@ namespace Actors.Permits;
 /// </summary>
 internal sealed partial class DossierGrain(
     DossierStore dossiers,
+    PermitStore permits,
+    ErasureStore erasures,
+    CertificateEraser certificates,
+    AttendeeErasures attendeeErasures,
     AlertRules rules,
     WorkCalendar calendar,
     IPermitMailer mails,
@@ -16,8 +21,11 @@ internal sealed partial class DossierGrain(
     IOptions<PublicOptions> organisation,
     TimeProvider time,
     ILogger<DossierGrain> logger
-) : Grain, IDossierGrain, IMayBeEmpty
+) : Grain, IDossierGrain, IDossierAdminGrain, IMayBeEmpty
 {
+    /// <summary>The metadata key under which a permit's certificate names its dossier.</summary>
+    public const string CertificateMetadataKey = "dossier";
+
     private const int MaxWriteConflictRetries = 3;
     private static readonly TimeSpan s_certificateRetryDelay = TimeSpan.FromMinutes(1);
 
@@ -33,9 +41,9 @@ internal sealed partial class DossierGrain(
     public async Task<SaveDossierStatus> SaveAsync(Dossier record, bool isBulk)
     {
         var status = SaveDossierStatus.Unchanged;
-        await StoreAsync(old =>
+        await StoreAsync(async old =>
         {
-            status = GetSaveStatus(old, record);
+            status = old is null ? await GetCreateStatusAsync(record) : GetUpdateStatus(old, record);
             if (status is not SaveDossierStatus.Saved)
             {
                 return old;
@@ -72,21 +80,18 @@ internal sealed partial class DossierGrain(
     public async Task<bool> DeleteAsync()
     {
         var existed = _dossier is not null;
-        while (_dossier is { } old)
-        {
-            if (old.Certificate is { } certificate)
-            {
-                await RevokeCertificateAsync(certificate);
-            }
-
-            // Delete the dossier only if it still has the certificate that was just revoked. A second activation of
-            // this grain may have issued a new one in the meantime. In that case, loop and revoke it too.
-            await ChangeAsync(current => current.Certificate == old.Certificate ? null : current);
-        }
-
-        DeactivateOnIdle();
+        await RemoveAsync(DossierRemovalKind.Deleted);
         return existed;
     }
+
+    public async Task EraseAsync()
+    {
+        // A second activation of this grain may have created the dossier.
+        _dossier = await dossiers.ReadAsync(Key, CancellationToken.None);
+        await RemoveAsync(DossierRemovalKind.Erased);
+    }
+
+    public Task ExpireAsync(long version) => RemoveAsync(DossierRemovalKind.Expired, version);
 
     public Task<DossierInfo?> GetAsync() =>
         Task.FromResult(
@@ -153,9 +158,10 @@ internal sealed partial class DossierGrain(
         var certificate = stored.Certificate;
         if (certificate?.Campaign != campaign)
         {
-            // Check that the new campaign exists before revoking the old certificate, because revoking cannot be
-            // undone. Campaigns are never deleted, so the campaign cannot disappear after this check.
-            if (await GrainFactory.GetCampaignGrain(campaign).GetAsync() is null)
+            // Check that the new campaign is open before revoking the old certificate, because revoking cannot be
+            // undone.
+            var target = await GrainFactory.GetCampaignGrain(campaign).GetAsync();
+            if (target is null or { Lifecycle.Stage: not CampaignStage.Open })
             {
                 return new(IssueStatus.UnknownCampaign, Certificate: null);
             }
@@ -185,13 +191,8 @@ internal sealed partial class DossierGrain(
             : new(IssueStatus.UnknownCampaign, Certificate: null);
     }
 
-    private static SaveDossierStatus GetSaveStatus(StoredDossier? stored, Dossier incoming)
+    private static SaveDossierStatus GetUpdateStatus(StoredDossier stored, Dossier incoming)
     {
-        if (stored is null)
-        {
-            return SaveDossierStatus.Saved;
-        }
-
         if (stored.Record.UpdatedAt > incoming.UpdatedAt)
         {
             return SaveDossierStatus.Outdated;
@@ -224,6 +225,67 @@ internal sealed partial class DossierGrain(
         return alert;
     }
 
+    /// <summary>Decides whether a dossier that is not stored may be created.</summary>
+    private async Task<SaveDossierStatus> GetCreateStatusAsync(Dossier incoming)
+    {
+        if (await erasures.FindAsync(DossierErasureKinds.Dossier, Key, CancellationToken.None) is not null)
+        {
+            return SaveDossierStatus.Erased;
+        }
+
+        if (await dossiers.FindExpiryTimeAsync(Key, CancellationToken.None) is not { } expiredAt)
+        {
+            return SaveDossierStatus.Saved;
+        }
+
+        // The source can extend a permit, or add its missing dates, without a new decision. A valid permit matters more
+        // than counting its dossier twice.
+        if (PermitRules.CreatePermit(incoming)?.Ends >= calendar.GetLocalDate(time.GetUtcNow()))
+        {
+            return SaveDossierStatus.Saved;
+        }
+
+        // A decided dossier needs a new decision, because its old one is still counted in the reports. The source also
+        // changes UpdatedAt when it merely archives a dossier.
+        var isDecided =
+            incoming.State is DossierState.Closed or DossierState.Refused or DossierState.WithoutContinuation;
+        var lastActivity = isDecided ? incoming.ProcessedAt : incoming.UpdatedAt;
+        return lastActivity > expiredAt ? SaveDossierStatus.Saved : SaveDossierStatus.Expired;
+    }
+
+    /// <summary>Removes the dossier. Its row goes last, because it says where the other data is.</summary>
+    /// <param name="version">The only version that may be removed, or null for any version.</param>
+    private async Task RemoveAsync(DossierRemovalKind kind, long? version = null)
+    {
+        while (_dossier is { } old && (version is null || old.Version == version))
+        {
+            if (old.Certificate is { } certificate)
+            {
+                await RevokeCertificateAsync(certificate);
+            }
+
+            if (old.Record.Number is { } number)
+            {
+                await Tables.DeleteInBatchesAsync(limit =>
+                    permits.DeleteLookupsAsync(number, limit, CancellationToken.None)
+                );
+            }
+
+            DateOnly? month = old.Record.ProcessedAt is { } decided ? calendar.GetFirstDayOfMonth(decided) : null;
+            var removal = new DossierRemoval(kind, time.GetUtcNow(), month);
+
+            // Reload instead of assuming success. A second activation of this grain may have changed the dossier and
+            // issued a new certificate in the meantime. In that case, loop and revoke it too.
+            await this.WriteOrDeactivateAsync(async () =>
+            {
+                await dossiers.DeleteAsync(Key, old.Version, CancellationToken.None, removal);
+                _dossier = await dossiers.ReadAsync(Key, CancellationToken.None);
+            });
+        }
+
+        DeactivateOnIdle();
+    }
+
     /// <summary>
     /// Updates the permit's certificate (signed QR code) after the dossier has changed. Revokes the certificate if the
     /// permit is no longer valid. If either fails, a retry is scheduled.
@@ -251,7 +313,7 @@ internal sealed partial class DossierGrain(
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
-            LogCertificateUpdateFailed(exception, Key);
+            LogCertificateUpdateFailed(exception, certificate.Campaign);
             await ChangeAsync(old => old with { NextLook = time.GetUtcNow() + s_certificateRetryDelay });
         }
     }
@@ -275,15 +337,30 @@ internal sealed partial class DossierGrain(
         var command = new SaveCertificate(
             certificate.Campaign,
             data,
-            [new("dossier", permit.Key)],
+            [new(CertificateMetadataKey, permit.Key)],
             permit.Starts is { } starts ? calendar.GetStartOfDay(starts) : null,
             permit.Ends is { } ends ? calendar.GetStartOfDay(ends.AddDays(1)) : null
         );
         return (await GrainFactory.GetCertificateGrain(certificate.Id).SaveAsync(command)).Status;
     }
 
-    private Task<CertificateInfo?> RevokeCertificateAsync(DossierCertificate certificate) =>
-        GrainFactory.GetCertificateGrain(certificate.Id).RevokeAsync(certificate.Campaign);
+    /// <summary>
+    /// Revokes a certificate and removes its data. The dossier then forgets the certificate, so a later erasure could
+    /// not find it.
+    /// </summary>
+    private async Task RevokeCertificateAsync(DossierCertificate certificate)
+    {
+        await GrainFactory.GetCertificateGrain(certificate.Id).RevokeAsync(certificate.Campaign);
+        try
+        {
+            await certificates.EraseAsync(certificate.Campaign, certificate.Id, revoke: true, CancellationToken.None);
+        }
+        catch (Exception exception) when (exception is not OutOfMemoryException)
+        {
+            // A silo of version 0.1.0 can revoke a certificate, but not erase it. The erasure job retries until it can.
+            await attendeeErasures.RequestAsync(certificate.Campaign, certificate.Id, CancellationToken.None);
+        }
+    }
 
     /// <summary>Applies the alert rules at the current time. Returns the same instance if nothing changed.</summary>
     private StoredDossier ApplyAlertRules(StoredDossier stored)
@@ -318,22 +395,21 @@ internal sealed partial class DossierGrain(
             return changed == alert ? old : old with { Alerts = old.Alerts.Replace(alert, changed) };
         });
 
-    private Task ChangeAsync(Func<StoredDossier, StoredDossier?> change) =>
-        StoreAsync(old => old is null ? null : change(old));
+    private Task ChangeAsync(Func<StoredDossier, StoredDossier> change) =>
+        StoreAsync(old => ValueTask.FromResult<StoredDossier?>(old is null ? null : change(old)));
 
     /// <summary>
     /// Applies a change to the dossier and saves it. After a version conflict, reloads the dossier and tries again.
     /// </summary>
     /// <param name="change">
-    /// Computes the new dossier from the current one. If it returns the same instance, nothing is written. If it
-    /// returns null, the dossier is deleted.
+    /// Computes the new dossier from the current one. If it returns the same instance or null, nothing is written.
     /// </param>
-    private async Task StoreAsync(Func<StoredDossier?, StoredDossier?> change)
+    private async Task StoreAsync(Func<StoredDossier?, ValueTask<StoredDossier?>> change)
     {
         for (var attempt = 0; ; attempt++)
         {
-            var next = change(_dossier);
-            if (ReferenceEquals(next, _dossier))
+            var changed = await change(_dossier);
+            if (changed is null || ReferenceEquals(changed, _dossier))
             {
                 return;
             }
@@ -341,20 +417,17 @@ internal sealed partial class DossierGrain(
             if (attempt > MaxWriteConflictRetries)
             {
                 DeactivateOnIdle();
-                throw new InconsistentStateException($"Write conflict on dossier {Key} after {attempt} attempts.");
+                throw new InconsistentStateException($"Write conflict on a dossier after {attempt} attempts.");
             }
 
-            var version = _dossier?.Version ?? 0;
-            next = next is null ? null : next with { Version = version + 1 };
+            var next = changed with { Version = (_dossier?.Version ?? 0) + 1 };
             var isWritten = false;
             await this.WriteOrDeactivateAsync(async () =>
-                isWritten = next is null
-                    ? await dossiers.DeleteAsync(Key, version, CancellationToken.None)
-                    : await dossiers.WriteAsync(
-                        next,
-                        CancellationToken.None,
-                        AlertWebhookEvents.FromAlerts(_dossier, next, organisation.Value.DefaultLanguage)
-                    )
+                isWritten = await dossiers.WriteAsync(
+                    next,
+                    CancellationToken.None,
+                    AlertWebhookEvents.FromAlerts(_dossier, next, organisation.Value.DefaultLanguage)
+                )
             );
             if (isWritten)
             {
@@ -368,7 +441,7 @@ internal sealed partial class DossierGrain(
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Failed to update the certificate of dossier {Dossier}. The update will be retried."
+        Message = "Failed to update a permit's certificate in campaign {Campaign}. The update will be retried."
     )]
-    private partial void LogCertificateUpdateFailed(Exception exception, string dossier);
+    private partial void LogCertificateUpdateFailed(Exception exception, string campaign);
 }

@@ -1,4 +1,6 @@
+using System.Runtime.CompilerServices;
 using Actors.Outbox;
+using Actors.Privacy;
 
 namespace Actors.Permits;
 
@@ -135,20 +137,127 @@ public sealed class DossierStore(Tables tables)
     /// Deletes a dossier, its alerts and its permit. Returns false if the stored version is not
     /// <paramref name="version"/>.
     /// </summary>
-    internal async ValueTask<bool> DeleteAsync(string key, long version, CancellationToken cancellationToken)
+    /// <param name="removal">
+    /// An erased or expired dossier leaves an anonymous count for its report. An expired one also leaves a hash of its
+    /// key.
+    /// </param>
+    internal async ValueTask<bool> DeleteAsync(
+        string key,
+        long version,
+        CancellationToken cancellationToken,
+        DossierRemoval? removal = null
+    )
     {
-        // Delete the dependent rows first, while the dossier row still exists for the version check.
+        // Write the dependent rows first, while the dossier row still exists for the version check.
         const string VersionMatches = "EXISTS (SELECT 1 FROM permit_case WHERE key = @key AND version = @version)";
+        const string AddCount = $"""
+            INSERT INTO permit_removed_count (month, group_id, state, is_long, nationality, group_label, amount)
+              SELECT @month, group_id, state, {ReportStore.IsLongPermitSql}, coalesce(nationality, ''), group_label, 1
+              FROM permit_case WHERE key = @key AND version = @version AND state >= 3
+              ON CONFLICT (month, group_id, state, is_long, nationality)
+                DO UPDATE SET amount = permit_removed_count.amount + 1;
+            """;
+        const string AddTombstone = $"""
+            INSERT INTO permit_expired (fingerprint, expired_at) SELECT @fingerprint, @at WHERE {VersionMatches}
+              ON CONFLICT (fingerprint) DO UPDATE SET expired_at = excluded.expired_at;
+            """;
+        var isCounted = removal is { Kind: not DossierRemovalKind.Deleted, ReportMonth: not null };
         var rows = await tables.WriteAsync<int>(
             $"""
+            {(isCounted ? AddCount : "")}
+            {(removal?.Kind is DossierRemovalKind.Expired ? AddTombstone : "")}
             DELETE FROM permit_alert WHERE key = @key AND {VersionMatches};
             DELETE FROM permit WHERE key = @key AND {VersionMatches};
             DELETE FROM permit_case WHERE key = @key AND version = @version RETURNING 1
             """,
-            new { key, version },
+            new
+            {
+                key,
+                version,
+                month = removal?.ReportMonth?.DayNumber,
+                fingerprint = GetFingerprint(key),
+                at = ColumnTypes.ToTicks(removal?.At),
+            },
             cancellationToken
         );
         return rows.Any();
+    }
+
+    /// <summary>Returns when retention last deleted the dossier with this key, or null if it never did.</summary>
+    internal ValueTask<DateTimeOffset?> FindExpiryTimeAsync(string key, CancellationToken cancellationToken) =>
+        tables.FindAsync<DateTimeOffset?>(
+            "SELECT expired_at FROM permit_expired WHERE fingerprint = @fingerprint",
+            new { fingerprint = GetFingerprint(key) },
+            cancellationToken
+        );
+
+    /// <summary>Returns the dossiers whose retention period has ended, in pages that can be empty.</summary>
+    internal async IAsyncEnumerable<ImmutableArray<DossierVersion>> ReadExpiredPagesAsync(
+        DossierCutoffs cutoffs,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        // Each query covers one page of keys, so that it ends soon even if it finds nothing. States from 3 are
+        // decisions, and only an introduction permit has no end.
+        await foreach (var keys in ReadKeyPagesAsync(cancellationToken))
+        {
+            yield return await tables.ListAsync<DossierVersion>(
+                """
+                SELECT c.key, c.version FROM permit_case c
+                WHERE c.key >= @first AND c.key <= @last AND c.saved_at < @Saved AND CASE
+                  WHEN c.state < 3 THEN c.saved_at < @Open
+                  WHEN c.ends IS NULL AND EXISTS (SELECT 1 FROM permit p WHERE p.key = c.key AND p.ends IS NULL)
+                    THEN coalesce(c.processed_at, c.saved_at) < @Introduction
+                  ELSE coalesce(c.processed_at, c.saved_at) < @Decided
+                    AND (c.state <> 3 OR coalesce(c.ends, 0) < @ended) END
+                ORDER BY c.key
+                """,
+                new
+                {
+                    first = keys[0],
+                    last = keys[^1],
+                    cutoffs.Saved,
+                    cutoffs.Open,
+                    cutoffs.Introduction,
+                    cutoffs.Decided,
+                    ended = DateOnly.FromDateTime(cutoffs.Decided.UtcDateTime).DayNumber,
+                },
+                cancellationToken
+            );
+        }
+    }
+
+    /// <summary>Reads all dossiers, ordered by key. A dossier that cannot be decoded is skipped.</summary>
+    internal IAsyncEnumerable<Dossier> ReadAllAsync(CancellationToken cancellationToken) =>
+        KeysetPaging
+            .ReadAsync<RecordRow>(last =>
+                tables.ListAsync<RecordRow>(
+                    "SELECT key, record FROM permit_case WHERE key > @after ORDER BY key LIMIT 1000",
+                    new { after = last?.Key ?? "" },
+                    cancellationToken
+                )
+            )
+            .SelectMany(page => page.Select(row => DossierCodec.DecodeOrNull<Document>(row.Record)?.Case))
+            .OfType<Dossier>();
+
+    /// <summary>Returns those of the keys for which no dossier exists.</summary>
+    internal async Task<HashSet<string>> FindMissingKeysAsync(
+        IEnumerable<string> keys,
+        CancellationToken cancellationToken
+    )
+    {
+        var missing = new HashSet<string>(StringComparer.Ordinal);
+        foreach (var chunk in keys.Chunk(KeyPageSize))
+        {
+            var existing = await tables.ListAsync<string>(
+                $"SELECT key FROM permit_case WHERE key IN {tables.JsonValuesSql("@keys")}",
+                new { keys = JsonSerializer.Serialize(chunk) },
+                cancellationToken
+            );
+            missing.UnionWith(chunk.Except(existing));
+        }
+
+        return missing;
     }
 
     /// <summary>Returns the keys of the dossiers that are due for evaluation, earliest first.</summary>
@@ -273,6 +382,8 @@ public sealed class DossierStore(Tables tables)
             cancellationToken
         );
 
+    private static string GetFingerprint(string key) => ErasureFingerprint.Compute(DossierErasureKinds.Dossier, key);
+
     private static string? Truncate(string? text) => text is null ? null : ColumnText.Truncate(text);
 
     /// <summary>The JSON stored in <c>permit_case.record</c>.</summary>
@@ -286,6 +397,8 @@ public sealed class DossierStore(Tables tables)
         DateTimeOffset SavedAt,
         DateTimeOffset? NextLook
     );
+
+    private sealed record RecordRow(string Key, byte[] Record);
 
     private sealed record CountRow(string GroupId, string GroupLabel, DossierState State, long Cases);
 

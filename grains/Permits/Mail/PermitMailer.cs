@@ -26,6 +26,13 @@ internal sealed class PermitMailer(
         new(DashboardTemplate, static language => PermitMailValues.From(PermitMailExamples.Dashboard, language)),
     ];
 
+    /// <summary>Returns the start of the IDs of the emails about an alert.</summary>
+    public static string GetAlertMailIdPrefix(string key, AlertCode code) => $"permit-alert-{key}-{(int)code}-";
+
+    /// <summary>Returns the start of the IDs of the emails with any revision of a report.</summary>
+    public static string GetReportMailIdPrefix(MonthlyReport report) =>
+        $"permit-report-{report.Group.Id}-{report.Month:yyyy-MM}-";
+
     public async ValueTask<bool> SendAlertAsync(Dossier dossier, PermitAlert alert, CancellationToken cancellationToken)
     {
         if (!AlertLifecycle.EmailedAlertCodes.Contains(alert.Code))
@@ -38,7 +45,7 @@ internal sealed class PermitMailer(
 
         // If the applicant has no valid address, the instructors become the main recipients.
         var (to, copies) = applicant.IsEmpty ? (instructors, applicant) : (applicant, instructors);
-        var id = $"permit-alert-{dossier.Key}-{(int)alert.Code}-{alert.OpenedAt.ToUnixTimeMilliseconds()}";
+        var id = $"{GetAlertMailIdPrefix(dossier.Key, alert.Code)}{alert.OpenedAt.ToUnixTimeMilliseconds()}";
         return await SendAsync(
             id,
             to,
@@ -64,7 +71,7 @@ internal sealed class PermitMailer(
             Workbook.ContentType,
             workbook.ToArray()
         );
-        var id = $"permit-report-{report.Report.Group.Id}-{report.Report.Month:yyyy-MM}-{report.Revision}";
+        var id = $"{GetReportMailIdPrefix(report.Report)}{report.Revision}";
         var values = PermitMailValues.From(report.Report, _language);
         return await SendAsync(
             id,

@@ -12,4 +12,19 @@ public sealed record MonthlyReport(
     ReportCategory AcceptedShort,
     ReportCategory Refused,
     ReportCategory Filed
-);
+)
+{
+    /// <summary>Returns the keys of all categories, without the placeholders of removed dossiers.</summary>
+    internal IEnumerable<string> GetKnownKeys() =>
+        new[] { AcceptedLong, AcceptedShort, Refused, Filed }.SelectMany(category => category.GetKnownKeys());
+
+    /// <summary>Replaces keys by placeholders, so that the counts do not change.</summary>
+    internal MonthlyReport WithoutKeys(IReadOnlySet<string> removed) =>
+        this with
+        {
+            AcceptedLong = AcceptedLong.WithoutKeys(removed),
+            AcceptedShort = AcceptedShort.WithoutKeys(removed),
+            Refused = Refused.WithoutKeys(removed),
+            Filed = Filed.WithoutKeys(removed),
+        };
+}

@@ -12,22 +12,16 @@ internal sealed class ReportGrain(
     IPermitMailer mails,
     WorkCalendar calendar,
     TimeProvider time
-) : Grain, IReportGrain
+) : Grain, IReportGrain, IReportAdminGrain
 {
-    /// <summary>
-    /// Permits that last at least this many days count as "over three months" in the report. The first and last day are
-    /// both counted. The value comes from the legacy back office.
-    /// </summary>
-    private const int MinLongPermitDays = 91;
-
     private ReportKey Key => ReportKey.Parse(this.GetId());
 
     public async Task<ReportInfo> ComputeAsync(string groupLabel)
     {
         var from = calendar.GetStartOfDay(Key.Month);
         var until = calendar.GetStartOfDay(Key.Month.AddMonths(1));
-        var processed = await dossiers.ListDecidedDossiersAsync(Key.Group, from, until, CancellationToken.None);
-        var decided = processed.ToLookup(dossier => (dossier.State, IsLongPermit(dossier)));
+        var processed = await reports.ListDecisionsAsync(Key, from, until, CancellationToken.None);
+        var decided = processed.ToLookup(dossier => (dossier.State, dossier.IsLong));
         var report = new MonthlyReport(
             new DossierGroup(Key.Group, groupLabel),
             Key.Month,
@@ -48,9 +42,7 @@ internal sealed class ReportGrain(
         var next = new StoredReport(report, (stored?.Revision ?? 0) + 1, time.GetUtcNow(), MailedAt: null);
         if (!await reports.WriteAsync(next, CancellationToken.None))
         {
-            throw new InconsistentStateException(
-                $"Write conflict on the report of {Key.Group} for {Key.Month:yyyy-MM}. Retry the request."
-            );
+            throw CreateConflictException();
         }
 
         return ToInfo(next);
@@ -80,17 +72,28 @@ internal sealed class ReportGrain(
         return ToInfo(stored);
     }
 
-    private static bool IsLongPermit(DecidedDossier dossier) =>
-        dossier is { State: DossierState.Closed, Starts: { } starts, Ends: { } ends }
-        && ends.DayNumber - starts.DayNumber + 1 >= MinLongPermitDays;
+    public async Task RemoveMissingKeysAsync()
+    {
+        if (await reports.ReadAsync(Key.Group, Key.Month, CancellationToken.None) is not { } stored)
+        {
+            return;
+        }
 
-    private static ReportCategory CreateReportCategory(IEnumerable<DecidedDossier> dossiers) =>
+        var missing = await dossiers.FindMissingKeysAsync(stored.Report.GetKnownKeys(), CancellationToken.None);
+        var anonymised = stored with { Report = stored.Report.WithoutKeys(missing) };
+        if (missing.Count > 0 && !await reports.ReplaceContentAsync(anonymised, CancellationToken.None))
+        {
+            throw CreateConflictException();
+        }
+    }
+
+    private static ReportCategory CreateReportCategory(IEnumerable<ReportedDossier> dossiers) =>
         new(
             [.. dossiers.Select(dossier => dossier.Key)],
             [
                 // Count different spellings of a nationality together, and show the most frequent spelling.
                 .. dossiers
-                    .Select(dossier => dossier.Nationality ?? "")
+                    .Select(dossier => dossier.Nationality)
                     .Order(StringComparer.Ordinal)
                     .GroupBy(NameKey.From)
                     .Select(spellings => new NationalityCount(
@@ -102,4 +105,7 @@ internal sealed class ReportGrain(
         );
 
     private static ReportInfo ToInfo(StoredReport report) => new(report.Revision, report.ComputedAt, report.MailedAt);
+
+    private InconsistentStateException CreateConflictException() =>
+        new($"Write conflict on the report of {Key.Group} for {Key.Month:yyyy-MM}. Retry the request.");
 }

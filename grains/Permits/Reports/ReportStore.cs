@@ -1,8 +1,14 @@
 namespace Actors.Permits;
 
-/// <summary>Stores the latest revision of each monthly report.</summary>
-public sealed class ReportStore(Tables tables)
+/// <summary>Stores the latest revision of each monthly report, and reads the decisions that reports count.</summary>
+public sealed class ReportStore(Tables tables, DossierStore dossiers)
 {
+    /// <summary>
+    /// Whether a row of <c>permit_case</c> is an accepted permit of "over three months". That is 91 days or more,
+    /// counting the first and last day. The value comes from the legacy back office.
+    /// </summary>
+    internal const string IsLongPermitSql = "coalesce(state = 3 AND ends - starts + 1 >= 91, false)";
+
     private const string SelectSql = "SELECT report, revision, computed_at, mailed_at FROM permit_report";
     private const string KeyFilterSql = "month = @month AND group_id = @group";
 
@@ -43,6 +49,20 @@ public sealed class ReportStore(Tables tables)
         return rowCount == 1;
     }
 
+    /// <summary>Replaces the content of a revision. Returns false if a newer revision is stored.</summary>
+    internal async ValueTask<bool> ReplaceContentAsync(StoredReport report, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            $"UPDATE permit_report SET report = @json WHERE {KeyFilterSql} AND revision = @Revision",
+            new
+            {
+                month = report.Report.Month.DayNumber,
+                group = report.Report.Group.Id,
+                report.Revision,
+                json = DossierCodec.Encode(report.Report),
+            },
+            cancellationToken
+        ) == 1;
+
     /// <summary>Records that a revision was emailed. Does nothing if a newer revision is stored.</summary>
     internal async ValueTask MarkMailedAsync(
         string group,
@@ -74,6 +94,92 @@ public sealed class ReportStore(Tables tables)
             (ReportRow row) => row.ToReport(),
             cancellationToken
         );
+
+    /// <summary>Reads all reports. A report that cannot be decoded is skipped.</summary>
+    internal IAsyncEnumerable<MonthlyReport> ReadAllAsync(CancellationToken cancellationToken) =>
+        KeysetPaging
+            .ReadAsync<ContentRow>(last =>
+                tables.ListAsync<ContentRow>(
+                    """
+                    SELECT month, group_id, report FROM permit_report
+                    WHERE (month, group_id) > (@month, @group) ORDER BY month, group_id LIMIT 100
+                    """,
+                    new { month = last?.Month ?? -1, group = last?.GroupId ?? "" },
+                    cancellationToken
+                )
+            )
+            .SelectMany(page => page.Select(row => DossierCodec.DecodeOrNull<MonthlyReport>(row.Report)))
+            .OfType<MonthlyReport>();
+
+    /// <summary>
+    /// Returns a department's decisions from <paramref name="from"/> (inclusive) to <paramref name="until"/>
+    /// (exclusive), ordered by time and key. The month's erased and expired dossiers follow, without their keys.
+    /// </summary>
+    internal async Task<IReadOnlyList<ReportedDossier>> ListDecisionsAsync(
+        ReportKey report,
+        DateTimeOffset from,
+        DateTimeOffset until,
+        CancellationToken cancellationToken
+    )
+    {
+        // Use a single query, so that a dossier that is removed meanwhile is counted exactly once.
+        var rows = await tables.ListAsync<DecisionRow>(
+            $"""
+            SELECT key, state, {IsLongPermitSql} AS is_long, coalesce(nationality, '') AS nationality, 1 AS amount,
+              processed_at
+            FROM permit_case WHERE processed_at >= @from AND processed_at < @until AND group_id = @group
+            UNION ALL SELECT '{ReportCategory.RemovedKey}', state, is_long, nationality, amount, @until
+            FROM permit_removed_count WHERE {KeyFilterSql}
+            """,
+            new
+            {
+                group = report.Group,
+                month = report.Month.DayNumber,
+                from,
+                until,
+            },
+            cancellationToken
+        );
+        return
+        [
+            .. rows.OrderBy(row => row.ProcessedAt)
+                .ThenBy(row => row.Key, StringComparer.Ordinal)
+                .SelectMany(row =>
+                    Enumerable.Repeat(new ReportedDossier(row.Key, row.State, row.IsLong, row.Nationality), row.Amount)
+                ),
+        ];
+    }
+
+    /// <summary>Returns the departments that have dossiers, or counts of erased and expired ones.</summary>
+    public async Task<IReadOnlyList<DossierGroup>> ListDepartmentsAsync(CancellationToken cancellationToken)
+    {
+        var counts = await dossiers.CountByGroupAndStateAsync(cancellationToken);
+        var removed = await tables.ListAsync<DossierGroup>(
+            "SELECT group_id AS id, max(group_label) AS label FROM permit_removed_count GROUP BY group_id",
+            parameters: null,
+            cancellationToken
+        );
+        return [.. counts.Select(count => count.Group).Concat(removed).DistinctBy(group => group.Id)];
+    }
+
+    /// <summary>Returns the earliest month in which an erased or expired dossier was decided, or null.</summary>
+    internal async ValueTask<DateOnly?> FindEarliestRemovedMonthAsync(CancellationToken cancellationToken)
+    {
+        const string Sql = "SELECT min(month) FROM permit_removed_count";
+        var month = await tables.FindAsync<int?>(Sql, parameters: null, cancellationToken);
+        return month is { } day ? DateOnly.FromDayNumber(day) : null;
+    }
+
+    private sealed record ContentRow(int Month, string GroupId, byte[] Report);
+
+    private sealed record DecisionRow(
+        string Key,
+        DossierState State,
+        bool IsLong,
+        string Nationality,
+        int Amount,
+        DateTimeOffset ProcessedAt
+    );
 
     private sealed record ReportRow(byte[] Report, int Revision, DateTimeOffset ComputedAt, DateTimeOffset? MailedAt)
     {

@@ -9,7 +9,7 @@ public sealed class PermitJobs(
     DossierStore dossiers,
     AlertStore alerts,
     PermitStore permits,
-    ScheduleRunStore runs,
+    ReportStore reports,
     DashboardBuilder dashboards,
     IPermitMailer mails,
     IGrainFactory grains,
@@ -20,9 +20,7 @@ public sealed class PermitJobs(
     /// <summary>The job that fetches changed dossiers, which keeps the public validity check up to date.</summary>
     public const string FetchDossiersJob = "validity-checks";
 
-    /// <summary>
-    /// The job that deletes expired permits. It also deletes old entries from the validity check log and run history.
-    /// </summary>
+    /// <summary>The job that removes permits from the public validity check after their last day.</summary>
     public const string CleanupJob = "validity-cleaning";
 
     /// <summary>The job that fetches changed dossiers and then re-evaluates the alerts of all dossiers.</summary>
@@ -49,7 +47,6 @@ public sealed class PermitJobs(
     public const string DisabledCron = "-";
 
     private const int MaxCatchUpMonths = 12;
-    private static readonly TimeSpan s_runRetention = TimeSpan.FromDays(365);
 
     private readonly PermitOptions _options = options.Value;
 
@@ -90,7 +87,7 @@ public sealed class PermitJobs(
         job switch
         {
             FetchDossiersJob => source.SyncAsync(since, cancellationToken),
-            CleanupJob => DeleteOldDataAsync(now, cancellationToken),
+            CleanupJob => DeleteExpiredPermitsAsync(calendar.GetLocalDate(now), cancellationToken),
             EvaluateAlertsJob => EvaluateAlertsAsync(since, cancellationToken),
             MailAlertsJob => MailAlertsAsync(cancellationToken),
             MonthlyReportsJob => MailMonthlyReportsAsync(since, calendar.GetFirstDayOfMonth(now), cancellationToken),
@@ -99,32 +96,24 @@ public sealed class PermitJobs(
             _ => throw new ArgumentOutOfRangeException(nameof(job), job, "There is no such job."),
         };
 
-    private async Task<long> DeleteOldDataAsync(DateTimeOffset now, CancellationToken cancellationToken)
-    {
-        var today = calendar.GetLocalDate(now);
-        var count = await Tables.DeleteInBatchesAsync(limit =>
-            permits.DeleteExpiredAsync(today, limit, cancellationToken)
-        );
-        await Tables.DeleteInBatchesAsync(limit =>
-            permits.DeleteOldLookupsAsync(now - _options.KeepLookups, limit, cancellationToken)
-        );
-        await Tables.DeleteInBatchesAsync(limit => runs.DeleteOldAsync(now - s_runRetention, limit, cancellationToken));
-        return count;
-    }
+    private async Task<long> DeleteExpiredPermitsAsync(DateOnly today, CancellationToken cancellationToken) =>
+        await Tables.DeleteInBatchesAsync(limit => permits.DeleteExpiredAsync(today, limit, cancellationToken));
 
     private async Task<long> EvaluateAlertsAsync(DateTimeOffset? since, CancellationToken cancellationToken)
     {
         await source.SyncAsync(since, cancellationToken);
-        return await FanOutAndCountAsync(
+        return await KeysetPaging.FanOutAsync(
             dossiers.ReadKeyPagesAsync(cancellationToken),
+            _options.FanOut,
             key => grains.GetDossierGrain(key).EvaluateAlertsAsync(),
             cancellationToken
         );
     }
 
     private Task<long> MailAlertsAsync(CancellationToken cancellationToken) =>
-        FanOutAndCountAsync(
+        KeysetPaging.FanOutAsync(
             alerts.ReadPagesAsync(new AlertFilter(IsOpen: true, Mail: AlertMail.ToSend), cancellationToken),
+            _options.FanOut,
             async alert => await grains.GetDossierGrain(alert.Key).MailAlertAsync(alert.Code) is AlertMail.Sent,
             cancellationToken
         );
@@ -154,15 +143,19 @@ public sealed class PermitJobs(
         return await ComputeReportsAsync(from, current, sendEmails: true, cancellationToken);
     }
 
-    private async Task<long> RecomputeAllReportsAsync(DateOnly current, CancellationToken cancellationToken) =>
-        await dossiers.GetEarliestDecisionTimeAsync(cancellationToken) is { } first
-            ? await ComputeReportsAsync(
-                calendar.GetFirstDayOfMonth(first),
-                current,
-                sendEmails: false,
-                cancellationToken
-            )
-            : 0;
+    private async Task<long> RecomputeAllReportsAsync(DateOnly current, CancellationToken cancellationToken)
+    {
+        var from = await reports.FindEarliestRemovedMonthAsync(cancellationToken) ?? current;
+        if (
+            await dossiers.GetEarliestDecisionTimeAsync(cancellationToken) is { } first
+            && calendar.GetFirstDayOfMonth(first) < from
+        )
+        {
+            from = calendar.GetFirstDayOfMonth(first);
+        }
+
+        return await ComputeReportsAsync(from, current, sendEmails: false, cancellationToken);
+    }
 
     /// <summary>
     /// Computes the reports of all departments for each month from <paramref name="from"/> (inclusive) to
@@ -176,17 +169,13 @@ public sealed class PermitJobs(
         CancellationToken cancellationToken
     )
     {
-        var counts = await dossiers.CountByGroupAndStateAsync(cancellationToken);
-        var groups = counts
-            .Select(count => count.Group)
-            .Where(group => group.Id.Length > 0)
-            .DistinctBy(group => group.Id)
-            .ToList();
-        var reports = new FanOut(_options.FanOut);
+        var departments = await reports.ListDepartmentsAsync(cancellationToken);
+        var groups = departments.Where(group => group.Id.Length > 0).ToList();
+        var calls = new FanOut(_options.FanOut);
         for (var month = from; month < until; month = month.AddMonths(1))
         {
             var reportMonth = month;
-            await reports.RunAsync(
+            await calls.RunAsync(
                 groups,
                 async group =>
                 {
@@ -198,27 +187,12 @@ public sealed class PermitJobs(
             );
         }
 
-        return reports.GetCountOrThrow();
+        return calls.GetCountOrThrow();
     }
 
     private async Task<long> MailDashboardAsync(DateOnly today, CancellationToken cancellationToken)
     {
         var dashboard = await dashboards.BuildForWeekBeforeAsync(today, cancellationToken);
         return await mails.SendDashboardAsync(dashboard, cancellationToken) ? dashboard.Groups.Length : 0;
-    }
-
-    private async Task<long> FanOutAndCountAsync<T>(
-        IAsyncEnumerable<ImmutableArray<T>> pages,
-        Func<T, Task<bool>> call,
-        CancellationToken cancellationToken
-    )
-    {
-        var calls = new FanOut(_options.FanOut);
-        await foreach (var page in pages.WithCancellation(cancellationToken))
-        {
-            await calls.RunAsync(page, call, cancellationToken);
-        }
-
-        return calls.GetCountOrThrow();
     }
 }

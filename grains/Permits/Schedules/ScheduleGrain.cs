@@ -144,7 +144,8 @@ internal sealed partial class ScheduleGrain(
             var error = exception switch
             {
                 KintoException kinto => kinto.EncodedError,
-                IOException or TimeoutException => exception.Message,
+                IOException => exception.Message,
+                // Store only the type of other exceptions. A timeout's message, for example, names the dossier.
                 _ => CodedText.Encode(RunError.Unexpected, exception.GetType().Name),
             };
             return run with

@@ -42,7 +42,7 @@ public static class ReportWorkbook
 
         // Worksheet names must be unique, but two long translations can be equal after truncation.
         var firstNumber = summaryName.Equals(SheetNames.Create(linksName), StringComparison.OrdinalIgnoreCase) ? 2 : 1;
-        foreach (var (index, keys) in report.Refused.Keys.Chunk(Workbook.MaxRows - FirstLinkRow).Index())
+        foreach (var (index, keys) in report.Refused.GetKnownKeys().Chunk(Workbook.MaxRows - FirstLinkRow).Index())
         {
             var name = SheetNames.Create(linksName, firstNumber + index);
             await WriteRefusedDossiersSheetAsync(book, styles, name, keys, language, cancellationToken);

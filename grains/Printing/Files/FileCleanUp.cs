@@ -1,7 +1,10 @@
+using Actors.Privacy;
+
 namespace Actors.Printing;
 
 /// <summary>
-/// Deletes expired print files, old jobs of personal printers, and PDFs left behind by a crash during an upload.
+/// Deletes expired print files with their jobs, and PDFs left behind by a crash during an upload. It then applies the
+/// other retention rules of printing.
 /// </summary>
 /// <remarks>
 /// The job runs hourly. The alternative, one Orleans reminder per file, reduced throughput by a quarter.
@@ -10,9 +13,13 @@ internal sealed partial class FileCleanUp(
     FileExpiryStore expiries,
     FileExpiryMigration migration,
     IFileStore files,
+    PrintFileList fileList,
+    StorageUsageStore usage,
     PrinterStore printers,
+    TerminalIndex terminals,
+    MemberCleanUp members,
+    RetentionPeriods retention,
     IGrainFactory grains,
-    IOptions<PrintingOptions> options,
     JobScheduler scheduler,
     TimeProvider time,
     ILogger<FileCleanUp> logger
@@ -25,41 +32,66 @@ internal sealed partial class FileCleanUp(
             [
                 () => migration.RunAsync(cancellationToken),
                 () => DeleteExpiredFilesAsync(cancellationToken),
-                () => DeleteOldPrinterJobsAsync(cancellationToken),
+                () => fileList.DeleteExpiredAsync(cancellationToken),
+                () => usage.DeleteExpiredAsync(cancellationToken),
+                () => DeleteLeftoversAsync(cancellationToken),
+                () => members.RunAsync(cancellationToken),
             ],
-            cancellationToken
-        );
-
-    private async Task DeleteOldPrinterJobsAsync(CancellationToken cancellationToken) =>
-        await printers.DeleteObsoleteRowsAsync(
-            Time.GetUtcNow().AddHours(-options.Value.StorageTime),
             cancellationToken
         );
 
     private async Task DeleteExpiredFilesAsync(CancellationToken cancellationToken)
     {
-        // Every file is deleted after STORAGE_TIME. A PDF that is twice that old must have been left by a crash.
-        var age = 2 * TimeSpan.FromHours(options.Value.StorageTime);
-        var counts = await Task.WhenAll(ExpireAsync(), DeleteAsync());
-        if (counts.Sum() > 0)
+        var count = await FanOut.RunAndCountAsync(
+            await expiries.ListExpiredPinsAsync(cancellationToken),
+            MaxConcurrency,
+            pin => grains.GetPrintFileGrain(pin).DeleteIfExpiredAsync().WaitAsync(cancellationToken),
+            cancellationToken
+        );
+        if (count > 0)
         {
-            LogDeleted(Logger, counts[0], counts[1]);
+            LogDeletedFiles(Logger, count);
         }
-
-        async Task<long> DeleteAsync() => await files.DeleteOldAsync(Time.GetUtcNow() - age, cancellationToken);
-
-        async Task<long> ExpireAsync() =>
-            await FanOut.RunAndCountAsync(
-                await expiries.ListExpiredPinsAsync(cancellationToken),
-                MaxConcurrency,
-                pin => grains.GetPrintFileGrain(pin).DeleteIfExpiredAsync().WaitAsync(cancellationToken),
-                cancellationToken
-            );
     }
 
-    [LoggerMessage(
-        Level = LogLevel.Information,
-        Message = "Deleted {Files} expired files and {Contents} orphaned uploads."
-    )]
-    private static partial void LogDeleted(ILogger logger, long files, long contents);
+    /// <summary>Deletes the jobs and the content that have outlived their files.</summary>
+    private async Task DeleteLeftoversAsync(CancellationToken cancellationToken)
+    {
+        if (await retention.GetCutoffAsync(PrintRetention.Files, cancellationToken) is not { } cutoff)
+        {
+            return;
+        }
+
+        // A file keeps its expiry time when the period is shortened, so it can be older than the cutoff.
+        var oldestFile = await expiries.FindOldestCreationAsync(cancellationToken) ?? DateTimeOffset.MaxValue;
+        var jobsBefore = new[] { cutoff, oldestFile }.Min();
+
+        // A PDF that is twice as old as the period must have been left by a crash.
+        var contentBefore = new[] { cutoff - (Time.GetUtcNow() - cutoff), oldestFile }.Min();
+        await FanOut.RunStepsAsync(
+            [
+                () => printers.DeleteOldJobsAsync(jobsBefore, cancellationToken),
+                () => terminals.ForEachAsync(CleanUpTerminalAsync, cancellationToken),
+                DeleteOrphanedContentAsync,
+            ],
+            cancellationToken
+        );
+
+        Task CleanUpTerminalAsync(string terminal) => grains.GetTerminalAdminGrain(terminal).CleanUpAsync(jobsBefore);
+
+        async Task DeleteOrphanedContentAsync()
+        {
+            var count = await files.DeleteOldAsync(contentBefore, cancellationToken);
+            if (count > 0)
+            {
+                LogDeletedOrphans(Logger, count);
+            }
+        }
+    }
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "Deleted {Files} expired files.")]
+    private static partial void LogDeletedFiles(ILogger logger, long files);
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "Deleted {Contents} orphaned uploads.")]
+    private static partial void LogDeletedOrphans(ILogger logger, int contents);
 }

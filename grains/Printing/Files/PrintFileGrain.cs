@@ -7,10 +7,11 @@ internal sealed class PrintFileGrain(
     PrintLog printLog,
     PrintFileList fileList,
     FileExpiryStore expiries,
+    FileLifetime lifetime,
     PrintingInstruments instruments,
     IOptions<PrintingOptions> options,
     TimeProvider time
-) : Grain, IPrintFileGrain, IMayBeEmpty
+) : Grain, IPrintFileGrain, IPrintFileAdminGrain, IMayBeEmpty
 {
     /// <summary>If a terminal fetches the file by PIN again within this time, no second print is counted.</summary>
     private static readonly TimeSpan s_deduplicationWindow = TimeSpan.FromMinutes(1);
@@ -48,8 +49,8 @@ internal sealed class PrintFileGrain(
         await DeleteFileAndCancelJobAsync();
 
         // Record the expiry time before saving the file, so that the cleanup job finds the file even after a crash.
-        var expiresAt = time.GetUtcNow() + TimeSpan.FromHours(_options.StorageTime);
-        await expiries.AddAsync([(Pin, expiresAt)], CancellationToken.None);
+        var expiresAt = time.GetUtcNow() + await lifetime.GetAsync(CancellationToken.None);
+        await expiries.AddNewAsync(Pin, expiresAt, command.Member?.Id, CancellationToken.None);
         await StoreAsync(
             new StoredPrintFile(
                 command.Id,
@@ -178,11 +179,8 @@ internal sealed class PrintFileGrain(
             prints = [FileProgress.From(file.Id, file.Job!.Terminal, job)];
         }
 
-        await fileList.UpsertAsync(
-            file.ToFileInfo(Pin),
-            file.ExpiresAt.AddHours(-_options.StorageTime),
-            CancellationToken.None
-        );
+        var createdAt = file.ExpiresAt - await lifetime.GetAsync(CancellationToken.None);
+        await fileList.UpsertAsync(file.ToFileInfo(Pin), createdAt, CancellationToken.None);
         await fileList.SetProgressAsync(prints, CancellationToken.None);
         return true;
     }
@@ -192,6 +190,16 @@ internal sealed class PrintFileGrain(
         var existed = UnexpiredFile is not null;
         await DeleteFileAndCancelJobAsync();
         return existed;
+    }
+
+    public async Task DeleteIfOwnedByAsync(long member)
+    {
+        if (_file?.Owner?.Id == member)
+        {
+            await DeleteFileAndCancelJobAsync();
+        }
+
+        await expiries.RemoveOwnerAsync(Pin, member, CancellationToken.None);
     }
 
     public async Task<bool> DeleteIfExpiredAsync()

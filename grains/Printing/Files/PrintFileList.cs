@@ -78,6 +78,16 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
     internal async Task DeleteAsync(Guid id, CancellationToken cancellationToken) =>
         await tables.WriteAsync("DELETE FROM print_file WHERE id = @id", new { id }, cancellationToken);
 
+    /// <summary>Deletes the rows of expired files. A file's grain normally deletes its own row.</summary>
+    internal Task DeleteExpiredAsync(CancellationToken cancellationToken) =>
+        Tables.DeleteInBatchesAsync(limit =>
+            tables.WriteAsync(
+                "DELETE FROM print_file WHERE id IN (SELECT id FROM print_file WHERE expires_at <= @now LIMIT @limit)",
+                new { now = time.GetUtcNow(), limit },
+                cancellationToken
+            )
+        );
+
     public ValueTask<ListedFile?> FindAsync(Guid id, CancellationToken cancellationToken) =>
         tables.FindAsync<ListedFile>($"SELECT {Columns} FROM print_file WHERE id = @id", new { id }, cancellationToken);
 

@@ -93,6 +93,16 @@ public sealed class StorageUsageStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
+    /// <summary>Deletes the expired entries, which hold IP addresses.</summary>
+    internal Task DeleteExpiredAsync(CancellationToken cancellationToken) =>
+        Tables.DeleteInBatchesAsync(limit =>
+            tables.WriteAsync(
+                "DELETE FROM print_kept WHERE id IN (SELECT id FROM print_kept WHERE until < @now LIMIT @limit)",
+                new { now = time.GetUtcNow(), limit },
+                cancellationToken
+            )
+        );
+
     private static string UsageSql(string owner) =>
         $"""
             (SELECT count(DISTINCT file) FROM print_kept WHERE {owner} = own.{owner} AND until > @now) AS {owner}_files,

@@ -2,7 +2,7 @@ namespace Actors.Printing;
 
 /// <summary>Stores the members who are allowed to print.</summary>
 /// <remarks>Values are stored trimmed and in uppercase. Surnames are compared with <see cref="NameKey"/>.</remarks>
-public sealed class MemberDirectory(Tables tables)
+public sealed class MemberDirectory(Tables tables, TimeProvider time)
 {
     private const string SelectSql = "SELECT id, surname, union_number, student_number FROM print_member";
     private const int ReplaceLockId = 2;
@@ -40,8 +40,8 @@ public sealed class MemberDirectory(Tables tables)
 
         var ids = await tables.WriteAsync<long?>(
             """
-            INSERT INTO print_member (surname, union_number, student_number, search_key)
-            VALUES (@Surname, @UnionNumber, @StudentNumber, @key)
+            INSERT INTO print_member (surname, union_number, student_number, search_key, used_at)
+            VALUES (@Surname, @UnionNumber, @StudentNumber, @key, @now)
             ON CONFLICT DO NOTHING RETURNING id
             """,
             new
@@ -50,6 +50,7 @@ public sealed class MemberDirectory(Tables tables)
                 member.UnionNumber,
                 member.StudentNumber,
                 key = GetSearchKey(member),
+                now = time.GetUtcNow(),
             },
             cancellationToken
         );
@@ -61,7 +62,8 @@ public sealed class MemberDirectory(Tables tables)
     /// </summary>
     /// <remarks>
     /// A new member keeps the ID of the member it replaces, so that the print log still refers to the same person. If
-    /// it replaces several members, it keeps the lowest ID.
+    /// it replaces several members, it keeps the ID of the one with its union number, and the others leave the list.
+    /// They are not erased, because they are often the same person, whose PINs must keep working.
     /// </remarks>
     public async ValueTask AddOrReplaceAsync(ImmutableArray<NewMember> members, CancellationToken cancellationToken)
     {
@@ -70,60 +72,76 @@ public sealed class MemberDirectory(Tables tables)
             .. members.SelectMany(member => (string?[])[member.UnionNumber, member.StudentNumber]).OfType<string>(),
         ];
         var known = await FindByNumberAsync(numbers, cancellationToken);
-        var byUnion = known.ToLookup(old => NormalizeNumber(old.UnionNumber));
-        var byStudent = known.ToLookup(old => NormalizeNumber(old.StudentNumber));
+        var keptIds = new long?[members.Length];
         var replaced = new HashSet<long>();
-        var rows = members
-            .Select(member =>
-            {
-                // Spreadsheets drop leading zeros, so treat 7 and 007 as the same member's number, but only if the
-                // surnames match too.
-                var ids = FindReplacedIds(byUnion, member.UnionNumber, old => old.UnionNumber)
-                    .Concat(FindReplacedIds(byStudent, member.StudentNumber, old => old.StudentNumber));
-                var searchKey = GetSearchKey(member);
-                return new
+        var kept = new HashSet<long>();
+
+        // Match all union numbers first. Otherwise a member who takes over a student number could take the ID, and
+        // with it the files, of another member who is still in the list.
+        MatchBy(member => member.UnionNumber, old => old.UnionNumber);
+        MatchBy(member => member.StudentNumber, old => old.StudentNumber);
+        var rows = members.Select(
+            (member, index) =>
+                new
                 {
-                    Id = ids.Where(replaced.Add).Min(id => (long?)id),
+                    Id = keptIds[index],
                     member.Surname,
                     member.UnionNumber,
                     member.StudentNumber,
-                    searchKey,
-                };
-
-                IEnumerable<long> FindReplacedIds(
-                    ILookup<string?, PrintOwner> by,
-                    string? number,
-                    Func<PrintOwner, string?> getNumber
-                ) =>
-                    number is null
-                        ? []
-                        : by[NormalizeNumber(number)]
-                            .Where(old => getNumber(old) == number || NameKey.AreSame(old.Surname, member.Surname))
-                            .Select(old => old.Id);
-            })
-            .ToList();
+                    SearchKey = GetSearchKey(member),
+                }
+        );
         var items = tables.JsonRowsSql(
             "@rows",
             "id bigint, surname text, union_number text, student_number text, search_key text"
         );
         var replacedRows = tables.JsonRowsSql("@replaced", "id bigint");
+
+        // A member who was deleted since the query above comes back under a new ID.
+        const string needsNewIdSql = "(id IS NULL OR id IN (SELECT id FROM print_deleted_member))";
         await tables.WriteAsync(
             $"""
             {tables.AdvisoryLockSql(ReplaceLockId)} DELETE FROM print_member WHERE id IN (SELECT id FROM {replacedRows})
               OR union_number IN (SELECT union_number FROM {items})
               OR student_number IN (SELECT student_number FROM {items});
-            INSERT INTO print_member (id, surname, union_number, student_number, search_key)
-            SELECT id, surname, union_number, student_number, search_key FROM {items} WHERE id IS NOT NULL;
-            INSERT INTO print_member (surname, union_number, student_number, search_key)
-            SELECT surname, union_number, student_number, search_key FROM {items} WHERE id IS NULL
+            INSERT INTO print_member (id, surname, union_number, student_number, search_key, used_at)
+            SELECT id, surname, union_number, student_number, search_key, @now FROM {items} WHERE NOT {needsNewIdSql};
+            INSERT INTO print_member (surname, union_number, student_number, search_key, used_at)
+            SELECT surname, union_number, student_number, search_key, @now FROM {items} WHERE {needsNewIdSql}
             """,
             new
             {
                 replaced = JsonSerializer.Serialize(replaced.Select(id => new { id })),
                 rows = ColumnTypes.ToJson(rows),
+                now = time.GetUtcNow(),
             },
             cancellationToken
         );
+
+        void MatchBy(Func<NewMember, string?> getNumber, Func<PrintOwner, string?> getOldNumber)
+        {
+            var byNumber = known.OrderBy(old => old.Id).ToLookup(old => NormalizeNumber(getOldNumber(old)));
+            foreach (var (position, entry) in members.Index())
+            {
+                if (getNumber(entry) is not { } number)
+                {
+                    continue;
+                }
+
+                // Spreadsheets drop leading zeros, so treat 7 and 007 as the same member's number, but only if the
+                // surnames match too.
+                var matches = byNumber[NormalizeNumber(number)]
+                    .Where(old => getOldNumber(old) == number || NameKey.AreSame(old.Surname, entry.Surname));
+                foreach (var match in matches)
+                {
+                    replaced.Add(match.Id);
+                    if (keptIds[position] is null && kept.Add(match.Id))
+                    {
+                        keptIds[position] = match.Id;
+                    }
+                }
+            }
+        }
     }
 
     /// <summary>Returns the member with this surname and number, or null.</summary>
@@ -239,20 +257,67 @@ public sealed class MemberDirectory(Tables tables)
         }
     }
 
-    public async ValueTask<bool> DeleteAsync(long id, CancellationToken cancellationToken) =>
-        await tables.WriteAsync("DELETE FROM print_member WHERE id = @id", new { id }, cancellationToken) > 0;
-
-    /// <summary>Deletes the members with this union or student number. Returns false if there are none.</summary>
-    public async ValueTask<bool> DeleteAsync(string number, CancellationToken cancellationToken)
+    /// <summary>
+    /// Removes a member from the list, and returns false if there is none. The caller must request the erasure.
+    /// </summary>
+    public async ValueTask<bool> DeleteAsync(long id, CancellationToken cancellationToken)
     {
-        var isDeleted = false;
-        foreach (var id in await FindIdsByNumberAsync(number, cancellationToken))
-        {
-            isDeleted |= await DeleteAsync(id, cancellationToken);
-        }
-
-        return isDeleted;
+        var deleted = await tables.WriteAsync<long>(
+            $"""
+            {tables.AdvisoryLockSql(ReplaceLockId)} INSERT INTO print_deleted_member
+              (id, surname, union_number, student_number) {SelectSql} WHERE id = @id ON CONFLICT (id) DO NOTHING;
+            DELETE FROM print_member WHERE id = @id RETURNING id
+            """,
+            new { id },
+            cancellationToken
+        );
+        return !deleted.IsEmpty;
     }
+
+    /// <summary>Deletes some of the members who were last active before a time, and returns their IDs.</summary>
+    internal ValueTask<ImmutableArray<long>> DeleteInactiveAsync(
+        DateTimeOffset before,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
+        tables.WriteAsync<long>(
+            $"""
+            {tables.AdvisoryLockSql(ReplaceLockId)} DELETE FROM print_member
+            WHERE used_at < @before AND id IN (SELECT id FROM print_member WHERE used_at < @before LIMIT @limit)
+            RETURNING id
+            """,
+            new { before, limit },
+            cancellationToken
+        );
+
+    /// <summary>Starts the retention period of the members whom version 0.1.0 added.</summary>
+    internal Task FillLastUseAsync(CancellationToken cancellationToken) =>
+        Tables.DeleteInBatchesAsync(limit =>
+            tables.WriteAsync(
+                """
+                UPDATE print_member SET used_at = @now
+                WHERE id IN (SELECT id FROM print_member WHERE used_at IS NULL LIMIT @limit)
+                """,
+                new { now = time.GetUtcNow(), limit },
+                cancellationToken
+            )
+        );
+
+    /// <summary>Returns members whose surnames have one of these comparison keys.</summary>
+    internal ValueTask<ImmutableArray<PrintOwner>> FindBySurnameKeysAsync(
+        IEnumerable<string> keys,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync<PrintOwner>(
+            $"""
+            {SelectSql} JOIN {tables.JsonValuesSql("@keys")} AS wanted
+              ON search_key >= wanted.value || ' ' AND search_key < wanted.value || '!'
+            LIMIT @limit
+            """,
+            new { keys = JsonSerializer.Serialize(keys), limit },
+            cancellationToken
+        );
 
     /// <summary>
     /// Returns the IDs of the members with this union or student number. A number that differs only in spaces, dashes

@@ -4,10 +4,11 @@ namespace Actors.Printing;
 internal sealed class PrintQuotaGrain(
     [PersistentState("print-quota")] IPersistentState<PrintQuotaState> state,
     QuotaStore store,
+    FileLifetime fileLifetime,
     IOptions<PrintingOptions> options,
     IOptions<PublicOptions> organisation,
     TimeProvider time
-) : Grain, IPrintQuotaGrain
+) : Grain, IPrintQuotaGrain, IPrintQuotaAdminGrain
 {
     private const int MaxReservations = 1_000;
 
@@ -51,7 +52,7 @@ internal sealed class PrintQuotaGrain(
         if (!added.IsEmpty)
         {
             // A reservation must expire even if its job never ends. By default, it lasts as long as a file is kept.
-            var retention = TimeSpan.FromHours(_options.StorageTime);
+            var retention = await fileLifetime.GetAsync(CancellationToken.None);
             var reservations = added.Select(print => new StoredSheetReservation(
                 print.Print,
                 print.Sheets,
@@ -90,6 +91,17 @@ internal sealed class PrintQuotaGrain(
 
         await store.GrantAsync(id, MemberId, sheets, CancellationToken.None);
         return true;
+    }
+
+    public async Task EraseAsync()
+    {
+        if (state.RecordExists)
+        {
+            await this.WriteOrDeactivateAsync(state.ClearStateAsync);
+        }
+
+        DeactivateOnIdle();
+        await store.DeleteAsync(MemberId, CancellationToken.None);
     }
 
     private async Task<MemberMonthlyUsage> ReadMonthlyUsageAsync() =>

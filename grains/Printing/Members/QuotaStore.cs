@@ -2,7 +2,7 @@ namespace Actors.Printing;
 
 /// <summary>
 /// Stores each member's monthly sheet limit and grants (one-off additions or deductions of sheets). Only the member's
-/// <see cref="PrintQuotaGrain"/> writes them.
+/// <see cref="PrintQuotaGrain"/> writes them, except that the grants of past months expire.
 /// </summary>
 public sealed class QuotaStore(Tables tables, TimeProvider time)
 {
@@ -64,6 +64,26 @@ public sealed class QuotaStore(Tables tables, TimeProvider time)
                 sheets,
             },
             cancellationToken
+        );
+
+    /// <summary>Deletes a member's limit and grants.</summary>
+    internal async Task DeleteAsync(long member, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "DELETE FROM print_grant WHERE member = @member; DELETE FROM print_limit WHERE member = @member",
+            new { member },
+            cancellationToken
+        );
+
+    internal Task DeleteOldGrantsAsync(DateTimeOffset before, CancellationToken cancellationToken) =>
+        Tables.DeleteInBatchesAsync(limit =>
+            tables.WriteAsync(
+                """
+                DELETE FROM print_grant
+                WHERE (member, id) IN (SELECT member, id FROM print_grant WHERE at < @before LIMIT @limit)
+                """,
+                new { before, limit },
+                cancellationToken
+            )
         );
 
     internal ValueTask<bool> HasGrantAsync(Guid id, long member, CancellationToken cancellationToken) =>

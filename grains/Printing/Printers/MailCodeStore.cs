@@ -101,6 +101,18 @@ public sealed class MailCodeStore(Tables tables, TimeProvider time)
         return addresses.FirstOrDefault();
     }
 
+    internal Task DeleteOldAsync(DateTimeOffset before, CancellationToken cancellationToken) =>
+        Tables.DeleteInBatchesAsync(limit =>
+            tables.WriteAsync(
+                """
+                DELETE FROM print_mail_code
+                WHERE id IN (SELECT id FROM print_mail_code WHERE created_at < @before LIMIT @limit)
+                """,
+                new { before, limit },
+                cancellationToken
+            )
+        );
+
     /// <summary>
     /// Turns ann+tag@example.org into ann@example.org. Both usually reach the same mailbox, so they share a rate limit.
     /// </summary>

@@ -73,15 +73,22 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    public async Task DeleteAsync(string id, CancellationToken cancellationToken) =>
+    internal async Task DeleteAsync(string id, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             "DELETE FROM print_printer WHERE id = @id; DELETE FROM print_printer_job WHERE printer = @id",
             new { id },
             cancellationToken
         );
 
-    public async Task DeleteMemberPrintersAsync(long member, CancellationToken cancellationToken) =>
-        await tables.WriteAsync("DELETE FROM print_printer WHERE member = @member", new { member }, cancellationToken);
+    public ValueTask<ImmutableArray<PersonalPrinter>> ListAsync(
+        IEnumerable<long> members,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync<PersonalPrinter>(
+            $"{SelectPrintersSql} WHERE member IN (SELECT id FROM {tables.JsonRowsSql("@rows", "id bigint")})",
+            new { rows = ColumnTypes.ToJson(members.Select(id => new { id })) },
+            cancellationToken
+        );
 
     /// <summary>
     /// Adds a pending job. Idempotent by file ID. Only the printer's newest <see cref="MaxJobsPerPrinter"/> jobs are
@@ -176,16 +183,8 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
         return updated == 1;
     }
 
-    /// <summary>Deletes old jobs and the printers of deleted members, in batches.</summary>
-    /// <remarks>Also deletes email confirmation codes that are older than the rate limit window.</remarks>
-    internal async Task DeleteObsoleteRowsAsync(DateTimeOffset before, CancellationToken cancellationToken)
-    {
-        await tables.WriteAsync(
-            "DELETE FROM print_mail_code WHERE created_at < @since",
-            new { since = time.GetUtcNow() - MailCodeStore.RateLimitWindow },
-            cancellationToken
-        );
-        await Tables.DeleteInBatchesAsync(limit =>
+    internal Task DeleteOldJobsAsync(DateTimeOffset before, CancellationToken cancellationToken) =>
+        Tables.DeleteInBatchesAsync(limit =>
             tables.WriteAsync(
                 """
                 DELETE FROM print_printer_job
@@ -195,18 +194,18 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
                 cancellationToken
             )
         );
-        await Tables.DeleteInBatchesAsync(limit =>
-            tables.WriteAsync(
-                """
-                DELETE FROM print_printer WHERE id IN (
-                  SELECT id FROM print_printer p
-                  WHERE NOT EXISTS (SELECT 1 FROM print_member m WHERE m.id = p.member) LIMIT @limit)
-                """,
-                new { limit },
-                cancellationToken
-            )
+
+    /// <summary>Returns a page of the printers that were last used before a time, ordered by ID.</summary>
+    internal ValueTask<ImmutableArray<PersonalPrinter>> ListUnusedAsync(
+        DateTimeOffset before,
+        string after,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync<PersonalPrinter>(
+            $"{SelectPrintersSql} WHERE id > @after AND coalesce(used_at, created_at) < @before ORDER BY id LIMIT 1000",
+            new { before, after },
+            cancellationToken
         );
-    }
 
     private PrinterJob ToJob(JobRow row)
     {

@@ -73,6 +73,27 @@ internal sealed partial class PrintSubmissionGrain(
         return outcome;
     }
 
+    public async Task ForgetMembersAsync(ImmutableArray<long> members)
+    {
+        // Check the stored state, which still has the submissions that finished since the last write.
+        if (state.State.Pending.IsDefault || !state.State.Pending.Any(HasFileOfMember))
+        {
+            return;
+        }
+
+        foreach (var command in _pendingSubmissions.Where(HasFileOfMember))
+        {
+            await TryFinishSubmissionAsync(command, RecoverAsync);
+        }
+
+        var next = _pendingSubmissions.RemoveAll(HasFileOfMember);
+        await this.StoreAsync(state, new PrintSubmissionState { Pending = next });
+        _pendingSubmissions = next;
+
+        bool HasFileOfMember(QueuePrintJob job) =>
+            job.Files.Any(file => file.Owner is { } owner && members.Contains(owner));
+    }
+
     public async Task ReceiveReminder(string reminderName, TickStatus status)
     {
         foreach (var command in _pendingSubmissions)

@@ -2,14 +2,15 @@ namespace Actors.Printing;
 
 /// <inheritdoc cref="ITerminalGrain"/>
 internal sealed partial class TerminalGrain(
-    [PersistentState("terminal")] IPersistentState<TerminalState> state,
+    [PersistentState(TerminalState.Name)] IPersistentState<TerminalState> state,
     PrintLog printLog,
     PrintingInstruments instruments,
     PrintFileList fileList,
+    TerminalIndex index,
     IOptions<PrintingOptions> options,
     TimeProvider time,
     ILogger<TerminalGrain> logger
-) : Grain, ITerminalGrain
+) : Grain, ITerminalGrain, ITerminalAdminGrain
 {
     private readonly PrintingOptions _options = options.Value;
 
@@ -101,6 +102,31 @@ internal sealed partial class TerminalGrain(
         }
 
         await SaveStateAndPropagateAsync(_state with { IsRemoved = true });
+    }
+
+    public Task CancelJobsOfAsync(ImmutableArray<long> members) =>
+        CancelJobsAsync(job => job.Item.Files.Any(file => file.Owner is { } owner && members.Contains(owner)));
+
+    public async Task CleanUpAsync(DateTimeOffset queuedBefore)
+    {
+        await CancelJobsAsync(job => job.QueuedAt < queuedBefore);
+        if (IsConnected)
+        {
+            return;
+        }
+
+        var withoutSpare = _state.Spare is { } spare
+            ? _state with
+            {
+                Tokens = [spare.Invalidate(), .. _state.Tokens],
+                Spare = null,
+            }
+            : _state;
+        var next = await ReleaseExpiredQrTokensAsync(withoutSpare);
+        if (next.Tokens.Length < withoutSpare.Tokens.Length)
+        {
+            await SaveStateAndPropagateAsync(next);
+        }
     }
 
     public async Task MarkSentInLegacyFormatAsync(Guid connection, ImmutableArray<Guid> items)
@@ -244,6 +270,14 @@ internal sealed partial class TerminalGrain(
         return QueueStatus.Queued;
     }
 
+    private async Task CancelJobsAsync(Func<StoredQueueItem, bool> shouldCancel)
+    {
+        foreach (var job in _state.Items.Where(item => item.Item.Command is null && shouldCancel(item)))
+        {
+            await ForceCancelJobAsync(job.Item.Id);
+        }
+    }
+
     private async Task AddToPrintLogAsync(QueuedFile file)
     {
         await printLog.AddAsync(
@@ -265,6 +299,11 @@ internal sealed partial class TerminalGrain(
 
     private async Task SaveStateAsync(TerminalState next)
     {
+        if (!state.RecordExists)
+        {
+            await index.AddAsync([Id], CancellationToken.None);
+        }
+
         await this.StoreAsync(state, next);
         if (instruments.Jobs.Enabled)
         {

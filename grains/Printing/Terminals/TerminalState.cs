@@ -4,6 +4,8 @@ namespace Actors.Printing;
 [GenerateSerializer, Immutable, Alias("actors.printing.terminal-state")]
 internal sealed record TerminalState
 {
+    public const string Name = "terminal";
+
     private const int MaxEndedJobs = 20;
 
     /// <summary>How long to wait for a job's final progress report after the terminal acknowledged the job.</summary>

@@ -32,9 +32,10 @@ public sealed class AttendanceBacklog(Tables tables)
             $"""
             {WithCampaignsSql}
             SELECT found.campaign FROM found LEFT JOIN tally_attendee_cursor done ON done.campaign = found.campaign
-            WHERE (SELECT max(change) FROM tally_certificate c WHERE c.campaign = found.campaign)
+            WHERE NOT {CampaignLifecycleStore.IsDeletedSql("found.campaign")} AND (
+              (SELECT max(change) FROM tally_certificate c WHERE c.campaign = found.campaign)
                 > coalesce(done.change, 0)
-              OR (SELECT max(id) FROM tally_event e WHERE e.campaign = found.campaign) > done.place
+              OR (SELECT max(id) FROM tally_event e WHERE e.campaign = found.campaign) > done.place)
             """,
             parameters: null,
             cancellationToken

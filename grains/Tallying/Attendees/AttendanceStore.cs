@@ -95,15 +95,22 @@ public sealed class AttendanceStore(Tables tables)
                 " AND a.certificate = coalesce((SELECT replacement FROM tally_replacement WHERE certificate = @id), @id)";
         }
 
+        if (filter.EmailOrReference is { } contact)
+        {
+            sql.Parameters["contact"] = contact;
+            where += " AND (lower(a.email) = lower(@contact) OR lower(a.reference) = lower(@contact))";
+        }
+
         var columns = $"""
             a.certificate AS uuid, a.name, a.email, a.reference, {sql.Status} AS status,
             {sql.FirstEntry} AS first_entry, {sql.Gate} AS gate, a.ticket_type AS type, a.blocked,
-            {WalkInStore.ReaderNameSql} AS walk_in_reader_name
+            {WalkInStore.ReaderNameSql} AS walk_in_reader_name,
+            EXISTS (SELECT 1 FROM tally_certificate c WHERE c.certificate = a.certificate AND c.erased) AS erased
             """;
         var list = new ListSql(columns, "tally_attendee a", "a.name_key, a.certificate")
         {
             Where = where,
-            NameSearchSql = "a.search_key",
+            NameSearchSql = filter.SearchesNamesOnly ? "a.name_key" : "a.search_key",
             Sorts =
             {
                 ["name"] = "a.name_key",

@@ -5,7 +5,8 @@ namespace Actors.Tallying;
 /// </summary>
 internal sealed class AttendanceWriter(Tables tables)
 {
-    private const int AdvisoryLockId = 10;
+    public const int AdvisoryLockId = 10;
+
     private const string CursorUnchanged = "campaign = @campaign AND change = @change AND place = @place";
     private const string IsCurrent = $"EXISTS (SELECT 1 FROM tally_attendee_cursor WHERE {CursorUnchanged})";
 
@@ -69,7 +70,8 @@ internal sealed class AttendanceWriter(Tables tables)
             "FROM tally_entry e WHERE e.certificate = item.certificate ORDER BY e.time, e.event_id LIMIT 1";
         return $"""
             {database.AdvisoryLockSql(AdvisoryLockId)}
-            INSERT INTO tally_attendee_cursor (campaign, change, place) VALUES (@campaign, @change, @place)
+            INSERT INTO tally_attendee_cursor (campaign, change, place) SELECT @campaign, @change, @place
+              WHERE NOT {CampaignLifecycleStore.IsDeletedSql("@campaign")}
             ON CONFLICT DO NOTHING;
 
             DELETE FROM tally_entry WHERE certificate IN ({outdated}) AND {IsCurrent};

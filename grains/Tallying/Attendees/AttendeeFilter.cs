@@ -18,6 +18,12 @@ public sealed record AttendeeFilter(
     string? Type = null
 )
 {
+    /// <summary>Whether a list's search words match only names, instead of all data and metadata.</summary>
+    public bool SearchesNamesOnly { get; init; }
+
+    /// <summary>The whole email address or ticket number that the attendees in a list must have, or null.</summary>
+    public string? EmailOrReference { get; init; }
+
     internal IEnumerable<Zone> Zones => Rules.Zones.Where(zone => ZoneId is null || zone.Id == ZoneId);
 
     /// <summary>Returns the period that the filter covers in a zone.</summary>

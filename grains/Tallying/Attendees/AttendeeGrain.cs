@@ -16,6 +16,7 @@ internal sealed class AttendeeGrain(
     CertificateStore certificates,
     PassageStore passages,
     CertificateSecrets secrets,
+    EntryRulesCache rules,
     TimeProvider time
 ) : Grain, IAttendeeGrain, IRemindable, IMayBeEmpty
 {
@@ -42,7 +43,7 @@ internal sealed class AttendeeGrain(
     public async Task<Guid?> ReplaceAsync(string campaign)
     {
         var certificate = await GrainFactory.GetCertificateGrain(Id).GetAsync();
-        if (certificate?.Campaign != campaign)
+        if (certificate is not { Erased: false } || certificate.Campaign != campaign)
         {
             return null;
         }
@@ -115,6 +116,13 @@ internal sealed class AttendeeGrain(
 
     private async Task ContinueIntentAsync()
     {
+        if (intent.RecordExists && (await rules.GetAsync(intent.State.Campaign)).IsClosed)
+        {
+            // The campaign is being erased, so the remaining steps would fail forever.
+            await this.ClearIfStoredAsync(intent);
+            _steps.Clear();
+        }
+
         if (intent.RecordExists)
         {
             var (campaign, isReplacement) = intent.State;

@@ -11,6 +11,7 @@ namespace Actors.Tallying;
 /// <param name="Type">The ID of the ticket type, or null.</param>
 /// <param name="Blocked">Whether staff have blocked the certificate.</param>
 /// <param name="WalkInReaderName">For a walk-in, the name of the reader that added it. Otherwise null.</param>
+/// <param name="Erased">Whether the attendee's personal data has been erased.</param>
 public sealed record AttendeeLine(
     Guid Uuid,
     string Name,
@@ -21,5 +22,6 @@ public sealed record AttendeeLine(
     string? Gate,
     string? Type,
     bool Blocked,
-    string? WalkInReaderName
+    string? WalkInReaderName,
+    bool Erased
 );

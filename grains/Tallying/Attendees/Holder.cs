@@ -11,6 +11,7 @@ namespace Actors.Tallying;
 /// <param name="Barcodes">The barcodes of other ticket shops, or null if there are none.</param>
 /// <param name="IsWalkIn">Whether a reader added the certificate at the door.</param>
 /// <param name="Blocked">Whether the certificate is refused at every door until it is unblocked.</param>
+/// <param name="Erased">Whether the personal data and the QR code have been erased.</param>
 public sealed record Holder(
     Guid Id,
     ImmutableArray<TextPair> Data,
@@ -24,7 +25,8 @@ public sealed record Holder(
     string? Type = null,
     BarcodeHash[]? Barcodes = null,
     bool IsWalkIn = false,
-    bool Blocked = false
+    bool Blocked = false,
+    bool Erased = false
 )
 {
     public const string CategoryField = "category";

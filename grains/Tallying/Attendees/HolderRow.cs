@@ -23,6 +23,7 @@ internal record HolderRow : CertificateRowBase
             TicketType,
             ColumnTypes.FromJsonOrNull<BarcodeHash[]>(Barcodes),
             IsWalkIn,
-            Blocked
+            Blocked,
+            Erased
         );
 }

@@ -8,7 +8,7 @@ public sealed class HolderStore(Tables tables)
     /// </summary>
     public const string Columns =
         "c.certificate, c.data, c.metadata, c.validity_start, c.validity_end, c.revoked, c.code, c.qr_text, c.change, "
-        + "c.ticket_type, c.blocked, c.barcodes, "
+        + "c.ticket_type, c.blocked, c.barcodes, c.erased, "
         + "EXISTS (SELECT 1 FROM tally_walk_in walk_in WHERE walk_in.certificate = c.certificate) AS is_walk_in";
 
     private const int RowsPerRead = 2_000;
@@ -58,10 +58,13 @@ public sealed class HolderStore(Tables tables)
         }
     }
 
-    /// <summary>Counts the unrevoked certificates, optionally only those created or changed since a time.</summary>
+    /// <summary>Counts the printable certificates, optionally only those created or changed since a time.</summary>
     public ValueTask<int> CountAsync(string campaign, DateTimeOffset? since, CancellationToken cancellationToken) =>
         tables.FindAsync<int>(
-            "SELECT count(*) FROM tally_certificate WHERE campaign = @campaign AND change > @after AND NOT revoked",
+            """
+            SELECT count(*) FROM tally_certificate
+            WHERE campaign = @campaign AND change > @after AND NOT revoked AND NOT erased
+            """,
             new { campaign, after = ToPosition(since) },
             cancellationToken
         );

@@ -1,3 +1,5 @@
+using Actors.Privacy;
+
 namespace Actors.Tallying;
 
 /// <inheritdoc cref="IBulkScanGrain"/>
@@ -12,6 +14,8 @@ internal sealed partial class BulkScanGrain(
     PassageStore passages,
     WalkInStore walkIns,
     ITallyLog tallyLog,
+    EntryRulesCache rules,
+    RetentionPeriods retention,
     TimeProvider time,
     IOptions<TallyingOptions> options,
     ILogger<BulkScanGrain> logger
@@ -68,6 +72,17 @@ internal sealed partial class BulkScanGrain(
 
     public Task<BulkScanProgress?> GetProgressAsync() => Task.FromResult(_intent?.Progress);
 
+    public async Task ClearAsync()
+    {
+        // A reminder without an intent unregisters itself, so a crash between these two steps does no harm.
+        if (state.RecordExists)
+        {
+            await this.ClearIfStoredAsync(state);
+            _intent = null;
+            await UnregisterResumeReminderAsync();
+        }
+    }
+
     public async Task ReceiveReminder(string reminderName, TickStatus status)
     {
         if (_intent is { Progress.Status: not BulkScanStatus.Done })
@@ -104,6 +119,12 @@ internal sealed partial class BulkScanGrain(
 
         try
         {
+            if ((await rules.GetAsync(intent.Command.Campaign)).IsClosed)
+            {
+                await ClearAsync();
+                return;
+            }
+
             var page = await store.ReadPageAsync(intent, cancellationToken);
             if (page.NextCursor is not { } nextCursor)
             {
@@ -204,7 +225,7 @@ internal sealed partial class BulkScanGrain(
         CancellationToken cancellationToken
     )
     {
-        var cutoff = time.GetUtcNow() - options.Value.LogRetention;
+        var cutoff = time.GetUtcNow() - await retention.GetScanLogPeriodAsync(cancellationToken);
         var usable = rows.RemoveAll(row => intent.Command.Reader is not null && row.Scan.ReceivedAt <= cutoff);
         var written = 0;
         var failed = 0;

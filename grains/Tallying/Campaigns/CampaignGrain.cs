@@ -1,3 +1,5 @@
+using Actors.Privacy;
+
 namespace Actors.Tallying;
 
 /// <inheritdoc cref="ICampaignGrain"/>
@@ -10,11 +12,13 @@ internal sealed partial class CampaignGrain(
     ITallyLog tallyLog,
     CertificateStore certificates,
     CampaignStore campaigns,
+    CampaignLifecycleStore lifecycles,
+    ErasureStore erasures,
     TimeProvider time,
     IOptions<TallyingOptions> options,
     TallyingInstruments instruments,
     ILogger<CampaignGrain> logger
-) : Grain, ICampaignGrain, ICampaignAdminGrain, ICampaignCapacityGrain, IMayBeEmpty
+) : Grain, ICampaignGrain, ICampaignAdminGrain, ICampaignCapacityGrain, ICampaignLifecycleGrain, IMayBeEmpty
 {
     /// <summary>
     /// The state as last saved. Interleaved calls read this copy, so they never see a change that is still being
@@ -34,6 +38,7 @@ internal sealed partial class CampaignGrain(
 
     public override async Task OnActivateAsync(CancellationToken cancellationToken)
     {
+        _lifecycle = await lifecycles.GetAsync(Slug, cancellationToken);
         ApplyState(state.RecordExists ? state.State : null);
 
         // The counts have their own state name, because a silo of version 0.1.0 would drop the zones from a shared one.
@@ -57,10 +62,16 @@ internal sealed partial class CampaignGrain(
         return Task.CompletedTask;
     }
 
-    public Task<CampaignInfo?> GetAsync() => Task.FromResult(_savedState?.ToInfo(Slug));
+    public Task<CampaignInfo?> GetAsync() =>
+        Task.FromResult(_savedState is null ? null : _savedState.ToInfo(Slug) with { Lifecycle = _lifecycle });
 
     public async Task<CampaignInfo?> CreateAsync(Guid requestId, CampaignChange change)
     {
+        if (IsClosed)
+        {
+            return null;
+        }
+
         if (_savedState is null)
         {
             var created = new CampaignState(change.Name, [CreateKey()], CreationRequestId: requestId);
@@ -72,6 +83,12 @@ internal sealed partial class CampaignGrain(
 
     public Task<CampaignInfo> ApplyAsync(CampaignChange change)
     {
+        if (IsClosed)
+        {
+            // The API checks this first, so only a concurrent request gets here.
+            throw new InvalidOperationException($"Campaign {Slug} is closed.");
+        }
+
         var campaign = _savedState ?? new CampaignState(change.Name, [CreateKey()]);
         return StoreIfChangedAsync(campaign.Apply(change));
     }
@@ -107,10 +124,18 @@ internal sealed partial class CampaignGrain(
     public Task<ImmutableArray<byte>?> GetSecretAsync() =>
         Task.FromResult<ImmutableArray<byte>?>(_savedState is null ? null : [.. _savedState.DeriveSecret()]);
 
-    public async Task<EventPage?> ReadEventsAsync(long after, int limit) =>
-        _savedState is null
-            ? null
-            : await tallyLog.ReadSinceAsync(Slug, after, limit, time.GetUtcNow() - options.Value.RecentWindow);
+    public async Task<EventPage?> ReadEventsAsync(long after, int limit)
+    {
+        if (_savedState is null)
+        {
+            return null;
+        }
+
+        var page = await tallyLog.ReadSinceAsync(Slug, after, limit, time.GetUtcNow() - options.Value.RecentWindow);
+
+        // The silo's cache of the newest rows does not notice that they have been anonymised.
+        return IsClosed ? page with { Events = [.. page.Events.Select(AnonymousReaders.RemoveNames)] } : page;
+    }
 
     public async Task<ConflictPage?> ReadConflictsAsync(long after, int limit) =>
         _savedState is null ? null : await conflicts.ReadAsync(Slug, after, limit, CancellationToken.None);
@@ -191,7 +216,12 @@ internal sealed partial class CampaignGrain(
         }
 
         await _countsUpdate;
-        if (_scanCounter.Cursor != counts.State.Cursor)
+        if (IsClosed)
+        {
+            _scanCounter.Anonymise();
+        }
+
+        if (_savedState is not null && _scanCounter.Cursor != counts.State.Cursor)
         {
             _storeCountsTimer ??= this.RegisterGrainTimer(
                 StoreCountsAsync,
@@ -203,7 +233,7 @@ internal sealed partial class CampaignGrain(
 
     private async Task StoreCountsAsync()
     {
-        if (_scanCounter.Cursor == counts.State.Cursor)
+        if (_savedState is null || _scanCounter.Cursor == counts.State.Cursor)
         {
             _storeCountsTimer?.Dispose();
             _storeCountsTimer = null;

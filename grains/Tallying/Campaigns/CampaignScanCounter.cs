@@ -106,6 +106,20 @@ internal sealed class CampaignScanCounter
             [.. GetQuartersWithOccupancy(now)]
         );
 
+    /// <summary>Removes the names of the readers, and gives the gates numbers instead of names.</summary>
+    public void Anonymise()
+    {
+        foreach (var count in _readers.Values.ToList())
+        {
+            _readers[count.ReaderId] = count with { ReaderName = AnonymousReaders.Replace(count.ReaderName) };
+        }
+
+        // Leading zeros keep the order, so that repeating this changes nothing.
+        var gates = _gates.Values.Select((count, index) => count with { Gate = $"{index + 1:000}" }).ToList();
+        _gates.Clear();
+        gates.ForEach(count => _gates[count.Gate] = count);
+    }
+
     public CampaignCounts ToState() =>
         new(
             Cursor,

@@ -10,10 +10,15 @@ public sealed class CampaignStore(Tables tables)
 
     private static readonly JsonStateSerializer s_serializer = new();
 
-    /// <summary>Returns all campaigns, newest first.</summary>
+    /// <summary>Returns all campaigns, including archived ones, newest first.</summary>
     public async Task<IEnumerable<CampaignLine>> ListAsync(CancellationToken cancellationToken) =>
         await tables.ListAsync<CampaignLine>(
-            "SELECT slug, name, capacity, created_at FROM tally_campaign_list ORDER BY created_at DESC, slug",
+            """
+            SELECT slug, name, capacity, created_at, coalesce(stage, 0) AS stage,
+              coalesce(is_archived, FALSE) AS is_archived, anonymise_at
+            FROM tally_campaign_list LEFT JOIN tally_campaign_lifecycle ON campaign = slug
+            ORDER BY created_at DESC, slug
+            """,
             parameters: null,
             cancellationToken
         );
@@ -69,6 +74,9 @@ public sealed class CampaignStore(Tables tables)
             cancellationToken
         );
     }
+
+    internal async Task DeleteCampaignAsync(string slug, CancellationToken cancellationToken) =>
+        await tables.WriteAsync("DELETE FROM tally_campaign_list WHERE slug = @slug", new { slug }, cancellationToken);
 
     /// <summary>
     /// Adds or updates a reader's row in the reader list, unless the row has this version or a newer one.

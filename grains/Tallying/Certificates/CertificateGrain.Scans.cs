@@ -12,6 +12,12 @@ internal sealed partial class CertificateGrain
     public async Task<ScanResponse> ScanAsync(Scan scan)
     {
         var rules = await services.Rules.GetAsync(scan.Campaign);
+        if (rules.IsClosed)
+        {
+            // The scan stays unconfirmed. The campaign's readers are ended within seconds.
+            throw new InvalidOperationException($"Campaign {scan.Campaign} is closed.");
+        }
+
         for (var attempt = 0; attempt < MaxAttempts; attempt++)
         {
             var row = await BuildRowAsync(scan, rules);

@@ -41,6 +41,12 @@ internal sealed partial class CertificateGrain(
 
     public async Task<SaveCertificateOutcome> SaveAsync(SaveCertificate command)
     {
+        // Look the campaign up first, so that a made-up slug does not get rules in the cache.
+        if (await secrets.FindAsync(command.Campaign) is not null && await IsClosedAsync(command.Campaign))
+        {
+            return new(SaveCertificateStatus.CampaignClosed, Certificate: null);
+        }
+
         // The QR code stores whole seconds. Truncate, so that this grain and offline readers agree on validity.
         command = command with
         {
@@ -55,7 +61,7 @@ internal sealed partial class CertificateGrain(
 
         if (Validate(command) is { } problem)
         {
-            return new(problem, Certificate: null);
+            return Reject(problem);
         }
 
         var next = _cached.Content;
@@ -84,9 +90,9 @@ internal sealed partial class CertificateGrain(
             return new(SaveCertificateStatus.OtherCampaign, Certificate: null);
         }
 
-        if (certificate.Revoked)
+        if (certificate.Revoked || certificate.Erased)
         {
-            return new(SaveCertificateStatus.Revoked, Certificate: null);
+            return Reject(SaveCertificateStatus.Revoked);
         }
 
         return await SaveWithChangeAsync(certificate, change);
@@ -139,9 +145,19 @@ internal sealed partial class CertificateGrain(
         {
             _ when !CertificateLimits.AreSatisfiedBy(command.Data, command.Metadata) => SaveCertificateStatus.TooLarge,
             { } stored when stored.Campaign != command.Campaign => SaveCertificateStatus.OtherCampaign,
-            { Revoked: true } => SaveCertificateStatus.Revoked,
+            { Revoked: true } or { Erased: true } => SaveCertificateStatus.Revoked,
             _ => null,
         };
+
+    private SaveCertificateOutcome Reject(SaveCertificateStatus status) =>
+        new(
+            status,
+            Certificate: null,
+            IsErased: status == SaveCertificateStatus.Revoked && _cached.Content is { Erased: true }
+        );
+
+    private long GetNextVersion() =>
+        Math.Max(time.GetUtcNow().ToUnixTimeSeconds(), (_cached.Content?.Version ?? 0) + 1);
 
     private bool HasContent(CertificateContent content) =>
         _cached.Content is { } stored
@@ -152,7 +168,7 @@ internal sealed partial class CertificateGrain(
 
     private async Task<CertificateInfo?> SignAsync(SaveCertificate command)
     {
-        var version = Math.Max(time.GetUtcNow().ToUnixTimeSeconds(), (_cached.Content?.Version ?? 0) + 1);
+        var version = GetNextVersion();
         var claims = new CertificateClaims(
             Id,
             version,

@@ -5,7 +5,7 @@ internal record CertificateRow : CertificateRowBase
 {
     public const string Columns =
         "certificate, campaign, version, revoked, validity_start, validity_end, data, metadata, qr_text, revision, "
-        + "ticket_type, blocked, note, past_terms, barcodes";
+        + "ticket_type, blocked, note, past_terms, barcodes, erased";
 
     public required string Campaign { get; init; }
 
@@ -33,6 +33,7 @@ internal record CertificateRow : CertificateRowBase
             Blocked,
             Note,
             ColumnTypes.FromJsonOrNull<PastTicketTerms[]>(PastTerms),
-            ColumnTypes.FromJsonOrNull<BarcodeHash[]>(Barcodes)
+            ColumnTypes.FromJsonOrNull<BarcodeHash[]>(Barcodes),
+            Erased
         );
 }

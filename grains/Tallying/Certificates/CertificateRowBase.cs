@@ -22,4 +22,6 @@ internal abstract record CertificateRowBase
     public required bool Blocked { get; init; }
 
     public required string? Barcodes { get; init; }
+
+    public required bool Erased { get; init; }
 }

@@ -6,7 +6,7 @@ public class CertificateStore : IDisposable
     private const string OverwrittenColumnDefinitions =
         "certificate uuid, campaign text, code text, version bigint, revoked boolean, validity_start bigint, "
         + "validity_end bigint, data text, metadata text, qr_text text, revision bigint, ticket_type text, "
-        + "blocked boolean, note text, past_terms text";
+        + "blocked boolean, note text, past_terms text, erased boolean";
 
     private static readonly string s_columns = Tables.GetColumnNames(OverwrittenColumnDefinitions);
 
@@ -33,7 +33,7 @@ public class CertificateStore : IDisposable
 
     /// <summary>Inserts or updates a certificate, and its barcodes in the same transaction.</summary>
     /// <param name="hadBarcodes">Whether the previous revision had barcodes, which may have to be removed.</param>
-    /// <returns>False if another activation has revoked the certificate or stored a newer version.</returns>
+    /// <returns>False if another activation has revoked or erased the certificate, or stored a newer version.</returns>
     /// <exception cref="DependencyUnavailableException">The certificate may or may not be stored.</exception>
     /// <exception cref="RowRefusedException">Nothing was stored, for example because a barcode is taken.</exception>
     internal Task<bool> SaveAsync(CertificateInfo certificate, string code, bool hadBarcodes = false) =>
@@ -50,7 +50,7 @@ public class CertificateStore : IDisposable
         var rows = await _tables.ListAsync<ChangeRow>(
             """
             SELECT change, certificate, version, revoked, validity_start, validity_end, data, revision, ticket_type,
-              blocked, note, barcodes, metadata
+              blocked, note, barcodes, metadata, erased
             FROM tally_certificate
             WHERE campaign = @campaign AND change > @after ORDER BY change LIMIT @limit
             """,
@@ -106,7 +106,7 @@ public class CertificateStore : IDisposable
                   coalesce(c.revoked, FALSE) AS revoked, c.validity_start, c.validity_end, coalesce(c.data, '') AS data,
                   coalesce(c.metadata, '') AS metadata, coalesce(c.qr_text, '') AS qr_text,
                   coalesce(c.revision, 0) AS revision, c.ticket_type, coalesce(c.blocked, FALSE) AS blocked, c.note,
-                  c.past_terms, c.barcodes, newest.number, newest.state
+                  c.past_terms, c.barcodes, coalesce(c.erased, FALSE) AS erased, newest.number, newest.state
                 FROM {_tables.JsonRowsSql("@certificates", "certificate uuid")}
                 LEFT JOIN tally_certificate c ON c.certificate = item.certificate
                 LEFT JOIN tally_event newest ON newest.certificate = item.certificate
@@ -127,6 +127,7 @@ public class CertificateStore : IDisposable
         var withBarcodes = rows.Where(row => row.AffectsBarcodes).Select(row => row.Certificate).ToList();
 
         // A revocation is stored even if its revision is stale, so it must not bring back former barcodes.
+        // Only an erased certificate replaces a revoked or an erased one, and it never lifts a revocation.
         var written = await _tables.ForBatches.InsertAsync(
             new AppendBatch(
                 LogPositionCounter.Certificates,
@@ -137,9 +138,12 @@ public class CertificateStore : IDisposable
                 $"""
                 ON CONFLICT (certificate) DO UPDATE SET ({s_columns}, change) = ({newValues}, excluded.change),
                   barcodes = CASE WHEN excluded.revoked THEN tally_certificate.barcodes ELSE excluded.barcodes END
-                  WHERE NOT tally_certificate.revoked
-                    AND (excluded.revoked OR (tally_certificate.revision < excluded.revision
-                      AND tally_certificate.version <= excluded.version))
+                  WHERE CASE WHEN excluded.erased
+                    THEN tally_certificate.revision < excluded.revision
+                      AND (excluded.revoked OR NOT tally_certificate.revoked)
+                    ELSE NOT tally_certificate.revoked AND NOT tally_certificate.erased
+                      AND (excluded.revoked OR (tally_certificate.revision < excluded.revision
+                        AND tally_certificate.version <= excluded.version)) END
                 """,
                 [.. rows.Select(row => ToColumnValues(row.Certificate, row.Code))],
                 BarcodeStore.CreateIndexUpdate(_tables, withBarcodes)
@@ -165,6 +169,7 @@ public class CertificateStore : IDisposable
             certificate.Blocked,
             certificate.Note,
             certificate.PastTerms is null ? null : ColumnTypes.ToJson(certificate.PastTerms),
+            certificate.Erased,
             BarcodeStore.ToColumnValue(certificate.Barcodes),
         ];
 
@@ -183,7 +188,8 @@ public class CertificateStore : IDisposable
         bool Blocked,
         string? Note,
         string? Barcodes,
-        string Metadata
+        string Metadata,
+        bool Erased
     )
     {
         public CertificateChange ToChange() =>
@@ -199,7 +205,8 @@ public class CertificateStore : IDisposable
                 Blocked,
                 Note,
                 ColumnTypes.FromJsonOrNull<BarcodeHash[]>(Barcodes),
-                [.. TextPairColumn.Parse(Metadata).Where(IsLookupField).Select(pair => pair.Value)]
+                [.. TextPairColumn.Parse(Metadata).Where(IsLookupField).Select(pair => pair.Value)],
+                Erased
             );
 
         private static bool IsLookupField(TextPair pair) =>

@@ -103,7 +103,7 @@ internal sealed class ScanRowBuilder(
         }
 
         var target = await services.Log.FindAsync(related);
-        if (target is not null && !(CanBeReferredTo(target, undo) && undo.Undoes(target.Scan)))
+        if (target is not null && !(await CanBeReferredToAsync(target, undo) && undo.Undoes(target.Scan)))
         {
             return Reject(undo, ScanAnswer.Unknown);
         }
@@ -134,7 +134,7 @@ internal sealed class ScanRowBuilder(
     private async ValueTask<TallyRow> BuildResolutionAsync(Scan resolution)
     {
         var target = resolution.RelatedEventId is { } related ? await services.Log.FindAsync(related) : null;
-        if (target is null || !CanBeReferredTo(target, resolution))
+        if (target is null || !await CanBeReferredToAsync(target, resolution))
         {
             return Reject(resolution, ScanAnswer.Unknown);
         }
@@ -147,11 +147,11 @@ internal sealed class ScanRowBuilder(
     /// Returns whether a row can be undone or resolved. It must be an entry or exit of this certificate and campaign.
     /// It must not have expired, because retention may have deleted the neighbours that an undo reads.
     /// </summary>
-    private bool CanBeReferredTo(TallyRow target, Scan referrer) =>
+    private async Task<bool> CanBeReferredToAsync(TallyRow target, Scan referrer) =>
         target.Scan.Type is TallyEventType.Seen or TallyEventType.Exit
         && target.Certificate == certificateId
         && target.Scan.Campaign == referrer.Campaign
-        && referrer.ReceivedAt - target.Scan.ReceivedAt < services.Options.LogRetention;
+        && await services.Retention.IsScanKeptAsync(referrer.ReceivedAt - target.Scan.ReceivedAt);
 
     /// <summary>
     /// Builds the row of an event that has no effect. It is logged without its target, so that code that reads the log

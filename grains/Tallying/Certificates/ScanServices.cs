@@ -1,3 +1,5 @@
+using Actors.Privacy;
+
 namespace Actors.Tallying;
 
 /// <summary>The dependencies that certificate grains need to decide a scan. All grains of a silo share one instance.</summary>
@@ -6,6 +8,7 @@ internal sealed class ScanServices(
     PassageStore passages,
     EntryRulesCache rules,
     IGrainFactory grains,
+    RetentionPeriods retention,
     IOptions<TallyingOptions> options
 )
 {
@@ -18,4 +21,6 @@ internal sealed class ScanServices(
     public IGrainFactory Grains => grains;
 
     public TallyingOptions Options => options.Value;
+
+    public RetentionPeriods Retention => retention;
 }

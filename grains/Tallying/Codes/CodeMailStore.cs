@@ -12,7 +12,8 @@ namespace Actors.Tallying;
 /// </remarks>
 public sealed class CodeMailStore(Tables tables, TimeProvider time)
 {
-    private const int AdvisoryLockId = 11;
+    internal const int AdvisoryLockId = 11;
+
     private const int CancelledState = -1;
     private const int RequestedState = 0;
     private const int RowsPerWrite = 1_000;
@@ -52,7 +53,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
 
     /// <summary>
     /// Requests an email for each attendee whose current address has not been emailed yet. A queued email to a previous
-    /// address is cancelled.
+    /// address is cancelled, and a finished email that is sent again is deleted, so that an erasure finds every email.
     /// </summary>
     /// <param name="statesToResend">
     /// Also emails the attendees whose previous email is in one of these states, such as failed.
@@ -76,9 +77,11 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
                 $"""
                 {tables.AdvisoryLockSql(AdvisoryLockId)} {IncrementRevisionSql} = @campaign;
                 DELETE FROM mail WHERE id IN (SELECT m.mail FROM (SELECT certificate, entry FROM {rowSource}) r
-                  CROSS JOIN tally_code_mail m WHERE m.certificate = r.certificate AND m.entry <> r.entry);
+                  CROSS JOIN tally_code_mail m WHERE m.certificate = r.certificate
+                    AND (m.entry <> r.entry OR (m.state <> 1 AND m.state IN ({resendStates}))));
                 INSERT INTO tally_code_mail (campaign, {Tables.GetColumnNames(Types)})
-                SELECT @campaign, {Tables.GetColumnNames(Types)} FROM {rowSource} WHERE true
+                SELECT @campaign, {Tables.GetColumnNames(Types)} FROM {rowSource}
+                WHERE NOT EXISTS (SELECT 1 FROM tally_certificate c WHERE c.certificate = item.certificate AND c.erased)
                 ON CONFLICT (certificate) DO UPDATE SET (mail, name_key, address, entry, state, error)
                   = (excluded.mail, excluded.name_key, excluded.address, excluded.entry, excluded.state, excluded.error)
                 WHERE tally_code_mail.entry <> excluded.entry OR tally_code_mail.state IN ({resendStates})
@@ -173,6 +176,43 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
         );
     }
 
+    /// <summary>Deletes the emails of attendees who were erased while these emails were being enqueued.</summary>
+    public async Task RemoveErasedFromQueueAsync(
+        ImmutableArray<RequestedMail> enqueued,
+        CancellationToken cancellationToken
+    )
+    {
+        if (enqueued.IsEmpty)
+        {
+            return;
+        }
+
+        var rows = enqueued.Select(mail => new { Certificate = mail.Holder.Id, Mail = mail.QueueId });
+        await tables.WriteAsync(
+            $"""
+            DELETE FROM mail WHERE id IN (
+              SELECT item.mail FROM {tables.JsonRowsSql("@rows", "certificate uuid, mail text")}
+              WHERE NOT EXISTS (SELECT 1 FROM tally_code_mail m WHERE m.certificate = item.certificate)
+                OR EXISTS (SELECT 1 FROM tally_certificate c WHERE c.certificate = item.certificate AND c.erased))
+            """,
+            new { rows = ColumnTypes.ToJson(rows) },
+            cancellationToken
+        );
+    }
+
+    /// <summary>Deletes an erased certificate's email from this outbox and from the mail queue.</summary>
+    internal async Task EraseAsync(string campaign, Guid certificate, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            $"""
+            {tables.AdvisoryLockSql(AdvisoryLockId)}
+            DELETE FROM mail WHERE id IN (
+              SELECT m.mail FROM tally_code_mail m WHERE m.certificate = @certificate AND m.campaign = @campaign);
+            DELETE FROM tally_code_mail WHERE certificate = @certificate AND campaign = @campaign
+            """,
+            new { campaign, certificate },
+            cancellationToken
+        );
+
     /// <summary>Marks a requested email as failed because it cannot be enqueued.</summary>
     public async Task MarkFailedAsync(RequestedMail mail, string error, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
@@ -194,15 +234,15 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
 
     /// <summary>
     /// Copies the delivery state of QR code emails from the mail queue to this outbox. Only changed rows are written,
-    /// because on SQLite any write makes scans wait.
+    /// because on SQLite any write makes scans wait. An email that left the queue unsent counts as cancelled.
     /// </summary>
     /// <param name="added">The certificates whose emails were just enqueued.</param>
     public async Task SyncWithQueueAsync(IEnumerable<Guid> added, CancellationToken cancellationToken)
     {
         var changed = await tables.ListAsync<Guid>(
             """
-            SELECT m.certificate FROM tally_code_mail m JOIN mail q ON q.id = m.mail
-            WHERE m.state = 1 AND (q.state <> 1 OR q.last_error <> coalesce(m.error, ''))
+            SELECT m.certificate FROM tally_code_mail m LEFT JOIN mail q ON q.id = m.mail
+            WHERE m.state = 1 AND (q.id IS NULL OR q.state <> 1 OR q.last_error <> coalesce(m.error, ''))
             """,
             parameters: null,
             cancellationToken
@@ -217,7 +257,9 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
                     AdvisoryLockId
                 )} {IncrementRevisionSql} IN (SELECT m.campaign FROM tally_code_mail m WHERE {batchFilter});
                 UPDATE tally_code_mail AS m SET state = q.state, error = q.last_error
-                FROM mail q WHERE q.id = m.mail AND {batchFilter}
+                FROM mail q WHERE q.id = m.mail AND {batchFilter};
+                UPDATE tally_code_mail AS m SET state = {CancelledState}, error = NULL
+                WHERE {batchFilter} AND m.state = 1 AND NOT EXISTS (SELECT 1 FROM mail q WHERE q.id = m.mail)
                 """,
                 new { now = time.GetUtcNow(), rows = ColumnTypes.ToJson(batch.Select(id => new { certificate = id })) },
                 cancellationToken

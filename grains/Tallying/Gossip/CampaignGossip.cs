@@ -106,6 +106,16 @@ internal sealed partial class CampaignGossip
         }
     }
 
+    /// <summary>Unregisters an erased reader, and stops reporting its name and when it was last online.</summary>
+    public void ForgetReader(Guid reader)
+    {
+        lock (_lock)
+        {
+            _readers.Remove(reader);
+            _contacts.Remove(reader);
+        }
+    }
+
     /// <summary>Clears the cache if no reader is active. Caching resumes when a reader joins.</summary>
     public void ClearIfIdle()
     {

@@ -1,32 +1,47 @@
+using Actors.Privacy;
+
 namespace Actors.Tallying;
 
-/// <summary>Deletes expired scan log rows every hour. Check-in states and campaign counts are preserved.</summary>
+/// <summary>
+/// Applies <see cref="TallyingRetention"/> every hour. Deleting scans preserves check-in states and campaign counts.
+/// </summary>
 internal sealed partial class LogRetention(
     ITallyLog tallyLog,
     EntryRulesCache rules,
+    CampaignRetention campaigns,
+    RetentionPeriods periods,
     JobScheduler scheduler,
     TimeProvider time,
-    IOptions<TallyingOptions> options,
     ILogger<LogRetention> logger
 ) : ClusterJob(TimeSpan.FromHours(1), scheduler, time, logger)
 {
-    protected override async Task RunOnceAsync(CancellationToken cancellationToken)
+    protected override Task RunOnceAsync(CancellationToken cancellationToken) =>
+        FanOut.RunStepsAsync(
+            [
+                () => campaigns.RepeatErasuresAsync(cancellationToken),
+                () => campaigns.ApplyAsync(cancellationToken),
+                () => DeleteScansAsync(cancellationToken),
+            ],
+            cancellationToken
+        );
+
+    private async Task DeleteScansAsync(CancellationToken cancellationToken)
     {
-        var cutoff = Time.GetUtcNow() - options.Value.LogRetention;
+        var period = await periods.GetScanLogPeriodAsync(cancellationToken);
         var deleted = await tallyLog.DeleteBeforeAsync(
-            cutoff,
+            Time.GetUtcNow() - period,
             async campaign => (await rules.GetAsync(campaign)).HighestLimit,
             cancellationToken
         );
         if (deleted > 0)
         {
-            LogDeleted(Logger, deleted, options.Value.LogRetention);
+            LogDeleted(Logger, deleted, period);
         }
     }
 
     [LoggerMessage(
         Level = LogLevel.Information,
-        Message = "Deleted {Count} events that were received more than {Retention} ago (Tally:LogRetention)."
+        Message = "Deleted {Count} events that were received more than {Retention} ago."
     )]
     private static partial void LogDeleted(ILogger logger, long count, TimeSpan retention);
 }

@@ -152,9 +152,9 @@ internal sealed class TallyLog : ITallyLog, IDisposable
                     is { } to
             )
             {
-                deleted += await _tables.WriteAsync(
+                var expired = await _tables.ListAsync<Guid>(
                     $"""
-                    DELETE FROM tally_event
+                    SELECT event_id FROM tally_event
                     WHERE campaign = @campaign AND id > @from AND id <= @to AND {RetentionSql.CanDelete}
                     """,
                     new
@@ -168,6 +168,8 @@ internal sealed class TallyLog : ITallyLog, IDisposable
                     },
                     cancellationToken
                 );
+                await DeleteAsync(expired, cancellationToken);
+                deleted += expired.Length;
                 from = to;
             }
         }
@@ -294,6 +296,27 @@ internal sealed class TallyLog : ITallyLog, IDisposable
             parameters: null,
             cancellationToken
         );
+
+    /// <summary>Deletes rows, together with the entries and conflicts that the attendee list derived from them.</summary>
+    private async Task DeleteAsync(ImmutableArray<Guid> eventIds, CancellationToken cancellationToken)
+    {
+        if (eventIds.IsEmpty)
+        {
+            return;
+        }
+
+        var isExpired = $"event_id IN (SELECT wanted FROM {_tables.JsonRowsSql("@ids", "wanted uuid")})";
+        await _tables.WriteAsync(
+            $"""
+            {_tables.AdvisoryLockSql(AttendanceWriter.AdvisoryLockId)}
+            DELETE FROM tally_entry WHERE {isExpired};
+            DELETE FROM tally_open_conflict WHERE {isExpired};
+            DELETE FROM tally_event WHERE {isExpired}
+            """,
+            new { ids = ColumnTypes.ToJson(eventIds.Select(wanted => new { wanted })) },
+            cancellationToken
+        );
+    }
 
     private ValueTask<long?> FindDeleteBatchEndAsync(
         string campaign,

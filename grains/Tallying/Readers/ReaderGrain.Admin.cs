@@ -3,6 +3,10 @@ namespace Actors.Tallying;
 // This part implements IReaderAdminGrain and keeps the reader's row in the reader list up to date.
 internal sealed partial class ReaderGrain
 {
+    private static readonly TimeSpan s_useSaveInterval = TimeSpan.FromMinutes(10);
+
+    private DateTimeOffset _useSavedAt;
+
     public async Task<SaveReaderStatus> CreateAsync(ReaderInfo reader)
     {
         if (_reader?.Campaign == reader.Campaign)
@@ -62,6 +66,42 @@ internal sealed partial class ReaderGrain
 
         await EndAsync();
         return await GrainFactory.GetReaderGrain(id).GetAsync();
+    }
+
+    public async Task RecordUseAsync()
+    {
+        var now = time.GetUtcNow();
+        if (_reader is { } reader && now - _useSavedAt >= s_useSaveInterval)
+        {
+            _useSavedAt = now;
+            await campaigns.SaveContactsAsync(reader.Campaign, [new ReaderContact(Id, reader.Name, now)]);
+        }
+    }
+
+    public async Task EraseAsync(string campaign, CampaignErasure erasure)
+    {
+        if (_reader is not { } reader || reader.Campaign != campaign)
+        {
+            return;
+        }
+
+        // Let a write in progress finish first. Otherwise it could bring the name back.
+        await _speedWarningWrite;
+        var anonymous = WithValidityEnded(reader) with { Name = AnonymousReaders.Name, Gate = null };
+        if (erasure == CampaignErasure.Deletion)
+        {
+            await this.ClearIfStoredAsync(state);
+            _reader = null;
+        }
+        else if (anonymous != reader)
+        {
+            await this.StoreAsync(state, anonymous);
+            ApplyState(anonymous);
+        }
+
+        _gossip?.ForgetReader(Id);
+        await _watchers.NotifyAsync(new ConfigurationPush());
+        await UpdateReaderListAsync();
     }
 
     private async Task<ReaderInfo?> ChangeAsync(Func<ReaderInfo, ReaderInfo> change)

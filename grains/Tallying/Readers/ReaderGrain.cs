@@ -9,6 +9,7 @@ internal sealed partial class ReaderGrain(
     ITallyLog tallyLog,
     CampaignStore campaigns,
     CertificateSecrets secrets,
+    EntryRulesCache rules,
     SpeedWarningStore speedWarnings,
     GossipService gossip,
     TimeProvider time,
@@ -78,6 +79,11 @@ internal sealed partial class ReaderGrain(
         if (_reader is null && await GrainFactory.GetCampaignGrain(reader.Campaign).GetAsync() is null)
         {
             return SaveReaderStatus.UnknownCampaign;
+        }
+
+        if ((await rules.GetAsync(reader.Campaign)).IsClosed)
+        {
+            return SaveReaderStatus.CampaignClosed;
         }
 
         var now = TimeCorrection.TruncateToMicroseconds(time.GetUtcNow());

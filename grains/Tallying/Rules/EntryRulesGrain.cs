@@ -3,6 +3,7 @@ namespace Actors.Tallying;
 /// <inheritdoc cref="IEntryRulesGrain"/>
 internal sealed partial class EntryRulesGrain(
     [PersistentState("entry-rules")] IPersistentState<EntryRulesHistory> state,
+    CampaignLifecycleStore lifecycles,
     IOptions<PublicOptions> organisation,
     TimeProvider time,
     ILogger<EntryRulesGrain> logger
@@ -22,12 +23,13 @@ internal sealed partial class EntryRulesGrain(
 
     private string Slug => this.GetId();
 
-    public override Task OnActivateAsync(CancellationToken cancellationToken)
+    public override async Task OnActivateAsync(CancellationToken cancellationToken)
     {
-        _saved = state.RecordExists
-            ? state.State
-            : new EntryRulesHistory(0, [EntryRules.CreateDefault(organisation.Value.TimeZone)], HighestLimit: 1);
-        return Task.CompletedTask;
+        _saved = state.RecordExists ? state.State : CreateDefault(revision: 0);
+        if ((await lifecycles.GetAsync(Slug, cancellationToken)).Stage != CampaignStage.Open)
+        {
+            await CloseAsync();
+        }
     }
 
     public Task<EntryRulesHistory> GetAsync() => Task.FromResult(_saved);
@@ -42,6 +44,11 @@ internal sealed partial class EntryRulesGrain(
     public async Task<ChangeEntryRulesOutcome> ChangeAsync(EntryRulesChange change)
     {
         var current = _saved.GetCurrent();
+        if (_saved.IsClosed)
+        {
+            return new(ChangeEntryRulesStatus.CampaignClosed, current);
+        }
+
         var changed = EntryRulesEditor.Apply(current, change);
         var status = EntryRulesEditor.CheckLimits(changed);
         if (status != ChangeEntryRulesStatus.Saved || EntryRulesEditor.AreEqual(current, changed))
@@ -57,10 +64,30 @@ internal sealed partial class EntryRulesGrain(
         await this.StoreAsync(state, next);
         _saved = next;
 
-        RemoveExpiredObservers();
-        await Task.WhenAll(_observers.Keys.ToList().Select(NotifyAsync));
+        await NotifyAllAsync();
         GrainFactory.GetReaderDirectoryGrain(Slug).NotifyConfigurationAsync().Ignore();
         return new(status, next.GetCurrent());
+    }
+
+    public Task CloseAsync()
+    {
+        _saved = _saved with { Revision = EntryRulesHistory.ClosedRevision };
+        return NotifyAllAsync();
+    }
+
+    public async Task DeleteAsync()
+    {
+        await this.ClearIfStoredAsync(state);
+        _saved = CreateDefault(EntryRulesHistory.ClosedRevision);
+    }
+
+    private EntryRulesHistory CreateDefault(long revision) =>
+        new(revision, [EntryRules.CreateDefault(organisation.Value.TimeZone)], HighestLimit: 1);
+
+    private Task NotifyAllAsync()
+    {
+        RemoveExpiredObservers();
+        return Task.WhenAll(_observers.Keys.ToList().Select(NotifyAsync));
     }
 
     private async Task NotifyAsync(IEntryRulesObserver observer)

@@ -66,6 +66,20 @@ public sealed class SnapshotStore(Tables tables, CertificateStore certificates)
         return !wasRestored && backlog.Changes <= maxChanges && (!includesScans || backlog.LogRows <= maxChanges);
     }
 
+    /// <summary>Returns whether a certificate was erased after the cursors were taken.</summary>
+    public async Task<bool> HasErasuresSinceAsync(
+        string campaign,
+        SnapshotCursors cursors,
+        CancellationToken cancellationToken
+    ) =>
+        await tables.FindAsync<bool>(
+            """
+            SELECT EXISTS (SELECT 1 FROM tally_certificate WHERE campaign = @campaign AND change > @Feed AND erased)
+            """,
+            new { campaign, cursors.Feed },
+            cancellationToken
+        );
+
     /// <summary>
     /// Returns all of a campaign's certificates, in pages. A certificate that changes meanwhile can be returned again,
     /// and the later copy is the newer one.

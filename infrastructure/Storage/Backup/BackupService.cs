@@ -21,11 +21,11 @@ public sealed class BackupService(
 )
 {
     private const string HttpsFolderName = "https";
+    private const string WorkFolderName = "backup.work";
     private const string NotEmptyMessage = "already contains data. Restore into an empty one, or add --replace.";
     private const int StatementTimeoutSeconds = 3_600;
-    private const int MaxSnapshotAttempts = 100_000;
 
-    private readonly string _workFolder = Path.Combine(dataPath, "backup.work");
+    private readonly string _workFolder = Path.Combine(dataPath, WorkFolderName);
 
     /// <summary>The upload folder, or null if uploads are stored in the database.</summary>
     private readonly string? _uploadFolder = uploadFolder
@@ -34,11 +34,19 @@ public sealed class BackupService(
     /// <summary>Whether to accept an unencrypted backup even though a passphrase is configured.</summary>
     public bool AllowUnencrypted { get; init; }
 
+    /// <summary>Erasures that a restore applies again, in addition to those that it finds in its target.</summary>
+    public IReadOnlyList<KnownErasure> AdditionalErasures { get; init; } = [];
+
+    /// <summary>The passphrase of the stored secrets. A restore needs it if they are encrypted in the backup.</summary>
+    public SecretsOptions Secrets { get; init; } = new();
+
+    private BackupSecrets WorkSecrets => new(Secrets, _workFolder, Path.Combine(_workFolder, HttpsFolderName));
+
     private string WorkUploadFolder => Path.Combine(_workFolder, FolderFileStore.DefaultFolderName);
 
     /// <summary>Writes a consistent snapshot of all data without blocking writers.</summary>
     /// <exception cref="InvalidDataException">
-    /// The database is missing, is corrupt or has a different schema version.
+    /// The database is missing, is corrupt or has a different schema version, or <c>Secrets:Key</c> is wrong.
     /// </exception>
     public Task<BackupSummary> WriteAsync(Stream output, CancellationToken cancellationToken) =>
         RunInWorkFolderAsync(async () =>
@@ -46,7 +54,7 @@ public sealed class BackupService(
             var createdAt = time.GetUtcNow();
             if (connectionString is null)
             {
-                SnapshotSqlite();
+                SqliteSnapshot.Write(dataPath, _workFolder);
             }
             else
             {
@@ -60,9 +68,7 @@ public sealed class BackupService(
             BackupSummary contents;
             using (var copy = OpenWorkDatabase())
             {
-                // Leave out process heartbeats and console sessions. After a restore, the status page would otherwise
-                // report old processes as missing, and users who had signed out would be signed in again.
-                await copy.ExecuteAsync("DELETE FROM cluster_process; DELETE FROM console_session");
+                BackupCleaner.DeleteTransientRows(copy);
                 if (await copy.ExecuteScalarAsync<string>("PRAGMA quick_check(1)") is not "ok")
                 {
                     throw new InvalidDataException(
@@ -73,15 +79,20 @@ public sealed class BackupService(
                 contents = CountContents(copy, createdAt);
             }
 
+            contents = contents with { OmitsLocalAuthority = !WorkSecrets.TryProtect() };
+            BackupCleaner.RemoveRemnants(_workFolder);
             BackupArchive.Write(_workFolder, createdAt, output, passphrase, cancellationToken);
             return contents;
         });
 
     /// <summary>Restores a backup atomically and verifies the result. All other processes must be stopped.</summary>
+    /// <remarks>Known erasures that the backup lacks are pending in the restored data.</remarks>
     /// <param name="replace">
     /// Whether to replace existing data. SQLite files are moved to a <c>replaced-…</c> subfolder of the data folder.
     /// </param>
-    /// <exception cref="InvalidDataException">The backup is invalid, or the target is not empty.</exception>
+    /// <exception cref="InvalidDataException">
+    /// The backup is invalid, <c>Secrets:Key</c> does not match it, or the target is not empty.
+    /// </exception>
     /// <exception cref="IOException">Another process is using the target, or the target is not writable.</exception>
     public Task<BackupSummary> RestoreAsync(Stream input, bool replace, CancellationToken cancellationToken) =>
         RunInWorkFolderAsync(async () =>
@@ -101,10 +112,13 @@ public sealed class BackupService(
             var manifest = BackupArchive.Read(input, passphrase, AllowUnencrypted, _workFolder, cancellationToken);
             using (var unpacked = SqliteDatabase.Open(_workFolder, exclusive: false))
             {
+                WorkSecrets.CheckAndUnprotect();
                 using var tables = new SqliteTables(unpacked.TablesConnectionString, new StorageHealth());
                 await ConvertUploadsAsync(tables, cancellationToken);
             }
 
+            var erasures = new ErasureRestorer(AdditionalErasures);
+            erasures.AddFromFile(Path.Combine(dataPath, ErasureFile.DefaultName));
             BackupSummary contents;
             using (var copy = OpenWorkDatabase())
             {
@@ -116,9 +130,15 @@ public sealed class BackupService(
                     await MoveAsync(WorkUploadFolder, _uploadFolder, ListFileNames(WorkUploadFolder));
                 }
 
-                if (connectionString is not null)
+                if (connectionString is null)
                 {
-                    RestorePostgres(copy, replace, cancellationToken);
+                    erasures.AddFromFile(marker);
+                    erasures.AddFromSqlite(Path.Combine(dataPath, SqliteDatabase.TablesFileName));
+                    erasures.ApplyTo(copy);
+                }
+                else
+                {
+                    RestorePostgres(copy, replace, erasures, cancellationToken);
                 }
             }
 
@@ -126,9 +146,15 @@ public sealed class BackupService(
             if (connectionString is null)
             {
                 // The two database files cannot be replaced in one atomic step. Write a marker file, which prevents
-                // Actors from starting until both are in place.
-                OwnerOnlyFile.Write(marker, "");
-                FileFlush.FlushFolder(dataPath);
+                // Actors from starting until both are in place. The marker holds the erasures, because a second attempt
+                // would no longer find the replaced database.
+                new ErasureFile(marker).Write(erasures.Known);
+                if (erasures.HasForeignErasures)
+                {
+                    // A later restore could no longer tell whose entries they are. Actors writes a new list.
+                    await MoveAsync(dataPath, replacedFolder, [ErasureFile.DefaultName]);
+                }
+
                 await MoveAsync(dataPath, replacedFolder, SqliteDatabase.FileNames);
                 await MoveAsync(_workFolder, dataPath, SqliteDatabase.FileNames);
             }
@@ -142,8 +168,45 @@ public sealed class BackupService(
             await MoveAsync(Path.Combine(_workFolder, HttpsFolderName), Path.Combine(dataPath, HttpsFolderName), keys);
             File.Delete(marker);
             FileFlush.FlushFolder(dataPath);
-            return contents;
+            return contents with
+            {
+                Erasures = erasures.Summary,
+                ReplacedFolder = Directory.Exists(replacedFolder) ? replacedFolder : null,
+            };
         });
+
+    /// <summary>Deletes the work folder that a killed backup or restore has left, if there is one.</summary>
+    /// <returns>False if a running backup or restore is using the folder.</returns>
+    internal static bool TryDeleteWorkFolder(string dataFolder)
+    {
+        var workFolder = Path.Combine(dataFolder, WorkFolderName);
+        if (!Directory.Exists(workFolder))
+        {
+            return true;
+        }
+
+        using var backupLock = TryLock(dataFolder);
+        if (backupLock is not null && Directory.Exists(workFolder))
+        {
+            Directory.Delete(workFolder, recursive: true);
+        }
+
+        return backupLock is not null;
+    }
+
+    /// <summary>
+    /// Throws if the database schema belongs to another program version. A backup must not migrate the schema, because
+    /// running processes are still using it.
+    /// </summary>
+    internal static void ThrowIfSchemaDiffers(DbConnection connection)
+    {
+        if (!Schema.IsCurrent(connection))
+        {
+            throw new InvalidDataException(
+                "The database was written by another version of this program. Make the backup with that version."
+            );
+        }
+    }
 
     private static List<string> ListFileNames(string? folder) =>
         Directory.Exists(folder)
@@ -201,33 +264,7 @@ public sealed class BackupService(
         }
     }
 
-    private static SqliteConnection Open(string folder, string name, SqliteOpenMode mode = SqliteOpenMode.ReadWrite)
-    {
-        var connection = new SqliteConnection(
-            new SqliteConnectionStringBuilder
-            {
-                DataSource = Path.Combine(folder, name),
-                Mode = mode,
-                Pooling = false,
-            }.ToString()
-        );
-        connection.Open();
-        return connection;
-    }
-
-    /// <summary>
-    /// Throws if the database schema belongs to another program version. A backup must not migrate the schema, because
-    /// running processes are still using it.
-    /// </summary>
-    private static void ThrowIfSchemaDiffers(DbConnection connection)
-    {
-        if (!Schema.IsCurrent(connection))
-        {
-            throw new InvalidDataException(
-                "The database was written by another version of this program. Make the backup with that version."
-            );
-        }
-    }
+    private static FileStream? TryLock(string folder) => OwnerOnlyFile.TryLock(Path.Combine(folder, "backup.lock"));
 
     /// <summary>
     /// Runs a backup or restore in an empty work folder, while holding the backup lock. The work folder holds
@@ -235,7 +272,7 @@ public sealed class BackupService(
     /// </summary>
     private async Task<BackupSummary> RunInWorkFolderAsync(Func<Task<BackupSummary>> work)
     {
-        using var backupLock = OwnerOnlyFile.TryLock(Path.Combine(OwnerOnlyFile.CreateFolder(dataPath), "backup.lock"))
+        using var backupLock = TryLock(OwnerOnlyFile.CreateFolder(dataPath))
             ?? throw new IOException($"Another backup or restore is running in {dataPath}.");
         Directory.Delete(OwnerOnlyFile.CreateFolder(_workFolder), recursive: true);
         OwnerOnlyFile.CreateFolder(_workFolder);
@@ -264,7 +301,7 @@ public sealed class BackupService(
     /// <summary>Opens both database files in the work folder on one connection.</summary>
     private SqliteConnection OpenWorkDatabase()
     {
-        var connection = Open(_workFolder, SqliteDatabase.TablesFileName);
+        var connection = SqliteDatabase.Connect(Path.Combine(_workFolder, SqliteDatabase.TablesFileName));
         connection.Execute(
             "ATTACH DATABASE @file AS orleans",
             new { file = Path.Combine(_workFolder, SqliteDatabase.StateFileName) }
@@ -284,58 +321,10 @@ public sealed class BackupService(
             "SELECT count(*) FROM print_file WHERE expires_at > @at",
             new { at = ColumnTypes.ToTicks(createdAt) }
         );
-        return new(createdAt, rows, uploads, Math.Max(0, waiting - uploads));
-    }
-
-    private void SnapshotSqlite()
-    {
-        SqliteDatabase.ThrowIfRestoreIncomplete(dataPath);
-        if (!File.Exists(Path.Combine(dataPath, SqliteDatabase.TablesFileName)))
+        return new(createdAt, rows, uploads, Math.Max(0, waiting - uploads))
         {
-            throw new InvalidDataException(
-                $"There is no database in {dataPath}. "
-                    + "Run this command with the same Data:Path or ConnectionStrings:Actors as the API process."
-            );
-        }
-
-        using var tables = Open(dataPath, SqliteDatabase.TablesFileName);
-        using var state = Open(dataPath, SqliteDatabase.StateFileName);
-        using var watcher = Open(dataPath, SqliteDatabase.StateFileName);
-        ThrowIfSchemaDiffers(tables);
-        // A file truncated to zero bytes passes SQLite's integrity checks, so check that a known table exists.
-        state.ExecuteScalar("SELECT 1 FROM grain_state LIMIT 1");
-
-        // Start a read transaction on both database files, so that they are copied as of the same moment. If the state
-        // database changes between the two starts, the copies could disagree, so retry.
-        const string BeginReading = "BEGIN; SELECT count(*) FROM sqlite_schema";
-        for (var attempt = 1; ; attempt++)
-        {
-            var version = watcher.ExecuteScalar<long>("PRAGMA data_version");
-            state.ExecuteScalar(BeginReading);
-            tables.ExecuteScalar(BeginReading);
-            if (watcher.ExecuteScalar<long>("PRAGMA data_version") == version)
-            {
-                break;
-            }
-
-            state.Execute("ROLLBACK");
-            tables.Execute("ROLLBACK");
-            if (attempt == MaxSnapshotAttempts)
-            {
-                throw new IOException(
-                    "No backup was made, because continuous writes prevented a consistent snapshot. Try again."
-                );
-            }
-        }
-
-        CopyToWorkFolder(state, SqliteDatabase.StateFileName);
-        CopyToWorkFolder(tables, SqliteDatabase.TablesFileName);
-    }
-
-    private void CopyToWorkFolder(SqliteConnection source, string name)
-    {
-        using var copy = Open(_workFolder, name, SqliteOpenMode.ReadWriteCreate);
-        source.BackupDatabase(copy);
+            HasEncryptedSecrets = BackupSecrets.AreEncrypted(copy),
+        };
     }
 
     private void SnapshotPostgres(CancellationToken cancellationToken)
@@ -363,7 +352,12 @@ public sealed class BackupService(
         new TableCopier(copy, postgres).CopyToSqlite(cancellationToken);
     }
 
-    private void RestorePostgres(SqliteConnection copy, bool replace, CancellationToken cancellationToken)
+    private void RestorePostgres(
+        SqliteConnection copy,
+        bool replace,
+        ErasureRestorer erasures,
+        CancellationToken cancellationToken
+    )
     {
         // Connect under a different application name. The check below finds running silos and API processes by their
         // application name, and must not count this connection.
@@ -399,6 +393,8 @@ public sealed class BackupService(
             throw new InvalidDataException($"The database {NotEmptyMessage}");
         }
 
+        erasures.AddFromPostgres(postgres, transaction);
+        erasures.ApplyTo(copy);
         tables.CopyToPostgres(cancellationToken);
         // Give the database a new id. If a process is still running with data from before the restore, it sees the new
         // id when it reconnects, and shuts down (see DatabaseRestoreDetector).

@@ -5,4 +5,17 @@ namespace Actors.Storage;
 /// An estimate of how many uploaded files the backup lacks: the number of unexpired print files minus the number of
 /// uploads.
 /// </param>
-public sealed record BackupSummary(DateTimeOffset MadeAt, long RowCount, long UploadCount, long MissingUploadCount);
+public sealed record BackupSummary(DateTimeOffset MadeAt, long RowCount, long UploadCount, long MissingUploadCount)
+{
+    /// <summary>Whether the stored secrets are encrypted with <c>Secrets:Key</c>.</summary>
+    public bool HasEncryptedSecrets { get; init; }
+
+    /// <summary>Whether the local certificate authority was left out, because it could not be encrypted.</summary>
+    public bool OmitsLocalAuthority { get; init; }
+
+    /// <summary>What a restore did about erasures. Null for a backup.</summary>
+    public RestoredErasures? Erasures { get; init; }
+
+    /// <summary>The folder to which a restore moved the files that it replaced, or null.</summary>
+    public string? ReplacedFolder { get; init; }
+}

@@ -5,7 +5,9 @@ namespace Actors.Storage;
 /// <summary>Executes a <see cref="ListQuery"/>. Throws <see cref="ListQueryException"/> if it is invalid.</summary>
 public static class Lists
 {
-    private const int MaxSearchWords = 8;
+    /// <summary>How many words of a search are used. Further words are ignored.</summary>
+    public const int MaxSearchWords = 8;
+
     private const int MaxPageSize = 1_000;
 
     /// <summary>Searches, sorts and pages a list in SQL.</summary>

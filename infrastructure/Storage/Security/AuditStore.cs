@@ -61,11 +61,41 @@ public sealed class AuditStore : IDisposable
         );
 
     public async ValueTask DeleteBeforeAsync(DateTimeOffset before, CancellationToken cancellationToken) =>
+        await Tables.DeleteInBatchesAsync(limit =>
+            _tables.WriteAsync(
+                """
+                DELETE FROM audit_event
+                WHERE id IN (SELECT id FROM audit_event WHERE id < @before ORDER BY id LIMIT @limit)
+                """,
+                new { before = LogPositionCounter.GetPositionAt(before), limit },
+                cancellationToken
+            )
+        );
+
+    /// <summary>Replaces the texts of events during an erasure. Their times and outcomes never change.</summary>
+    public async Task RedactAsync(
+        IEnumerable<(long Position, AuditEvent Event)> events,
+        CancellationToken cancellationToken
+    )
+    {
+        var rows = events.Select(entry => new
+        {
+            LogPosition = entry.Position,
+            entry.Event.Who,
+            entry.Event.Address,
+            entry.Event.What,
+            entry.Event.About,
+        });
+        var source = _tables.JsonRowsSql("@rows", "log_position bigint, who text, address text, what text, about text");
         await _tables.WriteAsync(
-            "DELETE FROM audit_event WHERE id < @before",
-            new { before = LogPositionCounter.GetPositionAt(before) },
+            $"""
+            UPDATE audit_event SET who = item.who, address = item.address, what = item.what, about = item.about
+            FROM {source} WHERE audit_event.id = item.log_position
+            """,
+            new { rows = ColumnTypes.ToJson(rows) },
             cancellationToken
         );
+    }
 
     public void Dispose() => _events.Dispose();
 

@@ -2,16 +2,21 @@ namespace Actors.Storage;
 
 /// <summary>
 /// Stores console sessions. A session ends when it expires, is idle for too long or is deleted. It also ends when the
-/// token that was used to sign in is revoked or expires.
+/// token that was used to sign in is revoked or expires, and when the stamp of its staff account changes.
 /// </summary>
-public sealed class SessionStore(Tables tables, TimeProvider time)
+public sealed class SessionStore(Tables tables, SecretCipher cipher, TimeProvider time)
 {
-    private const string Columns = "id, subject, name, scopes, expires_at, idle_expires_at";
+    private const string Columns =
+        "id, subject, name, scopes, expires_at, idle_expires_at, started_at, address, browser";
+    private const string ColumnsWithRoles = $"""
+        {Columns}, (SELECT a.roles FROM staff_account a WHERE a.id = subject) AS roles
+        """;
     private const string IsValidSql = """
         expires_at > @now
         AND (idle_expires_at IS NULL OR idle_expires_at > @now)
         AND NOT EXISTS (
             SELECT 1 FROM api_token t WHERE t.id = subject AND (t.revoked_at IS NOT NULL OR t.expires_at <= @now))
+        AND (account_stamp IS NULL OR account_stamp = (SELECT a.stamp FROM staff_account a WHERE a.id = subject))
         """;
 
     /// <summary>Adds a session, and deletes those that have expired.</summary>
@@ -24,8 +29,9 @@ public sealed class SessionStore(Tables tables, TimeProvider time)
         await tables.WriteAsync(
             $"""
             DELETE FROM console_session WHERE expires_at <= @now;
-            INSERT INTO console_session ({Columns}, hash, id_token, provider_sid, auth_time)
-            VALUES (@Id, @Subject, @Name, @scopes, @ExpiresAt, @idleExpiresAt, @hash, @IdToken, @Sid, @AuthTime)
+            INSERT INTO console_session ({Columns}, hash, id_token, provider_sid, auth_time, account_stamp)
+            VALUES (@Id, @Subject, @Name, @scopes, @ExpiresAt, @idleExpiresAt, @now, @Address, @Browser,
+              @hash, @idToken, @Sid, @AuthTime, @AccountStamp)
             """,
             new
             {
@@ -35,8 +41,11 @@ public sealed class SessionStore(Tables tables, TimeProvider time)
                 scopes = string.Join(' ', session.Scopes),
                 session.ExpiresAt,
                 idleExpiresAt = ColumnTypes.ToTicks(session.IdleExpiresAt),
+                session.Address,
+                session.Browser,
+                session.AccountStamp,
                 hash,
-                login?.IdToken,
+                idToken = login is null ? null : cipher.Protect(SecretColumns.IdToken, login.IdToken),
                 login?.Sid,
                 login?.AuthTime,
                 now = time.GetUtcNow(),
@@ -88,28 +97,40 @@ public sealed class SessionStore(Tables tables, TimeProvider time)
 
     public ValueTask<StaffSession?> FindAsync(byte[] hash, CancellationToken cancellationToken) =>
         tables.FindAsync(
-            $"SELECT {Columns} FROM console_session WHERE hash = @hash AND {IsValidSql}",
+            $"SELECT {ColumnsWithRoles} FROM console_session WHERE hash = @hash AND {IsValidSql}",
             new { hash, now = time.GetUtcNow() },
             (SessionRow row) => row.ToSession(),
             cancellationToken
         );
 
-    public ValueTask<ImmutableArray<string>> FindValidIdsAsync(
+    public ValueTask<ImmutableArray<StaffSession>> FindValidAsync(
         IReadOnlyCollection<string> ids,
         CancellationToken cancellationToken
     ) =>
-        tables.ListAsync<string>(
-            $"SELECT id FROM console_session WHERE id IN {tables.JsonValuesSql("@ids")} AND {IsValidSql}",
+        tables.ListAsync(
+            $"""
+            SELECT {ColumnsWithRoles} FROM console_session
+            WHERE id IN {tables.JsonValuesSql("@ids")} AND {IsValidSql}
+            """,
             new { ids = JsonSerializer.Serialize(ids), now = time.GetUtcNow() },
+            (SessionRow row) => row.ToSession(),
             cancellationToken
         );
 
     public Task<ListPage<StaffSession>> ListAsync(ListQuery query, CancellationToken cancellationToken) =>
-        tables.PageAsync(
-            new(Columns, "console_session", "expires_at DESC, id") { Where = IsValidSql, TextSearchSql = "name" },
-            query,
+        ListWhereAsync(IsValidSql, subject: "", query, cancellationToken);
+
+    public Task<ListPage<StaffSession>> ListBySubjectAsync(
+        string subject,
+        ListQuery query,
+        CancellationToken cancellationToken
+    ) => ListWhereAsync($"subject = @subject AND {IsValidSql}", subject, query, cancellationToken);
+
+    /// <summary>Deletes the sessions and the records of used logins that have expired.</summary>
+    public async Task DeleteExpiredAsync(CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "DELETE FROM console_session WHERE expires_at <= @now; DELETE FROM used_login WHERE expires_at <= @now",
             new { now = time.GetUtcNow() },
-            (SessionRow row) => row.ToSession(),
             cancellationToken
         );
 
@@ -128,7 +149,7 @@ public sealed class SessionStore(Tables tables, TimeProvider time)
             new { id },
             cancellationToken
         );
-        return tokens.FirstOrDefault();
+        return tokens is [{ } stored] ? cipher.Unprotect(SecretColumns.IdToken, stored) : null;
     }
 
     /// <summary>Deletes and returns the sessions of a user who logged out at the identity provider.</summary>
@@ -152,7 +173,7 @@ public sealed class SessionStore(Tables tables, TimeProvider time)
             DELETE FROM console_session
             WHERE (provider_sid = @sid AND (@subject = '' OR subject = @subject))
                OR (subject = @subject AND (@sid = '' OR provider_sid IS NULL) AND coalesce(auth_time, 0) <= @logoutTime)
-            RETURNING {Columns}
+            RETURNING {Columns}, CAST(NULL AS text) AS roles
             """,
             new
             {
@@ -165,15 +186,44 @@ public sealed class SessionStore(Tables tables, TimeProvider time)
         return [.. deleted.Select(row => row.ToSession())];
     }
 
+    private Task<ListPage<StaffSession>> ListWhereAsync(
+        string condition,
+        string subject,
+        ListQuery query,
+        CancellationToken cancellationToken
+    ) =>
+        tables.PageAsync(
+            new(ColumnsWithRoles, "console_session", "expires_at DESC, id")
+            {
+                Where = condition,
+                TextSearchSql = "name",
+            },
+            query,
+            new { subject, now = time.GetUtcNow() },
+            (SessionRow row) => row.ToSession(),
+            cancellationToken
+        );
+
     private sealed record SessionRow(
         string Id,
         string Subject,
         string Name,
         string Scopes,
         DateTimeOffset ExpiresAt,
-        DateTimeOffset? IdleExpiresAt
+        DateTimeOffset? IdleExpiresAt,
+        DateTimeOffset? StartedAt,
+        string? Address,
+        string? Browser,
+        string? Roles
     )
     {
-        public StaffSession ToSession() => new(Id, Subject, Name, Scopes.Split(' '), ExpiresAt, IdleExpiresAt);
+        public StaffSession ToSession() =>
+            new(Id, Subject, Name, Scopes.Split(' ', StringSplitOptions.RemoveEmptyEntries), ExpiresAt, IdleExpiresAt)
+            {
+                StartedAt = StartedAt,
+                Address = Address,
+                Browser = Browser,
+                Roles = ColumnTypes.FromJsonOrNull<RoleAssignment[]>(Roles),
+            };
     }
 }

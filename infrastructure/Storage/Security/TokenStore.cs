@@ -67,6 +67,21 @@ public sealed class TokenStore(Tables tables, TimeProvider time)
         await tables.WriteAsync("UPDATE api_token SET name = @name WHERE id = @id", new { id, name }, cancellationToken)
         == 1;
 
+    /// <summary>
+    /// Removes the personal fields of tokens that were revoked or expired before a given time. Their ids become
+    /// their names.
+    /// </summary>
+    public async Task AnonymizeInactiveAsync(DateTimeOffset before, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            """
+            UPDATE api_token SET name = id, created_by = NULL, used_for = NULL
+            WHERE (revoked_at < @before OR expires_at < @before)
+              AND (name <> id OR created_by IS NOT NULL OR used_for IS NOT NULL)
+            """,
+            new { before },
+            cancellationToken
+        );
+
     /// <summary>Returns when a token expires, or null if it never expires or does not exist.</summary>
     public ValueTask<DateTimeOffset?> FindExpiryAsync(string id, CancellationToken cancellationToken) =>
         tables.FindAsync<DateTimeOffset?>(

@@ -71,6 +71,21 @@ internal sealed class SqliteDatabase : IDisposable
     public static string GetConnectionString(string file) =>
         new SqliteConnectionStringBuilder { DataSource = file }.ToString();
 
+    /// <summary>Opens a connection outside the pool, so that its settings and locks end when it is disposed.</summary>
+    public static SqliteConnection Connect(string file, SqliteOpenMode mode = SqliteOpenMode.ReadWrite)
+    {
+        var connection = new SqliteConnection(
+            new SqliteConnectionStringBuilder
+            {
+                DataSource = file,
+                Mode = mode,
+                Pooling = false,
+            }.ToString()
+        );
+        connection.Open();
+        return connection;
+    }
+
     public void Dispose()
     {
         // Closing the last connection checkpoints the write-ahead log into the database file.

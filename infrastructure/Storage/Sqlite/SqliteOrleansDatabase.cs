@@ -12,7 +12,7 @@ namespace Actors.Storage;
 /// Writes run one at a time and commit without flushing the write-ahead log (<c>synchronous = NORMAL</c>,
 /// https://sqlite.org/pragma.html#pragma_synchronous). Each write then waits for the next fsync of that log.
 /// </remarks>
-internal sealed class SqliteOrleansDatabase : OrleansDatabase, IDisposable
+internal sealed class SqliteOrleansDatabase : OrleansDatabase, ISqliteWriter, IDisposable
 {
     // Run one write at a time. If two overlapped, the SQLite driver would make the second sleep for 150 ms.
     private readonly ConcurrentExclusiveSchedulerPair _writeScheduler = new();
@@ -31,8 +31,11 @@ internal sealed class SqliteOrleansDatabase : OrleansDatabase, IDisposable
         });
     }
 
+    public WriteWaitTracker Waits { get; } = new(TimeProvider.System);
+
     public override async Task<T> WriteAsync<T>(Func<Task<T>> write)
     {
+        Waits.RecordWrite();
         var result = await Task
             .Factory.StartNew(
                 write,
@@ -44,6 +47,14 @@ internal sealed class SqliteOrleansDatabase : OrleansDatabase, IDisposable
         await _flushes.AddAsync(item: true);
         return result;
     }
+
+    public Task<T> RunExclusiveAsync<T>(Func<T> action, CancellationToken cancellationToken) =>
+        Task.Factory.StartNew(
+            action,
+            cancellationToken,
+            TaskCreationOptions.DenyChildAttach,
+            _writeScheduler.ExclusiveScheduler
+        );
 
     public void Dispose()
     {

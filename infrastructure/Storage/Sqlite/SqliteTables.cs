@@ -6,7 +6,7 @@ using SQLitePCL;
 namespace Actors.Storage;
 
 /// <summary>The SQLite implementation of <see cref="Tables"/>. Writes run one at a time.</summary>
-internal sealed class SqliteTables : Tables, IDisposable
+internal sealed class SqliteTables : Tables, ISqliteWriter, IDisposable
 {
     /// <summary>
     /// The size of SQLite's page cache. It is small because every commit scans the whole cache
@@ -39,6 +39,8 @@ internal sealed class SqliteTables : Tables, IDisposable
     }
 
     public override bool IsPostgres => false;
+
+    public WriteWaitTracker Waits { get; } = new(TimeProvider.System);
 
     protected override string ProbeSql => "INSERT INTO probe (content) VALUES (zeroblob(65536)); DELETE FROM probe";
 
@@ -96,6 +98,19 @@ internal sealed class SqliteTables : Tables, IDisposable
         }
     }
 
+    public async Task<T> RunExclusiveAsync<T>(Func<T> action, CancellationToken cancellationToken)
+    {
+        await _writeLock.WaitAsync(cancellationToken);
+        try
+        {
+            return await Task.Run(action, cancellationToken);
+        }
+        finally
+        {
+            _writeLock.Release();
+        }
+    }
+
     public void Dispose()
     {
         foreach (var insert in _preparedInserts.Values)
@@ -130,6 +145,7 @@ internal sealed class SqliteTables : Tables, IDisposable
         CancellationToken cancellationToken
     )
     {
+        Waits.RecordWrite();
         await _writeLock.WaitAsync(cancellationToken);
         try
         {

@@ -8,9 +8,12 @@ public sealed class GrainStateTests
     private static readonly string[] s_productFolders = ["infrastructure", "grain-interfaces", "grains", "silo", "api"];
 
     [Fact]
-    public void GrainStateTable_IsReferencedOnlyByGrainStateReaderAndBackups()
+    public void GrainStateTable_IsReferencedOnlyByMigrationsAndBackups()
     {
-        Assert.Equal(["BackupService.cs", "GrainStateReader.cs"], FindFilesContaining("grain_state"));
+        Assert.Equal(
+            ["GrainStateReader.cs", "SecretConverter.cs", "SqliteSnapshot.cs"],
+            FindFilesContaining("grain_state")
+        );
     }
 
     [Fact]

@@ -11,9 +11,11 @@ public sealed class LayerTests
 {
     /// <summary>
     /// The capabilities (feature areas) in dependency order. A capability may depend only on those listed before it.
+    /// Privacy comes first: it reaches the others only through the handlers and rules that they register.
     /// </summary>
     private static readonly string[] s_capabilities =
     [
+        "Privacy",
         "Tallying",
         "Webhooks",
         "Notifications",

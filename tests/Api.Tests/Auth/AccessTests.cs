@@ -17,11 +17,15 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
     /// <list type="bullet">
     /// <item><c>anyone</c>: no credential, or only a credential in the path, such as a PIN.</item>
     /// <item><c>token</c>: any API token.</item>
+    /// <item><c>account</c>: only the session of a staff account. <see cref="AccountTests"/> covers those.</item>
     /// <item><c>user</c>: a user token.</item>
     /// <item><c>reader</c>: any reader link. It gives access only to its own campaign.</item>
     /// <item><c>own reader</c>: a reader link of the campaign in the path.</item>
     /// <item>Otherwise, scopes. Any one is enough unless they are joined by +. <c>admin</c> grants them all.</item>
     /// </list>
+    /// A caller who is limited to a campaign must be admitted if the path names that campaign, and refused otherwise.
+    /// Declare an exception with a suffix: <c>@any</c> for a list that shows only the caller's campaigns, or
+    /// <c>@all</c> for a route that needs the scope for all campaigns although its path names one.
     /// </summary>
     private const string AccessRuleTable = """
         anyone                    GET    /
@@ -38,7 +42,7 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         permits.write             PATCH  /api/alerts/{key}/{code:int}
         audit.read                GET    /api/audit
         audit.read                GET    /api/audit/search
-        tally.read                GET    /api/campaigns
+        tally.read@any            GET    /api/campaigns
         tally.admin               POST   /api/campaigns
         tally.read                GET    /api/campaigns/{slug}/
         tally.admin               PUT    /api/campaigns/{slug}/
@@ -50,8 +54,10 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         tally.read                GET    /api/campaigns/{slug}/certificates/{uuid}
         tally.read                GET    /api/campaigns/{slug}/certificates/{uuid}/admission
         tally.write               PATCH  /api/campaigns/{slug}/certificates/{uuid}
-        tally.write               POST   /api/campaigns/{slug}/certificates/{uuid}/check-in
-        tally.write               POST   /api/campaigns/{slug}/certificates/{uuid}/check-out
+        tally.write tally.desk    POST   /api/campaigns/{slug}/certificates/{uuid}/check-in
+        tally.write tally.desk    POST   /api/campaigns/{slug}/certificates/{uuid}/check-out
+        tally.admin               GET    /api/campaigns/{slug}/certificates/{uuid}/erasure
+        tally.admin               POST   /api/campaigns/{slug}/certificates/{uuid}/erasure
         tally.write               POST   /api/campaigns/{slug}/certificates/{uuid}/replace
         tally.write               POST   /api/campaigns/{slug}/certificates/{uuid}/revoke
         tally.read                GET    /api/campaigns/{slug}/certificates/{uuid}/scans
@@ -62,8 +68,15 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         tally.read                GET    /api/campaigns/{slug}/conflicts
         tally.read                GET    /api/campaigns/{slug}/conflicts/open
         tally.write               POST   /api/campaigns/{slug}/conflicts/{eventId}/resolve
+        tally.desk                POST   /api/campaigns/{slug}/desk/search
         tally.read                GET    /api/campaigns/{slug}/events
         tally.write               POST   /api/campaigns/{slug}/import
+        tally.admin               POST   /api/campaigns/{slug}/anonymise
+        tally.admin               PUT    /api/campaigns/{slug}/archive
+        tally.admin@all           POST   /api/campaigns/{slug}/copy
+        tally.admin               POST   /api/campaigns/{slug}/delete
+        tally.read                GET    /api/campaigns/{slug}/lifecycle
+        tally.admin               PUT    /api/campaigns/{slug}/postponement
         anyone                    GET    /api/campaigns/{slug}/keys
         tally.admin               POST   /api/campaigns/{slug}/keys
         tally.write               DELETE /api/campaigns/{slug}/mailing
@@ -157,6 +170,14 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         print.terminal.service    PATCH  /api/print/terminals/{id}
         print.terminal.service    POST   /api/print/terminals/{id}/commands
         print.terminal.service    DELETE /api/print/terminals/{id}/jobs/{jobId}
+        privacy.manage            GET    /api/privacy/erasures
+        privacy.manage            POST   /api/privacy/erasures
+        privacy.manage            POST   /api/privacy/erasures/status
+        privacy.manage            POST   /api/privacy/export
+        admin                     GET    /api/privacy/retention
+        admin                     PUT    /api/privacy/retention
+        admin                     POST   /api/privacy/retention/confirm
+        privacy.manage            POST   /api/privacy/search
         push.manage               GET    /api/push/groups
         push.manage               GET    /api/push/groups/{id}
         push.manage               GET    /api/push/messages
@@ -171,9 +192,19 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         admin                     GET    /api/sessions/
         admin                     DELETE /api/sessions/{id}
         admin                     GET    /api/settings/
+        admin                     GET    /api/settings/secrets
+        admin                     POST   /api/settings/secrets/user-token-key
         admin                     POST   /api/settings/tests/bbb
         admin                     POST   /api/settings/tests/mail
         admin                     POST   /api/settings/tests/push
+        admin                     GET    /api/staff/
+        admin                     POST   /api/staff/
+        admin                     DELETE /api/staff/{accountId}
+        admin                     GET    /api/staff/{accountId}
+        admin                     POST   /api/staff/{accountId}/deactivate
+        admin                     POST   /api/staff/{accountId}/link
+        admin                     POST   /api/staff/{accountId}/reactivate
+        admin                     PUT    /api/staff/{accountId}/roles
         console.read              GET    /api/status/
         admin                     POST   /api/status/backup
         admin                     DELETE /api/status/processes/{name}
@@ -211,8 +242,12 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         meetings.write            POST   /bbb/{slug}/meeting/{guid}/links/{id}/invitation
         anyone                    GET    /campaign/{slug}
         token                     GET    /console
+        token                     GET    /console/account
+        account                   POST   /console/account/passkeys
+        account                   POST   /console/account/passkeys/challenge
+        account                   POST   /console/account/password
         audit.read                GET    /console/audit
-        tally.read                GET    /console/campaigns
+        tally.read@any            GET    /console/campaigns
         tally.read                GET    /console/campaigns/{slug}
         tally.write               GET    /console/campaigns/{slug}/codes
         tally.write               GET    /console/campaigns/{slug}/import
@@ -221,6 +256,13 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         tally.read                GET    /console/campaigns/{slug}/readers
         tally.read                GET    /console/campaigns/{slug}/rules
         tally.admin               GET    /console/campaigns/{slug}/settings
+        tally.desk@any            GET    /console/desk
+        tally.desk                GET    /console/desk/{slug}
+        anyone                    GET    /console/forgot-password
+        anyone                    POST   /console/forgot-password
+        anyone                    GET    /console/invitation
+        anyone                    POST   /console/link
+        anyone                    POST   /console/link/check
         meetings.manage           GET    /console/meetings
         meetings.manage           GET    /console/meetings/servers
         meetings.manage           GET    /console/meetings/{reference:int}
@@ -239,18 +281,28 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         permits.read              GET    /console/permits/problems
         permits.read              GET    /console/permits/reports
         permits.read              GET    /console/permits/schedules
+        privacy.manage            GET    /console/personal-data
         print.file.service        GET    /console/print/files
         print.user.update         GET    /console/print/members
         admin                     GET    /console/print/members/import
         print.terminal.service    GET    /console/print/terminals
         print.terminal.service    GET    /console/print/terminals/statistics
         print.terminal.service    GET    /console/print/terminals/{terminalId}/jobs
+        anyone                    GET    /console/reset
+        admin                     GET    /console/retention
         admin                     GET    /console/settings
+        admin                     GET    /console/settings/secrets
         admin                     GET    /console/settings/tests
+        anyone                    GET    /console/setup
+        anyone                    POST   /console/setup
         anyone                    GET    /console/sign-in
         anyone                    POST   /console/sign-in
+        anyone                    POST   /console/sign-in/passkey
+        anyone                    POST   /console/sign-in/passkey/challenge
+        anyone                    POST   /console/sign-in/password
         anyone                    POST   /console/sign-out
         console.read              GET    /console/status
+        admin                     GET    /console/team
         admin                     GET    /console/tokens
         admin                     GET    /console/webhooks
         admin                     GET    /console/webhooks/{id}
@@ -323,6 +375,7 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         reader                    POST   /qrcode/{campaign}/tally/{reader}
         anyone                    GET    /readyz
         anyone                    GET    /scanner-check
+        anyone                    GET    /privacy
         anyone                    GET    /terminal
         anyone                    GET    /terminals
         reader                    HUB    ReadersHub.Scan
@@ -362,7 +415,8 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
                 var isRefused =
                     s_deniedStatuses.Contains(status)
                     || (rule.EndsWith("reader", StringComparison.Ordinal) && status == HttpStatusCode.NotFound);
-                if (isRefused == caller.IsAllowedBy(rule) || status >= HttpStatusCode.InternalServerError)
+                var isAllowed = caller.IsAllowedBy(rule, NamesCampaign(route));
+                if (isRefused == isAllowed || status >= HttpStatusCode.InternalServerError)
                 {
                     violations.Add($"{route} ({rule}) returned {(int)status} to {caller.Name}");
                 }
@@ -433,6 +487,10 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
             )
             .Where(row => isWanted(new Route(row.Row[0], row.Row[1])))
             .ToDictionary(row => string.Join(' ', row.Row), row => row.Rule, StringComparer.Ordinal);
+
+    private static bool NamesCampaign(Route route) =>
+        route.Pattern.Contains("{slug}", StringComparison.Ordinal)
+        || route.Pattern.Contains("{campaign}", StringComparison.Ordinal);
 
     private static IEnumerable<string> GetHubMethodNames(Type hub) =>
         hub.GetMethods()
@@ -557,6 +615,12 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
             );
         }
 
+        foreach (var role in Api.Auth.Role.All.Where(role => role.CanBeLimited))
+        {
+            callers.Add(await CreateLimitedCallerAsync(role, campaign.Slug, isFromAnotherCampaign: false));
+            callers.Add(await CreateLimitedCallerAsync(role, other.Slug, isFromAnotherCampaign: true));
+        }
+
         using var revoked = await api.CreateClientWithScopesAsync("admin");
         var cookie = await SessionTests.SignInAsync(api, revoked);
         using var self = await revoked.GetAsync("/auth/me".ToUri(), Cancellation);
@@ -570,6 +634,20 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
             .. callers,
             new Caller("a revoked token", revoked.DefaultRequestHeaders.Authorization!.Parameter, Cookie: cookie),
         ];
+    }
+
+    private async Task<Caller> CreateLimitedCallerAsync(Api.Auth.Role role, string campaign, bool isFromAnotherCampaign)
+    {
+        using var client = await api.CreateLimitedClientAsync(campaign, role.GrantedScopes);
+        return new Caller(
+            $"the role {role.Name} of {(isFromAnotherCampaign ? "another" : "this")} campaign",
+            client.DefaultRequestHeaders.Authorization!.Parameter,
+            IsFromAnotherCampaign: isFromAnotherCampaign,
+            Cookie: await SessionTests.SignInAsync(api, client)
+        )
+        {
+            LimitedScopes = role.GrantedScopes,
+        };
     }
 
     /// <summary>An API with the demo routes enabled and no limit on failed authentication attempts.</summary>
@@ -595,15 +673,34 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         string? Cookie = null
     )
     {
-        public bool IsAllowedBy(string rule) =>
+        /// <summary>The scopes that the caller has for one campaign only.</summary>
+        public string[] LimitedScopes { get; init; } = [];
+
+        public bool IsAllowedBy(string rule, bool namesCampaign = false) =>
             rule switch
             {
                 "anyone" => true,
-                "token" => Scope is not null,
+                "token" => Scope is not null || LimitedScopes.Length > 0,
+                "account" => false,
                 "user" => HasUserToken,
                 "reader" => Reader is not null,
                 "own reader" => Reader is not null && !IsFromAnotherCampaign,
-                _ => Scope == "admin" || rule.Split('+').All(needed => needed.Split(' ').Contains(Scope)),
+                _ => Scope == "admin" || HasScopes(rule, namesCampaign),
             };
+
+        private bool HasScopes(string rule, bool namesCampaign)
+        {
+            var parts = rule.Split('@');
+            var acceptsLimited = parts switch
+            {
+                [_] => namesCampaign && !IsFromAnotherCampaign,
+                [_, "any"] => true,
+                [_, "all"] => false,
+                _ => throw new ArgumentException($"The rule '{rule}' has an unknown suffix.", nameof(rule)),
+            };
+            return parts[0].Split('+').All(needed => needed.Split(' ').Any(IsHeld));
+
+            bool IsHeld(string scope) => scope == Scope || (acceptsLimited && LimitedScopes.Contains(scope));
+        }
     }
 }

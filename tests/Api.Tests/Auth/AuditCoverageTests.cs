@@ -27,6 +27,7 @@ public sealed class AuditCoverageTests(AuditApi api) : IClassFixture<AuditApi>
     [InlineData("/api/alerts/search?search=Lovelace")]
     [InlineData("/api/20190501/alerts/download")]
     [InlineData("/api/permits/checks")]
+    [InlineData("/api/push/messages")]
     [InlineData("/api/push/users")]
     [InlineData("/api/push/users/Lovelace")]
     [InlineData("/api/push/users/Lovelace/messages")]
@@ -98,6 +99,21 @@ public sealed class AuditCoverageTests(AuditApi api) : IClassFixture<AuditApi>
 
         var record = Assert.Single(await ReadAuditRecordsAsync($"reader {await campaign.GetPublicIdAsync(reader)}"));
         Assert.DoesNotContain(reader, record.ToJsonString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task ReadMetadata_ByAReader_IsAuditedWithoutCredentials()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var ticket = await campaign.NewCertificateAsync();
+        var reader = await campaign.NewReaderAsync(new { name = "program" });
+        var path = $"/qrcode/{campaign.Slug}/read-metadata/{reader}?certificate={ticket}";
+
+        await campaign.AnonymousClient.GetStringAsync(path.ToUri(), Cancellation);
+
+        var record = Assert.Single(await ReadAuditRecordsAsync($"reader {await campaign.GetPublicIdAsync(reader)}"));
+        Assert.DoesNotContain(reader, record.ToJsonString(), StringComparison.Ordinal);
+        Assert.DoesNotContain(ticket, record.ToJsonString(), StringComparison.Ordinal);
     }
 
     [Fact]

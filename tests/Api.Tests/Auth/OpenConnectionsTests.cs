@@ -1,4 +1,5 @@
 using Actors.Api.Auth;
+using Actors.Api.Notifications;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Actors.Api.Tests.Auth;
@@ -10,20 +11,35 @@ public sealed class OpenConnectionsTests
     private readonly FakeTimeProvider _clock = new();
 
     [Fact]
-    public async Task UserToken_WhenItExpires_ClosesOnlyItsOwnConnections()
+    public async Task UserToken_WhenItExpiresOrItsKeyIsRevoked_ClosesOnlyItsOwnConnections()
     {
         var store = TestStorage.CreateStore<TokenStore>();
+        var keys = new UserTokenKeys(TestStorage.CreateStore<SecretStore>(), _clock);
+        await keys.RotateAsync(TimeSpan.Zero, TestContext.Current.CancellationToken);
         using var open = new ConnectionRevalidator(
-            new TokenService(store, uses: null!, new LocalAdminToken(), audit: null!, _clock),
+            new TokenService(
+                store,
+                accounts: null!,
+                uses: null!,
+                new LocalAdminToken(),
+                audit: null!,
+                limits: null!,
+                _clock
+            ),
             sessions: null!,
+            keys,
             grains: null!,
             _clock,
             NullLogger<ConnectionRevalidator>.Instance
         );
         var expired = new TaskCompletionSource();
         var other = new TaskCompletionSource();
-        open.Track("expired", new UserCredential("ada", _clock.GetUtcNow() + s_tokenLifetime), expired.SetResult);
-        open.Track("other", new UserCredential("ada", _clock.GetUtcNow() + (2 * s_tokenLifetime)), other.SetResult);
+        var revoked = new TaskCompletionSource();
+        var valid = new UserCredential("ada", _clock.GetUtcNow() + (2 * s_tokenLifetime), KeyGeneration: 1);
+        var expiring = valid with { ExpiresAt = valid.ExpiresAt - s_tokenLifetime };
+        open.Track("expired", expiring, () => expired.TrySetResult());
+        open.Track("revoked", valid with { KeyGeneration = 0 }, () => revoked.TrySetResult());
+        open.Track("other", valid, other.SetResult);
         await open.StartAsync(TestContext.Current.CancellationToken);
 
         _clock.Advance(s_tokenLifetime);
@@ -32,7 +48,7 @@ public sealed class OpenConnectionsTests
             // Advance the clock on every poll. The revalidator creates its one-second timer in the background, and the
             // timer may not have existed yet when the clock was first advanced.
             _clock.Advance(TimeSpan.FromSeconds(1));
-            return expired.Task.IsCompleted;
+            return expired.Task.IsCompleted && revoked.Task.IsCompleted;
         });
 
         Assert.False(other.Task.IsCompleted);

@@ -83,6 +83,18 @@ public sealed class OpenIdConnectTests(OidcEnvironments sites) : IClassFixture<O
     }
 
     [Fact]
+    public async Task SignIn_AsksTheProviderForANewAuthentication()
+    {
+        var site = await sites.GetOrStartAsync(new(UsesPushedAuthorizationRequests: false));
+        using var browser = new OidcBrowser(site.Api);
+
+        var parameters = (await browser.GetAuthorizationUrlAsync()).Query.Split('&');
+
+        Assert.Contains("max_age=0", parameters);
+        Assert.Contains("prompt=login", parameters);
+    }
+
+    [Fact]
     public async Task SignOut_RedirectsToTheProviderWithAnIdTokenHintButNoReturnUrl()
     {
         var site = await sites.GetOrStartAsync(new());

@@ -77,5 +77,6 @@ public sealed class TokenServiceTests
         Assert.False(await service.CreateFirstAdminAsync(TokenSecret.Create(), Cancellation));
     }
 
-    private TokenService CreateService() => new(_store, uses: null!, _localAdminToken, audit: null!, _time);
+    private TokenService CreateService() =>
+        new(_store, accounts: null!, uses: null!, _localAdminToken, audit: null!, limits: null!, _time);
 }

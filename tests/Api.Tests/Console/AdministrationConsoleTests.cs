@@ -39,6 +39,7 @@ public sealed class AdministrationConsoleTests(ConsoleHost host)
         await page.FillAsync("Name", "Case management");
         await page.FillAsync("Address", "https://192.168.1.1/in");
         await page.SetCheckboxAsync("First entry");
+        await page.SetCheckboxAsync("event: all events");
         await page.FillAsync("Contact mail", "it@example.org");
         await page.SubmitExpectingErrorAsync("Webhooks:InternalHosts");
         await page.FillAsync("Address", receiver.Url);

@@ -38,7 +38,7 @@ public sealed class ConsoleNavigationTests(ConsoleHost host)
     }
 
     [Fact]
-    public async Task UserWithoutConsoleScopes_CanOpenOnlyTheStartPage()
+    public async Task UserWithoutConsoleScopes_CanOpenOnlyTheStartPageAndTheirAccount()
     {
         var samples = await host.GetSampleDataAsync();
         var program = await host.SignInWithScopesAsync(Scopes.PushUser);
@@ -53,19 +53,21 @@ public sealed class ConsoleNavigationTests(ConsoleHost host)
             }
         }
 
-        Assert.Equal(["/console"], unrestricted);
+        Assert.Equal(["/console", "/console/account"], unrestricted.Order(StringComparer.Ordinal));
     }
 
     [Theory]
     [InlineData("tallying", "Campaigns")]
+    [InlineData("desk", "Check-in desk")]
     [InlineData("printing", "Files, Members, Terminals")]
     [InlineData("meetings", "Meetings")]
     [InlineData("notifications", "Notifications, Status")]
     [InlineData("permits", "Work permits")]
+    [InlineData("privacy", "Personal data")]
     [InlineData("auditor", "Security log")]
     [InlineData(
         "admin",
-        "Campaigns, Files, Members, Terminals, Meetings, Notifications, Work permits, Status, Settings, Tokens, Webhooks, Security log"
+        "Campaigns, Check-in desk, Files, Members, Terminals, Meetings, Notifications, Work permits, Status, Settings, Team, Tokens, Webhooks, Personal data, Retention, Security log"
     )]
     public async Task Menu_ForARole_OffersOnlyPagesThatItCanOpen(string role, string entries)
     {

@@ -25,7 +25,7 @@ public sealed class PrintingConsoleTests(ConsoleHost host)
         page.ShouldHaveRow("9000017", "2 sheets left");
         Assert.Equal(2, (int?)Assert.Single(await host.ListItemsAsync(Search))["left"]);
 
-        await page.ClickAndConfirmAsync("Remove", "This person can upload no more files", within: "9000017");
+        await page.ClickAndConfirmAsync("Remove", "and cannot be undone", within: "9000017");
         page.ShouldHaveNoRow("9000017");
         Assert.Empty(await host.ListItemsAsync(Search));
     }

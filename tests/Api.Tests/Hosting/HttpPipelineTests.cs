@@ -189,6 +189,8 @@ public sealed class HttpPipelineTests(SharedApiFactory api)
         "POST /file/{pin} failed for printfile/print-file:4X6GLP.",
         "POST /file/{pin} failed for printfile/print-file:…"
     )]
+    [InlineData("Request [S1 dossier/dossier:123-700001] timed out", "Request [S1 dossier/dossier:… timed out")]
+    [InlineData("Grain user/user:YWRh is invalid", "Grain user/user:… is invalid")]
     [InlineData("/healthz", "/healthz")]
     public void MaskSecrets_HidesSecretsInUrlPaths(string path, string expected) =>
         Assert.Equal(expected, Silo.Telemetry.Masking.MaskSecrets(path));

@@ -46,6 +46,30 @@ public sealed class MeetingStaffTests(MeetingApi api)
     }
 
     [Fact]
+    public async Task BbbServer_WithANewSecretThatItLacks_WorksOnlyWhileThePreviousOneIsKept()
+    {
+        const string Server = "/api/meetings/servers/rotating";
+        await using var bbb = await BbbDouble.StartAsync();
+        var rotation = new { secret = "the-next-one", keepPreviousSecret = true };
+        Assert.Equal(204, await SendAndGetStatusAsync("PUT", Server, new { url = bbb.Address, bbb.Secret }));
+
+        // Repeating the request must not replace the previous secret with the new one.
+        Assert.Equal(204, await SendAndGetStatusAsync("PATCH", Server, rotation));
+        Assert.Equal(204, await SendAndGetStatusAsync("PATCH", Server, rotation));
+        Assert.Equal("previous", (string?)(await TestAsync())["secret"]);
+
+        Assert.Equal(204, await SendAndGetStatusAsync("PATCH", Server, new { keepPreviousSecret = false }));
+        Assert.NotNull((await TestAsync())["problem"]);
+        Assert.Equal(204, await SendAndGetStatusAsync("DELETE", Server));
+
+        async Task<JsonNode> TestAsync()
+        {
+            using var response = await api.AdminClient.PostAsync($"{Server}/test".ToUri(), content: null, Cancellation);
+            return await response.ReadJsonAsync();
+        }
+    }
+
+    [Fact]
     public async Task BbbServer_WhenDrainedAndRemoved_ItsMeetingsMoveToAnotherServerOfThePool()
     {
         const string Old = "/api/meetings/servers/old",

@@ -84,6 +84,31 @@ public sealed class DeviceTests(PushApi api)
     }
 
     [Fact]
+    public async Task DeviceToken_AfterItsKeyIsRevoked_IsRefusedUntilThePageSubscribesAgain()
+    {
+        const string Rotate = "/api/settings/secrets/user-token-key";
+        var user = PushApi.NewUserId();
+        using var page = await api.CreateUserClientAsync(user);
+        var device = await api.SubscribeDeviceAsync(page);
+        using var worker = api.CreateClient(device.Token);
+
+        using var incomplete = await api.PortalClient.PostAsJsonAsync(Rotate, new { }, Cancellation);
+        using var rotated = await api.PortalClient.PostAsJsonAsync(Rotate, new { graceDays = 0 }, Cancellation);
+
+        Assert.Equal((HttpStatusCode.BadRequest, HttpStatusCode.OK), (incomplete.StatusCode, rotated.StatusCode));
+        using var expired = await page.GetAsync("/push/subscriptions".ToUri(), Cancellation);
+        await expired.ShouldBeProblemAsync(HttpStatusCode.Unauthorized, "user_token_expired");
+        using var outdated = await worker.DeleteAsync($"/push/subscriptions/{device.Id}".ToUri(), Cancellation);
+        await outdated.ShouldBeProblemAsync(HttpStatusCode.Forbidden, "device_token_outdated");
+
+        using var nextPage = await api.CreateUserClientAsync(user);
+        using var again = await nextPage.PostAsJsonAsync("/push/subscriptions", device.Browser.ToJson(), Cancellation);
+        using var renewed = api.CreateClient((string)(await again.ReadJsonAsync())["token"]!);
+        using var removed = await renewed.DeleteAsync($"/push/subscriptions/{device.Id}".ToUri(), Cancellation);
+        Assert.Equal(HttpStatusCode.NoContent, removed.StatusCode);
+    }
+
+    [Fact]
     public async Task DeviceToken_CanRenewItsSubscription_ButNotUseUserRoutes()
     {
         await using var service = await PushServiceDouble.StartAsync();

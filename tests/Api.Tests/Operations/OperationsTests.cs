@@ -28,6 +28,8 @@ public sealed class OperationsTests
         [
             "Admin:Token",
             "Oidc:ClientSecret",
+            "Secrets:Key",
+            "Secrets:PreviousKey",
             "ConnectionStrings:Redis",
             "MAIL_USERNAME",
             "MAIL_PASSWORD",
@@ -116,6 +118,9 @@ public sealed class OperationsTests
                     Stored = stored with { FailedSchedules = [PermitJobs.FetchDossiersJob] },
                 }
             ),
+            ("not confirmed", healthy with { Stored = stored with { RetentionAwaitsConfirmation = true } }),
+            ("2 erasures keep failing", healthy with { Stored = stored with { FailingErasures = 2 } }),
+            ("not encrypted", healthy with { Stored = stored with { SecretsAreUnencrypted = true } }),
             ("No backup", healthy with { Stored = stored with { LastBackup = new(s_now.AddDays(-3), "ada") } }),
         ];
 

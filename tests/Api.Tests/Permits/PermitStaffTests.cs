@@ -1,4 +1,5 @@
 using System.IO.Compression;
+using Actors.Privacy;
 
 namespace Actors.Api.Tests.Permits;
 
@@ -34,6 +35,44 @@ public sealed class PermitStaffTests(PermitApi api)
         Assert.Equal(100, (int)english["alerts"]![0]!["code"]!);
         Assert.Equal("accepted, permit start date missing", (string?)english["alerts"]![0]!["message"]);
         Assert.EndsWith("is not a date", (string?)english["record"]!["faults"]![0], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task PutAndImport_ErasedDossier_SayThatItWasErased()
+    {
+        var dossier = new SampleDossier().WithNumber(400_090);
+        await api
+            .Services.GetRequiredService<ErasureStore>()
+            .RequestAsync(DossierErasureKinds.Dossier, dossier.Key, TestContext.Current.CancellationToken);
+
+        using var put = await api.SendAsync(HttpMethod.Put, $"/api/dossiers/{dossier.Key}", dossier.ToString());
+        using var import = await api.SendAsync(
+            HttpMethod.Post,
+            "/api/dossiers/import",
+            dossier.ToString(),
+            "application/x-ndjson"
+        );
+
+        Assert.Equal(HttpStatusCode.Conflict, put.StatusCode);
+        Assert.Equal("dossier_erased", (string?)(await put.ReadJsonAsync())["code"]);
+        Assert.Equal(1, (int)(await import.ReadJsonAsync())["erased"]!);
+    }
+
+    [Fact]
+    public async Task Erasure_RightAfterRepeatedReads_RemovesTheKeyFromTheAuditSummary()
+    {
+        var dossier = new SampleDossier().WithNumber(400_091);
+        await api.PutDossierAsync(dossier);
+        await api.GetJsonAsync($"/api/dossiers/{dossier.Key}");
+        await api.GetJsonAsync($"/api/dossiers/{dossier.Key}");
+
+        var selection = $$"""{"records":[{"kind":"dossier","id":"{{dossier.Key}}"}]}""";
+        using var response = await api.SendAsync(HttpMethod.Post, "/api/privacy/erasures", selection);
+
+        // Only a summary row has a colon before its subject.
+        await api.StaffClient.GetUntilAsync("/api/audit/search?search=erased", page =>
+            page.ToJsonString().Contains(": [erased]", StringComparison.Ordinal)
+        );
     }
 
     [Fact]

@@ -208,6 +208,37 @@ public sealed class MemberRouteTests(PrintApi api)
         await PrintApi.AssertErrorAsync(nobody, HttpStatusCode.Unauthorized);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Remove_Member_DisablesThePinsAtOnceUnlessAnImportMergedIt(bool byImport)
+    {
+        var number = await api.NewMemberAsync();
+        var keptNumber = await api.NewMemberAsync();
+        var keptPin = await api.NewFileAsync(number: keptNumber);
+        var member = new
+        {
+            username = PrintFixture.Surname,
+            union_number = number,
+            student_number = $"s{number}",
+        };
+        using var saved = await SaveMembersAsync(new { users = new[] { member } });
+        var pin = await api.NewFileAsync(number: number);
+        var (file, _) = await api.DownloadFileAsync(pin);
+        var expected = byImport ? HttpStatusCode.OK : HttpStatusCode.NotFound;
+
+        // An import merges two members if one row has a number of each.
+        using var deleted = byImport
+            ? await SaveMembersAsync(new { users = new[] { member with { union_number = keptNumber } } })
+            : await api.AdminClient.DeleteAsync($"/api/print/members/{number}".ToUri(), Cancellation);
+
+        deleted.EnsureSuccessStatusCode();
+        using var byPin = await api.AnonymousClient.GetAsync($"/api/print/files/{pin}".ToUri(), Cancellation);
+        using var content = await api.AnonymousClient.GetAsync($"/print/static/{file["storedName"]}", Cancellation);
+        Assert.Equal((expected, expected), (byPin.StatusCode, content.StatusCode));
+        Assert.NotEmpty((await api.DownloadFileAsync(keptPin)).Content);
+    }
+
     [Fact]
     public async Task Members_CanBePagedAndDeleted()
     {

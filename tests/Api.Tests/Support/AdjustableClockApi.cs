@@ -1,6 +1,5 @@
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.TestHost;
-using Orleans.TestingHost;
 
 namespace Actors.Api.Tests.Support;
 
@@ -25,19 +24,6 @@ public class AdjustableClockApi : ApiFactory
     protected override void ConfigureWebHost(IWebHostBuilder builder)
     {
         base.ConfigureWebHost(builder);
-        builder.ConfigureTestServices(services =>
-        {
-            services.AddSingleton<TimeProvider>(_clock);
-            // Keep Orleans' background work on real time. With a clock that is hours ahead, Orleans would declare its
-            // own silo dead and end the process.
-            services.UseTimeProviderForBackgroundAreas(TimeProvider.System);
-        });
-    }
-
-    private sealed class OffsetClock : TimeProvider
-    {
-        public TimeSpan Offset { get; set; }
-
-        public override DateTimeOffset GetUtcNow() => base.GetUtcNow() + Offset;
+        builder.ConfigureTestServices(_clock.AddTo);
     }
 }

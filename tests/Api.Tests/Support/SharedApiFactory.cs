@@ -14,6 +14,9 @@ public sealed class SharedApiFactory : TallyApi, IAsyncLifetime
     {
         // Raise the limit on failed attempts, because all tests come from one IP address.
         Settings["Limits:Misses"] = "1000000";
+
+        // All tests also share one token.
+        Settings["Limits:Exports"] = "1000000";
         await StartAsync();
     }
 }

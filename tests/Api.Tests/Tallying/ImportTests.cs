@@ -307,6 +307,44 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
     private Task<HttpResponseMessage> PostImportFileAsync(HttpContent file, string query) =>
         _campaign.StaffClient.PostAsync(GetCampaignUri($"import?{query}"), file, Cancellation);
 
+    [Fact]
+    public async Task Import_RowOfAnErasedAttendee_IsRejectedUntilAddedByHand()
+    {
+        const string Rows = "Name;Email\nZoé Roy;zoe@example.org";
+        await ImportAsync(Rows);
+        var id = Assert.Single(await ListAttendeesAsync()).Id;
+        await api
+            .Services.GetRequiredService<CertificateEraser>()
+            .EraseAsync(_campaign.Slug, id, revoke: true, TestContext.Current.CancellationToken);
+
+        Assert.Contains("line 2 certificate_erased", await ImportAsync(Rows), StringComparison.Ordinal);
+
+        await _campaign.NewCertificateAsync(
+            new { data = new { name = "Zoé Roy" }, metadata = new { email = "zoe@example.org" } }
+        );
+        Assert.DoesNotContain("certificate_erased", await ImportAsync(Rows), StringComparison.Ordinal);
+        Assert.NotEqual(id, Assert.Single(await ListAttendeesAsync(), holder => !holder.Erased).Id);
+    }
+
+    [Theory]
+    [InlineData("Name;Email\nZoé Roy;zoe@example.org")]
+    [InlineData("Name;Barcode\nZoé Roy;qqndgffgyw4tdgcacx6bb3bgemq69cxj")]
+    public async Task Import_RowOfALapsedMember_CreatesOneNewTicket(string rows)
+    {
+        await ImportAsync(rows);
+        var lapsed = Assert.Single(await ListAttendeesAsync());
+        await api
+            .Services.GetRequiredService<CertificateEraser>()
+            .EraseAsync(_campaign.Slug, lapsed.Id, revoke: false, TestContext.Current.CancellationToken);
+
+        await ImportAsync(rows);
+        await ImportAsync(rows);
+
+        var renewed = Assert.Single(await ListAttendeesAsync(), holder => !holder.Erased);
+        Assert.NotEqual(lapsed.Id, renewed.Id);
+        Assert.Equal(lapsed.Barcodes?.Length, renewed.Barcodes?.Length);
+    }
+
     private async Task<string> ImportAsync(string file, string query = "", string charset = "utf-8")
     {
         using var response = await PostImportFileAsync(

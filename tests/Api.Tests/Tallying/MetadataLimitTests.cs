@@ -25,7 +25,7 @@ public sealed class MetadataLimitTests(SharedApiFactory api)
         Assert.InRange(refused.Headers.RetryAfter!.Delta!.Value.TotalSeconds, 1, 60);
         await TallyCampaign.AssertErrorAsync(refused, HttpStatusCode.TooManyRequests, "too_many_reads");
         await TallyCampaign.ReadDataAsync(await ReadAsync(otherReader, excess));
-        var audit = (await campaign.StaffClient.WaitForAuditRecordAsync("metadata")).ToJsonString();
+        var audit = (await campaign.StaffClient.WaitForAuditRecordAsync("metadata over the limit")).ToJsonString();
         Assert.Contains(await campaign.GetPublicIdAsync(reader), audit, StringComparison.Ordinal);
         Assert.DoesNotContain(reader, audit, StringComparison.Ordinal);
 

@@ -55,6 +55,16 @@ public sealed class SnapshotCacheTests : IDisposable
     }
 
     [Fact]
+    public async Task Get_AfterAnErasure_DoesNotReuseEvenANewSnapshot()
+    {
+        var first = await BuildAsync(s_key);
+        _source.IsRecent = true;
+        _source.HasErasedData = true;
+
+        Assert.NotSame(first, await BuildAsync(s_key));
+    }
+
+    [Fact]
     public async Task Get_LongBuild_FailsAfterTwentySecondsAndKeepsTheResult()
     {
         var request = GetAsync(s_key);
@@ -172,6 +182,8 @@ public sealed class SnapshotCacheTests : IDisposable
 
         public bool IsRecent { get; set; }
 
+        public bool HasErasedData { get; set; }
+
         public Task<Snapshot> BuildAsync(SnapshotKey key, CancellationToken cancellationToken)
         {
             Interlocked.Increment(ref _buildCount);
@@ -179,6 +191,9 @@ public sealed class SnapshotCacheTests : IDisposable
             _builds.Writer.TryWrite(build);
             return build.Task.WaitAsync(cancellationToken);
         }
+
+        public Task<bool> HasErasedDataAsync(SnapshotKey key, Snapshot snapshot, CancellationToken cancellationToken) =>
+            Task.FromResult(HasErasedData);
 
         public Task<bool> IsRecentAsync(SnapshotKey key, Snapshot snapshot, CancellationToken cancellationToken) =>
             Task.FromResult(IsRecent);

@@ -16,6 +16,25 @@ public class TallyApi : ApiFactory
         return campaign;
     }
 
+    /// <summary>Creates a client whose token has the given scopes for one campaign only.</summary>
+    public async Task<HttpClient> CreateLimitedClientAsync(string campaign, params string[] scopes)
+    {
+        using var admin = CreateClientWithToken();
+        string[] campaigns = [campaign];
+        using var response = await admin.PostAsJsonAsync(
+            "/api/tokens".ToUri(),
+            new
+            {
+                name = $"staff of {campaign}",
+                scopes,
+                campaigns,
+            },
+            TestContext.Current.CancellationToken
+        );
+        Assert.Equal(HttpStatusCode.Created, response.StatusCode);
+        return CreateClientWithToken((string)(await response.ReadJsonAsync())["token"]!);
+    }
+
     /// <summary>Creates a client whose token has the given scopes.</summary>
     public async Task<HttpClient> CreateClientWithScopesAsync(params string[] scopes)
     {

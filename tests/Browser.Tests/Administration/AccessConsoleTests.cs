@@ -14,6 +14,7 @@ public sealed class AccessConsoleTests
         await desk.Field("Expires on").FillAsync("2999-01-31");
         await desk.ClickAsync("Create");
         await Expect(desk.Dialog).ToContainTextAsync("Tick at least one role.");
+        await Expect(desk.Dialog.Locator("[role=alert]")).ToBeInViewportAsync();
         await desk.Field("Reads the security log").CheckAsync();
         await desk.Dialog.Locator("summary").ClickAsync();
         await desk.Field("admin").CheckAsync();

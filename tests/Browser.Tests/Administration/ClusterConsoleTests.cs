@@ -27,7 +27,7 @@ public sealed class ClusterConsoleTests
         var sockets = 0;
         desk.Page.WebSocket += (_, _) => sockets++;
         await desk.Page.GotoAsync("/console");
-        await Expect(desk.MainContent.Locator("a.card")).ToHaveCountAsync(12);
+        await Expect(desk.MainContent.Locator("a.card")).ToHaveCountAsync(16);
         Assert.Equal(1, sockets);
 
         foreach (var place in await desk.MainContent.Locator("a.card strong").AllTextContentsAsync())

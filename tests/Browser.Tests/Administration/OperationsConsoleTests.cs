@@ -133,6 +133,7 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Servers site)
             Mail = await MailServer.StartAsync(_caCertificatePath, new { user = "counter", password = Password });
             Bbb = await BbbDouble.StartAsync();
             Api = await TestApi.StartAsync(
+                "--Secrets:Key=six words that nobody will guess",
                 "--MAIL_HOST=127.0.0.1",
                 $"--Mail:Port={Mail.Port}",
                 $"--Mail:Authority={_caCertificatePath}",

@@ -37,6 +37,7 @@ public sealed class SignInTests
         await using var admin = await ConsoleBrowser.OpenAsync(api.BaseAddress, "/console/tokens");
         await admin.ClickAsync("End session", admin.Row("oidc:id-Ada"));
         await admin.SubmitDialogAsync();
+        await Expect(admin.MainContent.Locator(".list[aria-label='Signed in']")).ToBeFocusedAsync();
         await Expect(desk.MainContent).ToContainTextAsync("Sign in to the console");
 
         async Task SignInAsync(string name, string roles)
@@ -159,6 +160,7 @@ public sealed class SignInTests
 
             network.RestoreTraffic();
             await Expect(desk.Page.Locator("html:not(.offline) dialog[open]")).ToBeVisibleAsync();
+            await desk.Field("For all events, including future ones").CheckAsync();
             await desk.SubmitDialogAsync();
             await Expect(desk.Row($"Before and without {fault}")).ToContainTextAsync("tally.admin");
         }

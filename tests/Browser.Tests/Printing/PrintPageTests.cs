@@ -1,3 +1,4 @@
+using Actors.Api.Printing;
 using static Microsoft.Playwright.Assertions;
 
 namespace Actors.Browser.Tests.Printing;
@@ -89,6 +90,9 @@ public sealed class PrintPageTests
     {
         Prerequisites.Require(Prerequisite.Converter);
         await using var api = await PrintTestSetup.StartApiAsync("--Print:MAX_PAGE_COUNT", "5");
+
+        // The page asks for the formats once, and the API waits only two seconds for the converter to list them.
+        await api.Services.GetRequiredService<DocumentConverter>().SupportsAsync("jpeg", Cancellation);
         await PrintTestSetup.CreateMemberAndTerminalAsync(api);
         await using var phone = await Phone.CreateAsync();
         var page = await PrintPage.OpenAsync(phone, api);

@@ -46,6 +46,7 @@ public sealed class WebhookConsoleTests
         await desk.Field("Adresse").FillAsync(other.Url);
         await desk.SubmitDialogAsync();
         await desk.ClickAsync("Remplacer le secret");
+        await desk.Field("Chevauchement en heures").FillAsync("0");
         await desk.SubmitDialogAsync();
         await desk.ClickAsync("Activer");
 
@@ -70,6 +71,7 @@ public sealed class WebhookConsoleTests
         await desk.Field("Address").FillAsync("https://192.168.1.1/in");
         await desk.Field("First entry").CheckAsync();
         await desk.Field("Alert opened").CheckAsync();
+        await desk.Field("For all events, including future ones").CheckAsync();
         await desk.Field("Contact mail").FillAsync("it@example.org");
         await desk.ClickAsync("Save");
         await Expect(desk.Dialog).ToContainTextAsync("Webhooks:InternalHosts");

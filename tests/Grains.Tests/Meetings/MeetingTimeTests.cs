@@ -6,7 +6,7 @@ public sealed class MeetingTimeTests
     [Fact]
     public async Task Meeting_Unused_ExpiresWithItsLinks()
     {
-        await using var world = await MeetingWorld.StartAsync(keepFor: TimeSpan.FromDays(3));
+        await using var world = await MeetingWorld.StartAsync(keepForDays: 3);
         var link = await world.AddLinkAsync(MeetingWorld.CreateLinkContent());
         await AdvanceDaysAsync(world, 2);
         Assert.Equal(MeetingStatus.Done, (await world.JoinAsync(link)).Status);
@@ -28,7 +28,7 @@ public sealed class MeetingTimeTests
     [Fact]
     public async Task Meeting_ThatStartsInTheFuture_DoesNotExpire()
     {
-        await using var world = await MeetingWorld.StartAsync(keepFor: TimeSpan.FromHours(1));
+        await using var world = await MeetingWorld.StartAsync(keepForDays: 1);
 
         await AdvanceDaysAsync(world, 1);
 

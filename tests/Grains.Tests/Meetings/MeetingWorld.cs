@@ -1,4 +1,5 @@
 using Actors.Grains.Tests.Tallying;
+using Actors.Privacy;
 
 namespace Actors.Grains.Tests.Meetings;
 
@@ -40,7 +41,7 @@ internal sealed class MeetingWorld : IAsyncDisposable
 
     public IMeetingGrain Meeting => Cluster.Grains.GetMeetingGrain(MeetingId);
 
-    public static async Task<MeetingWorld> StartAsync(TimeSpan? keepFor = null)
+    public static async Task<MeetingWorld> StartAsync(int? keepForDays = null)
     {
         var (bbb, mails, states) = (new ScriptedBbb(), new MailQueueFaults(), new StorageFaults());
         var cluster = await GrainCluster.StartAsync(options =>
@@ -60,7 +61,6 @@ internal sealed class MeetingWorld : IAsyncDisposable
                                 },
                             },
                             PollInterval = PollInterval,
-                            KeepFor = keepFor ?? TimeSpan.FromDays(365),
                         }
                     )
                 );
@@ -71,6 +71,10 @@ internal sealed class MeetingWorld : IAsyncDisposable
                 states.Install(services);
             }
         );
+        var periods = new Dictionary<string, int?> { [MeetingRetention.Meetings.Name] = keepForDays };
+        await cluster
+            .Services.GetRequiredService<RetentionStore>()
+            .SavePeriodsAsync(periods, TestContext.Current.CancellationToken);
         var world = new MeetingWorld(cluster, bbb, mails, states);
         await world.CreateMeetingAsync();
         return world;

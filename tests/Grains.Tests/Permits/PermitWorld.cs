@@ -28,7 +28,8 @@ internal sealed class PermitWorld : IAsyncDisposable
         Action<PermitOptions>? configure = null,
         bool usesKinto = false,
         StorageInterceptor? storage = null,
-        string? language = null
+        string? language = null,
+        IIncomingGrainCallFilter? filter = null
     )
     {
         var (mails, source) = (new RecordedMails(), new ScriptedDossierSource());
@@ -44,6 +45,11 @@ internal sealed class PermitWorld : IAsyncDisposable
                 if (language is not null)
                 {
                     services.AddSingleton(Options.Create(new PublicOptions { Language = language }));
+                }
+
+                if (filter is not null)
+                {
+                    services.AddSingleton(filter);
                 }
 
                 if (!usesKinto)

@@ -41,7 +41,7 @@ public sealed class PrintFileTimeTests
         Assert.Equal("AB12CD", Assert.Single(await expiries.ListPinsMissingFromFileListAsync(Cancellation)));
 
         // Simulate a crash during a reservation: the expiry row was written, but the grain state was not.
-        await expiries.AddAsync([("CRASH1", file.ExpiresAt)], Cancellation);
+        await expiries.AddAsync([("CRASH1", file.ExpiresAt, null)], Cancellation);
 
         cluster.Clock.Advance(TimeSpan.FromHours(169));
 

@@ -6,9 +6,11 @@ internal sealed class PrintWorld(GrainCluster cluster, GrainFaults faults) : IAs
     public const string TerminalId = "hall";
     public const int SheetsInFile = 3;
 
+    /// <summary>The ID of the first member in a new database.</summary>
+    public const long MemberId = 1;
+
     private const string Pin = "AB12CD";
     private const string StoredFileName = "stored.pdf";
-    private const long MemberId = 7;
     private const int MonthlySheetQuota = 10;
 
     private readonly Guid _fileId = Guid.NewGuid();
@@ -31,6 +33,9 @@ internal sealed class PrintWorld(GrainCluster cluster, GrainFaults faults) : IAs
         );
         var world = new PrintWorld(started, filter);
         var owner = new PrintOwner(MemberId, "ADA", UnionNumber: "1815", StudentNumber: null);
+        await started
+            .Services.GetRequiredService<MemberDirectory>()
+            .AddAsync(new(owner.Surname, owner.UnionNumber, StudentNumber: null), CancellationToken.None);
         await world.Quota.SetLimitAsync(MonthlySheetQuota);
         await world.File.ReserveAsync(new(world._fileId, "a.pdf", Source: "", owner, PrintOptions.Default));
         await world.File.AttachContentAsync(new(StoredFileName, Pages: SheetsInFile, Bytes: 3));

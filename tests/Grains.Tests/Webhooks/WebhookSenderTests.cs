@@ -21,6 +21,21 @@ public sealed class WebhookSenderTests
     }
 
     [Theory]
+    [InlineData(1, true)]
+    [InlineData(0, false)]
+    public async Task Send_AfterTheSecretWasReplaced_AlsoSignsWithTheOldOneDuringTheOverlap(int hours, bool expected)
+    {
+        await using var receiver = await WebhookReceiver.StartAsync();
+        var previous = WebhookSender.CreateSecret();
+
+        await SendAsync(receiver.Url, previous, hours);
+
+        var post = await receiver.WaitForNextWebhookAsync();
+        Assert.True(post.IsSignedWith(Secret));
+        Assert.Equal(expected, post.IsSignedWith(previous));
+    }
+
+    [Theory]
     [InlineData("http://crm.internal", "307", 1)]
     [InlineData("https://crm.internal", "tls", 0)]
     [InlineData("http://127.0.0.2", "address", 0)]
@@ -38,7 +53,7 @@ public sealed class WebhookSenderTests
         Assert.Equal(posts, receiver.UnreadCount);
     }
 
-    private static async Task<string> SendAsync(string url)
+    private static async Task<string> SendAsync(string url, string? previousSecret = null, int overlapHours = 0)
     {
         var now = DateTimeOffset.FromUnixTimeSeconds(1614265330);
         var options = Options.Create(new WebhookOptions { InternalHosts = ["127.0.0.1", "CRM.internal"] });
@@ -55,7 +70,11 @@ public sealed class WebhookSenderTests
         );
         return (
             await sender.SendAsync(
-                new("crm", "CRM", url, "", "", Secret, ""),
+                new("crm", "CRM", url, "", "", Secret, "")
+                {
+                    PreviousSecret = previousSecret,
+                    PreviousSecretExpiresAt = now.AddHours(overlapHours),
+                },
                 delivery,
                 TestContext.Current.CancellationToken
             )

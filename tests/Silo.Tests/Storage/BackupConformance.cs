@@ -1,3 +1,4 @@
+using Actors.Privacy;
 using Actors.Silo.Tests.Tallying;
 using Dapper;
 
@@ -21,6 +22,29 @@ public abstract class BackupConformance : IDisposable
     [Fact]
     public async Task Restore_IntoTheSameKindOfDatabase_RestoresAllData() =>
         await BackupSample.AssertRoundTripAsync(await CreateInstallationAsync(), await CreateInstallationAsync());
+
+    [Fact]
+    public async Task Backup_KeepsStaffAccounts_ButNotTheirLinksChallengesOrEmailedSecrets()
+    {
+        var source = await CreateInstallationAsync();
+        await using var serving = source.OpenStorageServices();
+        var account = new StaffAccount(StaffAccount.CreateId(), "ada@example.org", "Ada", [], "stamp");
+        var link = new StaffLink([1], DateTimeOffset.MaxValue);
+        var mailId = StaffLink.GetMailIdPrefix(account.Id);
+        await serving.GetRequiredService<StaffAccountStore>().TryInviteAsync(account, link, Cancellation);
+        await serving.GetRequiredService<PasskeyStore>().AddChallengeAsync("1", "", "", link.ExpiresAt, Cancellation);
+        await serving.GetRequiredService<MailStore>().EnqueueAsync(mailId, [1], link.ExpiresAt, Cancellation);
+
+        var target = CreateSqliteInstallation();
+        await target.RestoreAsync(await source.BackUpAsync());
+
+        using var copy = target.ConnectToSqlite();
+        Assert.Equal(1, await copy.ExecuteScalarAsync<long>("SELECT count(*) FROM staff_account"));
+        foreach (var table in (string[])["staff_link", "staff_challenge", "mail"])
+        {
+            Assert.Equal(0, await copy.ExecuteScalarAsync<long>($"SELECT count(*) FROM {table}"));
+        }
+    }
 
     [Fact]
     public async Task Backup_DuringWritesToTablesAndGrainState_IsAConsistentSnapshot()
@@ -130,6 +154,100 @@ public abstract class BackupConformance : IDisposable
         );
 
         await target.RestoreAsync(backup, replace: false);
+    }
+
+    [Fact]
+    public async Task Restore_WithErasuresThatTheBackupLacks_MakesThemPending()
+    {
+        const string Kind = "dossier";
+        var installation = await CreateInstallationAsync();
+        byte[] backup;
+        await using (var serving = installation.OpenStorageServices())
+        {
+            await EraseAsync(serving, "before", "twice");
+            backup = await installation.BackUpAsync();
+            ((FakeTimeProvider)serving.GetRequiredService<TimeProvider>()).Advance(TimeSpan.FromDays(1));
+            await EraseAsync(serving, "after", "twice");
+        }
+
+        var backups = new BackupService(
+            installation.Folder,
+            installation.Database,
+            uploadFolder: null,
+            passphrase: null,
+            TimeProvider.System
+        )
+        {
+            AdditionalErasures = [new(Kind, ErasureFingerprint.Compute(Kind, "listed"), BackupSample.Now)],
+        };
+        var summary = (await backups.RestoreAsync(new MemoryStream(backup), replace: true, Cancellation)).Erasures!;
+
+        Assert.Equal((4, 3), (summary.KnownCount, summary.RepeatedCount));
+        Assert.Empty(summary.Warnings);
+        await using var restored = installation.OpenStorageServices();
+        foreach (var id in (string[])["before", "twice", "after", "listed"])
+        {
+            var erasure = await restored.GetRequiredService<ErasureStore>().FindAsync(Kind, id, Cancellation);
+            Assert.Equal(id == "before", erasure!.CompletedAt is not null);
+        }
+
+        static async Task EraseAsync(IServiceProvider services, params string[] ids)
+        {
+            foreach (var erased in ids)
+            {
+                await services.GetRequiredService<ErasureStore>().RequestAsync(Kind, erased, Cancellation);
+            }
+
+            await services
+                .GetRequiredService<Tables>()
+                .WriteAsync(
+                    "UPDATE erasure SET erased_at = requested_at, completed_at = requested_at",
+                    parameters: null,
+                    Cancellation
+                );
+        }
+    }
+
+    [Fact]
+    public async Task Restore_OverAnotherInstallation_DoesNotApplyItsErasures()
+    {
+        var (backup, trial) = (await BackupSample.CreateBackupAsync(), await CreateInstallationAsync());
+        await using (var serving = trial.OpenStorageServices())
+        {
+            var token = new ApiToken("trial", "n", ["admin"], [3], BackupSample.Now, RevokedAt: null);
+            await serving.GetRequiredService<TokenStore>().InsertAsync(token, Cancellation);
+            await serving.GetRequiredService<ErasureStore>().RequestAsync("print-member", "1", Cancellation);
+        }
+
+        new ErasureFile(Path.Combine(OwnerOnlyFile.CreateFolder(trial.Folder), ErasureFile.DefaultName)).Write([
+            new("print-member", ErasureFingerprint.Compute("print-member", "1"), BackupSample.Now, "1"),
+            new("print-member", ErasureFingerprint.Compute("print-member", "2"), BackupSample.Now.AddDays(-1), "2"),
+        ]);
+
+        var erasures = (await trial.RestoreAsync(backup, replace: true)).Erasures!;
+
+        Assert.Equal(0, erasures.RepeatedCount);
+        Assert.Contains("another installation", Assert.Single(erasures.Warnings), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Restore_WithTheErasureOfALaterMember_NeverReusesTheId()
+    {
+        var installation = await CreateInstallationAsync();
+        byte[] backup;
+        await using (var serving = installation.OpenStorageServices())
+        {
+            var token = new ApiToken("first", "n", ["admin"], [3], BackupSample.Now, RevokedAt: null);
+            await serving.GetRequiredService<TokenStore>().InsertAsync(token, Cancellation);
+            backup = await installation.BackUpAsync();
+            await serving.GetRequiredService<ErasureStore>().RequestAsync("print-member", "7", Cancellation);
+        }
+
+        await installation.RestoreAsync(backup, replace: true);
+
+        await using var restored = installation.OpenStorageServices();
+        var members = restored.GetRequiredService<MemberDirectory>();
+        Assert.Equal(8L, await members.AddAsync(new NewMember("Lovelace", "1", null), Cancellation));
     }
 
     /// <summary>Returns an empty installation on the database under test.</summary>

@@ -197,8 +197,9 @@ internal static class BackupSample
         );
         await mails.EnqueueAsync("mail", [9], s_now, Cancellation);
         await mails.ClaimDueAsync(s_now, s_now.AddHours(1), 1, Cancellation);
-        await members.AddAsync(new("GONE", "1", null), Cancellation);
-        await members.DeleteAsync("1", Cancellation);
+        var gone = await members.AddAsync(new("GONE", "1", null), Cancellation);
+        await members.DeleteAsync(gone!.Value, Cancellation);
+        await source.GetRequiredService<MemberDataStore>().EraseAsync([gone.Value], Cancellation);
         var path = Path.Combine(files.SpoolFolder, "a.pdf");
         await File.WriteAllBytesAsync(path, s_uploadContent, Cancellation);
         File.SetLastWriteTimeUtc(path, s_now.UtcDateTime);

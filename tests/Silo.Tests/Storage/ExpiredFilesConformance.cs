@@ -44,7 +44,7 @@ public abstract class ExpiredFilesConformance<THarness> : StorageConformance<THa
     {
         var expiries = Storage.GetService<FileExpiryStore>();
         var now = Storage.Clock.GetUtcNow();
-        await expiries.AddAsync([("REUSED", now), ("REUSED", now.AddSeconds(1))], Cancellation);
+        await expiries.AddAsync([("REUSED", now, null), ("REUSED", now.AddSeconds(1), 7)], Cancellation);
 
         await expiries.RemoveExpiredAsync("REUSED", now, Cancellation);
 

@@ -7,16 +7,17 @@ namespace Actors.Silo.Tests.Storage;
 /// <param name="Database">The PostgreSQL connection string, or null for SQLite.</param>
 public sealed record Installation(string Folder, string? Database)
 {
+    public SecretsOptions Secrets { get; init; } = new();
+
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public ServiceProvider OpenStorageServices()
     {
         var services = new ServiceCollection().AddSingleton<TimeProvider>(new FakeTimeProvider(BackupSample.Now));
-        return (
-            Database is null
-                ? services.AddSqliteStorage(Folder).AddCapabilityStores()
-                : services.AddPostgresStorage(Database, Folder).AddCapabilityStores()
-        ).BuildServiceProvider();
+        var storage = Database is null
+            ? services.AddSqliteStorage(Folder)
+            : services.AddPostgresStorage(Database, Folder);
+        return storage.AddCapabilityStores().AddSingleton(Secrets).ApplySecretsKeyAtStartup().BuildServiceProvider();
     }
 
     /// <summary>
@@ -41,10 +42,7 @@ public sealed record Installation(string Folder, string? Database)
     public async Task<byte[]> BackUpAsync(string? passphrase = null)
     {
         using var output = new MemoryStream();
-        await new BackupService(Folder, Database, uploadFolder: null, passphrase, TimeProvider.System).WriteAsync(
-            output,
-            Cancellation
-        );
+        await CreateBackupService(passphrase).WriteAsync(output, Cancellation);
         return output.ToArray();
     }
 
@@ -58,9 +56,8 @@ public sealed record Installation(string Folder, string? Database)
         );
 
     internal Task<BackupSummary> RestoreAsync(byte[] backup, bool replace = false, string? passphrase = null) =>
-        new BackupService(Folder, Database, uploadFolder: null, passphrase, TimeProvider.System).RestoreAsync(
-            new MemoryStream(backup),
-            replace,
-            Cancellation
-        );
+        CreateBackupService(passphrase).RestoreAsync(new MemoryStream(backup), replace, Cancellation);
+
+    private BackupService CreateBackupService(string? passphrase) =>
+        new(Folder, Database, uploadFolder: null, passphrase, TimeProvider.System) { Secrets = Secrets };
 }

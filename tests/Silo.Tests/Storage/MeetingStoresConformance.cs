@@ -46,6 +46,8 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
             (await list.ListAsync(new("mediation form-7", "start"), [id], now, Cancellation)).Items
         );
         Assert.Equal((id, 2099), (listed.Guid, listed.Start!.Value.Year));
+        Assert.Empty(await list.ListOldAsync(now, now.AddDays(-1), after: 0, Cancellation));
+        Assert.Single(await list.ListOldAsync(now, now, after: 0, Cancellation));
         await list.InsertOrMarkClosedAsync([(id, meeting with { Closed = now })], TimeZoneInfo.Utc, Cancellation);
         await list.InsertOrMarkClosedAsync([(id, meeting)], TimeZoneInfo.Utc, Cancellation);
         Assert.Equal(listed with { Closed = now }, await list.FindAsync(listed.Number, Cancellation));
@@ -65,6 +67,45 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
         );
         await list.RemoveAsync(id, Cancellation);
         Assert.Null(await list.FindAsync(listed.Number, Cancellation));
+    }
+
+    [Fact]
+    public async Task Records_OfAnEarlierVersion_AreFoundByNameOrIdentifierUntilTheyAreReplaced()
+    {
+        var (records, id, now) = (Storage.GetService<MeetingRecordIndex>(), Guid.NewGuid(), Storage.Clock.GetUtcNow());
+        const string metadata = """{"form":{"contact":"Zoë Martin"},"start":"2026-01-17"}""";
+        var content = new MeetingDefinition("visio", "form-7", "RDV", [], [], [], null, null, metadata, null, null);
+        var person = new LinkDefinition("a", MeetingRole.User, "Zoë Martin", "Z@x.org", "u-1", false, null, null, "fr");
+        var state = new MeetingState
+        {
+            Meeting = new StoredMeeting(content, "https://example.org", now, now, "visio", [], LastTimeRunning: null),
+            Links = [new StoredLink(1, person, now, null, null, null, null, 0, null, 0, 0, IsReminded: false)],
+        };
+        await using var states = await Storage.GetService<OrleansDatabase>().Source.OpenConnectionAsync(Cancellation);
+        await states.ExecuteAsync(
+            "INSERT INTO grain_state VALUES ('actors', 'meeting', 0, 0, @key, @state, 1)",
+            new { key = $"meeting:{id}", state = new JsonStateSerializer().Serialize(state).ToString() }
+        );
+
+        var reader = Storage.GetService<GrainStateReader>();
+        await new MeetingRecordMigration(reader, records, Storage.GetService<SettingStore>()).MigrateAsync(
+            Cancellation
+        );
+
+        foreach (var text in (string[])["martin zoe", "z@X.org", "u-1"])
+        {
+            Assert.Equal(1, Assert.Single(await records.SearchLinksAsync(new(text), Cancellation)).Link);
+        }
+
+        Assert.Empty(await records.SearchLinksAsync(new("%"), Cancellation));
+        Assert.Empty(await records.SearchMeetingsAsync(new("1"), Cancellation));
+        var meeting = Assert.Single(await records.SearchMeetingsAsync(new("Zoé MARTIN"), Cancellation));
+        await records.ReplaceAsync(id, [meeting], Cancellation);
+        Assert.Empty(await records.SearchLinksAsync(new("martin"), Cancellation));
+        Assert.Equal(meeting, await records.FindAsync($"{meeting.Id}", Cancellation));
+        await records.ReplaceAsync(id, [], Cancellation);
+        await Storage.GetService<MeetingEndedWebhooks>().RemoveAsync(id, Cancellation);
+        Assert.Null(await records.FindAsync($"{meeting.Id}", Cancellation));
     }
 
     [Fact]

@@ -65,11 +65,27 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
         await Members.AddOrReplaceAsync([new("BOTH", "1", "2"), new("NEW", "4", "5")], Cancellation);
         Storage.Restart();
 
+        Assert.Empty(await Storage.GetService<MemberDataStore>().ListDeletedIdsAsync(Cancellation));
+
         var after = await Members.ListAsync(0, 10, Cancellation);
         Assert.Equal(["BOTH", "C", "NEW"], after.Select(member => member.Surname));
         Assert.Equal(before[0].Id, after[0].Id);
         Assert.DoesNotContain(before[1].Id, after.Select(member => member.Id));
         Assert.DoesNotContain(after[2].Id, before.Select(member => member.Id));
+    }
+
+    [Fact]
+    public async Task Replace_StudentNumbersSwapped_KeepsEachMembersIdAndDeletesNobody()
+    {
+        await Members.AddOrReplaceAsync([new("A", "1", "S1"), new("B", "2", "S2")], Cancellation);
+        var before = await Members.ListAsync(0, 10, Cancellation);
+
+        await Members.AddOrReplaceAsync([new("B", "2", "S1"), new("A", "1", "S2")], Cancellation);
+
+        Assert.Equal(
+            before.Select(member => (member.Id, member.Surname)),
+            (await Members.ListAsync(0, 10, Cancellation)).Select(member => (member.Id, member.Surname))
+        );
     }
 
     [Fact]
@@ -140,8 +156,10 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
     {
         await Members.AddOrReplaceAsync([new("A", "1", "S"), new("B", "2", null)], Cancellation);
 
-        Assert.True(await Members.DeleteAsync("S", Cancellation));
-        Assert.False(await Members.DeleteAsync("1", Cancellation));
+        var id = Assert.Single(await Members.FindIdsByNumberAsync("S", Cancellation));
+
+        Assert.True(await Members.DeleteAsync(id, Cancellation));
+        Assert.False(await Members.DeleteAsync(id, Cancellation));
         Assert.Equal(["B"], (await Members.ListAsync(0, 10, Cancellation)).Select(member => member.Surname));
     }
 }

@@ -55,17 +55,18 @@ public abstract class PrinterStoreConformance<THarness> : StorageConformance<THa
     }
 
     [Fact]
-    public async Task Job_AfterItsTimeout_IsAborted_AndPurgedWithAPrinterThatHasNoMember()
+    public async Task Job_AfterItsTimeout_IsAborted_AndPurgedLater()
     {
         await AddPrinterAsync("ann");
         var job = await AddJobAsync("ann", Guid.NewGuid());
         Storage.Clock.Advance(PrinterStore.JobTimeout);
         Assert.Equal(PrinterJobState.Aborted, (await Printers.FindJobAsync("ann", job.Id, Cancellation))!.State);
 
-        await Printers.DeleteObsoleteRowsAsync(Storage.Clock.GetUtcNow(), Cancellation);
+        await Printers.DeleteOldJobsAsync(Storage.Clock.GetUtcNow(), Cancellation);
 
         Assert.Empty(await Printers.ListJobsAsync("ann", Cancellation));
-        Assert.Null(await Printers.FindAsync("ann", Cancellation));
+        Assert.Single(await Printers.ListUnusedAsync(Storage.Clock.GetUtcNow(), after: "", Cancellation));
+        Assert.Empty(await Printers.ListUnusedAsync(job.CreatedAt, after: "", Cancellation));
     }
 
     private Task<bool> AddPrinterAsync(string id, long member = 7) =>

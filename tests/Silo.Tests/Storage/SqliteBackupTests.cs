@@ -1,5 +1,7 @@
 using System.Formats.Tar;
 using System.IO.Compression;
+using Actors.Privacy;
+using Dapper;
 
 namespace Actors.Silo.Tests.Storage;
 
@@ -85,6 +87,56 @@ public sealed class SqliteBackupTests : BackupConformance
             (await Assert.ThrowsAsync<IOException>(() => source.BackUpAsync())).Message,
             StringComparison.Ordinal
         );
+    }
+
+    [Fact]
+    public async Task Backup_AfterDeletions_ContainsNoRemnants()
+    {
+        var (source, unpacked) = (CreateSqliteInstallation(), CreateSqliteInstallation());
+        await using var serving = source.OpenStorageServices();
+        await Remnants.LeaveAsync(serving);
+
+        using var backup = new MemoryStream(await source.BackUpAsync());
+        BackupArchive.Read(backup, passphrase: null, allowUnencrypted: false, unpacked.Folder, Cancellation);
+
+        Assert.NotEmpty(Remnants.FindFiles(source.Folder));
+        Assert.Empty(Remnants.FindFiles(unpacked.Folder));
+        await using var copy = unpacked.ConnectToSqlite();
+        Assert.Equal("wal", await copy.ExecuteScalarAsync<string>("PRAGMA main.journal_mode"));
+        Assert.Equal("wal", await copy.ExecuteScalarAsync<string>("PRAGMA orleans.journal_mode"));
+    }
+
+    [Theory]
+    [InlineData(ErasureFile.DefaultName)]
+    [InlineData(SqliteDatabase.RestoreMarkerFileName)]
+    public async Task Restore_OverADamagedDatabase_WarnsAndUsesTheListInTheFolder(string listName)
+    {
+        var (backup, target) = (await BackupSample.CreateBackupAsync(), CreateSqliteInstallation());
+        OwnerOnlyFile.Write(Path.Combine(OwnerOnlyFile.CreateFolder(target.Folder), "actors.db"), new string('x', 999));
+        new ErasureFile(Path.Combine(target.Folder, listName)).Write([
+            new("dossier", ErasureFingerprint.Compute("dossier", "1-1"), BackupSample.Now),
+        ]);
+
+        var erasures = (await target.RestoreAsync(backup, replace: true)).Erasures!;
+
+        Assert.Equal(1, erasures.RepeatedCount);
+        Assert.Contains("damaged", Assert.Single(erasures.Warnings), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Restore_OverADatabaseWithoutAListOfErasures_SaysSo()
+    {
+        var (backup, target) = (await BackupSample.CreateBackupAsync(), CreateSqliteInstallation());
+        TestStorage.CopyEmptyDatabase(target.Folder);
+        await using (var old = target.ConnectToSqlite())
+        {
+            await old.ExecuteAsync("DROP TABLE erasure");
+        }
+
+        var erasures = (await target.RestoreAsync(backup, replace: true)).Erasures!;
+
+        Assert.Equal(0, erasures.KnownCount);
+        Assert.Contains("kept no list", Assert.Single(erasures.Warnings), StringComparison.Ordinal);
     }
 
     protected override Task<Installation> CreateInstallationAsync() => Task.FromResult(CreateSqliteInstallation());

@@ -125,7 +125,7 @@ public abstract class TokenStoreConformance<THarness> : StorageConformance<THarn
         Assert.Equal("2", Assert.Single((await sessions.ListAsync(new("%\0"), Cancellation)).Items).Id);
 
         await Store.RevokeAsync("a", Now, Cancellation);
-        Assert.Equal("2", Assert.Single(await sessions.FindValidIdsAsync(["1", "2"], Cancellation)));
+        Assert.Equal("2", Assert.Single(await sessions.FindValidAsync(["1", "2"], Cancellation)).Id);
         Storage.Clock.Advance(TimeSpan.FromHours(1));
         Assert.Null(await sessions.FindAsync([2], Cancellation));
     }

@@ -67,12 +67,34 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
         {
             var (events, cursor) = await Storage
                 .GetService<TallyEvents>()
-                .ReadAsync(after, end, limit: 2, Cancellation);
+                .ReadAsync(after, end, limit: 2, campaigns: [], Cancellation);
             await Queue.AddAsync("crm", events, cursor, Cancellation);
             read += string.Concat(events.Select(entry => JsonNode.Parse(entry.Body)!["data"]!["campaign"]));
         }
 
         Assert.Equal(("bbbacab", 7), (read, await Queue.CountWaitingAsync("crm", Cancellation)));
+    }
+
+    [Fact]
+    public async Task Scans_ForAWebhookLimitedToCampaigns_AreQueuedOnlyForThose()
+    {
+        await AddWebhookAsync("crm", Webhook.FormatEvents([WebhookEventTypes.FirstEntry], ["a", "c"]));
+        var end = 0L;
+        foreach (var campaign in "abcb")
+        {
+            var scans = new SampleScans(Storage) { Campaign = $"{campaign}" };
+            end = (await scans.EnterAsync(Guid.NewGuid())).Position;
+        }
+
+        var hook = (await WebhookStore.FindAsync("crm", Cancellation))!;
+        var (events, cursor) = await Storage
+            .GetService<TallyEvents>()
+            .ReadAsync(hook.TallyCursor, end, limit: 9, hook.GetCampaigns(), Cancellation);
+        await Queue.AddAsync("crm", events, cursor, Cancellation);
+
+        var queued = await Queue.ReadWaitingAsync("crm", 9, Cancellation);
+        Assert.Equal("ac", string.Concat(queued.Select(entry => JsonNode.Parse(entry.Body)!["data"]!["campaign"])));
+        Assert.Equal(end, cursor);
     }
 
     [Fact]
@@ -171,7 +193,7 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
         Assert.Equal(1, await Queue.DeleteExpiredAsync(Now, 9, Cancellation));
         Assert.True(
             await WebhookStore.SetEnabledAsync("crm", enabled: false, Cancellation)
-                && await WebhookStore.SetSecretAsync("crm", "new", Cancellation)
+                && await WebhookStore.SetSecretAsync("crm", "new", overlapUntil: null, Cancellation)
         );
         Assert.True(await WebhookStore.DeleteAsync("crm", Cancellation));
         Assert.Empty(await ListDeliveriesAsync());
@@ -232,7 +254,9 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
 
     private async Task<IEnumerable<string>> ReadScanEventsAsync()
     {
-        var (events, _) = await Storage.GetService<TallyEvents>().ReadAsync(0, long.MaxValue, limit: 99, Cancellation);
+        var (events, _) = await Storage
+            .GetService<TallyEvents>()
+            .ReadAsync(0, long.MaxValue, limit: 99, campaigns: [], Cancellation);
         return events
             .Select(raised => JsonNode.Parse(raised.Body)!)
             .Select(body => $"{body["type"]} {body["data"]!["zone"]} {body["data"]!["reason"]}".Trim());

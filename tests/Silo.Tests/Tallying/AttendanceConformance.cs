@@ -52,6 +52,28 @@ public abstract partial class AttendanceConformance<THarness> : StorageConforman
     }
 
     [Fact]
+    public async Task List_ByNameOrWholeEmail_IgnoresOtherFields()
+    {
+        TextPair email = new("email", "Ada@example.org");
+        await Storage
+            .GetService<CertificateStore>()
+            .SaveAsync(
+                new(Guid.NewGuid(), "expo", [new("name", "Lovelace")], [email], null, null, 1, Revoked: false, "AC1:"),
+                "ABCD1234"
+            );
+        await UpdateIndexAsync(Index);
+        var byName = Everybody with { SearchesNamesOnly = true };
+
+        Assert.Equal(1, await CountAsync(new("love"), byName));
+        Assert.Equal(0, await CountAsync(new("example"), byName));
+        Assert.Equal(1, await CountAsync(new(), Everybody with { EmailOrReference = "ada@example.org" }));
+        Assert.Equal(0, await CountAsync(new(), Everybody with { EmailOrReference = "example.org" }));
+
+        async Task<int> CountAsync(ListQuery query, AttendeeFilter filter) =>
+            (await Store.ListAsync("expo", query, filter, certificate: null, Cancellation)).Total;
+    }
+
+    [Fact]
     public async Task IndexUpdate_ByTwoProcessesInManyBatches_ListsEachAttendeeOnce()
     {
         var certificates = await SaveCertificatesAsync(1_001);

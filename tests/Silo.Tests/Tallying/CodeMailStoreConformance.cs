@@ -12,6 +12,23 @@ public abstract class CodeMailStoreConformance<THarness> : StorageConformance<TH
     private HolderStore Holders => Storage.GetService<HolderStore>();
 
     [Fact]
+    public async Task SyncWithQueue_EmailThatExpiredUnsent_CountsAsUnsent()
+    {
+        var (queue, now) = (Storage.GetService<MailStore>(), Storage.Clock.GetUtcNow());
+        await SaveCertificateAsync("Zoé", "zoe@example.org");
+        await Store.SaveTemplateAsync(new("expo", "Code", "Hello", "https://example.org"), Cancellation);
+        await RequestMailsAsync();
+        var mail = Assert.Single(await Store.ListRequestedAsync(maxUnattempted: 1, Cancellation));
+        await queue.EnqueueAsync(mail.QueueId, [1], now, Cancellation);
+        await Store.SyncWithQueueAsync([mail.Holder.Id], Cancellation);
+
+        await queue.DeleteUnsentAsync(now.AddDays(1), 10, Cancellation);
+        await Store.SyncWithQueueAsync([], Cancellation);
+
+        Assert.Equal(new(0, Unsent: 1, 0, 0, 0), await Store.CountAsync("expo", Cancellation));
+    }
+
+    [Fact]
     public async Task Mailing_RequestedTwiceConcurrently_SendsOnceAndKeepsItsStateAfterTheQueueIsPurged()
     {
         var (queue, now) = (Storage.GetService<MailStore>(), Storage.Clock.GetUtcNow());

@@ -77,7 +77,8 @@ public sealed class ToolCommandTests : IDisposable
     public async Task Restore_UnencryptedBackupWithAPassphraseSet_NeedsAnExplicitOption()
     {
         await _program.RunAsync(["token", "create", "--name", "planted", "--scope", "admin", "--Data:Path", "other"]);
-        await _program.RunAsync(["backup", "plain.backup", "--Data:Path", "other"]);
+        var (_, made, _) = await _program.RunAsync(["backup", "plain.backup", "--Data:Path", "other"]);
+        Assert.Contains("Set Secrets:Key", made, StringComparison.Ordinal);
         string[] restore = ["restore", "plain.backup", "--replace", "--Backup:Passphrase", "correct horse battery"];
 
         var (code, _, errors) = await _program.RunAsync(restore);
@@ -87,6 +88,26 @@ public sealed class ToolCommandTests : IDisposable
         var left = Directory.GetFileSystemEntries(Path.Combine(_program.Folder, "data"));
         Assert.All(left, path => Assert.EndsWith(".lock", path, StringComparison.Ordinal));
         Assert.Equal(0, (await _program.RunAsync([.. restore, "--allow-unencrypted"])).Code);
+    }
+
+    [Fact]
+    public async Task Restore_WithAListOfErasures_ReportsHowManyAreAppliedAgain()
+    {
+        await File.WriteAllTextAsync(
+            Path.Combine(_program.Folder, "list.json"),
+            $$"""
+            {"erasures": [{"kind": "dossier", "fingerprint": "{{new string('a', 64)}}", "requestedAt": "2026-01-01"}]}
+            """,
+            Cancellation
+        );
+        var (_, listed, _) = await _program.RunAsync(["erasures", "list.json", "--Data:Path", "other"]);
+        await _program.RunAsync(["backup", "plain.backup", "--Data:Path", "other"]);
+
+        var (code, output, errors) = await _program.RunAsync(["restore", "plain.backup", "--erasures", "list.json"]);
+
+        Assert.True(code == 0, errors);
+        Assert.Contains("Erasures in the list: 1.", listed, StringComparison.Ordinal);
+        Assert.Contains("applied again when Actors starts: 1 ", output, StringComparison.Ordinal);
     }
 
     [Fact]

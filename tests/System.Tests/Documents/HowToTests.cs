@@ -91,6 +91,13 @@ public sealed class HowToTests(HowToServer server) : IClassFixture<HowToServer>
         await guide.RunToEndAsync(Cancellation);
     }
 
+    [Fact]
+    public async Task DataRequestsGuide_Runs()
+    {
+        await using var guide = OpenGuide("docs/how-to/data-requests.md");
+        await guide.RunToEndAsync(Cancellation);
+    }
+
     private Document OpenGuide(string name)
     {
         var guide = new Document(name) { Replacements = { ["localhost:5080"] = server.Api.BaseAddress.Authority } };

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using Actors.Api.Tests.Printing;
+using Actors.Privacy;
 using MailKit.Search;
 
 namespace Actors.SystemTests.Printing;
@@ -130,6 +131,28 @@ public sealed class MailboxTests : IAsyncDisposable
         await _server.WaitUntilAllMailIsReadAsync();
 
         Assert.Empty((await _server.GetAsync(printer))["jobs"]!.AsArray());
+    }
+
+    [Fact]
+    public async Task Message_FromAStranger_IsDeletedAfterThirtyDays_OnceAnUpgradeIsConfirmed()
+    {
+        var cancellationToken = TestContext.Current.CancellationToken;
+        await _server.StartAsync();
+        await _server
+            .Services.GetRequiredService<Tables>()
+            .WriteAsync("INSERT INTO retention_confirmation (id) VALUES (1)", parameters: null, cancellationToken);
+        await _server.DeliverOldEmailAsync(daysAgo: 33);
+        await _server.WaitUntilAllMailIsReadAsync();
+
+        // Another poll reads this email, so the poll that read the first one has finished.
+        await _server.DeliverOldEmailAsync(daysAgo: 27);
+        await _server.WaitUntilAllMailIsReadAsync();
+        Assert.Equal(2, await _server.CountMessagesAsync(SearchQuery.All));
+
+        await _server.Services.GetRequiredService<RetentionStore>().ConfirmAsync(cancellationToken);
+
+        await Eventually.TrueAsync(async () => await _server.CountMessagesAsync(SearchQuery.All) == 1);
+        Assert.Equal(1, await _server.CountMessagesAsync(SearchQuery.SubjectContains("27 days")));
     }
 
     [Fact]

@@ -52,6 +52,18 @@ internal sealed class PrintMailboxServer : PrinterMailApi
         await _imap.Inbox!.AppendAsync(new AppendRequest(message), Cancellation);
     }
 
+    /// <summary>Puts a stranger's email into the mailbox, as if it had arrived some days ago.</summary>
+    public async Task DeliverOldEmailAsync(int daysAgo)
+    {
+        using var message = new MimeMessage
+        {
+            Subject = $"{daysAgo} days old",
+            Body = new TextPart { Text = "Hello" },
+        };
+        var request = new AppendRequest(message, MessageFlags.None, _clock.GetUtcNow().AddDays(-daysAgo));
+        await _imap.Inbox!.AppendAsync(request, Cancellation);
+    }
+
     public async Task<int> CountMessagesAsync(SearchQuery query)
     {
         await _imap.NoOpAsync(Cancellation);

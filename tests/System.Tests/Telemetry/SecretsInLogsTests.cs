@@ -31,6 +31,7 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
     private static readonly HashSet<string> s_publicParameters = new(
         [
             "slug",
+            "accountId",
             "eventId",
             "fileId",
             "job",

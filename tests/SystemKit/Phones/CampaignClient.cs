@@ -37,7 +37,8 @@ public sealed class CampaignClient(HttpClient admin, string campaign) : IDisposa
         string? gate = null,
         string direction = "entry",
         string? zone = null,
-        bool isSupervisor = false
+        bool isSupervisor = false,
+        bool holdsNames = false
     )
     {
         var reader = await PostAsync(
@@ -51,6 +52,7 @@ public sealed class CampaignClient(HttpClient admin, string campaign) : IDisposa
                 direction,
                 zone,
                 supervisor = isSupervisor,
+                offline_roster = holdsNames,
             },
             cancellationToken
         );
@@ -198,6 +200,17 @@ public sealed class CampaignClient(HttpClient admin, string campaign) : IDisposa
     {
         using var response = await _client.PostAsync(
             new Uri($"/api/campaigns/{campaign}/certificates/{certificate}/revoke", UriKind.Relative),
+            null,
+            cancellationToken
+        );
+        response.EnsureSuccessStatusCode();
+    }
+
+    /// <summary>Requests the erasure of a certificate's holder.</summary>
+    public async Task EraseAttendeeAsync(string certificate, CancellationToken cancellationToken)
+    {
+        using var response = await _client.PostAsync(
+            new Uri($"/api/campaigns/{campaign}/certificates/{certificate}/erasure", UriKind.Relative),
             null,
             cancellationToken
         );

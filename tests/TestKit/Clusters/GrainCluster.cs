@@ -1,4 +1,5 @@
 using Actors.Mail;
+using Actors.Privacy;
 using Actors.Silo.Hosting;
 using Actors.Storage;
 using Microsoft.Extensions.DependencyInjection;
@@ -201,6 +202,27 @@ public sealed class GrainCluster : IAsyncDisposable
         }
     }
 
+    /// <summary>Returns a store's registration for a silo. A service that calls grains is created per silo.</summary>
+    private ServiceDescriptor ShareIfPossible(ServiceDescriptor store)
+    {
+        // These have several registrations, and resolving their type would return only the last.
+        if (store.ServiceType == typeof(IPersonalDataHandler) || store.ServiceType == typeof(RetentionRule))
+        {
+            return store;
+        }
+
+        try
+        {
+            // Register the existing instance and not a factory. Otherwise the silo would dispose the shared store.
+            return ServiceDescriptor.Singleton(store.ServiceType, _storage.GetRequiredService(store.ServiceType));
+        }
+        catch (InvalidOperationException)
+        {
+            // The service needs one that only a silo has, such as the grain factory.
+            return store;
+        }
+    }
+
     private InProcessTestCluster Build()
     {
         var builder = new InProcessTestClusterBuilder(SiloCount);
@@ -213,9 +235,7 @@ public sealed class GrainCluster : IAsyncDisposable
                 silo.Services.AddSingleton(Time);
                 foreach (var store in _stores)
                 {
-                    // Register the existing instance and not a factory. Otherwise the silo would dispose the shared
-                    // store.
-                    silo.Services.AddSingleton(store.ServiceType, _storage.GetRequiredService(store.ServiceType));
+                    silo.Services.Add(ShareIfPossible(store));
                 }
 
                 silo.Services.AddSingleton(new MailOptions()).AddMail(sendsMail: false);

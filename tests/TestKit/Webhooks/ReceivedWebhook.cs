@@ -13,6 +13,6 @@ public sealed record ReceivedWebhook(string Id, string Timestamp, string Signatu
     {
         var key = Convert.FromBase64String(secret["whsec_".Length..]);
         var hash = HMACSHA256.HashData(key, Encoding.UTF8.GetBytes($"{Id}.{Timestamp}.{Body}"));
-        return Signature == "v1," + Convert.ToBase64String(hash);
+        return Signature.Split(' ').Contains("v1," + Convert.ToBase64String(hash), StringComparer.Ordinal);
     }
 }

@@ -18,7 +18,7 @@ internal sealed class PushSenderHarness : IAsyncDisposable
         Service = service;
         Time = time;
         var options = Options.Create(settings);
-        Keys = new VapidKeyProvider(options, TestStorage.CreateStore<SettingStore>());
+        Keys = new VapidKeyProvider(options, TestStorage.CreateStore<SecretStore>());
         var trust =
             service.Certificate is null || !trustsCertificate
                 ? null

@@ -19,7 +19,7 @@ public sealed class VapidKeysTests
 
         var pair = await CreateKeys(
                 new PushOptions { PublicKey = PublicKeyFileContent, PrivateKey = PrivateKeyFileContent },
-                TestStorage.CreateStore<SettingStore>()
+                TestStorage.CreateStore<SecretStore>()
             )
             .GetAsync(Cancellation);
 
@@ -38,7 +38,7 @@ public sealed class VapidKeysTests
     [Fact]
     public async Task Get_WithoutSettings_GeneratesOnePairForAllProcesses()
     {
-        var store = TestStorage.CreateStore<SettingStore>();
+        var store = TestStorage.CreateStore<SecretStore>();
 
         var pairs = await Task.WhenAll(
             Enumerable
@@ -56,7 +56,7 @@ public sealed class VapidKeysTests
         Assert.NotEqual(
             key.PublicKey,
             (
-                await CreateKeys(new PushOptions(), TestStorage.CreateStore<SettingStore>()).GetAsync(Cancellation)
+                await CreateKeys(new PushOptions(), TestStorage.CreateStore<SecretStore>()).GetAsync(Cancellation)
             ).PublicKey
         );
     }
@@ -64,8 +64,8 @@ public sealed class VapidKeysTests
     [Fact]
     public async Task Get_InvalidStoredKey_ThrowsNamingTheKey()
     {
-        var store = TestStorage.CreateStore<SettingStore>();
-        await store.GetOrCreateAsync("vapid-key", () => new byte[32], Cancellation);
+        var store = TestStorage.CreateStore<SecretStore>();
+        await store.GetOrCreateAsync(SecretSetting.VapidKey, () => new byte[32], Cancellation);
 
         var exception = await Assert.ThrowsAsync<InvalidDataException>(async () =>
             await CreateKeys(new PushOptions(), store).GetAsync(Cancellation)
@@ -129,7 +129,7 @@ public sealed class VapidKeysTests
             "--Push:AllowedHosts=push.apple.com,mozilla.com"
         );
         Assert.Empty(problems);
-        services.AddLogging().AddSingleton(TestStorage.CreateStore<SettingStore>()).AddPushSending();
+        services.AddLogging().AddSingleton(TestStorage.CreateStore<SecretStore>()).AddPushSending();
 
         await using var provider = services.BuildServiceProvider(new ServiceProviderOptions { ValidateOnBuild = true });
 
@@ -146,7 +146,7 @@ public sealed class VapidKeysTests
         );
     }
 
-    private static VapidKeyProvider CreateKeys(PushOptions settings, SettingStore store) =>
+    private static VapidKeyProvider CreateKeys(PushOptions settings, SecretStore store) =>
         new(Options.Create(settings), store);
 
     private static IReadOnlyList<string> GetValidationErrors(string publicKey, string privateKey) =>

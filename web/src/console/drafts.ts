@@ -8,8 +8,10 @@ const draftFieldSelector = 'form[data-draft] [name]:not([type=password], [type=f
 /** A draft gets this key, next to its field names, when its form is submitted. */
 const submittedMarker = '(sent)';
 const seenElements = new WeakSet<Element>();
+const storageKeyPrefix = 'drafts:';
 
-const getStorageKey = (): string => `drafts:${document.querySelector('main')?.dataset['user'] ?? ''}`;
+const getStorageKey = (): string =>
+  storageKeyPrefix + (document.querySelector('main')?.dataset['user'] ?? '');
 const loadDrafts = (): Drafts => JSON.parse(sessionData.getItem(getStorageKey()) ?? '{}') as Drafts;
 const storeDrafts = (drafts: Drafts): boolean => sessionData.setItem(getStorageKey(), JSON.stringify(drafts));
 const getDraftName = (field: HTMLInputElement): string => field.form?.dataset['draft'] ?? '';
@@ -44,8 +46,17 @@ export function forgetDraft(form: string): void {
   storeDrafts({ ...loadDrafts(), [form]: undefined });
 }
 
+/** Deletes the drafts of all users in this tab. */
 export function forgetDrafts(): void {
   sessionData.removeItem(getStorageKey());
+  try {
+    // eslint-disable-next-line no-restricted-globals -- sessionData cannot list its keys.
+    for (const key of Object.keys(sessionStorage)) {
+      if (key.startsWith(storageKeyPrefix)) sessionData.removeItem(key);
+    }
+  } catch {
+    // Storage is blocked, so it holds no drafts.
+  }
 }
 
 /**

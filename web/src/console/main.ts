@@ -1,6 +1,7 @@
 // The console's Razor components (api/Console) call the functions exported here, for example as
 // `staffConsole.saveFile`.
 import { saveLanguage } from '../i18n/preference';
+import { startAccountForms } from './account-forms';
 import { startBlazor } from './connection';
 import './console.css';
 import { forgetDraft, forgetDrafts, markDraftSubmitted, restoreDrafts, saveDraft } from './drafts';
@@ -33,6 +34,31 @@ function updateDialogs(): void {
     dialog.addEventListener('close', () => forgetDraft(dialog.querySelector('form')?.dataset['draft'] ?? ''));
     dialog.showModal();
   }
+}
+
+const shownErrors = new WeakSet<Element>();
+
+/** Scrolls to a dialog's new error, which may be below the visible part on a small screen. */
+function revealDialogErrors(): void {
+  for (const error of document.querySelectorAll('dialog [role=alert]')) {
+    if (shownErrors.has(error)) continue;
+    shownErrors.add(error);
+    error.scrollIntoView({ block: 'center' });
+  }
+}
+
+/** The element that last received the focus, and the list that contained it. */
+let lastFocus: { element: Element; list: HTMLElement | null } | undefined;
+
+function rememberFocus({ target }: FocusEvent): void {
+  if (target instanceof Element) lastFocus = { element: target, list: target.closest<HTMLElement>('.list') };
+}
+
+/** Moves the focus to the list when its focused row disappears, so that keyboard users keep their place. */
+function keepFocusInList(): void {
+  if (!lastFocus?.list || lastFocus.element.isConnected || document.activeElement !== document.body) return;
+  lastFocus.list.tabIndex = -1;
+  lastFocus.list.focus({ preventScroll: true });
 }
 
 /**
@@ -68,13 +94,22 @@ document.addEventListener('click', ({ target }) => {
   }
 });
 
+startAccountForms();
+
 if ('Blazor' in window) {
   document.addEventListener('input', saveDraft);
+  document.addEventListener('focusin', rememberFocus);
   document.addEventListener('submit', markDraftSubmitted);
   window.addEventListener('click', ignoreSecondClick, { capture: true });
   new MutationObserver(() => {
     updateDialogs();
+    revealDialogErrors();
+    keepFocusInList();
     restoreDrafts();
   }).observe(document.body, { childList: true, subtree: true });
   void startBlazor();
+} else {
+  // The pages without Blazor are for people who are signed out. Every open tab ends up on one when its session
+  // ends. Clear-Site-Data is not used, because it would also delete the unsent scans of a scanner.
+  forgetDrafts();
 }

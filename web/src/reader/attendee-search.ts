@@ -62,6 +62,11 @@ export class AttendeeSearch {
     }
   }
 
+  /** Drops the loaded tickets, because they may contain names that have been removed from this device. */
+  reset(): void {
+    this.index = null;
+  }
+
   /** Returns null if another search has started in the meantime. */
   async find(text: string): Promise<SearchResult | null> {
     const number = ++this.searchCount;

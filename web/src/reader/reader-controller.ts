@@ -1,4 +1,5 @@
 import { L } from '../i18n';
+import { getDataVersion } from '../shared/snapshot/storage';
 import { byId } from '../ui/dom';
 import { requestBackgroundSync } from '../ui/service-worker';
 import { CameraView } from './camera-view';
@@ -134,6 +135,8 @@ export class ReaderController {
       const { cursor, pending, openQuestions } = this.status;
       // The API's answers to this phone's scans have arrived, or another tab has scanned.
       if (pending !== previous?.pending || openQuestions !== previous.openQuestions) this.reloadRecentScans();
+      if (previous && getDataVersion(cursor) !== getDataVersion(previous.cursor))
+        await this.dropRemovedNames();
       this.cameraView.setReadsBarcodes(Boolean(this.session.reader.barcodes));
       notices.hide('database');
       this.reviewList.scheduleRefresh();
@@ -198,6 +201,17 @@ export class ReaderController {
     if (this.screens.current === 'scan') this.cameraView.resume();
     else this.cameraView.pause();
     this.reloadLists();
+  }
+
+  /** Redraws whatever may show a name that has been removed from this device. */
+  private async dropRemovedNames(): Promise<void> {
+    this.session.search.reset();
+    if (this.screens.current !== 'search') this.searchPanel.clear();
+    this.searchPanel.refresh();
+    if (!this.resultView.isKioskMode) void this.recentScans.reload();
+    const shown = this.resultView.result;
+    const current = shown?.certificate && (await this.session.findCertificate(shown.certificate.certificate));
+    if (this.resultView.result === shown && (!shown || current?.erased)) this.resultView.clearAttendee();
   }
 
   /** Reloads the list that is visible, if any. */

@@ -31,6 +31,7 @@ import { getBackoffMs, syncCertificates, sendQuestion, type SyncResult } from '.
 import { findCertificate } from '../shared/tally/certificates';
 import { loadOccupancy, saveCounters } from '../shared/tally/counters';
 import { isIncomplete, loadCursor } from '../shared/tally/cursors';
+import { removeObsoleteNames, saveConfigurationReply } from '../shared/tally/erasure';
 import { countPending, saveClockOffset } from '../shared/tally/outbox';
 import { countOpenQuestions } from '../shared/tally/questions';
 import { isOwn } from '../shared/tally/readers';
@@ -307,7 +308,11 @@ export class ReaderSession {
       this.ignoredJumps = [];
       if (this.reader.snapshotKind !== snapshotKind) this.syncLoop.requestSync();
     }
-    if (reply.kind === 'refused') this.readerRejection = reply;
+    if (reply.kind === 'refused') {
+      // The sync removes the names of a reader that has ended.
+      if (reply.code !== this.readerRejection?.code) this.syncLoop.requestSync();
+      this.readerRejection = reply;
+    }
     this.onChange();
   }
 
@@ -390,7 +395,12 @@ export class ReaderSession {
     await this.correctForClockJump();
     const db = await openDatabase();
     await this.evaluator.interruptedScan.undoIfStored(db);
+    // A full disk must not keep scans from being uploaded.
+    await removeObsoleteNames(db).catch(console.error);
     const result = await this.synchroniser.run(db, this.reader);
+    const { snapshot } = await loadCursor(db, this.reader.uuid);
+    // The snapshot may be newer than the configuration, if the notification of a change was lost.
+    if (snapshot && snapshot.kind !== this.reader.snapshotKind) this.needsConfigurationRefresh = true;
     // A reader that only verifies has no hub connection, so it polls for changes of the rules.
     if (result.kind === 'synced' && (this.needsConfigurationRefresh || !this.reader.tally)) {
       await this.refreshConfiguration();
@@ -429,10 +439,7 @@ const withTimeout = <T>(timeoutMs: number, work: Promise<T> | null): Promise<T |
 /** Fetches the reader's configuration and stores it durably before returning. */
 export async function fetchAndStoreReader(uuid: string): Promise<ApiReply<StoredReader>> {
   const reply = await fetchReaderConfiguration(uuid);
-  if (reply.kind !== 'ok') return reply;
-  await runWithDatabase((db) => {
-    const tx = db.transaction('readers', 'readwrite', { durability: 'strict' });
-    return Promise.all([tx.store.put(reply.value), tx.done]);
-  });
+  if (reply.kind === 'ok' || reply.kind === 'refused')
+    await runWithDatabase((db) => saveConfigurationReply(db, uuid, reply));
   return reply;
 }

@@ -323,7 +323,7 @@ export class ScanEvaluator {
     const incomplete = hasLostSnapshot || isIncomplete(reader, cursor);
     const certificate = await rememberCertificate(db, snapshot, presented);
     // A walk-in has version 0 until the API's version arrives. It has no QR code that could be outdated.
-    const outdated = presented.version > 0 && certificate.version > presented.version;
+    const outdated = presented.version > 0 && !certificate.erased && certificate.version > presented.version;
     return { attempt, zone, certificate, outdated, incomplete };
   }
 

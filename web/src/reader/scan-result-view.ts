@@ -162,6 +162,13 @@ export class ScanResultView {
     setText(byId('answer-waiting'), count > 0 ? text : '');
   }
 
+  /** Removes the attendee's details. They stay in the page after a result has been dismissed. */
+  clearAttendee(): void {
+    for (const id of ['answer-name', 'answer-data', 'answer-metadata', 'answer-ticket-note']) {
+      byId(id).replaceChildren();
+    }
+  }
+
   /** Restarts the time after which a kiosk dismisses a refusal. */
   keepShowing(): void {
     if (this.isKioskMode) this.dismissAfter(kioskDismissAfterMs);

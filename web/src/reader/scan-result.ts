@@ -103,6 +103,7 @@ export function createOverrideAttempt(result: ScanResult, reader: StoredReader):
 }
 
 function getOverridableRefusal(result: ScanResult): OverridableRefusal | null {
+  if (result.certificate?.erased) return null;
   if (result.tone === 'seen') return 'duplicate';
   return result.tone === 'refused' && isOverridable(result.reason) ? result.reason : null;
 }

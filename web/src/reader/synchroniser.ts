@@ -3,6 +3,7 @@ import type { ActorsDb, StoredCursor, StoredReader } from '../shared/database';
 import { needsSnapshot } from '../shared/snapshot/download';
 import { syncCertificates, syncReader, syncWithoutLock, type SyncResult } from '../shared/sync';
 import { loadCursor } from '../shared/tally/cursors';
+import { applySnapshotErasures } from '../shared/tally/erasure';
 import { countPending } from '../shared/tally/outbox';
 import { SnapshotDownloader } from './snapshot-downloader';
 
@@ -48,6 +49,7 @@ export class Synchroniser {
     }
     const result = await this.follow(db, reader, getMaxPages(reader, cursor));
     this.isBehind = result.kind === 'synced' && result.isBehind === true;
+    await applySnapshotErasures(db, reader);
     return result;
   }
 

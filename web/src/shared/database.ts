@@ -177,6 +177,8 @@ export interface StoredReader {
   readonly barcodes?: { readonly hasOnlineOnly: boolean } | null;
   /** Changes with what the reader's snapshot may contain. Missing if the API has no snapshots. */
   readonly snapshotKind?: string | undefined;
+  /** Rises when the campaign is anonymised. */
+  readonly dataGeneration?: number;
   readonly readableMetadata: readonly string[];
   readonly validityStart: number | null;
   readonly validityEnd: number | null;
@@ -207,6 +209,10 @@ export interface StoredCursor {
         readonly isOutdated?: boolean;
       }
     | undefined;
+  /** Rises whenever personal data is removed from this device, so that copies in memory are dropped too. */
+  readonly redactionCount?: number;
+  /** The ID of the last snapshot whose erased attendees were removed from the `certificates` store. */
+  readonly erasuresAppliedFor?: string;
   /** The position in the scan log. Missing before the first download. */
   readonly logPosition?: string | undefined;
   /** The position in the certificates feed. Missing before the first download. */
@@ -233,6 +239,8 @@ export interface StoredCertificate extends Ticket {
   /** A message that the operator must confirm before admitting the attendee. */
   readonly note?: string | null;
   readonly data: Readonly<Record<string, string>> | null;
+  /** Whether the attendee was erased. No personal data may be stored with the certificate again. */
+  readonly erased?: true | undefined;
   /** The version that `data` belongs to. */
   readonly dataVersion: number;
   /** Missing unless the certificate came from the snapshot, the certificates feed or the walk-in form. */

@@ -361,6 +361,7 @@ function parseReaderConfiguration(body: unknown, deviceNow: number): StoredReade
     lookupKey: asString(body.lookupKey) || undefined,
     barcodes: isJsonObject(body.barcodes) ? { hasOnlineOnly: body.barcodes.hasOnlineOnly === true } : null,
     snapshotKind: typeof body.snapshotKind === 'string' ? body.snapshotKind : undefined,
+    dataGeneration: asNumber(body.dataGeneration),
     readableMetadata: asStringList(reader.readableMetadata),
     validityStart: parseUnixSeconds(reader.validityStart),
     validityEnd: parseUnixSeconds(reader.validityEnd),
@@ -530,6 +531,7 @@ export function parseCertificateState(value: JsonObject): Omit<CertificateRecord
     validityEnd: parseUnixSeconds(value.validityEnd ?? value.validity_end),
     data,
     dataVersion: data ? version : 0,
+    ...(value.erased === true && { erased: true }),
   };
 }
 

@@ -240,6 +240,22 @@ describe('an unconfirmed scan', () => {
 });
 
 describe.each([false, true])('an override (offline: %s)', (isOffline) => {
+  it('is not offered for an erased ticket', async () => {
+    session.isApiDown = isOffline;
+    const { attempt, certificate } = await scan();
+    const refused = {
+      tone: 'refused',
+      reason: 'revoked',
+      attempt: attempt!,
+      certificate: certificate!,
+    } as const;
+    const erased: ScanResult = { ...refused, certificate: { ...refused.certificate, erased: true } };
+    const supervisor = { ...session.reader, supervisor: true };
+
+    expect(createOverrideAttempt(refused, supervisor)).not.toBeNull();
+    expect(createOverrideAttempt(erased, supervisor)).toBeNull();
+  });
+
   it('waives one refusal after another, for a supervisor only', async () => {
     session.isApiDown = isOffline;
     await scan();

@@ -30,6 +30,12 @@ export class Snapshot {
     readonly pages: readonly SnapshotPage[],
   ) {}
 
+  /** Returns a copy in which some pages, given by their numbers, are replaced. */
+  withPages(changed: ReadonlyMap<number, SnapshotPage>): Snapshot {
+    const pages = this.pages.map((page, number) => changed.get(number) ?? page);
+    return new Snapshot(this.campaign, this.header, pages);
+  }
+
   findCertificate(certificate: string): StoredCertificate | undefined {
     const found = this.findTicket(certificate);
     if (!found) return undefined;

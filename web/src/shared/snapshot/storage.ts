@@ -2,25 +2,30 @@
  * Stores a reader's snapshot as a few hundred pages, because the cost of IndexedDB is per request. A new snapshot is
  * written beside the current one under its own ID. One write to the reader's cursor then makes it current.
  */
-import type { ActorsDb, SnapshotHeader, SnapshotPage, StoredReader } from '../database';
+import type { ActorsDb, SnapshotHeader, SnapshotPage, StoredCursor, StoredReader } from '../database';
 import { yieldToScans } from '../scan-priority';
 import { createEmptyCursor, loadCursor } from '../tally/cursors';
 import { Snapshot } from './snapshot';
 
 /** The last snapshot that this page or worker loaded for each reader. */
-const loaded = new Map<string, { readonly id: string; readonly snapshot: Promise<Snapshot> }>();
+const loaded = new Map<string, { readonly version: string; readonly snapshot: Promise<Snapshot> }>();
 
 /** Sorts after every snapshot ID and page number, because IndexedDB sorts arrays last. */
 const afterAll: never[] = [];
 
+/** Returns a text that changes when the reader's snapshot is replaced, or personal data is removed. */
+export const getDataVersion = ({ snapshot, redactionCount = 0 }: StoredCursor): string =>
+  `${snapshot?.id} ${redactionCount}`;
+
 /** Returns the reader's current snapshot, or the empty one. Reads its pages only if it has changed. */
 export async function loadSnapshot(db: ActorsDb, reader: StoredReader): Promise<Snapshot> {
-  const id = (await loadCursor(db, reader.uuid)).snapshot?.id;
-  if (id === undefined) return Snapshot.empty;
+  const cursor = await loadCursor(db, reader.uuid);
+  if (!cursor.snapshot) return Snapshot.empty;
+  const version = getDataVersion(cursor);
   const cached = loaded.get(reader.uuid);
-  if (cached?.id === id) return cached.snapshot;
+  if (cached?.version === version) return cached.snapshot;
   const snapshot = readSnapshot(db, reader);
-  loaded.set(reader.uuid, { id, snapshot });
+  loaded.set(reader.uuid, { version, snapshot });
   snapshot.catch(() => loaded.delete(reader.uuid));
   return snapshot;
 }
@@ -78,14 +83,48 @@ export async function activateSnapshot(
     hasAllEvents: false,
     hasAllCertificates: false,
   };
+  const activated = { ...cursor, ...progress, snapshot: { id, kind, entryLimit } };
   await Promise.all([
-    cursors.put({ ...cursor, ...progress, snapshot: { id, kind, entryLimit } }),
+    cursors.put(activated),
     tx.objectStore('snapshotHeaders').put(header, reader.uuid),
     tx.done,
   ]);
   const snapshot = new Snapshot(reader.campaign.slug, header, pages);
-  loaded.set(reader.uuid, { id, snapshot: Promise.resolve(snapshot) });
+  loaded.set(reader.uuid, { version: getDataVersion(activated), snapshot: Promise.resolve(snapshot) });
   return snapshot;
+}
+
+/**
+ * Removes personal data from some pages of the reader's current snapshot. This page's copy in memory is patched, and
+ * other tabs read the snapshot again.
+ */
+export async function rewritePages(
+  db: ActorsDb,
+  reader: string,
+  numbers: Iterable<number>,
+  rewrite: (page: SnapshotPage) => SnapshotPage,
+): Promise<void> {
+  const tx = db.transaction(['cursors', 'snapshotPages'], 'readwrite');
+  const cursor = (await tx.objectStore('cursors').get(reader)) ?? createEmptyCursor(reader);
+  const pages = tx.objectStore('snapshotPages');
+  const changed = new Map<number, SnapshotPage>();
+  for (const number of numbers) {
+    const key: [string, string, number] = [reader, cursor.snapshot?.id ?? '', number];
+    const page = await pages.get(key);
+    if (!page) continue;
+    const rewritten = rewrite(page);
+    changed.set(number, rewritten);
+    await pages.put(rewritten, key);
+  }
+  const next = { ...cursor, redactionCount: (cursor.redactionCount ?? 0) + 1 };
+  await Promise.all([tx.objectStore('cursors').put(next), tx.done]);
+
+  const cached = loaded.get(reader);
+  loaded.delete(reader);
+  if (cached?.version !== getDataVersion(cursor)) return;
+  const snapshot = cached.snapshot.then((previous) => previous.withPages(changed));
+  loaded.set(reader, { version: getDataVersion(next), snapshot });
+  snapshot.catch(() => loaded.delete(reader));
 }
 
 /** Deletes the pages of replaced snapshots and of interrupted downloads. Do not call it during a download. */

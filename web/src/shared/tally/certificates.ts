@@ -6,9 +6,11 @@ import { estimateApiTime } from '../clock';
 import type { ActorsDb, Store, StoredCertificate, StoredReader } from '../database';
 import type { CertificatePage } from '../reader-api';
 import { processInSteps, yieldToScans, type Priority } from '../scan-priority';
+import { getPageNumber } from '../snapshot/format';
+import { redactPage } from '../snapshot/redaction';
 import type { Snapshot } from '../snapshot/snapshot';
-import { loadSnapshot } from '../snapshot/storage';
-import { createEmptyCursor } from './cursors';
+import { loadSnapshot, rewritePages } from '../snapshot/storage';
+import { createEmptyCursor, loadCursor } from './cursors';
 
 const certificatesPerRead = 200;
 
@@ -90,6 +92,7 @@ export async function applyCertificates(
   page: CertificatePage,
   priority?: Priority,
 ): Promise<void> {
+  const snapshotId = (await loadCursor(db, reader.uuid)).snapshot?.id;
   const snapshot = await loadSnapshot(db, reader);
   const campaign = reader.campaign.slug;
   await processInSteps(
@@ -101,9 +104,13 @@ export async function applyCertificates(
     },
     priority,
   );
+  const erased = page.certificates.filter((entry) => entry.erased).map((entry) => entry.certificate);
+  if (erased.length > 0) await removeErasedAttendees(db, campaign, erased, priority);
+
   const tx = db.transaction('cursors', 'readwrite');
   const cursor = (await tx.store.get(reader.uuid)) ?? createEmptyCursor(reader.uuid);
-  if (cursor.feedPosition === since) {
+  // A snapshot that became current meanwhile may still contain the erased attendees.
+  if (cursor.feedPosition === since && cursor.snapshot?.id === snapshotId) {
     await tx.store.put({
       ...cursor,
       feedPosition: page.cursor,
@@ -113,6 +120,43 @@ export async function applyCertificates(
   }
   await tx.done;
 }
+
+/** Removes attendees from the walk-ins and from the campaign's snapshots. Only their pages are rewritten. */
+async function removeErasedAttendees(
+  db: ActorsDb,
+  campaign: string,
+  certificates: readonly string[],
+  priority?: Priority,
+): Promise<void> {
+  const readers = (await db.getAll('readers')).filter((reader) => reader.campaign.slug === campaign);
+  const removeBatch = async (batch: readonly string[]) => {
+    // The API may have issued a walk-in although its reply was lost.
+    await Promise.all(batch.map((certificate) => db.delete('walkIns', certificate)));
+    const getChanges = (id: string) => (batch.includes(id) ? { erased: true, note: undefined } : null);
+    for (const { uuid } of readers) {
+      const pageCount = (await db.get('snapshotHeaders', uuid))?.pageCount ?? 1;
+      const numbers = new Set(batch.map((certificate) => getPageNumber(certificate, pageCount)));
+      await rewritePages(db, uuid, numbers, (page) => redactPage(page, getChanges));
+    }
+  };
+  await processInSteps(certificates, removeBatch, priority);
+}
+
+export const hasPersonalData = ({ data, note, aliases }: StoredCertificate): boolean =>
+  Boolean(data ?? note ?? aliases?.lookups[0]);
+
+/** Returns the certificate without its data and the hashes of its email address and ticket number. */
+export const withoutNames = (certificate: StoredCertificate): StoredCertificate => ({
+  ...certificate,
+  data: null,
+  dataVersion: 0,
+  aliases: certificate.aliases && { ...certificate.aliases, lookups: [] },
+});
+
+export const withoutPersonalData = (certificate: StoredCertificate): StoredCertificate => ({
+  ...withoutNames(certificate),
+  note: null,
+});
 
 /** Stores a certificate from a verified QR code or from the API. Returns its newest known state. */
 export async function rememberCertificate(
@@ -133,9 +177,11 @@ export async function mergeCertificate(
   snapshot: Snapshot,
   entry: StoredCertificate,
 ): Promise<StoredCertificate> {
-  const known = mergeWithSnapshot(snapshot, entry.certificate, await store.get(entry.certificate));
+  const stored = await store.get(entry.certificate);
+  const known = mergeWithSnapshot(snapshot, entry.certificate, stored);
   const merged = known ? merge(known, entry) : entry;
-  if (!known || !isUnchanged(known, merged)) await store.put(merged);
+  const holdsErasedData = merged.erased && stored && hasPersonalData(stored);
+  if (!known || holdsErasedData || !isUnchanged(known, merged)) await store.put(merged);
   return merged;
 }
 
@@ -146,7 +192,7 @@ function isUnchanged(known: StoredCertificate, merged: StoredCertificate): boole
 
 /**
  * Combines two states of a certificate. A QR code has no revision, so it never replaces the type, block or note,
- * and replaces the validity only if it was signed later. A revocation is permanent.
+ * and replaces the validity only if it was signed later. A revocation and an erasure are permanent.
  */
 function merge(known: StoredCertificate, entry: StoredCertificate): StoredCertificate {
   const hasNewestRevision = entry.revision !== undefined && entry.revision >= (known.revision ?? 0);
@@ -157,7 +203,7 @@ function merge(known: StoredCertificate, entry: StoredCertificate): StoredCertif
   const hasNewestAliases = entry.aliases && entry.aliases.revision >= (known.aliases?.revision ?? 0);
   const { version, validityStart, validityEnd } = hasNewestValidity ? entry : known;
   const { data, dataVersion } = hasNewestData ? entry : known;
-  return {
+  const merged = {
     ...(hasNewestRevision ? entry : known),
     version,
     validityStart,
@@ -167,4 +213,5 @@ function merge(known: StoredCertificate, entry: StoredCertificate): StoredCertif
     aliases: hasNewestAliases ? entry.aliases : known.aliases,
     revoked: known.revoked || entry.revoked,
   };
+  return known.erased || entry.erased ? { ...withoutPersonalData(merged), erased: true } : merged;
 }

@@ -1,0 +1,45 @@
+using Microsoft.AspNetCore.Identity;
+
+namespace Actors.Api.Auth;
+
+/// <summary>Registers staff accounts. ASP.NET Core Identity hashes passwords and verifies passkeys.</summary>
+internal static class AccountExtensions
+{
+    /// <summary>Identity uses PBKDF2-HMAC-SHA512, for which OWASP recommends at least 210,000 iterations.</summary>
+    private const int PasswordIterations = 220_000;
+
+    public static void AddStaffAccounts(this IServiceCollection services)
+    {
+        services.AddIdentityCore<StaffAccount>().AddUserStore<PasskeyUserStore>();
+        services.AddScoped<IPasskeyHandler<StaffAccount>, PasskeyHandler<StaffAccount>>();
+        services.Configure<PasswordHasherOptions>(hasher => hasher.IterationCount = PasswordIterations);
+        services.AddOptions<IdentityPasskeyOptions>().Configure<PublicOptions, PublicUrlProvider>(ConfigurePasskeys);
+
+        services.AddSingleton<AccountLinks>();
+        services.AddSingleton<AccountService>();
+        services.AddSingleton<InitialAdminLink>();
+        services.AddSingleton<OwnAccountService>();
+        services.AddSingleton<PasswordService>();
+        services.AddSingleton<SignInLimiter>();
+        services.AddSingleton<TeamService>();
+        services.AddScoped<PasskeyService>();
+    }
+
+    private static void ConfigurePasskeys(
+        IdentityPasskeyOptions passkeys,
+        PublicOptions organisation,
+        PublicUrlProvider address
+    )
+    {
+        passkeys.ServerDomain = organisation.Url?.IdnHost;
+        passkeys.ResidentKeyRequirement = "required";
+        passkeys.UserVerificationRequirement = "required";
+
+        // By default, Identity compares with the Origin header, which an attacker who relays an answer can choose.
+        passkeys.ValidateOrigin = context =>
+        {
+            var expected = PasskeyService.FindOrigin(address.GetBaseUrl(context.HttpContext.Request));
+            return ValueTask.FromResult(expected is not null && context.Origin == expected && !context.CrossOrigin);
+        };
+    }
+}

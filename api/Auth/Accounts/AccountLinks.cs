@@ -1,0 +1,67 @@
+namespace Actors.Api.Auth;
+
+/// <summary>Creates the one-time links of staff accounts, and sends them by email.</summary>
+/// <remarks>
+/// The secret is in the URL's fragment, which browsers send neither to the server nor as a referrer. Opening a link
+/// does not use it up, so a mail scanner cannot spoil it.
+/// </remarks>
+internal sealed class AccountLinks(
+    MailQueue mails,
+    MailOptions mailOptions,
+    PublicOptions organisation,
+    TimeProvider time
+)
+{
+    public const string InvitationPath = "/console/invitation";
+    public const string ResetPath = "/console/reset";
+    public const string SetupPath = "/console/setup";
+
+    public bool CanSendEmail => mailOptions.IsSendingEnabled;
+
+    /// <summary>
+    /// The base URL of the reset links that users request themselves, or null if they cannot. The request's Host header
+    /// is never used, because an attacker could then send a user a link to another site.
+    /// </summary>
+    public string? SelfServiceBaseUrl => CanSendEmail ? organisation.Url?.GetLeftPart(UriPartial.Authority) : null;
+
+    public static byte[] Hash(string secret) => [.. TokenSecret.Hash(secret)];
+
+    /// <summary>Creates a link. It works once it is stored.</summary>
+    /// <param name="pageUrl">The absolute URL of the page that the link opens.</param>
+    public (StaffLink Link, string Url) Create(string pageUrl, TimeSpan lifetime)
+    {
+        var secret = TokenSecret.Create();
+        return (new StaffLink(Hash(secret), time.GetUtcNow() + lifetime), $"{pageUrl}#{secret}");
+    }
+
+    /// <summary>Queues an invitation or, if the account has a password, an email to reset it.</summary>
+    public async Task SendAsync(StaffAccount account, StaffLink link, string url, CancellationToken cancellationToken)
+    {
+        var language = organisation.DefaultLanguage;
+        var isInvitation = account.PasswordHash is null;
+        var subject = isInvitation
+            ? language.L("Your invitation to the Actors console")
+            : language.L("Reset your password for the Actors console");
+        var expiry = organisation.Zone.ToLocalTime(link.ExpiresAt);
+        string[] paragraphs =
+        [
+            language.L("Hello {name},", account.Name),
+            isInvitation
+                ? language.L("You are invited to the Actors console. Open this link to choose your password:")
+                : language.L("Open this link to choose a new password:"),
+            url,
+            language.L(
+                "The link works once, until {date} at {time}. If you did not expect this email, you can ignore it.",
+                language.FormatLongDate(DateOnly.FromDateTime(expiry)),
+                language.FormatTime(TimeOnly.FromDateTime(expiry))
+            ),
+        ];
+        var mail = new OutgoingMail(
+            StaffLink.GetMailIdPrefix(account.Id) + TokenSecret.CreateId(),
+            [new MailParty(account.Email, account.Name)],
+            subject,
+            string.Join("\n\n", paragraphs)
+        );
+        await mails.EnqueueAsync(mail, cancellationToken);
+    }
+}

@@ -1,0 +1,79 @@
+using System.Threading.RateLimiting;
+using Microsoft.AspNetCore.Identity;
+
+namespace Actors.Api.Auth;
+
+/// <summary>Hashes and verifies passwords. It uses at most half of the processors, so that scans never wait.</summary>
+internal sealed class PasswordService(StaffAccountStore accounts, IOptions<PasswordHasherOptions> options) : IDisposable
+{
+    private const int MaxQueuedHashes = 64;
+
+    /// <summary>Identity's hasher takes a user, but ignores it.</summary>
+    private static readonly object s_anyUser = new();
+
+    private readonly PasswordHasher<object> _hasher = new(options);
+    private readonly ConcurrencyLimiter _concurrency = new(
+        new ConcurrencyLimiterOptions
+        {
+            PermitLimit = Math.Max(1, Environment.ProcessorCount / 2),
+            QueueLimit = MaxQueuedHashes,
+        }
+    );
+
+    public void Dispose() => _concurrency.Dispose();
+
+    /// <summary>Checks a new password against the <see cref="PasswordPolicy"/>, and returns its hash.</summary>
+    /// <exception cref="ProblemException">The password is not acceptable, or the process is overloaded.</exception>
+    public async Task<string> HashNewAsync(StaffAccount account, string password, CancellationToken cancellationToken)
+    {
+        PasswordPolicy.EnsureAcceptable(password, account);
+        using var lease = await AcquireAsync(cancellationToken);
+        return _hasher.HashPassword(s_anyUser, password);
+    }
+
+    /// <summary>Checks a password, and counts a wrong one towards the account's lockout.</summary>
+    /// <param name="isKnownBrowser">Whether to leave the lockout aside. The caller must then limit the guesses.</param>
+    /// <returns>False also if the account is null, not active or locked. That takes the same work.</returns>
+    /// <exception cref="ProblemException">The process is overloaded.</exception>
+    public async Task<bool> VerifyAsync(
+        StaffAccount? account,
+        string password,
+        bool isKnownBrowser,
+        CancellationToken cancellationToken
+    )
+    {
+        using var lease = await AcquireAsync(cancellationToken);
+        if (
+            account?.PasswordHash is not { } hash
+            || (!isKnownBrowser && !await accounts.TryCountAttemptAsync(account.Id, cancellationToken))
+        )
+        {
+            _ = _hasher.HashPassword(s_anyUser, password);
+            return false;
+        }
+
+        if (_hasher.VerifyHashedPassword(s_anyUser, hash, password) is PasswordVerificationResult.Failed)
+        {
+            return false;
+        }
+
+        if (!isKnownBrowser)
+        {
+            await accounts.ClearFailuresAsync(account.Id, CancellationToken.None);
+        }
+
+        return true;
+    }
+
+    private async Task<RateLimitLease> AcquireAsync(CancellationToken cancellationToken)
+    {
+        var lease = await _concurrency.AcquireAsync(permitCount: 1, cancellationToken);
+        if (!lease.IsAcquired)
+        {
+            lease.Dispose();
+            throw new ProblemException(Problem.Unavailable);
+        }
+
+        return lease;
+    }
+}

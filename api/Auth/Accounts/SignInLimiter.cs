@@ -1,0 +1,77 @@
+namespace Actors.Api.Auth;
+
+/// <summary>Rate-limits the requests with which people sign in to an account or recover it.</summary>
+internal sealed class SignInLimiter(
+    GuessLimiter guesses,
+    AttemptCounter counter,
+    PasswordService passwords,
+    LimitsOptions limits
+)
+{
+    /// <summary>How many passkey challenges a client may request for each failed attempt that it is allowed.</summary>
+    private const int ChallengesPerAttempt = 10;
+
+    /// <summary>Checks a password unless the client has failed too often, and counts a failure.</summary>
+    /// <exception cref="ProblemException">The client is rate-limited.</exception>
+    public async Task<bool> CheckPasswordAsync(HttpContext http, StaffAccount? account, string password)
+    {
+        var requester = guesses.GetRequester(http, GuessKind.Passwords);
+        var isKnownBrowser = false;
+        if (account is not null && KnownBrowser.IsKnown(http.Request, account))
+        {
+            // The account's known browsers share a limit of their own, which strangers cannot use up.
+            isKnownBrowser = true;
+            requester = new Requester($"browser {account.Id}", StaffAccountStore.MaxFailures, requester.Address);
+        }
+
+        var result = await guesses.EvaluateAsync(
+            GuessKind.Passwords,
+            requester,
+            target: null,
+            () => passwords.VerifyAsync(account, password, isKnownBrowser, http.RequestAborted),
+            isRight => !isRight,
+            http.RequestAborted
+        );
+        if (result.RetryAfter is { } wait)
+        {
+            throw CreateTooManyAttempts(http, wait);
+        }
+
+        return result.Value;
+    }
+
+    /// <summary>Counts an invalid link or passkey, and returns the error to throw.</summary>
+    public static async Task<ProblemException> CountFailureAsync(HttpContext http, Problem problem) =>
+        await http.CountFailedAttemptAsync(GuessKind.AccountCredentials) is { } wait
+            ? CreateTooManyAttempts(http, wait)
+            : new ProblemException(problem);
+
+    /// <exception cref="ProblemException">The client is rate-limited.</exception>
+    public Task CountResetRequestAsync(HttpContext http) => CountRequestAsync(http, "resets", limits.Misses);
+
+    /// <exception cref="ProblemException">The client is rate-limited.</exception>
+    public Task CountChallengeAsync(HttpContext http) =>
+        CountRequestAsync(http, "challenges", ChallengesPerAttempt * limits.Misses);
+
+    private static ProblemException CreateTooManyAttempts(HttpContext http, TimeSpan wait)
+    {
+        http.SetRetryAfter(wait);
+        return new ProblemException(
+            Problem.TooManyAttempts,
+            Translatable("Too many attempts came from your network. Try again in a few minutes.")
+        );
+    }
+
+    /// <summary>Limits anonymous requests that write to the database. They are not audited.</summary>
+    private async Task CountRequestAsync(HttpContext http, string kind, int limit)
+    {
+        var network = GuessLimiter.GetNetworkKey(http.Connection.RemoteIpAddress);
+        var count = await counter.GetCountAsync(kind, network, http.RequestAborted);
+        if (count.EstimatedCount >= limit)
+        {
+            throw CreateTooManyAttempts(http, GuessLimiter.GetRetryAfter(count, limit));
+        }
+
+        await counter.AddAsync(kind, network, http.RequestAborted);
+    }
+}

@@ -1,0 +1,243 @@
+using Actors.Privacy;
+
+namespace Actors.Api.Auth;
+
+/// <summary>Lets administrators invite staff and manage their accounts. The audit log names accounts by ID.</summary>
+internal sealed class TeamService(
+    StaffAccountStore accounts,
+    AccountLinks links,
+    AccountOptions options,
+    RoleAssignmentValidator validator,
+    TokenService tokens,
+    ErasureStore erasures,
+    AuditTrail audit,
+    TimeProvider time
+)
+{
+    private static readonly TimeSpan s_invitationLifetime = TimeSpan.FromDays(7);
+    private static readonly TimeSpan s_resetLifetime = TimeSpan.FromDays(1);
+
+    public async Task<ListPage<TeamMember>> ListAsync(
+        Caller caller,
+        ListQuery query,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(Scopes.Admin);
+        var page = await accounts.ListAsync(query, cancellationToken);
+        await audit.AddAccessAsync(caller);
+        return page.Select(account => TeamMember.From(account, time.GetUtcNow()));
+    }
+
+    public async Task<TeamMember> GetAsync(Caller caller, string id, CancellationToken cancellationToken)
+    {
+        caller.EnsureScope(Scopes.Admin);
+        var account = await GetAccountAsync(id, cancellationToken);
+        await audit.AddAccessAsync(caller, subject: account.Id);
+        return TeamMember.From(account, time.GetUtcNow());
+    }
+
+    public Task<IssuedAccountLink> InviteAsync(
+        Caller caller,
+        InviteStaffRequest request,
+        CancellationToken cancellationToken
+    ) =>
+        audit.DoAsync(
+            caller,
+            Scopes.Admin,
+            about: "",
+            async () =>
+            {
+                EnsureCanIssueLink(request.SendEmail);
+                var account = AccountRules.CreateAccount(request.Email, request.Name, request.Roles);
+                await validator.EnsureValidAsync(request.Roles, cancellationToken);
+                await EnsureRolesEndWithCallerAsync(caller, request.Roles, cancellationToken);
+                var (link, url) = CreateLink(caller, account);
+                if (!await accounts.TryInviteAsync(account, link, cancellationToken))
+                {
+                    throw new ProblemException(AccountProblems.EmailInUse);
+                }
+
+                return await DeliverAsync(account, link, url, request.SendEmail);
+            },
+            issued => Describe(issued.AccountId, request.Roles)
+        );
+
+    /// <summary>Issues a new invitation or, for an active account, a reset link. Earlier links stop working.</summary>
+    public Task<IssuedAccountLink> IssueLinkAsync(
+        Caller caller,
+        string id,
+        bool sendEmail,
+        CancellationToken cancellationToken
+    ) => audit.DoAsync(caller, Scopes.Admin, id, async () =>
+        {
+            EnsureCanIssueLink(sendEmail);
+            var account = await GetAccountAsync(id, cancellationToken);
+            await EnsureRolesEndWithCallerAsync(caller, account.Roles, cancellationToken);
+            var (link, url) = CreateLink(caller, account);
+            if (!await accounts.TryReplaceLinksAsync(account.Id, link, cancellationToken))
+            {
+                throw new ProblemException(
+                    Problem.Conflict,
+                    Translatable("The account is deactivated. Reactivate it first.")
+                );
+            }
+
+            return await DeliverAsync(account, link, url, sendEmail);
+        });
+
+    /// <summary>Replaces the roles. Open consoles get the new rights within a few seconds.</summary>
+    public Task<TeamMember> SetRolesAsync(
+        Caller caller,
+        string id,
+        IReadOnlyList<RoleAssignment> roles,
+        CancellationToken cancellationToken
+    ) =>
+        audit.DoAsync(
+            caller,
+            Scopes.Admin,
+            id,
+            async () =>
+            {
+                var account = await GetAccountAsync(id, cancellationToken);
+                await validator.EnsureValidAsync(roles, cancellationToken, account.Roles);
+                var changedRoles = roles.Where(role => !HasRole(account, role)).ToList();
+                await EnsureRolesEndWithCallerAsync(caller, changedRoles, cancellationToken);
+                if (!await accounts.TrySetRolesAsync(account.Id, roles, cancellationToken))
+                {
+                    throw new ProblemException(AccountProblems.LastAdministrator);
+                }
+
+                return TeamMember.From(account with { Roles = roles }, time.GetUtcNow());
+            },
+            changed => Describe(changed.Id, changed.Roles)
+        );
+
+    /// <summary>Ends the account's sessions and links, and stops it from signing in.</summary>
+    /// <param name="force">Whether it may be the last administrator, if the caller's access is permanent.</param>
+    public Task DeactivateAsync(Caller caller, string id, bool force, CancellationToken cancellationToken) =>
+        audit.DoAsync(caller, Scopes.Admin, id, () => DeactivateAccountAsync(caller, id, force, cancellationToken));
+
+    public Task ReactivateAsync(Caller caller, string id, CancellationToken cancellationToken) =>
+        audit.DoAsync(caller, Scopes.Admin, id, async () =>
+        {
+            var account = await GetAccountAsync(id, cancellationToken);
+            await EnsureRolesEndWithCallerAsync(caller, account.Roles, cancellationToken);
+            await accounts.ReactivateAsync(account.Id, cancellationToken);
+            return true;
+        });
+
+    /// <summary>Deactivates the account at once, and requests its erasure.</summary>
+    public Task DeleteAsync(Caller caller, string id, CancellationToken cancellationToken) =>
+        audit.DoAsync(caller, Scopes.Admin, id, async () =>
+        {
+            var account = await DeactivateAccountAsync(caller, id, force: false, cancellationToken);
+            await audit.FlushSummariesAsync();
+            await erasures.RequestAsync(StaffAccountHandler.KindName, account.Id, CancellationToken.None);
+            return true;
+        });
+
+    /// <summary>Prevents a temporary administrator from removing the last permanent one.</summary>
+    /// <exception cref="ProblemException">The caller may not remove this account.</exception>
+    public async Task EnsureMayRemoveAsync(Caller caller, string id, CancellationToken cancellationToken)
+    {
+        if (await IsTemporaryAsync(caller, cancellationToken) && await accounts.IsLastAdminAsync(id, cancellationToken))
+        {
+            throw new ProblemException(AccountProblems.LastAdministrator);
+        }
+    }
+
+    private static bool HasRole(StaffAccount account, RoleAssignment role) =>
+        account.Roles.Any(held =>
+            held.Role == role.Role
+            && held.ExpiresAt == role.ExpiresAt
+            && held.Campaigns.ToHashSet(StringComparer.Ordinal).SetEquals(role.Campaigns)
+        );
+
+    private static string Describe(string id, IEnumerable<RoleAssignment> roles) =>
+        $"{id}: {string.Join("; ", roles.Select(DescribeRole))}";
+
+    private static string DescribeRole(RoleAssignment role)
+    {
+        var campaigns = role.Campaigns.Count == 0 ? "" : $" for {string.Join(' ', role.Campaigns)}";
+        var expiry = role.ExpiresAt is null ? "" : $", expires {Times.Format(role.ExpiresAt)}";
+        return role.Role + campaigns + expiry;
+    }
+
+    private async Task<StaffAccount> GetAccountAsync(string id, CancellationToken cancellationToken) =>
+        await accounts.FindAsync(id, cancellationToken) ?? throw new ProblemException(Problem.NotFound);
+
+    private async Task<bool> IsTemporaryAsync(Caller caller, CancellationToken cancellationToken) =>
+        (await tokens.GetOriginAsync(caller, cancellationToken)).NotAfter is not null;
+
+    private async Task<StaffAccount> DeactivateAccountAsync(
+        Caller caller,
+        string id,
+        bool force,
+        CancellationToken cancellationToken
+    )
+    {
+        var account = await GetAccountAsync(id, cancellationToken);
+
+        // A temporary administrator could not reactivate the account.
+        var allowLastAdmin = (force || !options.Enabled) && !await IsTemporaryAsync(caller, cancellationToken);
+        if (!await accounts.TryDeactivateAsync(account.Id, allowLastAdmin, cancellationToken))
+        {
+            throw new ProblemException(AccountProblems.LastAdministrator);
+        }
+
+        return account;
+    }
+
+    private void EnsureCanIssueLink(bool sendEmail)
+    {
+        if (!options.Enabled)
+        {
+            throw new ProblemException(AccountProblems.Disabled);
+        }
+
+        if (sendEmail && !links.CanSendEmail)
+        {
+            throw new ProblemException(
+                Problem.Conflict,
+                Translatable("No mail server is configured. Create the link without an email, and pass it on yourself.")
+            );
+        }
+    }
+
+    /// <summary>Prevents a temporary administrator from keeping access through an account that lasts longer.</summary>
+    private async Task EnsureRolesEndWithCallerAsync(
+        Caller caller,
+        IReadOnlyList<RoleAssignment> roles,
+        CancellationToken cancellationToken
+    )
+    {
+        var origin = await tokens.GetOriginAsync(caller, cancellationToken);
+        if (origin.NotAfter is { } notAfter && roles.Any(role => role.ExpiresAt is null || role.ExpiresAt > notAfter))
+        {
+            throw new ProblemException(
+                Problem.Forbidden,
+                Translatable("Your own access expires, so you can only give access that expires no later than yours.")
+            );
+        }
+    }
+
+    private (StaffLink Link, string Url) CreateLink(Caller caller, StaffAccount account)
+    {
+        var (link, url) = account.PasswordHash is null
+            ? links.Create(caller.BaseUrl + AccountLinks.InvitationPath, s_invitationLifetime)
+            : links.Create(caller.BaseUrl + AccountLinks.ResetPath, s_resetLifetime);
+        return (link with { IssuedBy = caller.Id }, url);
+    }
+
+    private async Task<IssuedAccountLink> DeliverAsync(StaffAccount account, StaffLink link, string url, bool sendEmail)
+    {
+        if (!sendEmail)
+        {
+            return new IssuedAccountLink(account.Id, url, link.ExpiresAt);
+        }
+
+        await links.SendAsync(account, link, url, CancellationToken.None);
+        return new IssuedAccountLink(account.Id, Url: null, link.ExpiresAt);
+    }
+}

@@ -1,0 +1,38 @@
+namespace Actors.Api.Auth;
+
+/// <summary>Validates the campaigns to which a role, a token or a webhook is limited.</summary>
+internal sealed class CampaignLimitValidator(CampaignStore store)
+{
+    public const int MaxCampaigns = 50;
+
+    /// <summary>Throws unless every campaign exists. Otherwise a future campaign could inherit the access.</summary>
+    /// <param name="accepted">Campaigns that were validated earlier, and may have been deleted since.</param>
+    /// <exception cref="ProblemException">There are too many campaigns, or one does not exist.</exception>
+    public async Task EnsureValidAsync(
+        IReadOnlyList<string> campaigns,
+        CancellationToken cancellationToken,
+        IReadOnlyList<string>? accepted = null
+    )
+    {
+        if (campaigns.Count == 0)
+        {
+            return;
+        }
+
+        if (campaigns.Count > MaxCampaigns)
+        {
+            throw CreateProblem(Translatable("Choose at most {max} events.", MaxCampaigns));
+        }
+
+        var existing = (await store.ListAsync(cancellationToken)).Select(campaign => campaign.Slug);
+        if (campaigns.Except(existing).Except(accepted ?? []).ToList() is [var unknown, ..])
+        {
+            // The JSON array can contain null.
+            var slug = ColumnText.Truncate(unknown ?? "");
+            throw CreateProblem(Translatable("The event “{slug}” does not exist. Remove it from the list.", slug));
+        }
+    }
+
+    private static ProblemException CreateProblem(LocalizableText error) =>
+        new(new Dictionary<string, LocalizableText[]> { ["campaigns"] = [error] });
+}

@@ -1,0 +1,44 @@
+namespace Actors.Api.Auth;
+
+/// <summary>
+/// Formats and parses scopes that are limited to a campaign, such as <c>tally.read@gala</c>. Code that ignores the
+/// limit, including version 0.1.0, does not recognise such a scope and therefore denies access.
+/// </summary>
+internal static class CampaignScopes
+{
+    public const char Separator = '@';
+
+    public static IReadOnlyList<string> Limitable { get; } =
+    [Scopes.TallyAdmin, Scopes.TallyRead, Scopes.TallyWrite, Scopes.TallyDesk];
+
+    public static bool CanBeLimited(string scope) => Limitable.Contains(scope, StringComparer.Ordinal);
+
+    public static string Format(string scope, string campaign) => $"{scope}{Separator}{campaign}";
+
+    /// <summary>Limits scopes to campaigns. Scopes that cannot be limited are dropped.</summary>
+    /// <param name="campaigns">The slugs. If there are none, the scopes are returned unchanged.</param>
+    public static IEnumerable<string> Limit(IEnumerable<string> scopes, IReadOnlyList<string> campaigns) =>
+        campaigns.Count == 0
+            ? scopes
+            : scopes.Where(CanBeLimited).SelectMany(scope => campaigns.Select(campaign => Format(scope, campaign)));
+
+    /// <summary>Returns the distinct scopes without their limits.</summary>
+    public static IReadOnlyList<string> GetNames(IEnumerable<string> scopes) =>
+        [.. scopes.Select(scope => Parse(scope).Name).Distinct(StringComparer.Ordinal)];
+
+    /// <summary>Returns the distinct campaigns to which any of the scopes is limited.</summary>
+    public static IReadOnlyList<string> GetCampaigns(IEnumerable<string> scopes) =>
+        [.. scopes.Select(scope => Parse(scope).Campaign).OfType<string>().Distinct(StringComparer.Ordinal)];
+
+    /// <summary>Splits a scope into its name and its campaign, which is null if the scope is not limited.</summary>
+    public static (string Name, string? Campaign) Parse(string scope)
+    {
+        var separator = scope.IndexOf(Separator, StringComparison.Ordinal);
+        if (separator < 0)
+        {
+            return (scope, null);
+        }
+
+        return (scope[..separator], scope[(separator + 1)..]);
+    }
+}

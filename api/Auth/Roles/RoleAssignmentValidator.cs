@@ -1,0 +1,56 @@
+namespace Actors.Api.Auth;
+
+/// <summary>Validates the roles that an administrator gives to a staff member.</summary>
+internal sealed class RoleAssignmentValidator(CampaignLimitValidator campaigns, TimeProvider time)
+{
+    /// <summary>Validates the assignments. An empty list is valid.</summary>
+    /// <param name="current">The account's roles. They may keep a past expiry and deleted campaigns.</param>
+    /// <exception cref="ProblemException">An assignment is invalid.</exception>
+    public async Task EnsureValidAsync(
+        IReadOnlyList<RoleAssignment> assignments,
+        CancellationToken cancellationToken,
+        IReadOnlyList<RoleAssignment>? current = null
+    )
+    {
+        var assigned = new HashSet<string>(StringComparer.Ordinal);
+        foreach (var assignment in assignments)
+        {
+            // JSON can contain null anywhere. A missing list is rejected, because it must not grant all campaigns.
+            if (assignment is not { Role: not null, Campaigns: not null })
+            {
+                throw CreateProblem(
+                    Translatable("Each role needs 'role' and 'campaigns'. For all events, send an empty list.")
+                );
+            }
+
+            if (Role.Find(assignment.Role) is not { } role)
+            {
+                var names = string.Join(", ", Role.All.Select(known => known.Name));
+                throw CreateProblem(Translatable("'role' must be one of: {values}.", names));
+            }
+
+            if (!assigned.Add(role.Name))
+            {
+                throw CreateProblem(Translatable("The role {role} is listed twice. List it once.", role.Name));
+            }
+
+            if (assignment.Campaigns.Count > 0 && !role.CanBeLimited)
+            {
+                throw CreateProblem(Translatable("The role {role} cannot be limited to events.", role.Name));
+            }
+
+            var held = current?.FirstOrDefault(other => other.Role == role.Name);
+            if (assignment.ExpiresAt <= time.GetUtcNow() && assignment.ExpiresAt != held?.ExpiresAt)
+            {
+                throw CreateProblem(
+                    Translatable("The role “{role}” has expired. Remove it, or choose a later date.", role.Description)
+                );
+            }
+
+            await campaigns.EnsureValidAsync(assignment.Campaigns, cancellationToken, held?.Campaigns);
+        }
+    }
+
+    private static ProblemException CreateProblem(LocalizableText error) =>
+        new(new Dictionary<string, LocalizableText[]> { ["roles"] = [error] });
+}

@@ -1,0 +1,56 @@
+namespace Actors.Api.Limits;
+
+/// <summary>
+/// Rate-limits actions that a caller is allowed to perform but could abuse, such as exports. The limits apply to each
+/// token or user, in all API processes together. Each method throws a <see cref="ProblemException"/> over the limit.
+/// </summary>
+internal sealed class ActionLimiter(AttemptCounter counter, LimitsOptions limits, AuditTrail audit)
+{
+    /// <summary>Counts an export. Call it inside an audited operation, which records a rejection.</summary>
+    public Task CountExportAsync(Caller caller, CancellationToken cancellationToken) =>
+        CountAsync(caller, ActionLimit.ForRequests("exports", limits.Exports), cancellationToken);
+
+    /// <summary>Counts a request to email tickets. Call it inside an audited operation.</summary>
+    public Task CountMailingAsync(Caller caller, CancellationToken cancellationToken) =>
+        CountAsync(caller, ActionLimit.ForRequests("mailings", limits.Mailings), cancellationToken);
+
+    /// <summary>Counts a read, and writes a rejection to the audit log.</summary>
+    /// <param name="about">What the audit log shows as the target. It must not contain personal data.</param>
+    public async Task CountReadAsync(
+        Caller caller,
+        ActionLimit limit,
+        string about,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            await CountAsync(caller, limit, cancellationToken);
+        }
+        catch (ProblemException)
+        {
+            await audit.AddAsync(caller, limit.Problem.Status, about);
+            throw;
+        }
+    }
+
+    private static ProblemException CreateRejection(ActionLimit limit, AttemptTally count) =>
+        new(limit.Problem) { RetryAfter = GuessLimiter.GetRetryAfter(count, limit.Max) };
+
+    private async Task CountAsync(Caller caller, ActionLimit limit, CancellationToken cancellationToken)
+    {
+        // Check first, so that retries do not prolong the wait. Check again, because parallel requests all pass here.
+        var before = await counter.GetCountAsync(limit.Name, caller.Id, cancellationToken);
+        if (before.EstimatedCount >= limit.Max)
+        {
+            throw CreateRejection(limit, before);
+        }
+
+        await counter.AddAsync(limit.Name, caller.Id, cancellationToken);
+        var after = await counter.GetCountAsync(limit.Name, caller.Id, cancellationToken);
+        if (after.EstimatedCount >= limit.Max + 1)
+        {
+            throw CreateRejection(limit, after);
+        }
+    }
+}

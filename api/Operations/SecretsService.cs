@@ -1,0 +1,30 @@
+using Actors.Api.Notifications;
+
+namespace Actors.Api.Operations;
+
+/// <summary>Shows how the stored secrets are protected, and rotates the key of user and device tokens.</summary>
+internal sealed class SecretsService(SecretCipher cipher, UserTokenKeys keys, AuditTrail audit, TimeProvider time)
+{
+    public async Task<SecretsInfo> GetSecretsAsync(Caller caller, CancellationToken cancellationToken)
+    {
+        caller.EnsureScope(Scopes.Admin);
+        return Describe(await keys.ReadAsync(cancellationToken));
+    }
+
+    public Task<SecretsInfo> RotateUserTokenKeyAsync(
+        Caller caller,
+        RotateUserTokenKeyRequest request,
+        CancellationToken cancellationToken
+    ) => audit.DoAsync(caller, Scopes.Admin, $"grace period in days: {request.GraceDays}", async () =>
+        {
+            ProblemException.ThrowIfInvalid(request);
+            var grace = TimeSpan.FromDays(request.GraceDays.GetValueOrDefault());
+            return Describe(await keys.RotateAsync(grace, cancellationToken));
+        });
+
+    private SecretsInfo Describe(UserTokenKeyRing ring)
+    {
+        var graceEnd = ring.Retired.Where(key => key.IsValidAt(time.GetUtcNow())).Max(key => key.ValidUntil);
+        return new(cipher.IsEncrypting, ring.RotatedAt, graceEnd);
+    }
+}

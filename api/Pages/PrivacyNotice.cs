@@ -1,0 +1,26 @@
+using System.Net;
+
+namespace Actors.Api.Pages;
+
+/// <summary>Serves the target of the privacy link on the public pages, which are static and know no settings.</summary>
+internal static class PrivacyNotice
+{
+    public static void MapPrivacyNotice(this IEndpointRouteBuilder app) =>
+        app.MapGet("/privacy", Show).ExcludeFromDescription();
+
+    internal static IResult Show(HttpContext http, PublicOptions organisation)
+    {
+        if (organisation.PrivacyUrl is { } url)
+        {
+            return Results.Redirect(url.AbsoluteUri);
+        }
+
+        var language = http.GetLanguage(area: "home");
+        var advice = language.L(
+            "Contact the organisation that runs this service to learn how it uses your data, "
+                + "to get a copy of your data, or to have it erased."
+        );
+        var content = $"<p>{WebUtility.HtmlEncode(advice)}</p>";
+        return SmallPage.Create(http, language, language.L("Privacy notice"), content);
+    }
+}

@@ -1,0 +1,104 @@
+namespace Actors.Api.Tallying;
+
+/// <summary>
+/// Finds single attendees for the check-in desk. The desk must not be able to copy the attendee list, so a search needs
+/// a specific term, returns few results without paging, and is rate-limited and audited.
+/// </summary>
+internal sealed class DeskService(
+    IGrainFactory grains,
+    CampaignStore campaigns,
+    AttendanceService attendance,
+    AttendanceStore attendees,
+    EntryRulesLookup rules,
+    ActionLimiter limiter,
+    AuditTrail audit
+)
+{
+    /// <summary>How many searches one token or user can make in ten minutes, in all campaigns together.</summary>
+    public const int MaxSearches = 120;
+
+    private const int MaxResults = 10;
+    private const int MinLetters = 3;
+
+    /// <summary>From this character on, scripts write a syllable or a word with one character.</summary>
+    private const char FirstIdeograph = '\u2E80';
+
+    private static readonly ActionLimit s_searchLimit = ActionLimit.ForSearches("desk-searches", MaxSearches);
+
+    /// <summary>Lists the campaigns at whose desk the caller works, newest first.</summary>
+    public async Task<ListPage<CampaignLine>> ListCampaignsAsync(
+        Caller caller,
+        ListQuery query,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScopeForAnyCampaign(Scopes.TallyDesk);
+        var all = await campaigns.ListAsync(cancellationToken);
+        return all.Where(line => line is { Stage: CampaignStage.Open, IsArchived: false })
+            .Where(line => caller.HasScope(Scopes.TallyDesk, line.Slug))
+            .Page(query, line => line.Name);
+    }
+
+    /// <summary>Returns the campaign's name, and the rules that name its zones and ticket types.</summary>
+    public async Task<(string Name, EntryRules Rules)> GetCampaignAsync(Caller caller, string slug)
+    {
+        caller.EnsureScope(Scopes.TallyDesk, slug);
+        var campaign = TextRules.IsSlug(slug) ? await grains.GetCampaignGrain(slug).GetAsync() : null;
+        if (campaign is null)
+        {
+            throw new ProblemException(TallyProblems.CampaignUnknown);
+        }
+
+        return (campaign.Name, await rules.GetCurrentAsync(slug));
+    }
+
+    public async Task<DeskSearchResponse> SearchAtDeskAsync(
+        Caller caller,
+        string slug,
+        string search,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(Scopes.TallyDesk, slug);
+        if (search.Length > ColumnText.MaxLength || !TextRules.IsSingleLine(search) || !IsSpecific(search))
+        {
+            throw new ProblemException(
+                Problem.Invalid,
+                Translatable("Enter at least three letters of the name, or a whole email address or code.")
+            );
+        }
+
+        await limiter.CountReadAsync(caller, s_searchLimit, slug, cancellationToken);
+        var page = await attendance.FindByIdentityAsync(caller, slug, search.Trim(), MaxResults, cancellationToken);
+        var found = await attendees.FindAsync(slug, page.Items.Select(line => line.Uuid), cancellationToken);
+        await audit.AddAccessAsync(caller, slug);
+        return new DeskSearchResponse([.. page.Items.Select(ToDeskAttendee)], More: page.Total > MaxResults);
+
+        DeskAttendee ToDeskAttendee(AttendeeLine line)
+        {
+            var note = found.Find(attendee => attendee.Certificate.Id == line.Uuid)?.Certificate.Note;
+            var emailHint = MaskEmail(line.Email);
+            return new(line.Uuid, line.Name, emailHint, line.Status, line.Type, line.Blocked, note, line.Erased);
+        }
+    }
+
+    /// <summary>
+    /// Returns whether a search has enough letters. Words of one letter and repeated words do not count, because they
+    /// hardly narrow the search.
+    /// </summary>
+    private static bool IsSpecific(string search)
+    {
+        var words = search.Replace(',', ' ').Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
+        var lengths = words.Select(NameKey.From).Distinct().Select(CountLetters);
+        return words.Length <= Lists.MaxSearchWords && lengths.Where(length => length > 1).Sum() >= MinLetters;
+    }
+
+    private static int CountLetters(string word) =>
+        word.Where(char.IsLetterOrDigit).Sum(letter => letter >= FirstIdeograph ? 2 : 1);
+
+    private static string? MaskEmail(string? email)
+    {
+        var at = email?.LastIndexOf('@') ?? -1;
+        return email is not null && at > 0 ? $"{StringInfo.GetNextTextElement(email)}…{email[at..]}" : null;
+    }
+}

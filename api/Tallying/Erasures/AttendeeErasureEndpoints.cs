@@ -1,0 +1,50 @@
+namespace Actors.Api.Tallying;
+
+/// <summary>Endpoints with which organisers erase an attendee.</summary>
+internal static class AttendeeErasureEndpoints
+{
+    private const string CompletedExample = """
+        {"requestedAt":"2026-11-22T12:20:00+00:00","completedAt":"2026-11-22T12:20:03+00:00"}
+        """;
+
+    public static void MapAttendeeErasure(this IEndpointRouteBuilder app)
+    {
+        var campaign = app.MapGroup("/api/campaigns/{slug}")
+            .RequireCampaignScope(Scopes.TallyAdmin)
+            .ProducesProblem(StatusCodes.Status404NotFound)
+            .WithTags("Campaigns");
+        campaign
+            .MapPost("certificates/{uuid}/erasure", EraseAsync)
+            .Produces<AttendeeErasureStatus>(StatusCodes.Status202Accepted)
+            .WithName("eraseAttendee")
+            .WithSummary("Erases an attendee's personal data and revokes the certificate.")
+            .WithDescription(
+                "It also applies to the certificates that this one replaced, and to its replacements. Scans remain "
+                    + "without a name. The work continues in the background, and `Location` gives the URL of its "
+                    + "progress."
+            );
+        campaign
+            .MapGet("certificates/{uuid}/erasure", GetAsync)
+            .WithExample(response: CompletedExample)
+            .WithName("getAttendeeErasure")
+            .WithSummary("Returns the progress of an attendee's erasure.");
+    }
+
+    private static async Task<IResult> EraseAsync(
+        HttpContext http,
+        Caller caller,
+        AttendeeErasureService erasures,
+        string slug,
+        string uuid
+    ) => Results.Accepted(http.Request.Path.ToUriComponent(), await erasures.EraseAttendeeAsync(caller, slug, uuid));
+
+    private static async Task<AttendeeErasureStatus> GetAsync(
+        Caller caller,
+        AttendeeErasureService erasures,
+        string slug,
+        string uuid,
+        CancellationToken cancellationToken
+    ) =>
+        await erasures.FindErasureAsync(caller, slug, uuid, cancellationToken)
+        ?? throw new ProblemException(TallyProblems.OperationUnknown);
+}

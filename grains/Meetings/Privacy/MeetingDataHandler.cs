@@ -1,0 +1,107 @@
+using Actors.Privacy;
+using Actors.Webhooks;
+
+namespace Actors.Meetings;
+
+/// <summary>
+/// Finds, exports and erases whole meetings whose own texts name a person, such as "Appointment with Marie Dupont".
+/// </summary>
+internal sealed class MeetingDataHandler(MeetingRecordIndex records, IGrainFactory grains) : IPersonalDataHandler
+{
+    public string Kind => "meeting";
+
+    public LocalizableText Title => Translatable("Whole meeting, with all its links");
+
+    public async Task<IReadOnlyList<PersonalRecord>> FindAsync(PersonQuery query, CancellationToken cancellationToken)
+    {
+        var found = new List<PersonalRecord>();
+        foreach (var record in await records.SearchMeetingsAsync(query, cancellationToken))
+        {
+            if (await ReadAsync(record) is { Content: var content })
+            {
+                string?[] details = [content.IdempotentId, content.UserFullName, content.AgentFullName];
+                found.Add(new($"{record.Id}", content.Name, [.. details.OfType<string>()], Identifiers: []));
+            }
+        }
+
+        return found;
+    }
+
+    /// <remarks>The export has no personal links, because they belong to other people too.</remarks>
+    public async Task<IReadOnlyList<PersonalDataSection>?> ExportAsync(string id, CancellationToken cancellationToken)
+    {
+        if (await ReadAsync(await records.FindAsync(id, cancellationToken)) is not { } meeting)
+        {
+            return null;
+        }
+
+        var content = meeting.Content;
+        PersonalDataField[] fields =
+        [
+            new("name", Translatable("Name"), content.Name),
+            new("idempotentId", Translatable("Identifier"), content.IdempotentId),
+            new("userFullName", Translatable("Name of the participant"), content.UserFullName),
+            new("agentFullName", Translatable("Name of the moderator"), content.AgentFullName),
+            new("notBefore", Translatable("Valid from"), content.NotBefore),
+            new("notAfter", Translatable("Valid until"), content.NotAfter),
+            new("createdAt", Translatable("Created"), meeting.Created),
+            new("lastRunningAt", Translatable("Last used"), meeting.LastTimeRunning),
+            new("closedAt", Translatable("Closed on"), meeting.Closed),
+            new("metadata", Translatable("Details from the portal"), content.Metadata),
+        ];
+        var parameters = content.CreateParameters.Concat(content.UserParameters).Concat(content.AgentParameters);
+        return
+        [
+            new PersonalDataSection("meeting", Translatable("Meeting"), [fields]),
+            new PersonalDataSection(
+                "parameters",
+                Translatable("Parameters for BigBlueButton"),
+                [.. parameters.Select(DescribeParameter)]
+            ),
+        ];
+    }
+
+    public async Task<RecordTraces> FindTracesAsync(string id, CancellationToken cancellationToken)
+    {
+        if (await ReadAsync(await records.FindAsync(id, cancellationToken)) is not { } meeting)
+        {
+            return RecordTraces.None;
+        }
+
+        var links = await grains.GetMeetingGrain(meeting.Id).GetLinksAsync() ?? [];
+        return new RecordTraces
+        {
+            MailIdPrefixes = [InvitationSender.GetMailIdPrefix(meeting.Id)],
+            Webhooks = [new WebhookTrace(WebhookEventTypes.MeetingEnded, "idempotentId", meeting.Content.IdempotentId)],
+            Audit =
+            [
+                .. MeetingAuditTraces.ForMeeting(meeting.Content),
+                .. links.Select(link => MeetingAuditTraces.ForLink(link.Content)),
+            ],
+        };
+    }
+
+    public async Task<bool> EraseAsync(string id, CancellationToken cancellationToken)
+    {
+        if (await records.FindAsync(id, cancellationToken) is { } record)
+        {
+            await grains.GetMeetingPrivacyGrain(record.Meeting).EraseAsync(record.Id);
+        }
+
+        return true;
+    }
+
+    private static PersonalDataField[] DescribeParameter(MeetingParameter parameter) =>
+        [new(parameter.Name, Label: null, parameter.Value)];
+
+    /// <summary>Reads a meeting from its grain. Returns null if it is gone, or if the record is a link.</summary>
+    private async Task<MeetingInfo?> ReadAsync(MeetingRecord? record)
+    {
+        if (record is null || await grains.GetMeetingGrain(record.Meeting).GetAsync() is not { } meeting)
+        {
+            return null;
+        }
+
+        return MeetingRecord.GetId(meeting.Id, MeetingRecord.NoLink, meeting.Created) == record.Id ? meeting : null;
+    }
+}

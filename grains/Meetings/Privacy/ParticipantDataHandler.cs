@@ -1,0 +1,104 @@
+using Actors.Privacy;
+
+namespace Actors.Meetings;
+
+/// <summary>Finds, exports and erases the holders of personal links. Each link is a record.</summary>
+internal sealed class ParticipantDataHandler(MeetingRecordIndex records, IGrainFactory grains) : IPersonalDataHandler
+{
+    public string Kind => "meeting-participant";
+
+    public LocalizableText Title => Translatable("Meeting participant");
+
+    public async Task<IReadOnlyList<PersonalRecord>> FindAsync(PersonQuery query, CancellationToken cancellationToken)
+    {
+        var found = new List<PersonalRecord>();
+        foreach (var record in await records.SearchLinksAsync(query, cancellationToken))
+        {
+            if (await ReadAsync(record) is { } participant)
+            {
+                var link = participant.Link.Content;
+                var identifiers = new[] { link.Email, link.User }.OfType<string>().ToList();
+                found.Add(new($"{record.Id}", link.Name, [participant.Meeting.Name, .. identifiers], identifiers));
+            }
+        }
+
+        return found;
+    }
+
+    public async Task<IReadOnlyList<PersonalDataSection>?> ExportAsync(string id, CancellationToken cancellationToken)
+    {
+        if (await ReadAsync(await records.FindAsync(id, cancellationToken)) is not { } participant)
+        {
+            return null;
+        }
+
+        var link = participant.Link;
+        PersonalDataField[] fields =
+        [
+            new("meeting", Translatable("Meeting"), participant.Meeting.Name),
+            new("id", Translatable("Identifier"), link.Content.Id),
+            new("name", Translatable("Name"), link.Content.Name),
+            new("email", Translatable("Email"), link.Content.Email),
+            new("user", Translatable("User ID"), link.Content.User),
+            new("moderator", Translatable("Moderator"), link.Content.Role is MeetingRole.Agent),
+            new("language", Translatable("Language"), link.Content.Locale),
+            new("notBefore", Translatable("Valid from"), link.Content.NotBefore),
+            new("notAfter", Translatable("Valid until"), link.Content.NotAfter),
+            new("createdAt", Translatable("Created"), link.Created),
+            new("invitedAt", Translatable("Invited on"), link.Invited),
+            new("firstUsedAt", Translatable("First joined"), link.FirstUsed),
+            new("joinCount", Translatable("Times joined"), link.Joined),
+            new("revokedAt", Translatable("Revoked on"), link.Revoked),
+        ];
+        return [new PersonalDataSection("link", Title, [fields])];
+    }
+
+    public async Task<RecordTraces> FindTracesAsync(string id, CancellationToken cancellationToken)
+    {
+        var record = await records.FindAsync(id, cancellationToken);
+        if (record is null || await ReadAsync(record) is not { Link: var link })
+        {
+            return RecordTraces.None;
+        }
+
+        return new RecordTraces
+        {
+            MailIdPrefixes = [InvitationSender.GetMailIdPrefix(record.Meeting, record.Link, link.Created)],
+            Audit = [MeetingAuditTraces.ForLink(link.Content)],
+        };
+    }
+
+    public async Task<bool> EraseAsync(string id, CancellationToken cancellationToken)
+    {
+        if (await records.FindAsync(id, cancellationToken) is { } record)
+        {
+            await grains.GetMeetingPrivacyGrain(record.Meeting).EraseLinkAsync(record.Id);
+        }
+
+        return true;
+    }
+
+    /// <summary>Reads a link from its meeting's grain. Returns null if the link no longer exists.</summary>
+    private async Task<Participant?> ReadAsync(MeetingRecord? record)
+    {
+        if (record is null)
+        {
+            return null;
+        }
+
+        var grain = grains.GetMeetingGrain(record.Meeting);
+        if (await grain.GetAsync() is not { } meeting || await grain.GetLinksAsync() is not { } links)
+        {
+            return null;
+        }
+
+        // A link's key starts with its number.
+        var link = links.FirstOrDefault(candidate =>
+            candidate.Key.StartsWith($"{record.Link}-", StringComparison.Ordinal)
+            && MeetingRecord.GetId(record.Meeting, record.Link, candidate.Created) == record.Id
+        );
+        return link is null ? null : new Participant(meeting.Content, link);
+    }
+
+    private sealed record Participant(MeetingDefinition Meeting, LinkInfo Link);
+}

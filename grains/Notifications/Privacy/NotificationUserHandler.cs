@@ -1,0 +1,138 @@
+using System.Runtime.CompilerServices;
+using Actors.Privacy;
+using Actors.Webhooks;
+
+namespace Actors.Notifications;
+
+/// <summary>Finds, exports and erases a recipient of notifications, by the ID that the portal chose.</summary>
+internal sealed class NotificationUserHandler(IGrainFactory grains, UserDataStore data, PushUserMigration migration)
+    : IPersonalDataHandler
+{
+    private const int MaxUserIdLength = 128;
+
+    /// <summary>The routes and console actions whose audit events can contain a user ID.</summary>
+    private static readonly string[] s_auditedActions =
+    [
+        "/api/users/",
+        "/api/push/",
+        "/api/groups/",
+        "/api/notifications",
+        "/tests/push",
+        "/console/notifications",
+        "TestPush",
+    ];
+
+    public string Kind => "notification-user";
+
+    public LocalizableText Title { get; } = Translatable("Recipient of notifications");
+
+    public bool HasPersonalIds => true;
+
+    public async Task<IReadOnlyList<PersonalRecord>> FindAsync(PersonQuery query, CancellationToken cancellationToken)
+    {
+        // User IDs are case-sensitive. Try lower case too, because many portals use email addresses.
+        var found = new Dictionary<string, PersonalRecord>(StringComparer.Ordinal);
+        foreach (var user in new[] { query.Text, query.Text.ToLowerInvariant() }.Distinct().Where(IsValidId))
+        {
+            if (await data.ExistsAsync(user, cancellationToken))
+            {
+                found.Add(user, new PersonalRecord(user, user, [], [user]));
+            }
+        }
+
+        // A message can name somebody other than its recipient. Its title lets staff check.
+        var match = new PersonMatch(query.Text);
+        await foreach (var message in data.ReadDirectMessagesAsync(cancellationToken))
+        {
+            if (
+                message.FindRecipient() is not { } user
+                || found.ContainsKey(user)
+                || NotificationContentCodec.DecodeOrNull(message.Content) is not { } content
+            )
+            {
+                continue;
+            }
+
+            var isReferenced = message.Id == query.Text || PushHistory.GetMessageReference(message.Id) == query.Text;
+            if (isReferenced || match.IsMatch([content.Summary, ReservedUserIds.IsReserved(user) ? "" : content.Body]))
+            {
+                found.Add(user, new PersonalRecord(user, user, [content.Summary], [user]));
+            }
+
+            if (found.Count > IPersonalDataHandler.MaxResults)
+            {
+                break;
+            }
+        }
+
+        return [.. found.Values];
+    }
+
+    public async Task<IReadOnlyList<PersonalDataSection>?> ExportAsync(string id, CancellationToken cancellationToken)
+    {
+        if (!IsValidId(id) || !await data.ExistsAsync(id, cancellationToken))
+        {
+            return null;
+        }
+
+        // Read one more row than a section holds, to detect that it is truncated.
+        const int Limit = PersonalDataSection.MaxItems + 1;
+        var user = grains.GetUserGrain(id);
+        return
+        [
+            NotificationUserExport.FromPreferences(id, await user.GetPreferencesAsync()),
+            NotificationUserExport.FromDevices(await user.GetDevicesAsync()),
+            NotificationUserExport.FromGroups(await data.ListGroupsAsync(id, Limit, cancellationToken)),
+            NotificationUserExport.FromNotifications(
+                id,
+                await data.ListNotificationsAsync(id, Limit, cancellationToken)
+            ),
+            NotificationUserExport.FromScheduledMessages(
+                id,
+                await data.ListScheduledMessagesAsync(id, Limit, cancellationToken)
+            ),
+            NotificationUserExport.FromDeliveries(await data.ListDeliveriesAsync(id, Limit, cancellationToken)),
+        ];
+    }
+
+    public Task<RecordTraces> FindTracesAsync(string id, CancellationToken cancellationToken)
+    {
+        if (!IsValidId(id))
+        {
+            return Task.FromResult(RecordTraces.None);
+        }
+
+        // The audit log has decoded paths, except that a slash in an ID stays escaped.
+        var spellings = new[] { id, id.Replace("/", "%2F", StringComparison.Ordinal) }.Distinct();
+        var traces = new RecordTraces
+        {
+            Webhooks = [new WebhookTrace(WebhookEventTypes.MessageFailed, "user", id)],
+            Audit = [.. spellings.Select(spelling => new AuditTrace(spelling, s_auditedActions))],
+        };
+        return Task.FromResult(traces);
+    }
+
+    public async Task<bool> EraseAsync(string id, CancellationToken cancellationToken)
+    {
+        if (!IsValidId(id))
+        {
+            return true;
+        }
+
+        // Start with the messages. Otherwise they could create new notifications for the erased user.
+        return await data.RemoveRecipientAsync(id, cancellationToken)
+            && await grains.GetUserAdminGrain(id).EraseAsync().WaitAsync(cancellationToken);
+    }
+
+    public async IAsyncEnumerable<string> ListIdsAsync([EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        // The restored backup may come from version 0.1.0.
+        await migration.RunAsync(cancellationToken);
+        await foreach (var user in data.ListUsersAsync(cancellationToken))
+        {
+            yield return user;
+        }
+    }
+
+    private static bool IsValidId(string id) => id.Length is > 0 and <= MaxUserIdLength && !id.Any(char.IsControl);
+}

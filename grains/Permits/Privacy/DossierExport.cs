@@ -1,0 +1,103 @@
+using Actors.Privacy;
+
+namespace Actors.Permits;
+
+/// <summary>Builds the sections of a dossier's export.</summary>
+/// <remarks>
+/// The data of other people is left out: the addresses and names of staff, and the callers of the public check.
+/// </remarks>
+internal static class DossierExport
+{
+    public static IReadOnlyList<PersonalDataSection> Create(
+        StoredDossier stored,
+        ImmutableArray<PermitLookupRow> lookups
+    )
+    {
+        var dossier = stored.Record;
+        PersonalDataField[] form =
+        [
+            .. dossier.Fields.Select(item => new PersonalDataField(item.Label, Label: null, item.Value)),
+        ];
+        return
+        [
+            new("dossier", Translatable("Dossier"), [DescribeDossier(stored)]),
+            new("form", Translatable("Other fields of the form"), [form]),
+            new("messages", Translatable("Messages"), [.. dossier.Messages.Select(DescribeMessages)]),
+            new("faults", Translatable("Problems in the data"), [.. dossier.Faults.Select(DescribeFault)]),
+            new("alerts", Translatable("Alerts"), [.. stored.Alerts.Select(DescribeAlert)]),
+            new(
+                "checks",
+                Translatable("Log of permit checks"),
+                [.. lookups.Take(PersonalDataSection.MaxItems).Select(DescribeLookup)],
+                IsTruncated: lookups.Length > PersonalDataSection.MaxItems
+            ),
+        ];
+    }
+
+    private static PersonalDataField[] DescribeDossier(StoredDossier stored)
+    {
+        var dossier = stored.Record;
+        var stateCode = JsonNamingPolicy.SnakeCaseLower.ConvertName($"{dossier.State}");
+        return
+        [
+            new("key", Translatable("Dossier"), dossier.Key),
+            new("number", Translatable("Dossier number"), dossier.Number),
+            new("firstName", Translatable("First name"), dossier.FirstName),
+            new("lastName", Translatable("Last name"), dossier.LastName),
+            new("birthDate", Translatable("Date of birth"), dossier.BirthDate),
+            new("nationality", Translatable("Nationality"), dossier.Nationality),
+            new("email", Translatable("Email"), dossier.Email),
+            new("siret", Translatable("Employer (SIRET)"), dossier.Siret),
+            new("department", Translatable("Department"), $"{dossier.Group.Id} {dossier.Group.Label}".Trim()),
+            new("state", Translatable("State"), stateCode, DescribeState(dossier.State)),
+            new("createdAt", Translatable("Created on"), dossier.CreatedAt),
+            new("initiatedAt", Translatable("Submitted on"), dossier.InitiatedAt),
+            new("receivedAt", Translatable("Under review since"), dossier.ReceivedAt),
+            new("processedAt", Translatable("Decided on"), dossier.ProcessedAt),
+            new("updatedAt", Translatable("Last changed on"), dossier.UpdatedAt),
+            new("isIntroduction", Translatable("Introduction permit"), dossier.IsIntroduction),
+            new("starts", Translatable("First day of the permit"), dossier.Starts),
+            new("ends", Translatable("Last day of the permit"), dossier.Ends),
+            new("hasCertificate", Translatable("Issued as a QR code"), stored.Certificate is not null),
+        ];
+    }
+
+    private static LocalizableText DescribeState(DossierState state) =>
+        state switch
+        {
+            DossierState.Initiated => TranslatableIn("dossiers", "Waiting"),
+            DossierState.Received => Translatable("Under review"),
+            DossierState.Closed => TranslatableIn("state of a dossier", "Accepted"),
+            DossierState.Refused => TranslatableIn("state of a dossier", "Refused"),
+            DossierState.WithoutContinuation => TranslatableIn("state of a dossier", "Dismissed without a decision"),
+            _ => Translatable("unknown"),
+        };
+
+    /// <summary>Creates a field that is in English in the machine-readable export.</summary>
+    private static PersonalDataField CreateTextField(string name, LocalizableText label, LocalizableText text) =>
+        new(name, label, Language.English.Translate(text), text);
+
+    private static PersonalDataField[] DescribeMessages(DossierMessageSequence messages) =>
+        [
+            new("isFromStaff", Translatable("Written by staff"), messages.IsOurs),
+            new("firstAt", Translatable("First message"), messages.First),
+            new("lastAt", Translatable("Last message"), messages.Last),
+        ];
+
+    private static PersonalDataField[] DescribeFault(string fault) =>
+        [CreateTextField("fault", Translatable("Problem"), DossierFaultTexts.Describe(fault))];
+
+    private static PersonalDataField[] DescribeAlert(PermitAlert alert) =>
+        [
+            new("code", Translatable("Code"), (int)alert.Code),
+            CreateTextField("cause", Translatable("Cause"), AlertTexts.Describe(alert.Code)),
+            new("openedAt", Translatable("Since"), alert.OpenedAt),
+            new("closedAt", Translatable("Closed on"), alert.ClosedAt),
+            new("handledAt", Translatable("Handled on"), alert.HandledAt),
+            new("mailedAt", Translatable("Email sent on"), alert.Mail is AlertMail.Sent ? alert.MailAt : null),
+            new("comment", Translatable("Comment"), alert.Comment),
+        ];
+
+    private static PersonalDataField[] DescribeLookup(PermitLookupRow row) =>
+        [new("at", Translatable("Date"), row.Lookup.At), new("wasValid", Translatable("Valid"), row.Lookup.IsValid)];
+}

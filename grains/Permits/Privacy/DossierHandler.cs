@@ -1,0 +1,124 @@
+using Actors.Privacy;
+using Actors.Tallying;
+
+namespace Actors.Permits;
+
+/// <summary>Finds, exports and erases a dossier, by its key.</summary>
+/// <remarks>
+/// An instructor's address does not match, because erasing the results would erase the dossiers of other people.
+/// </remarks>
+internal sealed class DossierHandler(
+    IGrainFactory grains,
+    DossierStore dossiers,
+    PermitStore permits,
+    DossierCopies copies,
+    AttendeeRecordStore attendees,
+    AttendeeErasures attendeeErasures,
+    CertificateEraser certificates
+) : IPersonalDataHandler
+{
+    public string Kind => DossierErasureKinds.Dossier;
+
+    public LocalizableText Title { get; } = Translatable("Dossier");
+
+    public bool HasPersonalIds => true;
+
+    public async Task<IReadOnlyList<PersonalRecord>> FindAsync(PersonQuery query, CancellationToken cancellationToken)
+    {
+        var match = new PersonMatch(query.Text);
+        return await dossiers
+            .ReadAllAsync(cancellationToken)
+            .Where(dossier => IsMatch(dossier, query.Text, match))
+            .Take(IPersonalDataHandler.MaxResults + 1)
+            .Select(dossier => ToRecord(dossier))
+            .ToListAsync(cancellationToken);
+    }
+
+    public async Task<IReadOnlyList<PersonalDataSection>?> ExportAsync(string id, CancellationToken cancellationToken)
+    {
+        if (!DossierReader.IsValidKey(id) || await dossiers.ReadAsync(id, cancellationToken) is not { } stored)
+        {
+            return null;
+        }
+
+        // Read one more row than a section holds, to detect that it is truncated.
+        ImmutableArray<PermitLookupRow> lookups = stored.Record.Number is { } number
+            ? await permits.ListLookupsAsync(number, before: null, PersonalDataSection.MaxItems + 1, cancellationToken)
+            : [];
+        return DossierExport.Create(stored, lookups);
+    }
+
+    public async Task<RecordTraces> FindTracesAsync(string id, CancellationToken cancellationToken)
+    {
+        if (!DossierReader.IsValidKey(id))
+        {
+            return RecordTraces.None;
+        }
+
+        var traces = await copies.FindTracesAsync(id, cancellationToken);
+        return traces with { Audit = [new AuditTrace(id, [])] };
+    }
+
+    public async Task<bool> EraseAsync(string id, CancellationToken cancellationToken)
+    {
+        if (!DossierReader.IsValidKey(id))
+        {
+            return true;
+        }
+
+        await EraseCertificatesAsync(id, cancellationToken);
+        await grains.GetDossierAdminGrain(id).EraseAsync().WaitAsync(cancellationToken);
+        await copies.RemoveAsync(id, cancellationToken);
+        return true;
+    }
+
+    public IAsyncEnumerable<string> ListIdsAsync(CancellationToken cancellationToken) =>
+        dossiers.ReadKeyPagesAsync(cancellationToken).SelectMany(page => page);
+
+    private static bool IsMatch(Dossier dossier, string text, PersonMatch match)
+    {
+        var number = $"{dossier.Number}";
+        var isIdentified = dossier.Key == text || dossier.Key[(dossier.Key.LastIndexOf('-') + 1)..] == text;
+        return isIdentified || match.IsMatch([number, GetName(dossier), dossier.Email ?? ""]);
+    }
+
+    private static string GetName(Dossier dossier) => $"{dossier.FirstName} {dossier.LastName}".Trim();
+
+    private static PersonalRecord ToRecord(Dossier dossier)
+    {
+        var name = GetName(dossier);
+        string[] emails = string.IsNullOrWhiteSpace(dossier.Email) ? [] : [dossier.Email];
+        string[] details = [dossier.Key, $"{dossier.BirthDate:yyyy-MM-dd}", .. emails, dossier.Group.Label];
+        return new PersonalRecord(
+            dossier.Key,
+            name.Length > 0 ? name : dossier.Key,
+            [.. details.Where(detail => detail.Length > 0)],
+            emails
+        );
+    }
+
+    /// <summary>
+    /// Erases every certificate that names the dossier. The dossier knows only its current one, but staff can replace
+    /// a certificate, and version 0.1.0 revoked certificates without removing their data.
+    /// </summary>
+    private async Task EraseCertificatesAsync(string key, CancellationToken cancellationToken)
+    {
+        var reference = new TextPair(DossierGrain.CertificateMetadataKey, key);
+        var candidates = await attendees
+            .SearchAsync(new PersonMatch(key), cancellationToken)
+            .ToListAsync(cancellationToken);
+        foreach (var id in candidates)
+        {
+            var certificate = await grains.GetCertificateGrain(id).GetAsync().WaitAsync(cancellationToken);
+            if (certificate is not null && certificate.Metadata.Contains(reference))
+            {
+                // Revoke first, because a silo of version 0.1.0 can do that, but cannot erase.
+                await grains.GetCertificateGrain(id).RevokeAsync(certificate.Campaign).WaitAsync(cancellationToken);
+
+                // The attendee's own erasure removes the certificate's copies, such as its webhook deliveries.
+                await attendeeErasures.RequestAsync(certificate.Campaign, id, cancellationToken);
+                await certificates.EraseAsync(certificate.Campaign, id, revoke: true, cancellationToken);
+            }
+        }
+    }
+}

@@ -1,0 +1,168 @@
+using Actors.Privacy;
+
+namespace Actors.Printing;
+
+/// <summary>Reads and erases a member's rows across the printing tables.</summary>
+/// <remarks>Each list is sorted newest first, and has up to one more row than an export holds.</remarks>
+internal sealed class MemberDataStore(Tables tables)
+{
+    /// <summary>Returns a deleted member whose erasure is not finished, or null.</summary>
+    public ValueTask<PrintOwner?> FindDeletedAsync(long id, CancellationToken cancellationToken) =>
+        tables.FindAsync<PrintOwner>(
+            "SELECT id, surname, union_number, student_number FROM print_deleted_member WHERE id = @id",
+            new { id },
+            cancellationToken
+        );
+
+    public ValueTask<ImmutableArray<long>> ListDeletedIdsAsync(CancellationToken cancellationToken) =>
+        tables.ListAsync<long>("SELECT id FROM print_deleted_member", parameters: null, cancellationToken);
+
+    /// <summary>Returns the IDs that have a limit or a printer, but neither a member nor a pending erasure.</summary>
+    public ValueTask<ImmutableArray<long>> ListFormerIdsAsync(CancellationToken cancellationToken) =>
+        tables.ListAsync<long>(
+            """
+            SELECT member FROM (SELECT member FROM print_limit UNION SELECT member FROM print_printer) AS known
+            WHERE NOT EXISTS (SELECT 1 FROM print_member WHERE id = known.member)
+              AND NOT EXISTS (SELECT 1 FROM print_deleted_member WHERE id = known.member)
+            """,
+            parameters: null,
+            cancellationToken
+        );
+
+    public ValueTask<DateTimeOffset?> FindLastUseAsync(long id, CancellationToken cancellationToken) =>
+        tables.FindAsync<DateTimeOffset?>(
+            "SELECT used_at FROM print_member WHERE id = @id",
+            new { id },
+            cancellationToken
+        );
+
+    public ValueTask<int?> FindLimitAsync(long id, CancellationToken cancellationToken) =>
+        tables.FindAsync<int?>("SELECT sheets FROM print_limit WHERE member = @id", new { id }, cancellationToken);
+
+    public ValueTask<ImmutableArray<GrantRow>> ListGrantsAsync(long member, CancellationToken cancellationToken) =>
+        ListAsync<GrantRow>(
+            "SELECT at, sheets FROM print_grant WHERE member = @member ORDER BY at DESC",
+            member,
+            cancellationToken
+        );
+
+    public ValueTask<ImmutableArray<PrintRow>> ListPrintsAsync(long member, CancellationToken cancellationToken) =>
+        ListAsync<PrintRow>(
+            """
+            SELECT fact.at, fact.sheets, coalesce(token.name, fact.terminal) AS terminal
+            FROM print_fact fact LEFT JOIN api_token token ON token.id = fact.terminal
+            WHERE fact.member = @member ORDER BY fact.at DESC
+            """,
+            member,
+            cancellationToken
+        );
+
+    public ValueTask<ImmutableArray<PrinterRow>> ListPrintersAsync(long member, CancellationToken cancellationToken) =>
+        ListAsync<PrinterRow>(
+            """
+            SELECT surname, language, mail, created_at, used_at FROM print_printer
+            WHERE member = @member ORDER BY created_at DESC
+            """,
+            member,
+            cancellationToken
+        );
+
+    public ValueTask<ImmutableArray<JobRow>> ListPrinterJobsAsync(long member, CancellationToken cancellationToken) =>
+        ListAsync<JobRow>(
+            """
+            SELECT job.name, job.user_name, job.state, job.created_at
+            FROM print_printer printer JOIN print_printer_job job ON job.printer = printer.id
+            WHERE printer.member = @member ORDER BY job.id DESC
+            """,
+            member,
+            cancellationToken
+        );
+
+    public ValueTask<ImmutableArray<CodeRow>> ListMailCodesAsync(long member, CancellationToken cancellationToken) =>
+        ListAsync<CodeRow>(
+            "SELECT address, caller, created_at FROM print_mail_code WHERE member = @member ORDER BY id DESC",
+            member,
+            cancellationToken
+        );
+
+    /// <summary>Returns the IP addresses from which the member's files were sent.</summary>
+    public ValueTask<ImmutableArray<string>> ListIpAddressesAsync(long member, CancellationToken cancellationToken) =>
+        ListAsync<string>(
+            """
+            SELECT address FROM print_kept WHERE member = @member AND address IS NOT NULL
+            GROUP BY address ORDER BY max(until) DESC
+            """,
+            member,
+            cancellationToken
+        );
+
+    /// <summary>Anonymises the members' prints, and deletes their rows that no grain owns.</summary>
+    /// <remarks>An upload in progress notices that its <c>print_kept</c> row is gone, and stops.</remarks>
+    public async Task EraseAsync(IEnumerable<long> members, CancellationToken cancellationToken)
+    {
+        var rows = ColumnTypes.ToJson(members.Select(id => new { id }));
+        var idsSql = $"(SELECT id FROM {tables.JsonRowsSql("@rows", "id bigint")})";
+        await Tables.DeleteInBatchesAsync(limit =>
+            tables.WriteAsync(
+                $"""
+                UPDATE print_fact SET member = NULL
+                WHERE place IN (SELECT place FROM print_fact WHERE member IN {idsSql} LIMIT @limit)
+                """,
+                new { rows, limit },
+                cancellationToken
+            )
+        );
+        await tables.WriteAsync(
+            $"""
+            DELETE FROM print_kept WHERE member IN {idsSql};
+            DELETE FROM print_mail_code WHERE member IN {idsSql};
+            DELETE FROM print_deleted_member WHERE id IN {idsSql}
+            """,
+            new { rows },
+            cancellationToken
+        );
+    }
+
+    /// <summary>Ensures that no future member gets this ID.</summary>
+    /// <remarks>
+    /// Restoring an old backup winds the IDs back, while the list of erasures is kept. The next restore would erase a
+    /// new member who had been given an erased member's ID.
+    /// </remarks>
+    public async Task RetireIdAsync(long id, CancellationToken cancellationToken)
+    {
+        const string postgresSql = """
+            SELECT setval(pg_get_serial_sequence('print_member', 'id'), @id)
+            WHERE nextval(pg_get_serial_sequence('print_member', 'id')) < @id
+            """;
+        const string sqliteSql = """
+            INSERT INTO sqlite_sequence (name, seq) SELECT 'print_member', 0
+            WHERE NOT EXISTS (SELECT 1 FROM sqlite_sequence WHERE name = 'print_member');
+            UPDATE sqlite_sequence SET seq = @id WHERE name = 'print_member' AND seq < @id
+            """;
+
+        // Ignore a made-up ID, which could use up all remaining ones.
+        if (id <= int.MaxValue)
+        {
+            await tables.WriteAsync(tables.IsPostgres ? postgresSql : sqliteSql, new { id }, cancellationToken);
+        }
+    }
+
+    private ValueTask<ImmutableArray<T>> ListAsync<T>(string sql, long member, CancellationToken cancellationToken) =>
+        tables.ListAsync<T>($"{sql} LIMIT {PersonalDataSection.MaxItems + 1}", new { member }, cancellationToken);
+
+    public sealed record GrantRow(DateTimeOffset At, int Sheets);
+
+    public sealed record PrintRow(DateTimeOffset At, int Sheets, string Terminal);
+
+    public sealed record PrinterRow(
+        string Surname,
+        string Language,
+        string? Mail,
+        DateTimeOffset CreatedAt,
+        DateTimeOffset? UsedAt
+    );
+
+    public sealed record JobRow(string Name, string UserName, PrinterJobState State, DateTimeOffset CreatedAt);
+
+    public sealed record CodeRow(string Address, string Caller, DateTimeOffset CreatedAt);
+}

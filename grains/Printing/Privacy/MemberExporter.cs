@@ -1,0 +1,115 @@
+using Actors.Privacy;
+
+namespace Actors.Printing;
+
+/// <summary>Builds a member's export. It has no PINs, printer keys or confirmation codes.</summary>
+internal sealed class MemberExporter(MemberDataStore data)
+{
+    /// <param name="identity">The member's surname and numbers, or null if they are no longer stored.</param>
+    public async Task<IReadOnlyList<PersonalDataSection>> ExportAsync(
+        long member,
+        PrintOwner? identity,
+        IReadOnlyList<PrintFileInfo> files,
+        CancellationToken cancellationToken
+    )
+    {
+        var limit = await data.FindLimitAsync(member, cancellationToken);
+        var lastUse = await data.FindLastUseAsync(member, cancellationToken);
+        var grants = await data.ListGrantsAsync(member, cancellationToken);
+        var prints = await data.ListPrintsAsync(member, cancellationToken);
+        var printers = await data.ListPrintersAsync(member, cancellationToken);
+        var jobs = await data.ListPrinterJobsAsync(member, cancellationToken);
+        var codes = await data.ListMailCodesAsync(member, cancellationToken);
+        var addresses = await data.ListIpAddressesAsync(member, cancellationToken);
+        PrintOwner?[] profiles = identity is null && limit is null ? [] : [identity];
+        return
+        [
+            CreateSection("member", Translatable("Print member"), profiles, owner => Describe(owner, limit, lastUse)),
+            CreateSection("grants", Translatable("Sheets given or taken"), grants, DescribeGrant),
+            CreateSection("files", Translatable("Files to print"), files, DescribeFile),
+            CreateSection("ipAddresses", Translatable("IP addresses of uploads"), addresses, DescribeIpAddress),
+            CreateSection("prints", Translatable("Print history"), prints, DescribePrint),
+            CreateSection("printers", Translatable("Personal printers"), printers, DescribePrinter),
+            CreateSection("printerJobs", Translatable("Documents sent to personal printers"), jobs, DescribeJob),
+            CreateSection("mailCodes", Translatable("Confirmation codes for printing by email"), codes, DescribeCode),
+        ];
+    }
+
+    private static PersonalDataSection CreateSection<T>(
+        string name,
+        LocalizableText title,
+        IReadOnlyList<T> rows,
+        Func<T, IReadOnlyList<PersonalDataField>> describe
+    ) =>
+        new(
+            name,
+            title,
+            [.. rows.Take(PersonalDataSection.MaxItems).Select(describe)],
+            IsTruncated: rows.Count > PersonalDataSection.MaxItems
+        );
+
+    private static PersonalDataField[] Describe(PrintOwner? member, int? limit, DateTimeOffset? lastUse) =>
+        [
+            new("surname", Translatable("Surname"), member?.Surname),
+            new("unionNumber", Translatable("Union number"), member?.UnionNumber),
+            new("studentNumber", Translatable("Student number"), member?.StudentNumber),
+            new("monthlySheets", Translatable("Sheets a month"), limit),
+            new("usedAt", Translatable("Last used"), lastUse),
+        ];
+
+    private static PersonalDataField[] DescribeGrant(MemberDataStore.GrantRow grant) =>
+        [new("at", Translatable("When"), grant.At), new("sheets", Translatable("Sheets"), grant.Sheets)];
+
+    private static PersonalDataField[] DescribeFile(PrintFileInfo file) =>
+        [
+            new("name", Translatable("File"), file.Name),
+            new("pages", Translatable("Pages"), file.Pages),
+            new("sheets", Translatable("Sheets"), file.Sheets),
+            new("expiresAt", Translatable("Valid until"), file.ExpiresAt),
+        ];
+
+    private static PersonalDataField[] DescribeIpAddress(string address) =>
+        [new("ipAddress", Translatable("IP address"), address)];
+
+    private static PersonalDataField[] DescribePrint(MemberDataStore.PrintRow print) =>
+        [
+            new("at", Translatable("When"), print.At),
+            new("terminal", Translatable("Print terminal"), print.Terminal),
+            new("sheets", Translatable("Sheets"), print.Sheets),
+        ];
+
+    private static PersonalDataField[] DescribePrinter(MemberDataStore.PrinterRow printer) =>
+        [
+            new("surname", Translatable("Surname"), printer.Surname),
+            new("email", Translatable("Email"), printer.Mail),
+            new("language", Translatable("Language"), printer.Language),
+            new("createdAt", Translatable("Created"), printer.CreatedAt),
+            new("usedAt", Translatable("Last used"), printer.UsedAt),
+        ];
+
+    private static PersonalDataField[] DescribeJob(MemberDataStore.JobRow job) =>
+        [
+            new("at", Translatable("When"), job.CreatedAt),
+            new("name", Translatable("File"), job.Name),
+            new("userName", Translatable("User name on the device"), job.UserName),
+            new("state", Translatable("Status"), job.State.ToString(), DescribeState(job.State)),
+        ];
+
+    private static LocalizableText DescribeState(PrinterJobState state) =>
+        state switch
+        {
+            PrinterJobState.Pending => Translatable("waiting"),
+            PrinterJobState.Processing => Translatable("in progress"),
+            PrinterJobState.Canceled => Translatable("cancelled"),
+            PrinterJobState.Aborted => Translatable("failed"),
+            PrinterJobState.Completed => TranslatableIn("state of a document", "ready to print"),
+            _ => Translatable("unknown"),
+        };
+
+    private static PersonalDataField[] DescribeCode(MemberDataStore.CodeRow code) =>
+        [
+            new("at", Translatable("When"), code.CreatedAt),
+            new("email", Translatable("Email"), code.Address),
+            new("ipAddress", Translatable("IP address"), code.Caller),
+        ];
+}

@@ -1,0 +1,30 @@
+namespace Actors.Privacy;
+
+/// <summary>Replaces a record's personal values in the audit log. The events themselves remain.</summary>
+internal sealed class AuditCopyEraser(AuditStore audit) : ICopyEraser
+{
+    private const int PageSize = 1_000;
+
+    public async Task EraseAsync(IReadOnlyList<RecordTraces> records, CancellationToken cancellationToken)
+    {
+        var redactor = new AuditRedactor(records.SelectMany(record => record.Audit));
+        if (redactor.IsEmpty)
+        {
+            return;
+        }
+
+        var page = await audit.ReadAsync(after: 0, PageSize, cancellationToken);
+        while (!page.IsEmpty)
+        {
+            var changed = page.Select(entry => (entry.Position, Event: redactor.Redact(entry.Event)))
+                .Except(page)
+                .ToList();
+            if (changed.Count > 0)
+            {
+                await audit.RedactAsync(changed, cancellationToken);
+            }
+
+            page = await audit.ReadAsync(page[^1].Position, PageSize, cancellationToken);
+        }
+    }
+}

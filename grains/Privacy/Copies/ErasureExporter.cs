@@ -1,0 +1,39 @@
+namespace Actors.Privacy;
+
+/// <summary>Lists the erasures in a form that can be kept outside the database, for a later restore.</summary>
+public sealed class ErasureExporter(Tables tables, IEnumerable<IPersonalDataHandler> handlers)
+{
+    private const int PageSize = 1_000;
+
+    /// <summary>Returns all erasures, including pending ones, without the IDs that could identify a person.</summary>
+    public async Task<IReadOnlyList<KnownErasure>> ListAsync(CancellationToken cancellationToken)
+    {
+        var kindsWithAnonymousIds = handlers
+            .Where(handler => !handler.HasPersonalIds)
+            .Select(handler => handler.Kind)
+            .ToHashSet(StringComparer.Ordinal);
+        var erasures = new List<KnownErasure>();
+        ImmutableArray<ErasureRow> page;
+        do
+        {
+            var last = erasures.LastOrDefault();
+            page = await tables.ListAsync<ErasureRow>(
+                $"""
+                SELECT kind, fingerprint, record_id, requested_at FROM erasure
+                WHERE (kind, fingerprint) > (@kind, @fingerprint) ORDER BY kind, fingerprint LIMIT {PageSize}
+                """,
+                new { kind = last?.Kind ?? "", fingerprint = last?.Fingerprint ?? "" },
+                cancellationToken
+            );
+            foreach (var row in page)
+            {
+                var recordId = kindsWithAnonymousIds.Contains(row.Kind) ? row.RecordId : null;
+                erasures.Add(new(row.Kind, row.Fingerprint, row.RequestedAt, recordId));
+            }
+        } while (page.Length == PageSize);
+
+        return erasures;
+    }
+
+    private sealed record ErasureRow(string Kind, string Fingerprint, string? RecordId, DateTimeOffset RequestedAt);
+}

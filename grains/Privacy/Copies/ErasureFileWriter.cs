@@ -1,0 +1,52 @@
+namespace Actors.Privacy;
+
+/// <summary>
+/// Keeps a list of the erasures beside the embedded database, so that a restore knows them if the database is lost.
+/// </summary>
+/// <param name="file">The list, or null on PostgreSQL, where a silo's data folder need not be persistent.</param>
+internal sealed class ErasureFileWriter(
+    Tables tables,
+    IEnumerable<IPersonalDataHandler> handlers,
+    ErasureFile? file = null
+)
+{
+    private VersionRow? _written = new(Count: 0, Latest: null);
+
+    /// <summary>Adds all requests that are stored so far to the file, atomically and durably.</summary>
+    public async Task UpdateAsync(CancellationToken cancellationToken)
+    {
+        if (file is null)
+        {
+            return;
+        }
+
+        var version = await tables.FindAsync<VersionRow>(
+            "SELECT count(*) AS count, max(requested_at) AS latest FROM erasure",
+            parameters: null,
+            cancellationToken
+        );
+        if (version == _written)
+        {
+            return;
+        }
+
+        // Keep the file's entries, because the database may have been replaced by an older or an empty one.
+        var current = await new ErasureExporter(tables, handlers).ListAsync(cancellationToken);
+        file.Write(KnownErasure.Merge(current.Concat(ReadOrDiscard(file))));
+        _written = version;
+    }
+
+    private static IReadOnlyList<KnownErasure> ReadOrDiscard(ErasureFile existing)
+    {
+        try
+        {
+            return existing.Read();
+        }
+        catch (InvalidDataException)
+        {
+            return [];
+        }
+    }
+
+    private sealed record VersionRow(long Count, long? Latest);
+}

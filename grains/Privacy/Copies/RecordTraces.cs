@@ -1,0 +1,30 @@
+namespace Actors.Privacy;
+
+/// <summary>
+/// Identifies the copies of a record in emails, webhook deliveries and the audit log. It is stored with an erasure until
+/// that is complete.
+/// </summary>
+public sealed record RecordTraces
+{
+    public static RecordTraces None { get; } = new();
+
+    /// <summary>The IDs of emails about the record.</summary>
+    public IReadOnlyList<string> MailIds { get; init; } = [];
+
+    /// <summary>Emails whose IDs start with one of these texts are about the record.</summary>
+    public IReadOnlyList<string> MailIdPrefixes { get; init; } = [];
+
+    public IReadOnlyList<WebhookTrace> Webhooks { get; init; } = [];
+
+    /// <summary>Personal values that audit events can contain, such as a surname or a user ID.</summary>
+    public IReadOnlyList<AuditTrace> Audit { get; init; } = [];
+}
+
+/// <summary>Matches the webhook deliveries that have a property with this value, at any depth of their body.</summary>
+/// <param name="TypePrefix">The start of the event type, such as <c>tally.</c>.</param>
+/// <param name="Value">A string, or the digits of a number.</param>
+public sealed record WebhookTrace(string TypePrefix, string Property, string Value);
+
+/// <summary>Matches a value in the audit log, where it is a whole word or path segment.</summary>
+/// <param name="Actions">Only events whose action contains one of these texts are changed. Empty means all events.</param>
+public sealed record AuditTrace(string Value, IReadOnlyList<string> Actions);

@@ -1,0 +1,40 @@
+namespace Actors.Privacy;
+
+/// <summary>Applies the retention periods of emails and API tokens every hour.</summary>
+internal sealed class SharedDataCleanUp(
+    MailStore mails,
+    TokenStore tokens,
+    RetentionPeriods periods,
+    JobScheduler scheduler,
+    TimeProvider time,
+    ILogger<SharedDataCleanUp> logger
+) : ClusterJob(TimeSpan.FromHours(1), scheduler, time, logger)
+{
+    internal Task ApplyRulesAsync(CancellationToken cancellationToken)
+    {
+        return FanOut.RunStepsAsync(
+            [
+                () => ApplyAsync(SharedRetention.Mail, DeleteFinishedMailAsync),
+                () => ApplyAsync(SharedRetention.UnsentMail, DeleteUnsentMailAsync),
+                () => ApplyAsync(SharedRetention.InactiveTokens, tokens.AnonymizeInactiveAsync),
+            ],
+            cancellationToken
+        );
+
+        async Task ApplyAsync(RetentionRule rule, Func<DateTimeOffset, CancellationToken, Task> apply)
+        {
+            if (await periods.GetCutoffAsync(rule, cancellationToken) is { } cutoff)
+            {
+                await apply(cutoff, cancellationToken);
+            }
+        }
+    }
+
+    protected override Task RunOnceAsync(CancellationToken cancellationToken) => ApplyRulesAsync(cancellationToken);
+
+    private async Task DeleteFinishedMailAsync(DateTimeOffset before, CancellationToken cancellationToken) =>
+        await Tables.DeleteInBatchesAsync(limit => mails.DeleteFinishedAsync(before, limit, cancellationToken));
+
+    private async Task DeleteUnsentMailAsync(DateTimeOffset before, CancellationToken cancellationToken) =>
+        await Tables.DeleteInBatchesAsync(limit => mails.DeleteUnsentAsync(before, limit, cancellationToken));
+}

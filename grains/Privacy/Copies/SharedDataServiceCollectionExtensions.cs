@@ -1,0 +1,21 @@
+namespace Actors.Privacy;
+
+/// <summary>Registers the erasure and retention of data that belongs to no single capability.</summary>
+internal static class SharedDataServiceCollectionExtensions
+{
+    /// <summary>Adds the erasers and the jobs, which run in a silo.</summary>
+    public static IServiceCollection AddSharedDataCleanUp(this IServiceCollection services) =>
+        services
+            .AddSingleton<ICopyEraser, MailCopyEraser>()
+            .AddSingleton<ICopyEraser, AuditCopyEraser>()
+            .AddHostedService<SharedDataCleanUp>()
+            .AddHostedService<StorageScrubJob>();
+
+    /// <summary>Adds the retention rules, which every process needs.</summary>
+    public static IServiceCollection AddSharedRetentionRules(this IServiceCollection services) =>
+        services
+            .AddSingleton(SharedRetention.Mail)
+            .AddSingleton(SharedRetention.UnsentMail)
+            .AddSingleton(SharedRetention.AuditLog)
+            .AddSingleton(SharedRetention.InactiveTokens);
+}

@@ -1,0 +1,226 @@
+namespace Actors.Privacy;
+
+/// <summary>
+/// Carries out erasures. It stores a record's traces, erases the record, erases its copies, and finally has the
+/// database files scrubbed. Every step is idempotent, so an interrupted erasure continues in the next run.
+/// </summary>
+internal sealed partial class ErasureProcessor(
+    ErasureStore store,
+    ErasureFileWriter fileWriter,
+    IEnumerable<IPersonalDataHandler> handlers,
+    IEnumerable<ICopyEraser> copyErasers,
+    StorageScrubber scrubber,
+    SkippedItemTracker skipped,
+    TimeProvider time,
+    ILogger<ErasureProcessor> logger
+)
+{
+    private const int BatchSize = 100;
+    private const int MaxCompletionsPerRun = 10_000;
+
+    /// <summary>After this time, a run starts no more erasures, so that the next can pick up new requests.</summary>
+    private static readonly TimeSpan s_runDuration = TimeSpan.FromSeconds(2);
+
+    private bool _isFirstRun = true;
+
+    /// <summary>Gives each due erasure one turn, and completes those that are finished.</summary>
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        var due = await store.ListDueAsync(BatchSize, cancellationToken);
+        if (_isFirstRun || !due.IsEmpty)
+        {
+            // Write the list first. Nothing may appear as erased that a restore could bring back.
+            await fileWriter.UpdateAsync(cancellationToken);
+            _isFirstRun = false;
+        }
+
+        var identified = await ResolveIdsAsync(due, cancellationToken);
+        var erased = await EraseRecordsAsync(identified, cancellationToken);
+        if (erased.Count > 0)
+        {
+            await EraseCopiesAsync(erased, cancellationToken);
+        }
+
+        // List before scrubbing, because the scrub covers only what was erased before it started.
+        var unscrubbed = await store.ListErasedAsync(MaxCompletionsPerRun, cancellationToken);
+        if (!unscrubbed.IsEmpty && await scrubber.TryScrubAsync(cancellationToken))
+        {
+            await store.CompleteAsync(unscrubbed, cancellationToken);
+        }
+    }
+
+    private static bool IsFailure(Exception exception, CancellationToken cancellationToken) =>
+        exception is not OutOfMemoryException && !cancellationToken.IsCancellationRequested;
+
+    private static RecordTraces Merge(RecordTraces first, RecordTraces second) =>
+        new()
+        {
+            MailIds = [.. first.MailIds.Union(second.MailIds)],
+            MailIdPrefixes = [.. first.MailIdPrefixes.Union(second.MailIdPrefixes)],
+            Webhooks = [.. first.Webhooks.Union(second.Webhooks)],
+            Audit = [.. first.Audit.UnionBy(second.Audit, trace => (trace.Value, string.Join('\n', trace.Actions)))],
+        };
+
+    private IPersonalDataHandler GetHandler(string kind) =>
+        handlers.FirstOrDefault(handler => handler.Kind == kind)
+        ?? throw new NotSupportedException($"This version cannot erase records of the kind {kind}.");
+
+    /// <summary>
+    /// Fills in the IDs of erasures that a restore knows only by their fingerprint. An ID stays null if no such record
+    /// exists. An erasure whose lookup has failed is left out.
+    /// </summary>
+    private async Task<List<PendingErasure>> ResolveIdsAsync(
+        ImmutableArray<PendingErasure> due,
+        CancellationToken cancellationToken
+    )
+    {
+        var resolved = due.Where(erasure => erasure.RecordId is not null).ToList();
+        foreach (var group in due.Where(erasure => erasure.RecordId is null).GroupBy(erasure => erasure.Kind))
+        {
+            try
+            {
+                var byFingerprint = group.ToDictionary(erasure => erasure.Fingerprint);
+                await foreach (var id in GetHandler(group.Key).ListIdsAsync(cancellationToken))
+                {
+                    var fingerprint = ErasureFingerprint.Compute(group.Key, id);
+                    if (byFingerprint.TryGetValue(fingerprint, out var match))
+                    {
+                        byFingerprint[fingerprint] = match with { RecordId = id };
+                    }
+                }
+
+                resolved.AddRange(byFingerprint.Values);
+            }
+            catch (Exception exception) when (IsFailure(exception, cancellationToken))
+            {
+                foreach (var erasure in group)
+                {
+                    await RecordFailureAsync(erasure, exception, cancellationToken);
+                }
+            }
+        }
+
+        // Keep the order of the queue.
+        var ranks = due.Index().ToDictionary(entry => entry.Item.Fingerprint, entry => entry.Index);
+        return [.. resolved.OrderBy(erasure => ranks[erasure.Fingerprint])];
+    }
+
+    private async Task<List<ErasedRecord>> EraseRecordsAsync(
+        List<PendingErasure> erasures,
+        CancellationToken cancellationToken
+    )
+    {
+        var erased = new List<ErasedRecord>();
+        var startedAt = time.GetTimestamp();
+        foreach (var erasure in erasures)
+        {
+            try
+            {
+                if (await EraseRecordAsync(erasure, cancellationToken) is { } traces)
+                {
+                    erased.Add(new ErasedRecord(erasure, traces));
+                }
+            }
+            catch (Exception exception) when (IsFailure(exception, cancellationToken))
+            {
+                await RecordFailureAsync(erasure, exception, cancellationToken);
+            }
+
+            if (time.GetElapsedTime(startedAt) >= s_runDuration)
+            {
+                break;
+            }
+        }
+
+        return erased;
+    }
+
+    /// <returns>The record's traces if it is gone, or null if it needs another turn.</returns>
+    private async Task<RecordTraces?> EraseRecordAsync(PendingErasure erasure, CancellationToken cancellationToken)
+    {
+        var traces = ColumnTypes.FromJsonOrNull<RecordTraces>(erasure.Traces) ?? RecordTraces.None;
+        if (erasure.RecordId is not { } id)
+        {
+            return traces;
+        }
+
+        var handler = GetHandler(erasure.Kind);
+        if (erasure.Traces is null || erasure.TracedVersion != erasure.Version)
+        {
+            // After a repeated request, keep the earlier traces. The parts that are already erased no longer have any.
+            traces = Merge(traces, await handler.FindTracesAsync(id, cancellationToken));
+            if (!await store.TrySaveTracesAsync(erasure, id, traces, cancellationToken))
+            {
+                return null;
+            }
+        }
+
+        if (await handler.EraseAsync(id, cancellationToken))
+        {
+            return traces;
+        }
+
+        await store.PostponeAsync(erasure, attempts: 0, cancellationToken);
+        return null;
+    }
+
+    /// <summary>Erases the copies in one pass. If that fails, each record is tried by itself.</summary>
+    private async Task EraseCopiesAsync(List<ErasedRecord> records, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var traces = records.ConvertAll(record => record.Traces);
+            foreach (var eraser in copyErasers)
+            {
+                await eraser.EraseAsync(traces, cancellationToken);
+            }
+        }
+        catch (Exception exception) when (IsFailure(exception, cancellationToken))
+        {
+            if (records is [var single])
+            {
+                await RecordFailureAsync(single.Erasure, exception, cancellationToken);
+                return;
+            }
+
+            foreach (var record in records)
+            {
+                await EraseCopiesAsync([record], cancellationToken);
+            }
+
+            return;
+        }
+
+        foreach (var (erasure, _) in records)
+        {
+            await store.MarkErasedAsync(erasure, GetHandler(erasure.Kind).HasPersonalIds, cancellationToken);
+        }
+    }
+
+    private async Task RecordFailureAsync(
+        PendingErasure erasure,
+        Exception exception,
+        CancellationToken cancellationToken
+    )
+    {
+        var redacted = new RedactedException(exception);
+        if (Failures.IsCausedByInvalidItem(exception))
+        {
+            skipped.RecordSkippedItem(nameof(ErasureJob), $"a record of the kind {erasure.Kind}", redacted);
+        }
+        else
+        {
+            LogInterrupted(logger, redacted, erasure.Kind);
+        }
+
+        await store.PostponeAsync(erasure, erasure.Attempts + 1, cancellationToken);
+    }
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "ErasureJob could not erase a record of the kind {Kind} and will retry."
+    )]
+    private static partial void LogInterrupted(ILogger logger, Exception exception, string kind);
+
+    private sealed record ErasedRecord(PendingErasure Erasure, RecordTraces Traces);
+}

@@ -1,0 +1,46 @@
+namespace Actors.Privacy;
+
+/// <summary>Tests a record's values against the text of a data-subject request.</summary>
+/// <remarks>
+/// A word with a digit or an <c>@</c> is an identifier, which must occur as a whole. Any other word is part of a name.
+/// </remarks>
+internal sealed class PersonMatch
+{
+    private static readonly char[] s_separators = [' ', '\u00A0', '\t', '\r', '\n', ',', ';', '<', '>', '(', ')'];
+
+    private readonly string[] _identifiers;
+    private readonly string[] _nameKeys;
+
+    public PersonMatch(string text)
+    {
+        var words = SplitWords(text);
+        _identifiers = Array.FindAll(words, IsIdentifier);
+        _nameKeys = [.. words.Where(word => !IsIdentifier(word)).Select(NameKey.From)];
+    }
+
+    public static bool IsIdentifier(string word) => IsEmail(word) || word.Any(char.IsDigit);
+
+    public bool IsMatch(IReadOnlyList<string> values)
+    {
+        if (_identifiers.Length + _nameKeys.Length == 0)
+        {
+            return false;
+        }
+
+        var words = values.SelectMany(SplitWords).ToList();
+        if (!Array.TrueForAll(_identifiers, identifier => words.Contains(identifier, StringComparer.OrdinalIgnoreCase)))
+        {
+            return false;
+        }
+
+        var names = string.Join(' ', values.Select(GetNameKey));
+        return Array.TrueForAll(_nameKeys, key => names.Contains(key, StringComparison.Ordinal));
+    }
+
+    private static string[] SplitWords(string text) => text.Split(s_separators, StringSplitOptions.RemoveEmptyEntries);
+
+    private static bool IsEmail(string word) => word.Contains('@', StringComparison.Ordinal);
+
+    private static string GetNameKey(string value) =>
+        NameKey.From(string.Join(' ', SplitWords(value).Where(word => !IsEmail(word))));
+}

@@ -1,0 +1,15 @@
+namespace Actors.Privacy;
+
+/// <summary>A record that a search has found.</summary>
+/// <param name="Id">Identifies the record within its kind. At most 300 characters.</param>
+/// <param name="Name">The person's name, or else the identifier by which staff know the person.</param>
+/// <param name="Details">Values that tell namesakes apart, such as an email address or an event's name.</param>
+/// <param name="Identifiers">
+/// The person's email addresses and other identifiers, by which staff can search for records of other kinds.
+/// </param>
+public sealed record PersonalRecord(
+    string Id,
+    string Name,
+    IReadOnlyList<string> Details,
+    IReadOnlyList<string> Identifiers
+);

@@ -1,0 +1,120 @@
+using Actors.Operations;
+
+namespace Actors.Privacy;
+
+/// <summary>
+/// Decides the period of each retention rule. A configured setting wins over the period chosen in the console, which
+/// wins over the default. In a cluster, the longest period that any process configures applies to all of them.
+/// </summary>
+/// <param name="settings">Null in a host that has only the stores.</param>
+/// <param name="connections">Null in a host that has only the stores.</param>
+public sealed class RetentionPeriods(
+    RetentionStore store,
+    IEnumerable<RetentionRule> rules,
+    TimeProvider time,
+    EffectiveSettings? settings = null,
+    ConnectionStringsOptions? connections = null
+)
+{
+    /// <summary>The longest period that an administrator can choose.</summary>
+    public const int MaxDays = 36_500;
+
+    /// <summary>The periods in the configuration of this process, by rule name.</summary>
+    internal IReadOnlyDictionary<string, TimeSpan> Configured { get; } = ReadConfigured(rules, settings);
+
+    private bool IsCluster => connections?.Actors is not null;
+
+    /// <summary>Returns the period to apply now.</summary>
+    /// <returns>Null if nothing may be deleted, because the rule awaits an administrator's confirmation.</returns>
+    public async Task<TimeSpan?> GetAsync(RetentionRule rule, CancellationToken cancellationToken)
+    {
+        var status = GetStatus(rule, await ReadSourcesAsync(cancellationToken));
+        if (status.AwaitsConfirmation)
+        {
+            return null;
+        }
+
+        // A process that has not started yet may configure any period, so assume the longest.
+        return status.AwaitsProcesses ? TimeSpan.FromDays(MaxDays) : status.Period;
+    }
+
+    /// <summary>Returns the time before which data has expired. It is never before the Unix epoch.</summary>
+    /// <returns>Null if nothing may be deleted, because the rule awaits an administrator's confirmation.</returns>
+    public async Task<DateTimeOffset?> GetCutoffAsync(RetentionRule rule, CancellationToken cancellationToken)
+    {
+        var cutoff = time.GetUtcNow() - await GetAsync(rule, cancellationToken);
+        return cutoff < DateTimeOffset.UnixEpoch ? DateTimeOffset.UnixEpoch : cutoff;
+    }
+
+    /// <summary>Returns when an administrator confirmed the periods.</summary>
+    /// <returns>
+    /// Null while an upgraded installation awaits confirmation. The Unix epoch if none was ever needed.
+    /// </returns>
+    public Task<DateTimeOffset?> GetConfirmedAtAsync(CancellationToken cancellationToken) =>
+        store.ReadConfirmedAtAsync(cancellationToken);
+
+    /// <summary>Lists all registered rules with their periods.</summary>
+    public async Task<IReadOnlyList<RetentionStatus>> ListAsync(CancellationToken cancellationToken)
+    {
+        var sources = await ReadSourcesAsync(cancellationToken);
+        return [.. rules.Select(rule => GetStatus(rule, sources))];
+    }
+
+    private static Dictionary<string, TimeSpan> ReadConfigured(
+        IEnumerable<RetentionRule> allRules,
+        EffectiveSettings? effective
+    )
+    {
+        var explicitSettings = effective?.All.Where(setting => setting.Sources.Count > 0).ToList() ?? [];
+        var periods = new Dictionary<string, TimeSpan>();
+        foreach (var rule in allRules)
+        {
+            var match = explicitSettings.Find(setting =>
+                string.Equals(setting.Name, rule.Setting, StringComparison.OrdinalIgnoreCase)
+            );
+            if (match?.Value is { } value)
+            {
+                periods[rule.Name] = rule.SettingUnit is { } unit
+                    ? unit * int.Parse(value, CultureInfo.InvariantCulture)
+                    : TimeSpan.Parse(value, CultureInfo.InvariantCulture);
+            }
+        }
+
+        return periods;
+    }
+
+    private async Task<Sources> ReadSourcesAsync(CancellationToken cancellationToken)
+    {
+        // Read the confirmation first. An administrator chooses the periods and then confirms, so the other order could
+        // combine the confirmation with the periods from before.
+        var isConfirmed = await store.ReadConfirmedAtAsync(cancellationToken) is not null;
+        var chosen = await store.ReadPeriodsAsync(cancellationToken);
+        ImmutableArray<RetentionReport> reports = IsCluster ? await store.ListReportsAsync(cancellationToken) : [];
+        return new Sources(isConfirmed, chosen, reports);
+    }
+
+    private RetentionStatus GetStatus(RetentionRule rule, Sources sources)
+    {
+        var configured = sources
+            .Reports.Select(report => report.Periods)
+            .Append(Configured)
+            .Where(periods => periods.ContainsKey(rule.Name))
+            .Max(periods => (TimeSpan?)periods[rule.Name]);
+        var haveBothRolesReported =
+            sources.Reports.Any(report => report.Role is ProcessRole.Api)
+            && sources.Reports.Any(report => report.Role is ProcessRole.Silo);
+        return new RetentionStatus(
+            rule,
+            configured ?? sources.Chosen.GetValueOrDefault(rule.Name, rule.Default),
+            IsConfigured: configured is not null,
+            AwaitsConfirmation: !sources.IsConfirmed && !rule.WasAlwaysApplied,
+            AwaitsProcesses: IsCluster && rule.Setting is not null && !haveBothRolesReported
+        );
+    }
+
+    private sealed record Sources(
+        bool IsConfirmed,
+        Dictionary<string, TimeSpan> Chosen,
+        ImmutableArray<RetentionReport> Reports
+    );
+}

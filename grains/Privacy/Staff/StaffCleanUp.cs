@@ -1,0 +1,38 @@
+namespace Actors.Privacy;
+
+/// <summary>Applies <see cref="StaffRetention"/> every hour, and deletes expired sessions and links.</summary>
+internal sealed class StaffCleanUp(
+    StaffAccountStore accounts,
+    PasskeyStore passkeys,
+    SessionStore sessions,
+    RetentionPeriods periods,
+    JobScheduler scheduler,
+    TimeProvider time,
+    ILogger<StaffCleanUp> logger
+) : ClusterJob(TimeSpan.FromHours(1), scheduler, time, logger)
+{
+    protected override Task RunOnceAsync(CancellationToken cancellationToken) =>
+        FanOut.RunStepsAsync(
+            [
+                () => sessions.DeleteExpiredAsync(cancellationToken),
+                () => passkeys.DeleteExpiredChallengesAsync(cancellationToken),
+                () => accounts.DeleteSpentLinksAsync(cancellationToken),
+                () =>
+                    ApplyAsync(StaffRetention.DeactivatedAccounts, accounts.DeleteDeactivatedAsync, cancellationToken),
+                () => ApplyAsync(StaffRetention.Invitations, accounts.DeleteUnacceptedAsync, cancellationToken),
+            ],
+            cancellationToken
+        );
+
+    private async Task ApplyAsync(
+        RetentionRule rule,
+        Func<DateTimeOffset, CancellationToken, Task> deleteBefore,
+        CancellationToken cancellationToken
+    )
+    {
+        if (await periods.GetCutoffAsync(rule, cancellationToken) is { } cutoff)
+        {
+            await deleteBefore(cutoff, cancellationToken);
+        }
+    }
+}

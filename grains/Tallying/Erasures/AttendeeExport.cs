@@ -1,0 +1,129 @@
+using Actors.Privacy;
+
+namespace Actors.Tallying;
+
+/// <summary>Builds the export of an attendee's data. It omits the QR code, which would admit its bearer.</summary>
+internal static class AttendeeExport
+{
+    /// <param name="tickets">The attendee's certificates, oldest first.</param>
+    /// <param name="rows">The log rows of all these certificates, oldest first.</param>
+    public static IReadOnlyList<PersonalDataSection> Create(
+        ImmutableArray<AttendeeTicket> tickets,
+        IEnumerable<TallyRow> rows
+    )
+    {
+        var certificates = tickets.Select(ticket => ticket.ToCertificate()).ToList();
+        return
+        [
+            CreateSection(
+                "tickets",
+                Translatable("Tickets"),
+                certificates.Select(
+                    (certificate, index) =>
+                        DescribeTicket(
+                            certificate,
+                            tickets[index].CampaignName,
+                            certificates.ElementAtOrDefault(index + 1)
+                        )
+                )
+            ),
+            CreateSection(
+                "data",
+                Translatable("Fields in the QR code"),
+                certificates.Select(certificate => DescribeFields(certificate.Data))
+            ),
+            CreateSection(
+                "metadata",
+                Translatable("Fields for staff"),
+                certificates.Select(certificate => DescribeFields(certificate.Metadata))
+            ),
+            CreateSection(
+                "scans",
+                Translatable("Scans"),
+                rows.Where(row => row.Scan.Type != TallyEventType.Revoked).Select(DescribeScan)
+            ),
+            CreateSection(
+                "emails",
+                Translatable("Ticket emails"),
+                tickets.Where(ticket => ticket.MailId is not null).Select(DescribeMail)
+            ),
+        ];
+    }
+
+    private static PersonalDataSection CreateSection(
+        string name,
+        LocalizableText title,
+        IEnumerable<PersonalDataField[]> items
+    )
+    {
+        var all = items.Where(fields => fields.Length > 0).ToList();
+        IReadOnlyList<PersonalDataField>[] newest = [.. all.TakeLast(PersonalDataSection.MaxItems)];
+        return new PersonalDataSection(name, title, newest, IsTruncated: newest.Length < all.Count);
+    }
+
+    private static PersonalDataField[] DescribeTicket(
+        CertificateInfo certificate,
+        string campaignName,
+        CertificateInfo? replacement
+    ) =>
+        [
+            new("certificate", Translatable("Ticket"), certificate.Id.ToString()),
+            new("campaign", Translatable("Event"), campaignName),
+            new("type", Translatable("Ticket type"), certificate.Type),
+            new("validityStart", Translatable("Valid from"), certificate.ValidityStart),
+            new("validityEnd", Translatable("Valid until"), certificate.ValidityEnd),
+            new("note", Translatable("Note for the door"), certificate.Note),
+            new("blocked", Translatable("Ticket blocked"), certificate.Blocked),
+            new("revoked", Translatable("Ticket revoked"), certificate.Revoked),
+            new("replacedBy", Translatable("Replaced by"), replacement?.Id.ToString()),
+            new("barcodeCount", Translatable("Barcodes of other ticket shops"), certificate.Barcodes?.Length ?? 0),
+        ];
+
+    private static PersonalDataField[] DescribeFields(ImmutableArray<TextPair> pairs) =>
+        [.. pairs.Select(pair => new PersonalDataField(pair.Key, Label: null, pair.Value))];
+
+    /// <remarks>The reader is identified by name, because its UUID is a credential.</remarks>
+    private static PersonalDataField[] DescribeScan(TallyRow row) =>
+        [
+            new("certificate", Translatable("Ticket"), row.Certificate.ToString()),
+            new("time", Translatable("When"), row.Scan.Time),
+            new("type", Translatable("What"), FormatName(row.Scan.Type), DescribeType(row.Scan.Type)),
+            DescribeAnswer(row.Scan.Answer),
+            new("zone", Translatable("Zone"), row.Scan.ZoneId),
+            new("readerName", Translatable("Scanner"), row.Scan.ReaderName),
+            new("gate", Translatable("Gate"), row.Scan.Gate),
+        ];
+
+    private static LocalizableText DescribeType(TallyEventType type) =>
+        type switch
+        {
+            TallyEventType.Seen or TallyEventType.Reorder => Translatable("Entry scan"),
+            TallyEventType.Exit => Translatable("Exit scan"),
+            TallyEventType.Undo => Translatable("Scan undone"),
+            TallyEventType.Refused => TranslatableIn("scan result", "Refused"),
+            TallyEventType.Resolve => Translatable("Conflict dealt with"),
+            _ => Translatable("unknown"),
+        };
+
+    private static PersonalDataField DescribeAnswer(ScanAnswer? answer)
+    {
+        var field = new PersonalDataField("answer", Translatable("Answer at the door"), Value: null);
+        return answer is { } given
+            ? field with
+            {
+                Value = FormatName(given),
+                ValueLabel = ScanAnswerTexts.Describe(given),
+            }
+            : field;
+    }
+
+    private static PersonalDataField[] DescribeMail(AttendeeTicket ticket) =>
+        [
+            new("certificate", Translatable("Ticket"), ticket.Certificate.ToString()),
+            new("email", Translatable("Email"), ticket.MailAddress),
+            new("sent", Translatable("Email sent"), ticket.MailStatus == (int)MailState.Sent),
+            new("error", Translatable("Delivery error"), ticket.MailError),
+        ];
+
+    private static string FormatName(Enum value) => JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());
+}

@@ -1,0 +1,158 @@
+using System.Runtime.CompilerServices;
+using Actors.Privacy;
+
+namespace Actors.Tallying;
+
+/// <summary>Finds and reads attendees in all campaigns, for data-subject requests.</summary>
+/// <remarks>
+/// It reads the certificates and not the attendee list, which lags behind and lacks replaced certificates and long
+/// values.
+/// </remarks>
+internal sealed class AttendeeRecordStore(Tables tables)
+{
+    private const int RowsPerRead = 1_000;
+
+    /// <summary>The length of <c>code-{32 digits}&gt;</c>, which precedes the address in an email's ID.</summary>
+    private const int MailIdPrefixLength = 38;
+
+    /// <summary>Returns the UUIDs of the certificates that match. One that changes meanwhile can be repeated.</summary>
+    public async IAsyncEnumerable<Guid> SearchAsync(
+        PersonMatch match,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        var campaign = "";
+        var change = 0L;
+        while (true)
+        {
+            var page = await tables.ListAsync<SearchRow>(
+                $"""
+                SELECT c.campaign, c.change, c.certificate, c.data, c.metadata, c.note,
+                  (SELECT m.address FROM tally_code_mail m WHERE m.certificate = c.certificate) AS address
+                FROM tally_certificate c WHERE (c.campaign, c.change) > (@campaign, @change)
+                ORDER BY c.campaign, c.change LIMIT {RowsPerRead}
+                """,
+                new { campaign, change },
+                cancellationToken
+            );
+            foreach (var row in page.Where(candidate => match.IsMatch(candidate.GetValues())))
+            {
+                yield return row.Certificate;
+            }
+
+            if (page.Length < RowsPerRead)
+            {
+                yield break;
+            }
+
+            campaign = page[^1].Campaign;
+            change = page[^1].Change;
+
+            // SQLite's driver completes synchronously. Let waiting scans use this thread.
+            await Task.Yield();
+        }
+    }
+
+    /// <summary>
+    /// Returns a certificate with all that it replaced and all that replaced it, oldest first. The result is empty if
+    /// the certificate does not exist.
+    /// </summary>
+    public async Task<ImmutableArray<AttendeeTicket>> ReadChainAsync(
+        Guid certificate,
+        CancellationToken cancellationToken
+    )
+    {
+        const string Newest =
+            "coalesce((SELECT replacement FROM tally_replacement WHERE certificate = @certificate), @certificate)";
+        const string FromMail = "FROM tally_code_mail m WHERE m.certificate = c.certificate";
+        var tickets = await tables.ListAsync<AttendeeTicket>(
+            $"""
+            SELECT {CertificateRow.Columns}, change,
+              coalesce((SELECT l.name FROM tally_campaign_list l WHERE l.slug = c.campaign), campaign) AS campaign_name,
+              (SELECT m.mail {FromMail}) AS mail_id, (SELECT m.address {FromMail}) AS mail_address,
+              (SELECT CAST(m.state AS integer) {FromMail}) AS mail_status, (SELECT m.error {FromMail}) AS mail_error
+            FROM tally_certificate c WHERE c.certificate IN (
+              SELECT {Newest} UNION SELECT r.certificate FROM tally_replacement r WHERE r.replacement = {Newest})
+            """,
+            new { certificate },
+            cancellationToken
+        );
+
+        // A certificate is revoked before its replacement is created. After that, only an erasure changes it, and that
+        // works in this order too. The erased ones therefore precede the others, although they changed later.
+        return
+        [
+            .. tickets
+                .OrderByDescending(ticket => ticket.Erased)
+                .ThenByDescending(ticket => ticket.Revoked)
+                .ThenBy(ticket => ticket.Change),
+        ];
+    }
+
+    /// <summary>
+    /// Returns the IDs, without the address, of the finished ticket emails to an address. Version 0.1.0 forgot an
+    /// email's certificate when it sent the ticket again.
+    /// </summary>
+    public ValueTask<ImmutableArray<string>> ListFinishedMailsAsync(
+        string address,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync<string>(
+            $"""
+            SELECT substr(id, 1, {MailIdPrefixLength}) AS prefix FROM mail
+            WHERE id >= 'code-' AND id < 'code.' AND substr(id, {MailIdPrefixLength + 1}) = @address
+              AND state <> {(int)MailState.Queued}
+            ORDER BY id LIMIT {RowsPerRead}
+            """,
+            new { address },
+            cancellationToken
+        );
+
+    /// <summary>Removes the personal fields from the attendee list, and from the list of version 0.1.0.</summary>
+    public async Task EraseFromListsAsync(string campaign, Guid certificate, CancellationToken cancellationToken)
+    {
+        const string Blank = """
+            SET name = @name, email = NULL, reference = NULL, name_key = @nameKey, search_key = @nameKey
+            WHERE certificate = @certificate AND campaign = @campaign
+            """;
+        var name = Attendee.GetDisplayName(certificate, data: []);
+        await tables.WriteAsync(
+            $"{tables.AdvisoryLockSql(AttendanceWriter.AdvisoryLockId)} "
+                + $"UPDATE tally_attendee {Blank}; UPDATE tally_person {Blank}",
+            new
+            {
+                campaign,
+                certificate,
+                name,
+                nameKey = NameKey.From(name),
+            },
+            cancellationToken
+        );
+    }
+
+    private sealed record SearchRow(
+        string Campaign,
+        long Change,
+        Guid Certificate,
+        string Data,
+        string Metadata,
+        string? Note,
+        string? Address
+    )
+    {
+        public string[] GetValues() => [.. ParseValues(Data), .. ParseValues(Metadata), Note ?? "", Address ?? ""];
+
+        private static string[] ParseValues(string json)
+        {
+            try
+            {
+                return [.. TextPairColumn.Parse(json).Select(pair => pair.Value)];
+            }
+            catch (JsonException)
+            {
+                // One corrupt certificate must not make every search fail.
+                return [];
+            }
+        }
+    }
+}

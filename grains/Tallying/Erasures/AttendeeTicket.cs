@@ -1,0 +1,19 @@
+namespace Actors.Tallying;
+
+/// <summary>One of an attendee's certificates, with the latest email that was requested for it.</summary>
+internal sealed record AttendeeTicket : CertificateRow
+{
+    public required long Change { get; init; }
+
+    public required string CampaignName { get; init; }
+
+    /// <summary>The email's ID in the mail queue, or null if no email was requested.</summary>
+    public required string? MailId { get; init; }
+
+    public required string? MailAddress { get; init; }
+
+    /// <summary>The <c>state</c> column that <see cref="CodeMailStore"/> describes.</summary>
+    public required int? MailStatus { get; init; }
+
+    public required string? MailError { get; init; }
+}

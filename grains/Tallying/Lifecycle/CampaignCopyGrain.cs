@@ -1,0 +1,123 @@
+namespace Actors.Tallying;
+
+/// <inheritdoc cref="ICampaignCopyGrain"/>
+/// <remarks>
+/// The grain stores the command before it starts. After a failure, a reminder runs all steps again. Each step only
+/// creates what is missing.
+/// </remarks>
+internal sealed class CampaignCopyGrain(
+    [PersistentState("campaign-copy-intent")] IPersistentState<CopyCampaign> intent,
+    CampaignStore campaigns,
+    CodeMailStore mails,
+    CertificateSecrets secrets,
+    TimeProvider time
+) : Grain, ICampaignCopyGrain, IRemindable
+{
+    private const string ResumeReminder = "resume";
+    private const int MaxConcurrentCalls = 8;
+    private static readonly TimeSpan s_retryInterval = TimeSpan.FromMinutes(1);
+
+    private string Slug => this.GetId();
+
+    public async Task<CopyCampaignStatus> CopyAsync(CopyCampaign command)
+    {
+        if (intent.RecordExists)
+        {
+            await CompleteAsync();
+        }
+
+        // Register the reminder first. Otherwise a crash in between would leave an intent that is never resumed.
+        await this.RegisterOrUpdateReminder(ResumeReminder, s_retryInterval, s_retryInterval);
+        await this.StoreAsync(intent, command);
+        return await CompleteAsync();
+    }
+
+    public async Task ReceiveReminder(string reminderName, TickStatus status)
+    {
+        if (intent.RecordExists)
+        {
+            await CompleteAsync();
+        }
+        else
+        {
+            await UnregisterResumeReminderAsync();
+        }
+    }
+
+    private async Task<CopyCampaignStatus> CompleteAsync()
+    {
+        var status = await RunStepsAsync(intent.State);
+        await this.ClearIfStoredAsync(intent);
+        await UnregisterResumeReminderAsync();
+        return status;
+    }
+
+    private async Task<CopyCampaignStatus> RunStepsAsync(CopyCampaign command)
+    {
+        var source = await GrainFactory.GetCampaignGrain(command.Source).GetAsync();
+        if (source is null or { Lifecycle.Stage: >= CampaignStage.Deleting })
+        {
+            return CopyCampaignStatus.UnknownSource;
+        }
+
+        // The same command always has the same request ID, so a client can repeat it.
+        var requestId = HashedUuid.Create(Encoding.UTF8.GetBytes(ColumnTypes.ToJson(command)));
+        var change = new CampaignChange(command.Name, source.Capacity, source.Doors);
+        if (await GrainFactory.GetCampaignAdminGrain(Slug).CreateAsync(requestId, change) is null)
+        {
+            return CopyCampaignStatus.SlugInUse;
+        }
+
+        var rules = (await GrainFactory.GetEntryRulesGrain(command.Source).GetAsync()).GetCurrent();
+        var shift = new DateShift(rules, command.StartDate);
+        var copiedRules = GrainFactory.GetEntryRulesGrain(Slug);
+        if ((await copiedRules.GetAsync()).Revision == 0)
+        {
+            await copiedRules.ChangeAsync(shift.CreateChange(rules));
+        }
+
+        if (await mails.FindTemplateAsync(command.Source, CancellationToken.None) is { } template)
+        {
+            await mails.AddTemplateAsync(template with { Campaign = Slug }, CancellationToken.None);
+        }
+
+        if (command.WithReaders)
+        {
+            await CopyReadersAsync(command.Source, shift);
+        }
+
+        return CopyCampaignStatus.Copied;
+    }
+
+    /// <remarks>The new UUIDs are derived from the copy's secret, so an old link does not reveal the new one.</remarks>
+    private async Task CopyReadersAsync(string source, DateShift shift)
+    {
+        var secret = await secrets.FindAsync(Slug)
+            ?? throw new InvalidOperationException($"Campaign {Slug} does not exist.");
+        var now = time.GetUtcNow();
+        var readers = (await campaigns.ListReadersAsync(source, CancellationToken.None))
+            .Where(reader => ReaderRules.GetValidityStatus(reader, now) != ReaderStatus.Expired)
+            .ToList();
+        await FanOut.RunAndCountAsync(readers, MaxConcurrentCalls, CopyReaderAsync, CancellationToken.None);
+
+        async Task<bool> CopyReaderAsync(ReaderInfo reader)
+        {
+            var copy = reader with
+            {
+                Campaign = Slug,
+                ValidityStart = reader.ValidityStart is { } start ? shift.Move(start) : null,
+                ValidityEnd = reader.ValidityEnd is { } end ? shift.Move(end) : null,
+            };
+            var status = await GrainFactory.GetReaderAdminGrain(secret.GetReplacementId(reader.Id)).CreateAsync(copy);
+            return status == SaveReaderStatus.Saved;
+        }
+    }
+
+    private async Task UnregisterResumeReminderAsync()
+    {
+        if (await this.GetReminder(ResumeReminder) is { } reminder)
+        {
+            await this.UnregisterReminder(reminder);
+        }
+    }
+}

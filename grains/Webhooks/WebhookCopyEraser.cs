@@ -1,0 +1,71 @@
+using Actors.Privacy;
+
+namespace Actors.Webhooks;
+
+/// <summary>Deletes the deliveries about a record. Those that were still pending are never posted.</summary>
+internal sealed class WebhookCopyEraser(WebhookQueue queue) : ICopyEraser
+{
+    private const int PageSize = 500;
+
+    public async Task EraseAsync(IReadOnlyList<RecordTraces> records, CancellationToken cancellationToken)
+    {
+        var typePrefixes = records
+            .SelectMany(record => record.Webhooks)
+            .ToLookup(trace => (trace.Property, trace.Value), trace => trace.TypePrefix);
+        if (typePrefixes.Count == 0)
+        {
+            return;
+        }
+
+        // An event that was built before the record was erased must not be queued behind this pass.
+        await queue.InvalidateUnqueuedScansAsync(cancellationToken);
+        var page = await queue.ReadBodiesAsync(after: 0, PageSize, cancellationToken);
+        while (!page.IsEmpty)
+        {
+            var places = page.Where(IsMatch).Select(delivery => delivery.Place).ToList();
+            if (places.Count > 0)
+            {
+                await queue.DeleteAsync(places, cancellationToken);
+            }
+
+            page = await queue.ReadBodiesAsync(page[^1].Place, PageSize, cancellationToken);
+        }
+
+        bool IsMatch(WebhookQueue.StoredBody delivery) =>
+            ReadProperties(delivery.Body)
+                .SelectMany(property => typePrefixes[property])
+                .Any(prefix => delivery.Type.StartsWith(prefix, StringComparison.Ordinal));
+    }
+
+    /// <summary>Returns the strings and numbers in a body, at any depth, each with the name of its property.</summary>
+    private static List<(string Property, string Value)> ReadProperties(string body)
+    {
+        var properties = new List<(string Property, string Value)>();
+        var reader = new Utf8JsonReader(Encoding.UTF8.GetBytes(body));
+        var name = "";
+        try
+        {
+            while (reader.Read())
+            {
+                switch (reader.TokenType)
+                {
+                    case JsonTokenType.PropertyName:
+                        name = reader.GetString()!;
+                        break;
+                    case JsonTokenType.String:
+                        properties.Add((name, reader.GetString()!));
+                        break;
+                    case JsonTokenType.Number:
+                        properties.Add((name, Encoding.UTF8.GetString(reader.ValueSpan)));
+                        break;
+                }
+            }
+        }
+        catch (Exception exception) when (exception is JsonException or InvalidOperationException)
+        {
+            // A damaged body must not block erasures. Match the part that could be read.
+        }
+
+        return properties;
+    }
+}

@@ -1,0 +1,52 @@
+using Dapper;
+using Microsoft.Data.Sqlite;
+
+namespace Actors.Storage;
+
+/// <summary>Removes what a backup must not contain from its copy of the database.</summary>
+internal static class BackupCleaner
+{
+    /// <summary>
+    /// Deletes process heartbeats, console sessions, one-time credentials and the parts of unfinished uploads. After a
+    /// restore, the status page would otherwise report old processes as missing, users who had signed out would be
+    /// signed in again, and a link that has set a password would work again. Emails with such links go too, because
+    /// their secrets could still be used on the running installation.
+    /// </summary>
+    public static void DeleteTransientRows(SqliteConnection copy) =>
+        copy.Execute(
+            $"""
+            DELETE FROM cluster_process;
+            DELETE FROM console_session;
+            DELETE FROM staff_link;
+            DELETE FROM staff_challenge;
+            DELETE FROM mail WHERE id LIKE '{StaffLink.MailIdPrefix}%';
+            DELETE FROM print_chunk WHERE name NOT IN (SELECT name FROM print_content)
+            """
+        );
+
+    /// <summary>
+    /// Rebuilds the database files from their live rows, because deleted rows remain in unused space. The files must be
+    /// closed.
+    /// </summary>
+    public static void RemoveRemnants(string folder)
+    {
+        foreach (var name in (string[])[SqliteDatabase.TablesFileName, SqliteDatabase.StateFileName])
+        {
+            var file = Path.Combine(folder, name);
+            var rebuilt = $"{file}.rebuilt";
+            using (var source = SqliteDatabase.Connect(file))
+            {
+                // A plain VACUUM would put a copy with the signing keys into the system's temporary folder.
+                source.Execute("VACUUM INTO @rebuilt", new { rebuilt });
+            }
+
+            using (var target = SqliteDatabase.Connect(rebuilt))
+            {
+                // VACUUM INTO does not preserve the journal mode.
+                target.Execute("PRAGMA journal_mode = WAL");
+            }
+
+            File.Move(rebuilt, file, overwrite: true);
+        }
+    }
+}

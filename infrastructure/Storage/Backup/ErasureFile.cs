@@ -1,0 +1,62 @@
+using System.Text.Json.Serialization;
+
+namespace Actors.Storage;
+
+/// <summary>A JSON file that lists erasures, so that they outlive the database.</summary>
+public sealed class ErasureFile(string path)
+{
+    /// <summary>The name of the list that Actors keeps in the data folder of the embedded database.</summary>
+    public const string DefaultName = "erasures.json";
+
+    private static readonly JsonSerializerOptions s_json = new(JsonSerializerDefaults.Web)
+    {
+        WriteIndented = true,
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+        RespectNullableAnnotations = true,
+        RespectRequiredConstructorParameters = true,
+    };
+
+    public static string Serialize(IReadOnlyList<KnownErasure> erasures) =>
+        JsonSerializer.Serialize(new Content([.. erasures]), s_json);
+
+    /// <summary>Returns the erasures, or none if the file does not exist.</summary>
+    /// <exception cref="InvalidDataException">The file is not a list of erasures.</exception>
+    public IReadOnlyList<KnownErasure> Read()
+    {
+        if (!File.Exists(path))
+        {
+            return [];
+        }
+
+        var invalid = $"The file {path} is damaged or is not a list of erasures.";
+        try
+        {
+            var content = JsonSerializer.Deserialize<Content>(File.ReadAllText(path), s_json);
+            if (content is null || !Array.TrueForAll(content.Erasures, IsValid))
+            {
+                throw new InvalidDataException(invalid);
+            }
+
+            return content.Erasures;
+        }
+        catch (JsonException exception)
+        {
+            throw new InvalidDataException(invalid, exception);
+        }
+    }
+
+    /// <summary>Replaces the file atomically and durably.</summary>
+    public void Write(IReadOnlyList<KnownErasure> erasures)
+    {
+        var temporary = $"{path}.part";
+        OwnerOnlyFile.Write(temporary, Serialize(erasures));
+        File.Move(temporary, path, overwrite: true);
+        FileFlush.FlushFolder(Path.GetDirectoryName(Path.GetFullPath(path))!);
+    }
+
+    private static bool IsValid(KnownErasure? erasure) =>
+        erasure is { Kind.Length: > 0 and <= ColumnText.MaxLength, Fingerprint.Length: 2 * SHA256.HashSizeInBytes }
+        && erasure.Fingerprint.All(char.IsAsciiHexDigitLower);
+
+    private sealed record Content(KnownErasure[] Erasures);
+}

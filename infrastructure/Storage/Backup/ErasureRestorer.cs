@@ -1,0 +1,182 @@
+using System.Data;
+using System.Data.Common;
+using Dapper;
+using Microsoft.Data.Sqlite;
+using Npgsql;
+
+namespace Actors.Storage;
+
+/// <summary>Collects the known erasures during a restore, and makes them pending in the restored data.</summary>
+/// <remarks>An unreadable list causes only a warning, because damaged data is the usual reason for a restore.</remarks>
+internal sealed class ErasureRestorer(IEnumerable<KnownErasure> given)
+{
+    private const string Savepoint = "erasures";
+    private const string UnreadableDatabaseWarning =
+        "The replaced database is damaged, so its list of erasures could not be read.";
+
+    /// <summary>
+    /// Keeps a new member from getting the ID of one who was added and erased after the backup. The pending erasure
+    /// would erase the new member. Made-up IDs are ignored, because they could use up all remaining ones.
+    /// </summary>
+    private const string RetireMemberIdsSql = """
+        INSERT INTO main.sqlite_sequence (name, seq) SELECT 'print_member', 0
+        WHERE NOT EXISTS (SELECT 1 FROM main.sqlite_sequence WHERE name = 'print_member')
+          AND EXISTS (SELECT 1 FROM erasure WHERE kind = 'print-member');
+        UPDATE main.sqlite_sequence SET seq = max(seq, (
+          SELECT coalesce(max(CAST(record_id AS integer)), 0) FROM erasure
+          WHERE kind = 'print-member' AND CAST(record_id AS integer) <= 2147483647))
+        WHERE name = 'print_member'
+        """;
+
+    private readonly List<string> _warnings = [];
+    private readonly List<KnownErasure> _inFiles = [];
+    private List<KnownErasure> _inDatabase = [];
+    private List<TokenRow> _replacedTokens = [];
+    private int _repeatedCount;
+
+    /// <summary>The erasures that concern the backup. <see cref="ApplyTo"/> determines them.</summary>
+    public IReadOnlyList<KnownErasure> Known { get; private set; } = [];
+
+    /// <summary>Whether <see cref="ApplyTo"/> left out erasures of another installation.</summary>
+    public bool HasForeignErasures { get; private set; }
+
+    public RestoredErasures Summary => new(Known.Count, _repeatedCount, _warnings);
+
+    public void AddFromFile(string file)
+    {
+        try
+        {
+            _inFiles.AddRange(new ErasureFile(file).Read());
+        }
+        catch (Exception exception) when (exception is InvalidDataException or IOException)
+        {
+            _warnings.Add($"The list of erasures in {file} could not be read.");
+        }
+    }
+
+    public void AddFromSqlite(string file)
+    {
+        if (!File.Exists(file))
+        {
+            return;
+        }
+
+        try
+        {
+            using var connection = SqliteDatabase.Connect(file, SqliteOpenMode.ReadOnly);
+            var tables = connection.Query<string>("SELECT name FROM sqlite_schema WHERE type = 'table'").ToList();
+            if (tables.Contains("erasure"))
+            {
+                AddFromTable(connection);
+            }
+            else
+            {
+                _warnings.Add(
+                    tables.Count == 0
+                        ? UnreadableDatabaseWarning
+                        : "The replaced database is from a version that kept no list of erasures."
+                );
+            }
+        }
+        catch (Exception exception)
+            when (exception is SqliteException or DataException or InvalidOperationException or ArgumentException)
+        {
+            _warnings.Add(UnreadableDatabaseWarning);
+        }
+    }
+
+    /// <summary>Reads the erasures from a database whose schema has been migrated.</summary>
+    public void AddFromPostgres(NpgsqlConnection connection, NpgsqlTransaction transaction)
+    {
+        transaction.Save(Savepoint);
+        try
+        {
+            AddFromTable(connection);
+        }
+        catch (PostgresException exception)
+            when (exception.SqlState is PostgresErrorCodes.DataCorrupted or PostgresErrorCodes.IndexCorrupted)
+        {
+            transaction.Rollback(Savepoint);
+            _warnings.Add(UnreadableDatabaseWarning);
+        }
+    }
+
+    /// <summary>
+    /// Requests the erasures that the backup lacks. This includes a record that was erased before the backup, came back
+    /// under the same ID, and was erased again afterwards.
+    /// </summary>
+    /// <param name="copy">The unpacked backup, before it replaces the existing data.</param>
+    public void ApplyTo(SqliteConnection copy)
+    {
+        Known = KnownErasure.Merge(given.Concat(SelectOwnErasures(copy)));
+        using var transaction = copy.BeginTransaction();
+        _repeatedCount = copy.Execute(
+            """
+            INSERT INTO erasure (kind, fingerprint, record_id, requested_at)
+            VALUES (@Kind, @Fingerprint, @RecordId, @RequestedAt)
+            ON CONFLICT (kind, fingerprint) DO UPDATE SET
+              record_id = coalesce(excluded.record_id, record_id), requested_at = excluded.requested_at,
+              traces = CASE WHEN erased_at IS NULL THEN traces END, version = version + 1,
+              erased_at = NULL, completed_at = NULL, attempts = 0, retry_at = NULL
+            WHERE excluded.requested_at > requested_at
+            """,
+            Known.Select(ErasureRow.From).ToList(),
+            transaction
+        );
+        copy.Execute(RetireMemberIdsSql, transaction: transaction);
+        transaction.Commit();
+    }
+
+    private static List<TokenRow> ReadTokens(DbConnection connection) =>
+        [.. connection.Query<TokenRow>("SELECT id, created_at AS CreatedAt FROM api_token")];
+
+    /// <summary>
+    /// Leaves out the erasures of another installation, where the same number or slug meant somebody else. Tokens
+    /// identify an installation, because it gets one at its first start and never deletes any.
+    /// </summary>
+    private List<KnownErasure> SelectOwnErasures(SqliteConnection copy)
+    {
+        var tokens = ReadTokens(copy);
+        List<KnownErasure> found = [.. _inFiles, .. _inDatabase];
+        if (tokens.Count == 0)
+        {
+            return found;
+        }
+
+        var installedAt = tokens.Min(token => token.CreatedAt);
+        var own = found.FindAll(erasure => ColumnTypes.ToTicks(erasure.RequestedAt) >= installedAt);
+        if (_replacedTokens.Count > 0 && !_replacedTokens.Intersect(tokens).Any())
+        {
+            var foreign = _inDatabase.Select(erasure => erasure.Fingerprint).ToHashSet(StringComparer.Ordinal);
+            own.RemoveAll(erasure => foreign.Contains(erasure.Fingerprint));
+        }
+
+        HasForeignErasures = own.Count < found.Count;
+        if (HasForeignErasures)
+        {
+            _warnings.Add("The replaced data lists erasures of another installation. They were not applied.");
+        }
+
+        return own;
+    }
+
+    private void AddFromTable(DbConnection connection)
+    {
+        var rows = connection.Query<ErasureRow>(
+            "SELECT kind, fingerprint, record_id AS RecordId, requested_at AS RequestedAt FROM erasure"
+        );
+        _inDatabase = [.. rows.Select(row => row.ToErasure())];
+        _replacedTokens = ReadTokens(connection);
+    }
+
+    private sealed record TokenRow(string Id, long CreatedAt);
+
+    private sealed record ErasureRow(string Kind, string Fingerprint, string? RecordId, long RequestedAt)
+    {
+        public static ErasureRow From(KnownErasure erasure) =>
+            new(erasure.Kind, erasure.Fingerprint, erasure.RecordId, ColumnTypes.ToTicks(erasure.RequestedAt));
+
+        public KnownErasure ToErasure() =>
+            new(Kind, Fingerprint, DateTimeOffset.UnixEpoch.AddTicks(RequestedAt), RecordId);
+    }
+}

@@ -1,0 +1,15 @@
+namespace Actors.Storage;
+
+/// <summary>
+/// Removes the remnants of deleted data from the database's files. This base class serves PostgreSQL, whose files are
+/// beyond our reach, and does nothing.
+/// </summary>
+public class StorageScrubber
+{
+    /// <summary>Removes the remnants of everything that was deleted or overwritten before this call.</summary>
+    /// <returns>False if that is not possible now. Call the method again later.</returns>
+    public virtual Task<bool> TryScrubAsync(CancellationToken cancellationToken) => Task.FromResult(true);
+
+    /// <summary>Returns whether scrubbing now would take only a moment and delay no scan.</summary>
+    internal virtual Task<bool> IsCheapAsync(CancellationToken cancellationToken) => Task.FromResult(true);
+}

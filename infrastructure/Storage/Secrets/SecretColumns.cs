@@ -1,0 +1,22 @@
+namespace Actors.Storage;
+
+/// <summary>The text columns that hold secrets, and the purposes with which their stores encrypt them.</summary>
+public static class SecretColumns
+{
+    public const string BbbServer = "bbb-server";
+    public const string IdToken = "id-token";
+    public const string WebhookSecret = "webhook-secret";
+
+    /// <summary>The URL of a receiver is often its only credential.</summary>
+    public const string WebhookUrl = "webhook-url";
+
+    /// <summary>The columns that are converted when encryption is switched on or off.</summary>
+    internal static IReadOnlyList<(string Table, string KeyColumn, string Column, string Purpose)> All =>
+        [
+            ("bbb_server", "name", "settings", BbbServer),
+            ("console_session", "id", "id_token", IdToken),
+            ("webhook", "id", "secret", WebhookSecret),
+            ("webhook", "id", "previous_secret", WebhookSecret),
+            ("webhook", "id", "url", WebhookUrl),
+        ];
+}

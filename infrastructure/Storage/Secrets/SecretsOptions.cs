@@ -1,0 +1,20 @@
+namespace Actors.Storage;
+
+/// <summary>Settings for the encryption of stored secrets.</summary>
+public sealed class SecretsOptions : ISettings
+{
+    private const int MinLength = 20;
+
+    public static string Section => "Secrets";
+
+    /// <summary>The passphrase that protects stored secrets. It is the same in every process. Default: none.</summary>
+    public string? Key { get; set; }
+
+    /// <summary>
+    /// The old passphrase, while it is being changed. Without Secrets:Key, the stored secrets are decrypted.
+    /// </summary>
+    public string? PreviousKey { get; set; }
+
+    public IEnumerable<string> Validate() =>
+        Key is { Length: < MinLength } ? [$"Secrets:Key must have {MinLength} characters or more."] : [];
+}

@@ -1,0 +1,57 @@
+using System.Security.Claims;
+using Actors.Api.Auth;
+
+namespace Actors.Api.Tests.Auth;
+
+public sealed class RoleAssignmentTests
+{
+    private static readonly DateTimeOffset s_now = new(2027, 6, 1, 0, 0, 0, TimeSpan.Zero);
+
+    [Fact]
+    public void GetScopes_AtTheExpiry_DropsOnlyThatRole()
+    {
+        RoleAssignment[] roles = [new("desk", ["gala", "fair"], s_now), new("auditor", [], ExpiresAt: null)];
+
+        Assert.Equal(
+            "tally.desk@gala tally.desk@fair audit.read",
+            string.Join(' ', RoleAssignments.GetScopes(roles, s_now.AddTicks(-1)))
+        );
+        Assert.Equal("audit.read", Assert.Single(RoleAssignments.GetScopes(roles, s_now)));
+    }
+
+    [Theory]
+    [InlineData("admin")]
+    [InlineData("unknown")]
+    public void GetScopes_LimitedRoleThatCannotBeLimited_GrantsNothing(string role) =>
+        Assert.Empty(RoleAssignments.GetScopes([new RoleAssignment(role, ["gala"], ExpiresAt: null)], s_now));
+
+    [Fact]
+    public void HasScope_LimitedScope_AppliesOnlyToItsCampaign()
+    {
+        var caller = new Caller("id", "Ada", ["tally.read@gala", "tally.admin@admin"]);
+
+        Assert.True(caller.HasScope(Scopes.TallyRead, "gala"));
+        Assert.True(caller.HasScopeForAnyCampaign(Scopes.TallyRead));
+        Assert.False(caller.HasScope(Scopes.TallyRead));
+        Assert.False(caller.HasScope(Scopes.TallyRead, "gala-2"));
+        Assert.False(caller.HasScope(Scopes.TallyWrite, "gala"));
+        Assert.False(caller.ForCampaign("admin").HasScope(Scopes.Admin));
+    }
+
+    [Fact]
+    public void OidcRoles_WithACampaign_GrantLimitedScopes()
+    {
+        var options = new OidcOptions { Roles = ["stewards=desk@gala", "stewards=tally.read@fair"] };
+        var user = new ClaimsPrincipal(new ClaimsIdentity([new Claim("roles", "stewards")]));
+
+        Assert.Empty(options.Validate());
+        Assert.Equal("tally.desk@gala tally.read@fair", string.Join(' ', options.GetGrantedScopes(user)));
+    }
+
+    [Theory]
+    [InlineData("it=admin@gala")]
+    [InlineData("it=desk@")]
+    [InlineData("it=desk@gala admin")]
+    public void OidcRoles_WithAnInvalidLimit_AreRejected(string mapping) =>
+        Assert.Single(new OidcOptions { Roles = [mapping] }.Validate());
+}

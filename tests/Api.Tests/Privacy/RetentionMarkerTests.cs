@@ -1,0 +1,102 @@
+using System.Reflection;
+using Actors.Jobs;
+using Actors.Privacy;
+using Microsoft.Extensions.Hosting;
+
+namespace Actors.Api.Tests.Privacy;
+
+/// <summary>Plants a marker in every personal field, moves the clock three years ahead, and searches.</summary>
+public sealed class RetentionMarkerTests
+{
+    /// <summary>Tables with a personal field that version 0.1.0 kept for ever.</summary>
+    private static readonly string[] s_tablesWithNewRules =
+    [
+        "tally_certificate",
+        "print_member",
+        "print_printer",
+        "push_user",
+        "push_group_member",
+        "permit_case",
+        "staff_account",
+    ];
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Retention_ThreeYearsLaterOnceConfirmed_LeavesOnlyTheValidTicket()
+    {
+        var clock = new OffsetClock();
+        await using var scenario = await MarkerScenario.StartAsync();
+        await using var server = await ApiServer.StartAsync(clock.AddTo, scenario.ApiSettings);
+        await scenario.PlantAsync(server.BaseAddress, ReadAsync, isPostgres: false);
+        var counts = await scenario.ReadCountsAsync();
+        await scenario.StopActivityAsync();
+
+        // Stopping writes the audit log's pending summaries, which the jump in time would otherwise date too late.
+        await server.RestartAsync(scenario.ApiSettings);
+        await MarkAsUpgradedAsync(server);
+        clock.Offset = TimeSpan.FromDays(3 * 366);
+        await RunJobsAsync(server);
+        var unconfirmed = await ReadAsync();
+        Assert.Empty(s_tablesWithNewRules.Except(unconfirmed.Find(scenario.Ada.Prefix).Select(hit => hit.Place)));
+
+        // Staff are warned before an event is anonymised, however overdue it is.
+        await scenario.PostAsync("/api/privacy/retention/confirm");
+        await RunJobsAsync(server);
+        var warned = await ReadAsync();
+        Assert.Contains("tally_certificate", warned.Find(scenario.Ada.Mark("ticketname")).Select(hit => hit.Place));
+
+        clock.Offset += TimeSpan.FromDays(15);
+        await RunJobsAsync(server);
+        await scenario.WaitForErasuresAsync();
+
+        clock.Offset += TimeSpan.FromDays(16);
+        await RunJobsAsync(server);
+        await scenario.WaitForErasuresAsync();
+        await RunDailyScrubAsync(server, clock);
+
+        var data = await ReadAsync();
+        data.Add("log", server.Log);
+        MarkerAssert.Gone(data, scenario.Ada, scenario.Grace, scenario.Volunteer);
+        MarkerAssert.Kept(data, scenario.Subscriber);
+        MarkerAssert.NoProblems(
+            from place in MarkerAssert.ListPlaces(StorageKind.Deleted, isPostgres: false)
+            where data.CountRows(place) > 0
+            select $"{place} still has rows."
+        );
+        Assert.Equal(counts, await scenario.ReadCountsAsync());
+
+        Task<StoredData> ReadAsync() => StoredData.ReadDataFolderAsync(server.DataPath);
+    }
+
+    /// <summary>Adds the row that the migration leaves in a database that already holds data.</summary>
+    private static async Task MarkAsUpgradedAsync(ApiServer server)
+    {
+        var tables = server.Services.GetRequiredService<Tables>();
+        await tables.WriteAsync("INSERT INTO retention_confirmation (id) VALUES (1)", parameters: null, Cancellation);
+    }
+
+    /// <summary>Runs every job once, because their timers are on real time. Erasures run often enough anyway.</summary>
+    private static async Task RunJobsAsync(ApiServer server)
+    {
+        var run = typeof(PeriodicService).GetMethod("RunOnceAsync", BindingFlags.Instance | BindingFlags.NonPublic)!;
+        var jobs = server.Services.GetServices<IHostedService>().OfType<ClusterJob>();
+        foreach (var job in jobs.Where(candidate => candidate is not ErasureJob))
+        {
+            await (Task)run.Invoke(job, [Cancellation])!;
+        }
+    }
+
+    private static async Task RunDailyScrubAsync(ApiServer server, OffsetClock clock)
+    {
+        var job = server.Services.GetServices<IHostedService>().OfType<StorageScrubJob>().Single();
+        var runs = server.Services.GetRequiredService<JobRunStore>();
+        var dueAt = clock.GetUtcNow().AddDays(1);
+        clock.Offset += TimeSpan.FromDays(2);
+        await Eventually.TrueAsync(async () =>
+        {
+            await job.ScrubIfDueAsync(Cancellation);
+            return await runs.FindLastRunAsync(nameof(StorageScrubJob), Cancellation) > dueAt;
+        });
+    }
+}

@@ -1,0 +1,74 @@
+using Actors.Privacy;
+
+namespace Actors.Grains.Tests.Meetings;
+
+/// <summary>Tests the erasure of participants and meetings, and that every meeting expires.</summary>
+public sealed class MeetingErasureTests
+{
+    private const string Origin = "https://counter.example.org";
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Erase_AParticipantAndThenTheMeeting_DisablesTheLinksAndRejectsRetriedRequests()
+    {
+        await using var world = await MeetingWorld.StartAsync();
+        var handlers = world.Cluster.Services.GetServices<IPersonalDataHandler>().ToList();
+        var participants = handlers.OfType<ParticipantDataHandler>().Single();
+        var meetings = handlers.OfType<MeetingDataHandler>().Single();
+        var marie = MeetingWorld.CreateLinkContent(email: "marie@example.org");
+        var link = await world.AddLinkAsync(marie, invites: true);
+        var other = await world.AddLinkAsync(marie with { Id = "paul", Name = "Paul", Email = null });
+        var content = (await world.Meeting.GetAsync())!.Content;
+        await world.DequeueInvitationMailsAsync();
+
+        var participant = Assert.Single(await participants.FindAsync(new("Marie@example.org"), Cancellation));
+        Assert.NotNull(await participants.ExportAsync(participant.Id, Cancellation));
+        Assert.Null(await meetings.ExportAsync(participant.Id, Cancellation));
+        Assert.Single((await participants.FindTracesAsync(participant.Id, Cancellation)).MailIdPrefixes);
+        await participants.EraseAsync(participant.Id, Cancellation);
+        await world.Cluster.DeactivateAllAsync();
+
+        Assert.Equal(MeetingStatus.Unknown, (await world.JoinAsync(link)).Status);
+        Assert.Equal(LinkStatus.NotUnique, (await world.Meeting.AddLinkAsync(new(marie, true, Origin))).Status);
+        Assert.Empty(await participants.FindAsync(new("marie"), Cancellation));
+        Assert.Empty(await world.DequeueInvitationMailsAsync());
+        Assert.Equal(MeetingStatus.Done, (await world.JoinAsync(other)).Status);
+
+        var meeting = Assert.Single(await meetings.FindAsync(new("rdv"), Cancellation));
+        world.Bbb.IsUnavailable = true;
+        await meetings.EraseAsync(meeting.Id, Cancellation);
+        world.Bbb.IsUnavailable = false;
+
+        Assert.Null(await meetings.ExportAsync(meeting.Id, Cancellation));
+        Assert.Empty(await participants.FindAsync(new("paul"), Cancellation));
+        Assert.Equal(MeetingStatus.Unknown, (await world.JoinAsync(other)).Status);
+        Assert.Equal(MeetingStatus.NotUnique, (await world.Meeting.CreateAsync(new(content, Origin))).Status);
+    }
+
+    [Fact]
+    public async Task Meeting_WithADistantEndAndNoReminder_IsDeletedWithinThreeYears()
+    {
+        await using var world = await MeetingWorld.StartAsync();
+        var content = (await world.Meeting.GetAsync())!.Content with { NotAfter = world.Now.AddYears(100) };
+        var endless = world.Cluster.Grains.GetMeetingGrain(Guid.NewGuid());
+        await endless.CreateAsync(new(content, Origin));
+        var reminders = world.Cluster.Services.GetRequiredService<IReminderTable>();
+        var reminder = await reminders.ReadRow(endless.GetGrainId(), MeetingWorld.ExpiryReminderName, Cancellation);
+        await reminders.RemoveRow(endless.GetGrainId(), MeetingWorld.ExpiryReminderName, reminder!.ETag!, Cancellation);
+        await world.Cluster.RestartAsync();
+
+        world.AdvanceDays(3 * 365);
+
+        endless = world.Cluster.Grains.GetGrain<IMeetingGrain>(endless.GetGrainId());
+
+        // GetAsync interleaves with the deletion, so it can return the meeting just after the state is cleared.
+        await world.Cluster.AdvanceUntilAsync(
+            async () =>
+                !await world.Cluster.HasStoredStateAsync(endless, MeetingState.Name)
+                && await endless.GetAsync() is null,
+            TimeSpan.FromMinutes(1),
+            Cancellation
+        );
+    }
+}

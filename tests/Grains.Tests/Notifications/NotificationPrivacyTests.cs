@@ -1,0 +1,105 @@
+using Actors.Privacy;
+
+namespace Actors.Grains.Tests.Notifications;
+
+/// <summary>Tests the search, export, erasure and retention of notification users.</summary>
+public sealed class NotificationPrivacyTests
+{
+    private const string Kind = "notification-user";
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task User_ErasedOrInactive_LosesTheirData_AndOthersKeepTheirs()
+    {
+        await using var world = await NotificationWorld.StartAsync();
+        var services = world.Cluster.Services;
+        var handler = services.GetServices<IPersonalDataHandler>().Single(candidate => candidate.Kind == Kind);
+        var erasures = services.GetRequiredService<ErasureStore>();
+
+        // Without its row, a user is stored as in version 0.1.0.
+        await world.GetUserGrain("old").SetPreferencesAsync(new(["library"], Quiet: null));
+        await services.GetRequiredService<PushUserStore>().DeleteAsync("old", Cancellation);
+        Assert.Contains("old", await handler.ListIdsAsync(Cancellation).ToListAsync(Cancellation));
+
+        var device = await world.SubscribeNewDeviceAsync("ada");
+        await world.SubscribeNewDeviceAsync("lin");
+        await world.Cluster.Grains.GetGroupGrain("readers").AddMembersAsync(["ada", "lin"]);
+        var sent = await world.SendAsync("ada", "Hello", content => content with { Body = "Dear Mrs Lovelace" });
+        var scheduled = await world.SendAsync("ada", "Later", content =>
+            content with
+            {
+                ValidFrom = world.Now.AddDays(9),
+            }
+        );
+        await world.AdvanceUntilAcceptedAsync(TimeSpan.FromSeconds(1), "Hello");
+        await world.AdvanceUntilAsync(
+            async () => await world.Cluster.Grains.GetMessageGrain(sent).GetAsync() is { IsDone: true },
+            TimeSpan.Zero
+        );
+
+        // A delivery keeps a user and their memberships, even if the device reports nothing.
+        await world.AdvanceUntilAsync(
+            async () => await world.GetUserGrain("ada").GetDevicesAsync() is [{ LastSuccess: not null }],
+            TimeSpan.FromSeconds(1)
+        );
+        var cutoff = world.Now.AddDays(-1);
+        await services
+            .GetRequiredService<Tables>()
+            .WriteAsync(
+                """
+                UPDATE push_user SET active_at = 1 WHERE user_id = 'ada';
+                UPDATE push_group_member SET added = 1 WHERE user_id = 'ada'
+                """,
+                parameters: null,
+                Cancellation
+            );
+        Assert.Equal(0, await services.GetRequiredService<GroupStore>().DeleteUnusedAsync(cutoff, 10, Cancellation));
+        await world.Cluster.Grains.GetUserAdminGrain("ada").ExpireAsync(cutoff);
+        Assert.True(await world.GetUserGrain("ada").HasDeviceAsync(device));
+
+        // Reading the list counts as activity, also for a user who has no device.
+        var firstPage = new ListNotifications(IsNew: false, Before: null, Limit: 10);
+        await world.SendAsync("eve", "Hi");
+        await world.AdvanceUntilAsync(
+            async () => await world.GetUserGrain("eve").ListNotificationsAsync(firstPage) is { Items: [_] },
+            TimeSpan.FromSeconds(1)
+        );
+        Assert.NotNull(await services.GetRequiredService<PushUserStore>().FindLastActivityAsync("eve", Cancellation));
+
+        Assert.Equal("ada", Assert.Single(await handler.FindAsync(new("Ada"), Cancellation)).Id);
+        Assert.Equal("ada", Assert.Single(await handler.FindAsync(new("lovelace"), Cancellation)).Id);
+        var export = await handler.ExportAsync("ada", Cancellation);
+        Assert.NotNull(export);
+        Assert.All(export, section => Assert.Single(section.Items));
+
+        await erasures.RequestAsync(Kind, "ada", Cancellation);
+        await world.AdvanceUntilAsync(
+            async () => await erasures.FindAsync(Kind, "ada", Cancellation) is { CompletedAt: not null },
+            TimeSpan.FromSeconds(2)
+        );
+
+        Assert.Null(await handler.ExportAsync("ada", Cancellation));
+        Assert.False(await world.GetUserGrain("ada").HasDeviceAsync(device));
+        Assert.False(await world.Cluster.HasStoredStateAsync(world.GetUserGrain("ada"), UserState.Name));
+        Assert.Null(await world.Cluster.Grains.GetMessageGrain(sent).GetAsync());
+        Assert.Null(await world.Cluster.Grains.GetMessageGrain(scheduled).GetAsync());
+        Assert.Single(await world.GetUserGrain("lin").GetDevicesAsync());
+
+        // An erased user can start again.
+        await world.SubscribeNewDeviceAsync("ada");
+
+        await world.Cluster.StopAsync();
+        world.Cluster.Clock.Advance(TimeSpan.FromDays(3 * 365));
+        await world.Cluster.StartAgainAsync();
+        var data = world.Cluster.Services.GetRequiredService<UserDataStore>();
+        await world.AdvanceUntilAsync(
+            async () => !await data.ListUsersAsync(Cancellation).AnyAsync(Cancellation),
+            TimeSpan.FromSeconds(10)
+        );
+
+        Assert.False(await world.Cluster.HasStoredStateAsync(world.GetUserGrain("ada"), UserState.Name));
+        Assert.False(await world.Cluster.HasStoredStateAsync(world.GetUserGrain("lin"), UserState.Name));
+        Assert.False(await world.Cluster.HasStoredStateAsync(world.GetUserGrain("old"), UserState.Name));
+    }
+}

@@ -1,0 +1,87 @@
+using Actors.Privacy;
+
+namespace Actors.Grains.Tests.Printing;
+
+/// <summary>Tests that erasure and retention remove a member's data from grains as well as from tables.</summary>
+public sealed class MemberErasureTests
+{
+    private static readonly string s_memberId = $"{PrintWorld.MemberId}";
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Erase_MemberDeletedByAnEarlierVersion_IsFoundAndLeavesNoFileOrJob()
+    {
+        await using var world = await PrintWorld.StartAsync();
+        var handler = GetHandler(world);
+        var submissions = world.Cluster.Grains.GetPrintSubmissionGrain(PrintWorld.TerminalId);
+        var earlier = world.CreatePrintRequest();
+        await world.File.FetchForPrintingAsync(PrintWorld.TerminalId);
+        await submissions.SubmitAsync(earlier);
+        await world.Cluster.Grains.GetPrintSubmissionGrain("library").SubmitAsync(world.CreatePrintRequest());
+        await world
+            .Cluster.Services.GetRequiredService<Tables>()
+            .WriteAsync("DELETE FROM print_member; DELETE FROM print_file_expiry", parameters: null, Cancellation);
+        await world.Cluster.Services.GetRequiredService<FileExpiryMigration>().RunAsync(Cancellation);
+
+        Assert.Equal(s_memberId, Assert.Single(await handler.FindAsync(new("Ada Lovelace"), Cancellation)).Id);
+        Assert.Single(await handler.FindAsync(new("01815"), Cancellation));
+        Assert.Empty(await handler.FindAsync(new("181"), Cancellation));
+        var sections = await handler.ExportAsync(s_memberId, Cancellation);
+        Assert.Equal(
+            ["member", "files", "prints"],
+            sections!.Where(section => section.Items.Count > 0).Select(section => section.Name)
+        );
+        Assert.Contains((await handler.FindTracesAsync(s_memberId, Cancellation)).Audit, trace =>
+            trace.Value == "1 ADA"
+        );
+
+        Assert.True(await handler.EraseAsync(s_memberId, Cancellation));
+
+        Assert.Null(await handler.ExportAsync(s_memberId, Cancellation));
+        Assert.Empty(await handler.FindAsync(new("Ada"), Cancellation));
+        Assert.False(await world.Cluster.HasStoredStateAsync(world.File, PrintFileState.Name));
+        Assert.False(await world.Cluster.HasStoredStateAsync(world.Quota, "print-quota"));
+        Assert.Equal(PrintState.Cancelled, (await world.Terminal.GetJobAsync(earlier.Id))!.Progress.State);
+        Assert.True(await handler.EraseAsync(s_memberId, Cancellation));
+    }
+
+    [Fact]
+    public async Task Retention_AfterThreeYears_LeavesNothingOfTheMemberOrOfAJobAtAnOfflineTerminal()
+    {
+        await using var world = await PrintWorld.StartAsync();
+        await world.File.FetchForPrintingAsync(PrintWorld.TerminalId);
+        await world.Terminal.QueueJobAsync(world.CreatePrintRequest());
+
+        world.Cluster.Clock.Advance(TimeSpan.FromDays(3 * 365));
+
+        await world.Cluster.AdvanceUntilAsync(
+            async () => await GetHandler(world).ExportAsync(s_memberId, Cancellation) is null,
+            TimeSpan.FromMinutes(1),
+            Cancellation
+        );
+        Assert.Equal(0, (await world.Terminal.GetAsync()).OpenJobs);
+        Assert.False(await world.Cluster.HasStoredStateAsync(world.File, PrintFileState.Name));
+    }
+
+    [Fact]
+    public async Task CleanUp_MemberMergedByAnImport_DeletesThePrinterButKeepsTheFile()
+    {
+        await using var world = await PrintWorld.StartAsync();
+        var services = world.Cluster.Services;
+        var printers = services.GetRequiredService<PrinterStore>();
+        var id = new string('a', 64);
+        await printers.AddAsync(new PersonalPrinter(id, PrintWorld.MemberId, "ADA", "en", Mail: null), Cancellation);
+        await services
+            .GetRequiredService<Tables>()
+            .WriteAsync("DELETE FROM print_member", parameters: null, Cancellation);
+
+        await services.GetRequiredService<MemberCleanUp>().RunAsync(Cancellation);
+
+        Assert.NotNull(await world.File.GetAsync());
+        Assert.Null(await printers.FindAsync(id, Cancellation));
+    }
+
+    private static MemberDataHandler GetHandler(PrintWorld world) =>
+        world.Cluster.Services.GetServices<IPersonalDataHandler>().OfType<MemberDataHandler>().Single();
+}

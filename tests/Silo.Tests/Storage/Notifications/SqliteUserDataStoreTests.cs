@@ -1,0 +1,3 @@
+namespace Actors.Silo.Tests.Storage.Notifications;
+
+public sealed class SqliteUserDataStoreTests : UserDataStoreConformance<SqliteHarness>;

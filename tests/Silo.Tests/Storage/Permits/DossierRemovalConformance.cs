@@ -1,0 +1,104 @@
+namespace Actors.Silo.Tests.Storage.Permits;
+
+public abstract class DossierRemovalConformance<THarness> : StorageConformance<THarness>
+    where THarness : IStorageHarness, new()
+{
+    private static readonly DateOnly s_march = new(2026, 3, 1);
+
+    private DossierStore Dossiers => Storage.GetService<DossierStore>();
+
+    private ReportStore Reports => Storage.GetService<ReportStore>();
+
+    [Fact]
+    public async Task ReadExpired_ByCutoff_AppliesEachPeriodAndSparesValidPermits()
+    {
+        var valid = CreateDecided("1-valid", DossierState.Closed);
+        var introduction = CreateDecided("1-introduction", DossierState.Closed);
+        StoredDossier[] all =
+        [
+            Sample.CreateMinimalDossier("1-open"),
+            CreateDecided("1-refused", DossierState.Refused),
+            valid with
+            {
+                Record = valid.Record with { Ends = s_march.AddYears(5) },
+            },
+            introduction with
+            {
+                Permit = Sample.CreatePermit("1-introduction", 1),
+            },
+        ];
+        foreach (var dossier in all)
+        {
+            await Dossiers.WriteAsync(dossier, Cancellation);
+        }
+
+        var never = DateTimeOffset.MinValue;
+        var later = Sample.Noon.AddYears(1);
+
+        Assert.Equal("1-open", await ListExpiredAsync(new(later, later, never, never)));
+        Assert.Equal("1-refused", await ListExpiredAsync(new(later, never, later, never)));
+        Assert.Equal("1-introduction", await ListExpiredAsync(new(later, never, never, later)));
+        Assert.Equal("", await ListExpiredAsync(new(Sample.Noon, later, later, later)));
+        Assert.Equal(all.Length, await Dossiers.ReadAllAsync(Cancellation).CountAsync(Cancellation));
+    }
+
+    [Fact]
+    public async Task Delete_ErasedOrExpired_LeavesACountAndOnlyAnExpiryLeavesATombstone()
+    {
+        await Dossiers.WriteAsync(CreateDecided("1-kept", DossierState.Refused), Cancellation);
+        foreach (var kind in Enum.GetValues<DossierRemovalKind>())
+        {
+            var removal = new DossierRemoval(kind, Sample.Noon, s_march);
+            await Dossiers.WriteAsync(CreateDecided($"1-{kind}", DossierState.Refused), Cancellation);
+            Assert.False(await Dossiers.DeleteAsync($"1-{kind}", version: 2, Cancellation, removal));
+            Assert.True(await Dossiers.DeleteAsync($"1-{kind}", version: 1, Cancellation, removal));
+        }
+
+        var decisions = await Reports.ListDecisionsAsync(
+            new ReportKey("75", s_march),
+            Sample.Noon,
+            Sample.Noon.AddDays(1),
+            Cancellation
+        );
+        Assert.Equal(["1-kept", "", ""], decisions.Select(decision => decision.Key));
+        Assert.Equal(new ReportedDossier("", DossierState.Refused, IsLong: false, ""), decisions[^1]);
+        Assert.Equal(s_march, await Reports.FindEarliestRemovedMonthAsync(Cancellation));
+        Assert.Equal(Sample.ParisDepartment, Assert.Single(await Reports.ListDepartmentsAsync(Cancellation)));
+        Assert.Equal(Sample.Noon, await Dossiers.FindExpiryTimeAsync("1-Expired", Cancellation));
+        Assert.Null(await Dossiers.FindExpiryTimeAsync("1-Deleted", Cancellation));
+        var missing = await Dossiers.FindMissingKeysAsync(["1-kept", "1-Erased"], Cancellation);
+        Assert.Equal("1-Erased", Assert.Single(missing));
+    }
+
+    [Fact]
+    public async Task RemoveMentions_OfOneDossier_KeepsTheRest()
+    {
+        var permits = Storage.GetService<PermitStore>();
+        var runs = Storage.GetService<ScheduleRunStore>();
+        var none = new ReportCategory([], []);
+        var report = new MonthlyReport(Sample.ParisDepartment, s_march, none, none, new(["1-1", "1-2"], []), none);
+        var stored = new StoredReport(report, Revision: 1, Sample.Noon, MailedAt: null);
+        await Reports.WriteAsync(stored, Cancellation);
+        await permits.AddLookupAsync(new(Sample.Noon, 1, IsValid: true, "a"), Cancellation);
+        await permits.AddLookupAsync(new(Sample.Noon, 2, IsValid: true, "a"), Cancellation);
+        await runs.WriteAsync(new(Guid.NewGuid(), "alerts", Sample.Noon, Sample.Noon, 0, "dossier:1-1"), Cancellation);
+
+        var anonymised = stored with { Report = report.WithoutKeys(new HashSet<string> { "1-1" }) };
+        Assert.True(await Reports.ReplaceContentAsync(anonymised, Cancellation));
+        Assert.Equal(1, await permits.DeleteLookupsAsync(1, 10, Cancellation));
+        await runs.RemoveKeyFromErrorsAsync("1-1", Cancellation);
+
+        var read = Assert.Single(await Reports.ReadAllAsync(Cancellation).ToListAsync(Cancellation));
+        Assert.Equal(["1-2", ""], read.Refused.Keys);
+        Assert.Equal("dossier:", Assert.Single(await runs.ListAsync("alerts", 10, Cancellation)).Error);
+    }
+
+    private static StoredDossier CreateDecided(string key, DossierState state) =>
+        Sample.CreateMinimalDossier(key, state: state, processed: 0);
+
+    private async Task<string> ListExpiredAsync(DossierCutoffs cutoffs)
+    {
+        var pages = await Dossiers.ReadExpiredPagesAsync(cutoffs, Cancellation).ToListAsync(Cancellation);
+        return string.Join(' ', pages.SelectMany(page => page).Select(dossier => dossier.Key));
+    }
+}

@@ -1,0 +1,169 @@
+namespace Actors.Silo.Tests.Storage;
+
+/// <summary>Tests the queries that find, export, erase and expire the data of members.</summary>
+public abstract class PrintPrivacyConformance<THarness> : StorageConformance<THarness>
+    where THarness : IStorageHarness, new()
+{
+    private MemberDirectory Members => Storage.GetService<MemberDirectory>();
+
+    private MemberDataStore Data => Storage.GetService<MemberDataStore>();
+
+    private FileExpiryStore Expiries => Storage.GetService<FileExpiryStore>();
+
+    private DateTimeOffset Now => Storage.Clock.GetUtcNow();
+
+    [Fact]
+    public async Task Erase_OneOfTwoMembers_RemovesItsRowsAndKeepsTheTotals()
+    {
+        var ann = await AddActiveMemberAsync("ANN", "1");
+        var bob = await AddActiveMemberAsync("BOB", "2");
+        Assert.Equal(6, await CountRowsAsync(ann));
+        Assert.Equal(Now, await Data.FindLastUseAsync(ann, Cancellation));
+        Assert.Equal(10, await Data.FindLimitAsync(ann, Cancellation));
+
+        await Members.DeleteAsync(ann, Cancellation);
+        Assert.Equal(ann, Assert.Single(await Data.ListDeletedIdsAsync(Cancellation)));
+        Assert.Empty(await Data.ListFormerIdsAsync(Cancellation));
+        Assert.Equal(ann, Assert.Single(await Expiries.ListPinsOfFormerMembersAsync(10, Cancellation)).Member);
+        await Data.EraseAsync([ann], Cancellation);
+        Assert.Equal(ann, Assert.Single(await Data.ListFormerIdsAsync(Cancellation)));
+        await Expiries.RemoveOwnerAsync("ANN", ann, Cancellation);
+        await Storage.GetService<QuotaStore>().DeleteAsync(ann, Cancellation);
+        var printers = Storage.GetService<PrinterStore>();
+        await printers.DeleteAsync(Assert.Single(await printers.ListAsync([ann], Cancellation)).Id, Cancellation);
+
+        Assert.Equal(0, await CountRowsAsync(ann));
+        Assert.Equal(6, await CountRowsAsync(bob));
+        Assert.Equal(bob, Assert.Single(await Expiries.ListOwnedPinsAsync([ann, bob], 10, Cancellation)).Member);
+        var totals = await Storage
+            .GetService<PrintLog>()
+            .GetTotalsAsync(PrintSumBy.Terminal, Now, Now.AddDays(1), TimeZoneInfo.Utc, 10, Cancellation);
+        Assert.Equal(new PrintTotals("hall", 2, 6), Assert.Single(totals));
+    }
+
+    [Fact]
+    public async Task Retention_AfterThePeriods_RemovesOnlyOldRows()
+    {
+        var ann = await AddActiveMemberAsync("ANN", "1");
+        Assert.Equal(Now, await Expiries.FindOldestCreationAsync(Cancellation));
+        Storage.Clock.Advance(TimeSpan.FromDays(10));
+        var bob = await AddActiveMemberAsync("BOB", "2");
+
+        await Storage.GetService<PrintLog>().AnonymiseOldAsync(Now, Cancellation);
+        await Storage.GetService<QuotaStore>().DeleteOldGrantsAsync(Now, Cancellation);
+        await Storage.GetService<MailCodeStore>().DeleteOldAsync(Now, Cancellation);
+        await Storage.GetService<PrinterStore>().DeleteOldJobsAsync(Now, Cancellation);
+        await Storage.GetService<StorageUsageStore>().DeleteExpiredAsync(Cancellation);
+        await Storage.GetService<PrintFileList>().DeleteExpiredAsync(Cancellation);
+
+        // Only Ann's printer is left.
+        Assert.Equal(1, await CountRowsAsync(ann));
+        Assert.Equal(6, await CountRowsAsync(bob));
+    }
+
+    [Fact]
+    public async Task DeleteInactive_SparesMembersWhoWereImportedOrSentAFileOrComeFromAnUpgrade()
+    {
+        await Members.AddOrReplaceAsync([new("IDLE", "1", null), new("LISTED", "2", null)], Cancellation);
+        var sender = await Members.AddAsync(new("SENDER", "3", null), Cancellation);
+        await Storage
+            .GetService<Tables>()
+            .WriteAsync("INSERT INTO print_member (surname) VALUES ('UPGRADED')", parameters: null, Cancellation);
+        Storage.Clock.Advance(TimeSpan.FromDays(800));
+        await Members.AddOrReplaceAsync([new("LISTED", "2", null)], Cancellation);
+        await Expiries.AddNewAsync("AB12CD", Now.AddDays(7), sender, Cancellation);
+        await Members.FillLastUseAsync(Cancellation);
+
+        Assert.Single(await Members.DeleteInactiveAsync(Now.AddDays(-730), 10, Cancellation));
+
+        var left = await Members.ListAsync(0, 10, Cancellation);
+        Assert.Equal(["LISTED", "SENDER", "UPGRADED"], left.Select(member => member.Surname));
+        Assert.Equal(3, (await Members.DeleteInactiveAsync(Now.AddDays(1), 10, Cancellation)).Length);
+    }
+
+    [Fact]
+    public async Task Add_AfterADeletionOrARestoredErasure_NeverReusesAnId()
+    {
+        await Data.RetireIdAsync(50, Cancellation);
+        var first = (await Members.AddAsync(new("ANN", "1", null), Cancellation))!.Value;
+        await Members.DeleteAsync(first, Cancellation);
+        await Data.RetireIdAsync(3, Cancellation);
+        Storage.Restart();
+
+        var second = await Members.AddAsync(new("ANN", "1", null), Cancellation);
+
+        Assert.True(first > 50);
+        Assert.True(second > first);
+    }
+
+    [Fact]
+    public async Task Search_FindsWholeSurnames_AndTheSurnamesInTheAuditLog()
+    {
+        await Members.AddOrReplaceAsync([new("LE FÈVRE", "1", null), new("LEFEVRES", "2", null)], Cancellation);
+        await Storage
+            .GetService<Tables>()
+            .WriteAsync(
+                """
+                INSERT INTO audit_event (id, who, address, what, about, outcome) VALUES
+                  (1, '', '', '', 'member 7 VAN DIJK: +5 sheets', ''), (2, '', '', '', 'member 7 VAN DIJK', ''),
+                  (3, '', '', '', 'member 8, member 9', ''), (4, '', '', '', 'member [erased]: +5 sheets', '')
+                """,
+                parameters: null,
+                Cancellation
+            );
+
+        var found = await Members.FindBySurnameKeysAsync(["MARIE", "LEFEVRE"], 10, Cancellation);
+        var named = await Storage.GetService<MemberAuditNames>().ListAsync(Cancellation);
+
+        Assert.Equal("LE FÈVRE", Assert.Single(found).Surname);
+        Assert.Equal(new PrintOwner(7, "VAN DIJK", null, null), Assert.Single(named));
+    }
+
+    [Fact]
+    public async Task TerminalIndex_SameTerminalAddedTwice_ListsItOnce()
+    {
+        var index = Storage.GetService<TerminalIndex>();
+        await index.AddAsync(["hall"], Cancellation);
+        await index.AddAsync(["hall"], Cancellation);
+        var seen = new List<string>();
+
+        await index.ForEachAsync(
+            terminal =>
+            {
+                seen.Add(terminal);
+                return Task.CompletedTask;
+            },
+            Cancellation
+        );
+
+        Assert.Equal("hall", Assert.Single(seen));
+    }
+
+    /// <summary>Adds a member with one row in each of the six lists of an export.</summary>
+    private async Task<long> AddActiveMemberAsync(string surname, string number)
+    {
+        var id = (await Members.AddAsync(new(surname, number, null), Cancellation))!.Value;
+        var file = Guid.NewGuid();
+        var printer = new PersonalPrinter(surname, id, surname, "en", Mail: null);
+        var printers = Storage.GetService<PrinterStore>();
+        await Expiries.AddNewAsync(surname, Now.AddDays(7), id, Cancellation);
+        await Storage.GetService<QuotaStore>().SetLimitAsync(id, 10, Cancellation);
+        await Storage.GetService<QuotaStore>().GrantAsync(Guid.NewGuid(), id, 5, Cancellation);
+        await Storage.GetService<PrintLog>().AddAsync(new(Guid.NewGuid(), file, id, "hall", Now, 3), Cancellation);
+        await printers.AddAsync(printer, Cancellation);
+        await printers.AddJobAsync(printer.Id, file, "Essay", "user", new(PrintOptions.Default), Cancellation);
+        await Storage.GetService<MailCodeStore>().AddAsync(printer, "a@example.org", "1", "192.0.2.1", Cancellation);
+        await Storage
+            .GetService<StorageUsageStore>()
+            .RecordAndGetTotalsAsync(new(file, file, id, "192.0.2.1", 3, Now.AddDays(7)), Cancellation);
+        return id;
+    }
+
+    private async Task<int> CountRowsAsync(long member) =>
+        (await Data.ListGrantsAsync(member, Cancellation)).Length
+        + (await Data.ListPrintsAsync(member, Cancellation)).Length
+        + (await Data.ListPrintersAsync(member, Cancellation)).Length
+        + (await Data.ListPrinterJobsAsync(member, Cancellation)).Length
+        + (await Data.ListMailCodesAsync(member, Cancellation)).Length
+        + (await Data.ListIpAddressesAsync(member, Cancellation)).Length;
+}

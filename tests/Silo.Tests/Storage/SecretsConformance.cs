@@ -1,0 +1,191 @@
+using System.IO.Compression;
+using Actors.Operations;
+using Actors.Webhooks;
+using Dapper;
+
+namespace Actors.Silo.Tests.Storage;
+
+/// <summary>Tests of <c>Secrets:Key</c> that run on both SQLite and PostgreSQL.</summary>
+public abstract class SecretsConformance : IDisposable
+{
+    protected const string Marker = "planted-secret";
+
+    private const string Passphrase = "six words that nobody will guess";
+    private const string OtherPassphrase = "another passphrase of adequate length";
+    private const string StateJson = $$"""{"Name":"{{Marker}}"}""";
+
+    private static readonly byte[] s_markerBytes = Encoding.UTF8.GetBytes(Marker);
+    private static readonly BbbServerOptions s_bbb = new() { Url = new("https://bbb.example.org/"), Secret = Marker };
+
+    private readonly TemporaryFolder _folder = new();
+
+    protected static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    public void Dispose()
+    {
+        _folder.Dispose();
+        GC.SuppressFinalize(this);
+    }
+
+    [Fact]
+    public async Task Backup_AfterTheKeyIsSetOnExistingData_ContainsNoSecretAndNeedsTheKeyToRestore()
+    {
+        var plain = await CreateInstallationAsync();
+        await PlantAsync(plain);
+        Assert.Contains(Marker, Decompress(await plain.BackUpAsync()), StringComparison.Ordinal);
+        var source = WithKeys(plain, Passphrase);
+        await AssertReadableAsync(source);
+
+        var backup = await source.BackUpAsync();
+
+        Assert.DoesNotContain(Marker, Decompress(backup), StringComparison.Ordinal);
+        Assert.DoesNotContain(Marker, Decompress(await plain.BackUpAsync()), StringComparison.Ordinal);
+        var target = await CreateInstallationAsync();
+        foreach (var refused in (Installation[])[target, WithKeys(target, OtherPassphrase)])
+        {
+            var exception = await Assert.ThrowsAsync<InvalidDataException>(() => refused.RestoreAsync(backup));
+            Assert.Contains("Secrets:Key", exception.Message, StringComparison.Ordinal);
+            Assert.All(Directory.GetFileSystemEntries(target.Folder), path =>
+                Assert.EndsWith(".lock", path, StringComparison.Ordinal)
+            );
+        }
+
+        // Without the option to replace, this succeeds only if the refused attempts left the database empty.
+        Assert.True((await WithKeys(target, Passphrase).RestoreAsync(backup)).HasEncryptedSecrets);
+        await AssertReadableAsync(WithKeys(target, Passphrase));
+    }
+
+    [Fact]
+    public async Task Start_WhileThePassphraseIsChangedAndRemoved_AcceptsOnlyTheCurrentOne()
+    {
+        var plain = await CreateInstallationAsync();
+        await PlantAsync(WithKeys(plain, Passphrase));
+        Assert.DoesNotContain(Marker, Decompress(await plain.BackUpAsync()), StringComparison.Ordinal);
+        await AssertRefusedAsync(plain, "Set Secrets:Key");
+
+        await AssertReadableAsync(WithKeys(plain, OtherPassphrase, previous: Passphrase));
+        await AssertRefusedAsync(WithKeys(plain, Passphrase), "Neither Secrets:Key");
+
+        await AssertReadableAsync(WithKeys(plain, key: null, previous: OtherPassphrase));
+        await AssertReadableAsync(plain);
+    }
+
+    [Fact]
+    public async Task Start_WithANewKeyWhileAProcessRunsWithoutIt_IsRefusedAndChangesNothing()
+    {
+        var plain = await CreateInstallationAsync();
+        await PlantAsync(plain);
+        await using (var running = plain.OpenStorageServices())
+        {
+            var now = BackupSample.Now;
+            var old = new ProcessInfo("old", ProcessRole.Silo, "", "", "0.1.0", now, now, 0, null, SendsMail: false);
+            await running.GetRequiredService<ProcessStore>().WriteAsync(old, [], Cancellation);
+        }
+
+        await AssertRefusedAsync(WithKeys(plain, Passphrase), "old is running without Secrets:Key");
+
+        await AssertReadableAsync(plain);
+    }
+
+    /// <summary>Returns an empty installation on the database under test.</summary>
+    protected abstract Task<Installation> CreateInstallationAsync();
+
+    protected Installation CreateSqliteInstallation() =>
+        new(Path.Combine(_folder.Path, $"{Guid.NewGuid():N}"), Database: null);
+
+    protected static Installation WithKeys(Installation installation, string? key, string? previous = null) =>
+        installation with
+        {
+            Secrets = new SecretsOptions { Key = key, PreviousKey = previous },
+        };
+
+    /// <summary>Stores the marker in every place that holds a secret.</summary>
+    protected static async Task PlantAsync(Installation installation)
+    {
+        await using var services = installation.OpenStorageServices();
+        var secrets = services.GetRequiredService<SecretStore>();
+        foreach (var secret in SecretSetting.All)
+        {
+            await secrets.GetOrCreateAsync(secret, () => s_markerBytes, Cancellation);
+        }
+
+        var hooks = services.GetRequiredService<WebhookStore>();
+        await hooks.AddAsync(new("crm", "CRM", $"https://example.org/{Marker}", "", "", Marker, ""), Cancellation);
+        await hooks.SetSecretAsync("crm", $"{Marker}-2", BackupSample.Now.AddHours(1), Cancellation);
+        await services.GetRequiredService<BbbServerStore>().AddAsync(new("one", Pool: null, s_bbb), Cancellation);
+        await services
+            .GetRequiredService<SessionStore>()
+            .InsertAsync(
+                new("session", "oidc:ada", "Ada", [], BackupSample.Now.AddHours(1)),
+                hash: [1],
+                new ProviderLogin(Marker, Sid: null, AuthTime: 1),
+                Cancellation
+            );
+
+        var cipher = services.GetRequiredService<SecretCipher>();
+        var source = services.GetRequiredService<OrleansDatabase>().Source;
+        await using var states = await source.OpenConnectionAsync(Cancellation);
+        foreach (var name in (string[])["campaign", "meeting"])
+        {
+            await states.ExecuteAsync(
+                "INSERT INTO grain_state VALUES ('actors', @name, 0, 0, 'kind:id', @payload, 1)",
+                new { name, payload = cipher.Protect(SecretGrainState.GetPurpose(name), StateJson) }
+            );
+        }
+
+        OwnerOnlyFile.CreateFolder(Path.Combine(installation.Folder, "https"));
+        OwnerOnlyFile.Write(GetAuthorityKeyPath(installation), Marker);
+    }
+
+    protected static async Task AssertReadableAsync(Installation installation)
+    {
+        await using var services = installation.OpenStorageServices();
+        var secrets = services.GetRequiredService<SecretStore>();
+        foreach (var secret in SecretSetting.All)
+        {
+            Assert.Equal(s_markerBytes, await secrets.ReadAsync(secret, Cancellation));
+        }
+
+        var hook = Assert.Single(await services.GetRequiredService<WebhookStore>().ListAsync(Cancellation));
+        Assert.Equal($"https://example.org/{Marker}", hook.Url);
+        Assert.Equal([$"{Marker}-2", Marker], hook.GetSecrets(BackupSample.Now));
+
+        var servers = services.GetRequiredService<BbbServerStore>();
+        Assert.Equal(Marker, Assert.Single(await servers.ListAsync(Cancellation)).Settings.Secret);
+        Assert.True(await servers.AddAsync(new("one", Pool: null, s_bbb), Cancellation));
+
+        var states = new List<string>();
+        foreach (var name in (string[])["campaign", "meeting"])
+        {
+            await services
+                .GetRequiredService<GrainStateReader>()
+                .CopyAsync<JsonObject>("test", name, AddStatesAsync, Cancellation);
+        }
+
+        Assert.Equal([StateJson, StateJson], states);
+        Assert.Equal(Marker, await File.ReadAllTextAsync(GetAuthorityKeyPath(installation), Cancellation));
+
+        Task AddStatesAsync(IReadOnlyList<StoredGrainState<JsonObject>> batch)
+        {
+            states.AddRange(batch.Select(stored => stored.State.ToJsonString()));
+            return Task.CompletedTask;
+        }
+    }
+
+    private static async Task AssertRefusedAsync(Installation installation, string message)
+    {
+        await using var services = installation.OpenStorageServices();
+        var exception = Assert.Throws<InvalidDataException>(() => services.GetRequiredService<SecretCipher>());
+        Assert.Contains(message, exception.Message, StringComparison.Ordinal);
+    }
+
+    private static string GetAuthorityKeyPath(Installation installation) =>
+        Path.Combine(installation.Folder, "https", "ca.key");
+
+    private static string Decompress(byte[] backup)
+    {
+        using var gzip = new GZipStream(new MemoryStream(backup), CompressionMode.Decompress);
+        using var reader = new StreamReader(gzip, Encoding.Latin1);
+        return reader.ReadToEnd();
+    }
+}

@@ -1,0 +1,138 @@
+using Actors.Privacy;
+using Actors.Silo.Tests.Storage;
+
+namespace Actors.Silo.Tests.Tallying;
+
+public abstract class AttendeeErasureConformance<THarness> : StorageConformance<THarness>
+    where THarness : IStorageHarness, new()
+{
+    private CertificateStore Certificates => Storage.GetService<CertificateStore>();
+
+    private AttendeeRecordStore Records => Storage.GetService<AttendeeRecordStore>();
+
+    [Fact]
+    public async Task Save_StaleWritesAfterAnErasure_NeitherRestoreTheDataNorLiftARevocation()
+    {
+        var certificate = await AddCertificateAsync("expo", "Zoé");
+        var snapshots = Storage.GetService<SnapshotStore>();
+        var cursors = await snapshots.GetCursorsAsync("expo", Cancellation);
+        Assert.False(await snapshots.HasErasuresSinceAsync("expo", cursors, Cancellation));
+        var erased = ToErased(certificate);
+
+        Assert.True(await SaveAsync(erased));
+        Assert.False(await SaveAsync(certificate with { Revision = 9, Version = 9 }));
+        Assert.False(await SaveAsync(certificate with { Revision = 9, Revoked = true }));
+        Assert.True(await SaveAsync(erased with { Revision = 3, Revoked = true }));
+        Assert.False(await SaveAsync(erased with { Revision = 4 }));
+
+        Assert.True((await Certificates.FindAsync(certificate.Id)).Content is { Erased: true, Revoked: true });
+        Assert.True(await snapshots.HasErasuresSinceAsync("expo", cursors, Cancellation));
+    }
+
+    [Fact]
+    public async Task Search_UnindexedAndReplacedTickets_AreFoundInAllCampaignsWithTheirChain()
+    {
+        var lost = await AddCertificateAsync("expo", "Zoé Müller");
+        var replacement = await AddCertificateAsync("expo", "Léo");
+        var other = await AddCertificateAsync("gala", "MULLER Zoe");
+        await Storage.GetService<AttendanceStore>().SaveReplacementAsync(lost.Id, replacement.Id, Cancellation);
+
+        var found = await Records.SearchAsync(new PersonMatch("zoe muller"), Cancellation).ToListAsync(Cancellation);
+
+        Assert.Equal([lost.Id, other.Id], found);
+        foreach (var id in new[] { lost.Id, replacement.Id })
+        {
+            var chain = await Records.ReadChainAsync(id, Cancellation);
+            Assert.Equal([lost.Id, replacement.Id], chain.Select(ticket => ticket.Certificate));
+        }
+
+        Assert.Empty(await Records.ReadChainAsync(Guid.NewGuid(), Cancellation));
+    }
+
+    [Fact]
+    public async Task ReadChain_OnlyTheLostTicketIsErased_StillStartsWithIt()
+    {
+        var lost = await AddCertificateAsync("expo", "Zoé");
+        var replacement = await AddCertificateAsync("expo", "Zoé");
+        await Storage.GetService<AttendanceStore>().SaveReplacementAsync(lost.Id, replacement.Id, Cancellation);
+        await SaveAsync(ToErased(lost) with { Revoked = true });
+
+        var chain = await Records.ReadChainAsync(replacement.Id, Cancellation);
+
+        Assert.Equal([lost.Id, replacement.Id], chain.Select(ticket => ticket.Certificate));
+    }
+
+    [Fact]
+    public async Task Erase_ListedAndMailedAttendee_LeavesNoCopyEvenIfAMailingIsRunning()
+    {
+        var mails = Storage.GetService<CodeMailStore>();
+        var queue = Storage.GetService<MailStore>();
+        var certificate = await AddCertificateAsync("expo", "Zoé");
+        var holders = await Storage.GetService<HolderStore>().ListAsync("expo", since: null, Cancellation);
+        await mails.SaveTemplateAsync(new("expo", "Code", "Hello", ""), Cancellation);
+        await mails.RequestEmailsAsync("expo", holders, [], Cancellation);
+        var requested = await mails.ListRequestedAsync(maxUnattempted: 1, Cancellation);
+        var earlierMail = $"code-{Guid.NewGuid():N}>";
+        await queue.EnqueueAsync($"{earlierMail}zoe@example.org", [1], Storage.Clock.GetUtcNow(), Cancellation);
+        await queue.MarkSentAsync($"{earlierMail}zoe@example.org", Cancellation);
+        Assert.True(await Storage.GetService<AttendanceIndex>().TryCatchUpAsync("expo", Cancellation));
+        var ticket = Assert.Single(await Records.ReadChainAsync(certificate.Id, Cancellation));
+        Assert.Equal(requested[0].QueueId, ticket.MailId);
+        Assert.Equal(earlierMail, Assert.Single(await Records.ListFinishedMailsAsync("zoe@example.org", Cancellation)));
+
+        await SaveAsync(ToErased(certificate));
+        await mails.EraseAsync("expo", certificate.Id, Cancellation);
+        await Records.EraseFromListsAsync("expo", certificate.Id, Cancellation);
+        await queue.EnqueueAsync(requested[0].QueueId, [1], Storage.Clock.GetUtcNow(), Cancellation);
+        await mails.RemoveErasedFromQueueAsync(requested, Cancellation);
+
+        Assert.Equal(0, await mails.RequestEmailsAsync("expo", holders, [], Cancellation));
+        const string CountCopies = """
+            SELECT (SELECT count(*) FROM tally_code_mail) + (SELECT count(*) FROM mail WHERE state = 1)
+              + (SELECT count(*) FROM tally_attendee WHERE email IS NOT NULL OR search_key LIKE '%ZOE%') AS copies
+            """;
+        Assert.Equal(0, await Storage.GetService<Tables>().FindAsync<long>(CountCopies, null, Cancellation));
+    }
+
+    [Fact]
+    public async Task Advance_Twice_RaisesOnlyThatCampaignsGeneration()
+    {
+        var generations = Storage.GetService<DataGenerationStore>();
+
+        await generations.AdvanceAsync("expo", Cancellation);
+        await generations.AdvanceAsync("expo", Cancellation);
+
+        Assert.Equal(2, await generations.GetAsync("expo", Cancellation));
+        Assert.Equal(0, await generations.GetAsync("gala", Cancellation));
+    }
+
+    private static CertificateInfo ToErased(CertificateInfo certificate) =>
+        certificate with
+        {
+            Data = [],
+            Metadata = [],
+            QrText = "",
+            Revision = 2,
+            Erased = true,
+        };
+
+    private Task<bool> SaveAsync(CertificateInfo certificate) => Certificates.SaveAsync(certificate, "ABCD1234");
+
+    private async Task<CertificateInfo> AddCertificateAsync(string campaign, string name)
+    {
+        var certificate = new CertificateInfo(
+            Guid.NewGuid(),
+            campaign,
+            [new("guest", name)],
+            [new("email", "zoe@example.org")],
+            ValidityStart: null,
+            ValidityEnd: null,
+            Version: 1,
+            Revoked: false,
+            "AC1:",
+            Revision: 1
+        );
+        await SaveAsync(certificate);
+        return certificate;
+    }
+}

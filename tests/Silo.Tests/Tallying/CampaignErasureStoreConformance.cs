@@ -1,0 +1,175 @@
+using Actors.Silo.Tests.Storage;
+
+namespace Actors.Silo.Tests.Tallying;
+
+/// <summary>Tests the SQL that anonymises and deletes campaigns, and that retention reads.</summary>
+public abstract class CampaignErasureStoreConformance<THarness> : StorageConformance<THarness>
+    where THarness : IStorageHarness, new()
+{
+    private const string Campaign = "expo";
+
+    private static readonly string[] s_tables =
+    [
+        "tally_event",
+        "tally_certificate",
+        "tally_attendee",
+        "tally_attendee_cursor",
+        "tally_entry",
+        "tally_open_conflict",
+        "tally_barcode",
+        "tally_walk_in",
+        "tally_code_mail",
+    ];
+
+    private CampaignErasureStore Store => Storage.GetService<CampaignErasureStore>();
+
+    private CampaignLifecycleStore Lifecycles => Storage.GetService<CampaignLifecycleStore>();
+
+    [Fact]
+    public async Task Anonymise_CampaignWithScans_RemovesNamesAndKeepsEntries()
+    {
+        var ticket = await CreateAttendeeAsync(Campaign);
+        var other = await CreateAttendeeAsync("gala");
+
+        var log = await Store.ReadLogAsync(Campaign, after: 0, Cancellation);
+        await Store.AnonymiseLogAsync(log, Cancellation);
+        var change = 0L;
+        while (await Store.AnonymiseCertificatesAsync(Campaign, change, Cancellation) is { } last)
+        {
+            change = last;
+        }
+
+        await EraseOtherRowsAsync(CampaignErasure.Anonymisation);
+
+        var stored = await Storage.GetService<CertificateStore>().FindAsync(ticket);
+        Assert.True(stored.Content is { Erased: true, Data.IsEmpty: true, QrText: "", Note: null, Barcodes: null });
+        Assert.Equal(2, stored.State!.GetVisit(Zone.MainId).Entries);
+        var rows = await Store.ReadLogAsync(Campaign, after: 0, Cancellation);
+        Assert.All(rows, row => Assert.DoesNotMatch("Marie|North", row.ToString()));
+        Assert.Equal(2, await CountAsync("tally_entry", Campaign, "AND gate IS NULL"));
+        Assert.Equal(1, await CountAsync("tally_attendee", Campaign, "AND name = '' AND email IS NULL"));
+        Assert.Equal(0, await CountAsync("tally_open_conflict", Campaign, "AND first_reader_name = 'Marie'"));
+        Assert.Equal(0, await CountAsync("tally_walk_in", Campaign, "AND reader_name = 'Marie'"));
+        Assert.Equal(0, await CountAsync("tally_barcode", Campaign));
+        Assert.False((await Storage.GetService<CertificateStore>().FindAsync(other)).Content!.Erased);
+
+        var progress = new AttendanceCursor(change, log[^1].Id);
+        await Lifecycles.SaveAsync(Campaign, new CampaignLifecycle(CampaignStage.Anonymised), Cancellation);
+        await Store.SaveProgressAsync(Campaign, progress, Cancellation);
+        Assert.Equal(progress, await Store.GetProgressAsync(Campaign, Cancellation));
+        Assert.Empty(await Store.ListWithNewRowsAsync(Cancellation));
+        await new SampleScans(Storage).ExitAsync(ticket);
+        Assert.Equal(Campaign, Assert.Single(await Store.ListWithNewRowsAsync(Cancellation)).Campaign);
+    }
+
+    [Fact]
+    public async Task Anonymise_TicketOfAnotherCampaignWasShown_KeepsTheNamesInItsState()
+    {
+        await new SampleScans(Storage).ExitAsync(await CreateAttendeeAsync("gala"));
+        var log = await Store.ReadLogAsync(Campaign, after: 0, Cancellation);
+
+        await Store.AnonymiseLogAsync(log, Cancellation);
+
+        var row = Assert.Single(await Store.ReadLogAsync(Campaign, after: 0, Cancellation));
+        Assert.Equal(AnonymousReaders.Name, row.ReaderName);
+        Assert.Contains("Marie", row.State, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Delete_CampaignWithScans_LeavesNoRowsAndIsNotIndexedAgain()
+    {
+        await CreateAttendeeAsync(Campaign);
+        await CreateAttendeeAsync("gala");
+        var lifecycle = new CampaignLifecycle(CampaignStage.Deleted, IsArchived: true);
+        await Lifecycles.SaveAsync(Campaign, lifecycle, Cancellation);
+
+        await Store.StopIndexingAsync(Campaign, Cancellation);
+        Assert.False(await Storage.GetService<AttendanceIndex>().TryCatchUpAsync(Campaign, Cancellation));
+        Assert.Empty(await Storage.GetService<AttendanceBacklog>().ListOutdatedCampaignsAsync(Cancellation));
+        await Store.DeleteLogAsync(Campaign, after: 0, long.MaxValue, Cancellation);
+        await Store.DeleteCertificatesAsync(Campaign, after: 0, Cancellation);
+        await Store.DeleteReaderAsync(Campaign, Guid.NewGuid(), Cancellation);
+        await EraseOtherRowsAsync(CampaignErasure.Deletion);
+
+        foreach (var table in s_tables)
+        {
+            Assert.Equal((table, 0L), (table, await CountAsync(table, Campaign)));
+            Assert.NotEqual((table, 0L), (table, await CountAsync(table, "gala")));
+        }
+
+        Assert.Equal(lifecycle, await Lifecycles.GetAsync(Campaign, Cancellation));
+        Assert.Empty(await Store.ListWithNewRowsAsync(Cancellation));
+    }
+
+    [Fact]
+    public async Task Retention_ExpiredEntry_LeavesTheAttendeeListWithItsScan()
+    {
+        var ticket = await CreateAttendeeAsync(Campaign);
+        await new SampleScans(Storage).EnterAsync(ticket, Storage.Clock.GetUtcNow().AddMinutes(1));
+        Assert.True(await Storage.GetService<AttendanceIndex>().TryCatchUpAsync(Campaign, Cancellation));
+        var usedAt = Storage.Clock.GetUtcNow();
+        Storage.Clock.Advance(TimeSpan.FromDays(1));
+        var now = Storage.Clock.GetUtcNow();
+
+        var deleted = await Storage
+            .GetService<ITallyLog>()
+            .DeleteBeforeAsync(now, _ => Task.FromResult(1), Cancellation);
+
+        // The first and the last entry are still needed.
+        Assert.Equal(1, deleted);
+        Assert.Equal(2, await CountAsync("tally_entry", Campaign));
+        Assert.Equal(1, await CountAsync("tally_open_conflict", Campaign));
+        var retention = Storage.GetService<CampaignRetentionStore>();
+        Assert.InRange(await retention.GetLastUseAsync(Campaign, Cancellation), usedAt, usedAt.AddSeconds(1));
+        var pages = await retention.ReadTicketsAsync(Campaign, now, Cancellation).ToListAsync(Cancellation);
+        Assert.Equal(ticket, Assert.Single(pages.SelectMany(page => page)).Certificate);
+    }
+
+    /// <summary>Creates a walk-in with a barcode and a ticket email, who was admitted twice.</summary>
+    private async Task<Guid> CreateAttendeeAsync(string campaign)
+    {
+        var id = Guid.NewGuid();
+        var reader = new ReaderInfo(campaign, "Marie", [], Tally: true, OfflineRoster: false, null, null);
+        await Storage.GetService<WalkInStore>().ClaimAsync(id, reader, wantsMail: false, new(), Cancellation);
+        var certificate = new CertificateInfo(
+            id,
+            campaign,
+            [new("name", "Ada")],
+            [new("email", "ada@example.org")],
+            ValidityStart: null,
+            ValidityEnd: null,
+            Version: 1,
+            Revoked: false,
+            "AC1:",
+            Note: "Wheelchair",
+            Barcodes: [new BarcodeHash("hash", IsGuessable: false)]
+        );
+        await Storage.GetService<CertificateStore>().SaveAsync(certificate, "ABCD1234");
+        var holders = await Storage.GetService<HolderStore>().ListAsync(campaign, since: null, Cancellation);
+        await Storage.GetService<CodeMailStore>().RequestEmailsAsync(campaign, holders, [], Cancellation);
+        var scans = new SampleScans(Storage) { Campaign = campaign };
+        await scans.EnterAsync(id);
+        await scans.EnterAsync(id);
+        Assert.True(await Storage.GetService<AttendanceIndex>().TryCatchUpAsync(campaign, Cancellation));
+        return id;
+    }
+
+    private async Task EraseOtherRowsAsync(CampaignErasure erasure)
+    {
+        Assert.True(await Store.DeleteMailsAsync(Campaign, Cancellation));
+        bool hasErased;
+        do
+        {
+            hasErased = await Store.EraseOtherRowsAsync(Campaign, erasure, Cancellation);
+        } while (hasErased);
+    }
+
+    private async Task<long> CountAsync(string table, string campaign, string condition = "") =>
+        await Storage
+            .GetService<Tables>()
+            .FindAsync<long>(
+                $"SELECT count(*) FROM {table} WHERE campaign = @campaign {condition}",
+                new { campaign },
+                Cancellation
+            );
+}

@@ -1,0 +1,5 @@
+using Actors.Silo.Tests.Storage;
+
+namespace Actors.Silo.Tests.Tallying;
+
+public sealed class SqliteAttendeeErasureTests : AttendeeErasureConformance<SqliteHarness>;

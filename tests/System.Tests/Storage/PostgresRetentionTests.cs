@@ -1,0 +1,5 @@
+using Actors.Silo.Tests.Privacy;
+
+namespace Actors.SystemTests.Storage;
+
+public sealed class PostgresRetentionTests : RetentionConformance<PostgresHarness>;

@@ -1,0 +1,5 @@
+using Actors.Silo.Tests.Storage.Notifications;
+
+namespace Actors.SystemTests.Storage;
+
+public sealed class PostgresUserDataStoreTests : UserDataStoreConformance<PostgresHarness>;

@@ -1,0 +1,197 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { AttendeeSearch } from '../../src/reader/attendee-search';
+import { Synchroniser } from '../../src/reader/synchroniser';
+import type { StoredReader } from '../../src/shared/database';
+import { parseCertificateState } from '../../src/shared/reader-api';
+import { downloadSnapshot, needsSnapshot } from '../../src/shared/snapshot/download';
+import { loadSnapshot, markSnapshotOutdated } from '../../src/shared/snapshot/storage';
+import { applyCertificates, findCertificateByBarcode } from '../../src/shared/tally/certificates';
+import { loadCursor } from '../../src/shared/tally/cursors';
+import { removeObsoleteNames, saveConfigurationReply } from '../../src/shared/tally/erasure';
+import { countPending } from '../../src/shared/tally/outbox';
+import { recordWalkIn } from '../../src/shared/tally/walk-ins';
+import { scanOf, south } from '../kit/readers';
+import { createScanner, type Scanner } from '../kit/scanner';
+
+const ada = '33333333-3333-4333-8333-333333333333';
+const grace = '44444444-4444-4444-8444-444444444444';
+const late = '55555555-5555-4555-8555-555555555555';
+const erasedState = { erased: true, revoked: true, version: 200, revision: 2, data: {} };
+const ended = { kind: 'refused', status: 403, code: 'reader_expired', description: '' } as const;
+let scanner: Scanner;
+
+beforeEach(async () => {
+  scanner = await createScanner();
+  scanner.session.isApiDown = true;
+  await configure({ holdsNames: true });
+  scanner.door.snapshotTickets.push(
+    {
+      certificate: ada,
+      data: { name: 'Lovelace' },
+      note: 'Wheelchair',
+      lookups: ['mailhash'],
+      barcodes: ['bar'],
+    },
+    { certificate: grace, data: { name: 'Hopper' }, note: 'Guide dog' },
+  );
+  await downloadSnapshot(scanner.db, scanner.session.reader, () => {});
+});
+
+afterEach(() => vi.unstubAllGlobals());
+
+async function configure(change: Partial<StoredReader>): Promise<void> {
+  const value = { ...scanner.session.reader, ...change };
+  scanner.session.reader = value;
+  await saveConfigurationReply(scanner.db, value.uuid, { kind: 'ok', value });
+}
+
+/** Returns everything in the database and in the loaded snapshot. */
+async function dump(): Promise<string> {
+  const { db, session } = scanner;
+  const stores = await Promise.all([...db.objectStoreNames].map((name) => db.getAll(name)));
+  return JSON.stringify([stores, (await loadSnapshot(db, session.reader)).pages]);
+}
+
+const getCursor = () => loadCursor(scanner.db, scanner.session.reader.uuid);
+
+const scanCode = (certificate: string, name: string) =>
+  scanner.evaluator.evaluateCertificate({
+    ...scanOf(certificate).certificate,
+    version: 101,
+    data: { name },
+    dataVersion: 101,
+  });
+
+async function receiveErasure(certificate: string): Promise<void> {
+  const certificates = [{ certificate, ...parseCertificateState(erasedState) }];
+  const page = { cursor: 'next', more: false, certificates };
+  await applyCertificates(scanner.db, scanner.session.reader, (await getCursor()).feedPosition, page);
+}
+
+describe('an erasure in the certificates feed', () => {
+  it('removes only that attendee, without a new snapshot', async () => {
+    const { db, session } = scanner;
+    await scanCode(ada, 'Lovelace');
+
+    await receiveErasure(ada);
+
+    expect(await dump()).not.toMatch(/lovelace|wheelchair|mailhash/i);
+    expect(await dump()).toMatch(/Hopper/);
+    expect(needsSnapshot(session.reader, await getCursor())).toBe(false);
+    expect((await new AttendeeSearch(session).find('lovelace'))?.attendees).toEqual([]);
+    expect(await findCertificateByBarcode(db, session.reader, 'bar')).toMatchObject({ revoked: true });
+  });
+
+  it('keeps the old QR code from storing or showing the name again', async () => {
+    await receiveErasure(late);
+
+    const result = await scanCode(late, 'Turing');
+
+    expect(result).toMatchObject({ reason: 'revoked', certificate: { data: null } });
+    expect(await dump()).not.toMatch(/Turing/);
+  });
+
+  it('reaches the snapshot of another reader in this browser', async () => {
+    const other = { ...scanner.session.reader, uuid: south };
+    await scanner.db.put('readers', other);
+    await downloadSnapshot(scanner.db, other, () => {});
+
+    await receiveErasure(ada);
+
+    expect(await dump()).not.toMatch(/lovelace/i);
+  });
+
+  it('removes a walk-in whose confirmation was lost', async () => {
+    const details = { certificate: late, firstName: 'Alan', surname: 'Turing', email: null, type: null };
+    await recordWalkIn(scanner.db, scanner.session.reader, details);
+
+    await receiveErasure(late);
+
+    expect(await dump()).not.toMatch(/Turing/);
+  });
+});
+
+describe('an erasure before the cursor of a new snapshot', () => {
+  it('removes the name that was read from the QR code', async () => {
+    const { db, door, session } = scanner;
+    await db.put('readers', { ...session.reader, uuid: south });
+    await scanCode(late, 'Turing');
+    door.snapshotTickets.push({ certificate: late, ...erasedState });
+    await markSnapshotOutdated(db, session.reader.uuid);
+
+    await new Synchroniser(false, () => {}).run(db, session.reader);
+
+    expect(await dump()).not.toMatch(/Turing/);
+  });
+});
+
+describe('removeObsoleteNames', () => {
+  it('leaves a usable reader alone', async () => {
+    await configure({});
+    await removeObsoleteNames(scanner.db);
+    expect(await dump()).toMatch(/Lovelace/);
+  });
+
+  it.each([
+    ['is ended by staff', () => saveConfigurationReply(scanner.db, scanner.session.reader.uuid, ended)],
+    ['expires while offline', () => configure({ validityEnd: Date.now() / 1000 - 1 })],
+  ])('removes names and notes, but no unsent work, when the reader %s', async (_, end) => {
+    const { db, session } = scanner;
+    await scanCode(late, 'Turing');
+    const walkIn = {
+      certificate: crypto.randomUUID(),
+      firstName: 'Ed',
+      surname: 'Codd',
+      email: null,
+      type: null,
+    };
+    await recordWalkIn(db, session.reader, walkIn);
+    await end();
+
+    await removeObsoleteNames(db);
+
+    expect(await dump()).not.toMatch(/lovelace|hopper|turing|wheelchair|mailhash/i);
+    expect([await countPending(db, session.reader.uuid), await db.count('walkIns')]).toEqual([1, 1]);
+    expect(needsSnapshot(session.reader, await getCursor())).toBe(true);
+  });
+
+  it.each([{ holdsNames: false }, { dataGeneration: 1 }])(
+    'removes names but keeps notes after the change %o',
+    async (change) => {
+      await scanCode(late, 'Turing');
+      await configure(change);
+
+      await removeObsoleteNames(scanner.db);
+
+      expect(await dump()).not.toMatch(/lovelace|hopper|turing|mailhash/i);
+      expect(await dump()).toMatch(/Wheelchair/);
+    },
+  );
+
+  it('removes the names again if a reopened reader ends a second time', async () => {
+    const { db, session } = scanner;
+    await saveConfigurationReply(db, session.reader.uuid, ended);
+    await removeObsoleteNames(db);
+    await configure({});
+    await removeObsoleteNames(db);
+    await downloadSnapshot(db, session.reader, () => {});
+    expect(await dump()).toMatch(/Lovelace/);
+
+    await saveConfigurationReply(db, session.reader.uuid, ended);
+    await removeObsoleteNames(db);
+
+    expect(await dump()).not.toMatch(/lovelace/i);
+  });
+
+  it('keeps the shared certificates for another usable reader that may hold names', async () => {
+    const { db, session } = scanner;
+    await db.put('readers', { ...session.reader, uuid: south });
+    await scanCode(late, 'Turing');
+    await saveConfigurationReply(db, session.reader.uuid, ended);
+
+    await removeObsoleteNames(db);
+
+    expect(await dump()).toMatch(/Turing/);
+    expect(await dump()).not.toMatch(/lovelace/i);
+  });
+});
