@@ -40,7 +40,8 @@ internal sealed class NotificationUserHandler(IGrainFactory grains, UserDataStor
             }
         }
 
-        // A message can name somebody other than its recipient. Its title lets staff check.
+        // The name in a message may not be the recipient's. Each result includes the message's title, so that staff
+        // can check who is meant.
         var match = new PersonMatch(query.Text);
         await foreach (var message in data.ReadDirectMessagesAsync(cancellationToken))
         {

@@ -23,7 +23,7 @@ internal sealed partial class ErasureProcessor(
 
     private bool _isFirstRun = true;
 
-    /// <summary>Gives each due erasure one turn, and completes those that are finished.</summary>
+    /// <summary>Runs the next step of each due erasure, and marks the finished ones as completed.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         var due = await store.ListDueAsync(BatchSize, cancellationToken);

@@ -131,8 +131,8 @@ internal sealed class ErasureRestorer(IEnumerable<KnownErasure> given)
         [.. connection.Query<TokenRow>("SELECT id, created_at AS CreatedAt FROM api_token")];
 
     /// <summary>
-    /// Leaves out the erasures of another installation, where the same number or slug meant somebody else. Tokens
-    /// identify an installation, because it gets one at its first start and never deletes any.
+    /// Excludes erasures from another installation, where the same member ID or slug refers to a different record. An
+    /// installation is identified by its API tokens, because it creates one at its first start and never deletes any.
     /// </summary>
     private List<KnownErasure> SelectOwnErasures(SqliteConnection copy)
     {
