@@ -6,7 +6,8 @@ public sealed class RecoveringReader(HttpClient client, string uuid)
 {
     private const string Campaign = "/api/campaigns/fair";
 
-    private string _receipt = "";
+    /// <summary>The receipt for the next sync.</summary>
+    public string Receipt { get; set; } = "";
 
     /// <summary>The acknowledged scans, with their stored times and answers.</summary>
     public IList<JsonObject> Scans { get; } = [];
@@ -29,8 +30,8 @@ public sealed class RecoveringReader(HttpClient client, string uuid)
 
     public async Task<JsonNode> SyncAsync()
     {
-        var data = await PostAsync(new { protocol = 2, receipt = _receipt });
-        _receipt = (string?)data["receipt"] ?? _receipt;
+        var data = await PostAsync(new { protocol = 2, receipt = Receipt });
+        Receipt = (string?)data["receipt"] ?? Receipt;
         return data;
     }
 

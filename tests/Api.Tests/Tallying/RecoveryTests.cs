@@ -36,6 +36,27 @@ public sealed class RecoveryTests
     }
 
     [Fact]
+    public async Task Sync_WithAForgedReceipt_StartsNoEpoch()
+    {
+        await using var api = await ApiServer.StartAsync();
+        using var client = api.CreateClient();
+        var ticket = await RecoveringReader.CreateCampaignWithTicketAsync(client);
+        var north = await RecoveringReader.CreateAsync(client, "North");
+        await north.AskAsync(ticket);
+        await north.WaitForReceiptAsync();
+        var signedTime = north.Receipt.Split('.', 2)[1];
+        await api.RestartAsync();
+
+        foreach (var forged in new[] { $"{Guid.NewGuid():N}.{signedTime}", $"{Guid.NewGuid():N}.{long.MaxValue}.x" })
+        {
+            // A new receipt is issued only after the old one was checked.
+            north.Receipt = forged;
+            await north.WaitForReceiptAsync();
+            Assert.Equal(Guid.Empty, (Guid)(await north.SyncAsync())["epoch"]!);
+        }
+    }
+
+    [Fact]
     public async Task Resend_WithoutALoss_StartsNoEpochAndCannotBackdateAScan()
     {
         await using var api = await ApiServer.StartAsync();
