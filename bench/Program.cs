@@ -73,9 +73,16 @@ Scenario[] scenarios =
     ),
     new(
         "chaos",
-        "random faults under load: silos killed, frozen and partitioned, database restarts; exits with 1 if a "
-            + "scan was lost or an answer, count or conflict breaks the entry rules (arguments: --kills N, --seed S)",
+        "random faults under load: silos killed, frozen and partitioned, database restarts and failovers; exits with "
+            + "1 if a scan was lost or an answer, count or conflict breaks the entry rules (arguments: --kills N, "
+            + "--seed S, --redis)",
         Chaos.RunAsync
+    ),
+    new(
+        "overload",
+        "three silos beside 20 busy loops, and a fourth that joins meanwhile; exits with 1 if one is evicted "
+            + "(arguments: minutes, default 10; settings)",
+        Overload.RunAsync
     ),
     new(
         "faults",

@@ -50,13 +50,25 @@ if (connections.Actors is not { } database)
 
 builder.AddLogs();
 builder.AddTelemetry(ProcessRole.Silo);
-builder.Services.AddActorsStorage(builder.Services.GetSettings<DataOptions>().FullPath, database, exclusive: true);
+var cluster = builder.Services.GetSettings<ClusterOptions>();
+var clusterIdentity = $"{cluster.Id} in {(connections.Redis is null ? "PostgreSQL" : "Redis")}";
+builder.Services.AddActorsStorage(
+    builder.Services.GetSettings<DataOptions>().FullPath,
+    database,
+    exclusive: true,
+    arguments.Command == status ? null : clusterIdentity
+);
 if (arguments.Command != status)
 {
     builder.Services.ApplySecretsKeyAtStartup().AddOrganisationRefresher().AddEpochMonitor();
 }
 
-builder.AddClusterSilo(builder.Services.GetSettings<ClusterOptions>(), connections.Redis);
+builder.AddClusterSilo(cluster, connections.Redis);
+if (connections.Redis is not null && arguments.Command != status)
+{
+    builder.Services.AddRedisMembershipMirror();
+}
+
 builder.Services.AddSharedMeetingServices().AddPushSending().AddMail();
 builder.Services.AddHostedService<MembershipLog>();
 ProcessHeartbeat.Register(builder.Services, ProcessRole.Silo);
@@ -71,9 +83,7 @@ try
         return Exit.Success;
     }
 
-    using var health = builder.Services.GetSettings<ClusterOptions>().HealthPort is { } port
-        ? await new SiloHealth(host.Services).ListenAsync(port)
-        : null;
+    using var health = cluster.HealthPort is { } port ? await new SiloHealth(host.Services).ListenAsync(port) : null;
     await host.RunAsync();
     // The exit code is nonzero if the silo stopped because of a failure that a restart may fix.
     return Environment.ExitCode;

@@ -8,6 +8,7 @@ namespace Actors.Api.Hosting;
 /// </summary>
 internal sealed partial class GrainsHealthCheck(
     IGrainFactory grains,
+    IOptions<ClusterOptions> cluster,
     IHostApplicationLifetime lifetime,
     TimeProvider time,
     ILogger<GrainsHealthCheck> logger
@@ -20,7 +21,7 @@ internal sealed partial class GrainsHealthCheck(
     /// How long the check still reports healthy after its last successful grain call. If the silo that hosts the test
     /// grain hangs, the cluster needs this time to move the grain to another silo.
     /// </summary>
-    private static readonly TimeSpan s_gracePeriod = TimeSpan.FromSeconds(6);
+    private readonly TimeSpan _gracePeriod = cluster.Value.FailureTimeout + TimeSpan.FromSeconds(4);
 
     private DateTimeOffset _grainRespondedAt = DateTimeOffset.MinValue;
 
@@ -42,7 +43,7 @@ internal sealed partial class GrainsHealthCheck(
         }
         catch (Exception exception) when (exception is not OperationCanceledException)
         {
-            if (time.GetUtcNow() - _grainRespondedAt < s_gracePeriod)
+            if (time.GetUtcNow() - _grainRespondedAt < _gracePeriod)
             {
                 return HealthCheckResult.Healthy();
             }

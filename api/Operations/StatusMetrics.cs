@@ -23,6 +23,9 @@ internal sealed class StatusMetrics(
         AddGauge("actors.grains.up", null, "1 if grain calls from this process succeed.", status =>
             [new(status.GrainsAnswer ? 1 : 0)]
         );
+        AddGauge("actors.redis.up", null, "1 if this process can read the membership from Redis.", status =>
+            status.Redis is { } redis ? [new(redis.Responds ? 1 : 0)] : []
+        );
         AddGauge("actors.silos", null, "Silos with and without a recent heartbeat.", status =>
             status.Stored is null ? [] : CountSilos(status)
         );

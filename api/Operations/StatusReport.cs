@@ -18,6 +18,9 @@ internal sealed record StatusReport(
     /// <summary>When the certificate that signs Wallet passes expires, or null if there is none.</summary>
     public DateTimeOffset? WalletCertificateExpiresAt { get; init; }
 
+    /// <summary>The state of Redis, or null if the installation does not use it.</summary>
+    public RedisStatus? Redis { get; init; }
+
     /// <summary>
     /// The detected problems, most severe first. Empty if the system is healthy. A finding's subject is
     /// <c>processes</c>, <c>storage</c>, <c>queues</c>, <c>backup</c>, <c>readers</c>, <c>terminals</c>,

@@ -20,11 +20,13 @@ internal static class StatusRules
     private const int MaxNamedReaders = 10;
     private const long MinFreeBytes = 1_000_000_000;
     private static readonly TimeSpan s_maxBackupAge = TimeSpan.FromDays(2);
+    private static readonly TimeSpan s_redisLossReportPeriod = TimeSpan.FromDays(1);
 
     public static IEnumerable<Finding> Evaluate(StatusReport status) =>
         [
             .. CheckStorage(status),
             .. CheckEpoch(status),
+            .. CheckRedis(status),
             .. CheckProcesses(status),
             .. status.Stored is { } stored ? CheckQueues(status, stored).Concat(CheckBackup(status, stored)) : [],
             .. GetRunningProcesses(status).SelectMany(process => process.JobProblems ?? [], DescribeJobProblem),
@@ -83,7 +85,7 @@ internal static class StatusRules
 
     private static LocalizableText DescribeEpoch(EpochStatus epoch)
     {
-        var time = epoch.StartedAt.UtcDateTime.ToString("yyyy-MM-dd HH:mm 'UTC'", CultureInfo.InvariantCulture);
+        var time = FormatUtc(epoch.StartedAt);
         return epoch.Reason switch
         {
             EpochReason.Failover => Translatable(
@@ -150,6 +152,38 @@ internal static class StatusRules
 
     private static IEnumerable<ProcessInfo> GetRunningProcesses(StatusReport status) =>
         status.Processes.Where(process => !process.HasMissedHeartbeatsAt(status.At));
+
+    private static IEnumerable<Finding> CheckRedis(StatusReport status)
+    {
+        if (status.Redis is { Responds: false })
+        {
+            yield return Findings.Create(
+                Processes,
+                Error,
+                Translatable("Redis is not responding, so no silo can join and a failed silo cannot be replaced."),
+                Translatable("Start Redis and check ConnectionStrings:Redis. Do not stop any silo until it is back.")
+            );
+        }
+
+        if (status.Redis?.RestoredAt is { } restoredAt && status.At - restoredAt < s_redisLossReportPeriod)
+        {
+            yield return Findings.Create(
+                Processes,
+                Warning,
+                Translatable(
+                    "Redis had lost the list of silos. It was restored from the database at {time}.",
+                    FormatUtc(restoredAt)
+                ),
+                Translatable(
+                    "No data was lost. If you did not restart Redis, check its log, and that all processes use the "
+                        + "same Redis server."
+                )
+            );
+        }
+    }
+
+    private static string FormatUtc(DateTimeOffset time) =>
+        time.UtcDateTime.ToString("yyyy-MM-dd HH:mm 'UTC'", CultureInfo.InvariantCulture);
 
     private static IEnumerable<Finding> CheckProcesses(StatusReport status)
     {

@@ -28,8 +28,12 @@ internal sealed partial class StatusService(
     Tallying.WalletPass wallet,
     Printing.DocumentConverter converter,
     AuditTrail audit,
+    SiloLossMonitor silos,
+    IOptions<ConnectionStringsOptions> connections,
+    IOptions<ClusterOptions> cluster,
     TimeProvider time,
-    ILogger<StatusService> logger
+    ILogger<StatusService> logger,
+    MembershipCopyStore? membershipCopies = null
 )
 {
     private const int MaxSpeedWarnings = 20;
@@ -82,6 +86,7 @@ internal sealed partial class StatusService(
             fallback: null,
             cancellationToken
         );
+        var redis = ReadRedisStatusAsync(cancellationToken);
         return new StatusReport(
             time.GetUtcNow(),
             await ReadProcessesAsync(cancellationToken),
@@ -92,6 +97,7 @@ internal sealed partial class StatusService(
         {
             DisabledModules = organisation.Current.DisabledModules,
             WalletCertificateExpiresAt = wallet.CertificateExpiresAt,
+            Redis = await redis,
         };
     }
 
@@ -121,6 +127,21 @@ internal sealed partial class StatusService(
     {
         await grains.GetProbeGrain(Guid.Empty).PingAsync();
         return true;
+    }
+
+    private async Task<RedisStatus?> ReadRedisStatusAsync(CancellationToken cancellationToken)
+    {
+        if (connections.Value.Redis is null || membershipCopies is null)
+        {
+            return null;
+        }
+
+        var restoredAt = await QueryOrFallbackAsync(
+            token => membershipCopies.ReadRestoreTimeAsync(cluster.Value.Id, token),
+            fallback: null,
+            cancellationToken
+        );
+        return new RedisStatus(silos.CanReadMembership, restoredAt);
     }
 
     private async Task<StoredStatus> ReadStoredStatusAsync(CancellationToken cancellationToken)
@@ -191,8 +212,7 @@ internal sealed partial class StatusService(
         {
             return await query(queryCancellation.Token).WaitAsync(s_timeout, time, cancellationToken);
         }
-        // Catch every exception type, because an Orleans client that has never connected throws types that
-        // Outages.IsOutage does not recognize.
+        // Catch every exception type, because the status page is needed most when something unexpected fails.
         catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
         {
             await queryCancellation.CancelAsync();

@@ -1,9 +1,9 @@
 namespace Actors.Bench.Cluster;
 
 /// <summary>
-/// Runs a cluster under scan load and injects random faults: killed, frozen or partitioned silos, killed API processes
-/// and database restarts. Afterwards, checks every response that the clients received against the scan log and the
-/// entry rules. The campaign has a zone for each entry policy.
+/// Runs a cluster under scan load and injects random faults: killed, frozen or partitioned silos, killed API
+/// processes, database restarts and failovers, and Redis restarts. Afterwards, checks every response that the clients
+/// received against the scan log and the entry rules. The campaign has a zone for each entry policy.
 /// </summary>
 internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pages, ChaosFaults faults)
 {
@@ -16,13 +16,16 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
 
     /// <param name="arguments">
     /// <c>--kills N</c>, <c>--seed S</c> and <c>--log F</c>, where F is a folder for the process logs and the timeline.
+    /// <c>--redis</c> keeps the membership in Redis.
     /// </param>
     public static async Task RunAsync(string[] arguments)
     {
         var kills = GetIntOption(arguments, "--kills") ?? DefaultKillCount;
         var seed = GetIntOption(arguments, "--seed") ?? Random.Shared.Next();
         Console.WriteLine($"{kills} rounds of faults, --seed {seed}");
-        await using var cluster = await ProcessCluster.StartAsync(SiloCount, ApiCount, CancellationToken.None);
+        await using var cluster = arguments.Contains("--redis", StringComparer.Ordinal)
+            ? await ProcessCluster.StartWithRedisAsync(SiloCount, ApiCount, CancellationToken.None)
+            : await ProcessCluster.StartAsync(SiloCount, ApiCount, CancellationToken.None);
         var venue = await TestCampaign.CreateWithZonesAsync(
             cluster.Apis[0].Process.BaseAddress,
             ApiProcess.AdminToken,

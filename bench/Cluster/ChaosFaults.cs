@@ -12,7 +12,8 @@ internal sealed record ChaosFault(string Name, string Target, Func<Task> RunAsyn
 internal sealed class ChaosFaults(ProcessCluster cluster, Random random)
 {
     private static readonly TimeSpan s_minFaultDuration = TimeSpan.FromMilliseconds(300);
-    private static readonly TimeSpan s_maxFaultDuration = TimeSpan.FromSeconds(8);
+    private static readonly TimeSpan s_maxFaultDuration = TimeSpan.FromSeconds(16);
+    private static readonly TimeSpan s_maxOutageDuration = TimeSpan.FromSeconds(8);
     private static readonly string[] s_databaseStopModes = ["fast", "immediate"];
 
     private ClusterSilo _lastKilledSilo = cluster.Silos[0];
@@ -39,7 +40,7 @@ internal sealed class ChaosFaults(ProcessCluster cluster, Random random)
     }
 
     /// <summary>
-    /// Picks a random fault for the database, an API process or a silo. Sometimes returns null, meaning no fault.
+    /// Picks a random fault for the database, Redis, an API process or a silo, or null for no fault.
     /// </summary>
     public ChaosFault? PickRandomFaultOrNone() =>
         random.Next(8) switch
@@ -47,6 +48,8 @@ internal sealed class ChaosFaults(ProcessCluster cluster, Random random)
             0 => CreateDatabaseRestart(),
             1 => CreateApiKill(),
             2 or 3 or 4 => CreateSiloFault(cluster.Silos[random.Next(cluster.Silos.Length)]),
+            5 => new ChaosFault("synchronous failovers", "", () => Failover.ToSynchronousReplicaAsync(cluster)),
+            6 or 7 when cluster.Redis is { } redis => CreateRedisRestart(redis),
             _ => null,
         };
 
@@ -91,10 +94,26 @@ internal sealed class ChaosFaults(ProcessCluster cluster, Random random)
     private ChaosFault CreateDatabaseRestart()
     {
         var mode = s_databaseStopModes[random.Next(s_databaseStopModes.Length)];
-        var time = s_maxFaultDuration * random.NextDouble();
+        var time = s_maxOutageDuration * random.NextDouble();
         return new ChaosFault("database restarts", $"{mode}, {time.TotalSeconds:N1} s", () =>
             InjectTemporarilyAsync(time, () => cluster.Postgres.StopAsync(mode), cluster.Postgres.StartAgainAsync)
         );
+    }
+
+    /// <summary>Returns a fault that restarts Redis empty. Half of the time, it kills a silo meanwhile.</summary>
+    private ChaosFault CreateRedisRestart(RedisServer redis)
+    {
+        var time = s_maxOutageDuration * random.NextDouble();
+        var silo = random.Next(2) == 0 ? cluster.Silos[random.Next(cluster.Silos.Length)] : null;
+        var name = silo is null ? "Redis restarts" : "silos killed without Redis";
+        return new ChaosFault(name, $"{silo?.Name} {time.TotalSeconds:N1} s", async () =>
+        {
+            await redis.StopAsync();
+            await (silo?.Process.KillAsync() ?? Task.CompletedTask);
+            await Task.Delay(time, TimeProvider.System);
+            await redis.StartAgainAsync(CancellationToken.None);
+            await (silo?.StartWithRetriesAsync(CancellationToken.None) ?? Task.CompletedTask);
+        });
     }
 
     private static async Task InjectTemporarilyAsync(TimeSpan time, Func<Task> begin, Func<Task> end)

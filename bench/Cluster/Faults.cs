@@ -21,6 +21,7 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
         CreateScenarioUnderLoad("silo-loses-database", faults => faults.CutSiloFromDatabaseAsync()),
         CreateScenarioUnderLoad("silo-killed-one-leaves", faults => faults.KillOneSiloAndStopAnotherAsync()),
         CreateScenarioUnderLoad("database-outage", faults => faults.StopDatabaseAsync()),
+        CreateScenarioUnderLoad("database-returns-unevenly", faults => faults.ReconnectSilosInTurnAsync()),
         CreateScenarioUnderLoad("api-refused-by-silos", faults =>
             faults.CutApiFromSilosAsync((gateway, api) => gateway.RefuseConnections(api))
         ),
@@ -32,6 +33,7 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
             faults => faults.RestartSilosInTurnAsync(),
             allowsFailedRequests: false
         ),
+        ("lossy-failover", LossyFailover.RunAsync),
         ("database-restored", DatabaseRestore.RunAsync),
         ("simultaneous-start", SimultaneousStart.RunAsync),
     ];
@@ -150,6 +152,32 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
         await cluster.Postgres.StopAsync();
         await Task.Delay(s_databaseOutageDuration, TimeProvider.System, run.Cancellation);
         await cluster.Postgres.StartAgainAsync();
+        await cluster.WaitUntilHealthyAsync(run.Cancellation);
+        await run.WaitForAcknowledgedScansAsync();
+        var after = await ReadSiloGenerationsAsync();
+        Check.That(before.SequenceEqual(after));
+    }
+
+    /// <summary>
+    /// Cuts all silos off from the database, and reconnects one of them earlier than the others, as after a failover.
+    /// No silo may restart.
+    /// </summary>
+    private async Task ReconnectSilosInTurnAsync()
+    {
+        var before = await ReadSiloGenerationsAsync();
+        foreach (var silo in cluster.Silos)
+        {
+            silo.DatabaseRelay.PauseTraffic();
+        }
+
+        await Task.Delay(s_databaseOutageDuration, TimeProvider.System, run.Cancellation);
+        TargetSilo.DatabaseRelay.RestoreTraffic();
+        await Task.Delay(s_databaseOutageDuration / 2, TimeProvider.System, run.Cancellation);
+        foreach (var silo in cluster.Silos)
+        {
+            silo.DatabaseRelay.RestoreTraffic();
+        }
+
         await cluster.WaitUntilHealthyAsync(run.Cancellation);
         await run.WaitForAcknowledgedScansAsync();
         var after = await ReadSiloGenerationsAsync();

@@ -27,8 +27,8 @@ internal static class SimultaneousStart
             .ToList();
         try
         {
-            // Start the silos with retries. Ten processes compete for few cores, so a slow silo can be declared dead
-            // while it starts.
+            // Start the silos with retries. Silos that join in the same instant have no connection to each other yet,
+            // so a slow one can be declared dead.
             await Task.WhenAll(silos.Select(silo => silo.StartWithRetriesAsync(deadline.Token)).Concat(apis));
             await CheckAdminTokenAsync(await Task.WhenAll(apis), deadline.Token);
             await CheckDatabaseAsync(database, deadline.Token);

@@ -151,3 +151,11 @@ tests:
       - expr: count by (job) (ALERTS{alertname="ActorsNewEpoch", alertstate="firing"})
         eval_time: 2h
         exp_samples: [{ labels: '{job="actors-bad"}', value: 1 }]
+  - interval: 1m
+    input_series:
+      - { series: 'actors_redis_up{job="actors-bad"}', values: 0x60 }
+      - { series: 'actors_redis_up{job="actors-good"}', values: 1x59 0 }
+    promql_expr_test:
+      - expr: count by (job) (ALERTS{alertname="ActorsRedisDown", alertstate="firing"})
+        eval_time: 1h
+        exp_samples: [{ labels: '{job="actors-bad"}', value: 1 }]

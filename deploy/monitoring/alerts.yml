@@ -49,6 +49,14 @@ groups:
           summary: '{{ $labels.instance }} cannot read or write the database.'
           runbook: docs/operate/faults.md#database-down
 
+      - alert: ActorsRedisDown
+        expr: actors_redis_up{job=~"actors.*"} == 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: '{{ $labels.instance }} cannot read the membership from Redis.'
+          runbook: docs/operate/faults.md#redis-down
+
       - alert: ActorsNewEpoch
         expr: time() - (max by (job) (actors_epoch_time_seconds{job=~"actors.*"}) > 0) < 3600
         labels: { severity: warning }

@@ -51,8 +51,26 @@ public sealed class ClusterOptions : ISettings
     /// </summary>
     public bool Kubernetes { get; set; }
 
+    /// <summary>
+    /// How often silos probe each other. A killed silo is evicted after two missed probes. Default: 00:00:00.5.
+    /// </summary>
+    [Range(typeof(TimeSpan), "00:00:00.1000000", "00:01:00", ErrorMessage = "{0} must be {1} to {2}")]
+    public TimeSpan ProbeInterval { get; set; } = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>
+    /// How long a silo may be frozen, cut off from the other silos, or the only one without the database, before the
+    /// others take over its work. Default: 00:00:10.
+    /// </summary>
+    [Range(typeof(TimeSpan), "00:00:02", "00:10:00", ErrorMessage = "{0} must be {1} to {2}")]
+    public TimeSpan FailureTimeout { get; set; } = TimeSpan.FromSeconds(10);
+
     public IEnumerable<string> Validate()
     {
+        if (FailureTimeout < 2 * ProbeInterval)
+        {
+            yield return "Cluster:FailureTimeout must be at least twice as long as Cluster:ProbeInterval.";
+        }
+
         if (Endpoint is not null && !IsEndpoint(Endpoint))
         {
             yield return $"Cluster:Endpoint is '{Endpoint}', but must be an address and a port such as 10.0.0.7:11111.";

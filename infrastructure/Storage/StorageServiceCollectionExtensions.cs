@@ -46,10 +46,12 @@ public static class StorageServiceCollectionExtensions
     /// <summary>Registers the cluster's PostgreSQL database. It is opened when the first store is resolved.</summary>
     /// <param name="connectionString">An Npgsql connection string, such as <c>Host=…;Database=…;Username=…</c>.</param>
     /// <param name="dataPath">This process's own data folder, in which incoming uploads are spooled.</param>
+    /// <param name="cluster">See <see cref="PostgresOptions.Cluster"/>.</param>
     public static IServiceCollection AddPostgresStorage(
         this IServiceCollection services,
         string connectionString,
-        string dataPath
+        string dataPath,
+        string? cluster = null
     )
     {
         services.TryAddSingleton(TimeProvider.System);
@@ -58,6 +60,7 @@ public static class StorageServiceCollectionExtensions
                 new PostgresOptions
                 {
                     ConnectionString = connectionString,
+                    Cluster = cluster,
                     StartupTimeout = TimeSpan.FromMinutes(1),
                     StoppingToken = provider.GetService<IHostApplicationLifetime>()?.ApplicationStopping ?? default,
                     OnReplaced = () => ProcessShutdown.Begin(provider.GetService<IHostApplicationLifetime>()),
@@ -70,6 +73,7 @@ public static class StorageServiceCollectionExtensions
             ))
             .AddSingleton<Tables, PostgresTables>()
             .AddSingleton<StorageScrubber>()
+            .AddSingleton<MembershipCopyStore>()
             .AddSharedStores()
             .AddSingleton<IFileStore>(provider => new TableFileStore(
                 provider.GetRequiredService<Tables>(),

@@ -4,6 +4,7 @@ using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Orleans.Configuration;
 using Orleans.Messaging;
+using StackExchange.Redis;
 using ClusterOptions = Orleans.Configuration.ClusterOptions;
 
 namespace Actors.Silo.Hosting;
@@ -11,6 +12,8 @@ namespace Actors.Silo.Hosting;
 /// <summary>Configures Orleans membership, endpoints and TLS for silos and clients.</summary>
 internal static partial class ClusterHosting
 {
+    private const int MissedProbesLimit = 2;
+
     /// <summary>
     /// Configures a silo that runs alone inside the API process. It has no gateway and accepts no connections.
     /// </summary>
@@ -43,7 +46,7 @@ internal static partial class ClusterHosting
         }
 
         silo.Services.AddCommonClusterOptions(options);
-        silo.Services.ConfigureFailureDetection();
+        silo.Services.ConfigureFailureDetection(options);
         silo.Services.UseExclusiveListeners();
         silo.Services.AddOptions<SiloConnectionOptions>()
             .Configure<ClusterCertificate, ILocalSiloDetails, IServiceProvider>(
@@ -73,6 +76,7 @@ internal static partial class ClusterHosting
             }
         });
         silo.AddStartupTask(CheckClockAsync, ServiceLifecycleStage.RuntimeInitialize + 1);
+        silo.AddStartupTask(ConnectToMembersAsync, ServiceLifecycleStage.RuntimeGrainServices + 1);
         silo.AddIncomingGrainCallFilter<OutageCallFilter>();
         silo.AddOutgoingGrainCallFilter<OutageCallFilter>();
         silo.AddGrainService<DatabaseWitness>();
@@ -89,7 +93,7 @@ internal static partial class ClusterHosting
             }
         );
         return redis is not null
-            ? silo.UseRedisClustering(redis)
+            ? silo.UseRedisClustering(clustering => clustering.ConfigurationOptions = ParseRedisOptions(redis))
             : silo.UseAdoNetClustering(clustering =>
                 clustering.Configure<PostgresDatabase>(
                     (membership, database) =>
@@ -112,6 +116,13 @@ internal static partial class ClusterHosting
             );
         client.Services.AddSingleton<IClientConnectionRetryFilter, RetryForeverFilter>();
         client.Services.AddSingleton<SiloLossMonitor>();
+        client.Services.AddSingleton<ClientStartupFilter>();
+        client.Services.AddSingleton<IOutgoingGrainCallFilter>(services =>
+            services.GetRequiredService<ClientStartupFilter>()
+        );
+        client.Services.AddSingleton<ILifecycleParticipant<IClusterClientLifecycle>>(services =>
+            services.GetRequiredService<ClientStartupFilter>()
+        );
         client.AddOutgoingGrainCallFilter<OutageCallFilter>();
         client.AddOutgoingGrainCallFilter<CallRetryFilter>();
         client.Services.AddSingleton<IOutgoingGrainCallFilter>(services =>
@@ -126,7 +137,7 @@ internal static partial class ClusterHosting
         client.Services.Configure<HostOptions>(host => host.ServicesStartConcurrently = true);
         if (redis is not null)
         {
-            client.UseRedisClustering(redis);
+            client.UseRedisClustering(clustering => clustering.ConfigurationOptions = ParseRedisOptions(redis));
         }
         else
         {
@@ -145,6 +156,23 @@ internal static partial class ClusterHosting
             (list, services) => new MonitoredGatewayListProvider(list, services.GetRequiredService<SiloLossMonitor>())
         );
         return client;
+    }
+
+    /// <summary>Keeps a copy of the Redis membership in the database. Call it after joining the cluster.</summary>
+    public static void AddRedisMembershipMirror(this IServiceCollection services)
+    {
+        services.AddSingleton<RedisMembershipMirror>().AddHostedService<RedisMembershipMonitor>();
+        services.Decorate<IMembershipTable>(
+            (table, provider) =>
+                new MirroredMembershipTable(table, provider.GetRequiredService<RedisMembershipMirror>())
+        );
+    }
+
+    private static ConfigurationOptions ParseRedisOptions(string connectionString)
+    {
+        var options = ConfigurationOptions.Parse(connectionString);
+        options.ReconnectRetryPolicy = new LinearRetry(maxRetryElapsedTimeAllowedMilliseconds: 1_000);
+        return options;
     }
 
     /// <summary>
@@ -183,6 +211,26 @@ internal static partial class ClusterHosting
         }
     }
 
+    /// <summary>
+    /// Opens a connection to each member before this silo joins. Members probe a joining silo at once, and without a
+    /// connection they cannot tell a slow start from a killed process.
+    /// </summary>
+    private static async Task ConnectToMembersAsync(IServiceProvider services, CancellationToken cancellationToken)
+    {
+        var witnesses = services.GetRequiredService<DatabaseWitnessClient>();
+        var self = services.GetRequiredService<ILocalSiloDetails>().SiloAddress;
+        var calls = services
+            .GetRequiredService<IClusterMembershipService>()
+            .CurrentSnapshot.Members.Values.Where(member =>
+                member.Status is SiloStatus.Active or SiloStatus.Joining
+                && !member.SiloAddress.Endpoint.Equals(self.Endpoint)
+            )
+            .Select(member => (Task)witnesses.CanReachDatabaseAsync(member.SiloAddress));
+
+        // Any call opens the connection. Orleans deals with the members that do not respond when this silo joins.
+        await Task.WhenAll(calls).WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
     /// <summary>Registers the cluster options that silos and clients share.</summary>
     private static void AddCommonClusterOptions(this IServiceCollection services, Settings.ClusterOptions options)
     {
@@ -201,19 +249,23 @@ internal static partial class ClusterHosting
     }
 
     /// <summary>
-    /// Shortens failure detection. The Orleans defaults suit large clusters: the membership table is refreshed once a
-    /// minute, and a silo must miss three five-second probes.
+    /// Detects a killed silo quickly and a silent one patiently (ADR 71). Missed probes do not count against a silo
+    /// while its connection is open and has carried a message within MaxProbeTimeout × NumMissedProbesLimit.
     /// </summary>
-    private static void ConfigureFailureDetection(this IServiceCollection services)
+    private static void ConfigureFailureDetection(this IServiceCollection services, Settings.ClusterOptions options)
     {
+        var maxProbeTimeout = options.FailureTimeout / MissedProbesLimit;
+
+        // On an overloaded machine, the TLS handshake of a new process takes seconds.
+        services.Configure<ConnectionOptions>(connection => connection.OpenConnectionTimeout = maxProbeTimeout);
         services.Configure<ClusterMembershipOptions>(membership =>
         {
-            membership.ProbeTimeout = TimeSpan.FromMilliseconds(500);
-            membership.MaxProbeTimeout = TimeSpan.FromSeconds(1.5);
-            membership.NumMissedProbesLimit = 2;
+            membership.ProbeTimeout = options.ProbeInterval;
+            membership.MaxProbeTimeout = maxProbeTimeout;
+            membership.NumMissedProbesLimit = MissedProbesLimit;
             membership.TableRefreshTimeout = TimeSpan.FromSeconds(5);
             membership.IAmAliveTablePublishTimeout = TimeSpan.FromSeconds(5);
-            membership.DeathVoteExpirationTimeout = TimeSpan.FromSeconds(30);
+            membership.DeathVoteExpirationTimeout = 3 * options.FailureTimeout;
             membership.DefunctSiloExpiration = TimeSpan.FromDays(1);
         });
         services.Configure<SiloMessagingOptions>(messaging =>

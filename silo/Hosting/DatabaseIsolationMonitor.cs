@@ -12,12 +12,12 @@ internal sealed partial class DatabaseIsolationMonitor(
     DatabaseWitnessClient witnesses,
     IClusterMembershipService membership,
     ILocalSiloDetails self,
+    IOptions<ClusterOptions> options,
     IHostApplicationLifetime lifetime,
     ILogger<DatabaseIsolationMonitor> logger
 ) : BackgroundService, IHealthCheck
 {
     private static readonly TimeSpan s_interval = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan s_outageTimeout = TimeSpan.FromSeconds(5);
 
     private long _lastSuccessAt;
 
@@ -41,19 +41,29 @@ internal sealed partial class DatabaseIsolationMonitor(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        // Start the outage timer now. Otherwise a slow startup would count as time without the database.
+        var isolation = new IsolationTimer(options.Value.FailureTimeout, TimeProvider.System);
+        Task? ping = null;
         Volatile.Write(ref _lastSuccessAt, TimeProvider.System.GetTimestamp());
         using var timer = new PeriodicTimer(s_interval, TimeProvider.System);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
-            if (await SucceedsInTimeAsync(PingAsync(stoppingToken)))
+            // A slow ping stays pending until the next check, so that a late response still counts as a success.
+            ping ??= PingAsync(stoppingToken);
+            await ping.WaitAsync(s_interval, TimeProvider.System, stoppingToken)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            var isConnected = false;
+            if (ping.IsCompleted)
+            {
+                isConnected = ping is { Exception: null, IsCanceled: false };
+                ping = null;
+            }
+
+            if (isConnected)
             {
                 Volatile.Write(ref _lastSuccessAt, TimeProvider.System.GetTimestamp());
             }
-            else if (
-                TimeProvider.System.GetElapsedTime(_lastSuccessAt) >= s_outageTimeout
-                && await IsReachableFromOtherSiloAsync()
-            )
+
+            if (isolation.Record(isConnected, !isConnected && await IsReachableFromOtherSiloAsync()))
             {
                 LogIsolated(logger, database.Health.Problem);
                 ProcessShutdown.Begin(lifetime);
@@ -66,11 +76,10 @@ internal sealed partial class DatabaseIsolationMonitor(
     /// Pings the database through the connection pool for cluster membership. The other pools can fill up with queries
     /// that wait for a lock. A ping through them would then fail and stop a healthy silo.
     /// </summary>
-    private async Task<bool> PingAsync(CancellationToken cancellationToken)
+    private async Task PingAsync(CancellationToken cancellationToken)
     {
         await using var command = database.MembershipPool.CreateCommand("SELECT 1");
         await command.ExecuteScalarAsync(cancellationToken);
-        return true;
     }
 
     private async Task<bool> IsReachableFromOtherSiloAsync()

@@ -1,3 +1,4 @@
+using Orleans.Clustering.Redis;
 using Orleans.Messaging;
 
 namespace Actors.Silo.Hosting;
@@ -15,8 +16,18 @@ internal sealed class MonitoredGatewayListProvider(IGatewayListProvider list, Si
 
     public async Task<IList<Uri>> GetGateways()
     {
-        var gateways = await list.GetGateways();
-        losses.UpdateGateways(gateways);
-        return gateways;
+        try
+        {
+            var gateways = await list.GetGateways();
+            losses.CanReadMembership = true;
+            losses.UpdateGateways(gateways);
+            return gateways;
+        }
+        catch (Exception exception)
+        {
+            // This exception means that Redis responds but is empty. A silo will restore it.
+            losses.CanReadMembership = exception is RedisClusteringException;
+            throw;
+        }
     }
 }

@@ -22,11 +22,13 @@ public static class SiloHosting
     /// <summary>Registers the stores on PostgreSQL if there is a connection string, and otherwise on SQLite.</summary>
     /// <param name="connectionString">The value of <c>ConnectionStrings:Actors</c>, or null.</param>
     /// <param name="exclusive">Whether to lock the SQLite data folder.</param>
+    /// <param name="cluster">See <see cref="PostgresOptions.Cluster"/>.</param>
     public static IServiceCollection AddActorsStorage(
         this IServiceCollection services,
         string dataPath,
         string? connectionString,
-        bool exclusive
+        bool exclusive,
+        string? cluster = null
     )
     {
         // Raise the thread pool's minimum, because SQLite and fsync block their thread during disk writes. On two
@@ -35,7 +37,7 @@ public static class SiloHosting
         ThreadPool.SetMinThreads(Math.Max(workers, Math.Max(MinThreads, 2 * Environment.ProcessorCount)), completions);
         return string.IsNullOrWhiteSpace(connectionString)
             ? services.AddSqliteStorage(dataPath, exclusive).AddCapabilityStores()
-            : services.AddPostgresStorage(connectionString, dataPath).AddCapabilityStores();
+            : services.AddPostgresStorage(connectionString, dataPath, cluster).AddCapabilityStores();
     }
 
     /// <summary>

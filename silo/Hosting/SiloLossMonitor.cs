@@ -27,6 +27,9 @@ public sealed class SiloLossMonitor : IOutgoingGrainCallFilter, IClusterConnecti
     /// </summary>
     public bool HasSilos => Volatile.Read(ref _silos).Count > 0;
 
+    /// <summary>Whether the store of the membership table responded to the last read.</summary>
+    public bool CanReadMembership { get; internal set; }
+
     /// <summary>
     /// Registers a callback that runs when a silo joins or leaves. Grains may then move and lose their in-memory
     /// subscriptions, which the callback can renew. The callback must not block.

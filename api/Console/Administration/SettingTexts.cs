@@ -800,6 +800,8 @@ internal static class SettingTexts
                 new("Cluster:Gateway", Translatable("Port for API processes"), s_clusterOnly),
                 new("Cluster:HealthPort", Translatable("Port for health checks"), s_clusterOnly),
                 new("Cluster:Kubernetes", Translatable("Runs in Kubernetes"), s_clusterOnly),
+                new("Cluster:ProbeInterval", Translatable("Time between checks of other silos"), s_clusterOnly),
+                new("Cluster:FailureTimeout", Translatable("Time before a silent silo is replaced"), s_clusterOnly),
             ]
         ),
     ];

@@ -26,11 +26,13 @@ public sealed partial class PostgresDatabase : IDisposable
     public PostgresDatabase(PostgresOptions options, ILogger? logger = null)
     {
         logger ??= NullLogger.Instance;
-        _guard = new DatabaseRestoreDetector(exception =>
+        var onReplaced = options.OnReplaced;
+        _guard = new DatabaseRestoreDetector(ShutDown);
+        if (options.Cluster is { } cluster)
         {
-            LogReplaced(logger, exception);
-            options.OnReplaced?.Invoke();
-        });
+            options = options with { ClusterLock = new ClusterLock(cluster, ShutDown) };
+        }
+
         Health = new StorageHealth(logger);
         TablePool = PostgresSetup.Open(options with { MaxConnections = TablePoolSize }, _guard, logger);
         BatchPool = PostgresSetup.Build(
@@ -52,6 +54,12 @@ public sealed partial class PostgresDatabase : IDisposable
             },
             _guard
         );
+
+        void ShutDown(Exception reason)
+        {
+            LogReplaced(logger, reason);
+            onReplaced?.Invoke();
+        }
     }
 
     public StorageHealth Health { get; }

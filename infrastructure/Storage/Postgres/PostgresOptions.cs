@@ -23,6 +23,15 @@ public sealed record PostgresOptions
     /// <summary>Cancels the startup retries when the process is stopping.</summary>
     public CancellationToken StoppingToken { get; init; }
 
-    /// <summary>Called when the database was replaced or rolled back. The callback must stop the process.</summary>
+    /// <summary>
+    /// Called when the database was replaced, rolled back or taken by another cluster. The callback must stop the
+    /// process.
+    /// </summary>
     public Action? OnReplaced { get; init; }
+
+    /// <summary>Identifies a silo's cluster, and excludes the silos of any other. Null in other processes.</summary>
+    public string? Cluster { get; init; }
+
+    /// <summary>The lock for <see cref="Cluster"/>, which every connection takes.</summary>
+    internal ClusterLock? ClusterLock { get; init; }
 }

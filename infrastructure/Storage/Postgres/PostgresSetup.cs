@@ -37,7 +37,7 @@ internal static partial class PostgresSetup
                     ValidateConfiguration(connection);
                     Schema.Upgrade(source);
                     guard.Initialize(connection);
-                    return source;
+                    break;
                 }
                 catch (NpgsqlException exception)
                     when (PostgresFailure.IsTransientAtStartup(exception)
@@ -49,6 +49,9 @@ internal static partial class PostgresSetup
                     options.StoppingToken.WaitHandle.WaitOne(s_retryDelay);
                 }
             }
+
+            options.ClusterLock?.Claim(source, options.StoppingToken);
+            return source;
         }
         catch (Exception exception)
         {
@@ -97,10 +100,15 @@ internal static partial class PostgresSetup
         // Check for a replaced database only when a connection is opened asynchronously. Connections are opened
         // synchronously only at startup, when there is no earlier state to compare with.
         builder.UsePhysicalConnectionInitializer(
-            connection => connection.Execute(setup),
+            connection =>
+            {
+                connection.Execute(setup);
+                options.ClusterLock?.Acquire(connection);
+            },
             async connection =>
             {
                 await connection.ExecuteAsync(setup);
+                await (options.ClusterLock?.AcquireAsync(connection) ?? Task.CompletedTask);
                 await guard.CheckAsync(connection);
             }
         );

@@ -101,6 +101,8 @@ public sealed class OperationsTests
                     Processes = [s_process with { ClockAheadSeconds = 9 }, s_process with { ClockAheadSeconds = 1 }],
                 }
             ),
+            ("Redis is not responding", healthy with { Redis = new(Responds: false, s_now.AddDays(-2)) }),
+            ("Redis had lost", healthy with { Redis = new(Responds: true, s_now.AddHours(-2)) }),
             ("9 s behind", healthy with { Processes = [s_process with { ClockAheadSeconds = -9 }] }),
             ("different versions", healthy with { Processes = [s_process, s_process with { Version = "1.1" }] }),
             ("no process sends", healthy with { Processes = [s_process with { SendsMail = false }] }),

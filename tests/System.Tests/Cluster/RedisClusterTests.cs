@@ -6,64 +6,57 @@ namespace Actors.SystemTests.Cluster;
 [Collection(ExclusiveCollection.Name)]
 public sealed class RedisClusterTests
 {
-    private const int ReaderCount = 6;
-    private const int ScansPerWait = 10;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Silo_KilledUnderLoad_IsDeclaredDeadInRedisAndNoScanIsLost()
+    public async Task Silo_KilledWhileRedisIsDown_RejoinsTheSameClusterWhenRedisReturnsEmpty()
+    {
+        await using var cluster = await ProcessCluster.StartWithRedisAsync(silos: 2, apis: 1, Cancellation);
+        await using var run = await FaultRun.StartAsync(cluster, Cancellation);
+        using var client = cluster.Apis[0].Process.CreateClient();
+        var (survivor, killed) = (cluster.Silos[0], cluster.Silos[1]);
+        Assert.Equal(
+            0,
+            await StoredRows.CountAsync(cluster.DatabaseConnectionString, "SELECT count(*) FROM silo", Cancellation)
+        );
+
+        await cluster.Redis!.StopAsync();
+        await client.WaitForStatusProblemAsync("Redis is not responding");
+        await run.WaitForAcknowledgedScansAsync();
+        await killed.Process.KillAsync();
+        await cluster.Redis.StartAgainAsync(run.Cancellation);
+        await run.WaitForAcknowledgedScansAsync();
+        await killed.StartAsync(run.Cancellation);
+
+        await cluster.WaitForMembershipAsync(members => members.Length == 2, "both are members", run.Cancellation);
+        await client.WaitForStatusProblemAsync("Redis had lost the list of silos");
+        await run.AssertRecoveredAsync();
+        Assert.True(survivor.CrashCount == 0, survivor.Output);
+    }
+
+    [Fact]
+    public async Task Silo_ThatFindsAnUnrelatedOrOutdatedTable_DoesNotFoundASecondCluster()
     {
         using var deadline = Deadline.Start();
         await using var redis = await RedisServer.StartAsync(deadline.Token);
-        var postgres = await PostgresServer.GetSharedAsync();
-        var database = await postgres.CreateDatabaseAsync();
-        var useRedis = $"--ConnectionStrings:Redis={redis.ConnectionString}";
-        await using var survivor = SiloProcess.Start(database, useRedis);
-        await using var killed = SiloProcess.Start(database, useRedis);
-        await Task.WhenAll(survivor.WaitUntilActiveAsync(deadline.Token), killed.WaitUntilActiveAsync(deadline.Token));
-        await using var api = await ApiProcess.StartAsync(
-            deadline.Token,
-            $"--ConnectionStrings:Actors={database}",
-            useRedis
-        );
-        Assert.Equal([SiloStatus.Active, SiloStatus.Active], await ReadSiloStatusesAsync(redis, deadline.Token));
-        Assert.Equal(0, await StoredRows.CountAsync(database, "SELECT count(*) FROM silo", deadline.Token));
-        var venue = await TestCampaign.CreateAsync(
-            api.BaseAddress,
-            ApiProcess.AdminToken,
-            "redis",
-            ReaderCount,
-            deadline.Token
-        );
-        await using var load = ScanLoad.Start(venue, [api.BaseAddress], new ScanHistory());
-        await load.WaitForAcknowledgementsAsync(ScansPerWait, deadline.Token);
+        await using var otherRedis = await RedisServer.StartAsync(deadline.Token);
+        var database = await (await PostgresServer.GetSharedAsync()).CreateDatabaseAsync();
+        await using var first = await StartSiloAsync(redis);
+        var outdated = await redis.Database.KeyDumpAsync(RedisServer.MembershipKey);
 
-        await killed.KillAsync();
+        // No running silo can repair this server before the new one reads it. Its version is from an unrelated cluster.
+        await otherRedis.Database.HashSetAsync(RedisServer.MembershipKey, "Version", 1_000);
+        await using var second = await StartSiloAsync(otherRedis);
 
-        await Eventually.TrueAsync(async () =>
-            await ReadSiloStatusesAsync(redis, deadline.Token) is [SiloStatus.Active, SiloStatus.Dead]
-        );
-        await load.WaitForAcknowledgementsAsync(ScansPerWait, deadline.Token);
-        await load.StopAsync(deadline.Token);
-        Assert.Empty(load.History.FindViolations(await StoredScanLog.ReadAsync(database, venue.Slug, deadline.Token)));
-    }
+        Assert.Equal(2, (await otherRedis.GetMembersAsync()).Length);
+        await Eventually.TrueAsync(HasTwoActiveSilosAsync);
+        await redis.Database.ExecuteAsync("RESTORE", RedisServer.MembershipKey, 0, outdated!, "REPLACE");
+        await Eventually.TrueAsync(HasTwoActiveSilosAsync);
 
-    /// <summary>
-    /// Reads each silo's status from Redis. Orleans stores one hash, with a JSON entry per silo and a version number.
-    /// </summary>
-    private static async Task<SiloStatus[]> ReadSiloStatusesAsync(
-        RedisServer redis,
-        CancellationToken cancellationToken
-    )
-    {
-        var key = Assert.Single(await redis.ExecuteAsync("KEYS '*'", cancellationToken));
-        var values = await redis.ExecuteAsync($"HVALS '{key}'", cancellationToken);
-        return
-        [
-            .. values
-                .Select(value => JsonNode.Parse(value))
-                .OfType<JsonObject>()
-                .Select(entry => Enum.Parse<SiloStatus>(entry["Status"]!.ToString()))
-                .Order(),
-        ];
+        Task<SiloProcess> StartSiloAsync(RedisServer server) =>
+            SiloProcess.StartAsync(database, deadline.Token, $"--ConnectionStrings:Redis={server.ConnectionString}");
+
+        async Task<bool> HasTwoActiveSilosAsync() =>
+            await redis.GetMembersAsync() is [{ Status: SiloStatus.Active }, { Status: SiloStatus.Active }];
     }
 }

@@ -103,10 +103,15 @@ public sealed class PostgresServer : IAsyncDisposable
         return replica;
     }
 
-    /// <summary>Crashes the primary, and promotes this stopped replica at the primary's address.</summary>
+    /// <summary>Crashes the primary, and promotes this replica at the primary's address.</summary>
     public async Task TakeOverFromAsync(PostgresServer primary)
     {
         await primary.StopAsync("immediate");
+        if (File.Exists(Path.Combine(DataPath, "postmaster.pid")))
+        {
+            await StopAsync();
+        }
+
         _port = primary._port;
         await StartAgainAsync();
         await RunAsync(PostgresPrograms.Find("pg_ctl"), "promote", "-D", DataPath, "-w");

@@ -37,6 +37,8 @@ public sealed class ApiProcess : IAsyncDisposable
     /// <summary>The process ID.</summary>
     public int ProcessId => _process!.Id;
 
+    public bool HasExited => _process!.HasExited;
+
     /// <summary>The process's working set.</summary>
     public long ResidentBytes
     {
@@ -62,6 +64,14 @@ public sealed class ApiProcess : IAsyncDisposable
     /// <summary>Starts the API and waits until it is ready.</summary>
     public static Task<ApiProcess> StartAsync(CancellationToken cancellationToken, params string[] arguments) =>
         StartPublishedAsync(publishFolder: null, cancellationToken, arguments);
+
+    /// <summary>Starts the API without waiting for it.</summary>
+    public static ApiProcess Start(params string[] arguments)
+    {
+        var api = new ApiProcess();
+        api.StartProcess(arguments);
+        return api;
+    }
 
     /// <summary>Starts the API from a folder such as <c>artifacts/publish</c>, or the default one for null.</summary>
     public static async Task<ApiProcess> StartPublishedAsync(
@@ -113,39 +123,10 @@ public sealed class ApiProcess : IAsyncDisposable
     }
 
     /// <summary>Starts the process again on the same data folder and port.</summary>
-    public async Task RestartAsync(CancellationToken cancellationToken, params string[] arguments)
+    public Task RestartAsync(CancellationToken cancellationToken, params string[] arguments)
     {
-        var start = new ProcessStartInfo(
-            Environment.ProcessPath is { } path && Path.GetFileNameWithoutExtension(path) == "dotnet" ? path : "dotnet"
-        )
-        {
-            WorkingDirectory = DataPath,
-            UseShellExecute = false,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
-        string[] all =
-        [
-            Path.Combine(ProgramFolder, "Actors.Api.dll"),
-            "--urls",
-            BaseAddress.ToString(),
-            "--Data:Path",
-            DataPath,
-            .. _generatesToken ? (string[])[] : ["--Admin:Token", AdminToken],
-            .. arguments,
-        ];
-        foreach (var argument in all)
-        {
-            start.ArgumentList.Add(argument);
-        }
-
-        _process = new Process { StartInfo = start };
-        _process.OutputDataReceived += (_, line) => AppendOutput(line.Data);
-        _process.ErrorDataReceived += (_, line) => AppendOutput(line.Data);
-        _process.Start();
-        _process.BeginOutputReadLine();
-        _process.BeginErrorReadLine();
-        await WaitUntilReadyAsync(cancellationToken);
+        StartProcess(arguments);
+        return WaitUntilReadyAsync(cancellationToken);
     }
 
     /// <summary>Shuts the process down gracefully.</summary>
@@ -210,6 +191,40 @@ public sealed class ApiProcess : IAsyncDisposable
         {
             Directory.Delete(_programCopyFolder, recursive: true);
         }
+    }
+
+    private void StartProcess(string[] arguments)
+    {
+        var start = new ProcessStartInfo(
+            Environment.ProcessPath is { } path && Path.GetFileNameWithoutExtension(path) == "dotnet" ? path : "dotnet"
+        )
+        {
+            WorkingDirectory = DataPath,
+            UseShellExecute = false,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        };
+        string[] all =
+        [
+            Path.Combine(ProgramFolder, "Actors.Api.dll"),
+            "--urls",
+            BaseAddress.ToString(),
+            "--Data:Path",
+            DataPath,
+            .. _generatesToken ? (string[])[] : ["--Admin:Token", AdminToken],
+            .. arguments,
+        ];
+        foreach (var argument in all)
+        {
+            start.ArgumentList.Add(argument);
+        }
+
+        _process = new Process { StartInfo = start };
+        _process.OutputDataReceived += (_, line) => AppendOutput(line.Data);
+        _process.ErrorDataReceived += (_, line) => AppendOutput(line.Data);
+        _process.Start();
+        _process.BeginOutputReadLine();
+        _process.BeginErrorReadLine();
     }
 
     private HttpClient Configure(HttpClient client, bool admin)

@@ -31,7 +31,10 @@ public sealed class ProcessCluster : IAsyncDisposable
     }
 
     /// <summary>The cluster's dedicated PostgreSQL server.</summary>
-    public PostgresServer Postgres { get; }
+    public PostgresServer Postgres { get; private set; }
+
+    /// <summary>The server that holds the membership, or null if PostgreSQL does.</summary>
+    public RedisServer? Redis { get; private init; }
 
     /// <summary>
     /// A connection string that reaches the database directly, unaffected by injected network faults.
@@ -47,32 +50,33 @@ public sealed class ProcessCluster : IAsyncDisposable
     /// <param name="apis">The number of API processes.</param>
     /// <param name="cancellationToken">Cancels the wait.</param>
     /// <param name="settings">Command-line arguments for every process.</param>
-    public static async Task<ProcessCluster> StartAsync(
+    public static Task<ProcessCluster> StartAsync(
         int silos,
         int apis,
         CancellationToken cancellationToken,
         params string[] settings
+    ) => StartCoreAsync(silos, apis, redis: null, settings, cancellationToken);
+
+    /// <summary>Starts a cluster that keeps its membership in a dedicated Redis server.</summary>
+    public static async Task<ProcessCluster> StartWithRedisAsync(
+        int silos,
+        int apis,
+        CancellationToken cancellationToken
     )
     {
-        var server = await PostgresServer.StartAsync();
-        var cluster = new ProcessCluster(server, await server.CreateDatabaseAsync("actors"), silos, apis, settings);
-        try
-        {
-            await Task.WhenAll(cluster.Silos.Select(silo => silo.StartAsync(cancellationToken)));
-            await Task.WhenAll(cluster.Apis.Select(api => api.StartAsync(cancellationToken)));
-            await cluster.WaitUntilHealthyAsync(cancellationToken);
-            return cluster;
-        }
-        catch
-        {
-            await cluster.DisposeAsync();
-            throw;
-        }
+        var redis = await RedisServer.StartAsync(cancellationToken);
+        string[] settings = [$"--ConnectionStrings:Redis={redis.ConnectionString}"];
+        return await StartCoreAsync(silos, apis, redis, settings, cancellationToken);
     }
 
     /// <summary>Reads the membership table, without dead silos.</summary>
     public async Task<ImmutableArray<ClusterMemberRow>> GetMembersAsync(CancellationToken cancellationToken)
     {
+        if (Redis is not null)
+        {
+            return await Redis.GetMembersAsync();
+        }
+
         await using var connection = new NpgsqlConnection(DatabaseConnectionString + ";Pooling=false");
         await connection.OpenAsync(cancellationToken);
         return await connection.QueryRowsAsync<ClusterMemberRow>(
@@ -112,6 +116,14 @@ public sealed class ProcessCluster : IAsyncDisposable
         {
             other.SiloPortRelay.PauseTraffic(silo.Process.ProcessId);
         }
+    }
+
+    /// <summary>Crashes the database server and promotes a replica, which the cluster then owns.</summary>
+    public async Task FailOverToAsync(PostgresServer replica)
+    {
+        await replica.TakeOverFromAsync(Postgres);
+        await Postgres.DisposeAsync();
+        Postgres = replica;
     }
 
     /// <summary>Restores the connections to all silos, from silos and from API processes.</summary>
@@ -168,6 +180,35 @@ public sealed class ProcessCluster : IAsyncDisposable
         }
 
         await Postgres.DisposeAsync();
+        if (Redis is not null)
+        {
+            await Redis.DisposeAsync();
+        }
+    }
+
+    private static async Task<ProcessCluster> StartCoreAsync(
+        int silos,
+        int apis,
+        RedisServer? redis,
+        string[] settings,
+        CancellationToken cancellationToken
+    )
+    {
+        var server = await PostgresServer.StartAsync();
+        var database = await server.CreateDatabaseAsync("actors");
+        var cluster = new ProcessCluster(server, database, silos, apis, settings) { Redis = redis };
+        try
+        {
+            await Task.WhenAll(cluster.Silos.Select(silo => silo.StartAsync(cancellationToken)));
+            await Task.WhenAll(cluster.Apis.Select(api => api.StartAsync(cancellationToken)));
+            await cluster.WaitUntilHealthyAsync(cancellationToken);
+            return cluster;
+        }
+        catch
+        {
+            await cluster.DisposeAsync();
+            throw;
+        }
     }
 
     private async Task WaitUntilAsync(

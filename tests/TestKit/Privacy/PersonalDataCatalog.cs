@@ -115,6 +115,7 @@ public static class PersonalDataCatalog
         new("reminder", Pseudonymous, "Keys of grains that have work pending"),
         new("orleansquery", NotPersonal, "SQL statements"),
         new("cluster", NotPersonal, "The version of the membership"),
+        new("membership_copy", NotPersonal, "Addresses of silos"),
         new("silo", NotPersonal, "Addresses of silos"),
     ];
 

@@ -1,0 +1,67 @@
+namespace Actors.SystemTests.Cluster;
+
+/// <summary>Tests processes that start in the wrong order or with the wrong settings.</summary>
+public sealed class ClusterStartupTests
+{
+    private const string Conflict = "The silos of another cluster are using this database.";
+
+    [Fact]
+    public async Task Silo_OfAnotherCluster_IsRefusedUntilTheFirstHasStopped()
+    {
+        using var deadline = Deadline.Start();
+        await using var redis = await RedisServer.StartAsync(deadline.Token);
+        var database = await (await PostgresServer.GetSharedAsync()).CreateDatabaseAsync();
+        await using var first = await SiloProcess.StartAsync(database, deadline.Token);
+
+        foreach (var setting in new[] { "--Cluster:Id=other", $"--ConnectionStrings:Redis={redis.ConnectionString}" })
+        {
+            await using var refused = SiloProcess.Start(database, setting);
+            await refused.WaitForOutputAsync(Conflict).WaitAsync(deadline.Token);
+            Assert.Equal(1, await refused.WaitForExitAsync(deadline.Token));
+        }
+
+        await first.StopGracefullyAsync();
+        await using var renamed = await SiloProcess.StartAsync(database, deadline.Token, "--Cluster:Id=other");
+    }
+
+    [Fact]
+    public async Task Silo_WhoseDatabaseWasTakenWhileItWasDisconnected_Exits()
+    {
+        using var deadline = Deadline.Start();
+        await using var postgres = await PostgresServer.StartAsync();
+        var database = await postgres.CreateDatabaseAsync();
+        await using var first = await SiloProcess.StartAsync(database, deadline.Token);
+        await first.FreezeAsync();
+        await postgres.StopAsync("immediate");
+        await postgres.StartAgainAsync();
+        await using var second = await SiloProcess.StartAsync(database, deadline.Token, "--Cluster:Id=other");
+
+        await first.ResumeAsync();
+
+        await first.WaitForOutputAsync(Conflict).WaitAsync(deadline.Token);
+        Assert.Equal(1, await first.WaitForExitAsync(deadline.Token));
+    }
+
+    [Fact]
+    public async Task Api_BeforeAnySiloHasStarted_AnswersServiceUnavailable()
+    {
+        using var deadline = Deadline.Start();
+        var database = await (await PostgresServer.GetSharedAsync()).CreateDatabaseAsync();
+        await using var api = ApiProcess.Start("--ConnectionStrings:Actors", database);
+        using var client = api.CreateClient();
+        await Poll.UntilAsync(
+            () => api.Output.Contains("Waiting for a silo", StringComparison.Ordinal),
+            deadline.Token
+        );
+        await Eventually.TrueAsync(async () =>
+            await Record.ExceptionAsync(() => client.GetStringAsync("/healthz", deadline.Token)) is null
+        );
+
+        foreach (var path in new[] { $"/pointage/?uuid={Guid.NewGuid()}", "/qrcode/fair/save-reader/" })
+        {
+            using var response = await client.PostAsJsonAsync(path, new { name = "Door" }, deadline.Token);
+            Assert.Equal(HttpStatusCode.ServiceUnavailable, response.StatusCode);
+            Assert.NotNull(response.Headers.RetryAfter);
+        }
+    }
+}
