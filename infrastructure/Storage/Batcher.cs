@@ -15,15 +15,21 @@ public sealed class Batcher<TItem, TResult> : IDisposable
         new BoundedChannelOptions(MaxQueueLength) { SingleReader = true }
     );
     private readonly Func<List<TItem>, Task<TResult[]>> _processBatch;
+    private readonly Func<Task>? _beforeBatch;
     private readonly Task _loop;
 
     /// <param name="run">
     /// Processes a batch and returns one result per item, in order. If it throws <see cref="RowRefusedException"/>, the
     /// items are retried in smaller batches.
     /// </param>
-    public Batcher(Func<List<TItem>, Task<TResult[]>> run, int maxSize = 500)
+    /// <param name="beforeBatch">Delays a batch, so that it can collect more items. It must not throw.</param>
+    public Batcher(Func<List<TItem>, Task<TResult[]>> run, int maxSize = 500, Func<Task>? beforeBatch = null)
     {
         _processBatch = run;
+        _beforeBatch = beforeBatch;
+
+        // The loop outlives the request that creates the batcher, so it must not inherit that request's context.
+        using var flow = ExecutionContext.SuppressFlow();
         _loop = Task.Run(() => ProcessQueueAsync(maxSize));
     }
 
@@ -51,6 +57,11 @@ public sealed class Batcher<TItem, TResult> : IDisposable
     {
         while (await _queue.Reader.WaitToReadAsync())
         {
+            if (_beforeBatch is not null)
+            {
+                await _beforeBatch();
+            }
+
             var batch = new List<PendingItem>();
             while (batch.Count < maxSize && _queue.Reader.TryRead(out var next))
             {

@@ -131,7 +131,8 @@ internal sealed partial class CampaignGrain(
             return null;
         }
 
-        var page = await tallyLog.ReadSinceAsync(Slug, after, limit, time.GetUtcNow() - options.Value.RecentWindow);
+        var since = time.GetUtcNow() - options.Value.RecentWindow;
+        var page = await tallyLog.ReadSinceAsync(Slug, after, limit, since, mayLag: false);
 
         // The silo's cache of the newest rows does not notice that they have been anonymised.
         return IsClosed ? page with { Events = [.. page.Events.Select(AnonymousReaders.RemoveNames)] } : page;

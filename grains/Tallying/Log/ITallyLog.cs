@@ -42,6 +42,15 @@ internal interface ITallyLog
     Task<EventPage> ReadAsync(string campaign, long after, int limit, CancellationToken cancellationToken);
 
     /// <summary>
+    /// Like <see cref="ReadAsync"/>, but in a cluster the page may end up to <see cref="LogTailCache.MaxLag"/> before the
+    /// end of the log. The next read returns the remaining rows.
+    /// </summary>
+    Task<EventPage> ReadWithLagAsync(string campaign, long after, int limit);
+
+    /// <summary>Returns whether a position is greater than every position that the campaign's log has assigned.</summary>
+    Task<bool> IsBeyondEndAsync(string campaign, long position);
+
+    /// <summary>
     /// Returns a page of the events that clients see, after the cursor <paramref name="after"/>. If the cursor is 0,
     /// returns the events from the time <paramref name="since"/> instead.
     /// </summary>
@@ -49,10 +58,18 @@ internal interface ITallyLog
     /// After the database is restored from a backup, a client may hold a cursor beyond the end of the log. That cursor
     /// is treated as 0, or the client would miss new events.
     /// </remarks>
-    async Task<EventPage> ReadSinceAsync(string campaign, long after, int limit, DateTimeOffset since)
+    /// <param name="mayLag">Whether to read with <see cref="ReadWithLagAsync"/>.</param>
+    async Task<EventPage> ReadSinceAsync(string campaign, long after, int limit, DateTimeOffset since, bool mayLag)
     {
-        var page = after > 0 ? await ReadAsync(campaign, after, limit, CancellationToken.None) : null;
-        if (page is null || (page.Events.IsEmpty && after > await GetLastPositionAsync(CancellationToken.None)))
+        EventPage? page = null;
+        if (after > 0)
+        {
+            page = mayLag
+                ? await ReadWithLagAsync(campaign, after, limit)
+                : await ReadAsync(campaign, after, limit, CancellationToken.None);
+        }
+
+        if (page is null || (page.Events.IsEmpty && await IsBeyondEndAsync(campaign, after)))
         {
             page = await ReadAsync(campaign, LogPositionCounter.GetPositionAt(since), limit, CancellationToken.None);
         }

@@ -3,99 +3,123 @@ using System.Runtime.InteropServices;
 namespace Actors.Tallying;
 
 /// <summary>
-/// An in-memory cache of the newest rows that this process wrote to the scan log. Readers ask for new events each time
-/// they upload a scan, and this cache avoids a database query for each of these requests.
+/// The newest rows of one campaign's scan log, in memory. It holds every row after its start position, up to and
+/// including <see cref="EndPosition"/>. Both positions only grow.
 /// </summary>
+/// <remarks>
+/// Rows that this process writes are added directly. If another process may have written before them, they stay
+/// pending until <see cref="LogTailCache"/> has read the rows in between.
+/// </remarks>
 internal sealed class LogTail
 {
-    /// <summary>
-    /// The cache's capacity. When it is exceeded, the older half of the rows is evicted. The remaining half must hold
-    /// at least 3 seconds of scans, which is the interval at which <see cref="GossipService"/> polls the log.
-    /// </summary>
-    private const int MaxRows = 131_072;
+    /// <summary>More rows are pending only if the tail is not being read. It then drops its older rows.</summary>
+    internal const int MaxPendingRows = 4_096;
 
     private readonly Lock _lock = new();
-    private readonly Dictionary<string, List<CachedRow>> _rowsByCampaign = new(StringComparer.Ordinal);
-    private int _rowCount;
-    private long _startPosition = long.MaxValue;
-    private long _endPosition;
+    private readonly List<LogTailRow> _rows = [];
+    private readonly List<LogTailRow> _pendingRows = [];
+    private long _startPosition = -1;
+    private long _endPosition = -1;
+    private long _ownRowsStart;
+    private long _checkedAt;
+    private bool _hasOtherWriters;
 
-    public long EndPosition
+    public bool IsInitialized => EndPosition >= 0;
+
+    public long EndPosition => Volatile.Read(ref _endPosition);
+
+    public int RowCount => _rows.Count;
+
+    /// <summary>Returns whether the tail begins too late for a cursor.</summary>
+    public bool StartsAfter(long position) => position < Volatile.Read(ref _startPosition);
+
+    /// <summary>Returns how current the tail is, or null if it is not initialized.</summary>
+    public LogTailStatus? GetStatus()
     {
-        get
+        lock (_lock)
         {
-            lock (_lock)
-            {
-                return _endPosition;
-            }
+            return IsInitialized ? new LogTailStatus(_checkedAt, _hasOtherWriters, _pendingRows.Count > 0) : null;
         }
     }
 
-    public bool IsInitialized => Volatile.Read(ref _startPosition) != long.MaxValue;
-
-    /// <summary>Starts caching from the given end position of the scan log. Later calls have no effect.</summary>
-    public void Initialize(long end)
+    /// <summary>Starts caching from the given end of the log. It has no effect on an initialized tail.</summary>
+    public void Initialize(long end, long timestamp)
     {
         lock (_lock)
         {
             if (!IsInitialized)
             {
-                _startPosition = end;
-                _endPosition = end;
+                RestartAt(end);
+                _checkedAt = timestamp;
             }
         }
     }
 
-    /// <summary>Adds a batch of rows that was just written.</summary>
-    /// <param name="previousEnd">
-    /// The position at which the log ended before these rows were written. If it is not the end of the cache, another
-    /// process has written rows in between, and the cache is cleared.
-    /// </param>
-    /// <param name="rows">The rows, in log order.</param>
-    public void AddRows(long previousEnd, long end, IEnumerable<TallyRow> rows)
+    /// <summary>Adds the rows that this process has just committed. Calls must be in commit order.</summary>
+    /// <param name="ownRowsStart">The position after which only this process has written.</param>
+    /// <param name="rows">One or more rows, in log order.</param>
+    public void AddOwnRows(long ownRowsStart, IReadOnlyList<LogTailRow> rows, long timestamp)
     {
         lock (_lock)
         {
-            if (previousEnd != _endPosition)
+            Initialize(ownRowsStart, timestamp);
+            _ownRowsStart = ownRowsStart;
+            if (ownRowsStart > _endPosition && _pendingRows.Count + rows.Count > MaxPendingRows)
             {
-                _rowsByCampaign.Clear();
-                _startPosition = previousEnd;
-                _rowCount = 0;
+                _pendingRows.Clear();
+                RestartAt(rows[0].Position - 1);
             }
 
-            _endPosition = end;
-            foreach (var row in rows)
+            _pendingRows.AddRange(rows);
+            if (TryAppendPendingRows())
             {
-                ref var campaign = ref CollectionsMarshal.GetValueRefOrAddDefault(
-                    _rowsByCampaign,
-                    row.Scan.Campaign,
-                    out _
-                );
-                campaign ??= [];
-                campaign.Add(new CachedRow(row.Position, [.. row.ToEvents()]));
-                _rowCount++;
-            }
-
-            if (_rowCount > MaxRows)
-            {
-                EvictOlderHalf();
+                _checkedAt = timestamp;
+                _hasOtherWriters = false;
             }
         }
     }
 
-    /// <summary>
-    /// Returns a page of a campaign's events after a log position, or null if the cache does not go back that far.
-    /// </summary>
-    public EventPage? Read(string campaign, long after, int limit)
+    /// <summary>Returns the position from which to read the database, and the rows that need not be read.</summary>
+    public (long After, LogTailRow[] PendingRows) BeginCatchUp()
     {
         lock (_lock)
         {
-            if (after < _startPosition)
+            return (_endPosition, [.. _pendingRows]);
+        }
+    }
+
+    /// <summary>Adds the result of a read of the database.</summary>
+    /// <param name="after">The position after which <paramref name="rows"/> has no gap.</param>
+    /// <param name="rows">The rows that were read and those from <see cref="BeginCatchUp"/>, in log order.</param>
+    /// <param name="timestamp">When the read began.</param>
+    public void EndCatchUp(long after, IEnumerable<LogTailRow> rows, bool hasOtherWriters, long timestamp)
+    {
+        lock (_lock)
+        {
+            if (after > _endPosition)
+            {
+                RestartAt(after);
+            }
+
+            Append(rows);
+            _pendingRows.RemoveRange(0, CountUpTo(CollectionsMarshal.AsSpan(_pendingRows), _endPosition));
+            TryAppendPendingRows();
+            _checkedAt = timestamp;
+            _hasOtherWriters = hasOtherWriters;
+        }
+    }
+
+    /// <summary>Returns a page of events after a log position, or null if the tail does not go back that far.</summary>
+    public EventPage? Read(long after, int limit)
+    {
+        lock (_lock)
+        {
+            if (!IsInitialized || StartsAfter(after))
             {
                 return null;
             }
 
-            var rows = _rowsByCampaign.TryGetValue(campaign, out var known) ? CollectionsMarshal.AsSpan(known) : [];
+            var rows = CollectionsMarshal.AsSpan(_rows);
             rows = rows[CountUpTo(rows, after)..];
             var page = rows[..Math.Min(limit, rows.Length)];
             var events = ImmutableArray.CreateBuilder<TallyEvent>(page.Length);
@@ -112,31 +136,61 @@ internal sealed class LogTail
         }
     }
 
-    private void EvictOlderHalf()
+    public void EvictOlderHalf()
     {
-        _startPosition += (_endPosition - _startPosition) / 2;
-        foreach (var (campaign, rows) in _rowsByCampaign)
+        lock (_lock)
         {
-            var old = CountUpTo(CollectionsMarshal.AsSpan(rows), _startPosition);
-            rows.RemoveRange(0, old);
-            _rowCount -= old;
-            if (rows.Count == 0)
+            if (_rows.Count > 0)
             {
-                _rowsByCampaign.Remove(campaign);
+                var count = (_rows.Count + 1) / 2;
+                _startPosition = _rows[count - 1].Position;
+                _rows.RemoveRange(0, count);
+                _rows.TrimExcess();
             }
         }
     }
 
-    private static int CountUpTo(ReadOnlySpan<CachedRow> rows, long position)
+    private bool TryAppendPendingRows()
+    {
+        var mayHaveGap = _ownRowsStart > _endPosition;
+        if (mayHaveGap)
+        {
+            return false;
+        }
+
+        Append(_pendingRows);
+        _pendingRows.Clear();
+        return true;
+    }
+
+    /// <summary>Skips the rows that are already there, because a commit and a read can both report a row.</summary>
+    private void Append(IEnumerable<LogTailRow> rows)
+    {
+        foreach (var row in rows)
+        {
+            if (row.Position > _endPosition)
+            {
+                _rows.Add(row);
+                _endPosition = row.Position;
+            }
+        }
+    }
+
+    private void RestartAt(long position)
+    {
+        _rows.Clear();
+        _startPosition = position;
+        _endPosition = position;
+    }
+
+    private static int CountUpTo(ReadOnlySpan<LogTailRow> rows, long position)
     {
         var index = rows.BinarySearch(new PositionComparable(position));
         return index < 0 ? ~index : index + 1;
     }
 
-    private sealed record CachedRow(long Position, ImmutableArray<TallyEvent> Events);
-
-    private readonly struct PositionComparable(long position) : IComparable<CachedRow>
+    private readonly struct PositionComparable(long position) : IComparable<LogTailRow>
     {
-        public int CompareTo(CachedRow? other) => position.CompareTo(other!.Position);
+        public int CompareTo(LogTailRow? other) => position.CompareTo(other!.Position);
     }
 }

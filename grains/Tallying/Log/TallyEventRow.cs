@@ -85,29 +85,27 @@ internal record TallyEventRow
 
     public TallyRow ToTallyRow()
     {
-        var row = new TallyRow(
-            Certificate,
-            Number,
-            ToScan(),
-            ToDecision(),
-            ColumnTypes.FromJsonOrNull<AdmissionState>(State),
-            Id
-        );
-        if (State is null && Number is not null)
+        var state = ColumnTypes.FromJsonOrNull<AdmissionState>(State);
+        var row = new TallyRow(Certificate, Number, ToScan(), ToDecision(), state, Id) { Counts = ToCounts() };
+        if (IsLegacy())
         {
-            return row with
-            {
-                Counts = LegacyScans.GetCounts(Outcome),
-                LegacyVisit = ColumnTypes.FromJsonOrNull<LegacyVisitState>(Visit),
-            };
+            return row with { LegacyVisit = ColumnTypes.FromJsonOrNull<LegacyVisitState>(Visit) };
         }
 
         return row with
         {
-            Counts = ColumnTypes.FromJsonOrNull<CountChange>(Counts),
             Conflicts = ColumnTypes.FromJsonOrNull<ConflictChange>(Conflicts),
         };
     }
+
+    /// <summary>Returns the row's events, without parsing the columns that they do not need.</summary>
+    public IEnumerable<TallyEvent> ToEvents() =>
+        new TallyRow(Certificate, Number, ToScan(), ToDecision(), State: null, Id) { Counts = ToCounts() }.ToEvents();
+
+    private bool IsLegacy() => State is null && Number is not null;
+
+    private CountChange? ToCounts() =>
+        IsLegacy() ? LegacyScans.GetCounts(Outcome) : ColumnTypes.FromJsonOrNull<CountChange>(Counts);
 
     private ScanDecision ToDecision() =>
         new(Outcome, ColumnTypes.FromJsonOrNull<FirstScan>(First), ColumnTypes.FromJsonOrNull<FirstScan>(Displaced));

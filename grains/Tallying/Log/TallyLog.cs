@@ -6,7 +6,6 @@ namespace Actors.Tallying;
 internal sealed class TallyLog : ITallyLog, IDisposable
 {
     private const int MaxPageSize = 1_000;
-    private const int RowsPerCommit = 1_000;
     private const int DeleteBatchSize = 1_000;
 
     private const string RowColumnDefinitions =
@@ -15,26 +14,22 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         + "received_at bigint, time bigint, outcome int, first text, displaced text, visit text, "
         + "zone text, answer int, terms text, waived text, state text, counts text, conflicts text";
 
-    private const string ColumnDefinitions = RowColumnDefinitions + ", passage int";
+    public const string ColumnDefinitions = RowColumnDefinitions + ", passage int";
 
-    private static readonly TimeSpan s_maxTailStaleness = TimeSpan.FromMilliseconds(10);
     public static readonly string Columns = Tables.GetColumnNames(RowColumnDefinitions);
 
     /// <summary>The JSON of the states that grains have cached. A refusal stores the same state again.</summary>
     private static readonly ConditionalWeakTable<AdmissionState, StateJson> s_stateJson = [];
 
     private readonly Tables _tables;
-    private readonly TimeProvider _time;
-    private readonly LogTail _tail = new();
-    private readonly Batcher<(TallyRow Row, object?[] Values), long?> _appendBatcher;
-    private long _tailCheckedAt;
-    private volatile bool _isTailCurrent;
+    private readonly LogTailCache _tails;
+    private readonly LogWriter _writer;
 
     public TallyLog(Tables tables, TimeProvider time)
     {
         _tables = tables;
-        _time = time;
-        _appendBatcher = new(WriteAsync, RowsPerCommit);
+        _tails = new(tables, time);
+        _writer = new(LogPositionCounter.ScanLog, tables, _tails, time);
     }
 
     /// <inheritdoc/>
@@ -42,7 +37,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     /// Rows are written in batches by a single writer, which is the bottleneck. To spare it work, the row is serialized
     /// here, before it is queued.
     /// </remarks>
-    public Task<long?> AppendAsync(TallyRow row) => _appendBatcher.AddAsync((row, ToColumnValues(row)));
+    public Task<long?> AppendAsync(TallyRow row) => _writer.AppendAsync(row, ToColumnValues(row));
 
     public async Task<TallyRow?> FindAsync(Guid eventId) =>
         await _tables.FindAsync(
@@ -70,37 +65,14 @@ internal sealed class TallyLog : ITallyLog, IDisposable
             CancellationToken.None
         );
 
-    public async Task<EventPage> ReadAsync(string campaign, long after, int limit, CancellationToken cancellationToken)
-    {
-        ArgumentOutOfRangeException.ThrowIfLessThan(limit, 1);
-        limit = Math.Min(limit, MaxPageSize);
-        if (await IsTailCurrentAsync(cancellationToken) && _tail.Read(campaign, after, limit) is { } page)
-        {
-            return page;
-        }
+    public Task<EventPage> ReadAsync(string campaign, long after, int limit, CancellationToken cancellationToken) =>
+        ReadPageAsync(campaign, after, limit, mayLag: false, cancellationToken);
 
-        var rows = await _tables.ListAsync(
-            $"""
-            SELECT {Columns}, id FROM tally_event
-            WHERE campaign = @campaign AND id > @after ORDER BY id LIMIT @limit
-            """,
-            new
-            {
-                campaign,
-                after,
-                limit = limit + 1,
-            },
-            (TallyEventRow row) => row.ToTallyRow(),
-            cancellationToken
-        );
-        var more = rows.Length > limit;
-        rows = more ? rows[..limit] : rows;
-        return new EventPage(
-            rows is [.., var last] ? last.Position : after,
-            more,
-            [.. rows.SelectMany(row => row.ToEvents())]
-        );
-    }
+    public Task<EventPage> ReadWithLagAsync(string campaign, long after, int limit) =>
+        ReadPageAsync(campaign, after, limit, mayLag: true, CancellationToken.None);
+
+    public async Task<bool> IsBeyondEndAsync(string campaign, long position) =>
+        !_tails.HasReached(campaign, position) && position > await GetLastPositionAsync(CancellationToken.None);
 
     public async Task<long?> FindFirstStatePositionAsync(string campaign, long upTo) =>
         await _tables.FindAsync<long?>(
@@ -128,9 +100,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         ) ?? after;
 
     public async Task<long> GetLastPositionAsync(CancellationToken cancellationToken) =>
-        !_tables.IsPostgres && _tail.IsInitialized
-            ? _tail.EndPosition
-            : await _tables.FindAsync<long>(LogPositionCounter.ScanLog.SelectSql, parameters: null, cancellationToken);
+        await _tables.FindAsync<long>(LogPositionCounter.ScanLog.SelectSql, parameters: null, cancellationToken);
 
     public async Task<long> DeleteBeforeAsync(
         DateTimeOffset before,
@@ -177,68 +147,42 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         return deleted;
     }
 
-    /// <summary>
-    /// Returns whether the in-memory cache (<see cref="LogTail"/>) has the newest rows of the scan log. If other
-    /// processes share the database, this is checked with a query, whose result is reused for 10 ms.
-    /// </summary>
-    private async ValueTask<bool> IsTailCurrentAsync(CancellationToken cancellationToken)
+    /// <summary>Flushes the pending appends.</summary>
+    public void Dispose()
     {
-        if (
-            _tail.IsInitialized
-            && (!_tables.IsPostgres || _time.GetElapsedTime(Volatile.Read(ref _tailCheckedAt)) < s_maxTailStaleness)
-        )
+        _writer.Dispose();
+        _tails.Dispose();
+    }
+
+    private async Task<EventPage> ReadPageAsync(string campaign, long after, int limit, bool mayLag, CancellationToken cancellationToken)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThan(limit, 1);
+        limit = Math.Min(limit, MaxPageSize);
+        if (await _tails.ReadAsync(campaign, after, limit, mayLag, cancellationToken) is { } page)
         {
-            return _isTailCurrent;
+            return page;
         }
 
-        var startedAt = _time.GetTimestamp();
-        var end = await _tables.FindAsync<long>(
-            LogPositionCounter.ScanLog.SelectSql,
-            parameters: null,
+        var rows = await _tables.ListAsync<TallyEventRow>(
+            $"""
+            SELECT {Columns}, id FROM tally_event
+            WHERE campaign = @campaign AND id > @after ORDER BY id LIMIT @limit
+            """,
+            new
+            {
+                campaign,
+                after,
+                limit = limit + 1,
+            },
             cancellationToken
         );
-        _tail.Initialize(end);
-        SetTailCurrent(end <= _tail.EndPosition, startedAt);
-        return _isTailCurrent;
-    }
-
-    private void SetTailCurrent(bool isCurrent, long at)
-    {
-        _isTailCurrent = isCurrent;
-        Volatile.Write(ref _tailCheckedAt, at);
-    }
-
-    /// <summary>Flushes the pending appends.</summary>
-    public void Dispose() => _appendBatcher.Dispose();
-
-    private async Task<long?[]> WriteAsync(List<(TallyRow Row, object?[] Values)> rows)
-    {
-        var known = _tail.EndPosition;
-        var written = await _tables.ForBatches.InsertAsync(
-            new AppendBatch(
-                LogPositionCounter.ScanLog,
-                LogPositionCounter.GetPositionAt(_time.GetUtcNow()),
-                "tally_event",
-                "id",
-                ColumnDefinitions,
-                "ON CONFLICT DO NOTHING",
-                rows.ConvertAll(row => row.Values)
-            )
+        var more = rows.Length > limit;
+        rows = more ? rows[..limit] : rows;
+        return new EventPage(
+            rows is [.., var last] ? last.Id : after,
+            more,
+            [.. rows.SelectMany(row => row.ToEvents())]
         );
-        if (written.PreviousPosition < known)
-        {
-            _tables.ThrowDatabaseReplaced("its log ends before a position that this process has already written");
-        }
-
-        long?[] positions = [.. written.Positions];
-        _tail.AddRows(
-            written.PreviousPosition,
-            written.LastPosition,
-            rows.Zip(positions, (row, position) => row.Row with { Position = position ?? 0 })
-                .Where(row => row.Position > 0)
-        );
-        SetTailCurrent(isCurrent: true, _time.GetTimestamp());
-        return positions;
     }
 
     private static object?[] ToColumnValues(TallyRow row)

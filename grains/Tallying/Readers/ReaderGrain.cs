@@ -144,7 +144,10 @@ internal sealed partial class ReaderGrain(
             )
             .ToImmutableArray();
         var counters = _gossip!.Counters;
-        var events = command.List is { } list ? await ReadEventsAsync(_reader!, list) : null;
+
+        // Every scan reads the log, so these reads share a query. A reader that only polls gets the current end.
+        var mayLag = !command.Events.IsEmpty;
+        var events = command.List is { } list ? await ReadEventsAsync(_reader!, list, mayLag) : null;
         return new(status, results, counters, events, _reader!.ZoneId);
     }
 
@@ -211,13 +214,13 @@ internal sealed partial class ReaderGrain(
         }
     }
 
-    private async Task<EventPage> ReadEventsAsync(ReaderInfo reader, ListEvents list)
+    private async Task<EventPage> ReadEventsAsync(ReaderInfo reader, ListEvents list, bool mayLag)
     {
         var since = time.GetUtcNow() - options.Value.RecentWindow;
         try
         {
             return await tallyLog
-                .ReadSinceAsync(reader.Campaign, list.After, list.Limit, since)
+                .ReadSinceAsync(reader.Campaign, list.After, list.Limit, since, mayLag)
                 .WaitAsync(s_logReadTimeout, time);
         }
         catch (Exception exception) when (exception is DependencyUnavailableException or TimeoutException)

@@ -56,7 +56,7 @@ internal sealed class PostgresTables : Tables, IDisposable
     public override string AdvisoryLockSql(int lockId) =>
         $"DO 'BEGIN PERFORM pg_advisory_xact_lock({AdvisoryLockNamespace}, {lockId}); END';";
 
-    /// <summary>Inserts the batch in one round trip, with one array parameter per column.</summary>
+    /// <summary>Inserts the batch with one statement, which has one array parameter per column.</summary>
     public override async ValueTask<AppendResult> InsertAsync(AppendBatch rows)
     {
         var names = GetColumnNames(rows.Columns);
@@ -79,22 +79,24 @@ internal sealed class PostgresTables : Tables, IDisposable
         var arrayList = string.Join(", ", arrays);
         var results = await WriteAsync<LogPositionRow>(
             $"""
-            {rows.Counter.AdvanceSql};
-            INSERT INTO {rows.Table} ({rows.ColumnNames}) SELECT {names}, ({rows.Counter.SelectSql}) - @count + ordinal
-            FROM unnest({arrayList}) WITH ORDINALITY AS item ({names}, ordinal)
-            {rows.OnConflict} RETURNING {rows.PositionColumn} AS place, NULL::bigint AS previous;
-            {rows.FollowUp?.Sql}{rows.Counter.SelectRangeSql}
+            WITH head AS ({rows.Counter.AdvanceSql} RETURNING place, previous),
+            stored AS (
+              INSERT INTO {rows.Table} ({rows.ColumnNames}) SELECT {names}, head.place - @count + ordinal
+              FROM head CROSS JOIN unnest({arrayList}) WITH ORDINALITY AS item ({names}, ordinal)
+              {rows.OnConflict} RETURNING {rows.PositionColumn} AS place)
+            SELECT place, previous FROM head UNION ALL SELECT place, NULL FROM stored;
+            {rows.FollowUp?.Sql}
             """,
             parameters,
             CancellationToken.None
         );
 
-        // The query returns one row with the log position of each inserted row. A final row holds the position
+        // The query returns one row with the log position of each inserted row. Another row holds the position
         // counter's new and previous values.
-        var (end, previous) = results[^1];
+        var (end, previous) = results.Single(row => row.Previous is not null);
         var stored = new bool[rows.Values.Count];
         var firstPosition = end - stored.Length + 1;
-        foreach (var (position, _) in results[..^1])
+        foreach (var (position, _) in results.Where(row => row.Previous is null))
         {
             stored[position - firstPosition] = true;
         }

@@ -76,15 +76,17 @@ internal sealed class StorageFaults : StorageInterceptor
 
         public Task<EventPage> ReadAsync(string campaign, long after, int limit, CancellationToken cancellationToken)
         {
-            var fails = faults.LogReadsToFail > 0;
-            if (fails)
-            {
-                faults.LogReadsToFail--;
-            }
-
-            ThrowIf(fails);
+            BeforeRead();
             return log.ReadAsync(campaign, after, limit, cancellationToken);
         }
+
+        public Task<EventPage> ReadWithLagAsync(string campaign, long after, int limit)
+        {
+            BeforeRead();
+            return log.ReadWithLagAsync(campaign, after, limit);
+        }
+
+        public Task<bool> IsBeyondEndAsync(string campaign, long position) => log.IsBeyondEndAsync(campaign, position);
 
         public Task<long?> FindFirstStatePositionAsync(string campaign, long upTo) =>
             log.FindFirstStatePositionAsync(campaign, upTo);
@@ -103,6 +105,17 @@ internal sealed class StorageFaults : StorageInterceptor
         {
             faults.LogDeletionCutoffs.Enqueue(before);
             return log.DeleteBeforeAsync(before, getHighestLimit, cancellationToken);
+        }
+
+        private void BeforeRead()
+        {
+            var fails = faults.LogReadsToFail > 0;
+            if (fails)
+            {
+                faults.LogReadsToFail--;
+            }
+
+            ThrowIf(fails);
         }
     }
 

@@ -229,6 +229,57 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
     }
 
     [Fact]
+    public async Task Read_AfterTwoProcessesWroteInTurns_ReturnsAllRowsWithoutDelay()
+    {
+        var other = Storage.GetServiceOfAnotherProcess<ITallyLog>();
+        var cursor = (await Log.AppendAsync(SampleScanLogRows.Create()))!.Value;
+        var positions = new List<long?>();
+        foreach (var log in (ITallyLog[])[other, Log, other, other, Log, Log])
+        {
+            positions.Add(await log.AppendAsync(SampleScanLogRows.Create()));
+            await log.AppendAsync(SampleScanLogRows.Create(campaign: "gala"));
+        }
+
+        var page = await Log.ReadAsync("expo", cursor, 10, Cancellation);
+
+        Assert.Equal(positions, page.Events.Select(logged => (long?)logged.Position));
+    }
+
+    [Theory]
+    [InlineData(LogTailCache.MaxCatchUpRows + 1, 1)]
+    [InlineData(1, LogTail.MaxPendingRows + 1)]
+    public async Task Read_AfterMoreRowsThanTheCacheTracks_MissesNoRows(int otherRows, int ownRows)
+    {
+        var other = Storage.GetServiceOfAnotherProcess<ITallyLog>();
+        var cursor = (await Log.AppendAsync(SampleScanLogRows.Create()))!.Value;
+        var positions = await Task.WhenAll(CreateRows(otherRows).Select(other.AppendAsync));
+        positions = [.. positions, .. await Task.WhenAll(CreateRows(ownRows).Select(Log.AppendAsync))];
+
+        var seen = new List<long?>();
+        var page = new EventPage(cursor, More: true, []);
+        while (page.More)
+        {
+            page = await Log.ReadAsync("expo", page.Cursor, 1_000, Cancellation);
+            seen.AddRange(page.Events.Select(logged => (long?)logged.Position));
+        }
+
+        Assert.Equal(positions.Order(), seen);
+
+        static IEnumerable<TallyRow> CreateRows(int count) =>
+            Enumerable.Range(0, count).Select(_ => SampleScanLogRows.Create());
+    }
+
+    [Fact]
+    public async Task ReadSince_CursorBeyondTheEnd_StartsAgain()
+    {
+        var since = Storage.Clock.GetUtcNow();
+        var end = (await Log.AppendAsync(SampleScanLogRows.Create()))!.Value;
+
+        Assert.Empty((await Log.ReadSinceAsync("expo", end, 10, since, mayLag: true)).Events);
+        Assert.Single((await Log.ReadSinceAsync("expo", end + 1, 10, since, mayLag: true)).Events);
+    }
+
+    [Fact]
     public async Task Read_DuringConcurrentWrites_MissesNoRows()
     {
         var expected = new ConcurrentBag<Guid>();
@@ -249,8 +300,9 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
         }
 
         await done;
-        // The first log instance may not yet see the last rows that the second one wrote. Read those from the second.
-        seen.AddRange((await other.ReadAsync("expo", seen[^1].Position, 1_000, Cancellation)).Events);
+        // The log may not yet have seen the last rows that the other process wrote.
+        Storage.Clock.Advance(TimeSpan.FromSeconds(1));
+        seen.AddRange((await Log.ReadAsync("expo", seen[^1].Position, 1_000, Cancellation)).Events);
         Assert.Equal(expected.Order(), seen.Select(e => e.EventId).Order());
         Assert.Equal(seen.Select(e => e.Position), seen.Select(e => e.Position).Distinct().Order());
 

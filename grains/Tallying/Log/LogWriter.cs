@@ -1,0 +1,97 @@
+namespace Actors.Tallying;
+
+/// <summary>Appends rows to the scan log with group commit, and adds them to the <see cref="LogTailCache"/>.</summary>
+internal sealed class LogWriter : IDisposable
+{
+    private const int RowsPerCommit = 1_000;
+
+    /// <summary>
+    /// The minimum time between two commits while other processes use the same counter. Without it, each added silo
+    /// would split the same scans into more and smaller commits, which wait for each other's lock.
+    /// </summary>
+    private static readonly TimeSpan s_contendedCommitInterval = TimeSpan.FromMilliseconds(10);
+
+    private readonly LogPositionCounter _counter;
+    private readonly Tables _tables;
+    private readonly LogTailCache _tails;
+    private readonly TimeProvider _time;
+    private readonly Batcher<(TallyRow Row, object?[] Values), long?> _batcher;
+
+    // Only this writer has used the counter between these two positions.
+    private long _ownRowsStart;
+    private long _lastPosition;
+
+    /// <summary>When the last commit began, if the next one has to wait for the interval.</summary>
+    private long? _contendedAt;
+
+    public LogWriter(LogPositionCounter counter, Tables tables, LogTailCache tails, TimeProvider time)
+    {
+        _counter = counter;
+        _tables = tables;
+        _tails = tails;
+        _time = time;
+        _batcher = new(WriteAsync, RowsPerCommit, WaitForIntervalAsync);
+    }
+
+    /// <param name="values">The row's values for <see cref="TallyLog.ColumnDefinitions"/>.</param>
+    /// <returns>The row's position, or null if it is a duplicate.</returns>
+    public Task<long?> AppendAsync(TallyRow row, object?[] values) => _batcher.AddAsync((row, values));
+
+    /// <summary>Flushes the pending appends.</summary>
+    public void Dispose() => _batcher.Dispose();
+
+    /// <remarks>It uses real time, because an append must not wait for a test to advance its clock.</remarks>
+    private async Task WaitForIntervalAsync()
+    {
+        if (_contendedAt is not { } startedAt)
+        {
+            return;
+        }
+
+        var remaining = s_contendedCommitInterval - TimeProvider.System.GetElapsedTime(startedAt);
+        if (remaining > TimeSpan.Zero)
+        {
+            await Task.Delay(remaining, TimeProvider.System);
+        }
+    }
+
+    private async Task<long?[]> WriteAsync(List<(TallyRow Row, object?[] Values)> rows)
+    {
+        var startedAt = TimeProvider.System.GetTimestamp();
+        var written = await _tables.ForBatches.InsertAsync(
+            new AppendBatch(
+                _counter,
+                LogPositionCounter.GetPositionAt(_time.GetUtcNow()),
+                "tally_event",
+                "id",
+                TallyLog.ColumnDefinitions,
+                "ON CONFLICT DO NOTHING",
+                rows.ConvertAll(row => row.Values)
+            )
+        );
+        if (written.PreviousPosition < _lastPosition)
+        {
+            _tables.ThrowDatabaseReplaced("its log ends before a position that this process has already written");
+        }
+
+        var isContended = written.PreviousPosition != _lastPosition;
+        if (isContended)
+        {
+            _ownRowsStart = written.PreviousPosition;
+        }
+
+        _lastPosition = written.LastPosition;
+        _contendedAt = isContended && rows.Count < RowsPerCommit ? startedAt : null;
+
+        long?[] positions = [.. written.Positions];
+        var stored = rows.Zip(positions, (row, position) => row.Row with { Position = position ?? 0 })
+            .Where(row => row.Position > 0)
+            .GroupBy(row => row.Scan.Campaign, row => new LogTailRow(row.Position, [.. row.ToEvents()]));
+        foreach (var campaign in stored)
+        {
+            _tails.AddOwnRows(campaign.Key, _ownRowsStart, [.. campaign]);
+        }
+
+        return positions;
+    }
+}
