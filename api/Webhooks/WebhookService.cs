@@ -189,7 +189,7 @@ internal sealed class WebhookService(
                     time.GetUtcNow(),
                     new { hook.Name }
                 );
-                await queue.AddAsync(hook.Id, [test], cursor: 0, cancellationToken);
+                await queue.AddAsync(hook.Id, [test], cancellationToken);
                 // Reset the backoff, which could otherwise delay the test event for hours.
                 return await hooks.ResetBackoffAsync(hook.Id, cancellationToken);
             },

@@ -21,6 +21,7 @@ internal static class TallyingServiceCollectionExtensions
         services.AddHostedService(provider => provider.GetRequiredService<GossipService>());
         services.AddHostedService<AttendanceIndexer>();
         services.AddHostedService<LegacyScanMigrator>();
+        services.AddHostedService<ScanLogSplitter>();
         return services.AddHostedService<LogRetention>();
     }
 

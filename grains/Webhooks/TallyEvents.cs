@@ -3,7 +3,7 @@ using Actors.Tallying;
 
 namespace Actors.Webhooks;
 
-/// <summary>Reads the scan log from a cursor and creates webhook events for first check-ins and conflicts.</summary>
+/// <summary>Reads the scan log from a webhook's cursors and creates webhook events for first check-ins and conflicts.</summary>
 internal sealed class TallyEvents(Tables tables, SkippedItemTracker skipped)
 {
     /// <summary>
@@ -20,48 +20,98 @@ internal sealed class TallyEvents(Tables tables, SkippedItemTracker skipped)
               OR (earlier.zone IS NULL AND earlier.outcome = {(int)ScanOutcome.Left})))
         """;
 
+    /// <summary>Returns a text that changes with every commit to the scan log.</summary>
+    public ValueTask<string?> GetLogVersionAsync(CancellationToken cancellationToken) =>
+        tables.FindAsync<string>(ScanLogCounters.SelectVersionSql, parameters: null, cancellationToken);
+
     /// <summary>
-    /// Converts the scans after a log position to webhook events. Also returns the cursor for the next call.
+    /// Lists the campaigns that have scans after a webhook's cursor. The query jumps from campaign to campaign in the
+    /// index (a skip scan), instead of reading every row.
     /// </summary>
-    /// <param name="end">The last log position to read. It must not be beyond the current end of the log.</param>
-    /// <param name="limit">The maximum number of log rows to convert. One row can produce several events.</param>
-    /// <param name="campaigns">The campaigns to read. Empty means all campaigns.</param>
-    public async Task<(WebhookEvent[] Events, long Cursor)> ReadAsync(
-        long after,
-        long end,
+    public ValueTask<ImmutableArray<UnreadScans>> ListUnreadAsync(string hook, CancellationToken cancellationToken) =>
+        tables.ListAsync<UnreadScans>(
+            """
+            WITH RECURSIVE found (campaign) AS (
+              SELECT min(campaign) FROM tally_event
+              UNION ALL SELECT (SELECT min(campaign) FROM tally_event e WHERE e.campaign > found.campaign)
+              FROM found WHERE found.campaign IS NOT NULL)
+            SELECT * FROM (
+              SELECT found.campaign,
+                coalesce((SELECT place FROM webhook_cursor c
+                  WHERE c.hook = w.id AND c.campaign = found.campaign AND c.place > w.tally_cursor),
+                  w.tally_cursor) AS after,
+                (SELECT max(id) FROM tally_event e WHERE e.campaign = found.campaign) AS up_to
+              FROM webhook w CROSS JOIN found WHERE w.id = @hook) AS part
+            WHERE part.up_to > part.after
+            """,
+            new { hook },
+            cancellationToken
+        );
+
+    /// <summary>Converts the oldest unread scans to webhook events, in the order of their positions.</summary>
+    /// <param name="limit">
+    /// The number of log rows to convert, plus those of other campaigns at the last position. One row can produce several
+    /// events.
+    /// </param>
+    /// <param name="campaigns">The campaigns to convert. Empty means all. The cursors also pass the others.</param>
+    public async Task<TallyEventBatch> ReadAsync(
+        ImmutableArray<UnreadScans> unread,
         int limit,
         IReadOnlyList<string> campaigns,
         CancellationToken cancellationToken
     )
     {
         List<ScanRow> rows = [];
-        var active = await ListCampaignsAsync(after, cancellationToken);
-        foreach (var campaign in active.Where(slug => campaigns.Count == 0 || campaigns.Contains(slug)))
+        var end = long.MaxValue;
+        foreach (var part in unread.Where(part => campaigns.Count == 0 || campaigns.Contains(part.Campaign)))
         {
-            // The condition on related_event omits the passages that were copied to a replacement certificate.
-            var found = await tables.ListAsync<ScanRow>(
-                $"""
-                SELECT {TallyLog.Columns}, id, {s_hasEarlierVisitSql} AS has_earlier_visit,
-                  (SELECT data FROM tally_certificate c WHERE c.certificate = e.certificate) AS data
-                FROM tally_event e WHERE campaign = @campaign AND id > @after AND id <= @end
-                  AND (related_event IS NULL OR type = {PassageSql.Undo})
-                  AND (conflicts IS NOT NULL OR outcome = {(int)ScanOutcome.First}
-                    OR (type = {PassageSql.Entry} AND counts IS NOT NULL) OR {OpenedConflicts.LegacyCandidateSql})
-                ORDER BY id LIMIT @limit
-                """,
-                new
-                {
-                    campaign,
-                    after,
-                    end,
-                    limit,
-                },
-                cancellationToken
-            );
-            rows = [.. rows.Concat(found).OrderBy(row => row.Id).Take(limit)];
-            end = rows.Count == limit ? rows[^1].Id : end;
+            var found = await ReadRowsAsync(part with { UpTo = Math.Min(part.UpTo, end) }, limit, cancellationToken);
+            rows = [.. rows.Concat(found).OrderBy(row => row.Id)];
+            if (rows.Count >= limit)
+            {
+                // Cut by position and not by count, because all cursors move to this position.
+                end = rows[limit - 1].Id;
+                rows.RemoveAll(row => row.Id > end);
+            }
         }
 
+        var cursors = unread
+            .Where(part => part.After < end)
+            .Select(part => new LogCursor(part.Campaign, Math.Min(part.UpTo, end)));
+        var remaining = unread
+            .Where(part => part.UpTo > end)
+            .Select(part => part with { After = Math.Max(part.After, end) });
+        return new TallyEventBatch(CreateEvents(rows), [.. cursors], [.. remaining]);
+    }
+
+    /// <remarks>The condition on <c>related_event</c> omits the passages that were copied to a replacement.</remarks>
+    private ValueTask<ImmutableArray<ScanRow>> ReadRowsAsync(
+        UnreadScans part,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync<ScanRow>(
+            $"""
+            SELECT {TallyLog.Columns}, id, {s_hasEarlierVisitSql} AS has_earlier_visit,
+              (SELECT data FROM tally_certificate c WHERE c.certificate = e.certificate) AS data
+            FROM tally_event e WHERE campaign = @Campaign AND id > @After AND id <= @UpTo
+              AND (related_event IS NULL OR type = {PassageSql.Undo})
+              AND (conflicts IS NOT NULL OR outcome = {(int)ScanOutcome.First}
+                OR (type = {PassageSql.Entry} AND counts IS NOT NULL) OR {OpenedConflicts.LegacyCandidateSql})
+            ORDER BY id LIMIT @limit
+            """,
+            new
+            {
+                part.Campaign,
+                part.After,
+                part.UpTo,
+                limit,
+            },
+            cancellationToken
+        );
+
+    private WebhookEvent[] CreateEvents(List<ScanRow> rows)
+    {
         var events = new List<WebhookEvent>();
         foreach (var row in rows)
         {
@@ -75,7 +125,7 @@ internal sealed class TallyEvents(Tables tables, SkippedItemTracker skipped)
             }
         }
 
-        return ([.. events], end);
+        return [.. events];
     }
 
     private static List<WebhookEvent> CreateEvents(ScanRow stored)
@@ -126,24 +176,6 @@ internal sealed class TallyEvents(Tables tables, SkippedItemTracker skipped)
             ? row.Decision.Outcome == ScanOutcome.First && !row.IsReturn
             : row is { Scan.Type: TallyEventType.Seen, Counts.Entries: > 0 }
                 && row.State.Zones.Sum(visit => visit.Entries) == 1;
-
-    /// <summary>
-    /// Lists the campaigns that have scans after a log position. The scan log must be read one campaign at a time,
-    /// because it has no index on the position alone.
-    /// </summary>
-    private ValueTask<ImmutableArray<string>> ListCampaignsAsync(long after, CancellationToken cancellationToken) =>
-        tables.ListAsync<string>(
-            """
-            WITH RECURSIVE found (campaign) AS (
-              SELECT min(campaign) FROM tally_event
-              UNION ALL SELECT (SELECT min(campaign) FROM tally_event e WHERE e.campaign > found.campaign)
-              FROM found WHERE found.campaign IS NOT NULL)
-            SELECT campaign FROM found
-            WHERE (SELECT max(id) FROM tally_event e WHERE e.campaign = found.campaign) > @after
-            """,
-            new { after },
-            cancellationToken
-        );
 
     /// <summary>
     /// A scan in a webhook payload. The reader is identified by name, because its UUID is a credential.

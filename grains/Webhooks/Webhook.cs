@@ -9,7 +9,10 @@ namespace Actors.Webhooks;
 /// <param name="Site">
 /// The base URL of this Actors installation. The failure email uses it to link to the console.
 /// </param>
-/// <param name="TallyCursor">The position of the last scan log row that has been processed for this webhook.</param>
+/// <param name="TallyCursor">
+/// The position up to which the scan log of every campaign needs no processing. Only version 0.1.0 advances it. The
+/// table <c>webhook_cursor</c> holds the progress beyond it.
+/// </param>
 /// <param name="Version">The concurrency token, incremented on every change by staff and by erasures.</param>
 /// <param name="Failures">The number of consecutive failed attempts.</param>
 /// <param name="PreviousSecret">The replaced secret, which signs events too until it expires.</param>

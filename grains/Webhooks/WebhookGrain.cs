@@ -1,5 +1,4 @@
 using Actors.Privacy;
-using Actors.Tallying;
 
 namespace Actors.Webhooks;
 
@@ -12,7 +11,6 @@ internal sealed partial class WebhookGrain(
     WebhookStore hooks,
     WebhookQueue queue,
     WebhookSender sender,
-    ITallyLog tallyLog,
     TallyEvents scans,
     MailQueue mails,
     IHostApplicationLifetime lifetime,
@@ -45,6 +43,9 @@ internal sealed partial class WebhookGrain(
 
     private readonly CancellationToken _stopping = lifetime.ApplicationStopping;
     private IGrainTimer? _timer;
+
+    /// <summary>The version of the scan log when all its scans were last queued.</summary>
+    private string? _queuedLogVersion;
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
@@ -99,18 +100,31 @@ internal sealed partial class WebhookGrain(
 
     private async Task QueueScanEventsAsync(Webhook hook)
     {
-        var end = hook.SubscribesToScans ? await tallyLog.GetLastPositionAsync(_stopping) : 0;
-        var cursor = hook.TallyCursor;
-        while (cursor < end)
+        if (!hook.SubscribesToScans)
         {
-            var batch = await scans.ReadAsync(cursor, end, BatchSize, hook.GetCampaigns(), _stopping);
-            cursor = batch.Cursor;
-            if (!await queue.AddAsync(hook.Id, batch.Events, cursor, _stopping, hook.Version))
+            return;
+        }
+
+        var logVersion = await scans.GetLogVersionAsync(_stopping);
+        if (logVersion == _queuedLogVersion)
+        {
+            return;
+        }
+
+        var unread = await scans.ListUnreadAsync(hook.Id, _stopping);
+        while (!unread.IsEmpty)
+        {
+            var batch = await scans.ReadAsync(unread, BatchSize, hook.GetCampaigns(), _stopping);
+            if (!await queue.AddScansAsync(hook.Id, hook.Version, batch, _stopping))
             {
                 // Staff changed the webhook, or a person was erased. The next poll reads these scans again.
                 return;
             }
+
+            unread = batch.Remaining;
         }
+
+        _queuedLogVersion = logVersion;
     }
 
     /// <summary>

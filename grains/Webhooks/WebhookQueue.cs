@@ -8,35 +8,46 @@ public sealed class WebhookQueue(Tables tables)
     private const string Columns = "id, type, at AS time, body, state, attempts, attempted_at, answer";
     private const string FromPendingSql = "FROM webhook_delivery WHERE hook = @hook AND state = 0";
 
+    /// <summary>Queues events for one webhook.</summary>
+    public async Task AddAsync(string hook, WebhookEvent[] events, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            WebhookOutbox.BuildInsertSql(tables, events, "webhook.id = @hook"),
+            new { hook, events = ColumnTypes.ToJson(events) },
+            cancellationToken
+        );
+
     /// <summary>
-    /// Queues events for one webhook, and records how far the scan log has been read for it. The stored cursor never
-    /// moves backwards.
+    /// Queues scan events for one webhook, and records how far each campaign's log has been read for it. A stored cursor
+    /// never moves backwards.
     /// </summary>
-    /// <param name="version">The webhook's version before the events were built, or null to accept any.</param>
+    /// <param name="version">The webhook's version before the events were built.</param>
     /// <returns>False if nothing was queued, because the webhook has another version or was deleted.</returns>
-    public async Task<bool> AddAsync(
+    internal async Task<bool> AddScansAsync(
         string hook,
-        WebhookEvent[] events,
-        long cursor,
-        CancellationToken cancellationToken,
-        int? version = null
+        int version,
+        TallyEventBatch batch,
+        CancellationToken cancellationToken
     )
     {
         // Update first. That locks the row, so its version cannot change until the events are committed.
-        const string IsCurrentSql =
-            "webhook.id = @hook AND webhook.version = coalesce(CAST(@version AS integer), webhook.version)";
+        const string IsCurrentSql = "webhook.id = @hook AND webhook.version = @version";
         var changed = await tables.WriteAsync(
             $"""
-            UPDATE webhook SET tally_cursor = CASE WHEN tally_cursor < @cursor THEN @cursor ELSE tally_cursor END
-            WHERE {IsCurrentSql};
-            {WebhookOutbox.BuildInsertSql(tables, events, IsCurrentSql)}
+            UPDATE webhook SET version = version WHERE {IsCurrentSql};
+            INSERT INTO webhook_cursor (hook, campaign, place)
+              SELECT webhook.id, item.campaign, item.position
+              FROM webhook CROSS JOIN {tables.JsonRowsSql("@cursors", "campaign text, position bigint")}
+              WHERE {IsCurrentSql}
+              ON CONFLICT (hook, campaign) DO UPDATE SET place = excluded.place
+              WHERE webhook_cursor.place < excluded.place;
+            {WebhookOutbox.BuildInsertSql(tables, batch.Events, IsCurrentSql)}
             """,
             new
             {
                 hook,
-                cursor,
                 version,
-                events = ColumnTypes.ToJson(events),
+                cursors = ColumnTypes.ToJson(batch.Cursors),
+                events = ColumnTypes.ToJson(batch.Events),
             },
             cancellationToken
         );

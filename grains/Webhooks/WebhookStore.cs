@@ -42,33 +42,40 @@ public sealed class WebhookStore(Tables tables, SecretCipher cipher)
 
     /// <summary>Adds a webhook, which receives only future events.</summary>
     /// <returns>False if the name is taken or the maximum number of webhooks is reached.</returns>
-    public async Task<bool> AddAsync(Webhook hook, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
+    public async Task<bool> AddAsync(Webhook hook, CancellationToken cancellationToken)
+    {
+        var canAddSql =
+            $"(SELECT count(*) FROM webhook) < {MaxWebhooks} AND NOT EXISTS (SELECT 1 FROM webhook WHERE name = @Name)";
+        var changed = await tables.WriteAsync(
             $"""
-            {tables.AdvisoryLockSql(
-                AdvisoryLockId
-            )} INSERT INTO webhook (id, name, url, events, email, secret, site, tally_cursor)
+            {tables.AdvisoryLockSql(AdvisoryLockId)}
+            {BuildSkipScansSql(canAddSql)}
+            INSERT INTO webhook (id, name, url, events, email, secret, site, tally_cursor)
             SELECT @Id, @Name, @Url, @Events, @Email, @Secret, @Site, ({LogPositionCounter.ScanLog.SelectSql})
-            WHERE (SELECT count(*) FROM webhook) < {MaxWebhooks}
-              AND NOT EXISTS (SELECT 1 FROM webhook WHERE name = @Name)
+            WHERE {canAddSql}
             """,
             Protect(hook),
             cancellationToken
-        ) > 0;
+        );
+        return changed > 0;
+    }
 
     /// <summary>
     /// Updates a webhook. If the update adds <c>tally.*</c> events to a webhook that had none, the webhook receives
     /// only scans logged after the update.
     /// </summary>
-    public Task<bool> UpdateAsync(Webhook hook, CancellationToken cancellationToken) =>
-        ChangeAsync(
+    public async Task<bool> UpdateAsync(Webhook hook, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
             $"""
-            name = @Name, url = @Url, events = @Events, email = @Email,
-            tally_cursor = CASE WHEN events LIKE '%tally.%' THEN tally_cursor ELSE ({LogPositionCounter.ScanLog.SelectSql}) END
+            {BuildSkipScansSql("EXISTS (SELECT 1 FROM webhook WHERE id = @Id AND events NOT LIKE '%tally.%')")}
+            UPDATE webhook SET name = @Name, url = @Url, events = @Events, email = @Email, {ResetBackoffSql},
+              tally_cursor = CASE WHEN events LIKE '%tally.%' THEN tally_cursor
+                ELSE ({LogPositionCounter.ScanLog.SelectSql}) END
+            WHERE id = @Id
             """,
             Protect(hook),
             cancellationToken
-        );
+        ) > 0;
 
     public async Task<bool> SetEnabledAsync(string id, bool enabled, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
@@ -133,7 +140,11 @@ public sealed class WebhookStore(Tables tables, SecretCipher cipher)
     /// </summary>
     public async Task<bool> DeleteAsync(string id, CancellationToken cancellationToken)
     {
-        var deleted = await tables.WriteAsync("DELETE FROM webhook WHERE id = @id", new { id }, cancellationToken);
+        var deleted = await tables.WriteAsync(
+            "DELETE FROM webhook WHERE id = @id; DELETE FROM webhook_cursor WHERE hook = @id",
+            new { id },
+            cancellationToken
+        );
         await Tables.DeleteInBatchesAsync(limit =>
             tables.WriteAsync(
                 """
@@ -146,6 +157,17 @@ public sealed class WebhookStore(Tables tables, SecretCipher cipher)
         );
         return deleted > 0;
     }
+
+    /// <summary>
+    /// Returns a statement that moves the cursors of the webhook <c>@Id</c> to the end of each campaign that has its own
+    /// counter. The column <c>tally_cursor</c> does that for the shared counter.
+    /// </summary>
+    private static string BuildSkipScansSql(string condition) =>
+        $"""
+            INSERT INTO webhook_cursor (hook, campaign, place)
+            SELECT @Id, campaign, place FROM ({ScanLogCounters.SelectCampaignsSql}) AS counter WHERE {condition}
+            ON CONFLICT (hook, campaign) DO UPDATE SET place = excluded.place;
+            """;
 
     private Webhook Protect(Webhook hook) =>
         hook with

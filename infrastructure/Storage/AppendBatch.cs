@@ -27,6 +27,12 @@ public sealed record AppendBatch(
     SqlStatements? FollowUp = null
 )
 {
+    /// <summary>
+    /// The campaign of all the rows, in a batch for the scan log. On PostgreSQL, the campaign's own counter then replaces
+    /// <see cref="Counter"/> once that is split (see <see cref="ScanLogCounters"/>).
+    /// </summary>
+    public string? Campaign { get; init; }
+
     /// <summary>The comma-separated column names, with the position column last.</summary>
     public string ColumnNames { get; } = $"{Tables.GetColumnNames(Columns)}, {PositionColumn}";
 }

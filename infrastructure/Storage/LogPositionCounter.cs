@@ -10,7 +10,7 @@ namespace Actors.Storage;
 /// </remarks>
 public sealed class LogPositionCounter(string name)
 {
-    // The counters for tally_event, tally_certificate and audit_event, in that order.
+    // The counters for tally_event, tally_certificate and audit_event, in that order. See also ScanLogCounters.
     public static readonly LogPositionCounter ScanLog = new("log");
     public static readonly LogPositionCounter Certificates = new("certificates");
     public static readonly LogPositionCounter Audit = new("audit");

@@ -26,7 +26,7 @@ public abstract class Tables(StorageHealth health)
     /// <summary>Whether the database is shared by a cluster (PostgreSQL) rather than embedded (SQLite).</summary>
     public abstract bool IsPostgres { get; }
 
-    /// <summary>The instance to use for large batch writes. On PostgreSQL, it has a dedicated connection.</summary>
+    /// <summary>The instance to use for large batch writes. On PostgreSQL, it has its own connections.</summary>
     public virtual Tables ForBatches => this;
 
     /// <summary>Why the last write failed, or null while writes succeed.</summary>

@@ -1,5 +1,3 @@
-using Actors.Tallying;
-
 namespace Actors.Printing;
 
 /// <inheritdoc cref="IBadgeDispatcherGrain"/>
@@ -9,7 +7,6 @@ namespace Actors.Printing;
 /// </remarks>
 internal sealed partial class BadgeDispatcherGrain(
     BadgeJobStore jobs,
-    ITallyLog tallyLog,
     IHostApplicationLifetime lifetime,
     TimeProvider time,
     ILogger<BadgeDispatcherGrain> logger
@@ -24,14 +21,15 @@ internal sealed partial class BadgeDispatcherGrain(
     /// <summary>The terminals whose jobs are being queued. Each has its own loop, so none waits for another.</summary>
     private readonly HashSet<string> _busyTerminals = new(StringComparer.Ordinal);
 
+    /// <summary>The log position up to which each campaign has been read.</summary>
+    private readonly Dictionary<string, long> _cursors = new(StringComparer.Ordinal);
+
     private IGrainTimer? _timer;
-    private long _cursor;
     private long _wokenAt;
     private bool _mayHavePendingJobs = true;
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
-        _cursor = LogPositionCounter.GetPositionAt(time.GetUtcNow() - BadgeJob.MaxWait);
         _wokenAt = time.GetTimestamp();
         _timer = this.RegisterGrainTimer(
             PollAsync,
@@ -75,18 +73,17 @@ internal sealed partial class BadgeDispatcherGrain(
 
     private async Task ReadLogAsync()
     {
-        var end = await tallyLog.GetLastPositionAsync(_stopping);
-        if (end <= _cursor)
+        var oldestDue = LogPositionCounter.GetPositionAt(time.GetUtcNow() - BadgeJob.MaxWait);
+        foreach (var (campaign, end) in await jobs.ListLogEndsAsync(_stopping))
         {
-            return;
-        }
+            var cursor = _cursors.GetValueOrDefault(campaign, oldestDue);
+            if (end > cursor && await jobs.AddForCheckInsAsync(campaign, cursor, end, _stopping))
+            {
+                _mayHavePendingJobs = true;
+            }
 
-        if (await jobs.AddForCheckInsAsync(_cursor, end, _stopping))
-        {
-            _mayHavePendingJobs = true;
+            _cursors[campaign] = Math.Max(cursor, end);
         }
-
-        _cursor = end;
     }
 
     private async Task StartQueuingAsync()

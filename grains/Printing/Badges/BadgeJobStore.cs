@@ -59,6 +59,17 @@ public sealed class BadgeJobStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
+    /// <summary>Returns the position of the newest scan, or 0, for each campaign that has a paired reader.</summary>
+    internal ValueTask<ImmutableArray<LogCursor>> ListLogEndsAsync(CancellationToken cancellationToken) =>
+        tables.ListAsync<LogCursor>(
+            """
+            SELECT campaign, (SELECT coalesce(max(id), 0) FROM tally_event e WHERE e.campaign = p.campaign) AS position
+            FROM (SELECT DISTINCT campaign FROM print_badge_pairing) AS p
+            """,
+            parameters: null,
+            cancellationToken
+        );
+
     /// <summary>
     /// Adds a job for each attendee without a badge whom a paired reader has admitted in a part of the scan log. The
     /// same part can be read any number of times.
@@ -66,28 +77,21 @@ public sealed class BadgeJobStore(Tables tables, TimeProvider time)
     /// <param name="after">The log position after which to start.</param>
     /// <param name="end">The last log position to read.</param>
     /// <returns>Whether there were such attendees.</returns>
-    internal async Task<bool> AddForCheckInsAsync(long after, long end, CancellationToken cancellationToken)
+    internal async Task<bool> AddForCheckInsAsync(
+        string campaign,
+        long after,
+        long end,
+        CancellationToken cancellationToken
+    )
     {
-        // The log has no index on the position alone, so it is read one campaign at a time.
-        var campaigns = await tables.ListAsync<string>(
-            """
-            SELECT DISTINCT campaign FROM print_badge_pairing p
-            WHERE (SELECT max(id) FROM tally_event e WHERE e.campaign = p.campaign) > @after
-            """,
-            new { after },
-            cancellationToken
-        );
         var hasAdded = false;
-        foreach (var campaign in campaigns)
+        var cursor = after;
+        while (await ReadCheckInsAsync(campaign, cursor, end, cancellationToken) is [.., var last] rows)
         {
-            var cursor = after;
-            while (await ReadCheckInsAsync(campaign, cursor, end, cancellationToken) is [.., var last] rows)
-            {
-                var jobs = rows.DistinctBy(row => row.Certificate).Select(row => row.ToJob(campaign));
-                await AddAsync(jobs, cancellationToken);
-                hasAdded = true;
-                cursor = last.Id;
-            }
+            var jobs = rows.DistinctBy(row => row.Certificate).Select(row => row.ToJob(campaign));
+            await AddAsync(jobs, cancellationToken);
+            hasAdded = true;
+            cursor = last.Id;
         }
 
         return hasAdded;

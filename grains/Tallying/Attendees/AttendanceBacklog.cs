@@ -17,10 +17,13 @@ public sealed class AttendanceBacklog(Tables tables)
     /// <summary>
     /// Returns the positions of the newest scan and the newest certificate change, across all campaigns.
     /// </summary>
-    internal async Task<AttendanceCursor> GetNewestPositionsAsync(CancellationToken cancellationToken) =>
+    internal async Task<NewestPositions> GetNewestPositionsAsync(CancellationToken cancellationToken) =>
         (
-            await tables.ListAsync<AttendanceCursor>(
-                $"SELECT ({LogPositionCounter.Certificates.SelectSql}) AS change, ({LogPositionCounter.ScanLog.SelectSql}) AS position",
+            await tables.ListAsync<NewestPositions>(
+                $"""
+                SELECT ({LogPositionCounter.Certificates.SelectSql}) AS change,
+                  ({ScanLogCounters.SelectHighestSql}) AS position, ({ScanLogCounters.SelectVersionSql}) AS log_version
+                """,
                 parameters: null,
                 cancellationToken
             )

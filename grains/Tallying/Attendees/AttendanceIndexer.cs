@@ -2,7 +2,7 @@ namespace Actors.Tallying;
 
 /// <summary>Keeps the lists of attendees and conflicts of all campaigns up to date in the background.</summary>
 /// <remarks>
-/// The job polls, because notifying it would slow down scans. If nothing has changed, a run reads only two numbers.
+/// The job polls, because notifying it would slow down scans. If nothing has changed, a run reads only the counters.
 /// </remarks>
 internal sealed class AttendanceIndexer(
     AttendanceIndex index,
@@ -18,7 +18,7 @@ internal sealed class AttendanceIndexer(
     private readonly Dictionary<string, AttendanceUpdate> _updates = new(StringComparer.Ordinal);
 
     /// <summary>The positions of the newest scan and certificate change when all lists were last up to date.</summary>
-    private AttendanceCursor? _indexedPositions;
+    private NewestPositions? _indexedPositions;
 
     public static TimeSpan Interval { get; } = TimeSpan.FromSeconds(2);
 

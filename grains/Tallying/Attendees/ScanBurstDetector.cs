@@ -22,7 +22,7 @@ internal sealed class ScanBurstDetector(AttendanceBacklog backlog, TimeProvider 
     private bool _isHighRate;
 
     /// <summary>Returns whether a burst is in progress.</summary>
-    /// <param name="position">The current end of the scan log.</param>
+    /// <param name="position">The highest position in the scan log.</param>
     public async Task<bool> IsBurstAsync(long position, CancellationToken cancellationToken)
     {
         var now = time.GetTimestamp();

@@ -51,7 +51,7 @@ internal sealed partial class BulkScanGrain(
             return;
         }
 
-        var position = await tallyLog.GetLastPositionAsync(CancellationToken.None);
+        var position = await tallyLog.GetLastPositionAsync(command.Campaign, CancellationToken.None);
         var next = new BulkScanIntent(command, position, new BulkScanProgress(BulkScanStatus.Running, GetNow()));
         if (_intent is { Progress.Status: not BulkScanStatus.Done } unfinished)
         {

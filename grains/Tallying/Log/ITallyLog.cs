@@ -1,8 +1,9 @@
 namespace Actors.Tallying;
 
 /// <summary>
-/// The append-only scan log, with one row per scan. Rows become visible in the order of their positions, across all
-/// campaigns. A caller that reads from a cursor therefore never misses a row.
+/// The append-only scan log, with one row per scan. The rows of a campaign become visible in the order of their
+/// positions, so a caller that reads a campaign from a cursor never misses a row. There is no such order between
+/// campaigns, and two campaigns can use the same position.
 /// </summary>
 /// <remarks>
 /// The table has two unique keys. The event ID rejects a scan that is written twice. The pair (certificate, sequence
@@ -89,8 +90,8 @@ internal interface ITallyLog
     /// <param name="newest">How many recent rows to include at most.</param>
     Task<long> FindCursorBeforeNewestAsync(string campaign, long after, int newest);
 
-    /// <summary>Returns the position of the newest row across all campaigns.</summary>
-    Task<long> GetLastPositionAsync(CancellationToken cancellationToken);
+    /// <summary>Returns a position that none of a campaign's rows exceeds, and that all its later rows will.</summary>
+    Task<long> GetLastPositionAsync(string campaign, CancellationToken cancellationToken);
 
     /// <summary>
     /// Deletes the rows stored before a given time, in small batches. The rows that later answers depend on are kept

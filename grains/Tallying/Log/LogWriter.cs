@@ -11,7 +11,7 @@ internal sealed class LogWriter : IDisposable
     /// </summary>
     private static readonly TimeSpan s_contendedCommitInterval = TimeSpan.FromMilliseconds(10);
 
-    private readonly LogPositionCounter _counter;
+    private readonly string? _campaign;
     private readonly Tables _tables;
     private readonly LogTailCache _tails;
     private readonly TimeProvider _time;
@@ -24,9 +24,10 @@ internal sealed class LogWriter : IDisposable
     /// <summary>When the last commit began, if the next one has to wait for the interval.</summary>
     private long? _contendedAt;
 
-    public LogWriter(LogPositionCounter counter, Tables tables, LogTailCache tails, TimeProvider time)
+    /// <param name="campaign">The campaign of all the rows, or null if the writer serves every campaign.</param>
+    public LogWriter(string? campaign, Tables tables, LogTailCache tails, TimeProvider time)
     {
-        _counter = counter;
+        _campaign = campaign;
         _tables = tables;
         _tails = tails;
         _time = time;
@@ -60,7 +61,7 @@ internal sealed class LogWriter : IDisposable
         var startedAt = TimeProvider.System.GetTimestamp();
         var written = await _tables.ForBatches.InsertAsync(
             new AppendBatch(
-                _counter,
+                LogPositionCounter.ScanLog,
                 LogPositionCounter.GetPositionAt(_time.GetUtcNow()),
                 "tally_event",
                 "id",
@@ -68,6 +69,9 @@ internal sealed class LogWriter : IDisposable
                 "ON CONFLICT DO NOTHING",
                 rows.ConvertAll(row => row.Values)
             )
+            {
+                Campaign = _campaign,
+            }
         );
         if (written.PreviousPosition < _lastPosition)
         {

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 
 namespace Actors.Tallying;
@@ -22,14 +23,16 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     private static readonly ConditionalWeakTable<AdmissionState, StateJson> s_stateJson = [];
 
     private readonly Tables _tables;
+    private readonly TimeProvider _time;
     private readonly LogTailCache _tails;
-    private readonly LogWriter _writer;
+    private readonly ConcurrentDictionary<string, LogWriter> _writers = new(StringComparer.Ordinal);
+    private readonly Lock _createLock = new();
 
     public TallyLog(Tables tables, TimeProvider time)
     {
         _tables = tables;
+        _time = time;
         _tails = new(tables, time);
-        _writer = new(LogPositionCounter.ScanLog, tables, _tails, time);
     }
 
     /// <inheritdoc/>
@@ -37,7 +40,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     /// Rows are written in batches by a single writer, which is the bottleneck. To spare it work, the row is serialized
     /// here, before it is queued.
     /// </remarks>
-    public Task<long?> AppendAsync(TallyRow row) => _writer.AppendAsync(row, ToColumnValues(row));
+    public Task<long?> AppendAsync(TallyRow row) => GetWriter(row.Scan.Campaign).AppendAsync(row, ToColumnValues(row));
 
     public async Task<TallyRow?> FindAsync(Guid eventId) =>
         await _tables.FindAsync(
@@ -72,7 +75,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         ReadPageAsync(campaign, after, limit, mayLag: true, CancellationToken.None);
 
     public async Task<bool> IsBeyondEndAsync(string campaign, long position) =>
-        !_tails.HasReached(campaign, position) && position > await GetLastPositionAsync(CancellationToken.None);
+        !_tails.HasReached(campaign, position) && position > await GetLastPositionAsync(campaign, CancellationToken.None);
 
     public async Task<long?> FindFirstStatePositionAsync(string campaign, long upTo) =>
         await _tables.FindAsync<long?>(
@@ -99,8 +102,8 @@ internal sealed class TallyLog : ITallyLog, IDisposable
             CancellationToken.None
         ) ?? after;
 
-    public async Task<long> GetLastPositionAsync(CancellationToken cancellationToken) =>
-        await _tables.FindAsync<long>(LogPositionCounter.ScanLog.SelectSql, parameters: null, cancellationToken);
+    public async Task<long> GetLastPositionAsync(string campaign, CancellationToken cancellationToken) =>
+        await _tables.FindAsync<long>(ScanLogCounters.SelectEndSql, new { campaign }, cancellationToken);
 
     public async Task<long> DeleteBeforeAsync(
         DateTimeOffset before,
@@ -150,8 +153,37 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     /// <summary>Flushes the pending appends.</summary>
     public void Dispose()
     {
-        _writer.Dispose();
+        foreach (var writer in _writers.Values)
+        {
+            writer.Dispose();
+        }
+
         _tails.Dispose();
+    }
+
+    /// <summary>
+    /// On PostgreSQL, each campaign has a writer, so that it never waits for another campaign's lock. SQLite runs one
+    /// transaction at a time, so there all campaigns share a writer and its commits.
+    /// </summary>
+    private LogWriter GetWriter(string campaign)
+    {
+        var ownCampaign = _tables.IsPostgres ? campaign : null;
+        var key = ownCampaign ?? "";
+        if (_writers.TryGetValue(key, out var known))
+        {
+            return known;
+        }
+
+        lock (_createLock)
+        {
+            if (!_writers.TryGetValue(key, out var writer))
+            {
+                writer = new LogWriter(ownCampaign, _tables, _tails, _time);
+                _writers[key] = writer;
+            }
+
+            return writer;
+        }
     }
 
     private async Task<EventPage> ReadPageAsync(string campaign, long after, int limit, bool mayLag, CancellationToken cancellationToken)

@@ -45,7 +45,7 @@ public sealed class SnapshotStore(Tables tables, CertificateStore certificates)
     {
         var rows = await tables.ListAsync<BacklogRow>(
             $"""
-            SELECT ({LogPositionCounter.ScanLog.SelectSql}) AS log_end,
+            SELECT ({ScanLogCounters.SelectEndSql}) AS log_end,
               ({LogPositionCounter.Certificates.SelectSql}) AS feed_end,
               (SELECT count(*) FROM (SELECT id FROM tally_event
                 WHERE campaign = @campaign AND id > @Log ORDER BY id LIMIT @limit) AS later) AS log_rows,

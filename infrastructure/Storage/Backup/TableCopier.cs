@@ -147,6 +147,8 @@ internal sealed class TableCopier(SqliteConnection sqlite, NpgsqlConnection post
             }
         }
 
+        // The embedded database uses only the shared counter. A cluster splits it again after a restore.
+        sqlite.Execute(ScanLogCounters.JoinSql);
         transaction.Commit();
     }
 

@@ -11,12 +11,15 @@ public sealed partial class PostgresDatabase : IDisposable
 
     /// <summary>The size of the <see cref="TablePool"/> pool.</summary>
     public const int TablePoolSize = 6;
+
+    /// <summary>The size of the <see cref="BatchPool"/> pool: how many campaigns a silo can commit at a time.</summary>
+    internal const int BatchPoolSize = 4;
     private const int GrainPoolSize = 8;
     private const int MembershipPoolSize = 2;
 
     /// <summary>
     /// The command timeout for batch writes, which normally take about 20 ms. It is short because all scans in this
-    /// process are written over one connection, so a stuck batch delays them all.
+    /// process share a few connections, and a stuck batch delays all later scans of its campaign.
     /// </summary>
     private const int BatchTimeoutSeconds = 5;
     private const int BatchBufferBytes = 1 << 20;
@@ -38,7 +41,7 @@ public sealed partial class PostgresDatabase : IDisposable
         BatchPool = PostgresSetup.Build(
             options with
             {
-                MaxConnections = 1,
+                MaxConnections = BatchPoolSize,
                 WriteBufferBytes = BatchBufferBytes,
                 CommandTimeoutSeconds = BatchTimeoutSeconds,
             },
@@ -67,7 +70,7 @@ public sealed partial class PostgresDatabase : IDisposable
     /// <summary>The pool for the application tables.</summary>
     public NpgsqlDataSource TablePool { get; }
 
-    /// <summary>A dedicated connection for batch writes.</summary>
+    /// <summary>The pool for batch writes.</summary>
     public NpgsqlDataSource BatchPool { get; }
 
     /// <summary>The pool for grain state and reminders.</summary>

@@ -23,7 +23,7 @@ internal sealed class PostgresTables : Tables, IDisposable
 
     public PostgresTables(PostgresDatabase database)
         : this(database, database.TablePool, PostgresDatabase.TablePoolSize) =>
-        _forBatches = new PostgresTables(database, database.BatchPool, connections: 1);
+        _forBatches = new PostgresTables(database, database.BatchPool, PostgresDatabase.BatchPoolSize);
 
     private PostgresTables(PostgresDatabase database, NpgsqlDataSource source, int connections)
         : base(database.Health)
@@ -36,11 +36,10 @@ internal sealed class PostgresTables : Tables, IDisposable
     public override bool IsPostgres => true;
 
     /// <summary>
-    /// The instance for batch writes. It always uses the same connection, which keeps the caches of that connection's
-    /// PostgreSQL process warm.
+    /// The instance for batch writes. It has its own connections, so that they do not wait for other queries.
     /// </summary>
     /// <remarks>
-    /// The connection's write buffer holds a whole batch, so the batch is sent in one piece. If this process freezes,
+    /// A connection's write buffer holds a whole batch, so the batch is sent in one piece. If this process freezes,
     /// PostgreSQL is not left holding locks while it waits for the rest.
     /// </remarks>
     public override Tables ForBatches => _forBatches ?? this;
@@ -76,20 +75,29 @@ internal sealed class PostgresTables : Tables, IDisposable
             arrays.Add($"CAST(@{name} AS {type}[])");
         }
 
+        var advanceSql = $"head AS ({rows.Counter.AdvanceSql} RETURNING place, previous)";
+        if (rows.Campaign is not null)
+        {
+            advanceSql = ScanLogCounters.AdvanceSql;
+            parameters.Add("counter_campaign", rows.Campaign);
+        }
+
         var arrayList = string.Join(", ", arrays);
-        var results = await WriteAsync<LogPositionRow>(
-            $"""
-            WITH head AS ({rows.Counter.AdvanceSql} RETURNING place, previous),
+        var sql = $"""
+            WITH {advanceSql},
             stored AS (
               INSERT INTO {rows.Table} ({rows.ColumnNames}) SELECT {names}, head.place - @count + ordinal
               FROM head CROSS JOIN unnest({arrayList}) WITH ORDINALITY AS item ({names}, ordinal)
               {rows.OnConflict} RETURNING {rows.PositionColumn} AS place)
             SELECT place, previous FROM head UNION ALL SELECT place, NULL FROM stored;
             {rows.FollowUp?.Sql}
-            """,
-            parameters,
-            CancellationToken.None
-        );
+            """;
+        var results = await WriteAsync<LogPositionRow>(sql, parameters, CancellationToken.None);
+        if (results.IsEmpty)
+        {
+            // The counter was split while the statement waited for it, so nothing was written. That happens only once.
+            results = await WriteAsync<LogPositionRow>(sql, parameters, CancellationToken.None);
+        }
 
         // The query returns one row with the log position of each inserted row. Another row holds the position
         // counter's new and previous values.

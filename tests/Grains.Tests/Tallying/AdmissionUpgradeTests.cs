@@ -114,7 +114,7 @@ public sealed class AdmissionUpgradeTests : IAsyncLifetime
         await _world.ScanAsync(_door, _world.CreateScan(_certificate) with { Offline = true });
 
         // Version 0.1.0 counts the two outcomes "first" for the whole campaign, and ignores the duplicate.
-        var cursor = await _world.ScanLog.GetLastPositionAsync(Cancellation);
+        var cursor = await _world.ScanLog.GetLastPositionAsync(TallyWorld.CampaignSlug, Cancellation);
         var counts = new CampaignCounts(cursor, Seen: 3, Reordered: 0, Entries: 2, Exits: 0, [], [], [], [], []);
         await _world
             .Cluster.Services.GetRequiredKeyedService<IGrainStorage>(ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME)

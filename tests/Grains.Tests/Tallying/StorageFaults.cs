@@ -94,8 +94,8 @@ internal sealed class StorageFaults : StorageInterceptor
         public Task<long> FindCursorBeforeNewestAsync(string campaign, long after, int newest) =>
             log.FindCursorBeforeNewestAsync(campaign, after, newest);
 
-        public Task<long> GetLastPositionAsync(CancellationToken cancellationToken) =>
-            log.GetLastPositionAsync(cancellationToken);
+        public Task<long> GetLastPositionAsync(string campaign, CancellationToken cancellationToken) =>
+            log.GetLastPositionAsync(campaign, cancellationToken);
 
         public Task<long> DeleteBeforeAsync(
             DateTimeOffset before,

@@ -193,6 +193,14 @@ public abstract class BadgePrintingConformance<THarness> : StorageConformance<TH
         Assert.NotNull(await Log.AppendAsync(row));
     }
 
-    private async Task<bool> ReadWholeLogAsync() =>
-        await Jobs.AddForCheckInsAsync(after: 0, await Log.GetLastPositionAsync(Cancellation), Cancellation);
+    private async Task<bool> ReadWholeLogAsync()
+    {
+        var hasAdded = false;
+        foreach (var (campaign, end) in await Jobs.ListLogEndsAsync(Cancellation))
+        {
+            hasAdded |= await Jobs.AddForCheckInsAsync(campaign, after: 0, end, Cancellation);
+        }
+
+        return hasAdded;
+    }
 }

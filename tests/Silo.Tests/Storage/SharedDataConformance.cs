@@ -1,5 +1,6 @@
 using Actors.Outbox;
 using Actors.Privacy;
+using Actors.Silo.Tests.Tallying;
 using Actors.Webhooks;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -53,7 +54,7 @@ public abstract class SharedDataConformance<THarness> : StorageConformance<THarn
             WebhookEvent.Create("permit.alert", "3", Now, new { id = 7 }),
             new("damaged", "print.printed", ColumnTypes.ToTicks(Now), "{"),
         ];
-        await Queue.AddAsync(hook.Id, events, cursor: 0, Cancellation);
+        await Queue.AddAsync(hook.Id, events, Cancellation);
         await Queue.RecordAttemptsAsync(hook.Id, [new(events[0].Id, At: 0, "500")], Cancellation);
         await hooks.SaveRetryStateAsync(hook with { Failures = 9, RetryAt = Now.AddHours(6) }, Cancellation);
 
@@ -71,19 +72,20 @@ public abstract class SharedDataConformance<THarness> : StorageConformance<THarn
         var hooks = Storage.GetService<WebhookStore>();
         await hooks.UpdateAsync(await AddWebhookAsync() with { Events = "tally.conflict" }, Cancellation);
         var before = (await hooks.FindAsync("crm", Cancellation))!;
-        var cursor = before.TallyCursor + 1;
+        var scan = await new SampleScans(Storage).EnterAsync(Guid.NewGuid());
         WebhookEvent[] events = [WebhookEvent.Create("tally.conflict", "1", Now, new { certificate = "7" })];
+        var batch = new TallyEventBatch(events, [new LogCursor(scan.Scan.Campaign, scan.Position)], Remaining: []);
 
         await new WebhookCopyEraser(Queue).EraseAsync(
             [new() { Webhooks = [new("tally.", "certificate", "7")] }],
             Cancellation
         );
 
-        Assert.False(await Queue.AddAsync("crm", events, cursor, Cancellation, before.Version));
+        Assert.False(await Queue.AddScansAsync("crm", before.Version, batch, Cancellation));
         Assert.Equal(0, await Queue.CountWaitingAsync("crm", Cancellation));
         var after = (await hooks.FindAsync("crm", Cancellation))!;
-        Assert.Equal(before.TallyCursor, after.TallyCursor);
-        Assert.True(await Queue.AddAsync("crm", events, cursor, Cancellation, after.Version));
+        Assert.Single(await Storage.GetService<TallyEvents>().ListUnreadAsync("crm", Cancellation));
+        Assert.True(await Queue.AddScansAsync("crm", after.Version, batch, Cancellation));
         Assert.Equal(1, await Queue.CountWaitingAsync("crm", Cancellation));
     }
 
@@ -92,11 +94,10 @@ public abstract class SharedDataConformance<THarness> : StorageConformance<THarn
     {
         var hook = await AddWebhookAsync();
         await Storage.GetService<WebhookStore>().SetEnabledAsync(hook.Id, enabled: false, Cancellation);
-        await Queue.AddAsync(hook.Id, [WebhookEvent.Create("print.printed", "new", Now, 1)], 0, Cancellation);
+        await Queue.AddAsync(hook.Id, [WebhookEvent.Create("print.printed", "new", Now, 1)], Cancellation);
         await Queue.AddAsync(
             hook.Id,
             [WebhookEvent.Create("print.printed", "old", Now.AddDays(-2), 1)],
-            0,
             Cancellation
         );
 

@@ -55,46 +55,55 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
         {
             Events = WebhookEventTypes.FirstEntry,
         };
-        var (end, read) = (0L, "");
         foreach (var campaign in "xbbbacab")
         {
-            var scans = new SampleScans(Storage) { Campaign = $"{campaign}" };
-            end = (await scans.EnterAsync(Guid.NewGuid())).Position;
+            Storage.Clock.Advance(TimeSpan.FromSeconds(1));
+            await EnterAsync($"{campaign}");
             Assert.True(await WebhookStore.UpdateAsync(hook, Cancellation));
         }
 
-        while (await WebhookStore.FindAsync("crm", Cancellation) is { TallyCursor: var after } && after < end)
-        {
-            var (events, cursor) = await Storage
-                .GetService<TallyEvents>()
-                .ReadAsync(after, end, limit: 2, campaigns: [], Cancellation);
-            await Queue.AddAsync("crm", events, cursor, Cancellation);
-            read += string.Concat(events.Select(entry => JsonNode.Parse(entry.Body)!["data"]!["campaign"]));
-        }
+        Assert.Equal("bbbacab", await QueueScansAsync(limit: 2));
+        Assert.Equal(7, await Queue.CountWaitingAsync("crm", Cancellation));
+    }
 
-        Assert.Equal(("bbbacab", 7), (read, await Queue.CountWaitingAsync("crm", Cancellation)));
+    [Fact]
+    public async Task Scans_MadeBeforeTheWebhookWasAdded_AreNotQueued()
+    {
+        await EnterAsync("a", "a", "b");
+        var hook = await AddWebhookAsync("crm", WebhookEventTypes.FirstEntry);
+        await EnterAsync("b");
+        Assert.False(await WebhookStore.AddAsync(hook, Cancellation));
+
+        Assert.Equal("b", await QueueScansAsync(limit: 9));
+    }
+
+    /// <remarks>The clock stands still, so campaigns with their own counters use the same positions.</remarks>
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(9)]
+    public async Task Scans_OfCampaignsThatAdvanceUnevenly_AreEachReadOnce(int limit)
+    {
+        await AddWebhookAsync("crm", WebhookEventTypes.FirstEntry);
+        await EnterAsync("a", "a", "a", "a", "b", "c");
+        Assert.Equal("aaaabc", string.Concat((await QueueScansAsync(limit)).Order()));
+
+        await EnterAsync("b", "d", "a");
+
+        Assert.Equal("abd", string.Concat((await QueueScansAsync(limit)).Order()));
     }
 
     [Fact]
     public async Task Scans_ForAWebhookLimitedToCampaigns_AreQueuedOnlyForThose()
     {
         await AddWebhookAsync("crm", Webhook.FormatEvents([WebhookEventTypes.FirstEntry], ["a", "c"]));
-        var end = 0L;
-        foreach (var campaign in "abcb")
-        {
-            var scans = new SampleScans(Storage) { Campaign = $"{campaign}" };
-            end = (await scans.EnterAsync(Guid.NewGuid())).Position;
-        }
+        await EnterAsync("a", "b", "c", "b");
 
-        var hook = (await WebhookStore.FindAsync("crm", Cancellation))!;
-        var (events, cursor) = await Storage
-            .GetService<TallyEvents>()
-            .ReadAsync(hook.TallyCursor, end, limit: 9, hook.GetCampaigns(), Cancellation);
-        await Queue.AddAsync("crm", events, cursor, Cancellation);
+        await QueueScansAsync(limit: 9);
 
         var queued = await Queue.ReadWaitingAsync("crm", 9, Cancellation);
         Assert.Equal("ac", string.Concat(queued.Select(entry => JsonNode.Parse(entry.Body)!["data"]!["campaign"])));
-        Assert.Equal(end, cursor);
+        Assert.Empty(await Storage.GetService<TallyEvents>().ListUnreadAsync("crm", Cancellation));
     }
 
     [Fact]
@@ -174,7 +183,6 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
                 new("a", WebhookEvent.TestType, 1, "{}"),
                 new("b", WebhookEvent.TestType, ColumnTypes.ToTicks(Now), "[42]"),
             ],
-            0,
             Cancellation
         );
         await Queue.RecordAttemptsAsync("crm", [new("a", 5, "200"), new("b", 6, "tls")], Cancellation);
@@ -203,7 +211,7 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
     public async Task Webhook_DisabledByFailures_KeepsItsFailureCountUntilReenabled()
     {
         var hook = await AddWebhookAsync("crm", WebhookEventTypes.Printed);
-        await Queue.AddAsync("crm", [new("a", WebhookEvent.TestType, 1, "{}")], 0, Cancellation);
+        await Queue.AddAsync("crm", [new("a", WebhookEvent.TestType, 1, "{}")], Cancellation);
         await WebhookStore.SaveRetryStateAsync(hook with { Enabled = false, Failures = 12 }, Cancellation);
 
         await WebhookStore.UpdateAsync(hook with { Url = "https://example.org/repaired" }, Cancellation);
@@ -252,12 +260,23 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
         Assert.Empty(await Storage.GetService<MeetingEndedWebhooks>().ListStartedConferencesAsync(Cancellation));
     }
 
+    private async Task EnterAsync(params string[] campaigns)
+    {
+        foreach (var campaign in campaigns)
+        {
+            await new SampleScans(Storage) { Campaign = campaign }.EnterAsync(Guid.NewGuid());
+        }
+    }
+
+    private async Task<string> QueueScansAsync(int limit) =>
+        string.Concat(await WebhookScans.QueueAsync(Storage, "crm", limit, field: "campaign"));
+
     private async Task<IEnumerable<string>> ReadScanEventsAsync()
     {
-        var (events, _) = await Storage
+        var batch = await Storage
             .GetService<TallyEvents>()
-            .ReadAsync(0, long.MaxValue, limit: 99, campaigns: [], Cancellation);
-        return events
+            .ReadAsync([new UnreadScans("expo", After: 0, long.MaxValue)], limit: 99, campaigns: [], Cancellation);
+        return batch.Events
             .Select(raised => JsonNode.Parse(raised.Body)!)
             .Select(body => $"{body["type"]} {body["data"]!["zone"]} {body["data"]!["reason"]}".Trim());
     }

@@ -126,9 +126,9 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
     [Fact]
     public async Task Append_RowRejectedByTheDatabase_DoesNotFailTheBatch()
     {
-        // A null campaign makes the database reject the row.
+        // A null reader name makes the database reject the row.
         var bad = SampleScanLogRows.Create() with { Certificate = Guid.NewGuid() };
-        bad = bad with { Scan = bad.Scan with { Campaign = null! } };
+        bad = bad with { Scan = bad.Scan with { ReaderName = null! } };
 
         var appends = Enumerable
             .Range(0, 20)
@@ -210,7 +210,7 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
         positions.Add(await Log.AppendAsync(SampleScanLogRows.Create()));
 
         Assert.Equal([positions[0], positions[0] + 1, positions[0] + 2, NowInUnixMicroseconds + 1], positions);
-        Assert.Equal(positions[^1], await Log.GetLastPositionAsync(Cancellation));
+        Assert.Equal(positions[^1], await Log.GetLastPositionAsync("expo", Cancellation));
     }
 
     [Fact]

@@ -30,6 +30,28 @@ public sealed class PostgresBackupTests : BackupConformance
         Assert.Equal(ReadRows(first), ReadRows(last));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Restore_OfALogWithACounterPerCampaign_ContinuesAfterEveryCampaign(bool toPostgres)
+    {
+        var source = await CreateInstallationAsync();
+        var target = toPostgres ? await CreateInstallationAsync() : CreateSqliteInstallation();
+        await using var serving = source.OpenStorageServices();
+        var tables = serving.GetRequiredService<Tables>();
+        await tables.WriteAsync(ScanLogCounters.SplitSql, parameters: null, Cancellation);
+        var log = serving.GetRequiredService<ITallyLog>();
+        await log.AppendAsync(SampleScanLogRows.Create());
+
+        // Move the counter ahead of the clock, which would otherwise hide a counter that was lost.
+        await tables.WriteAsync("UPDATE log_head SET place = 2 * place WHERE name = 'log:expo'", null, Cancellation);
+        var last = await log.AppendAsync(SampleScanLogRows.Create());
+        await target.RestoreAsync(await source.BackUpAsync());
+
+        await using var restored = target.OpenStorageServices();
+        Assert.Equal(last + 1, await restored.GetRequiredService<ITallyLog>().AppendAsync(SampleScanLogRows.Create()));
+    }
+
     [Fact]
     public async Task Restore_WhenATriggerAltersRows_FailsAndKeepsTheExistingData()
     {

@@ -20,7 +20,8 @@ public sealed class PostgresHarness : IStorageHarness
           LOOP
             EXECUTE 'DELETE FROM ' || t;
           END LOOP;
-          UPDATE log_head SET place = 0, previous = 0;
+          DELETE FROM log_head WHERE name LIKE 'log:%';
+          UPDATE log_head SET place = 0, previous = 0, final_place = NULL;
           PERFORM setval(seqrelid, seqstart, false) FROM pg_sequence
           WHERE seqrelid::regclass::text NOT LIKE 'schemaversions%';
         END $$
@@ -28,7 +29,6 @@ public sealed class PostgresHarness : IStorageHarness
 
     private static readonly ConcurrentBag<string> s_idleDatabases = [];
 
-    private readonly string _connectionString = s_idleDatabases.TryTake(out var idle) ? idle : CreateDatabase();
     private readonly TemporaryFolder _folder = new();
     private ServiceProvider _services;
     private ServiceProvider? _otherProcessServices;
@@ -41,6 +41,8 @@ public sealed class PostgresHarness : IStorageHarness
     }
 
     public FakeTimeProvider Clock { get; } = new(new DateTimeOffset(2026, 11, 22, 10, 0, 0, TimeSpan.Zero));
+
+    public string ConnectionString { get; } = s_idleDatabases.TryTake(out var idle) ? idle : CreateDatabase();
 
     public T GetService<T>()
         where T : notnull => _services.GetRequiredService<T>();
@@ -59,13 +61,13 @@ public sealed class PostgresHarness : IStorageHarness
         _otherProcessServices?.Dispose();
         _services.Dispose();
         _folder.Dispose();
-        s_idleDatabases.Add(_connectionString);
+        s_idleDatabases.Add(ConnectionString);
     }
 
     private ServiceProvider BuildServices() =>
         new ServiceCollection()
             .AddSingleton<TimeProvider>(Clock)
-            .AddPostgresStorage(_connectionString, _folder.Path)
+            .AddPostgresStorage(ConnectionString, _folder.Path)
             .AddCapabilityStores()
             .BuildServiceProvider();
 

@@ -106,6 +106,7 @@ public static class PersonalDataCatalog
         new("job_run", NotPersonal, "When jobs last ran"),
         new("lease", NotPersonal, "Which process leads a job"),
         new("log_head", NotPersonal, "Log positions"),
+        new("webhook_cursor", NotPersonal, "Log positions"),
         new("probe", NotPersonal, "Test writes"),
         new("schemaversions", NotPersonal, "Applied migration scripts"),
         new("storage_epoch", NotPersonal, "When the database was restored or failed over"),

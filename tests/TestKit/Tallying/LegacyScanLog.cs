@@ -56,6 +56,9 @@ internal static class LegacyScanLog
                 "ON CONFLICT DO NOTHING",
                 [values]
             )
+            {
+                Campaign = scan.Campaign,
+            }
         );
     }
 

@@ -1,0 +1,5 @@
+using Actors.Silo.Tests.Tallying;
+
+namespace Actors.SystemTests.Storage;
+
+public sealed class SplitLogStaffActionStoresTests : StaffActionStoresConformance<SplitLogHarness>;

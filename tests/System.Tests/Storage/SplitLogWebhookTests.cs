@@ -1,0 +1,5 @@
+using Actors.Silo.Tests.Storage;
+
+namespace Actors.SystemTests.Storage;
+
+public sealed class SplitLogWebhookTests : WebhookConformance<SplitLogHarness>;
