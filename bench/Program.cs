@@ -91,6 +91,12 @@ Scenario[] scenarios =
         Faults.RunAsync
     ),
     new(
+        "scale-out",
+        "CPU time, SQL statements and rows per scan with 1, 2 and 4 silos and 20 campaigns, also with a CPU quota per "
+            + "silo, and with 1 and 3 silos and one campaign (arguments: seconds per measurement; numbers of silos)",
+        ScaleOut.RunAsync
+    ),
+    new(
         "gossip",
         "200 readers and 10,000 certificates on 2 silos: from an acknowledgement to the other pages, compared "
             + "with polling every 10 s",

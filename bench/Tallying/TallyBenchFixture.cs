@@ -75,6 +75,10 @@ internal sealed class TallyBenchFixture(
     public Task<TallyBenchFixture> CreateTwoWayCampaignAsync() =>
         CreateWithCampaignsAndReadersAsync(api, readers.Length, [$"{CampaignSlug}-two-way"], "both");
 
+    /// <summary>Creates new campaigns with two-way readers on an API process that the caller owns.</summary>
+    public static Task<TallyBenchFixture> CreateTwoWayAsync(ApiProcess api, int readerCount, string[] campaigns) =>
+        CreateWithCampaignsAndReadersAsync(api, readerCount, campaigns, "both");
+
     private static async Task<TallyBenchFixture> CreateWithCampaignsAndReadersAsync(
         ApiProcess api,
         int readerCount,
