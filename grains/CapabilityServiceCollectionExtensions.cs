@@ -32,6 +32,8 @@ public static class CapabilityServiceCollectionExtensions
     /// <summary>Adds the services that grains and background jobs need in a silo, for all capabilities.</summary>
     public static void AddCapabilities(this IServiceCollection services)
     {
+        services.AddSingleton(MemoryBudget.ForCurrentProcess());
+        services.AddSingleton<ActivationLimiter>();
         services.AddPrivacy();
         services.AddHostedService<StaffCleanUp>();
         services.AddTallying();

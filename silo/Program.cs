@@ -72,6 +72,7 @@ if (connections.Redis is not null && arguments.Command != status)
 builder.Services.AddSharedMeetingServices().AddPushSending().AddMail();
 builder.Services.AddHostedService<MembershipLog>();
 ProcessHeartbeat.Register(builder.Services, ProcessRole.Silo);
+builder.Services.AddMemoryReleaser();
 RetentionReporter.Register(builder.Services, ProcessRole.Silo);
 
 try

@@ -61,7 +61,7 @@ public sealed class TallyingOptions : ISettings
 
     /// <summary>
     /// How many recent scan events a silo caches per campaign, so that it can still list them while the database is
-    /// unavailable. Default: 50,000.
+    /// unavailable. A silo with little memory caches fewer (see <see cref="MemoryBudget"/>). Default: 50,000.
     /// </summary>
     [Range(1, 10_000_000)]
     public int RecentEvents { get; set; } = 50_000;

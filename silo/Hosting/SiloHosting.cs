@@ -58,6 +58,7 @@ public static class SiloHosting
         if (isServing)
         {
             builder.Services.ApplySecretsKeyAtStartup().AddOrganisationRefresher().AddEpochMonitor();
+            builder.Services.AddMemoryReleaser();
         }
 
         if (connections.Actors is null)
@@ -105,6 +106,7 @@ public static class SiloHosting
         silo.Services.TryAddSingleton<SiloLossMonitor>();
         silo.Services.AllowExceptionSerialization();
         silo.AddIncomingGrainCallFilter<EmptyActivationLimiter>();
+        silo.AddMemoryLimits();
         silo.Services.AddSingleton<IJobLeader, SiloJobLeader>().AddSingleton<JobScheduler>();
         silo.Services.AddCapabilities();
         silo.Services.AddGrainStorage(ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME, (services, _) =>

@@ -9,6 +9,7 @@ internal sealed partial class UserGrain(
     PushUserStore users,
     UserDataStore userData,
     IOptions<PushOptions> options,
+    ActivationLimiter activations,
     TimeProvider time,
     ILogger<UserGrain> logger
 ) : Grain, IUserGrain, IUserAdminGrain, IUserReplacementGrain
@@ -19,6 +20,12 @@ internal sealed partial class UserGrain(
     private readonly Watchers _watchers = new(time, logger);
 
     private string UserId => this.GetPortalId();
+
+    public override Task OnActivateAsync(CancellationToken cancellationToken)
+    {
+        activations.Track(GrainContext);
+        return Task.CompletedTask;
+    }
 
     public Task<PushPreferences> GetPreferencesAsync() =>
         Task.FromResult(state.State.Preferences ?? new PushPreferences([], Quiet: null));

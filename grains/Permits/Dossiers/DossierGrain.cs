@@ -19,6 +19,7 @@ internal sealed partial class DossierGrain(
     IPermitMailer mails,
     PermitInstruments instruments,
     OrganisationProvider organisation,
+    ActivationLimiter activations,
     TimeProvider time,
     ILogger<DossierGrain> logger
 ) : Grain, IDossierGrain, IDossierAdminGrain, IMayBeEmpty
@@ -35,8 +36,11 @@ internal sealed partial class DossierGrain(
 
     bool IMayBeEmpty.IsEmpty => _dossier is null;
 
-    public override async Task OnActivateAsync(CancellationToken cancellationToken) =>
+    public override async Task OnActivateAsync(CancellationToken cancellationToken)
+    {
         _dossier = await dossiers.ReadAsync(Key, cancellationToken);
+        activations.Track(GrainContext);
+    }
 
     public async Task<SaveDossierStatus> SaveAsync(Dossier record, bool isBulk)
     {

@@ -8,6 +8,8 @@ namespace Actors.Tallying;
 /// next sequence number. If a duplicate activation has already used that number, the write fails. The grain then
 /// reloads its state and retries. A retry of a scan that is already logged returns the stored decision.
 /// </remarks>
+// Most tickets are scanned once, and activating one again costs a single read.
+[CollectionAgeLimit(Minutes = 2)]
 internal sealed partial class CertificateGrain(
     CertificateStore store,
     BarcodeStore barcodeStore,
@@ -15,6 +17,7 @@ internal sealed partial class CertificateGrain(
     CertificateSecrets secrets,
     WalkInStore walkIns,
     WalkInMailer walkInMailer,
+    ActivationLimiter activations,
     TimeProvider time,
     ILogger<CertificateGrain> logger
 ) : Grain, ICertificateGrain, ICertificateAdminGrain, IMayBeEmpty
@@ -27,8 +30,11 @@ internal sealed partial class CertificateGrain(
 
     bool IMayBeEmpty.IsEmpty => _cached.Content is null;
 
-    public override async Task OnActivateAsync(CancellationToken cancellationToken) =>
+    public override async Task OnActivateAsync(CancellationToken cancellationToken)
+    {
         _cached = await store.FindAsync(Id);
+        activations.Track(GrainContext);
+    }
 
     public Task<CertificateInfo?> GetAsync() => Task.FromResult(_cached.Content);
 

@@ -57,6 +57,7 @@ internal sealed partial class CampaignGossip
     private bool _isCursorInitialized;
     private bool _hasCaughtUp;
     private int _isCatchingUp;
+    private int _capacity;
 
     // The cache has every event between these two scan log positions.
     private long _cacheStart;
@@ -67,6 +68,7 @@ internal sealed partial class CampaignGossip
         _campaign = campaign;
         _services = services;
         _logger = services.Logger;
+        _capacity = services.Options.RecentEvents;
         _cacheStart = LogPositionCounter.GetPositionAt(services.Time.GetUtcNow() - services.Options.RecentWindow);
         _cursor = _cacheStart;
         _counters = new CounterCache(campaign, services, PushToPages);
@@ -126,9 +128,24 @@ internal sealed partial class CampaignGossip
                 _events.Clear();
                 _eventsByCertificate.Clear();
                 _evictionQueue.Clear();
+                TrimCache();
                 _cacheStart = _cursor;
                 _isCursorInitialized = false;
                 _hasCaughtUp = false;
+            }
+        }
+    }
+
+    /// <summary>Sets how many events the cache holds, up to <see cref="TallyingOptions.RecentEvents"/>.</summary>
+    public void SetCapacity(int capacity)
+    {
+        lock (_lock)
+        {
+            _capacity = Math.Min(capacity, _services.Options.RecentEvents);
+            if (_evictionQueue.Count > _capacity)
+            {
+                EvictOldest();
+                TrimCache();
             }
         }
     }
@@ -316,11 +333,7 @@ internal sealed partial class CampaignGossip
     {
         try
         {
-            _cursor = await _services.TallyLog.FindCursorBeforeNewestAsync(
-                _campaign,
-                _cursor,
-                _services.Options.RecentEvents
-            );
+            _cursor = await _services.TallyLog.FindCursorBeforeNewestAsync(_campaign, _cursor, _capacity);
             _cacheStart = _cursor;
         }
         catch (DependencyUnavailableException)
@@ -378,10 +391,18 @@ internal sealed partial class CampaignGossip
         tallyEvent.Type == TallyEventType.Reorder
         || tallyEvent.Outcome is ScanOutcome.First or ScanOutcome.Left or ScanOutcome.Undone;
 
-    /// <summary>Shrinks the cache to its configured size. The caller must hold the lock.</summary>
+    /// <summary>Frees the collections' arrays, which keep their size when emptied. The caller must hold the lock.</summary>
+    private void TrimCache()
+    {
+        _events.TrimExcess();
+        _eventsByCertificate.TrimExcess();
+        _evictionQueue.TrimExcess();
+    }
+
+    /// <summary>Shrinks the cache to its capacity. The caller must hold the lock.</summary>
     private void EvictOldest()
     {
-        while (_evictionQueue.Count > _services.Options.RecentEvents)
+        while (_evictionQueue.Count > _capacity)
         {
             if (!_events.Remove(_evictionQueue.Dequeue(), out var oldest))
             {

@@ -8,6 +8,7 @@ internal sealed class GossipService(
     ITallyLog tallyLog,
     TimeProvider time,
     IOptions<TallyingOptions> options,
+    MemoryBudget budget,
     TallyingInstruments instruments,
     ILogger<GossipService> logger
 ) : PeriodicService(TimeSpan.FromSeconds(3), time, logger)
@@ -43,6 +44,12 @@ internal sealed class GossipService(
         foreach (var campaign in idle[true])
         {
             campaign.ClearIfIdle();
+        }
+
+        var capacity = budget.GetCachedEventsPerCampaign(idle[false].Count());
+        foreach (var campaign in idle[false])
+        {
+            campaign.SetCapacity(capacity);
         }
 
         var parallel = new ParallelOptions

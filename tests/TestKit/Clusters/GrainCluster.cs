@@ -227,6 +227,7 @@ public sealed class GrainCluster : IAsyncDisposable
     {
         var builder = new InProcessTestClusterBuilder(SiloCount);
         builder.Options.ConfigureFileLogging = false;
+        builder.Options.UseRealEnvironmentStatistics = _options.KeepEnvironmentStatistics;
         builder.Options.ServiceId = OrleansDatabase.ServiceId;
         builder.ConfigureHost(host => host.Logging.SetMinimumLevel(LogLevel.Warning));
         builder.ConfigureSilo(

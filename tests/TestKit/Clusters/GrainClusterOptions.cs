@@ -17,4 +17,10 @@ public sealed class GrainClusterOptions
     /// Another cluster whose storage and clock this cluster uses. The two remain separate Orleans clusters.
     /// </summary>
     public GrainCluster? ShareStorageWith { get; set; }
+
+    /// <summary>
+    /// Whether the silos keep the registered provider of CPU and memory statistics. Otherwise Orleans' test host replaces
+    /// it with one that reports no load.
+    /// </summary>
+    public bool KeepEnvironmentStatistics { get; set; }
 }

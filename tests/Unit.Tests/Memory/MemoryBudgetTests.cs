@@ -1,0 +1,18 @@
+namespace Actors.Unit.Tests.Memory;
+
+public sealed class MemoryBudgetTests
+{
+    [Theory]
+    [InlineData(64, 2_000)]
+    [InlineData(384, 9_830)]
+    [InlineData(256 * 1_024, 50_000)]
+    public void ForHeap_OfAnySize_AllowsActivationsWithinFixedLimits(long heapMegabytes, int expected) =>
+        Assert.Equal(expected, MemoryBudget.ForHeap(heapMegabytes << 20).MaxActivations);
+
+    [Theory]
+    [InlineData(0, 80_000)]
+    [InlineData(4, 20_000)]
+    [InlineData(100, 5_000)]
+    public void GetCachedEventsPerCampaign_SharesTheBudgetDownToAMinimum(int campaignCount, int expected) =>
+        Assert.Equal(expected, new MemoryBudget(1, MaxCachedEvents: 80_000).GetCachedEventsPerCampaign(campaignCount));
+}
