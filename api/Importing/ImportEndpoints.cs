@@ -11,7 +11,8 @@ internal static class ImportEndpoints
 {
     private const int MaxReportedRows = 1_000;
 
-    public static void MapPeopleImport(this IEndpointRouteBuilder app) =>
+    public static void MapPeopleImport(this IEndpointRouteBuilder app)
+    {
         app.MapPost("/api/campaigns/{slug}/import", ImportPeopleAsync)
             .RequireCampaignScope(Scopes.TallyWrite)
             .AcceptsImportFile()
@@ -20,6 +21,14 @@ internal static class ImportEndpoints
             .WithName("importPeople")
             .WithSummary("Imports attendees from the CSV, XLSX or XLS file in the body, and updates existing ones.")
             .WithDescription("A file that raises questions is refused with `questions_open` until they are answered.");
+        app.MapGet("/api/campaigns/{slug}/import", GetProgressAsync)
+            .RequireCampaignScope(Scopes.TallyWrite)
+            .ProducesProblem(StatusCodes.Status404NotFound)
+            .WithTags("Certificates")
+            .WithName("getImportProgress")
+            .WithSummary("Returns how many rows the campaign's latest file import has saved.")
+            .WithDescription("To resume an import that has not finished and makes no progress, send the file again.");
+    }
 
     public static void MapMemberImport(this IEndpointRouteBuilder api) =>
         api.MapPost("/members/import", ImportMembersAsync)
@@ -53,6 +62,14 @@ internal static class ImportEndpoints
             : await people.ImportPeopleAsync(caller, slug, table, progress: null, http.RequestAborted);
         return await CreateResponseAsync(http, query, result);
     }
+
+    private static async Task<ImportProgress> GetProgressAsync(
+        Caller caller,
+        PeopleImport people,
+        string slug,
+        CancellationToken cancellationToken
+    ) =>
+        await people.FindProgressAsync(caller, slug, cancellationToken) ?? throw new ProblemException(Problem.NotFound);
 
     private static async Task<IResult> ImportMembersAsync(
         HttpContext http,

@@ -11,9 +11,10 @@ internal sealed partial class OutageLoggingHandler(ILogger<OutageLoggingHandler>
         CancellationToken cancellationToken
     )
     {
-        if (Outages.IsOutage(exception))
+        var cause = (exception as ProblemException)?.Cause ?? exception;
+        if (Outages.IsOutage(cause))
         {
-            LogOutage(exception, httpContext.GetEndpoint()?.DisplayName);
+            LogOutage(cause, httpContext.GetEndpoint()?.DisplayName);
         }
 
         return ValueTask.FromResult(false);

@@ -29,6 +29,9 @@ internal sealed class ProblemException(
     /// <summary>The value of the Retry-After header, or null.</summary>
     public TimeSpan? RetryAfter { get; init; }
 
+    /// <summary>The outage that this problem describes, so that it is still logged. Null for a rejection.</summary>
+    public Exception? Cause { get; init; }
+
     /// <summary>Whether the rejection is already in the audit log, so that it is not recorded again.</summary>
     public bool IsAudited { get; set; }
 

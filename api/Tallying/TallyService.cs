@@ -225,10 +225,12 @@ internal sealed class TallyService(
         });
 
     /// <summary>Saves a batch of certificates.</summary>
+    /// <param name="idempotencyKey">The Idempotency-Key header, or an empty string.</param>
     public Task<BatchReport> ImportAsync(
         Caller caller,
         string slug,
         IAsyncEnumerable<BatchRow> rows,
+        string idempotencyKey,
         Language language,
         CancellationToken cancellationToken
     ) =>
@@ -241,13 +243,43 @@ internal sealed class TallyService(
             {
                 var campaign = await GetCampaignOrThrowAsync(slug);
                 CampaignChecks.EnsureEditable(campaign.Lifecycle);
+                if (idempotencyKey.Length > 0)
+                {
+                    var secret = await secrets.FindAsync(slug)
+                        ?? throw new ProblemException(TallyProblems.CampaignUnknown);
+                    rows = rows.Select(row => BatchRowIds.Derive(row, idempotencyKey, secret));
+                }
+
                 var import = new BatchImport(grains, secrets, links, caller, language);
-                var report = await import.RunAsync(rows, cancellationToken);
+                var report = await RunBatchAsync(import, rows, cancellationToken);
                 var hint = import.HasSavedGuessableBarcodes ? BarcodeHints.GetHint(campaign, language) : null;
                 return report with { BarcodeHint = hint };
             },
             static report => $"{report.Saved} saved, {report.RefusedCount} refused"
         );
+
+    /// <exception cref="ProblemException">An outage interrupted the batch. The problem says what was saved.</exception>
+    private static async Task<BatchReport> RunBatchAsync(
+        BatchImport import,
+        IAsyncEnumerable<BatchRow> rows,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return await import.RunAsync(rows, cancellationToken);
+        }
+        catch (Exception exception) when (Outages.IsOutage(exception))
+        {
+            var saved = import.SavedRowCount;
+            var detail = Translatable(
+                "An outage interrupted the batch. Rows saved: at least {saved}. Sending it again creates no duplicates "
+                    + "if every row has a UUID, or if both requests have the same Idempotency-Key header.",
+                saved
+            );
+            throw new ProblemException(Problem.Unavailable, detail, ("saved", saved)) { Cause = exception };
+        }
+    }
 
     /// <summary>
     /// Creates or updates a reader. The audit log records the reader's public ID, because its UUID is a credential.

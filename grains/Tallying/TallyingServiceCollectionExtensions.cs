@@ -47,6 +47,7 @@ internal static class TallyingServiceCollectionExtensions
             .AddSingleton<AttendanceIndex>()
             .AddSingleton<HolderStore>()
             .AddSingleton<ImportBaselineStore>()
+            .AddSingleton<ImportProgressStore>()
             .AddSingleton<DataGenerationStore>()
             .AddSingleton<DataGenerations>()
             .AddSingleton<AttendeeRecordStore>()

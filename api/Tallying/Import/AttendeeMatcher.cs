@@ -53,6 +53,7 @@ internal sealed class AttendeeMatcher
         var matcher = new AttendeeMatcher(rows, known, secret);
         matcher.MatchByBarcode(allRows);
         matcher.MatchByLastImport(baselines);
+        matcher.MatchByInterruptedImport(baselines);
         matcher.MatchByNumberAndName();
         matcher.MatchByNameInLastImport(baselines);
         matcher.DeriveRemainingIds();
@@ -206,6 +207,27 @@ internal sealed class AttendeeMatcher
             {
                 Assign(row, only);
                 row.IsMatchCertain = true;
+            }
+        }
+    }
+
+    /// <summary>
+    /// Gives a row the ticket that an interrupted import created for it but has no baseline for. Rows with the same name
+    /// would otherwise take each other's tickets, and one of them would get a second ticket.
+    /// </summary>
+    private void MatchByInterruptedImport(ImportBaselines baselines)
+    {
+        foreach (var row in _rows.Where(row => !row.HasUniqueKey && IsUnmatched(row)))
+        {
+            var id = DeriveId(row, attempt: 0);
+            if (
+                _holdersById.GetValueOrDefault(id) is { Revoked: false, Erased: false } holder
+                && baselines.FindIdentity(id) is null
+                && PersonKey.From(holder) == row.Key
+                && !_rowsByCertificate.ContainsKey(id)
+            )
+            {
+                Assign(row, holder);
             }
         }
     }
@@ -371,13 +393,15 @@ internal sealed class AttendeeMatcher
             // Skip a lapsed one too, so that a member who renews gets a new ticket.
             row.CertificateId = Enumerable
                 .Range(0, int.MaxValue)
-                .Select(attempt => _secret.GetAttendeeId($"{attempt}:{row.Identity}"))
+                .Select(attempt => DeriveId(row, attempt))
                 .Where(id => row.Barcode is null || !HasBarcode(_holdersById.GetValueOrDefault(id)))
                 .Where(id => !_holdersById.TryGetValue(id, out var holder) || !HasLapsed(FindCurrent(holder)))
                 .First(id => _rowsByCertificate.TryAdd(id, row));
             row.ExistingCertificate = _holdersById.GetValueOrDefault(row.CertificateId);
         }
     }
+
+    private Guid DeriveId(PersonRow row, int attempt) => _secret.GetAttendeeId($"{attempt}:{row.Identity}");
 
     private void Assign(PersonRow row, Holder holder)
     {

@@ -22,7 +22,8 @@ internal static class BatchEndpoint
             .WithName("createCertificates")
             .WithSummary("Creates up to 100,000 certificates from a JSON array, newline-delimited JSON or CSV.")
             .WithDescription(
-                "A row that includes a `uuid` creates or updates that certificate, so it is safe to send again. In "
+                "A row that includes a `uuid` creates or updates that certificate, so it is safe to send again. "
+                    + "The other rows are safe to send again with the same `Idempotency-Key` header. In "
                     + "CSV, a cell in the column `barcodes` holds one barcode or a JSON array of barcodes."
             )
             .Produces<BatchReport>()
@@ -61,7 +62,8 @@ internal static class BatchEndpoint
                 ),
             };
             var language = http.FindRequestedLanguage(area: null) ?? Language.English;
-            var report = await tally.ImportAsync(caller, slug, rows, language, linked.Token);
+            var idempotencyKey = http.Request.Headers["Idempotency-Key"].ToString();
+            var report = await tally.ImportAsync(caller, slug, rows, idempotencyKey, language, linked.Token);
             if (report is { Saved: 0, Refused: [{ Code: BatchRow.MalformedErrorCode } malformed] })
             {
                 throw new ProblemException(

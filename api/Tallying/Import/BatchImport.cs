@@ -28,6 +28,18 @@ internal sealed class BatchImport(
 
     public bool HasSavedGuessableBarcodes { get; private set; }
 
+    /// <summary>The number of rows that are known to be saved. After a failure, others may be saved too.</summary>
+    public int SavedRowCount
+    {
+        get
+        {
+            lock (_lock)
+            {
+                return _savedRows.Count;
+            }
+        }
+    }
+
     /// <summary>
     /// Saves all rows, and stops if storage fails. Rows that specify a UUID can be sent again without creating
     /// duplicates.

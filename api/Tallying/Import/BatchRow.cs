@@ -22,6 +22,9 @@ internal sealed record BatchRow(
 
     public static readonly LocalizableText TooLongError = Translatable("The row is longer than {max} bytes.", MaxBytes);
 
+    /// <summary>Whether the row has no UUID of its own.</summary>
+    public bool HasRandomId { get; init; }
+
     public static BatchRow Invalid(int line, LocalizableText error, string code = "invalid") =>
         new(line, default, Request: null, error, code);
 

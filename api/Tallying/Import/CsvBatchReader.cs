@@ -245,7 +245,7 @@ internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset
             Blocked = blocked,
             Barcodes = barcodes,
         };
-        return BatchRow.Create(line, id, body, campaign);
+        return BatchRow.Create(line, id, body, campaign) with { HasRandomId = Value("uuid") is null };
 
         string? Value(string column) => given.Find(field => field.Key == column)?.Value;
 

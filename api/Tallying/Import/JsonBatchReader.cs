@@ -113,7 +113,7 @@ internal sealed class JsonBatchReader(string campaign, TimeZoneInfo zone, Charse
             }
 
             var body = item.Deserialize<CertificateBody>(RequestBodies.SnakeCaseOptions.WithTimeZone(zone))!;
-            return BatchRow.Create(line, id, body, campaign);
+            return BatchRow.Create(line, id, body, campaign) with { HasRandomId = !hasUuid };
         }
         catch (JsonException exception)
         {

@@ -9,6 +9,7 @@ internal sealed class PeopleImport(
     IGrainFactory grains,
     HolderStore holders,
     ImportBaselineStore baselineStore,
+    ImportProgressStore progressStore,
     CertificateSecrets secrets,
     CertificateLinks links,
     PublicOptions organisation,
@@ -145,7 +146,19 @@ internal sealed class PeopleImport(
         return CreateResult(table, plan, isOffline);
     }
 
-    /// <summary>Imports the rows. An import that was interrupted by an outage is safe to retry.</summary>
+    /// <summary>Returns how far the campaign's latest import has got, or null if there has been none.</summary>
+    public async Task<ImportProgress?> FindProgressAsync(
+        Caller caller,
+        string slug,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(Scopes.TallyWrite, slug);
+        await grains.GetCampaignOrThrowAsync(slug);
+        return await progressStore.FindAsync(slug, cancellationToken);
+    }
+
+    /// <summary>Imports the rows. To resume an interrupted import, import the same file again.</summary>
     /// <param name="progress">Receives the number of rows processed so far.</param>
     /// <param name="cancellationToken">
     /// Cancels the import only until the first row is saved. After that the import always finishes, so that closing the
@@ -181,18 +194,7 @@ internal sealed class PeopleImport(
                     await AddTicketTypesAsync(slug, plan.TypesToAdd);
                 }
 
-                var done = 0;
-                foreach (var batch in plan.Rows.Chunk(BatchSize))
-                {
-                    await SaveAsync(caller, slug, batch);
-
-                    // If this write is lost, the tickets agree with the file, so the next import only repeats it.
-                    var saved = batch.Where(HasTicketAfterImport);
-                    await baselineStore.SaveAsync(plan.Baselines.GetChanges(saved), CancellationToken.None);
-                    done += batch.Length;
-                    progress?.Report(done);
-                }
-
+                await SaveRowsAsync(caller, slug, plan, progress);
                 return CreateResult(table, plan, isOffline);
             },
             result => string.Join(", ", result.Counts.Select(count => $"{count.Value} {count.Key}".ToLowerInvariant()))
@@ -224,6 +226,45 @@ internal sealed class PeopleImport(
         if (EntryRulesProblems.FromStatus(outcome.Status) is { } problem)
         {
             throw new ProblemException(problem);
+        }
+    }
+
+    /// <exception cref="ProblemException">An outage interrupted the import. The problem says what was saved.</exception>
+    private async Task SaveRowsAsync(Caller caller, string slug, Plan plan, IProgress<int>? progress)
+    {
+        var import = await progressStore.StartAsync(slug, plan.Rows.Count, CancellationToken.None);
+        var done = 0;
+        try
+        {
+            foreach (var batch in plan.Rows.Chunk(BatchSize))
+            {
+                await SaveAsync(caller, slug, batch);
+
+                // If this write is lost, the tickets agree with the file, so the next import only repeats it.
+                var saved = batch.Where(HasTicketAfterImport);
+                await baselineStore.SaveAsync(plan.Baselines.GetChanges(saved), CancellationToken.None);
+                await progressStore.UpdateAsync(slug, import, done + batch.Length, CancellationToken.None);
+                done += batch.Length;
+                progress?.Report(done);
+            }
+        }
+        catch (Exception exception) when (Outages.IsOutage(exception))
+        {
+            var detail = Translatable(
+                "An outage interrupted the import. Rows saved: {done} of {total}. Import the same file again to "
+                    + "continue. No attendee gets a second ticket.",
+                done,
+                plan.Rows.Count
+            );
+            throw new ProblemException(
+                Problem.Unavailable,
+                detail,
+                ("processedRows", done),
+                ("rowCount", plan.Rows.Count)
+            )
+            {
+                Cause = exception,
+            };
         }
     }
 

@@ -37,6 +37,7 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
         new("tally_contact", "reader"),
         new("tally_exit_reader", "reader"),
         new("tally_letter", "campaign"),
+        new("tally_import", "campaign"),
         new("tally_data_generation", "campaign"),
     ];
 

@@ -70,6 +70,7 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         tally.write               POST   /api/campaigns/{slug}/conflicts/{eventId}/resolve
         tally.desk                POST   /api/campaigns/{slug}/desk/search
         tally.read                GET    /api/campaigns/{slug}/events
+        tally.write               GET    /api/campaigns/{slug}/import
         tally.write               POST   /api/campaigns/{slug}/import
         tally.admin               POST   /api/campaigns/{slug}/anonymise
         tally.admin               PUT    /api/campaigns/{slug}/archive

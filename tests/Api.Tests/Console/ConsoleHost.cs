@@ -31,6 +31,7 @@ public sealed class ConsoleHost : IAsyncLifetime, ICollectionFixture<ConsoleHost
             ["Mail:Password"] = MailPassword,
             ["Webhooks:InternalHosts"] = "127.0.0.1",
         },
+        ConfigureServices = CertificateSaveOutage.AddTo,
     };
 
     private ClaimsPrincipal _adminUser = null!;
@@ -45,6 +46,8 @@ public sealed class ConsoleHost : IAsyncLifetime, ICollectionFixture<ConsoleHost
     internal RecordingDeletionQueue RecordingDeletions => _api.Services.GetRequiredService<RecordingDeletionQueue>();
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    internal CertificateSaveOutage SaveOutage => _api.Services.GetRequiredService<CertificateSaveOutage>();
 
     public async ValueTask InitializeAsync()
     {

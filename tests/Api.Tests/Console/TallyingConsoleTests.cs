@@ -162,6 +162,30 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task Import_InterruptedByAnOutage_SaysWhatWasSavedAndContinues()
+    {
+        const string Path = "/console/campaigns/outage/import";
+        await host.PutAsync("/api/campaigns/outage", new { name = "Outage" });
+        var rows = Enumerable.Range(1, 201).Select(number => $"Guest {number};guest{number}@example.org");
+        await using var page = await host.OpenPageAsync(Path);
+        await page.ChooseFileAsync("guests.csv", Encoding.UTF8.GetBytes(string.Join('\n', rows.Prepend("Name;Email"))));
+
+        host.SaveOutage.Start("outage", afterSaves: 200);
+        await page.SubmitExpectingErrorAsync("Rows saved: 200 of 201");
+        page.ShouldShow("only some of these rows are saved");
+        await using (var reopened = await host.OpenPageAsync(Path))
+        {
+            reopened.ShouldShow("Rows saved: 200 of 201");
+        }
+
+        host.SaveOutage.End("outage");
+        await page.SubmitAsync();
+        page.ShouldShow("The import is finished.");
+        await using var later = await host.OpenPageAsync(Path);
+        later.ShouldShow("The last import finished");
+    }
+
+    [Fact]
     public async Task Import_OfShortBarcodesWithoutNames_MasksThemAndOffersTheOfflineChoice()
     {
         await host.PutAsync("/api/campaigns/shop", new { name = "Shop" });

@@ -2,7 +2,7 @@ using Actors.Silo.Tests.Storage;
 
 namespace Actors.Silo.Tests.Tallying;
 
-/// <summary>Tests <see cref="BulkScanStore"/> and <see cref="SpeedWarningStore"/>.</summary>
+/// <summary>Tests <see cref="BulkScanStore"/>, <see cref="SpeedWarningStore"/> and <see cref="ImportProgressStore"/>.</summary>
 public abstract class StaffActionStoresConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
 {
@@ -66,6 +66,26 @@ public abstract class StaffActionStoresConformance<THarness> : StorageConformanc
         var found = await ReadAllAsync(await CreateIntentAsync(BulkScanCommand.CreateVoid(Campaign, _reader, null)));
 
         Assert.Equal(own.Order(), found.Order());
+    }
+
+    [Fact]
+    public async Task ImportProgress_OfOverlappingImports_IsThatOfTheLatest()
+    {
+        var store = Storage.GetService<ImportProgressStore>();
+        var cancellation = TestContext.Current.CancellationToken;
+        Assert.Null(await store.FindAsync(Campaign, cancellation));
+        var earlier = await store.StartAsync(Campaign, rowCount: 900, cancellation);
+        await store.UpdateAsync(Campaign, earlier, processedRows: 400, cancellation);
+
+        var startedAt = Storage.Clock.GetUtcNow();
+        var latest = await store.StartAsync(Campaign, rowCount: 500, cancellation);
+        Assert.Equal(new ImportProgress(500, 0, startedAt, startedAt), await store.FindAsync(Campaign, cancellation));
+
+        Storage.Clock.Advance(TimeSpan.FromSeconds(1));
+        await store.UpdateAsync(Campaign, latest, processedRows: 200, cancellation);
+        await store.UpdateAsync(Campaign, earlier, processedRows: 600, cancellation);
+        var expected = new ImportProgress(500, 200, startedAt, Storage.Clock.GetUtcNow());
+        Assert.Equal(expected, await store.FindAsync(Campaign, cancellation));
     }
 
     [Fact]

@@ -1,0 +1,119 @@
+namespace Actors.Api.Tests.Tallying;
+
+/// <summary>Tests that an interrupted import says what it saved, and that sending it again completes it.</summary>
+public sealed class InterruptedImportTests(InterruptedImportTests.OutageApi api)
+    : IClassFixture<InterruptedImportTests.OutageApi>
+{
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    private CertificateSaveOutage Outage => api.Services.GetRequiredService<CertificateSaveOutage>();
+
+    [Fact]
+    public async Task Import_InterruptedByAnOutage_ReportsItsProgressAndIsResumed()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var progressPath = $"/api/campaigns/{campaign.Slug}/import";
+        var rows = Enumerable.Range(1, 250).Select(number => $"Guest {number};guest{number}@example.org");
+        var file = string.Join('\n', rows.Prepend("Name;Email"));
+        using var none = await campaign.StaffClient.GetAsync(progressPath.ToUri(), Cancellation);
+        Assert.Equal(HttpStatusCode.NotFound, none.StatusCode);
+
+        Outage.Start(campaign.Slug, afterSaves: 210);
+        var problem = await PostAsync(campaign, "import", file, HttpStatusCode.ServiceUnavailable);
+        Assert.Equal("unavailable", (string?)problem["code"]);
+        Assert.Equal((200, 250), GetProgress(problem));
+        var stored = await campaign.GetAsync("/import");
+        Assert.Equal((200, 250), GetProgress(stored));
+        Assert.False((bool)stored["finished"]!);
+
+        Outage.End(campaign.Slug);
+        var resumed = await PostAsync(campaign, "import", file);
+        Assert.InRange((int)resumed["counts"]!["unchanged"]!, 200, 210);
+        Assert.Equal(250, await CountCertificatesAsync(campaign));
+        Assert.True((bool)(await campaign.GetAsync("/import"))["finished"]!);
+    }
+
+    [Fact]
+    public async Task Import_OfRepeatedRowsWhoseBaselinesWereNotSaved_CreatesNoFurtherTicket()
+    {
+        const string File = "Name;Email\nZoé Roy;zoe@example.org\nZoé Roy;zoe@example.org";
+        using var campaign = await api.NewCampaignAsync();
+        var ofCampaign = $"campaign = '{campaign.Slug}'";
+        await PostAsync(campaign, "import?suggestions=true", File);
+
+        // The two tickets are saved concurrently, so try both orders.
+        for (var order = 0; order < 2; order++)
+        {
+            await api.ExecuteSqlAsync(
+                $"""
+                UPDATE tally_certificate SET import_baseline = NULL WHERE {ofCampaign};
+                UPDATE tally_certificate SET change = (SELECT min(change) - 1 FROM tally_certificate)
+                WHERE change = (SELECT max(change) FROM tally_certificate WHERE {ofCampaign})
+                """
+            );
+            await PostAsync(campaign, "import?suggestions=true", File);
+            Assert.Equal(2, await CountCertificatesAsync(campaign));
+        }
+    }
+
+    [Fact]
+    public async Task Batch_WithoutUuidsInterruptedByAnOutage_IsResumedWithItsKey()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var file = string.Join('\n', Enumerable.Repeat("Guest", 100).Prepend("data.name"));
+
+        Outage.Start(campaign.Slug, afterSaves: 80);
+        var problem = await PostAsync(campaign, "certificates", file, HttpStatusCode.ServiceUnavailable, key: "a");
+        Assert.InRange((int)problem["saved"]!, 1, await CountCertificatesAsync(campaign));
+
+        Outage.End(campaign.Slug);
+        var resumed = await PostAsync(campaign, "certificates", file, key: "a");
+        Assert.Equal(100, resumed["certificates"]!.AsArray().Count);
+        Assert.Equal(100, await CountCertificatesAsync(campaign));
+    }
+
+    [Theory]
+    [InlineData("a", "a", "Bob")]
+    [InlineData("a", "b", "Ada")]
+    [InlineData(null, null, "Ada")]
+    public async Task Batch_ThatIsNotARetry_CreatesAnotherCertificate(string? firstKey, string? secondKey, string name)
+    {
+        using var campaign = await api.NewCampaignAsync();
+
+        await PostAsync(campaign, "certificates", "data.name\nAda", key: firstKey);
+        await PostAsync(campaign, "certificates", $"data.name\n{name}", key: secondKey);
+
+        Assert.Equal(2, await CountCertificatesAsync(campaign));
+    }
+
+    private static (int Processed, int Total) GetProgress(JsonNode body) =>
+        ((int)body["processedRows"]!, (int)body["rowCount"]!);
+
+    private static async Task<JsonNode> PostAsync(
+        TallyCampaign campaign,
+        string route,
+        string csv,
+        HttpStatusCode expected = HttpStatusCode.OK,
+        string? key = null
+    )
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Post, $"/api/campaigns/{campaign.Slug}/{route}");
+        request.Content = new StringContent(csv, Encoding.UTF8, "text/csv");
+        if (key is not null)
+        {
+            request.Headers.Add("Idempotency-Key", key);
+        }
+
+        using var response = await campaign.StaffClient.SendAsync(request, Cancellation);
+        Assert.Equal(expected, response.StatusCode);
+        return await response.ReadJsonAsync();
+    }
+
+    private async Task<int> CountCertificatesAsync(TallyCampaign campaign) =>
+        await api.Services.GetRequiredService<HolderStore>().CountAsync(campaign.Slug, since: null, Cancellation);
+
+    public sealed class OutageApi : TallyApi
+    {
+        public OutageApi() => ConfigureServices = CertificateSaveOutage.AddTo;
+    }
+}
