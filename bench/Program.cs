@@ -28,6 +28,12 @@ Scenario[] scenarios =
         TallyGrowth.RunAsync()
     ),
     new(
+        "memory",
+        "memory while 500,000 different tickets are created and scanned within a limit of 512 MB, and for 20 minutes "
+            + "afterwards; exits with 1 if a request fails (arguments: --tickets N, --events N, --limit MB, --idle MINUTES)",
+        TallyMemory.RunAsync
+    ),
+    new(
         "tally-push",
         "latency from a scan on one connection to its push on another, at 10 to 1,000 scans per second, "
             + "compared with a bare hub",

@@ -40,6 +40,10 @@ internal sealed class TallyBenchFixture(
         return await CreateWithCampaignsAndReadersAsync(api, readerCount, [CampaignSlug], "entry", api);
     }
 
+    /// <summary>Creates a campaign on a running API process, which is not disposed with the fixture.</summary>
+    public static Task<TallyBenchFixture> CreateCampaignAsync(ApiProcess api, string slug, int readerCount) =>
+        CreateWithCampaignsAndReadersAsync(api, readerCount, [slug], "entry");
+
     /// <summary>Starts an API process and a silo on PostgreSQL.</summary>
     public static async Task<TallyBenchFixture> StartOnPostgresAsync(int readerCount)
     {

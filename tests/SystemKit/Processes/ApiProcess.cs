@@ -16,6 +16,7 @@ public sealed class ApiProcess : IAsyncDisposable
     private string? _programCopyFolder;
     private string? _publishFolder;
     private bool _generatesToken;
+    private string[] _launcher = [];
 
     private ApiProcess()
     {
@@ -101,6 +102,14 @@ public sealed class ApiProcess : IAsyncDisposable
     {
         var api = new ApiProcess { _generatesToken = true };
         await api.RestartAsync(cancellationToken, arguments);
+        return api;
+    }
+
+    /// <summary>Starts the API through a command that replaces itself with its arguments, such as <c>env</c>.</summary>
+    public static async Task<ApiProcess> StartWithLauncherAsync(string[] launcher, CancellationToken cancellationToken)
+    {
+        var api = new ApiProcess { _launcher = launcher };
+        await api.RestartAsync(cancellationToken);
         return api;
     }
 
@@ -214,6 +223,12 @@ public sealed class ApiProcess : IAsyncDisposable
             .. _generatesToken ? (string[])[] : ["--Admin:Token", AdminToken],
             .. arguments,
         ];
+        if (_launcher is [var launcher, .. var launcherArguments])
+        {
+            all = [.. launcherArguments, start.FileName, .. all];
+            start.FileName = launcher;
+        }
+
         foreach (var argument in all)
         {
             start.ArgumentList.Add(argument);
