@@ -191,21 +191,18 @@ public sealed class AttendanceIndex(
         CancellationToken cancellationToken
     )
     {
-        var rows = await tables.ListAsync<ScanRow>(
-            $"""
-            SELECT certificate, id AS position, {AttendeeChangeReader.HasEffectSql} AS has_effect FROM tally_event
-            WHERE campaign = @Campaign AND id > @after AND id <= @EndPosition ORDER BY id LIMIT {ScansPerRead}
-            """,
-            new
-            {
-                update.Campaign,
-                after,
-                update.EndPosition,
-            },
-            cancellationToken
-        );
+        if (update.ScanPage?.Contains(after) is not true)
+        {
+            update.ScanPage = await ReadScanPageAsync(update, after, cancellationToken);
+        }
+
+        var rows = update.ScanPage.Rows;
         var certificates = new HashSet<Guid>();
-        foreach (var row in rows.Where(scan => scan.HasEffect && !update.HasRebuilt(scan.Certificate)))
+        foreach (
+            var row in rows.Where(scan =>
+                scan.Position > after && scan.HasEffect && !update.HasRebuilt(scan.Certificate)
+            )
+        )
         {
             certificates.Add(row.Certificate);
             if (certificates.Count == update.ScanBatchSize)
@@ -219,9 +216,29 @@ public sealed class AttendanceIndex(
             : new CertificateBatch(certificates, Math.Max(after, update.EndPosition), IsLast: true);
     }
 
-    private sealed record ChangeRow(Guid Certificate, long Position);
+    private async Task<ScanPage> ReadScanPageAsync(
+        AttendanceUpdate update,
+        long after,
+        CancellationToken cancellationToken
+    )
+    {
+        var rows = await tables.ListAsync<ScanPage.Row>(
+            $"""
+            SELECT certificate, id AS position, {AttendeeChangeReader.HasEffectSql} AS has_effect FROM tally_event
+            WHERE campaign = @Campaign AND id > @after AND id <= @EndPosition ORDER BY id LIMIT {ScansPerRead}
+            """,
+            new
+            {
+                update.Campaign,
+                after,
+                update.EndPosition,
+            },
+            cancellationToken
+        );
+        return new ScanPage(after, rows);
+    }
 
-    private sealed record ScanRow(Guid Certificate, long Position, bool HasEffect);
+    private sealed record ChangeRow(Guid Certificate, long Position);
 
     private sealed record CertificateBatch(HashSet<Guid> Certificates, long LastPosition, bool IsLast);
 }

@@ -26,6 +26,9 @@ internal sealed class AttendanceUpdate(string campaign, long endPosition)
 
     public long EndPosition => endPosition;
 
+    /// <summary>The scans that were read last. A page lasts for many batches, which would otherwise each read it.</summary>
+    public ScanPage? ScanPage { get; set; }
+
     /// <summary>The maximum number of changed certificates in the next batch.</summary>
     public int ChangeBatchSize { get; private set; } = SmallBatchSize;
 
