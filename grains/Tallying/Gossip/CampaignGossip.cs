@@ -171,7 +171,14 @@ internal sealed partial class CampaignGossip
     /// <summary>
     /// Adds scan events to the cache. Those that are new are pushed to reader pages and forwarded to other silos.
     /// </summary>
-    public void Publish(ImmutableArray<TallyEvent> events) => AddEvents(events, isFromLog: false);
+    public void Publish(ImmutableArray<TallyEvent> events) => AddEvents(events, shouldForward: true);
+
+    /// <summary>
+    /// Adds scan events from another silo. They are forwarded only if there are more silos than the sender has called.
+    /// A silo that the sender did not know yet reads them from the log.
+    /// </summary>
+    public void Receive(ImmutableArray<TallyEvent> events) =>
+        AddEvents(events, shouldForward: _otherSilos.Length > RandomSiloCount + 1);
 
     /// <summary>Tells reader pages to reload their configuration, and refreshes the counters for new zones and capacities.</summary>
     public void PushConfiguration()
@@ -307,7 +314,7 @@ internal sealed partial class CampaignGossip
         {
             var startedAt = _services.Time.GetTimestamp();
             var page = await ReadNextPageAsync();
-            AddEvents(page.WithoutRevocations().Events, isFromLog: true);
+            AddEvents(page.WithoutRevocations().Events, shouldForward: false);
             if (page.Events.Any(logged => logged.Type == TallyEventType.Revoked))
             {
                 // These rows are not pushed, but they can correct the counts.
@@ -359,7 +366,7 @@ internal sealed partial class CampaignGossip
         }
     }
 
-    private void AddEvents(ImmutableArray<TallyEvent> events, bool isFromLog)
+    private void AddEvents(ImmutableArray<TallyEvent> events, bool shouldForward)
     {
         lock (_lock)
         {
@@ -380,7 +387,7 @@ internal sealed partial class CampaignGossip
 
         var pushCutoff = _services.Time.GetUtcNow() - s_maxPushAge;
         ImmutableArray<TallyEvent> toPush = [.. events.Where(tallyEvent => tallyEvent.ReceivedAt > pushCutoff)];
-        ImmutableArray<TallyEvent> toPassOn = isFromLog ? [] : events;
+        ImmutableArray<TallyEvent> toPassOn = shouldForward ? events : [];
         if (!toPush.IsEmpty || !toPassOn.IsEmpty)
         {
             _outgoingEvents.Writer.TryWrite((toPush, toPassOn));

@@ -110,7 +110,11 @@ internal sealed class LogTailCache(Tables tables, TimeProvider time) : IDisposab
         var startedAt = time.GetTimestamp();
         if (!tail.IsInitialized)
         {
-            var end = await tables.FindAsync<long>(ScanLogCounters.SelectEndSql, new { campaign }, CancellationToken.None);
+            var end = await tables.FindAsync<long>(
+                ScanLogCounters.SelectEndSql,
+                new { campaign },
+                CancellationToken.None
+            );
             tail.Initialize(end, startedAt);
         }
         else if (!IsCurrent(tail, mayLag: !requests.Contains(false)))

@@ -27,7 +27,9 @@ internal sealed partial class ScanLogSplitter(
     ) =>
         members
             .Where(member => member.Status is not SiloStatus.Dead)
-            .All(member => manifest.Silos.TryGetValue(member.SiloAddress, out var silo) && silo.Grains.ContainsKey(type));
+            .All(member =>
+                manifest.Silos.TryGetValue(member.SiloAddress, out var silo) && silo.Grains.ContainsKey(type)
+            );
 
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {

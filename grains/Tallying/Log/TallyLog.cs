@@ -75,7 +75,8 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         ReadPageAsync(campaign, after, limit, mayLag: true, CancellationToken.None);
 
     public async Task<bool> IsBeyondEndAsync(string campaign, long position) =>
-        !_tails.HasReached(campaign, position) && position > await GetLastPositionAsync(campaign, CancellationToken.None);
+        !_tails.HasReached(campaign, position)
+        && position > await GetLastPositionAsync(campaign, CancellationToken.None);
 
     public async Task<long?> FindFirstStatePositionAsync(string campaign, long upTo) =>
         await _tables.FindAsync<long?>(
@@ -186,7 +187,13 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         }
     }
 
-    private async Task<EventPage> ReadPageAsync(string campaign, long after, int limit, bool mayLag, CancellationToken cancellationToken)
+    private async Task<EventPage> ReadPageAsync(
+        string campaign,
+        long after,
+        int limit,
+        bool mayLag,
+        CancellationToken cancellationToken
+    )
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(limit, 1);
         limit = Math.Min(limit, MaxPageSize);

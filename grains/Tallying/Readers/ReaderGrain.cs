@@ -183,7 +183,7 @@ internal sealed partial class ReaderGrain(
 
     public Task OnGossipAsync(ImmutableArray<TallyEvent> events)
     {
-        _gossip?.Publish(events);
+        _gossip?.Receive(events);
         return Task.CompletedTask;
     }
 
