@@ -15,8 +15,14 @@ internal static class ScaleOut
     /// <summary>Four silos with this quota leave one of two cores to the API process, the database and the load.</summary>
     private const double CoresPerSilo = 0.25;
 
-    private static readonly int[] s_silosForManyCampaigns = [1, 2, 4];
+    /// <summary>
+    /// A rate that every number of silos reaches. At full speed, one silo forms larger commits and the attendee indexer
+    /// pauses, so only figures at the same rate compare the same work.
+    /// </summary>
+    private const int FixedScansPerSecond = 200;
+
     private static readonly int[] s_silosForOneCampaign = [1, 3];
+    private static readonly int[] s_silosForManyCampaigns = [1, 2, 4];
 
     public static async Task RunAsync(string[] arguments)
     {
@@ -26,38 +32,40 @@ internal static class ScaleOut
         Console.WriteLine(ScaleOutLoad.TableHeader);
         foreach (var siloCount in siloCounts)
         {
-            await using var cluster = await ScaleOutCluster.StartAsync(siloCount);
-
-            // Each process compiles its own code, and they all share the same cores.
-            var warmUp = duration * (1 + siloCount);
-            if (s_silosForManyCampaigns.Contains(siloCount) || !s_silosForOneCampaign.Contains(siloCount))
-            {
-                await MeasureManyCampaignsAsync(cluster, warmUp, duration);
-                warmUp = duration / 2;
-            }
-
             if (s_silosForOneCampaign.Contains(siloCount))
             {
-                await using var fixture = await TallyBenchFixture.CreateTwoWayAsync(cluster.Api, ReadersOfOneCampaign, ["one"]);
-                using var load = await ScaleOutLoad.CreateAsync(cluster, fixture);
-                load.Run(warmUp);
-                Console.WriteLine(await load.MeasureAsync("1 campaign", duration));
+                await MeasureAsync(siloCount, campaignCount: 1, ReadersOfOneCampaign, duration);
+            }
+
+            if (s_silosForManyCampaigns.Contains(siloCount) || !s_silosForOneCampaign.Contains(siloCount))
+            {
+                await MeasureAsync(siloCount, CampaignCount, CampaignCount * ReadersPerCampaign, duration);
             }
         }
     }
 
-    private static async Task MeasureManyCampaignsAsync(ScaleOutCluster cluster, TimeSpan warmUp, TimeSpan duration)
+    private static async Task MeasureAsync(int siloCount, int campaignCount, int readerCount, TimeSpan duration)
     {
+        await using var cluster = await ScaleOutCluster.StartAsync(siloCount);
         await using var fixture = await TallyBenchFixture.CreateTwoWayAsync(
             cluster.Api,
-            CampaignCount * ReadersPerCampaign,
-            [.. Enumerable.Range(0, CampaignCount).Select(i => $"many-{i}")]
+            readerCount,
+            [.. Enumerable.Range(0, campaignCount).Select(i => $"campaign-{i}")]
         );
         using var load = await ScaleOutLoad.CreateAsync(cluster, fixture);
-        load.Run(warmUp);
-        Console.WriteLine(await load.MeasureAsync($"{CampaignCount} campaigns", duration));
+        var label = campaignCount == 1 ? "1 campaign" : $"{campaignCount} campaigns";
 
-        var label = $"{CampaignCount} campaigns, {CoresPerSilo:0.00} cores per silo";
+        // Each process compiles its own code, and they all share the same cores. The fixed rate comes first, because
+        // full speed leaves a backlog for the indexer.
+        load.Run(duration * (2 + siloCount), FixedScansPerSecond);
+        Console.WriteLine(await load.MeasureAsync($"{label}, fixed rate", duration, FixedScansPerSecond));
+        Console.WriteLine(await load.MeasureAsync($"{label}, full speed", duration));
+        if (campaignCount == 1)
+        {
+            return;
+        }
+
+        label += $", {CoresPerSilo:0.00} cores per silo";
         if (!CpuQuota.IsAvailable)
         {
             Console.WriteLine($"{label}: skipped, because it needs root and the cgroup controller for the CPU");

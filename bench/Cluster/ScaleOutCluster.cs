@@ -50,7 +50,8 @@ internal sealed class ScaleOutCluster : IAsyncDisposable
             {
                 times[id] = ProcessUsage.Read(id).CpuTime;
             }
-            catch (Exception exception) when (exception is ArgumentException or InvalidOperationException or IOException)
+            catch (Exception exception)
+                when (exception is ArgumentException or InvalidOperationException or IOException)
             {
                 // The process has just ended, as an idle connection or an autovacuum worker does.
             }

@@ -2,16 +2,19 @@ using Actors.Bench.Tallying;
 
 namespace Actors.Bench.Cluster;
 
-/// <summary>Lets all readers of a fixture scan as fast as they can, and measures the cost per confirmed scan.</summary>
+/// <summary>Lets all readers of a fixture scan, and measures the cost per confirmed scan.</summary>
 internal sealed class ScaleOutLoad(ScaleOutCluster cluster, FollowingReader[] readers) : IDisposable
 {
     private const int AttendeesPerReader = 50;
 
     public static readonly string TableHeader =
-        $"{"per scan", -36} {"silos", 5} {"scans/s", 8} {"p50, ms", 8} {"p99, ms", 8} {"silos, us", 10} {"API, us", 8} "
+        $"{"per scan", -36} {"silos", 5} {"scans/s", 8} {"silos, us", 10} {"API, us", 8} "
         + $"{"database, us", 13} {"total, us", 10} {"statements", 11} {"rows", 6} {"unconfirmed", 12}";
 
-    private readonly RawConnection[] _connections = [.. readers.Select(_ => new RawConnection(cluster.Api.BaseAddress))];
+    private readonly RawConnection[] _connections =
+    [
+        .. readers.Select(_ => new RawConnection(cluster.Api.BaseAddress)),
+    ];
 
     public static async Task<ScaleOutLoad> CreateAsync(ScaleOutCluster cluster, TallyBenchFixture fixture)
     {
@@ -29,15 +32,26 @@ internal sealed class ScaleOutLoad(ScaleOutCluster cluster, FollowingReader[] re
         return new ScaleOutLoad(cluster, [.. readers]);
     }
 
-    public (LoopResult Loop, int Unconfirmed) Run(TimeSpan duration)
+    /// <param name="scansPerSecond">The highest rate of all readers together, or null for no limit.</param>
+    public (LoopResult Loop, int Unconfirmed) Run(TimeSpan duration, int? scansPerSecond = null)
     {
         var unconfirmed = 0;
+        var sent = 0;
         var started = Stopwatch.GetTimestamp();
         var loop = ClosedLoop.Run(_connections, (index, connection) =>
         {
             if (Stopwatch.GetElapsedTime(started) >= duration)
             {
                 return false;
+            }
+
+            if (scansPerSecond is { } rate)
+            {
+                var dueAt = TimeSpan.FromSeconds((double)Interlocked.Increment(ref sent) / rate);
+                if (dueAt - Stopwatch.GetElapsedTime(started) is { Ticks: > 0 } wait)
+                {
+                    Task.Delay(wait, TimeProvider.System).Wait();
+                }
             }
 
             if (!readers[index].TryScan(connection))
@@ -51,25 +65,25 @@ internal sealed class ScaleOutLoad(ScaleOutCluster cluster, FollowingReader[] re
     }
 
     /// <summary>Runs the load and returns the result line. The figures include the processes' background work.</summary>
-    public async Task<string> MeasureAsync(string label, TimeSpan duration)
+    public async Task<string> MeasureAsync(string label, TimeSpan duration, int? scansPerSecond = null)
     {
         var countsBefore = await cluster.CountStatementsAsync();
         var databaseBefore = await cluster.ReadDatabaseCpuTimesAsync();
         var silosBefore = SumMicroseconds(cluster.SiloProcessIds);
         var apiBefore = SumMicroseconds([cluster.Api.ProcessId]);
 
-        var (loop, unconfirmed) = Run(duration);
+        var (loop, unconfirmed) = Run(duration, scansPerSecond);
 
         double scans = loop.Latencies.Count - unconfirmed;
         var silos = (SumMicroseconds(cluster.SiloProcessIds) - silosBefore) / scans;
         var api = (SumMicroseconds([cluster.Api.ProcessId]) - apiBefore) / scans;
         var databaseAfter = await cluster.ReadDatabaseCpuTimesAsync();
         var database =
-            databaseAfter.Sum(process => (process.Value - databaseBefore.GetValueOrDefault(process.Key)).TotalMicroseconds)
-            / scans;
+            databaseAfter.Sum(process =>
+                (process.Value - databaseBefore.GetValueOrDefault(process.Key)).TotalMicroseconds
+            ) / scans;
         var counts = (await cluster.CountStatementsAsync()).Since(countsBefore);
         return $"{label, -36} {cluster.SiloProcessIds.Count, 5} {scans / loop.Elapsed.TotalSeconds, 8:0} "
-            + $"{loop.Latencies.Percentile(0.5), 8:0.0} {loop.Latencies.Percentile(0.99), 8:0.0} "
             + $"{silos, 10:0} {api, 8:0} {database, 13:0} {silos + api + database, 10:0} "
             + $"{counts.Statements / scans, 11:0.00} {counts.Rows / scans, 6:0.0} {unconfirmed, 12}";
     }

@@ -54,7 +54,8 @@ internal sealed class CpuQuota : IDisposable
     private static bool HasVersion2Controller()
     {
         const string Controllers = $"{Version2Root}/cgroup.subtree_control";
-        return File.Exists(Controllers) && File.ReadAllText(Controllers).Split().Contains("cpu", StringComparer.Ordinal);
+        return File.Exists(Controllers)
+            && File.ReadAllText(Controllers).Split().Contains("cpu", StringComparer.Ordinal);
     }
 
     /// <remarks>Each line has the form <c>number:controllers:path</c>. Version 2 names no controllers.</remarks>
