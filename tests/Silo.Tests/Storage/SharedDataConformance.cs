@@ -95,11 +95,7 @@ public abstract class SharedDataConformance<THarness> : StorageConformance<THarn
         var hook = await AddWebhookAsync();
         await Storage.GetService<WebhookStore>().SetEnabledAsync(hook.Id, enabled: false, Cancellation);
         await Queue.AddAsync(hook.Id, [WebhookEvent.Create("print.printed", "new", Now, 1)], Cancellation);
-        await Queue.AddAsync(
-            hook.Id,
-            [WebhookEvent.Create("print.printed", "old", Now.AddDays(-2), 1)],
-            Cancellation
-        );
+        await Queue.AddAsync(hook.Id, [WebhookEvent.Create("print.printed", "old", Now.AddDays(-2), 1)], Cancellation);
 
         Assert.Equal(1, await Queue.DeleteExpiredAsync(Now.AddDays(-1), limit: 1, Cancellation));
         Assert.Equal(0, await Queue.DeleteExpiredAsync(Now.AddDays(-1), limit: 1, Cancellation));

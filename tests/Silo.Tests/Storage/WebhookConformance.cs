@@ -276,8 +276,8 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
         var batch = await Storage
             .GetService<TallyEvents>()
             .ReadAsync([new UnreadScans("expo", After: 0, long.MaxValue)], limit: 99, campaigns: [], Cancellation);
-        return batch.Events
-            .Select(raised => JsonNode.Parse(raised.Body)!)
+        return batch
+            .Events.Select(raised => JsonNode.Parse(raised.Body)!)
             .Select(body => $"{body["type"]} {body["data"]!["zone"]} {body["data"]!["reason"]}".Trim());
     }
 

@@ -17,7 +17,9 @@ internal static class WebhookScans
         while (!unread.IsEmpty)
         {
             var batch = await scans.ReadAsync(unread, limit, hook.GetCampaigns(), cancellationToken);
-            Assert.True(await storage.GetService<WebhookQueue>().AddScansAsync(id, hook.Version, batch, cancellationToken));
+            Assert.True(
+                await storage.GetService<WebhookQueue>().AddScansAsync(id, hook.Version, batch, cancellationToken)
+            );
             values.AddRange(batch.Events.Select(raised => $"{JsonNode.Parse(raised.Body)!["data"]![field]}"));
             unread = await scans.ListUnreadAsync(id, cancellationToken);
             Assert.Equal(batch.Remaining.AsEnumerable(), unread);

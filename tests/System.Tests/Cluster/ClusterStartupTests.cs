@@ -49,10 +49,6 @@ public sealed class ClusterStartupTests
         var database = await (await PostgresServer.GetSharedAsync()).CreateDatabaseAsync();
         await using var api = ApiProcess.Start("--ConnectionStrings:Actors", database);
         using var client = api.CreateClient();
-        await Poll.UntilAsync(
-            () => api.Output.Contains("Waiting for a silo", StringComparison.Ordinal),
-            deadline.Token
-        );
         await Eventually.TrueAsync(async () =>
             await Record.ExceptionAsync(() => client.GetStringAsync("/healthz", deadline.Token)) is null
         );

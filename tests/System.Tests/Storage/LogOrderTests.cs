@@ -27,7 +27,9 @@ public sealed class LogOrderTests : IDisposable
     {
         await SplitAsync();
         await EnterAsync("slow");
-        await using var other = await BeginTransactionAsync("UPDATE log_head SET place = place WHERE name = 'log:slow'");
+        await using var other = await BeginTransactionAsync(
+            "UPDATE log_head SET place = place WHERE name = 'log:slow'"
+        );
         var waiting = new List<Task>();
 
         // On a busy machine, the blocked append can time out first. With one queue for both, it would always end first.
@@ -69,7 +71,9 @@ public sealed class LogOrderTests : IDisposable
                     return await Log.AppendAsync(SampleScanLogRows.Create());
                 }
                 catch (DependencyUnavailableException exception)
-                    when (exception.InnerException is PostgresException { SqlState: PostgresErrorCodes.LockNotAvailable })
+                    when (exception.InnerException
+                            is PostgresException { SqlState: PostgresErrorCodes.LockNotAvailable }
+                    )
                 {
                     // The machine is so busy that the lock timed out before the test could commit.
                 }
@@ -87,7 +91,10 @@ public sealed class LogOrderTests : IDisposable
         var page = await Log.ReadAsync("expo", first.Position, 10, Cancellation);
 
         Assert.Equal([legacy, last.Certificate], page.Events.Select(logged => logged.CertificateId));
-        Assert.Equal(last.Position, await Tables.FindAsync<long>(LogPositionCounter.ScanLog.SelectSql, null, Cancellation));
+        Assert.Equal(
+            last.Position,
+            await Tables.FindAsync<long>(LogPositionCounter.ScanLog.SelectSql, null, Cancellation)
+        );
     }
 
     [Fact]
@@ -150,7 +157,8 @@ public sealed class LogOrderTests : IDisposable
     private Task<TallyRow> EnterAsync(string campaign) =>
         new SampleScans(_storage) { Campaign = campaign }.EnterAsync(Guid.NewGuid());
 
-    private async Task SplitAsync() => await Tables.WriteAsync(ScanLogCounters.SplitSql, parameters: null, Cancellation);
+    private async Task SplitAsync() =>
+        await Tables.WriteAsync(ScanLogCounters.SplitSql, parameters: null, Cancellation);
 
     private async Task AddWebhookAsync()
     {
