@@ -50,7 +50,9 @@ internal sealed class ScaleOutLoad(ScaleOutCluster cluster, FollowingReader[] re
                 var dueAt = TimeSpan.FromSeconds((double)Interlocked.Increment(ref sent) / rate);
                 if (dueAt - Stopwatch.GetElapsedTime(started) is { Ticks: > 0 } wait)
                 {
-                    Task.Delay(wait, TimeProvider.System).Wait();
+#pragma warning disable RS0030 // Each reader has a thread of its own, which blocks between its requests.
+                    Thread.Sleep(wait);
+#pragma warning restore RS0030
                 }
             }
 

@@ -20,6 +20,7 @@ internal sealed class LogTail
     private readonly List<LogTailRow> _pendingRows = [];
     private long _startPosition = -1;
     private long _endPosition = -1;
+    private long _endAtLastIdleCheck;
     private long _ownRowsStart;
     private long _checkedAt;
     private bool _hasOtherWriters;
@@ -147,6 +148,21 @@ internal sealed class LogTail
                 _rows.RemoveRange(0, count);
                 _rows.TrimExcess();
             }
+        }
+    }
+
+    /// <summary>Drops all rows if none was added since the previous call.</summary>
+    public void EvictIfUnchanged()
+    {
+        lock (_lock)
+        {
+            if (_endPosition == _endAtLastIdleCheck)
+            {
+                RestartAt(_endPosition);
+                _rows.TrimExcess();
+            }
+
+            _endAtLastIdleCheck = _endPosition;
         }
     }
 

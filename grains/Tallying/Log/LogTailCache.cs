@@ -6,7 +6,7 @@ namespace Actors.Tallying;
 /// Keeps a <see cref="LogTail"/> for each campaign. Readers ask for new events each time they upload a scan, and this
 /// cache avoids a query for each of these requests. It reads each row of another process once, however many readers ask.
 /// </summary>
-internal sealed class LogTailCache(Tables tables, TimeProvider time) : IDisposable
+internal sealed class LogTailCache : IDisposable
 {
     /// <summary>A tail that is further behind keeps only the newest rows.</summary>
     internal const int MaxCatchUpRows = 4_096;
@@ -21,9 +21,22 @@ internal sealed class LogTailCache(Tables tables, TimeProvider time) : IDisposab
     /// <summary>For how long a check that found no rows of other processes is reused.</summary>
     private static readonly TimeSpan s_quietPeriod = TimeSpan.FromMilliseconds(10);
 
+    /// <summary>A campaign without scans for this long releases its rows, at the latest after twice the time.</summary>
+    private static readonly TimeSpan s_idlePeriod = TimeSpan.FromMinutes(2);
+
+    private readonly Tables _tables;
+    private readonly TimeProvider _time;
+    private readonly ITimer _idleTimer;
     private readonly ConcurrentDictionary<string, Entry> _entries = new(StringComparer.Ordinal);
     private readonly Lock _createLock = new();
     private int _rowsSinceSizeCheck;
+
+    public LogTailCache(Tables tables, TimeProvider time)
+    {
+        _tables = tables;
+        _time = time;
+        _idleTimer = time.CreateTimer(_ => EvictIdleTails(), state: null, s_idlePeriod, s_idlePeriod);
+    }
 
     /// <summary>For how long any check is reused by a read that may lag.</summary>
     public static TimeSpan MaxLag { get; } = TimeSpan.FromMilliseconds(50);
@@ -47,18 +60,19 @@ internal sealed class LogTailCache(Tables tables, TimeProvider time) : IDisposab
         return tail.Read(after, limit);
     }
 
-    /// <summary>Returns whether the campaign's log is known to extend to a position. It runs no query.</summary>
-    public bool HasReached(string campaign, long position) => position <= GetOrCreate(campaign).Tail.EndPosition;
+    /// <summary>Returns the position that the campaign's log is known to have reached, or -1. It runs no query.</summary>
+    public long GetKnownEnd(string campaign) => GetOrCreate(campaign).Tail.EndPosition;
 
     /// <inheritdoc cref="LogTail.AddOwnRows"/>
     public void AddOwnRows(string campaign, long ownRowsStart, IReadOnlyList<LogTailRow> rows)
     {
-        GetOrCreate(campaign).Tail.AddOwnRows(ownRowsStart, rows, time.GetTimestamp());
+        GetOrCreate(campaign).Tail.AddOwnRows(ownRowsStart, rows, _time.GetTimestamp());
         EvictIfFull(rows.Count);
     }
 
     public void Dispose()
     {
+        _idleTimer.Dispose();
         foreach (var entry in _entries.Values)
         {
             entry.Refreshes.Dispose();
@@ -91,13 +105,13 @@ internal sealed class LogTailCache(Tables tables, TimeProvider time) : IDisposab
             return false;
         }
 
-        if (!tables.IsPostgres)
+        if (!_tables.IsPostgres)
         {
             // Only one process writes to the embedded database.
             return !status.HasPendingRows;
         }
 
-        var age = time.GetElapsedTime(status.CheckedAt);
+        var age = _time.GetElapsedTime(status.CheckedAt);
         return mayLag
             ? age < MaxLag
             : age < s_quietPeriod && status is { HasOtherWriters: false, HasPendingRows: false };
@@ -107,10 +121,10 @@ internal sealed class LogTailCache(Tables tables, TimeProvider time) : IDisposab
     /// <param name="requests">For each read, whether it may lag.</param>
     private async Task<bool[]> RefreshAsync(string campaign, LogTail tail, List<bool> requests)
     {
-        var startedAt = time.GetTimestamp();
+        var startedAt = _time.GetTimestamp();
         if (!tail.IsInitialized)
         {
-            var end = await tables.FindAsync<long>(
+            var end = await _tables.FindAsync<long>(
                 ScanLogCounters.SelectEndSql,
                 new { campaign },
                 CancellationToken.None
@@ -129,11 +143,11 @@ internal sealed class LogTailCache(Tables tables, TimeProvider time) : IDisposab
     {
         // The pending rows are committed, so the query sees every row before them.
         var (after, pendingRows) = tail.BeginCatchUp();
-        var newestFirst = await tables.ListAsync(
+        var newestFirst = await _tables.ListAsync(
             $"""
             SELECT {TallyLog.Columns}, id FROM tally_event
             WHERE campaign = @campaign AND id > @after
-              AND id NOT IN (SELECT known FROM {tables.JsonRowsSql("@pending", "known bigint")})
+              AND id NOT IN (SELECT known FROM {_tables.JsonRowsSql("@pending", "known bigint")})
             ORDER BY id DESC LIMIT {MaxCatchUpRows}
             """,
             new
@@ -149,6 +163,14 @@ internal sealed class LogTailCache(Tables tables, TimeProvider time) : IDisposab
         var rows = newestFirst.Concat(pendingRows).OrderBy(row => row.Position).ToList();
         tail.EndCatchUp(completeAfter, rows, hasOtherWriters: !newestFirst.IsEmpty, startedAt);
         EvictIfFull(newestFirst.Length);
+    }
+
+    private void EvictIdleTails()
+    {
+        foreach (var entry in _entries.Values)
+        {
+            entry.Tail.EvictIfUnchanged();
+        }
     }
 
     private void EvictIfFull(int addedRows)

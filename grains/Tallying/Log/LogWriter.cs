@@ -59,6 +59,9 @@ internal sealed class LogWriter : IDisposable
     private async Task<long?[]> WriteAsync(List<(TallyRow Row, object?[] Values)> rows)
     {
         var startedAt = TimeProvider.System.GetTimestamp();
+
+        // Read this before the insert. Afterwards, the tail can already have later rows of other processes.
+        var knownEnd = _campaign is null ? _lastPosition : Math.Max(_lastPosition, _tails.GetKnownEnd(_campaign));
         var written = await _tables.ForBatches.InsertAsync(
             new AppendBatch(
                 LogPositionCounter.ScanLog,
@@ -73,9 +76,9 @@ internal sealed class LogWriter : IDisposable
                 Campaign = _campaign,
             }
         );
-        if (written.PreviousPosition < _lastPosition)
+        if (written.PreviousPosition < knownEnd)
         {
-            _tables.ThrowDatabaseReplaced("its log ends before a position that this process has already written");
+            _tables.ThrowDatabaseReplaced("its log ends before a position that this process has already seen");
         }
 
         var isContended = written.PreviousPosition != _lastPosition;

@@ -75,7 +75,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         ReadPageAsync(campaign, after, limit, mayLag: true, CancellationToken.None);
 
     public async Task<bool> IsBeyondEndAsync(string campaign, long position) =>
-        !_tails.HasReached(campaign, position)
+        position > _tails.GetKnownEnd(campaign)
         && position > await GetLastPositionAsync(campaign, CancellationToken.None);
 
     public async Task<long?> FindFirstStatePositionAsync(string campaign, long upTo) =>

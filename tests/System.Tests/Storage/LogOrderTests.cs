@@ -1,4 +1,3 @@
-using Actors.Outbox;
 using Actors.Silo.Tests.Storage;
 using Actors.Silo.Tests.Tallying;
 using Actors.Webhooks;
