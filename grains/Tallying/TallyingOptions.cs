@@ -66,7 +66,10 @@ public sealed class TallyingOptions : ISettings
     [Range(1, 10_000_000)]
     public int RecentEvents { get; set; } = 50_000;
 
-    /// <summary>The minimum interval at which a silo refreshes occupancy counters. Default: 200 milliseconds.</summary>
+    /// <summary>
+    /// The minimum interval at which a silo refreshes occupancy counters. It is multiplied by the number of silos with
+    /// readers of the campaign, up to five. Default: 200 milliseconds.
+    /// </summary>
     [Range(typeof(TimeSpan), "00:00:00.0100000", "00:01:00")]
     public TimeSpan CounterInterval { get; set; } = TimeSpan.FromMilliseconds(200);
 

@@ -8,6 +8,9 @@ namespace Actors.Tallying;
 /// </summary>
 internal sealed partial class CounterCache
 {
+    /// <summary>Limits how stale the counters get in a large cluster.</summary>
+    private const int MaxIntervalFactor = 5;
+
     private readonly Channel<bool> _refreshRequests = Channel.CreateBounded<bool>(
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
     );
@@ -40,6 +43,12 @@ internal sealed partial class CounterCache
         }
     }
 
+    /// <summary>
+    /// The number of silos that have readers of the campaign. Each of them refreshes that much less often, so that adding
+    /// a silo adds no calls to the campaign grain.
+    /// </summary>
+    public int SiloCount { get; set; } = 1;
+
     /// <summary>Requests a refresh. Pending requests are coalesced.</summary>
     public void RequestRefresh() => _refreshRequests.Writer.TryWrite(true);
 
@@ -48,7 +57,10 @@ internal sealed partial class CounterCache
         await foreach (var _ in _refreshRequests.Reader.ReadAllAsync())
         {
             await LoadCountersAsync();
-            await Task.Delay(_services.Options.CounterInterval, _services.Time);
+            await Task.Delay(
+                _services.Options.CounterInterval * Math.Min(SiloCount, MaxIntervalFactor),
+                _services.Time
+            );
             if (!_refreshRequests.Reader.TryPeek(out var _))
             {
                 // The previous load may have just missed the newest scans, and no other refresh is pending. Load once

@@ -276,6 +276,7 @@ internal sealed partial class CampaignGossip
         {
             var nodes = await _services.Grains.GetReaderDirectoryGrain(_campaign).ReportAsync(CreateReport());
             _otherSilos = [.. nodes.Where(node => node.Node != _services.SiloId).OrderBy(node => node.Node)];
+            _counters.SiloCount = _otherSilos.Length + 1;
             if (Interlocked.Exchange(ref _isCatchingUp, 1) == 0)
             {
                 try
