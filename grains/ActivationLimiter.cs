@@ -45,6 +45,19 @@ internal sealed class ActivationLimiter(MemoryBudget budget)
             .Ignore();
     }
 
+    /// <summary>Makes an activation the last to be replaced, because it holds something that is not stored.</summary>
+    public void Renew(IGrainContext activation)
+    {
+        lock (_lock)
+        {
+            if (_activations.FindLast(activation) is { } node)
+            {
+                _activations.Remove(node);
+                _activations.AddLast(node);
+            }
+        }
+    }
+
     private void Forget(LinkedListNode<IGrainContext> node)
     {
         lock (_lock)

@@ -14,6 +14,7 @@ internal sealed partial class UserGrain
     public async Task<bool> EraseAsync()
     {
         _erasedAt = time.GetUtcNow();
+        activations.Renew(GrainContext);
 
         // A second activation of this grain may have created the state.
         await state.ReadStateAsync();
