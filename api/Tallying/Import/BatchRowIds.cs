@@ -23,6 +23,8 @@ internal static class BatchRowIds
                 body.Metadata,
                 body.Barcodes,
                 body.Type,
+                body.Note,
+                body.Blocked,
                 body.ValidityStart,
                 body.ValidityEnd,
             }
