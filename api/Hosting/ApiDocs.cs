@@ -1,3 +1,4 @@
+using System.Net.Mime;
 using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.OpenApi;
@@ -85,20 +86,25 @@ internal static class ApiDocs
                     {
                         if (example.Body is { } body)
                         {
+                            var schema = FindJsonSchema(operation.RequestBody?.Content)
+                                ?? ExampleSchema.Infer(JsonNode.Parse(body));
                             operation.RequestBody = new OpenApiRequestBody
                             {
                                 Required = true,
-                                Content = CreateJsonContent(body),
+                                Content = CreateJsonContent(body, schema),
                             };
                         }
 
                         if (example.Response is { } response)
                         {
                             operation.Responses ??= [];
+                            operation.Responses.TryGetValue("200", out var declared);
+                            var schema = FindJsonSchema(declared?.Content)
+                                ?? new OpenApiSchema { Type = JsonSchemaType.Object };
                             operation.Responses["200"] = new OpenApiResponse
                             {
                                 Description = "OK",
-                                Content = CreateJsonContent(response),
+                                Content = CreateJsonContent(response, schema),
                             };
                         }
                     }
@@ -143,14 +149,13 @@ internal static class ApiDocs
             Description = description,
         };
 
-    private static Dictionary<string, OpenApiMediaType> CreateJsonContent(string example) =>
+    private static IOpenApiSchema? FindJsonSchema(IDictionary<string, OpenApiMediaType>? content) =>
+        content is not null && content.TryGetValue(MediaTypeNames.Application.Json, out var json) ? json.Schema : null;
+
+    private static Dictionary<string, OpenApiMediaType> CreateJsonContent(string example, IOpenApiSchema schema) =>
         new()
         {
-            ["application/json"] = new()
-            {
-                Schema = new OpenApiSchema { Type = JsonSchemaType.Object },
-                Example = JsonNode.Parse(example),
-            },
+            [MediaTypeNames.Application.Json] = new() { Schema = schema, Example = JsonNode.Parse(example) },
         };
 
     private sealed record JsonExampleMetadata(string? Body, string? Response);
