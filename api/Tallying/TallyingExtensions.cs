@@ -54,6 +54,10 @@ internal static class TallyingExtensions
         services.AddSingleton<TallyService>();
         services.AddSingleton<EventOverviewService>();
         services.AddSingleton<CampaignLifecycleService>();
+        services.AddSingleton<SampleEventService>();
+        services.AddSingleton<SampleEventContent>();
+        services.AddSingleton<SampleDoors>();
+        services.AddHostedService(provider => provider.GetRequiredService<SampleDoors>());
     }
 
     public static void MapTallyingEndpoints(this IEndpointRouteBuilder app)

@@ -115,6 +115,8 @@ internal static class AuditPhrases
             "SetCheckedOffline",
             "PUT /api/campaigns/*"
         ),
+        new(Translatable("Added sample data"), "AddSampleEvent"),
+        new(Translatable("Removed sample data"), "RemoveSampleEvent"),
         new(Translatable("Copied an event"), "CopyCampaign", "POST /api/campaigns/*/copy"),
         new(Translatable("Archived or restored an event"), "ArchiveCampaign", "PUT /api/campaigns/*/archive"),
         new(Translatable("Postponed anonymisation"), "PostponeAnonymisation", "PUT /api/campaigns/*/postponement"),

@@ -24,7 +24,7 @@ internal sealed class SetupChecklist(
         }
 
         var organisation = organisations.Current;
-        var hasEvent = await events.AnyEventExistsAsync(cancellationToken);
+        var hasEvent = await events.AnyOwnEventExistsAsync(cancellationToken);
         List<SetupStep> steps = [.. ListSettingsSteps(organisation, hasEvent)];
         if (accountOptions.Enabled)
         {

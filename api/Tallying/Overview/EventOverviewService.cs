@@ -7,6 +7,7 @@ internal sealed class EventOverviewService(
     CampaignOverviewStore store,
     AttendanceIndex index,
     ReaderService readers,
+    SampleEventService samples,
     PollCache cache,
     PublicOptions publicOptions,
     TimeProvider time
@@ -42,8 +43,9 @@ internal sealed class EventOverviewService(
         return overviews;
     }
 
-    public async Task<bool> AnyEventExistsAsync(CancellationToken cancellationToken) =>
-        await store.AnyCampaignExistsAsync(cancellationToken);
+    /// <summary>Returns whether there is an event other than the sample.</summary>
+    public async Task<bool> AnyOwnEventExistsAsync(CancellationToken cancellationToken) =>
+        await store.AnyCampaignExistsAsync(except: await samples.FindSlugAsync(cancellationToken), cancellationToken);
 
     /// <summary>Returns whether an event that the caller may read is running.</summary>
     public async Task<bool> IsAnyRunningAsync(Caller caller, CancellationToken cancellationToken) =>

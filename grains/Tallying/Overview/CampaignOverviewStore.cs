@@ -39,8 +39,17 @@ public sealed class CampaignOverviewStore(Tables tables)
             cancellationToken
         );
 
-    public ValueTask<bool> AnyCampaignExistsAsync(CancellationToken cancellationToken) =>
-        tables.FindAsync<bool>("SELECT 1 FROM tally_campaign_list LIMIT 1", parameters: null, cancellationToken);
+    /// <summary>Returns whether there is a campaign that is not being deleted.</summary>
+    /// <param name="except">The slug of a campaign that does not count, or null.</param>
+    public ValueTask<bool> AnyCampaignExistsAsync(string? except, CancellationToken cancellationToken) =>
+        tables.FindAsync<bool>(
+            $"""
+            SELECT 1 FROM tally_campaign_list c
+            WHERE c.slug <> @except AND NOT {CampaignLifecycleStore.IsDeletedSql("c.slug")} LIMIT 1
+            """,
+            new { except = except ?? "" },
+            cancellationToken
+        );
 
     /// <summary>Returns the totals, as far as <see cref="AttendanceIndex"/> has caught up.</summary>
     public async Task<CampaignTotals> GetTotalsAsync(string campaign, CancellationToken cancellationToken)

@@ -50,7 +50,7 @@ public abstract partial class AttendanceConformance<THarness>
     [Fact]
     public async Task Schedules_HaveTheNewestDetailsAndTheLastScan()
     {
-        Assert.False(await Overviews.AnyCampaignExistsAsync(Cancellation));
+        Assert.False(await Overviews.AnyCampaignExistsAsync(except: null, Cancellation));
         await Storage
             .GetService<Tables>()
             .WriteAsync(
@@ -58,7 +58,7 @@ public abstract partial class AttendanceConformance<THarness>
                 parameters: null,
                 Cancellation
             );
-        Assert.True(await Overviews.AnyCampaignExistsAsync(Cancellation));
+        Assert.True(await Overviews.AnyCampaignExistsAsync(except: null, Cancellation));
         Assert.Null(Assert.Single(await Overviews.ListSchedulesAsync("UTC", Cancellation)).LastScanAt);
 
         var details = new EventDetails("Europe/Paris", new DateOnly(2027, 3, 16), Place: "Halle");
