@@ -14,8 +14,13 @@ public sealed class SettingsCatalog
     private readonly HashSet<string> _frameworkSections = new(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>The full names of all known settings, such as <c>Data:Path</c>.</summary>
-    public IEnumerable<string> Names =>
-        _entries.SelectMany(entry => entry.Properties.Keys.Select(name => $"{entry.Section}:{name}"));
+    public IEnumerable<string> Names => Properties.Select(property => property.Key);
+
+    /// <summary>The properties of the options classes, each with the full name of its setting.</summary>
+    public IEnumerable<KeyValuePair<string, PropertyInfo>> Properties =>
+        _entries.SelectMany(entry =>
+            entry.Properties.Select(property => KeyValuePair.Create($"{entry.Section}:{property.Key}", property.Value))
+        );
 
     /// <summary>Adds a configuration section.</summary>
     /// <param name="validate">
