@@ -26,6 +26,14 @@ public sealed class HowToTests(HowToServer server) : IClassFixture<HowToServer>
     }
 
     [Fact]
+    public async Task Tutorial_RunsWithCurlAndWithAGeneratedClient()
+    {
+        await using var guide = OpenGuide("docs/tutorial.md");
+        guide.Variables["TMPDIR"] = guide.Folder;
+        await guide.RunToEndAsync(Cancellation);
+    }
+
+    [Fact]
     public async Task EntryRulesGuide_Runs()
     {
         await using var guide = OpenGuide("docs/how-to/entry-rules.md");

@@ -1,0 +1,7 @@
+- name: Overview
+  href: ../../README.md
+- name: Documentation
+  href: ../
+  homepage: ../tutorial.md
+- name: Changelog
+  href: ../../CHANGELOG.md

@@ -1,0 +1,108 @@
+- name: Tutorial
+  href: tutorial.md
+- name: Events
+  items:
+    - name: Organise an event
+      href: how-to/organise-an-event.md
+    - name: Door guide
+      href: how-to/door-guide.md
+    - name: Door guide in French
+      href: how-to/door-guide.fr.md
+    - name: The scanner
+      href: how-to/scanner.md
+    - name: Entry rules
+      href: how-to/entry-rules.md
+    - name: Tickets
+      href: how-to/tickets.md
+    - name: Other shops' tickets
+      href: how-to/barcodes.md
+    - name: Badges
+      href: how-to/badges.md
+    - name: Badges at check-in
+      href: how-to/badge-printing.md
+    - name: Check-in in detail
+      href: how-to/tallying.md
+- name: Other modules
+  items:
+    - name: Printing
+      href: how-to/printing.md
+    - name: Meetings
+      href: how-to/meetings.md
+    - name: Notifications
+      href: how-to/notifications.md
+    - name: Permits
+      href: how-to/permits.md
+    - name: Webhooks
+      href: how-to/webhooks.md
+    - name: Publik
+      href: how-to/publik.md
+    - name: Requests about personal data
+      href: how-to/data-requests.md
+- name: Operate
+  items:
+    - name: Running Actors
+      href: operate/README.md
+    - name: Install on a server
+      href: ../deploy/README.md
+    - name: Install a print kiosk
+      href: ../deploy/kiosk/README.md
+    - name: Staff accounts
+      href: operate/accounts.md
+    - name: Your organisation
+      href: operate/organisation.md
+    - name: Backup
+      href: operate/backup.md
+    - name: Privacy
+      href: operate/privacy.md
+    - name: Security
+      href: operate/security.md
+    - name: Monitoring
+      href: operate/monitoring.md
+    - name: Troubleshooting
+      href: operate/faults.md
+    - name: Clusters
+      href: operate/cluster.md
+    - name: Database replicas
+      href: operate/replicas.md
+    - name: Sizing
+      href: operate/sizing.md
+    - name: Containers
+      href: operate/containers.md
+    - name: Kubernetes
+      href: operate/kubernetes.md
+- name: Reference
+  items:
+    - name: Settings
+      href: reference/settings.md
+    - name: Scanner snapshot
+      href: reference/scanner-snapshot.md
+    - name: Benchmarks
+      href: ../bench/README.md
+      items:
+        - href: ../bench/reports/attendees.md
+        - href: ../bench/reports/cluster.md
+        - href: ../bench/reports/console.md
+        - href: ../bench/reports/gossip.md
+        - href: ../bench/reports/meetings.md
+        - href: ../bench/reports/memory.md
+        - href: ../bench/reports/notifications.md
+        - href: ../bench/reports/permits.md
+        - href: ../bench/reports/phones.md
+        - href: ../bench/reports/printing.md
+        - href: ../bench/reports/push.md
+        - href: ../bench/reports/scale-out.md
+        - href: ../bench/reports/scanner.md
+        - href: ../bench/reports/screen.md
+        - href: ../bench/reports/tallying.md
+- name: Contribute
+  items:
+    - name: Contributing
+      href: ../CONTRIBUTING.md
+    - name: Architecture
+      href: architecture.md
+    - name: Design decisions
+      href: decisions.md
+    - name: Translating
+      href: translating.md
+    - name: Report a vulnerability
+      href: ../SECURITY.md
