@@ -28,7 +28,7 @@ public static class GrainKeys
     private const int AttemptCounterShardCount = 16;
 
     public static ICampaignGrain GetCampaignGrain(this IGrainFactory grains, string slug) =>
-        grains.GetGrain<ICampaignGrain>("campaign:" + slug);
+        grains.GetGrainCached<ICampaignGrain>("campaign:" + slug);
 
     public static ICampaignAdminGrain GetCampaignAdminGrain(this IGrainFactory grains, string slug) =>
         grains.GetGrain<ICampaignAdminGrain>(GrainId.Create("campaign", "campaign:" + slug));
@@ -48,14 +48,14 @@ public static class GrainKeys
 
     /// <summary>Gets the grain that lists a campaign's readers.</summary>
     public static IReaderDirectoryGrain GetReaderDirectoryGrain(this IGrainFactory grains, string slug) =>
-        grains.GetGrain<IReaderDirectoryGrain>("campaign:" + slug);
+        grains.GetGrainCached<IReaderDirectoryGrain>("campaign:" + slug);
 
     /// <summary>Gets the grain through which a campaign's phones find each other for direct connections.</summary>
     public static IPeerDirectoryGrain GetPeerDirectoryGrain(this IGrainFactory grains, string slug) =>
-        grains.GetGrain<IPeerDirectoryGrain>("campaign:" + slug);
+        grains.GetGrainCached<IPeerDirectoryGrain>("campaign:" + slug);
 
     public static IMetadataQuotaGrain GetMetadataQuotaGrain(this IGrainFactory grains, Guid reader) =>
-        grains.GetGrain<IMetadataQuotaGrain>($"reader:{reader:N}");
+        grains.GetGrainCached<IMetadataQuotaGrain>($"reader:{reader:N}");
 
     public static ICertificateGrain GetCertificateGrain(this IGrainFactory grains, Guid id) =>
         grains.GetGrainCached<ICertificateGrain>($"certificate:{id:N}");
@@ -75,7 +75,7 @@ public static class GrainKeys
         grains.GetGrain<IBulkScanGrain>(GrainId.Create("bulkscan", $"check-out:{slug}:{zone}"));
 
     public static IProbeGrain GetProbeGrain(this IGrainFactory grains, Guid id) =>
-        grains.GetGrain<IProbeGrain>($"probe:{id:N}");
+        grains.GetGrainCached<IProbeGrain>($"probe:{id:N}");
 
     public static IReaderGrain GetReaderGrain(this IGrainFactory grains, Guid id) =>
         grains.GetGrainCached<IReaderGrain>($"reader:{id:N}");
@@ -94,7 +94,7 @@ public static class GrainKeys
     /// Gets a terminal's grain. A terminal's id is the id of the API token that it authenticates with.
     /// </summary>
     public static ITerminalGrain GetTerminalGrain(this IGrainFactory grains, string id) =>
-        grains.GetGrain<ITerminalGrain>("terminal:" + id);
+        grains.GetGrainCached<ITerminalGrain>("terminal:" + id);
 
     public static ITerminalAdminGrain GetTerminalAdminGrain(this IGrainFactory grains, string id) =>
         grains.GetGrain<ITerminalAdminGrain>(GrainId.Create("terminal", "terminal:" + id));
@@ -115,10 +115,10 @@ public static class GrainKeys
     /// Gets the grain of a QR token. Pass the token without the prefix that is configured for QR codes.
     /// </summary>
     public static IQrTokenGrain GetQrTokenGrain(this IGrainFactory grains, string text) =>
-        grains.GetGrain<IQrTokenGrain>("qr-token:" + text);
+        grains.GetGrainCached<IQrTokenGrain>("qr-token:" + text);
 
     public static IPrintQuotaGrain GetPrintQuotaGrain(this IGrainFactory grains, long member) =>
-        grains.GetGrain<IPrintQuotaGrain>(string.Create(CultureInfo.InvariantCulture, $"print-quota:{member}"));
+        grains.GetGrainCached<IPrintQuotaGrain>(string.Create(CultureInfo.InvariantCulture, $"print-quota:{member}"));
 
     public static IPrintQuotaAdminGrain GetPrintQuotaAdminGrain(this IGrainFactory grains, long member) =>
         grains.GetGrain<IPrintQuotaAdminGrain>(
@@ -129,10 +129,10 @@ public static class GrainKeys
     /// Gets the grain for a pairing code, which a new print terminal displays. Pass the code without dashes.
     /// </summary>
     public static IPairingGrain GetPairingGrain(this IGrainFactory grains, string code) =>
-        grains.GetGrain<IPairingGrain>("pairing:" + code);
+        grains.GetGrainCached<IPairingGrain>("pairing:" + code);
 
     public static IMeetingGrain GetMeetingGrain(this IGrainFactory grains, Guid id) =>
-        grains.GetGrain<IMeetingGrain>($"meeting:{id:D}");
+        grains.GetGrainCached<IMeetingGrain>($"meeting:{id:D}");
 
     public static IMeetingAdminGrain GetMeetingAdminGrain(this IGrainFactory grains, Guid id) =>
         grains.GetGrain<IMeetingAdminGrain>(GrainId.Create("meeting", $"meeting:{id:D}"));
@@ -142,11 +142,11 @@ public static class GrainKeys
 
     /// <summary>Gets a BigBlueButton server by its configured name.</summary>
     public static IBbbServerGrain GetBbbServerGrain(this IGrainFactory grains, string name) =>
-        grains.GetGrain<IBbbServerGrain>("bbb-server:" + name);
+        grains.GetGrainCached<IBbbServerGrain>("bbb-server:" + name);
 
     /// <summary>Gets a notification recipient by the id that the API client assigned (1 to 128 characters).</summary>
     public static IUserGrain GetUserGrain(this IGrainFactory grains, string id) =>
-        grains.GetGrain<IUserGrain>("user:" + EncodePortalId(id));
+        grains.GetGrainCached<IUserGrain>("user:" + EncodePortalId(id));
 
     public static IUserAdminGrain GetUserAdminGrain(this IGrainFactory grains, string id) =>
         grains.GetGrain<IUserAdminGrain>(GrainId.Create("user", "user:" + EncodePortalId(id)));
@@ -156,33 +156,33 @@ public static class GrainKeys
 
     /// <summary>Gets a group of recipients by the id that the API client assigned (1 to 128 characters).</summary>
     public static IGroupGrain GetGroupGrain(this IGrainFactory grains, string id) =>
-        grains.GetGrain<IGroupGrain>("group:" + EncodePortalId(id));
+        grains.GetGrainCached<IGroupGrain>("group:" + EncodePortalId(id));
 
     public static IMessageGrain GetMessageGrain(this IGrainFactory grains, string id) =>
-        grains.GetGrain<IMessageGrain>("message:" + id);
+        grains.GetGrainCached<IMessageGrain>("message:" + id);
 
     public static IPushQueueGrain GetPushQueueGrain(this IGrainFactory grains, PushQueueKey key) =>
-        grains.GetGrain<IPushQueueGrain>(key.ToString());
+        grains.GetGrainCached<IPushQueueGrain>(key.ToString());
 
     public static IPushQueueAdminGrain GetPushQueueAdminGrain(this IGrainFactory grains, PushQueueKey key) =>
         grains.GetGrain<IPushQueueAdminGrain>(GrainId.Create("pushqueue", key.ToString()));
 
     /// <summary>Gets the singleton grain that holds the statistics of Web Push deliveries.</summary>
     public static IPushStatisticsGrain GetPushStatisticsGrain(this IGrainFactory grains) =>
-        grains.GetGrain<IPushStatisticsGrain>("push-statistics");
+        grains.GetGrainCached<IPushStatisticsGrain>("push-statistics");
 
     /// <summary>Gets a dossier by its key in the source system, in the form <c>{procedure}-{dossier}</c>.</summary>
     public static IDossierGrain GetDossierGrain(this IGrainFactory grains, string key) =>
-        grains.GetGrain<IDossierGrain>("dossier:" + key);
+        grains.GetGrainCached<IDossierGrain>("dossier:" + key);
 
     public static IDossierAdminGrain GetDossierAdminGrain(this IGrainFactory grains, string key) =>
         grains.GetGrain<IDossierAdminGrain>(GrainId.Create("dossier", "dossier:" + key));
 
     public static IScheduleGrain GetScheduleGrain(this IGrainFactory grains, string name) =>
-        grains.GetGrain<IScheduleGrain>("schedule:" + name);
+        grains.GetGrainCached<IScheduleGrain>("schedule:" + name);
 
     public static IReportGrain GetReportGrain(this IGrainFactory grains, ReportKey key) =>
-        grains.GetGrain<IReportGrain>(key.ToString());
+        grains.GetGrainCached<IReportGrain>(key.ToString());
 
     public static IReportAdminGrain GetReportAdminGrain(this IGrainFactory grains, ReportKey key) =>
         grains.GetGrain<IReportAdminGrain>(GrainId.Create("report", key.ToString()));
@@ -195,13 +195,13 @@ public static class GrainKeys
         var shard = caller is null
             ? AttemptCounterShardCount
             : caller.Sum(static character => character) % AttemptCounterShardCount;
-        return grains.GetGrain<IAttemptCounterGrain>(
+        return grains.GetGrainCached<IAttemptCounterGrain>(
             string.Create(CultureInfo.InvariantCulture, $"attempts:{kind}:{shard}")
         );
     }
 
     public static IWebhookGrain GetWebhookGrain(this IGrainFactory grains, string id) =>
-        grains.GetGrain<IWebhookGrain>("webhook:" + id);
+        grains.GetGrainCached<IWebhookGrain>("webhook:" + id);
 
     /// <summary>Returns the grain's key without its <c>kind:</c> prefix.</summary>
     public static string GetId(this IAddressable grain)

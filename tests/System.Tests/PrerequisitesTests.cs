@@ -21,8 +21,8 @@ public sealed class PrerequisitesTests
     /// missing.
     /// </summary>
     [Theory]
-    [InlineData("", 0, "Failed: 0, Skipped: 1")]
-    [InlineData("true", 1, "Failed: 1, Skipped: 0")]
+    [InlineData("", 0, "Failed: 0, Skipped: 2")]
+    [InlineData("true", 1, "Failed: 2, Skipped: 0")]
     public async Task Require_MissingPackage_SkipsLocallyAndFailsInCi(string ci, int exitCode, string totals)
     {
         var assembly = typeof(PrerequisitesTests).Assembly.Location;

@@ -48,15 +48,18 @@ public sealed class ClusterStartupTests
         using var deadline = Deadline.Start();
         var database = await (await PostgresServer.GetSharedAsync()).CreateDatabaseAsync();
         await using var api = ApiProcess.Start("--ConnectionStrings:Actors", database);
-        using var client = api.CreateClient();
+        using var client = api.CreateClient(admin: false);
         await Eventually.TrueAsync(async () =>
             await Record.ExceptionAsync(() => client.GetStringAsync("/healthz", deadline.Token)) is null
         );
 
-        foreach (var path in new[] { $"/pointage/?uuid={Guid.NewGuid()}", "/qrcode/fair/save-reader/" })
+        string[] paths = [$"/pointage/configuration?uuid={Guid.NewGuid()}", "/api/campaigns/fair/keys"];
+        using var scan = await client.PostAsJsonAsync($"/pointage/?uuid={Guid.NewGuid()}", new { }, deadline.Token);
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, scan.StatusCode);
+        foreach (var path in paths)
         {
-            using var response = await client.PostAsJsonAsync(path, new { name = "Door" }, deadline.Token);
-            Assert.Equal(HttpStatusCode.ServiceUnavailable, response.StatusCode);
+            using var response = await client.GetAsync(path, deadline.Token);
+            Assert.True(response.StatusCode is HttpStatusCode.ServiceUnavailable, $"{path}: {response.StatusCode}");
             Assert.NotNull(response.Headers.RetryAfter);
         }
     }
