@@ -39,11 +39,17 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
         await using var load = ScanLoad.Start(venue, servers, new ScanHistory());
         await using var pages = ChaosPages.Open(venue, [.. cluster.Apis.Select(api => api.Process)]);
         var chaos = new Chaos(cluster, load, pages, new ChaosFaults(cluster, new Random(seed)));
-        await chaos.RunAsync(kills);
-        await load.StopAsync(CancellationToken.None);
-        if (GetOption(arguments, "--log") is { } folder)
+        try
         {
-            ChaosLog.Write(folder, cluster, chaos.Timeline);
+            await chaos.RunAsync(kills);
+            await load.StopAsync(CancellationToken.None);
+        }
+        finally
+        {
+            if (GetOption(arguments, "--log") is { } folder)
+            {
+                ChaosLog.Write(folder, cluster, chaos.Timeline);
+            }
         }
 
         var violations = await CampaignChecker.FindViolationsAsync(
@@ -130,7 +136,7 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
         load.History.Gaps.GetAndResetLongestGap();
         pages.UpdateGaps.GetAndResetLongestGap();
         await inject();
-        await cluster.WaitUntilHealthyAsync(CancellationToken.None);
+        await Supervisor.WaitUntilHealthyAsync(cluster, name);
         await load.WaitForAcknowledgementsAsync(ScansBetweenFaults, CancellationToken.None);
         await pages.WaitForPushesAsync();
         if (!LongestWaitsByFault.TryGetValue(name, out var waits))

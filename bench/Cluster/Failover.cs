@@ -28,8 +28,6 @@ internal static class Failover
     {
         await cluster.FailOverToAsync(replica);
         await Task.Delay(s_reactionTime, TimeProvider.System);
-        await Task.WhenAll(
-            cluster.Apis.Where(api => api.Process.HasExited).Select(api => api.StartAsync(CancellationToken.None))
-        );
+        await Supervisor.WaitUntilHealthyAsync(cluster, "failover");
     }
 }

@@ -46,7 +46,6 @@ internal sealed class LossyFailover(TestCampaign campaign, LoadClient client)
 
         var failedAt = TimeProvider.System.GetTimestamp();
         await Failover.ToReplicaAsync(cluster, replica);
-        await cluster.WaitUntilHealthyAsync(CancellationToken.None);
         var downtime = TimeProvider.System.GetElapsedTime(failedAt);
         Check.That((await ReadLogAsync(cluster)).Count == ReplicatedCount);
         Check.That(await ReadEpochAsync() != epoch);

@@ -26,11 +26,19 @@ internal static class Overload
             CancellationToken.None
         );
         await using var load = ScanLoad.Start(campaign, servers, new ScanHistory());
-        var joinAttempts = 0;
-        await using var newcomer = new SupervisedSilo(cancellationToken =>
+        var failedJoins = 0;
+        await using var newcomer = new SupervisedSilo(async cancellationToken =>
         {
-            joinAttempts++;
-            return SiloProcess.StartAsync(cluster.DatabaseConnectionString, cancellationToken, settings);
+            try
+            {
+                return await SiloProcess.StartAsync(cluster.DatabaseConnectionString, cancellationToken, settings);
+            }
+            catch (InvalidOperationException exception)
+            {
+                failedJoins++;
+                Console.WriteLine($"The fourth silo did not join: {exception.Message}");
+                throw;
+            }
         });
 
         var joinTime = await RunBesideBusyLoopsAsync(TimeSpan.FromMinutes(minutes), newcomer);
@@ -38,11 +46,13 @@ internal static class Overload
         await load.StopAsync(CancellationToken.None);
         var log = await StoredScanLog.ReadAsync(cluster.DatabaseConnectionString, CampaignSlug, CancellationToken.None);
         var violations = load.History.FindViolations(log);
-        var evictions = cluster.Silos.Sum(silo => silo.CrashCount) + newcomer.CrashCount + joinAttempts - 1;
+        var evictions = cluster.Silos.Sum(silo => silo.CrashCount) + newcomer.CrashCount;
         Console.WriteLine($"{minutes} minutes beside {BusyLoopCount} busy loops: {evictions} silos evicted");
-        Console.WriteLine($"the fourth silo joined after {joinTime.TotalSeconds:N0} s");
+        Console.WriteLine(
+            $"the fourth silo joined after {joinTime.TotalSeconds:N0} s and {failedJoins} failed attempts"
+        );
         Console.WriteLine(load.History.FormatReport(violations, load.History.Gaps.GetAndResetLongestGap().Length));
-        Environment.ExitCode = evictions == 0 && violations.IsEmpty ? 0 : 1;
+        Environment.ExitCode = evictions + failedJoins == 0 && violations.IsEmpty ? 0 : 1;
     }
 
     /// <summary>Starts the new silo after a fifth of the time, and returns how long it took to join.</summary>
