@@ -135,7 +135,7 @@ internal sealed class SettingsService(
     private async Task<Finding[]> TestEachSiloAsync(Func<IProbeGrain, Task<ImmutableArray<Finding>>> test)
     {
         var findings = new List<Finding>();
-        var hosts = await grains.GetGrain<IManagementGrain>(0).GetHosts(onlyActive: true);
+        var hosts = await GetManagementGrain().GetHosts(onlyActive: true);
         foreach (var batch in hosts.Keys.Order().Chunk(MaxConcurrentSilos))
         {
             var results = await Task.WhenAll(batch.Select(TestSiloAsync));
@@ -166,6 +166,19 @@ internal sealed class SettingsService(
                     ),
                 ];
             }
+        }
+    }
+
+    private IManagementGrain GetManagementGrain()
+    {
+        try
+        {
+            return grains.GetGrain<IManagementGrain>(0);
+        }
+        catch (ArgumentException exception) when (exception.ParamName is null)
+        {
+            // An API process learns the grain types from the first silo that it reaches.
+            throw new SiloUnavailableException("No silo is known yet.", exception);
         }
     }
 

@@ -63,4 +63,29 @@ public sealed class ClusterStartupTests
             Assert.NotNull(response.Headers.RetryAfter);
         }
     }
+
+    [Fact]
+    public async Task ConnectionTest_BeforeTheApiHasReachedASilo_AnswersServiceUnavailable()
+    {
+        using var deadline = Deadline.Start();
+        var database = await (await PostgresServer.GetSharedAsync()).CreateDatabaseAsync();
+
+        // The admin token is stored only after an API process has reached a silo.
+        await using var silo = await SiloProcess.StartAsync(database, deadline.Token);
+        await using var earlier = await ApiProcess.StartAsync(deadline.Token, "--ConnectionStrings:Actors", database);
+        await Eventually.TrueAsync(() => earlier.Output.Contains("Actors is at", StringComparison.Ordinal));
+        await earlier.KillAsync();
+        await silo.StopGracefullyAsync();
+
+        await using var api = ApiProcess.Start("--ConnectionStrings:Actors", database);
+        using var client = api.CreateClient();
+        await Eventually.TrueAsync(async () =>
+            await Record.ExceptionAsync(() => client.GetStringAsync("/healthz", deadline.Token)) is null
+        );
+
+        var mail = new { to = "ada@example.org" };
+        using var response = await client.PostAsJsonAsync("/api/settings/tests/mail", mail, deadline.Token);
+
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, response.StatusCode);
+    }
 }
