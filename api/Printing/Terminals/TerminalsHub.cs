@@ -9,6 +9,7 @@ internal sealed class TerminalsHub(
     IHubContext<TerminalsHub> hub,
     PrintService service,
     PinLimiter limiter,
+    GuestStore guests,
     TerminalQrCodes codes,
     IOptions<PrintingOptions> options,
     TimeProvider time
@@ -98,6 +99,16 @@ internal sealed class TerminalsHub(
             );
         }
 
-        return result.Value!.Job ?? throw HubProblems.CreateException(result.Value.Problem!, result.Value.Detail);
+        if (result.Value!.Problem == PrintProblems.NoGuestSheetsLeft)
+        {
+            // The quota also refuses every file while guest printing is off, although no limit is exceeded.
+            var guestSettings = await guests.ReadSettingsAsync(Context.ConnectionAborted);
+            if (!guestSettings.IsEnabled)
+            {
+                throw HubProblems.CreateException(PrintProblems.NotAMember);
+            }
+        }
+
+        return result.Value.Job ?? throw HubProblems.CreateException(result.Value.Problem!, result.Value.Detail);
     }
 }

@@ -43,6 +43,22 @@ public sealed class GuestPrintingTests
     }
 
     [Fact]
+    public async Task Print_AtAKioskAfterGuestPrintingWasSwitchedOff_IsRefusedWithoutNamingALimit()
+    {
+        await using var api = await PrintApi.StartAsync();
+        await SetUpGuestsAsync(api, isEnabled: true);
+        var (_, token) = await api.NewTerminalAsync();
+        await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, token);
+        using var guest = new Guest(api.BaseAddress);
+        var pin = await guest.NewFileAsync(pages: 1);
+        await SetUpGuestsAsync(api, isEnabled: false);
+
+        var refused = await Assert.ThrowsAsync<HubException>(() => kiosk.PrintAsync(pin));
+
+        Assert.Equal($"member_none: {NotAMember}", refused.Message);
+    }
+
+    [Fact]
     public async Task Print_BeyondTheDailyLimits_IsRefusedEvenWithANewFileOrDevice()
     {
         await using var api = await PrintApi.StartAsync();
