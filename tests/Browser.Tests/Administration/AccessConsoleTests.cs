@@ -24,6 +24,8 @@ public sealed class AccessConsoleTests
         // unchecked.
         await desk.Page.ReloadAsync();
         await Expect(desk.Field("Reads the audit log")).ToBeCheckedAsync();
+        // The only submission was refused, so the form must not warn that it was already sent.
+        await Expect(desk.Dialog.Locator("form[data-sent]")).ToHaveCountAsync(0);
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-token-new");
         await desk.SubmitDialogAsync();
         var token = await desk.MainContent.Locator("code").InnerTextAsync();

@@ -42,6 +42,14 @@ export function markDraftSubmitted({ target }: Event): void {
   storeDrafts(drafts);
 }
 
+/** Records that a form's submission was refused, so that the restored draft shows no warning. */
+export function markDraftRefused(form: string): void {
+  const drafts = loadDrafts();
+  const draft = drafts[form];
+  if (draft) draft[submittedMarker] = false;
+  storeDrafts(drafts);
+}
+
 export function forgetDraft(form: string): void {
   storeDrafts({ ...loadDrafts(), [form]: undefined });
 }

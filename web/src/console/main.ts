@@ -4,13 +4,20 @@ import { reloadInLanguage, removeSavedLanguageFromUrl } from '../i18n/preference
 import { startAccountForms } from './account-forms';
 import { startBlazor } from './connection';
 import './console.css';
-import { forgetDraft, forgetDrafts, markDraftSubmitted, restoreDrafts, saveDraft } from './drafts';
+import {
+  forgetDraft,
+  forgetDrafts,
+  markDraftRefused,
+  markDraftSubmitted,
+  restoreDrafts,
+  saveDraft,
+} from './drafts';
 import { startSvgRasterising } from './logo-file';
 import { defineMailPreview } from './mail-preview';
 import { checkProxy } from './proxy-check';
 import { closePanelOnEscape, updatePanelFocus } from './side-panel';
 
-export { forgetDraft };
+export { forgetDraft, markDraftRefused };
 
 /** Loads a page anew after a change to the organisation's look or menu. The saved form must not be restored. */
 export function reloadAt(url: string): void {
