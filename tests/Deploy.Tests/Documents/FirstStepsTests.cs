@@ -38,5 +38,6 @@ public sealed class FirstStepsTests : IDisposable
             """,
             Cancellation
         );
+        await readme.StopServersAsync(Cancellation);
     }
 }

@@ -23,5 +23,6 @@ public sealed class OperateGuideTests
         await guide.RunToEndAsync(Cancellation);
 
         await guide.RunCommandsAsync($"curl --cacert cert.pem https://localhost:{port}/healthz", Cancellation);
+        await guide.StopServersAsync(Cancellation);
     }
 }
