@@ -75,6 +75,11 @@ internal sealed partial class ConnectionRevalidator(
         {
             LogNotChecked(exception.Message);
         }
+        catch (Exception exception) when (exception is not OutOfMemoryException)
+        {
+            // An exception that leaves a background service stops the whole process.
+            LogCheckFailed(exception);
+        }
     }
 
     private async Task CheckTokensAsync(IReadOnlyCollection<string> ids)
@@ -121,4 +126,7 @@ internal sealed partial class ConnectionRevalidator(
 
     [LoggerMessage(Level = LogLevel.Debug, Message = "Could not revalidate an open connection: {Reason}")]
     private partial void LogNotChecked(string reason);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "The check of an open connection's credential failed.")]
+    private partial void LogCheckFailed(Exception exception);
 }

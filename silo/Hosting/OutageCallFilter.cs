@@ -50,5 +50,12 @@ internal sealed class OutageCallFilter : IIncomingGrainCallFilter, IOutgoingGrai
             // A gateway reads every call that it forwards, so this happens even if an upgraded silo hosts the grain.
             throw new OrleansException("A silo of an older version cannot read this call.", exception);
         }
+        catch (OperationCanceledException exception)
+            when (!context.TargetId.IsSystemTarget() && !context.Request.GetCancellationToken().IsCancellationRequested)
+        {
+            // Orleans cancels a call that expires while its grain is being placed. The caller did not ask for that, and
+            // must not mistake it for its own shutdown.
+            throw new TimeoutException($"A silo gave up the call: {exception.Message}", exception);
+        }
     }
 }

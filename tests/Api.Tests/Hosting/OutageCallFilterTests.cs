@@ -33,6 +33,29 @@ public sealed class OutageCallFilterTests
         Assert.False(Failures.IsCausedByInvalidItem(failure));
     }
 
+    [Fact]
+    public async Task Invoke_CallThatExpiresDuringPlacement_IsAnOutage()
+    {
+        var call = DispatchProxy.Create<IOutgoingGrainCallContext, ExpiredCall>();
+
+        var failure = await Assert.ThrowsAsync<TimeoutException>(() => new OutageCallFilter().Invoke(call));
+
+        Assert.True(Outages.IsOutage(failure));
+    }
+
+    /// <summary>Fails like a call whose grain could not be placed in time. The caller has not cancelled it.</summary>
+    public class ExpiredCall : DispatchProxy
+    {
+        protected override object Invoke(MethodInfo? targetMethod, object?[]? args) =>
+            targetMethod!.Name switch
+            {
+                "get_TargetId" => GrainId.Create("reader", "1"),
+                "get_Request" => Create<Orleans.Serialization.Invocation.IInvokable, ExpiredCall>(),
+                "GetCancellationToken" => CancellationToken.None,
+                _ => Task.FromException(new OperationCanceledException("Message expired before placement.")),
+            };
+    }
+
     /// <summary>Fails like a call that version 0.1.0 rejects. The deployment tests run that version itself.</summary>
     public class UnreadableCall : DispatchProxy
     {
