@@ -15,6 +15,9 @@ public sealed record MemoryBudget(int MaxActivations, int MaxCachedEvents, int M
     private const int EstimatedActivationBytes = 4_096;
     private const int EstimatedEventBytes = 512;
 
+    /// <summary>The number of scan log rows that <see cref="Tallying.LogTailCache"/> keeps for all campaigns.</summary>
+    internal int MaxLogTailRows => Math.Clamp(MaxCachedEvents / 2, 16_384, 131_072);
+
     /// <summary>Returns the budget for the container's limit or <c>GCHeapHardLimit</c>, or else for the machine.</summary>
     public static MemoryBudget ForCurrentProcess() => ForHeap(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes);
 

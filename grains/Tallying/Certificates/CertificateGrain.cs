@@ -70,6 +70,12 @@ internal sealed partial class CertificateGrain(
             return Reject(problem);
         }
 
+        if (command.IsImport && _cached.Content is null)
+        {
+            // The first scan is usually days away. It activates the grain again, on the silo of its reader.
+            DeactivateOnIdle();
+        }
+
         var next = _cached.Content;
         if (!HasContent(new(command.Data, command.Metadata, command.ValidityStart, command.ValidityEnd)))
         {

@@ -11,12 +11,13 @@ internal sealed class LogTailCache : IDisposable
     /// <summary>A tail that is further behind keeps only the newest rows.</summary>
     internal const int MaxCatchUpRows = 4_096;
 
+    private const int RowsBetweenSizeChecks = 4_096;
+
     /// <summary>
     /// The capacity of all tails together. When it is exceeded, each tail evicts its older half. The remaining half must
     /// hold at least 3 seconds of scans, which is the interval at which <see cref="GossipService"/> polls the log.
     /// </summary>
-    private const int MaxRows = 131_072;
-    private const int RowsBetweenSizeChecks = 4_096;
+    private static readonly int s_maxRows = MemoryBudget.ForCurrentProcess().MaxLogTailRows;
 
     /// <summary>For how long a check that found no rows of other processes is reused.</summary>
     private static readonly TimeSpan s_quietPeriod = TimeSpan.FromMilliseconds(10);
@@ -184,7 +185,7 @@ internal sealed class LogTailCache : IDisposable
         }
 
         var tails = _entries.Values.Select(entry => entry.Tail).ToList();
-        if (tails.Sum(tail => tail.RowCount) > MaxRows)
+        if (tails.Sum(tail => tail.RowCount) > s_maxRows)
         {
             tails.ForEach(tail => tail.EvictOlderHalf());
         }

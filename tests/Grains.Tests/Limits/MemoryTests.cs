@@ -52,6 +52,23 @@ public sealed class MemoryTests
     }
 
     [Fact]
+    public async Task Import_OfANewTicket_KeepsNoActivationAndTheTicketIsAdmitted()
+    {
+        var tracker = new ActivationTracker();
+        await using var world = await TallyWorld.StartAsync(options =>
+            options.ConfigureServices = services => services.AddSingleton<IIncomingGrainCallFilter>(tracker)
+        );
+        var reader = await world.CreateReaderAsync();
+        var ticket = Guid.NewGuid();
+        var command = new SaveCertificate(TallyWorld.CampaignSlug, [], [], null, null, IsImport: true);
+
+        await world.GetCertificateGrain(ticket).SaveAsync(command);
+
+        await Poll.UntilAsync(() => Task.FromResult(tracker.CountActive<CertificateGrain>() == 0), Cancellation);
+        Assert.Equal(ScanOutcome.First, (await world.ScanAsync(reader, world.CreateScan(ticket))).Outcome);
+    }
+
+    [Fact]
     public async Task Silo_WhenItsHeapIsNearlyFull_ShedsIdleGrains()
     {
         var tracker = new ActivationTracker();

@@ -10,6 +10,13 @@ public sealed class MemoryBudgetTests
         Assert.Equal(expected, MemoryBudget.ForHeap(heapMegabytes << 20).MaxActivations);
 
     [Theory]
+    [InlineData(64, 16_384)]
+    [InlineData(384, 39_321)]
+    [InlineData(256 * 1_024, 131_072)]
+    public void ForHeap_OfAnySize_AllowsLogTailRowsWithinFixedLimits(long heapMegabytes, int expected) =>
+        Assert.Equal(expected, MemoryBudget.ForHeap(heapMegabytes << 20).MaxLogTailRows);
+
+    [Theory]
     [InlineData(0, 80_000)]
     [InlineData(4, 20_000)]
     [InlineData(100, 5_000)]
