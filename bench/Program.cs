@@ -24,9 +24,6 @@ Scenario[] scenarios =
             + "a pass with 10,000 scans (argument: postgres)",
         TallyHistory.RunAsync
     ),
-    new("tally-growth", "cost per event when the log holds 1,000, 10,000 and 100,000 events", _ =>
-        TallyGrowth.RunAsync()
-    ),
     new(
         "memory",
         "memory while 500,000 different tickets are created and scanned within a limit of 512 MB, and for 20 minutes "

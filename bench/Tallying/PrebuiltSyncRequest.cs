@@ -67,7 +67,7 @@ internal sealed class PrebuiltSyncRequest
             type.CopyTo(_bytes.AsSpan(offset));
         }
 
-        WriteScans(certificate, repeated: null);
+        WriteScans(certificate);
         var response = connection.SendAndReceive(_bytes);
         EnsureAllDecided(response, response.Count(areExits ? "{\"outcome\":\"left\""u8 : "{\"outcome\":\"first\""u8));
     }
@@ -75,11 +75,10 @@ internal sealed class PrebuiltSyncRequest
     /// <summary>Posts a batch of scans and checks that each has an outcome.</summary>
     /// <param name="connection">The connection to use.</param>
     /// <param name="certificate">Returns the certificate for the next scan.</param>
-    /// <param name="repeated">The event ID to resend, or null for new events.</param>
     /// <exception cref="InvalidDataException">An outcome is missing or not confirmed.</exception>
-    public void Send(RawConnection connection, Func<Guid> certificate, Guid? repeated = null)
+    public void Send(RawConnection connection, Func<Guid> certificate)
     {
-        WriteScans(certificate, repeated);
+        WriteScans(certificate);
         var response = connection.SendAndReceive(_bytes);
         var decided = response.Count("{\"outcome\":\"first\""u8) + response.Count("{\"outcome\":\"duplicate\""u8);
         EnsureAllDecided(response, decided);
@@ -92,7 +91,7 @@ internal sealed class PrebuiltSyncRequest
         }
     }
 
-    private void WriteScans(Func<Guid> certificate, Guid? repeated)
+    private void WriteScans(Func<Guid> certificate)
     {
         var now = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000.0;
         if (_scansPerRequest > 0 || !_hasCursorFromResponse)
@@ -108,7 +107,7 @@ internal sealed class PrebuiltSyncRequest
         for (var i = 0; i < _scansPerRequest; i++)
         {
             certificate().TryFormat(_bytes.AsSpan(_uuidOffsets[2 * i]), out _);
-            (repeated ?? Guid.CreateVersion7()).TryFormat(_bytes.AsSpan(_uuidOffsets[2 * i + 1]), out _);
+            Guid.CreateVersion7().TryFormat(_bytes.AsSpan(_uuidOffsets[2 * i + 1]), out _);
             WriteTime(now, _timeOffsets[i + 1]);
         }
     }

@@ -73,21 +73,6 @@ internal sealed class TallyLoad : IDisposable
         );
     }
 
-    /// <summary>
-    /// Measures the throughput of retries, by having each reader keep resending one scan with the same event ID.
-    /// </summary>
-    public string MeasureResends(string label, TimeSpan maxDuration, Guid certificate)
-    {
-        var posts = _fixture
-            .Readers.Select(reader =>
-                (Post: new PrebuiltSyncRequest(_fixture.Api.BaseAddress, reader, 1), Event: Guid.NewGuid())
-            )
-            .ToArray();
-        return Measure(label, 1, maxDuration, int.MaxValue, (caller, connection) =>
-            posts[caller].Post.Send(connection, () => certificate, posts[caller].Event)
-        );
-    }
-
     public void Dispose() => Array.ForEach(_connections, connection => connection.Dispose());
 
     private string Measure(
