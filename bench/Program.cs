@@ -106,11 +106,6 @@ Scenario[] scenarios =
         _ => GossipBench.RunAsync()
     ),
     new(
-        "gossip-wire",
-        "bytes between two silos per event, counted by relays; CPU time for 1,000 idle connected pages",
-        _ => GossipTraffic.RunAsync()
-    ),
-    new(
         "double-entry",
         "two offline pages in Chromium admit the same person: time from the second reconnection until both "
             + "show the double entry, compared with polling every 10 s",

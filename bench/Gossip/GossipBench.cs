@@ -75,7 +75,7 @@ internal static class GossipBench
         }
     }
 
-    internal static async Task<(string[] Readers, Guid[] Certificates)> CreateReadersAndCertificatesAsync(
+    private static async Task<(string[] Readers, Guid[] Certificates)> CreateReadersAndCertificatesAsync(
         HttpClient client,
         int readerCount
     )

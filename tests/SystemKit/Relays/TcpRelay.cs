@@ -53,19 +53,6 @@ public sealed class TcpRelay : IDisposable
         }
     }
 
-    /// <summary>
-    /// Returns the number of bytes forwarded, in both directions, over the open connections of a client process.
-    /// </summary>
-    public long GetBytesForwarded(int process)
-    {
-        lock (_lock)
-        {
-            return _connections
-                .Where(link => SocketOwner.IsOwnedBy(process, link.ClientPort, Endpoint.Port))
-                .Sum(link => link.BytesForwarded);
-        }
-    }
-
     /// <summary>Starts a relay on the loopback address.</summary>
     /// <param name="target">The endpoint to forward to. It does not have to be listening yet.</param>
     /// <param name="port">The port to listen on, or 0 for any free port.</param>
