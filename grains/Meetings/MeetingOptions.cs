@@ -41,7 +41,10 @@ public sealed partial class MeetingOptions : ISettings
     [Range(typeof(TimeSpan), "00:00:00", "01:00:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan MoveAfter { get; set; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>How long a meeting is kept after it was created or last used. Default: 365 days.</summary>
+    /// <summary>
+    /// How long a meeting is kept after it was closed, or else after its last planned date and its last use. If set, it
+    /// overrides the period chosen in the console. Default: 365 days.
+    /// </summary>
     [Range(typeof(TimeSpan), "1.00:00:00", "3650.00:00:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan KeepFor { get; set; } = TimeSpan.FromDays(365);
 
@@ -57,8 +60,8 @@ public sealed partial class MeetingOptions : ISettings
     public TimeSpan RemindBefore { get; set; } = TimeSpan.FromMinutes(15);
 
     /// <summary>
-    /// Whether to provide a simulated BigBlueButton server named demo. Default: enabled in single-process mode when no
-    /// BigBlueButton server is configured.
+    /// Whether to provide a simulated BigBlueButton server named demo, if no BigBlueButton server is configured.
+    /// Default: enabled in single-process mode after <c>api demo</c> has run.
     /// </summary>
     public bool? Demo { get; set; }
 

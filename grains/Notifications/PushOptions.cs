@@ -35,11 +35,15 @@ public sealed class PushOptions : ISettings
     [Range(typeof(TimeSpan), "00:00:00.1000000", "01:00:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan SweepInterval { get; set; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>If set, fixes the period of <see cref="NotificationRetention.Notifications"/>.</summary>
+    /// <summary>
+    /// How long notifications are kept. If set, it overrides the period chosen in the console. Default: 90 days.
+    /// </summary>
     [Range(typeof(TimeSpan), "1.00:00:00", "3650.00:00:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan KeepNotifications { get; set; } = NotificationRetention.Notifications.Default;
 
-    /// <summary>If set, fixes the period of <see cref="NotificationRetention.Deliveries"/>.</summary>
+    /// <summary>
+    /// How long delivery records are kept. If set, it overrides the period chosen in the console. Default: 30 days.
+    /// </summary>
     [Range(typeof(TimeSpan), "1.00:00:00", "3650.00:00:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan KeepDeliveries { get; set; } = NotificationRetention.Deliveries.Default;
 
@@ -68,7 +72,9 @@ public sealed class PushOptions : ISettings
     /// </summary>
     public bool Http2Cleartext { get; set; }
 
-    /// <summary>Whether to offer simulated devices for demos. Default: true in single-process mode.</summary>
+    /// <summary>
+    /// Whether to offer simulated devices. Default: enabled in single-process mode after <c>api demo</c> has run.
+    /// </summary>
     public bool? Demo { get; set; }
 
     /// <summary>
