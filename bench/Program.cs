@@ -5,6 +5,7 @@ using Actors.Bench.Meetings;
 using Actors.Bench.Notifications;
 using Actors.Bench.Permits;
 using Actors.Bench.Printing;
+using Actors.Bench.Rehearsal;
 using Actors.Bench.Storage;
 using Actors.Bench.Tallying;
 
@@ -80,6 +81,12 @@ Scenario[] scenarios =
             + "1 if a scan was lost or an answer, count or conflict breaks the entry rules (arguments: --kills N, "
             + "--seed S, --redis)",
         Chaos.RunAsync
+    ),
+    new(
+        "rehearsal",
+        "a two-day event on the Compose stack, with three browser engines and faults; exits with 1 if an answer differs "
+            + "from the reports (needs root; argument: number of attendees, default 20000)",
+        DressRehearsal.RunAsync
     ),
     new(
         "overload",

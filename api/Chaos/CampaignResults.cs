@@ -37,8 +37,9 @@ internal sealed class CampaignResults(LoadClient client, string slug)
             : [];
     }
 
+    /// <summary>Reads all pages of a list.</summary>
     /// <param name="name">The last segment of the route, which is also the name of the list in its response.</param>
-    private async Task<List<JsonElement>> ReadListAsync(string name, CancellationToken cancellationToken)
+    public async Task<List<JsonElement>> ReadListAsync(string name, CancellationToken cancellationToken)
     {
         var items = new List<JsonElement>();
         var cursor = "";

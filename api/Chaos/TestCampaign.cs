@@ -206,16 +206,7 @@ internal sealed class TestCampaign
         await PutAsync($"/ticket-types/{TestRules.YesterdayType}", new { name = "Yesterday", windows = yesterday });
         foreach (var zone in TestRules.Zones)
         {
-            var body = new
-            {
-                name = zone.Id,
-                policy = zone.Policy,
-                max = zone.Max,
-                types = zone.Types,
-                dayEnds = rules.DayEnd.ToString("HH:mm", CultureInfo.InvariantCulture),
-                checkOut = zone.CheckOut,
-            };
-            await PutAsync($"/zones/{zone.Id}", body);
+            await PutAsync($"/zones/{zone.Id}", rules.CreateZoneBody(zone));
         }
 
         Task<JsonElement> PutAsync(string path, object content) =>

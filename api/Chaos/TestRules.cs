@@ -15,6 +15,12 @@ internal sealed record TestRules(DateTimeOffset DayEnd)
     /// <summary>A ticket type that was valid only before the test.</summary>
     public const string YesterdayType = "yesterday";
 
+    /// <summary>A ticket type that is valid until <see cref="DayEnd"/>.</summary>
+    public const string FirstDayType = "day-1";
+
+    /// <summary>A ticket type that is valid from <see cref="DayEnd"/>.</summary>
+    public const string SecondDayType = "day-2";
+
     /// <summary>One zone for each policy, and one with a ticket type and an automatic check-out.</summary>
     public static ImmutableArray<TestZone> Zones { get; } =
     [
@@ -29,6 +35,18 @@ internal sealed record TestRules(DateTimeOffset DayEnd)
     /// <summary>Creates rules whose first day ends within a minute, so that most tests see the next day too.</summary>
     public static TestRules Create(DateTimeOffset now) =>
         new(DateTimeOffset.FromUnixTimeSeconds(now.ToUnixTimeSeconds() / 60 * 60).AddMinutes(1));
+
+    /// <summary>Returns the body of the request that saves a zone. The campaign's time zone must be UTC.</summary>
+    public object CreateZoneBody(TestZone zone) =>
+        new
+        {
+            name = zone.Id,
+            policy = zone.Policy,
+            max = zone.Max,
+            types = zone.Types,
+            dayEnds = DayEnd.ToString("HH:mm", CultureInfo.InvariantCulture),
+            checkOut = zone.CheckOut,
+        };
 
     /// <summary>Returns the correct answer to an entry or exit scan.</summary>
     /// <param name="earlier">The certificate's earlier passages in the scan's zone, ordered by time.</param>
@@ -45,7 +63,7 @@ internal sealed record TestRules(DateTimeOffset DayEnd)
             return Answers.WrongType;
         }
 
-        if (scan.Sent.TicketType == YesterdayType)
+        if (scan.Sent.TicketType == YesterdayType || scan.Sent.TicketType == (scan.Time < DayEnd ? SecondDayType : FirstDayType))
         {
             return Answers.WrongTime;
         }

@@ -1,12 +1,11 @@
 namespace Actors.Deploy.Tests.Containers;
 
 /// <summary>
-/// Runs Podman (through <c>engine.sh</c>) as the Docker engine for a test. Commands run in a temporary copy of the
+/// Runs <see cref="PodmanEngine"/> as the Docker engine for a test. Commands run in a temporary copy of the
 /// repository, which they may change.
 /// </summary>
 public sealed class ContainerEngine : IAsyncLifetime
 {
-    private const string EngineScriptPath = "tests/Deploy.Tests/Containers/engine.sh";
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(3);
     private static readonly Prerequisite[] s_prerequisites =
     [
@@ -50,19 +49,9 @@ public sealed class ContainerEngine : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        if (!Prerequisites.AreMet(s_prerequisites))
+        if (Prerequisites.AreMet(s_prerequisites))
         {
-            return;
-        }
-
-        await new Shell().RunAsync(
-            $"git ls-files -zco --exclude-standard | tar -c --null --ignore-failed-read -T - | tar -xC '{RepositoryCopyPath}'",
-            Cancellation
-        );
-        var variables = await new Shell().RunAsync($"{EngineScriptPath} start", Cancellation);
-        foreach (var variable in variables.Split('\n').Select(line => line.Split('=', 2)))
-        {
-            Shell.Variables[variable[0]] = variable[1];
+            await PodmanEngine.StartAsync(RepositoryCopyPath, _shell, Cancellation);
         }
     }
 
@@ -70,7 +59,7 @@ public sealed class ContainerEngine : IAsyncLifetime
     {
         if (Prerequisites.AreMet(s_prerequisites))
         {
-            await new Shell().RunAsync($"{EngineScriptPath} stop", CancellationToken.None);
+            await PodmanEngine.StopAsync();
         }
 
         Directory.Delete(RepositoryCopyPath, recursive: true);

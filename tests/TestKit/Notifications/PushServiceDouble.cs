@@ -39,8 +39,11 @@ public sealed class PushServiceDouble : IAsyncDisposable
     /// <summary>The self-signed certificate, or null without TLS.</summary>
     public X509Certificate2? Certificate { get; }
 
+    /// <summary>The address in the endpoints of new subscriptions without TLS. Set it if senders use a relay.</summary>
+    public IPAddress CleartextAddress { get; set; } = IPAddress.Loopback;
+
     /// <summary>The origin, which VAPID tokens must have as their <c>aud</c> claim.</summary>
-    public string Origin => Certificate is null ? $"http://127.0.0.1:{Port}" : $"https://{Host}:{Port}";
+    public string Origin => Certificate is null ? $"http://{CleartextAddress}:{Port}" : $"https://{Host}:{Port}";
 
     /// <summary>
     /// An optional handler that sets the response. Its first argument is the subscription's URL path. Without a
