@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Builds a release in artifacts/release: for each platform, an archive and its CycloneDX bill of
 # materials, then SHA256SUMS and NOTES.md.
-#   deploy/release.sh              linux-x64 and linux-arm64
+#   deploy/release.sh              all platforms
 #   deploy/release.sh linux-x64    only this one
 # An archive holds both programs, Actors.Api and Actors.Silo, and the third-party notices. It needs no .NET.
 set -euo pipefail
@@ -9,9 +9,11 @@ cd "$(dirname "$0")/.."
 
 fail() { echo "release: $*" >&2; exit 1; }
 
-[ $# -gt 0 ] || set -- linux-x64 linux-arm64
+platforms=$(sed -n 's|.*<RuntimeIdentifiers>\(.*\)</RuntimeIdentifiers>.*|\1|p' Directory.Build.props | tr ';' ' ')
+# shellcheck disable=SC2086 # Each word is a platform.
+[ $# -gt 0 ] || set -- $platforms
 for platform; do
-    [[ $platform =~ ^linux-(x64|arm64)$ ]] || fail "there is no platform '$platform': linux-x64 or linux-arm64"
+    [[ " $platforms " == *" $platform "* ]] || fail "there is no platform '$platform'. Choose from: $platforms"
 done
 
 version=$(sed -n 's|.*<Version>\(.*\)</Version>.*|\1|p' Directory.Build.props)
@@ -38,6 +40,10 @@ for platform; do
     cp "$out/$name/sbom.cdx.json" "$out/$name.cdx.json"
     cp -r LICENSE SECURITY.md README.md CHANGELOG.md docs "$out/$name"
     cp -r --parents deploy/README.md deploy/systemd deploy/nginx deploy/kiosk "$out/$name"
+    if [[ $platform != linux-* ]]; then
+        echo "This archive was built on Linux and has never been run on $platform. See deploy/README.md." \
+            >"$out/$name/UNTESTED.txt"
+    fi
     tar -C "$out" --sort=name --owner=0 --group=0 --numeric-owner --mode=u+w,go-w,a+rX -czf "$out/$name.tar.gz" "$name"
     rm -r "${out:?}/$name"
 done
