@@ -63,7 +63,10 @@ internal sealed record TestRules(DateTimeOffset DayEnd)
             return Answers.WrongType;
         }
 
-        if (scan.Sent.TicketType == YesterdayType || scan.Sent.TicketType == (scan.Time < DayEnd ? SecondDayType : FirstDayType))
+        if (
+            scan.Sent.TicketType == YesterdayType
+            || scan.Sent.TicketType == (scan.Time < DayEnd ? SecondDayType : FirstDayType)
+        )
         {
             return Answers.WrongTime;
         }

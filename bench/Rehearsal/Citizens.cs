@@ -54,7 +54,10 @@ internal sealed class Citizens(PatientClient admin, BbbDouble bbb, PushServiceDo
     /// <summary>Compares what Actors confirmed with what the terminal, BigBlueButton and the device received.</summary>
     public async Task<List<string>> FindProblemsAsync()
     {
-        var joined = bbb.Conferences.Values.SelectMany(conference => conference.Participants, (_, person) => person.Name);
+        var joined = bbb.Conferences.Values.SelectMany(
+            conference => conference.Participants,
+            (_, person) => person.Name
+        );
         var undelivered = _notifications.ToList();
         using var timeout = new CancellationTokenSource(Poll.Timeout, TimeProvider.System);
         try
@@ -89,7 +92,12 @@ internal sealed class Citizens(PatientClient admin, BbbDouble bbb, PushServiceDo
         var document = PdfBuilder.WithPageCount(1 + (_printCount % 5));
         var file = await _anonymous.PostAsync(
             "/print/file",
-            new { surname = MemberName, number = MemberNumber, filename = "form.pdf" }
+            new
+            {
+                surname = MemberName,
+                number = MemberNumber,
+                filename = "form.pdf",
+            }
         );
         var pin = file.GetProperty("pin").GetString()!;
         await _anonymous.UploadAsync($"/api/print/files/{pin}/document", document);
@@ -111,19 +119,31 @@ internal sealed class Citizens(PatientClient admin, BbbDouble bbb, PushServiceDo
         var isConfirmed = false;
         try
         {
-            await using var terminal = await WindowsTerminal.ConnectAsync(ComposeStack.Address, _terminalToken, timeout.Token);
+            await using var terminal = await WindowsTerminal.ConnectAsync(
+                ComposeStack.Address,
+                _terminalToken,
+                timeout.Token
+            );
             var code = (string?)(await terminal.ReadUntilMessageWithAsync("qr_token", timeout.Token))["qr_token"];
             await _anonymous.PostAsync("/print/qr", new { qr_token = code, files = new[] { pin } });
             isConfirmed = true;
             timeout.CancelAfter(Poll.Timeout);
             var job = await terminal.ReadUntilMessageWithAsync("files", timeout.Token);
-            if (await terminal.DownloadFilesAsync(job, timeout.Token) is not [var printed] || !printed.SequenceEqual(document))
+            if (
+                await terminal.DownloadFilesAsync(job, timeout.Token) is not [var printed]
+                || !printed.SequenceEqual(document)
+            )
             {
                 _problems.Add($"The terminal received the wrong document for PIN {pin}.");
             }
         }
         catch (Exception exception)
-            when (exception is WebSocketException or HttpRequestException or InvalidOperationException or OperationCanceledException)
+            when (exception
+                    is WebSocketException
+                        or HttpRequestException
+                        or InvalidOperationException
+                        or OperationCanceledException
+            )
         {
             Console.WriteLine($"  printing PIN {pin} failed: {exception.Message}");
             if (isConfirmed)
@@ -140,7 +160,12 @@ internal sealed class Citizens(PatientClient admin, BbbDouble bbb, PushServiceDo
         var name = $"Citizen {_participants.Count + 1}";
         var meeting = await admin.PostAsync(
             "/bbb/visio/meeting/",
-            new { name = "Appointment", idempotent_id = name, user_full_name = name }
+            new
+            {
+                name = "Appointment",
+                idempotent_id = name,
+                user_full_name = name,
+            }
         );
         await _anonymous.GetTextAsync(meeting.GetProperty("data").GetProperty("join_user_url").GetString()!);
         _participants.Add(name);
@@ -150,7 +175,16 @@ internal sealed class Citizens(PatientClient admin, BbbDouble bbb, PushServiceDo
     {
         var id = $"permit-{_notifications.Count + 1}";
         var summary = $"Your {id} is ready";
-        await admin.PostAsync("/api/notifications", new { id, user = User, origin = "permits", summary });
+        await admin.PostAsync(
+            "/api/notifications",
+            new
+            {
+                id,
+                user = User,
+                origin = "permits",
+                summary,
+            }
+        );
         _notifications.Add(summary);
     }
 }

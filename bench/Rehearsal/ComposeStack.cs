@@ -78,9 +78,8 @@ internal sealed class ComposeStack : IAsyncDisposable
     public async Task<string[]> ReadLoggedErrorsAsync()
     {
         var log = await RunAsync($"{Compose} logs --no-color silo api");
-        return Array.FindAll(
-            log.Split('\n'),
-            line => line.Contains("Z error ", StringComparison.Ordinal) || line.Contains("Z fatal ", StringComparison.Ordinal)
+        return Array.FindAll(log.Split('\n'), line =>
+            line.Contains("Z error ", StringComparison.Ordinal) || line.Contains("Z fatal ", StringComparison.Ordinal)
         );
     }
 
@@ -92,7 +91,10 @@ internal sealed class ComposeStack : IAsyncDisposable
 
     private Task WaitForReplicaAsync(string condition) =>
         Poll.UntilAsync(
-            async () => await QueryAsync($"SELECT count(*) FROM pg_stat_replication WHERE {condition} AND application_name = 'walreceiver'") == "1",
+            async () =>
+                await QueryAsync(
+                    $"SELECT count(*) FROM pg_stat_replication WHERE {condition} AND application_name = 'walreceiver'"
+                ) == "1",
             CancellationToken.None
         );
 

@@ -16,7 +16,9 @@ internal sealed class DressRehearsal(ComposeStack stack, PatientClient admin, Fe
     /// <param name="arguments">Optionally, the number of attendees.</param>
     public static async Task RunAsync(string[] arguments)
     {
-        var attendeeCount = arguments is [var count] ? int.Parse(count, CultureInfo.InvariantCulture) : DefaultAttendeeCount;
+        var attendeeCount = arguments is [var count]
+            ? int.Parse(count, CultureInfo.InvariantCulture)
+            : DefaultAttendeeCount;
         await using var stack = new ComposeStack();
         await Timeline.RunAsync("The stack is built and running", stack.InstallAsync);
         using var admin = new PatientClient(stack.Token);
@@ -38,7 +40,9 @@ internal sealed class DressRehearsal(ComposeStack stack, PatientClient admin, Fe
 
     private static void PrintDoors(IReadOnlyList<Door> doors, RehearsalChecker checker)
     {
-        Console.WriteLine($"{"door", -12} {"zone", -7} {"scans", 6} {"offline", 8} {"p50, s", 7} {"max, s", 7}  answers");
+        Console.WriteLine(
+            $"{"door", -12} {"zone", -7} {"scans", 6} {"offline", 8} {"p50, s", 7} {"max, s", 7}  answers"
+        );
         foreach (var door in doors)
         {
             var waits = door.ShownAnswers.Select(shown => shown.Wait.TotalSeconds).Order().ToList();
@@ -58,7 +62,9 @@ internal sealed class DressRehearsal(ComposeStack stack, PatientClient admin, Fe
         await Organisers.AcceptInvitationAndCreateEventAsync(coordinator);
         Timeline.Note("The installation is branded, and the coordinator has created the event");
         await festival.ScheduleAsync(firstDay: TimeSpan.FromHours(1));
-        await Timeline.RunAsync("The attendees are imported", () => Organisers.ImportAsync(coordinator, festival.CreateAttendeeFile()));
+        await Timeline.RunAsync("The attendees are imported", () =>
+            Organisers.ImportAsync(coordinator, festival.CreateAttendeeFile())
+        );
         await festival.LoadAttendeesAsync();
         await Organisers.WatchAsync(coordinator);
 
@@ -82,7 +88,11 @@ internal sealed class DressRehearsal(ComposeStack stack, PatientClient admin, Fe
         using var client = new LoadClient([ComposeStack.Address], first: 0, new ScanHistory(), stack.Token);
         var results = new CampaignResults(client, Festival.Slug);
         var log = await results.ReadListAsync("events", CancellationToken.None);
-        var checker = new RehearsalChecker(festival, doors, log.ConvertAll(row => row.Deserialize<LoggedEvent>(JsonSerializerOptions.Web)!));
+        var checker = new RehearsalChecker(
+            festival,
+            doors,
+            log.ConvertAll(row => row.Deserialize<LoggedEvent>(JsonSerializerOptions.Web)!)
+        );
         PrintDoors(doors, checker);
         Console.WriteLine($"conflicts: {(await results.ReadConflictsAsync(CancellationToken.None)).Count}");
         Record("The answers", checker.CheckAnswers());

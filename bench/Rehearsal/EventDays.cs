@@ -53,7 +53,10 @@ internal sealed class EventDays(ComposeStack stack, Festival festival, Citizens 
     private static Task PauseAsync() => Task.Delay(s_interval, TimeProvider.System);
 
     private static Task WaitUntilAsync(DateTimeOffset time) =>
-        Task.Delay(TimeSpan.FromTicks(Math.Max(0, (time - TimeProvider.System.GetUtcNow()).Ticks)), TimeProvider.System);
+        Task.Delay(
+            TimeSpan.FromTicks(Math.Max(0, (time - TimeProvider.System.GetUtcNow()).Ticks)),
+            TimeProvider.System
+        );
 
     private async Task RunFirstDayAsync(PhoneDoor north, PhoneDoor south)
     {
@@ -110,7 +113,9 @@ internal sealed class EventDays(ComposeStack stack, Festival festival, Citizens 
         var door = new PhoneDoor(name, zone, phone);
         _doors.Add(door);
         var link = await festival.AddReaderAsync(door.Reader, name, zone, direction: "entry");
-        await Timeline.RunAsync($"{name} ({engine}) is ready for offline use", () => phone.OpenReaderAsync(link, CancellationToken.None));
+        await Timeline.RunAsync($"{name} ({engine}) is ready for offline use", () =>
+            phone.OpenReaderAsync(link, CancellationToken.None)
+        );
         return door;
     }
 }

@@ -1,4 +1,4 @@
-using Actors.Api.Tallying;
+using Actors.Tallying;
 
 namespace Actors.Bench.Rehearsal;
 
@@ -17,7 +17,16 @@ internal sealed class Festival(PatientClient admin, int attendeeCount)
     private const int RecentVisitorCount = 300;
 
     private static readonly string[] s_givenNames = ["Amara", "Zoé", "Jürgen", "Li", "Олег", "Maria", "Noah", "Fatou"];
-    private static readonly string[] s_surnames = ["Martin", "Müller", "Nguyen", "O'Brien", "Иванов", "Silva", "Diallo"];
+    private static readonly string[] s_surnames =
+    [
+        "Martin",
+        "Müller",
+        "Nguyen",
+        "O'Brien",
+        "Иванов",
+        "Silva",
+        "Diallo",
+    ];
 
     private static readonly (string Id, string Name)[] s_types =
     [
@@ -57,14 +66,26 @@ internal sealed class Festival(PatientClient admin, int attendeeCount)
         var (start, night, end) = (Rules.DayEnd.AddDays(-1), Rules.DayEnd, Rules.DayEnd.AddDays(1));
         await admin.PutAsync(
             Path,
-            new { name = Name, timeZone = "UTC", startDate = $"{start:yyyy-MM-dd}", endDate = $"{night:yyyy-MM-dd}" }
+            new
+            {
+                name = Name,
+                timeZone = "UTC",
+                startDate = $"{start:yyyy-MM-dd}",
+                endDate = $"{night:yyyy-MM-dd}",
+            }
         );
         foreach (var (id, name) in s_types)
         {
             DateTimeOffset[][]? windows = id switch
             {
-                TestRules.FirstDayType => [[start, night]],
-                TestRules.SecondDayType => [[night, end]],
+                TestRules.FirstDayType =>
+                [
+                    [start, night],
+                ],
+                TestRules.SecondDayType =>
+                [
+                    [night, end],
+                ],
                 _ => null,
             };
             await admin.PutAsync($"{Path}/ticket-types/{id}", new { name, windows });
@@ -87,7 +108,12 @@ internal sealed class Festival(PatientClient admin, int attendeeCount)
             attendees.AddRange(items);
         }
 
-        Attendees = [.. attendees.Shuffle().OrderByDescending(line => line.Name.EndsWith(ErasedSurname, StringComparison.Ordinal))];
+        Attendees =
+        [
+            .. attendees
+                .Shuffle()
+                .OrderByDescending(line => line.Name.EndsWith(ErasedSurname, StringComparison.Ordinal)),
+        ];
     }
 
     /// <summary>Returns somebody who has just arrived, or who was recently at a door.</summary>
@@ -111,7 +137,15 @@ internal sealed class Festival(PatientClient admin, int attendeeCount)
     /// <summary>Adds a scanner and returns its link.</summary>
     public async Task<Uri> AddReaderAsync(Guid reader, string name, string zone, string direction)
     {
-        var body = new { name, zone, direction, gate = name, enable_tallying = true, offline_roster = true };
+        var body = new
+        {
+            name,
+            zone,
+            direction,
+            gate = name,
+            enable_tallying = true,
+            offline_roster = true,
+        };
         var response = await admin.PostAsync($"/qrcode/{Slug}/save-reader/{reader}", body);
         return new Uri(response.GetProperty("data").GetProperty("url").GetString()!);
     }

@@ -48,14 +48,18 @@ internal static class Organisers
         await coordinator.ChooseFileAsync("attendees.csv", file);
         await coordinator.DetailValue("New").WaitForAsync();
         await coordinator.ClickAsync("Import", coordinator.MainContent.Locator("form"));
-        await coordinator.MainContent.GetByText("Import another file").WaitForAsync(new() { Timeout = ImportTimeoutMs });
+        await coordinator
+            .MainContent.GetByText("Import another file")
+            .WaitForAsync(new() { Timeout = ImportTimeoutMs });
     }
 
     /// <summary>Opens the live page, which then stays open during all faults.</summary>
     public static Task WatchAsync(ConsoleBrowser coordinator) => coordinator.Page.GotoAsync(EventPage);
 
     /// <summary>Goes from the live page to the reports, and reads the check-ins and check-outs by zone name.</summary>
-    public static async Task<Dictionary<string, (long Entries, long Exits)>> ReadZoneReportAsync(ConsoleBrowser coordinator)
+    public static async Task<Dictionary<string, (long Entries, long Exits)>> ReadZoneReportAsync(
+        ConsoleBrowser coordinator
+    )
     {
         await SaveScreenshotAsync(coordinator, "rehearsal-live");
         await coordinator.ClickAsync("Reports");

@@ -1,7 +1,9 @@
 namespace Actors.Bench.Rehearsal;
 
 /// <summary>A volunteer who checks visitors in with the scanner page, in a real browser.</summary>
-internal sealed class PhoneDoor(string name, string zone, CameraPhone phone) : Door(name, zone, s_pause), IAsyncDisposable
+internal sealed class PhoneDoor(string name, string zone, CameraPhone phone)
+    : Door(name, zone, s_pause),
+        IAsyncDisposable
 {
     private const int RescanIntervalMs = 5_000;
     private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(1);

@@ -32,7 +32,10 @@ internal sealed class PrivacyRequests(PatientClient admin, ComposeStack stack)
         await WaitUntilAsync(async () =>
         {
             var report = await admin.PostAsync("/api/privacy/erasures/status", new { records });
-            return report.GetProperty("records").EnumerateArray().All(record => record.GetProperty("state").ValueEquals("completed"));
+            return report
+                .GetProperty("records")
+                .EnumerateArray()
+                .All(record => record.GetProperty("state").ValueEquals("completed"));
         });
         Check.That(await stack.CountInDatabaseAsync(Surname) == 0);
         Check.That(await stack.CountInDatabaseAsync($"guest0@{Festival.EmailDomain}") == 0);

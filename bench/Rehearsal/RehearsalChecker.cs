@@ -1,4 +1,5 @@
 using Actors.Api.Tallying;
+using Actors.Tallying;
 
 namespace Actors.Bench.Rehearsal;
 
@@ -30,7 +31,9 @@ internal sealed class RehearsalChecker
             _scans,
             rows.Select(row => new StoredScan(row.CertificateId, row.EventId, row.Outcome, row.Answer, row.Time))
         );
-        var undone = rows.Where(row => row.Type == SimulatedScan.UndoType).Select(row => row.RelatedEventId).ToHashSet();
+        var undone = rows.Where(row => row.Type == SimulatedScan.UndoType)
+            .Select(row => row.RelatedEventId)
+            .ToHashSet();
         _answered = rows.FindAll(row => row.Answer is not (null or "unconfirmed") && !undone.Contains(row.EventId));
     }
 
@@ -86,8 +89,9 @@ internal sealed class RehearsalChecker
             .Where(row => row.ReaderId == door.Reader)
             .OrderBy(row => row.ReaderTime)
             .ToLookup(row => row.CertificateId, row => row.Answer);
-        return from ticket in shown.Select(group => group.Key).Union(logged.Select(group => group.Key))
-            where shown[ticket].Count() != logged[ticket].Count()
+        return from ticket in shown.Select(scans => scans.Key).Union(logged.Select(scans => scans.Key))
+            where
+                shown[ticket].Count() != logged[ticket].Count()
                 || !shown[ticket].Zip(logged[ticket]).All(pair => pair.First.Matches(pair.Second))
             select $"{door.Name} showed [{string.Join(", ", shown[ticket].Select(answer => answer.Answer))}] "
                 + $"for ticket {ticket}, but the log has [{string.Join(", ", logged[ticket])}].";
@@ -98,7 +102,8 @@ internal sealed class RehearsalChecker
     {
         var scan = new CheckedScan(_scans[row.EventId], row.Answer, row.Time);
         var expected = _festival.Rules.GetAnswer(scan, earlier: []);
-        var wasInBefore = ListEntries().Any(entry => entry.CertificateId == row.CertificateId && entry.Zone == row.Zone && entry.Time < row.Time);
+        var wasInBefore = ListEntries()
+            .Any(entry => entry.CertificateId == row.CertificateId && entry.Zone == row.Zone && entry.Time < row.Time);
         if (row.Answer != expected && !(row.Answer == Answers.Duplicate && expected == Answers.Admitted && wasInBefore))
         {
             yield return $"{scan} was answered {row.Answer} offline, but the rules require {expected}.";

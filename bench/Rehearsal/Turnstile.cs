@@ -17,7 +17,12 @@ internal sealed class Turnstile(string name, string zone, PatientClient client) 
         };
         while (true)
         {
-            var body = new { protocol = 2, limit = 1, events = new[] { scan.ToRequestProperties() } };
+            var body = new
+            {
+                protocol = 2,
+                limit = 1,
+                events = new[] { scan.ToRequestProperties() },
+            };
             var response = await client.PostAsync($"/pointage/?uuid={Reader}", body);
             var result = response.GetProperty("data").GetProperty("outcomes").GetProperty($"{scan.Event}");
             if (result.GetProperty("outcome").GetString() != ObservedScan.UnconfirmedOutcome)
