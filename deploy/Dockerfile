@@ -45,7 +45,10 @@ FROM $NODE_IMAGE AS pages
 WORKDIR /src/web
 COPY web .
 COPY locales ../locales
-RUN npm ci --no-progress --loglevel=error && npm run build --silent && rm -rf node_modules ~/.npm
+# The console's sprite holds only the icons that its pages name.
+COPY api/Console ../api/Console
+RUN npm ci --no-progress --loglevel=error && npm run build --silent && node build/console-icons.mjs \
+    && rm -rf node_modules ~/.npm
 
 FROM $SDK_IMAGE AS build
 WORKDIR /src

@@ -52,6 +52,7 @@ public sealed class ComposeTests(ContainerEngine engine, ITestOutputHelper outpu
             };
         });
         await RunTimedStepAsync("confined", CheckContainersAreHealthyAndLockedDownAsync);
+        await RunTimedStepAsync("the web files", CheckImageHasAllWebFilesAsync);
         await RunTimedStepAsync("a scan, a print, badges, the console", CheckBasicFeaturesAsync);
         await RunTimedStepAsync("a table and a photo, converted", CheckConversionAsync);
         await RunTimedStepAsync("the client's address", CheckClientAddressAsync);
@@ -162,6 +163,16 @@ public sealed class ComposeTests(ContainerEngine engine, ITestOutputHelper outpu
             Client.DefaultRequestHeaders.Authorization!.Parameter
         );
         await desk.Row("Fair").WaitForAsync();
+    }
+
+    /// <summary>The image builds the pages without MSBuild, so it can miss a step of web/Actors.Web.proj.</summary>
+    private async Task CheckImageHasAllWebFilesAsync()
+    {
+        const string ListFiles = "find . -type f | LC_ALL=C sort";
+        var built = await new Shell(Repository.PathOf("api/wwwroot")).RunAsync(ListFiles, Cancellation);
+        var shipped = await engine.RunAsync($"docker exec -w /opt/actors/wwwroot actors-api-1 {ListFiles}");
+
+        Assert.Empty(built.Split('\n').Except(shipped.Split('\n'), StringComparer.Ordinal));
     }
 
     private async Task CheckConversionAsync()
