@@ -44,8 +44,7 @@ internal static class BadgeDates
         var last = DateOnly.FromDateTime(timeZone.ToLocalTime(window.Until.AddTicks(-1)));
 
         // The hours after midnight belong to the previous day until the main zone's day ends.
-        var endsWithPreviousDay =
-            last > first && window.Until <= EventDays.GetWindow(last, rules.Zones[0].DayEnds, rules.Event).From;
+        var endsWithPreviousDay = last > first && window.Until <= ZoneDays.GetPeriod(rules, rules.Zones[0], last).From;
         return (first, endsWithPreviousDay ? last.AddDays(-1) : last);
     }
 

@@ -119,7 +119,7 @@ internal sealed class RulePresets(EntryRules rules, int? entries, Language langu
                 (day, index) =>
                     GetOrCreateType($"day-{index + 1}", Translatable("Day {number}", index + 1)) with
                     {
-                        Windows = [EventDays.GetWindow(day, s_nightlyCheckOut, rules.Event)],
+                        Windows = [ZoneDays.GetPeriod(rules.Event, s_nightlyCheckOut, day)],
                     }
             );
         return new EntryRulesChange(Zones: [.. zones], Types: [.. types]);

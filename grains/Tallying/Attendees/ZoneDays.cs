@@ -9,13 +9,16 @@ public static class ZoneDays
 {
     private static readonly TimeOnly s_noon = new(12, 0);
 
-    public static TimeWindow GetPeriod(EntryRules rules, Zone zone, DateOnly day)
+    public static TimeWindow GetPeriod(EntryRules rules, Zone zone, DateOnly day) =>
+        GetPeriod(rules.Event, zone.DayEnds, day);
+
+    public static TimeWindow GetPeriod(EventDetails details, TimeOnly dayEnds, DateOnly day)
     {
-        var timeZone = TimeZones.Find(rules.Event.TimeZone);
-        var startDate = zone.DayEnds <= s_noon ? day : day.AddDays(-1);
+        var timeZone = TimeZones.Find(details.TimeZone);
+        var startDate = dayEnds <= s_noon ? day : day.AddDays(-1);
         return new TimeWindow(
-            DayEnds.ToInstant(startDate, zone.DayEnds, timeZone),
-            DayEnds.ToInstant(startDate.AddDays(1), zone.DayEnds, timeZone)
+            DayEnds.ToInstant(startDate, dayEnds, timeZone),
+            DayEnds.ToInstant(startDate.AddDays(1), dayEnds, timeZone)
         );
     }
 

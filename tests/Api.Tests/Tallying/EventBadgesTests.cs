@@ -71,7 +71,7 @@ public sealed class EventBadgesTests
     }
 
     private static TimeWindow GetDay(int day) =>
-        EventDays.GetWindow(new DateOnly(2027, 3, day), new Zone(Zone.MainId).DayEnds, s_event);
+        ZoneDays.GetPeriod(s_event, new Zone(Zone.MainId).DayEnds, new DateOnly(2027, 3, day));
 
     private static Holder Create(string given, string surname)
     {

@@ -27,6 +27,22 @@ public sealed class RulePresetsTests
         );
     }
 
+    [Theory]
+    [InlineData(0, 0)]
+    [InlineData(11, 59)]
+    [InlineData(12, 0)]
+    [InlineData(12, 1)]
+    [InlineData(23, 59)]
+    public void FindDay_PeriodOfADayInTheReports_ReturnsThatDay(int hour, int minute)
+    {
+        var zone = s_weekend.Zones[0] with { DayEnds = new TimeOnly(hour, minute) };
+        var rules = s_weekend with { Zones = [zone] };
+
+        Assert.All(EventDays.List(rules.Event), day =>
+            Assert.Equal(day, EventDays.FindDay(ZoneDays.GetPeriod(rules, zone, day), rules))
+        );
+    }
+
     [Fact]
     public void SeveralDays_AfterAnImportInFrench_GivesTheImportedTypeItsDay()
     {
