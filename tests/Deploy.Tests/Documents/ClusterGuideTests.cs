@@ -1,3 +1,5 @@
+using Actors.Deploy.Tests.Upgrades;
+
 namespace Actors.Deploy.Tests.Documents;
 
 /// <summary>
@@ -51,15 +53,16 @@ public sealed class ClusterGuideTests
             Prerequisite.Converter,
             Prerequisite.Shell
         );
-        var release = await BuildLastReleaseAsync();
+        var release = await EarlierVersions.BuildAsync(EarlierVersions.ReadLastRelease(), Cancellation);
+        Directory.CreateDirectory(Repository.PathOf("artifacts/test-results"));
         var folder = Directory.CreateTempSubdirectory("actors-cluster-").FullName;
         await using var guide = new Document(GuidePath, Repository.Root)
         {
             Replacements = { ["/var/tmp/actors"] = folder },
             Variables =
             {
-                ["CLUSTER_API"] = $"{release}/Actors.Api.dll",
-                ["CLUSTER_SILO"] = $"{release}/Actors.Silo.dll",
+                ["CLUSTER_API"] = Programs.GetAssemblyPath(Programs.Api, release),
+                ["CLUSTER_SILO"] = Programs.GetAssemblyPath(Programs.Silo, release),
             },
         };
         try
@@ -118,28 +121,4 @@ public sealed class ClusterGuideTests
             await guide.RunSectionAsync(section, Cancellation),
             Cancellation
         );
-
-    /// <summary>
-    /// Builds the commit named in <c>tests/last-release</c>, without its web pages, and returns the output folder.
-    /// </summary>
-    private static async Task<string> BuildLastReleaseAsync()
-    {
-        var commit = (await File.ReadAllTextAsync(Repository.PathOf("tests/last-release"), Cancellation)).Trim();
-        var programs = Path.Combine(Repository.Root, "artifacts/releases", commit);
-        await new Shell().RunAsync(
-            $$"""
-            mkdir -p artifacts/test-results artifacts/releases
-            [ ! -d {{programs}} ] || exit 0
-            source=$(mktemp -d)
-            trap 'rm -rf "$source"' EXIT
-            git archive {{commit}} | tar -xC "$source"
-            dotnet build "$source/api" -v q --disable-build-servers \
-                -p:BuildWeb=false -p:RunAnalyzers=false -p:EnforceCodeStyleInBuild=false
-            mkdir -p "$source/artifacts/bin/Actors.Api/debug/wwwroot"
-            mv "$source/artifacts/bin/Actors.Api/debug" {{programs}}
-            """,
-            Cancellation
-        );
-        return programs;
-    }
 }

@@ -18,7 +18,7 @@ public sealed class SiloProcess : IAsyncDisposable
     /// </summary>
     private int _openStreamCount = 2;
 
-    private SiloProcess(string program, string database, string[] arguments)
+    private SiloProcess(string assemblyPath, string database, string[] arguments)
     {
         Prerequisites.RequireLinux();
         _folder = Directory.CreateTempSubdirectory("actors-silo-").FullName;
@@ -29,15 +29,7 @@ public sealed class SiloProcess : IAsyncDisposable
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
-        string[] all =
-        [
-            Programs.GetAssemblyPath(program),
-            "--ConnectionStrings:Actors",
-            database,
-            "--Data:Path",
-            _folder,
-            .. arguments,
-        ];
+        string[] all = [assemblyPath, "--ConnectionStrings:Actors", database, "--Data:Path", _folder, .. arguments];
         foreach (var argument in all)
         {
             start.ArgumentList.Add(argument);
@@ -89,10 +81,15 @@ public sealed class SiloProcess : IAsyncDisposable
 
     /// <summary>Starts a silo without waiting for it.</summary>
     public static SiloProcess Start(string database, params string[] arguments) =>
-        new(Programs.Silo, database, arguments);
+        StartPublished(publishFolder: null, database, arguments);
+
+    /// <summary>Starts a silo from a folder such as <c>artifacts/publish</c>, without waiting for it.</summary>
+    public static SiloProcess StartPublished(string? publishFolder, string database, params string[] arguments) =>
+        new(Programs.GetAssemblyPath(Programs.Silo, publishFolder), database, arguments);
 
     /// <summary>Starts another program that accepts a silo's settings, without waiting for it.</summary>
-    public static SiloProcess StartProgram(string program, string database) => new(program, database, []);
+    public static SiloProcess StartProgram(string program, string database) =>
+        new(Programs.GetAssemblyPath(program), database, []);
 
     /// <summary>Waits until the silo has joined the cluster.</summary>
     public Task WaitUntilActiveAsync(CancellationToken cancellationToken) =>
