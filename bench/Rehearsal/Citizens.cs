@@ -4,7 +4,7 @@ namespace Actors.Bench.Rehearsal;
 
 /// <summary>Citizens who print, join meetings and receive notifications while the event is running.</summary>
 /// <remarks>The print terminal, BigBlueButton and the push service are simulated over their real protocols.</remarks>
-internal sealed class Citizens(PatientClient admin, BbbDouble bbb, PushServiceDouble push) : IDisposable
+internal sealed class Citizens(RetryingClient admin, BbbDouble bbb, PushServiceDouble push) : IDisposable
 {
     private const string MemberName = "Germain";
     private const string MemberNumber = "1776";
@@ -12,7 +12,7 @@ internal sealed class Citizens(PatientClient admin, BbbDouble bbb, PushServiceDo
     private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan s_printTimeout = TimeSpan.FromSeconds(30);
 
-    private readonly PatientClient _anonymous = new(token: null);
+    private readonly RetryingClient _anonymous = new(token: null);
     private readonly PushDevice _device = push.Subscribe();
     private readonly List<string> _participants = [];
     private readonly List<string> _notifications = [];
@@ -33,7 +33,7 @@ internal sealed class Citizens(PatientClient admin, BbbDouble bbb, PushServiceDo
         _terminalToken = terminal.GetProperty("token").GetString()!;
         await admin.PutAsync("/api/meetings/servers/visio", new { url = bbbAddress, secret = bbb.Secret });
         var userToken = await admin.PostAsync($"/api/users/{User}/tokens");
-        using var user = new PatientClient(userToken.GetProperty("token").GetString());
+        using var user = new RetryingClient(userToken.GetProperty("token").GetString());
         await user.PostAsync("/push/subscriptions", _device.ToJson());
     }
 

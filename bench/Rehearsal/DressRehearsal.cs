@@ -5,7 +5,7 @@ namespace Actors.Bench.Rehearsal;
 /// <summary>
 /// Uses the Compose stack as a town would, from the installation to the anonymised event, and checks every answer.
 /// </summary>
-internal sealed class DressRehearsal(ComposeStack stack, PatientClient admin, Festival festival)
+internal sealed class DressRehearsal(ComposeStack stack, RetryingClient admin, Festival festival)
 {
     private const int DefaultAttendeeCount = 20_000;
     private const int MaxPrintedLines = 20;
@@ -21,7 +21,7 @@ internal sealed class DressRehearsal(ComposeStack stack, PatientClient admin, Fe
             : DefaultAttendeeCount;
         await using var stack = new ComposeStack();
         await Timeline.RunAsync("The stack is built and running", stack.InstallAsync);
-        using var admin = new PatientClient(stack.Token);
+        using var admin = new RetryingClient(stack.Token);
         var rehearsal = new DressRehearsal(stack, admin, new Festival(admin, attendeeCount));
         await rehearsal.RunAsync();
         PrintLines("errors in the logs", await stack.ReadLoggedErrorsAsync());

@@ -13,7 +13,7 @@ internal sealed class EventDays(ComposeStack stack, Festival festival, Citizens 
 
     private static readonly string[] s_turnstileZones = ["main", "main", "main", "main", "daily", "once", "lounge"];
 
-    private readonly PatientClient _client = new(token: null);
+    private readonly RetryingClient _client = new(token: null);
     private readonly List<Door> _doors = [];
 
     public IReadOnlyList<Door> Doors => _doors;

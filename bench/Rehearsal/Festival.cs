@@ -3,14 +3,14 @@ using Actors.Tallying;
 namespace Actors.Bench.Rehearsal;
 
 /// <summary>The two-day event: its rules, its attendees, and the order in which they come to the doors.</summary>
-internal sealed class Festival(PatientClient admin, int attendeeCount)
+internal sealed class Festival(RetryingClient admin, int attendeeCount)
 {
     public const string Name = "Winter Festival";
     public const string Slug = "winter-festival";
     public const string Path = $"/api/campaigns/{Slug}";
     public const string EmailDomain = "attendees.example";
 
-    /// <summary>The surname of the attendee who later asks to be erased. Nobody else has it.</summary>
+    /// <summary>The surname of the attendee who later asks to be erased. It is unique.</summary>
     public const string ErasedSurname = "Okonkwo";
 
     private const int ReturningPercent = 40;
@@ -70,8 +70,8 @@ internal sealed class Festival(PatientClient admin, int attendeeCount)
             {
                 name = Name,
                 timeZone = "UTC",
-                startDate = $"{start:yyyy-MM-dd}",
-                endDate = $"{night:yyyy-MM-dd}",
+                startDate = GetDay(start),
+                endDate = GetDay(night),
             }
         );
         foreach (var (id, name) in s_types)
@@ -97,6 +97,14 @@ internal sealed class Festival(PatientClient admin, int attendeeCount)
         }
     }
 
+    /// <summary>Returns the event day that contains a time. A day has the date on which most of it falls.</summary>
+    public DateOnly GetDay(DateTimeOffset time)
+    {
+        var dayEnds = Rules.DayEnd.TimeOfDay;
+        var startDate = DateOnly.FromDateTime((time - dayEnds).UtcDateTime);
+        return dayEnds <= TimeSpan.FromHours(12) ? startDate : startDate.AddDays(1);
+    }
+
     public async Task LoadAttendeesAsync()
     {
         var attendees = new List<AttendeeLine>();
@@ -116,7 +124,7 @@ internal sealed class Festival(PatientClient admin, int attendeeCount)
         ];
     }
 
-    /// <summary>Returns somebody who has just arrived, or who was recently at a door.</summary>
+    /// <summary>Returns an attendee who has just arrived, or who was recently at a door.</summary>
     public AttendeeLine NextVisitor()
     {
         var arrived = Math.Min(Volatile.Read(ref _arrivalCount), Attendees.Count);

@@ -3,7 +3,7 @@ using Actors.Bench.Cluster;
 namespace Actors.Bench.Rehearsal;
 
 /// <summary>Erases one attendee and then anonymises the event. A dump of the database shows what is left.</summary>
-internal sealed class PrivacyRequests(PatientClient admin, ComposeStack stack)
+internal sealed class PrivacyRequests(RetryingClient admin, ComposeStack stack)
 {
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(10);

@@ -46,7 +46,7 @@ internal sealed class RehearsalChecker
             .Concat(_admissions.CheckAnswers().Select(violation => violation.Details));
 
     /// <summary>Checks the statistics, the conflicts, the attendance by zone and day, and the export.</summary>
-    public async Task<List<string>> CheckReportsAsync(PatientClient admin, CampaignResults results)
+    public async Task<List<string>> CheckReportsAsync(RetryingClient admin, CampaignResults results)
     {
         var conflicts = await results.ReadConflictsAsync(CancellationToken.None);
         var totals = await results.ReadZoneTotalsAsync(CancellationToken.None);
@@ -118,7 +118,7 @@ internal sealed class RehearsalChecker
             yield return $"The attendance is {(report.People, report.Came)}, but should be {expected}.";
         }
 
-        foreach (var entries in ListEntries().GroupBy(row => (row.Zone, Day: GetDay(row.Time))))
+        foreach (var entries in ListEntries().GroupBy(row => (row.Zone, Day: _festival.GetDay(row.Time))))
         {
             var reported = report.Breakdown.Where(line => (line.Zone, line.Day) == entries.Key).Sum(line => line.Came);
             var admitted = entries.DistinctBy(row => row.CertificateId).Count();
@@ -139,8 +139,4 @@ internal sealed class RehearsalChecker
     private IEnumerable<LoggedEvent> ListEntries() => _answered.Where(row => row.Answer == Answers.Admitted);
 
     private HashSet<Guid> ListAdmittedTickets() => [.. ListEntries().Select(row => row.CertificateId)];
-
-    /// <summary>A day is named after the date on which it begins.</summary>
-    private DateOnly GetDay(DateTimeOffset time) =>
-        DateOnly.FromDateTime((time - _festival.Rules.DayEnd.TimeOfDay).UtcDateTime);
 }

@@ -1,7 +1,7 @@
 namespace Actors.Bench.Rehearsal;
 
 /// <summary>A door that asks the API directly, for entries and exits. It repeats a scan until it is confirmed.</summary>
-internal sealed class Turnstile(string name, string zone, PatientClient client) : Door(name, zone, s_pause)
+internal sealed class Turnstile(string name, string zone, RetryingClient client) : Door(name, zone, s_pause)
 {
     private const int ExitPercent = 15;
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(100);

@@ -3,7 +3,7 @@ using System.Net;
 namespace Actors.Bench.Rehearsal;
 
 /// <summary>An HTTP client that repeats a request during an outage. Any other error ends the rehearsal.</summary>
-internal sealed class PatientClient(string? token) : IDisposable
+internal sealed class RetryingClient(string? token) : IDisposable
 {
     private static readonly TimeSpan s_retryDelay = TimeSpan.FromMilliseconds(500);
 
