@@ -186,7 +186,11 @@ Scenario[] scenarios =
             + "npm's exceljs",
         PermitSheets.RunAsync
     ),
-    new("cold-start", "time from process start to the first response; memory when idle", _ => ColdStart.RunAsync()),
+    new(
+        "cold-start",
+        "time from process start to the first response; memory when idle (argument: idle minutes, default 6)",
+        ColdStart.RunAsync
+    ),
     new("log", "scan log rows stored per second by in-process callers, on SQLite and on PostgreSQL", _ =>
         LogAppends.RunAsync()
     ),

@@ -1,40 +1,65 @@
 namespace Actors.Bench.Support;
 
-/// <summary>Measures the time from process start to the first response, and the idle memory.</summary>
-internal static class ColdStart
+/// <summary>
+/// Measures the time from process start to the first response, and the idle memory. If <c>ACTORS_BASELINE</c> names the
+/// published programs of another commit, the two versions take turns.
+/// </summary>
+internal sealed class ColdStart(string name, ApiProcess api)
 {
-    private const int Rounds = 5;
+    private const int Rounds = 9;
+    private const int DefaultIdleMinutes = 6;
 
-    public static async Task RunAsync()
+    private readonly LatencySamples _starts = new();
+
+    /// <param name="arguments">Optionally, the number of idle minutes.</param>
+    public static async Task RunAsync(string[] arguments)
     {
-        var baseline = new LatencySamples();
-        var starts = new LatencySamples();
-        await using var api = await ApiProcess.StartAsync(CancellationToken.None);
-        for (var round = 0; round < Rounds; round++)
+        var idleMinutes = arguments is [var text] ? int.Parse(text, CultureInfo.InvariantCulture) : DefaultIdleMinutes;
+        await using var current = await ApiProcess.StartAsync(CancellationToken.None);
+        await using var baseline = Environment.GetEnvironmentVariable("ACTORS_BASELINE") is { } folder
+            ? await ApiProcess.StartPublishedAsync(folder, CancellationToken.None)
+            : null;
+        List<ColdStart> versions = [new("this commit", current)];
+        if (baseline is not null)
         {
-            var begun = Stopwatch.GetTimestamp();
-            using (
-                var version = Process.Start(
-                    new ProcessStartInfo("dotnet", "--version")
-                    {
-                        UseShellExecute = false,
-                        RedirectStandardOutput = true,
-                    }
-                )!
-            )
-            {
-                await version.WaitForExitAsync();
-            }
-
-            baseline.AddElapsedSince(begun);
-            await api.KillAsync();
-            begun = Stopwatch.GetTimestamp();
-            await api.RestartAsync(CancellationToken.None);
-            starts.AddElapsedSince(begun);
+            versions.Add(new("baseline", baseline));
         }
 
-        Console.WriteLine($"baseline, dotnet --version:    median {baseline.Percentile(0.5):0} ms");
-        Console.WriteLine($"start to the first /readyz:    median {starts.Percentile(0.5):0} ms (polled every 50 ms)");
-        Console.WriteLine($"resident when idle:            {api.ResidentBytes / 1_000_000.0:0} MB");
+        for (var round = 0; round < Rounds; round++)
+        {
+            foreach (var version in versions)
+            {
+                await version.MeasureStartAsync();
+            }
+        }
+
+        versions.ForEach(version => version.PrintStartTime());
+        await Task.WhenAll(versions.Select(version => version.WatchIdleAsync(idleMinutes)));
+    }
+
+    /// <remarks>The process is killed afterwards, so that it does not slow down the other version's start.</remarks>
+    private async Task MeasureStartAsync()
+    {
+        await api.KillAsync();
+        var startedAt = Stopwatch.GetTimestamp();
+        await api.RestartAsync(CancellationToken.None);
+        _starts.AddElapsedSince(startedAt);
+        await api.KillAsync();
+    }
+
+    private void PrintStartTime() =>
+        Console.WriteLine($"{name, -12} start to /readyz: median {_starts.Percentile(0.5):0} ms (polled every 50 ms)");
+
+    private async Task WatchIdleAsync(int minutes)
+    {
+        await api.RestartAsync(CancellationToken.None);
+        for (var minute = 1; minute <= minutes; minute++)
+        {
+            await Task.Delay(TimeSpan.FromMinutes(1), TimeProvider.System);
+            var memory = ProcessMemory.Read(api.ProcessId);
+            Console.WriteLine(
+                $"{name, -12} idle for {minute} min: {memory.Resident} MB resident, {memory.Anonymous} MB anonymous"
+            );
+        }
     }
 }

@@ -102,19 +102,12 @@ internal sealed class TallyMemory(ApiProcess api)
         }
     }
 
-    /// <remarks>The resident size includes mapped program files. The anonymous part is what a limit cannot reclaim.</remarks>
     private void PrintMemory(string label)
     {
-        var status = File.ReadAllLines($"/proc/{api.ProcessId}/status");
+        var memory = ProcessMemory.Read(api.ProcessId);
         Console.WriteLine(
-            $"{label, -44} {Stopwatch.GetElapsedTime(_startedAt).TotalSeconds, 8:0} {GetMegabytes("VmRSS:"), 13} "
-                + $"{GetMegabytes("RssAnon:"), 10} {GetMegabytes("VmHWM:"), 6}"
+            $"{label, -44} {Stopwatch.GetElapsedTime(_startedAt).TotalSeconds, 8:0} {memory.Resident, 13} "
+                + $"{memory.Anonymous, 10} {memory.PeakResident, 6}"
         );
-
-        long GetMegabytes(string name)
-        {
-            var line = status.First(candidate => candidate.StartsWith(name, StringComparison.Ordinal));
-            return long.Parse(line[name.Length..^"kB".Length], CultureInfo.InvariantCulture) >> 10;
-        }
     }
 }
