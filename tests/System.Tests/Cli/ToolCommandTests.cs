@@ -91,6 +91,18 @@ public sealed class ToolCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task Restore_WithEncryptedSecrets_ExitsWithCode0()
+    {
+        const string Key = "--Secrets:Key=six words that nobody will guess";
+        await using var api = await ApiServer.StartAsync(Key);
+        await _program.RunAsync(["backup", "night.backup", "--Data:Path", api.DataPath, Key]);
+
+        var (code, _, errors) = await _program.RunAsync(["restore", "night.backup", Key]);
+
+        Assert.Equal((0, ""), (code, errors));
+    }
+
+    [Fact]
     public async Task Restore_UnencryptedBackupWithAPassphraseSet_NeedsAnExplicitOption()
     {
         await _program.RunAsync(["token", "create", "--name", "planted", "--scope", "admin", "--Data:Path", "other"]);
