@@ -83,6 +83,12 @@ internal static class BackupCommands
             return Exit.WithMessage(Exit.InvalidUsage, problem);
         }
 
+        if (isBackup)
+        {
+            DataFolder.ThrowIfDatabaseMissing(settings);
+        }
+
+        DataFolder.EnsureWritable(data);
         using var stop = new CancellationTokenSource();
         using var interruption = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
         using var termination = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);

@@ -19,7 +19,6 @@ internal static class CommandRunner
         var data = builder.Services.GetSettings<DataOptions>();
         try
         {
-            EnsureDataFolder(data);
             if (arguments.Command == BackupCommands.Backup || arguments.Command == BackupCommands.Restore)
             {
                 return await BackupCommands.RunAsync(arguments.Parsed, builder.Services, builder.Configuration);
@@ -27,9 +26,10 @@ internal static class CommandRunner
 
             if (!arguments.StartsServer())
             {
-                return await ToolCommands.RunAsync(arguments.Parsed, builder.Build);
+                return await ToolCommands.RunAsync(arguments.Parsed, builder);
             }
 
+            DataFolder.EnsureWritable(data);
             if (
                 arguments.Command == Commands.Demo
                 && await RunningServerFile.TryConnectAsync(data, CancellationToken.None) is { } running
@@ -60,27 +60,6 @@ internal static class CommandRunner
         catch (Exception exception) when (exception is not HostAbortedException)
         {
             return Exit.WithMessage(Exit.Failure, DescribeFailure(exception));
-        }
-    }
-
-    private static void EnsureDataFolder(DataOptions data)
-    {
-        try
-        {
-            OwnerOnlyFile.CreateFolder(data.FullPath);
-            File.Create(
-                    Path.Combine(data.FullPath, $".probe-{Environment.ProcessId}"),
-                    bufferSize: 1,
-                    FileOptions.DeleteOnClose
-                )
-                .Dispose();
-        }
-        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
-        {
-            throw new IOException(
-                $"The data folder {data.FullPath} cannot be written to (setting Data:Path).",
-                exception
-            );
         }
     }
 

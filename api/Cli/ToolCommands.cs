@@ -5,7 +5,7 @@ namespace Actors.Api.Cli;
 /// <summary>The commands that need no running API process: token management, key generation and checks.</summary>
 internal static class ToolCommands
 {
-    public static async Task<int> RunAsync(ParseResult parsed, Func<WebApplication> build)
+    public static async Task<int> RunAsync(ParseResult parsed, WebApplicationBuilder builder)
     {
         var command = parsed.CommandResult.Command;
         var scopes = (parsed.GetValue(Commands.ScopeOption) ?? [])
@@ -19,26 +19,27 @@ internal static class ToolCommands
             return Exit.WithMessage(Exit.InvalidUsage, problem);
         }
 
-        await using var app = build();
+        await using var app = builder.Build();
+        var lacksDatabase = DataFolder.LacksDatabase(builder.Services);
+        if (command == Commands.CheckStatus)
+        {
+            return await CheckBbbServersAsync(app.Services, lacksDatabase);
+        }
+
+        if (command == Commands.TokenCreate)
+        {
+            return await CreateTokenAsync(parsed, scopes, app.Services, lacksDatabase);
+        }
+
+        DataFolder.ThrowIfDatabaseMissing(builder.Services);
+        DataFolder.EnsureWritable(app.Services.GetRequiredService<DataOptions>());
         if (command == ErasureCommands.Erasures)
         {
             return await ErasureCommands.RunAsync(parsed, app.Services);
         }
 
-        if (command == Commands.CheckStatus)
-        {
-            return PrintBbbChecks(
-                await app.Services.GetRequiredService<BbbServerChecker>().RunAsync(CancellationToken.None)
-            );
-        }
-
         var tokens = app.Services.GetRequiredService<TokenService>();
         var audit = app.Services.GetRequiredService<AuditStore>();
-        if (command == Commands.TokenCreate)
-        {
-            return await CreateTokenAsync(parsed, scopes, app.Services);
-        }
-
         if (command == Commands.RecordBackup)
         {
             await RecordBackupAsync(app.Services);
@@ -97,13 +98,29 @@ internal static class ToolCommands
     public static AuditEvent CreateAuditEvent(string what, string about, int status = StatusCodes.Status200OK) =>
         new($"{Environment.UserName} at the server's machine", "", what, about, $"{status}");
 
-    private static async Task<int> CreateTokenAsync(ParseResult parsed, string[] scopes, IServiceProvider services)
+    private static async Task<int> CreateTokenAsync(
+        ParseResult parsed,
+        string[] scopes,
+        IServiceProvider services,
+        bool lacksDatabase
+    )
     {
         if (!TryReadExpiry(parsed.GetValue(Commands.ExpiresOption), services, out var expiresAt))
         {
             return Exit.WithMessage(
                 Exit.InvalidUsage,
                 $"--expires must be a time in the future. {TimeConverter.FormatHint}"
+            );
+        }
+
+        var data = services.GetRequiredService<DataOptions>();
+        DataFolder.EnsureWritable(data);
+        if (lacksDatabase)
+        {
+            // This is not an error, because an installation script may create a token before the first start.
+            await Console.Error.WriteLineAsync(
+                $"Creating a new database in {data.FullPath}. The token will not work in an existing installation. "
+                    + DataFolder.WrongFolderAdvice
             );
         }
 
@@ -156,6 +173,26 @@ internal static class ToolCommands
         var zone = services.GetRequiredService<PublicOptions>().Zone;
         var now = services.GetRequiredService<TimeProvider>().GetUtcNow();
         return Times.TryParse(text, zone, out expiresAt) && (text is null || expiresAt > now);
+    }
+
+    private static async Task<int> CheckBbbServersAsync(IServiceProvider services, bool lacksDatabase)
+    {
+        BbbServerSet servers;
+        if (lacksDatabase)
+        {
+            var folder = services.GetRequiredService<DataOptions>().FullPath;
+            await Console.Error.WriteLineAsync(
+                $"There is no database in {folder}, so only the servers in the settings are checked."
+            );
+            servers = new BbbServerSet(services.GetRequiredService<MeetingOptions>(), []);
+        }
+        else
+        {
+            servers = await services.GetRequiredService<BbbServerProvider>().ReadAsync(CancellationToken.None);
+        }
+
+        var checker = services.GetRequiredService<BbbServerChecker>();
+        return PrintBbbChecks(await checker.RunAsync(servers, CancellationToken.None));
     }
 
     private static int PrintBbbChecks(ImmutableArray<BbbServerCheckResult> results)

@@ -99,13 +99,14 @@ internal sealed partial class MeetingService(
     }
 
     /// <summary>Tests the connectivity, secret and clock of every BigBlueButton server.</summary>
-    public Task<ImmutableArray<BbbServerCheckResult>> CheckServersAsync(
+    public async Task<ImmutableArray<BbbServerCheckResult>> CheckServersAsync(
         Caller caller,
         CancellationToken cancellationToken
     )
     {
         caller.EnsureScope(Scopes.MeetingsRead);
-        return check.RunAsync(cancellationToken);
+        var serverSet = await servers.ReadAsync(cancellationToken);
+        return await check.RunAsync(serverSet, cancellationToken);
     }
 
     private Task<(MeetingInfo Meeting, LinkInfo Link)> ChangeAsync(

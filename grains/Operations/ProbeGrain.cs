@@ -8,6 +8,7 @@ internal sealed class ProbeGrain(
     MailServerProvider mailServer,
     OrganisationProvider organisations,
     MailLayout layout,
+    BbbServerProvider bbbServers,
     BbbServerChecker bbb,
     TimeProvider time
 ) : Grain, IProbeGrain
@@ -42,7 +43,8 @@ internal sealed class ProbeGrain(
             Translatable("No BigBlueButton server is set up."),
             Translatable("Add one on the Meetings page.")
         );
-        var checks = await bbb.RunAsync(CancellationToken.None);
+        var servers = await bbbServers.ReadAsync(CancellationToken.None);
+        var checks = await bbb.RunAsync(servers, CancellationToken.None);
         return [.. checks.Select(DescribeBbbCheck).DefaultIfEmpty(none)];
     }
 

@@ -1,24 +1,20 @@
 namespace Actors.Meetings;
 
 /// <summary>Tests the connectivity, secret and clock of BigBlueButton servers, and suggests a fix on failure.</summary>
-public sealed class BbbServerChecker(
-    BbbHttp http,
-    BbbServerProvider servers,
-    IOptions<MeetingOptions> options,
-    TimeProvider time
-)
+public sealed class BbbServerChecker(BbbHttp http, IOptions<MeetingOptions> options, TimeProvider time)
 {
     /// <summary>The test fails if a server's clock differs from this host's by more than this.</summary>
     private static readonly TimeSpan s_maxClockSkew = TimeSpan.FromMinutes(2);
 
     /// <summary>Tests all servers concurrently and returns the results ordered by name.</summary>
     /// <remarks><c>Bbb:Timeout</c> applies to each request.</remarks>
-    public async Task<ImmutableArray<BbbServerCheckResult>> RunAsync(CancellationToken cancellationToken)
+    public async Task<ImmutableArray<BbbServerCheckResult>> RunAsync(
+        BbbServerSet servers,
+        CancellationToken cancellationToken
+    )
     {
-        var serverSet = await servers.ReadAsync(cancellationToken);
-
         // The simulated demo server has no URL.
-        var checks = serverSet
+        var checks = servers
             .All.Where(server => server.Value.Url is not null)
             .OrderBy(server => server.Key, StringComparer.Ordinal)
             .Select(server => RunAsync(server.Key, server.Value, cancellationToken));

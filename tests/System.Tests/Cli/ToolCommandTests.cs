@@ -9,6 +9,34 @@ public sealed class ToolCommandTests : IDisposable
 
     public void Dispose() => _program.Dispose();
 
+    [Theory]
+    [InlineData("backup night.backup")]
+    [InlineData("erasures list.json")]
+    [InlineData("record-backup")]
+    [InlineData("token list")]
+    [InlineData("token revoke 1")]
+    public async Task Command_WithoutADatabase_FailsAndCreatesNothing(string command)
+    {
+        var (code, _, errors) = await _program.RunAsync(command.Split(' '));
+
+        Assert.Equal(1, code);
+        Assert.Contains("There is no database in", errors, StringComparison.Ordinal);
+        Assert.Empty(Directory.GetFileSystemEntries(_program.Folder));
+    }
+
+    [Fact]
+    public async Task TokenCreate_WithoutADatabase_WarnsThatItCreatesOne()
+    {
+        string[] create = ["token", "create", "--name", "gate", "--scope", "admin"];
+
+        var first = await _program.RunAsync(create);
+        var second = await _program.RunAsync(create);
+
+        Assert.Equal(0, first.Code);
+        Assert.Contains("Creating a new database in", first.Errors, StringComparison.Ordinal);
+        Assert.Equal((0, ""), (second.Code, second.Errors));
+    }
+
     [Fact]
     public async Task TokenCreate_WithARunningApi_CreatesATokenThatTheApiAccepts()
     {
@@ -129,6 +157,7 @@ public sealed class ToolCommandTests : IDisposable
             """,
             Cancellation
         );
+        TestStorage.CopyEmptyDatabase(Path.Combine(_program.Folder, "other"));
         var (_, listed, _) = await _program.RunAsync(["erasures", "list.json", "--Data:Path", "other"]);
         await _program.RunAsync(["backup", "plain.backup", "--Data:Path", "other"]);
 
@@ -173,6 +202,7 @@ public sealed class ToolCommandTests : IDisposable
         (code, _, var errors) = await _program.RunAsync(["check-status"]);
         Assert.Equal(1, code);
         Assert.Contains("No BigBlueButton server is configured", errors, StringComparison.Ordinal);
+        Assert.Empty(Directory.GetFileSystemEntries(_program.Folder));
     }
 
     [Fact]
