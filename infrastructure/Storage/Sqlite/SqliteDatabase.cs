@@ -1,3 +1,4 @@
+using Dapper;
 using Microsoft.Data.Sqlite;
 
 namespace Actors.Storage;
@@ -45,6 +46,7 @@ internal sealed class SqliteDatabase : IDisposable
     /// Whether to lock the folder. True for the API process. False for CLI commands, which may run alongside it.
     /// </param>
     /// <exception cref="DataFolderInUseException">Another process has locked the folder.</exception>
+    /// <exception cref="InvalidDataException">One of the two database files has been lost.</exception>
     public static SqliteDatabase Open(string dataPath, bool exclusive = true)
     {
         var database = new SqliteDatabase(OwnerOnlyFile.CreateFolder(Path.GetFullPath(dataPath)), exclusive);
@@ -57,7 +59,9 @@ internal sealed class SqliteDatabase : IDisposable
                 OwnerOnlyFile.Write(database._pidFile, $"{Environment.ProcessId}");
             }
 
+            database.ThrowIfTablesFileLost();
             Schema.Upgrade(database._tablesFile, Schema.TablesFolder);
+            database.ThrowIfStateFileLost();
             Schema.Upgrade(database.StateFile, "sqlite-orleans");
             return database;
         }
@@ -115,6 +119,37 @@ internal sealed class SqliteDatabase : IDisposable
             throw new InvalidDataException($"A restore into {folder} did not finish. Run it again.");
         }
     }
+
+    /// <summary>The tables file is created first, so the state file never exists without it.</summary>
+    private void ThrowIfTablesFileLost()
+    {
+        if (HasContent(StateFile) && !HasContent(_tablesFile))
+        {
+            throw CreateLostFileException(_tablesFile);
+        }
+    }
+
+    /// <summary>
+    /// The state file is also absent after an interrupted first start. A token tells the two cases apart: every
+    /// installation has one, and it is stored only after both files were created.
+    /// </summary>
+    private void ThrowIfStateFileLost()
+    {
+        using var tables = Connect(_tablesFile);
+        var isUsed = tables.ExecuteScalar<bool>("SELECT EXISTS (SELECT 1 FROM api_token)");
+        if (isUsed && !HasContent(StateFile))
+        {
+            throw CreateLostFileException(StateFile);
+        }
+    }
+
+    private static bool HasContent(string file) => new FileInfo(file) is { Exists: true, Length: > 0 };
+
+    private static InvalidDataException CreateLostFileException(string file) =>
+        new(
+            $"The database file {file} is missing or empty, but the data folder has been used. "
+                + "Put the file back, or run 'restore FILE --replace' with a backup. To start over, use a new folder."
+        );
 
     private static int? ReadProcessId(string folder)
     {

@@ -117,6 +117,38 @@ public sealed class DataFolderTests : IDisposable
         Assert.Throws<IOException>(() => SqliteDatabase.Open(DataPath));
     }
 
+    [Theory]
+    [InlineData(SqliteDatabase.StateFileName)]
+    [InlineData(SqliteDatabase.TablesFileName)]
+    public async Task Open_UsedFolderWithAMissingOrEmptyFile_IsRejected(string name)
+    {
+        await using (var server = Open(exclusive: true))
+        {
+            await server.GetRequiredService<TokenStore>().InsertAsync(CreateToken("a"), Cancellation);
+        }
+
+        var file = Path.Combine(DataPath, name);
+        File.Delete(file);
+
+        var exception = Assert.Throws<InvalidDataException>(() => SqliteDatabase.Open(DataPath));
+        Assert.Contains($"{name} is missing or empty", exception.Message, StringComparison.Ordinal);
+        Assert.False(File.Exists(file));
+
+        await File.WriteAllBytesAsync(file, [], Cancellation);
+        Assert.Throws<InvalidDataException>(() => SqliteDatabase.Open(DataPath));
+    }
+
+    [Fact]
+    public void Open_AfterAnInterruptedFirstStart_CreatesTheStateFile()
+    {
+        SqliteDatabase.Open(DataPath).Dispose();
+        File.Delete(Path.Combine(DataPath, SqliteDatabase.StateFileName));
+
+        using var database = SqliteDatabase.Open(DataPath);
+
+        Assert.True(File.Exists(database.StateFile));
+    }
+
     private static ApiToken CreateToken(string id) =>
         new(id, "from the command line", ["admin"], [(byte)id[0]], DateTimeOffset.UnixEpoch, RevokedAt: null);
 
