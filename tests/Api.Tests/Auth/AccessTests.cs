@@ -448,8 +448,7 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         var callers = await CreateCallersAsync(campaign);
         var rules = ParseAccessRules(row => row.Method != "HUB");
         var routes = Routes.GetAll(api);
-        Assert.Empty(routes.Select(route => route.ToString()).Except(rules.Keys));
-        Assert.Empty(rules.Keys.Except(routes.Select(route => route.ToString())));
+        AssertTableMatches([.. routes.Select(route => route.ToString())], [.. rules.Keys]);
 
         var violations = new List<string>();
         var certificate = await campaign.NewCertificateAsync();
@@ -494,11 +493,8 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
             )
             .Where(hub => hub.Path != "/_blazor")
             .ToList();
-        var methods = hubs.SelectMany(hub => GetHubMethodNames(hub.HubType)).ToList();
-        Assert.Equal(
-            methods.Order(StringComparer.Ordinal),
-            rules.Keys.Select(row => row["HUB ".Length..]).Order(StringComparer.Ordinal)
-        );
+        var methods = hubs.SelectMany(hub => GetHubMethodNames(hub.HubType));
+        AssertTableMatches([.. methods.Select(method => $"HUB {method}")], [.. rules.Keys]);
 
         var violations = new List<string>();
         foreach (var caller in callers)
@@ -526,15 +522,22 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         Assert.True(violations.Count == 0, string.Join('\n', violations));
     }
 
+    private static void AssertTableMatches(string[] endpoints, string[] rows)
+    {
+        const string Table = $"{nameof(AccessTests)}.{nameof(AccessRuleTable)}";
+        var missing = endpoints
+            .Except(rows)
+            .Select(endpoint => $"Add the row '<rule> {endpoint}' to {Table}, whose comment lists the access rules.");
+        var obsolete = rows.Except(endpoints).Select(row => $"Remove '{row}' from {Table}: it is no longer mapped.");
+        string[] problems = [.. missing, .. obsolete];
+        Assert.True(problems.Length == 0, string.Join('\n', problems));
+    }
+
     private static Dictionary<string, string> ParseAccessRules(Func<Route, bool> isWanted) =>
         AccessRuleTable
             .Split('\n')
-            .Select(line =>
-                (
-                    Rule: line[..26].Trim(),
-                    Row: line[26..].Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
-                )
-            )
+            .Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))
+            .Select(words => (Rule: string.Join(' ', words[..^2]), Row: words[^2..]))
             .Where(row => isWanted(new Route(row.Row[0], row.Row[1])))
             .ToDictionary(row => string.Join(' ', row.Row), row => row.Rule, StringComparer.Ordinal);
 
