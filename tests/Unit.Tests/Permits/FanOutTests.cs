@@ -66,9 +66,12 @@ public sealed class FanOutTests
         Assert.InRange(attempts, FanOut.MaxOutageFailures, FanOut.MaxOutageFailures + MaxConcurrency);
     }
 
-    [Fact]
-    public async Task Run_AfterManyInvalidItems_StillProcessesTheRest()
+    [Theory]
+    [InlineData(typeof(FormatException))]
+    [InlineData(typeof(FileNotFoundException))]
+    public async Task Run_AfterManyInvalidItems_StillProcessesTheRest(Type exceptionType)
     {
+        var failure = (Exception)Activator.CreateInstance(exceptionType)!;
         var reached = false;
         var calls = FanOut.RunAndCountAsync(
             [.. Enumerable.Range(0, 501)],
@@ -76,26 +79,7 @@ public sealed class FanOutTests
             item =>
             {
                 reached |= item == 500;
-                return item < 500 ? throw new FormatException() : Task.FromResult(true);
-            },
-            TestContext.Current.CancellationToken
-        );
-
-        await Assert.ThrowsAsync<InvalidOperationException>(() => calls);
-        Assert.True(reached);
-    }
-
-    [Fact]
-    public async Task Run_AfterManyMissingFiles_StillProcessesTheRest()
-    {
-        var reached = false;
-        var calls = FanOut.RunAndCountAsync(
-            [.. Enumerable.Range(0, 501)],
-            MaxConcurrency,
-            item =>
-            {
-                reached |= item == 500;
-                return item < 500 ? throw new FileNotFoundException() : Task.FromResult(true);
+                return item < 500 ? throw failure : Task.FromResult(true);
             },
             TestContext.Current.CancellationToken
         );
