@@ -73,7 +73,7 @@ public sealed class CertificateSecret(ImmutableArray<byte> secret)
     }
 
     /// <summary>
-    /// Returns the 16-byte key of <see cref="HashBarcode"/> and <see cref="HashLookup"/>. Readers receive it, so that
+    /// Returns the 16-byte key of <see cref="HashBarcode"/> and <see cref="LookupHasher"/>. Readers receive it, so that
     /// they can hash what they scan. It reveals nothing about the other values that are derived from the secret.
     /// </summary>
     public byte[] GetLookupKey() => [.. LookupKey];
@@ -85,13 +85,7 @@ public sealed class CertificateSecret(ImmutableArray<byte> secret)
         return new(Base64Url.EncodeToString(hash.AsSpan(0, BarcodeHashBytes)), Barcodes.IsGuessable(barcode));
     }
 
-    /// <summary>Hashes an email address or a ticket number. See <see cref="LookupHasher.Hash"/>.</summary>
-    public string HashLookup(string text)
-    {
-        using var hasher = CreateLookupHasher();
-        return hasher.Hash(text);
-    }
-
+    /// <summary>Creates the hasher for email addresses and ticket numbers.</summary>
     public LookupHasher CreateLookupHasher() => new(LookupKey);
 
     private byte[] Hash(string purpose, Guid certificate) =>

@@ -60,7 +60,8 @@ public sealed class SnapshotTests(SharedApiFactory api)
         var snapshot = await DownloadedSnapshot.GetAsync(campaign, reader);
         var feed = await ReadFeedAsync(campaign, reader);
 
-        string[] lookups = [secret.HashLookup(Email), secret.HashLookup(Reference)];
+        using var hasher = secret.CreateLookupHasher();
+        string[] lookups = [hasher.Hash(Email), hasher.Hash(Reference)];
         var barcode = secret.HashBarcode(LongBarcode).Value;
         var line = snapshot.Tickets[ticket];
         Assert.Equal($" zoé o brien\t#{lookups[0]}\t#{lookups[1]}\t!{barcode}", snapshot.Keys[ticket]);
