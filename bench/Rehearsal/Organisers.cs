@@ -27,6 +27,7 @@ internal static class Organisers
         await admin.Field("Name").FillAsync("Camille Roux");
         await admin.Field("Email address").FillAsync("camille@example.org");
         await admin.Field("Organises events").CheckAsync();
+        await admin.Field("For all events, including future ones").CheckAsync();
         await admin.SubmitDialogAsync();
         return await admin.MainContent.Locator("code").InnerTextAsync();
     }
@@ -35,7 +36,6 @@ internal static class Organisers
     {
         await coordinator.Field("New password").FillAsync("violet tractor under rain");
         await coordinator.ClickAsync("Save and sign in");
-        await coordinator.ClickMenuAsync("Events");
         await Expect(coordinator.Page.Locator("body")).ToContainTextAsync(TownName);
         await coordinator.ClickAsync("New event");
         await coordinator.Field("Name").FillAsync(Festival.Name);
