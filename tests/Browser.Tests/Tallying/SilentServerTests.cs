@@ -29,4 +29,37 @@ public sealed class SilentServerTests
         Assert.Single(events);
         Assert.Equal("first", events[0].GetProperty("outcome").GetString());
     }
+
+    [Fact]
+    public async Task Scan_AfterTwoTimeouts_IsDecidedOfflineUntilTheApiResponds()
+    {
+        await using var api = await ApiProcess.StartAsync(Cancellation);
+        using var door = await CampaignClient.CreateAsync(api, "concert", Cancellation);
+        var (_, ada) = await door.AddCertificateAsync("Ada Lovelace", Cancellation);
+        var (_, grace) = await door.AddCertificateAsync("Grace Hopper", Cancellation);
+        var (_, alan) = await door.AddCertificateAsync("Alan Turing", Cancellation);
+        await using var phone = await Phone.CreateAsync();
+        await phone.OpenAsync(cameras: 0);
+        var page = new ReaderPage(phone);
+        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Cancellation));
+        await page.WaitUntilSynchronisedAsync();
+
+        await api.FreezeAsync();
+        await page.ScanAsync(ada, "unconfirmed");
+        await page.ScanAsync(ada, "unconfirmed");
+        await page.ScanAsync(ada, "first");
+        // Waking the phone must not make the next scan wait again.
+        await phone.Page.EvaluateAsync("() => document.dispatchEvent(new Event('visibilitychange'))");
+        await page.ScanAsync(grace, "first");
+        await page.ExpectTextAsync("#answer-word", "sur cet appareil");
+        await page.ScanAsync(ada, "seen");
+        await page.ExpectTextAsync("#status-text", "Sans réponse");
+        await page.SaveScreenshotAsync("silent-server");
+
+        await api.ResumeAsync();
+        await page.ExpectTextAsync("#pending", "Tout est envoyé");
+        await page.ExpectTextAsync("#link", "En ligne");
+        await page.ScanAsync(alan, "first");
+        await page.ExpectTextAsync("#answer-word", "Entrée enregistrée");
+    }
 }

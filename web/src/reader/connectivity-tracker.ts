@@ -3,14 +3,13 @@ import type { SyncResult } from '../shared/sync';
 /** Whether the API is reachable. `slow` means that the last request got no usable response. */
 export type Connectivity = 'online' | 'offline' | 'slow';
 
+/** After this many timeouts in a row, scans are decided locally until the API answers a background request. */
 const timeoutsBeforeSkippingApi = 2;
-/** After repeated timeouts, scans are decided locally for this long without calling the API. */
-const skipAfterTimeoutsMs = 15_000;
 /** After a network error, scans are decided locally for this long, or until a sync succeeds. */
 const skipAfterNetworkErrorMs = 10_000;
 
 /**
- * Tracks whether the API is reachable. After failures, scans skip the API for a while, so that the operator
+ * Tracks whether the API is reachable. After failures, scans skip the API, so that the operator
  * does not wait for a timeout on every scan.
  */
 export class ConnectivityTracker {
@@ -26,7 +25,8 @@ export class ConnectivityTracker {
 
   /** Whether to decide scans locally without calling the API. Background syncs continue to try the API. */
   get isKnownToBeDown(): boolean {
-    return !navigator.onLine || performance.now() < this.skipApiUntil;
+    const isSilent = this.timeoutCount >= timeoutsBeforeSkippingApi;
+    return !navigator.onLine || isSilent || performance.now() < this.skipApiUntil;
   }
 
   recordResult(result: SyncResult['kind'] | 'ok'): void {
@@ -36,8 +36,6 @@ export class ConnectivityTracker {
       this.lastStatus = 'offline';
     } else if (result === 'unknown') {
       this.timeoutCount++;
-      if (this.timeoutCount >= timeoutsBeforeSkippingApi)
-        this.skipApiUntil = performance.now() + skipAfterTimeoutsMs;
       this.lastStatus = 'slow';
     } else {
       this.timeoutCount = 0;

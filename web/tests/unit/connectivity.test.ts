@@ -32,17 +32,20 @@ describe('LinkState', () => {
     link = new ConnectivityTracker((state) => seen.push(state));
   });
 
-  it('skips the API after two timeouts', () => {
+  it('skips the API after two timeouts until it answers', () => {
     link.recordResult('unknown');
     expect(link.isKnownToBeDown).toBe(false);
     link.recordResult('unknown');
     expect(link.isKnownToBeDown).toBe(true);
-    vi.advanceTimersByTime(20_000);
-    expect(link.isKnownToBeDown).toBe(false);
-    link.recordResult('unknown');
+    vi.advanceTimersByTime(3_600_000);
+    link.handleNetworkChange();
+    link.recordResult('busy');
+    expect(link.isKnownToBeDown).toBe(true);
     link.recordResult('ok');
     expect(link.isKnownToBeDown).toBe(false);
     expect(seen.at(-1)).toBe('online');
+    link.recordResult('unknown');
+    expect(link.isKnownToBeDown).toBe(false);
   });
 
   it('skips the API after a network error until a request succeeds', () => {
