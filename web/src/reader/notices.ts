@@ -4,6 +4,7 @@ import { button, byId, create } from '../ui/dom';
 /** The severity of each notice. If there is not room for all, those higher in this list are shown. */
 const noticeLevels = {
   database: 'error',
+  'undo-limit': 'error',
   refused: 'error',
   full: 'error',
   'badge-failed': 'error',

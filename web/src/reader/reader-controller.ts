@@ -11,7 +11,7 @@ import { playFeedback } from './feedback';
 import { installationOffer } from './installation';
 import { listenToKeyboardScanner } from './keyboard-scanner';
 import { KioskMode } from './kiosk-mode';
-import { notices, showDatabaseErrorNotice } from './notices';
+import { notices, showDatabaseErrorNotice, showDismissibleNotice } from './notices';
 import type { ServiceWorkerState } from './offline-readiness';
 import { RecentScansView } from './recent-scans-view';
 import { ReviewList } from './review-list';
@@ -266,6 +266,7 @@ export class ReaderController {
 
   private handleResult(result: ScanResult): void {
     playFeedback(isAcceptedWithIncompleteData(result) ? 'unconfirmed' : result.tone);
+    notices.hide('undo-limit');
     installationOffer.handleScan();
     if (!result.certificate) this.cameraView.reportUnknownCode();
     this.reloadLists();
@@ -288,12 +289,21 @@ export class ReaderController {
   }
 
   private async undo(event: string): Promise<void> {
-    await this.session.undo(event);
+    const isUndone = await this.session.undo(event);
     this.reloadLists();
+    if (!isUndone) return showUndoLimitNotice();
+    notices.hide('undo-limit');
     notices.show('undone', { text: () => L('Scan undone.') });
     self.setTimeout(() => notices.hide('undone'), undoNoticeMs);
     await this.refresh();
   }
+}
+
+function showUndoLimitNotice(): void {
+  notices.hide('undone');
+  showDismissibleNotice('undo-limit', () =>
+    L('Not undone: this ticket already had two scans undone. Ask the organiser to undo this one.'),
+  );
 }
 
 function showUploadRefusedNotice(code: string): void {

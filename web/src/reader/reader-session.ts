@@ -41,6 +41,7 @@ import { deleteOldData } from '../shared/tally/retention';
 import { listNewestScans, loadReviewItems } from '../shared/tally/review-items';
 import { applyPush, recordOutcomes } from '../shared/tally/scan-log';
 import { recordResolve, recordUndo } from '../shared/tally/scans';
+import { exceedsUndoLimit } from '../shared/tally/undo-limit';
 import { recordWalkIn, uploadWalkIns, type WalkInDetails } from '../shared/tally/walk-ins';
 import { AttendeeSearch } from './attendee-search';
 import { ConnectivityTracker } from './connectivity-tracker';
@@ -254,11 +255,13 @@ export class ReaderSession {
     }
   }
 
-  /** Undoes an entry or exit made on this device. */
-  async undo(event: string): Promise<void> {
+  /** Undoes an entry or exit made on this device. Returns false if the ticket has reached the undo limit. */
+  async undo(event: string): Promise<boolean> {
+    if (await runWithDatabase((db) => exceedsUndoLimit(db, this.reader, event))) return false;
     await runWithDatabase((db) => recordUndo(db, this.reader, event));
     this.syncLoop.requestSync();
     this.notifyDatabaseChanged();
+    return true;
   }
 
   /** Marks a scan in the review list as resolved, which removes it from every reader's list. */
