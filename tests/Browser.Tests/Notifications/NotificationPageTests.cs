@@ -201,7 +201,7 @@ public sealed class NotificationPageTests
         await Expect(phone.Page.Locator("#problem")).ToContainTextAsync("open this page from your portal");
         await phone.Page.GotoAsync("about:blank");
         await phone.Page.GotoAsync(new Uri(portal.Api.BaseAddress, "/notifications#token=usr_AAAA.AAAA").AbsoluteUri);
-        await Expect(phone.Page.Locator("#problem")).ToContainTextAsync("Your session has expired");
+        await Expect(phone.Page.Locator("#problem")).ToContainTextAsync("This link is incomplete");
         await phone.SaveScreenshotAsync("notifications-over");
     }
 

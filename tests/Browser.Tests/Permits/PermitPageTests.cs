@@ -71,6 +71,11 @@ public sealed class PermitPageTests
         await Expect(page.Locator("#verdict")).ToHaveTextAsync("Valid");
         Assert.Equal(office.GetUrl("/permit"), page.Url);
         Assert.Contains(office.GetUrl("/permit"), asked.Select(url => url.Split('#')[0]));
+
+        await page.GotoAsync(link[..^1]);
+        await Expect(page.Locator("#link-problem")).ToContainTextAsync("This link is incomplete");
+        await Expect(page.Locator("#verdict")).ToBeHiddenAsync();
+        await phone.SaveScreenshotAsync("permit-incomplete-link");
     }
 
     [Fact]

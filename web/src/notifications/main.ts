@@ -64,9 +64,14 @@ async function runAndShowErrors(action: () => Promise<void>): Promise<void> {
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
     isOffline = error.code === 'offline';
-    if (error.code === 'user_token_expired' || error.code === 'user_token_needed') {
+    if (error.code === 'user_token_expired') {
       sessionData.removeItem(tokenStorageKey);
       showFatalError(() => L('Your session has expired. Open this page again from your portal.'));
+    } else if (error.code === 'user_token_needed') {
+      sessionData.removeItem(tokenStorageKey);
+      showFatalError(() =>
+        L('This link is incomplete or no longer valid. Open this page again from your portal.'),
+      );
     } else if (!isOffline) {
       describeError = () => L('Something went wrong: {reason}', { reason: error.message });
     }

@@ -37,7 +37,8 @@ export const formatInputDate = (born: string): string => born.split('-').reverse
  * fragment because browsers do not send it to the web server.
  */
 export function parseSharedLink(fragment: string, today: Date): PermitQuery | null {
-  const [, given, date] = /^#([^/]+)\/([^/]+)$/.exec(fragment) ?? [];
+  // The day needs both digits. Otherwise, a link that lost its last character would name another date.
+  const [, given, date] = /^#([^/]+)\/(\d{4}-\d{2}-\d{2})$/.exec(fragment) ?? [];
   const number = parsePermitNumber(given ?? '');
   const born = parseBirthDate(date ?? '', today);
   return number !== null && born !== null ? { number, born } : null;

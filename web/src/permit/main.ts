@@ -25,6 +25,7 @@ const iconPaths: Readonly<Record<CheckResult['kind'], string>> = {
 let lastCheck: { readonly query: PermitQuery; readonly outcome: CheckResult; readonly at: Date } | null =
   null;
 let isChecking = false;
+let isLinkIncomplete = false;
 /** The fields that failed validation at the last submission. */
 let invalidFields: readonly ('number' | 'born')[] = [];
 
@@ -35,6 +36,8 @@ function show(): void {
     number: L('Enter a number with at least six digits and no letters.'),
     born: L('Enter a valid date with a four-digit year, for example 31/12/1990.'),
   };
+  const linkProblem = L('This link is incomplete, so the permit was not checked. Enter its details below.');
+  setText(byId('link-problem'), isLinkIncomplete ? linkProblem : '');
   setText(byId('progress'), isChecking ? L('Checking…') : '');
   for (const id of ['number', 'born'] as const) {
     setText(byId(`${id}-problem`), invalidFields.includes(id) ? fieldErrors[id] : '');
@@ -70,6 +73,7 @@ function showResult(outcome: CheckResult, answer: ResultTexts, at: Date): void {
 async function runCheck(query: PermitQuery): Promise<void> {
   if (isChecking) return;
   isChecking = true;
+  isLinkIncomplete = false;
   // Clear the previous result, which could be mistaken for the result of this check.
   lastCheck = null;
   getInput('number').value = query.number;
@@ -114,8 +118,12 @@ async function copySharedLink(query: PermitQuery): Promise<void> {
  * number and date of birth from the URL, so that the browser's next user cannot see them.
  */
 function checkSharedLink(): void {
+  if (!location.hash) return;
   const query = parseSharedLink(location.hash, new Date());
-  if (location.hash) history.replaceState(null, '', location.pathname + location.search);
+  history.replaceState(null, '', location.pathname + location.search);
+  isLinkIncomplete = query === null;
+  lastCheck = null;
+  show();
   if (query) void runCheck(query);
 }
 

@@ -71,6 +71,12 @@ describe('a shared link', () => {
     expect(parseSharedLink(link.hash, today)).toEqual(question);
   });
 
+  it('asks nothing wherever it is cut off', () => {
+    const fragment = '#378335/1990-12-31';
+    for (let length = 0; length < fragment.length; length++)
+      expect(parseSharedLink(fragment.slice(0, length), today)).toBeNull();
+  });
+
   it.each(['', '#', '#378335', '#378335/1990-13-31', '#12/1990-12-31', '#378335/1990-12-31/x'])(
     'asks nothing when it ends with %j',
     (fragment) => expect(parseSharedLink(fragment, today)).toBeNull(),
