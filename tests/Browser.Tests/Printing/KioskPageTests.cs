@@ -120,6 +120,30 @@ public sealed partial class KioskPageTests
     }
 
     [Fact]
+    public async Task Kiosk_SimulatedOnATablet_ShowsTheWholeQrCodeAndItsTexts()
+    {
+        await using var api = await PrintTestSetup.StartApiAsync();
+        using var admin = api.CreateClient();
+        using var made = await admin.PostAsJsonAsync("/api/print/terminals", new { name = "Tablet" }, Cancellation);
+        var terminal = await made.Content.ReadFromJsonAsync<JsonNode>(Cancellation);
+        await using var browser = await SharedBrowser.NewContextAsync(new() { Locale = "fr-FR" });
+        var page = await browser.NewPageAsync();
+        await page.GotoAsync(new Uri(api.BaseAddress, $"/terminal#token={terminal!["token"]}&simulate").ToString());
+        await Expect(page.Locator("#qr")).ToHaveAttributeAsync("data-token", QrLinkPattern());
+
+        foreach (var (width, height) in ((int, int)[])[(768, 1024), (1024, 768)])
+        {
+            await page.SetViewportSizeAsync(width, height);
+            foreach (var selector in (string[])["#qr", ".code h2", ".terminal-code", "#scan-help"])
+            {
+                await Expect(page.Locator(selector)).ToBeInViewportAsync(new() { Ratio = 0.99f });
+            }
+
+            Assert.InRange((await page.Locator("#qr").BoundingBoxAsync())!.Height, 150, height);
+        }
+    }
+
+    [Fact]
     public async Task Kiosk_PrintingThroughTheBrowser_AddsNoHeaderAndExecutesCommands()
     {
         Prerequisites.Require(Prerequisite.Browser, Prerequisite.Display, Prerequisite.Shell, Prerequisite.Poppler);
