@@ -69,11 +69,17 @@ public sealed class MailLayout(OrganisationProvider organisations)
     /// <summary>Frames an email whose HTML is a fragment or missing.</summary>
     /// <param name="banner">HTML to show in white on the organisation's colour above the content, or null.</param>
     /// <param name="logo">The logo to embed, or null to show only the name.</param>
-    public OutgoingMail Frame(OutgoingMail mail, string? banner, OrganisationLogo? logo)
+    /// <param name="defaultPrivacyUrl">The privacy link if the organisation has set none.</param>
+    public OutgoingMail Frame(
+        OutgoingMail mail,
+        string? banner,
+        OrganisationLogo? logo,
+        string? defaultPrivacyUrl = null
+    )
     {
         var organisation = organisations.Current;
         var language = Languages.Find(mail.Language) ?? organisation.DefaultLanguage;
-        var links = ListLinks(organisation, language);
+        var links = ListLinks(organisation, language, defaultPrivacyUrl);
         var attachments = logo is null
             ? mail.Attachments
             : mail.Attachments.Add(new MailAttachment("logo.png", "image/png", logo.Png) { ContentId = LogoId });
@@ -118,15 +124,17 @@ public sealed class MailLayout(OrganisationProvider organisations)
     }
 
     /// <summary>Returns the legal and contact links that the organisation has set.</summary>
+    /// <param name="defaultPrivacyUrl">The privacy link if the organisation has set none.</param>
     public static IReadOnlyList<(string Label, string Url)> ListLinks(
         OrganisationProfile organisation,
-        Language language
+        Language language,
+        string? defaultPrivacyUrl
     )
     {
         (string Label, string? Url)[] links =
         [
             (language.L("Legal notice"), organisation.LegalNoticeUrl?.AbsoluteUri),
-            (language.L("Privacy"), organisation.PrivacyUrl?.AbsoluteUri),
+            (language.L("Privacy"), organisation.PrivacyUrl?.AbsoluteUri ?? defaultPrivacyUrl),
             (language.L("Accessibility"), organisation.AccessibilityUrl?.AbsoluteUri),
             (language.L("Contact"), organisation.ContactLink),
         ];

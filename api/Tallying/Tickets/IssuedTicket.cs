@@ -12,6 +12,7 @@ internal sealed record IssuedTicket(
     string? TypeColour,
     string QrText,
     string Code,
+    TicketValidity Validity,
     TicketLinks Links
 )
 {

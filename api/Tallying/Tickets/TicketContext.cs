@@ -22,6 +22,7 @@ internal sealed record TicketContext(CampaignInfo Campaign, EntryRules Rules, Ce
             TicketTypeColours.Get(Rules, holder.Type),
             holder.QrText,
             holder.Code,
+            new TicketValidity(Rules, Rules.FindType(holder.Type), holder.ValidityStart, holder.ValidityEnd),
             CreateLinks(holder.Id, site)
         );
 
@@ -38,6 +39,7 @@ internal sealed record TicketContext(CampaignInfo Campaign, EntryRules Rules, Ce
             TicketTypeColours.Get(Rules, type?.Id),
             s_sampleQrText,
             "XXXX-XXXX",
+            new TicketValidity(Rules, type, Start: null, End: null),
             CreateLinks(Guid.Empty, site)
         );
     }

@@ -1,3 +1,4 @@
+using System.Net;
 using Microsoft.Net.Http.Headers;
 
 namespace Actors.Api.Tallying;
@@ -8,12 +9,33 @@ internal static class TicketEndpoints
     public static void MapTickets(this IEndpointRouteBuilder app)
     {
         var ticket = app.MapGroup("/ticket/{campaign}")
+            .AddEndpointFilter(ExplainIncompleteLinkAsync)
             .LimitAttempts(GuessKind.Tickets, Problem.NotFound)
             .ExcludeFromDescription();
         ticket.MapGet("{uuid}", ShowAsync);
         ticket.MapGet("{uuid}/ticket.pdf", GetPdfAsync);
         ticket.MapGet("{uuid}/event.ics", GetCalendarAsync);
         ticket.MapGet("{uuid}/ticket.pkpass", GetPassAsync);
+    }
+
+    /// <summary>The key ends the link, so a cut shortens or removes it. Such a key is not counted as a guess.</summary>
+    private static async ValueTask<object?> ExplainIncompleteLinkAsync(
+        EndpointFilterInvocationContext context,
+        EndpointFilterDelegate next
+    )
+    {
+        var http = context.HttpContext;
+        var isIncomplete = CertificateSecret.IsTooShortForAccessKey(http.Request.Query["key"].ToString());
+        if (!isIncomplete || !SmallPage.IsBrowserNavigation(http))
+        {
+            return await next(context);
+        }
+
+        var language = http.GetLanguage(IssuedTicket.LanguageArea);
+        var title = language.L("This link is incomplete");
+        var advice = language.L("Your ticket is not affected. Open it from your email again, or copy the whole link.");
+        var content = $"<p>{WebUtility.HtmlEncode(advice)}</p>";
+        return SmallPage.Create(http, language, title, content, status: StatusCodes.Status404NotFound);
     }
 
     private static async Task<IResult> ShowAsync(HttpContext http, string campaign, string uuid)
@@ -36,7 +58,10 @@ internal static class TicketEndpoints
             return CreatePage(http, ticket, language);
         }
 
-        var content = await limiter.RunAsync(() => pdf.Write(ticket, language), http.RequestAborted);
+        var content = await limiter.RunAsync(
+            () => pdf.Write(WithAbsoluteLinks(http, ticket), language),
+            http.RequestAborted
+        );
         return Results.File(content, "application/pdf", ticket.GetFileName("pdf"));
     }
 
@@ -73,10 +98,20 @@ internal static class TicketEndpoints
             return CreatePage(http, ticket, language);
         }
 
-        var content = await limiter.RunAsync(() => wallet.Write(ticket, language), http.RequestAborted);
+        var content = await limiter.RunAsync(
+            () => wallet.Write(WithAbsoluteLinks(http, ticket), language),
+            http.RequestAborted
+        );
         return content is null
             ? RedirectToPage(ticket)
             : Results.File(content, WalletPass.ContentType, ticket.GetFileName("pkpass"));
+    }
+
+    /// <summary>Relative links do not work in a downloaded file.</summary>
+    private static IssuedTicket WithAbsoluteLinks(HttpContext http, IssuedTicket ticket)
+    {
+        var site = http.RequestServices.GetRequiredService<PublicUrlProvider>().GetBaseUrl(http.Request);
+        return ticket with { Links = ticket.Links with { Site = site } };
     }
 
     /// <summary>An email can link to a file that is no longer offered. The page shows what still is.</summary>

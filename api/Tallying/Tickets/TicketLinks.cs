@@ -16,6 +16,9 @@ internal sealed record TicketLinks(string Site, string Campaign, Guid Certificat
 
     public string Wallet => Create("/ticket.pkpass");
 
+    /// <summary>The absolute URL of the site's privacy notice, or null if the site's URL is unknown.</summary>
+    public string? Privacy => Site.Length == 0 ? null : $"{Site}/privacy";
+
     private string Create(string file)
     {
         var ticket = Certificate == Guid.Empty ? SampleSegment : Certificate.ToString();

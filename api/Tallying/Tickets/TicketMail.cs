@@ -62,7 +62,7 @@ internal sealed class TicketMail(
             ReplyTo = replyTo,
             Attachments = [qrCode],
         };
-        return layout.Frame(mail, RenderBanner(ticket, language), GetSmallLogo());
+        return layout.Frame(mail, RenderBanner(ticket, language), GetSmallLogo(), ticket.Links.Privacy);
     }
 
     private static string Encode(string text) => WebUtility.HtmlEncode(text);
@@ -80,6 +80,7 @@ internal sealed class TicketMail(
             ticket.IsSample ? IssuedTicket.GetSampleNotice(language) : "",
             ticket.EventName,
             .. ticket.ListFacts(language).Select(fact => fact.Value),
+            ticket.Validity.Describe(language),
             language.L("Ticket code: {code}", ticket.Code),
         ];
         string[] paragraphs =
@@ -113,6 +114,8 @@ internal sealed class TicketMail(
                     {Encode(fact.Label)}</span><br><b>{Encode(fact.Value)}</b></p>
                     """
             );
+        var validity = ticket.Validity.Describe(language);
+        var validityLine = validity.Length == 0 ? "" : $"<p style=\"margin:10px 12px\">{Encode(validity)}</p>";
         return $"""
             <div style="margin:20px 0;padding:8px;border:1px solid {colours.Line};border-radius:12px">
             <div style="display:inline-block;width:244px;max-width:100%;vertical-align:middle;text-align:center">
@@ -121,7 +124,7 @@ internal sealed class TicketMail(
             <div style="padding-bottom:6px;font-family:Consolas,Menlo,monospace;letter-spacing:1px">{ticket.Code}</div>
             </div>
             <div style="display:inline-block;width:250px;max-width:100%;vertical-align:middle">
-            {string.Concat(facts)}
+            {string.Concat(facts)}{validityLine}
             </div>
             </div>
             """;

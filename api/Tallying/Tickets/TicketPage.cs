@@ -7,7 +7,7 @@ namespace Actors.Api.Tallying;
 /// The page is one response that includes the QR code, so it works without scripts, and its service worker
 /// (web/src/sw/ticket.ts) has only that response to keep or to remove.
 /// </remarks>
-internal sealed class TicketPage(OrganisationProvider organisations, WalletPass wallet)
+internal sealed class TicketPage(OrganisationProvider organisations, WalletPass wallet, TimeProvider time)
 {
     public string Render(IssuedTicket ticket, Language language)
     {
@@ -33,6 +33,7 @@ internal sealed class TicketPage(OrganisationProvider organisations, WalletPass 
             <main>
             <article class="ticket">
             {RenderCover(ticket, organisation, language)}
+            {(isValid ? RenderValidity(ticket.Validity, language) : "")}
             {body}
             </article>
             {(isValid ? RenderActions(ticket, language) : "")}
@@ -123,7 +124,7 @@ internal sealed class TicketPage(OrganisationProvider organisations, WalletPass 
     private static string RenderFooter(IssuedTicket ticket, OrganisationProfile organisation, Language language)
     {
         var links = MailLayout
-            .ListLinks(organisation, language)
+            .ListLinks(organisation, language, defaultPrivacyUrl: "/privacy")
             .Select(link => $"<a href=\"{Encode(link.Url)}\">{Encode(link.Label)}</a>");
         var languages = DefaultCodeMail
             .OfferedLanguages.Where(other => other != language)
@@ -131,6 +132,38 @@ internal sealed class TicketPage(OrganisationProvider organisations, WalletPass 
                 $"<a href=\"{WithLanguage(ticket.Links.Page, other)}\" lang=\"{other.Code}\">{Encode(other.Name)}</a>"
             );
         return $"<footer><p>{string.Concat(links)}</p><p>{string.Concat(languages)}</p></footer>";
+    }
+
+    /// <summary>
+    /// Renders the validity dates and their warnings. The QR code stays on the page in any case, because a check-out
+    /// and a supervisor's override need it.
+    /// </summary>
+    private string RenderValidity(TicketValidity validity, Language language)
+    {
+        var description = validity.Describe(language);
+        if (description.Length == 0)
+        {
+            return "";
+        }
+
+        var always = new TimeWindow(DateTimeOffset.MinValue, DateTimeOffset.MaxValue);
+        var warnings = validity.GetSpan() is { } span
+            ? RenderWarning("early", language.L("This ticket is not valid yet"), always with { Until = span.From })
+                + RenderWarning("invalid", language.L("This ticket has expired"), always with { From = span.Until })
+            : RenderWarning("invalid", language.L("This ticket is not valid"), always);
+        return $"<div class=\"validity\">{warnings}<p>{Encode(description)}</p></div>";
+    }
+
+    /// <summary>Renders a warning that is visible during a period. The page's script keeps it up to date.</summary>
+    private string RenderWarning(string style, string text, TimeWindow period)
+    {
+        var from = period.From.ToUnixTimeMilliseconds();
+        var until = period.Until.ToUnixTimeMilliseconds();
+        var hidden = period.Contains(time.GetUtcNow()) ? "" : " hidden";
+        return string.Create(
+            CultureInfo.InvariantCulture,
+            $"<h2 class=\"{style}\" data-from=\"{from}\" data-until=\"{until}\"{hidden}>{Encode(text)}</h2>"
+        );
     }
 
     private string RenderActions(IssuedTicket ticket, Language language)

@@ -37,7 +37,7 @@ internal sealed class TicketPdf(FontLibrary fonts, OrganisationProvider organisa
             sheet.DrawOrganisation(logo);
             var coverBottom = sheet.DrawCover(ticket, top: Margin + LogoHeight + 18);
             var bottom = sheet.DrawBody(ticket, coverBottom);
-            sheet.DrawNotes(bottom + 20);
+            sheet.DrawNotes(ticket, bottom + 20);
         }
 
         text.Finish();
@@ -123,19 +123,25 @@ internal sealed class TicketPdf(FontLibrary fonts, OrganisationProvider organisa
             return bottom + 6;
         }
 
-        public void DrawNotes(double top)
+        public void DrawNotes(IssuedTicket ticket, double top)
         {
             var style = new TextStyle(10.5, Bold: false, _palette.Light.Ink);
             var advice = language.L("Show this QR code at the entrance, on your phone or on paper.");
             var warning = language.L("Keep it to yourself: a copy would admit someone else in your place.");
-            var y = DrawLines(advice, style, Margin, top, ContentWidth, maxLines: 2);
+            var y = top;
+            if (ticket.Validity.Describe(language) is { Length: > 0 } validity)
+            {
+                y = DrawLines(validity, style with { Bold = true }, Margin, y, ContentWidth, maxLines: 4) + 6;
+            }
+
+            y = DrawLines(advice, style, Margin, y, ContentWidth, maxLines: 2);
             DrawLines(warning, style, Margin, y, ContentWidth, maxLines: 2);
 
             string[] lines =
             [
                 MailLayout.FormatImprint(organisation),
                 .. MailLayout
-                    .ListLinks(organisation, language)
+                    .ListLinks(organisation, language, ticket.Links.Privacy)
                     .Select(link => $"{link.Label} · {link.Url.Replace("mailto:", "", StringComparison.Ordinal)}"),
             ];
             var small = new TextStyle(8.5, Bold: false, _palette.Light.InkSoft);

@@ -97,7 +97,7 @@ internal sealed class WalletPass(
         var organisation = organisations.Current;
         var kind = ticket.IsSample ? IssuedTicket.GetSampleNotice(language) : language.L("Your ticket");
         var links = MailLayout
-            .ListLinks(organisation, language)
+            .ListLinks(organisation, language, ticket.Links.Privacy)
             .Select((link, index) => ($"link-{index}", link.Label, link.Url));
         var barcode = new
         {
@@ -130,7 +130,10 @@ internal sealed class WalletPass(
                     ("dates", language.P("on a ticket", "When"), ticket.FormatDates(language)),
                     ("place", language.P("on a ticket", "Where"), ticket.Place)
                 ),
-                backFields = CreateFields(links.ToArray()),
+                backFields = CreateFields([
+                    ("validity", language.L("Your ticket"), ticket.Validity.Describe(language)),
+                    .. links,
+                ]),
             },
         };
     }

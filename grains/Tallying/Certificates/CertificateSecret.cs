@@ -24,6 +24,8 @@ public sealed class CertificateSecret(ImmutableArray<byte> secret)
     public string GetAccessKey(Guid certificate) =>
         Base64Url.EncodeToString(Hash("key", certificate).AsSpan(0, AccessKeyBytes));
 
+    public static bool IsTooShortForAccessKey(string key) => key.Length < Base64Url.GetEncodedLength(AccessKeyBytes);
+
     public bool VerifyAccessKey(Guid certificate, string key) =>
         CryptographicOperations.FixedTimeEquals(
             Encoding.UTF8.GetBytes(key),

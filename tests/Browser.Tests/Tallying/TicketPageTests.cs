@@ -36,4 +36,30 @@ public sealed class TicketPageTests
         await api.StopAsync();
         await Assert.ThrowsAnyAsync<PlaywrightException>(() => page.GotoAsync(url));
     }
+
+    [Fact]
+    public async Task Ticket_AsTimePasses_UpdatesItsValidityWarning()
+    {
+        var api = await SharedServer.GetAsync();
+        using var campaign = await api.CreateCampaignAsync("day-ticket");
+        var (uuid, _) = await campaign.AddCertificateAsync("Amara Okafor", Cancellation, TimeSpan.FromDays(1));
+        using var admin = api.CreateClient();
+        var saved = await admin.GetFromJsonAsync<JsonNode>($"/qrcode/day-ticket/get-certificate/{uuid}", Cancellation);
+        await using var browser = await SharedBrowser.NewContextAsync(new() { Locale = "en-GB" });
+        var page = await browser.NewPageAsync();
+        var warning = page.Locator(".validity h2:visible");
+        var now = TimeProvider.System.GetUtcNow().UtcDateTime;
+
+        await page.Clock.SetFixedTimeAsync(now.AddDays(-2));
+        await page.GotoAsync((string)saved!["data"]!["ticket_url"]!);
+        await Expect(warning).ToHaveTextAsync("This ticket is not valid yet");
+        await page.AssertAccessibleAndResponsiveAsync("ticket-early");
+
+        await page.Clock.SetFixedTimeAsync(now);
+        await Expect(warning).ToHaveCountAsync(0);
+
+        await page.Clock.SetFixedTimeAsync(now.AddDays(2));
+        await Expect(warning).ToHaveTextAsync("This ticket has expired");
+        await page.AssertAccessibleAndResponsiveAsync("ticket-expired");
+    }
 }

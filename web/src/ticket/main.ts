@@ -1,6 +1,9 @@
-// The API renders the ticket page (api/Tallying/Tickets/TicketPage.cs). This script only saves it for offline use.
+// The API renders the ticket page (api/Tallying/Tickets/TicketPage.cs). This script saves it for offline use, and
+// keeps its validity warnings up to date.
 import { getTicketCacheKey, ticketAssets, ticketCacheName } from '../shared/ticket-cache';
 import './ticket.css';
+
+const warningIntervalMs = 5_000;
 
 /** Returns once the ticket can be reopened without a network. */
 async function saveTicket(key: string): Promise<void> {
@@ -31,6 +34,17 @@ function waitUntilActive(registration: ServiceWorkerRegistration): Promise<void>
     check();
   });
 }
+
+/** A saved copy or an open tab can be days old, so the ticket may have become valid or expired since. */
+function updateValidityWarnings(): void {
+  const now = Date.now();
+  for (const warning of document.querySelectorAll<HTMLElement>('.validity h2')) {
+    warning.hidden = now < Number(warning.dataset.from) || now >= Number(warning.dataset.until);
+  }
+}
+
+updateValidityWarnings();
+setInterval(updateValidityWarnings, warningIntervalMs);
 
 // Only the page of a valid ticket has this note.
 const savedNote = document.getElementById('saved');

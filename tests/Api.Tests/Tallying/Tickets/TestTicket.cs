@@ -8,6 +8,11 @@ public sealed record TestTicket(string Uuid, Uri Page, string QrText, string Cod
         var uuid = await campaign.NewCertificateAsync(
             new { data = new { name }, metadata = new { email = email ?? "" } }
         );
+        return await LoadAsync(campaign, uuid);
+    }
+
+    public static async Task<TestTicket> LoadAsync(TallyCampaign campaign, string uuid)
+    {
         var response = await campaign.StaffClient.GetFromJsonAsync<JsonNode>(
             $"/qrcode/{campaign.Slug}/get-certificate/{uuid}",
             TestContext.Current.CancellationToken

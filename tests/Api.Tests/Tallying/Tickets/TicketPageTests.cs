@@ -20,8 +20,58 @@ public sealed class TicketPageTests(TallyApi api) : IClassFixture<TallyApi>
         Assert.Contains("Ada &lt;b&gt;", page, StringComparison.Ordinal);
         Assert.Contains(ticket.Code, page, StringComparison.Ordinal);
         Assert.Contains("16.–17. März 2036", WebUtility.HtmlDecode(page), StringComparison.Ordinal);
+        Assert.Contains("href=\"/privacy\"", page, StringComparison.Ordinal);
         Assert.Contains("/event.ics", page, StringComparison.Ordinal);
         Assert.DoesNotContain(".pkpass", page, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(null, "2020-03-16T17:00:00Z", "Valid until 16 Mar 2020 18:00.", "This ticket has expired")]
+    [InlineData("2090-03-16T08:00:00Z", null, "Valid from 16 Mar 2090 09:00.", "This ticket is not valid yet")]
+    [InlineData("2020-03-16T08:00:00Z", "2090-03-16T17:00:00Z", "09:00 until 16 Mar 2090 18:00.", null)]
+    public async Task Page_WithValidityDates_ShowsThemAndWarnsOutsideThem(
+        string? start,
+        string? end,
+        string dates,
+        string? warning
+    )
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var uuid = await campaign.NewCertificateAsync(
+            new
+            {
+                data = new { name = "Ada" },
+                validity_start = start,
+                validity_end = end,
+            }
+        );
+        var ticket = await TestTicket.LoadAsync(campaign, uuid);
+
+        var page = await campaign.AnonymousClient.GetStringAsync(new Uri($"{ticket.Page}&language=en"), Cancellation);
+
+        string[] warnings = ["This ticket has expired", "This ticket is not valid yet"];
+        var visible = warnings.Where(text => page.Contains($"\">{text}", StringComparison.Ordinal));
+        Assert.Equal(warning, visible.SingleOrDefault());
+        Assert.Contains(dates, page, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(22)]
+    [InlineData(40)]
+    public async Task Page_WithACutLink_SaysThatItIsIncomplete(int lostCharacters)
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var ticket = await TestTicket.IssueAsync(campaign, "Ada");
+        using var request = new HttpRequestMessage(HttpMethod.Get, ticket.Page.AbsoluteUri[..^lostCharacters]);
+        request.Headers.Add("Accept", "text/html");
+        request.Headers.Add("Accept-Language", "en");
+
+        using var response = await campaign.AnonymousClient.SendAsync(request, Cancellation);
+
+        var page = await response.Content.ReadAsStringAsync(Cancellation);
+        Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);
+        Assert.Contains("This link is incomplete", page, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -134,6 +184,8 @@ public sealed class TicketPageTests(TallyApi api) : IClassFixture<TallyApi>
         Assert.Equal(ticket.QrText, (string?)pass["barcodes"]![0]!["message"]);
         Assert.Equal("pass.org.example.tickets", (string?)pass["passTypeIdentifier"]);
         Assert.Equal("TEAM123456", (string?)pass["teamIdentifier"]);
+        var link = Assert.Single(pass["eventTicket"]!["backFields"]!.AsArray());
+        Assert.Equal(new Uri(ticket.Page, "/privacy").AbsoluteUri, (string?)link!["value"]);
         Assert.NotNull(archive.GetEntry("icon.png"));
     }
 

@@ -82,5 +82,16 @@ public sealed class TicketPlaceholdersTests
     }
 
     private static IssuedTicket CreateTicket(PersonName name) =>
-        new("Gala", new("UTC"), name, "", "", TypeColour: null, "QR", "CODE", new("", "gala", Guid.NewGuid(), "key"));
+        new(
+            "Gala",
+            new("UTC"),
+            name,
+            "",
+            "",
+            TypeColour: null,
+            "QR",
+            "CODE",
+            new(EntryRules.CreateDefault("UTC"), Type: null, Start: null, End: null),
+            new("", "gala", Guid.NewGuid(), "key")
+        );
 }

@@ -1,0 +1,41 @@
+namespace Actors.Api.Tallying;
+
+/// <summary>When a ticket admits its attendee: within its own dates, and within the periods of its type.</summary>
+/// <param name="Start">The start of the ticket's own validity, or null.</param>
+/// <param name="End">The exclusive end of the ticket's own validity, or null.</param>
+internal sealed record TicketValidity(EntryRules Rules, TicketType? Type, DateTimeOffset? Start, DateTimeOffset? End)
+{
+    /// <summary>Returns the span from the first valid moment to the last, or null if there is none.</summary>
+    public TimeWindow? GetSpan()
+    {
+        var own = new TimeWindow(Start ?? DateTimeOffset.MinValue, End ?? DateTimeOffset.MaxValue);
+        var periods = (Type?.Windows ?? [own])
+            .Select(window => Intersect(window, own))
+            .Where(period => period.From < period.Until)
+            .ToList();
+        return periods.Count == 0
+            ? null
+            : new TimeWindow(periods.Min(period => period.From), periods.Max(period => period.Until));
+    }
+
+    /// <summary>Describes the limits in the event's time zone. Returns an empty string if there are none.</summary>
+    public string Describe(Language language)
+    {
+        var sentences = new RuleSentences(Rules, language);
+        var ownDates = (Start, End) switch
+        {
+            ({ } start, { } end) => language.L(
+                "Valid from {start} until {end}.",
+                sentences.FormatDateTime(start),
+                sentences.FormatDateTime(end)
+            ),
+            ({ } start, null) => language.L("Valid from {start}.", sentences.FormatDateTime(start)),
+            (null, { } end) => language.L("Valid until {end}.", sentences.FormatDateTime(end)),
+            _ => "",
+        };
+        return Type?.Windows is null ? ownDates : $"{ownDates} {sentences.DescribeType(Type)}".TrimStart();
+    }
+
+    private static TimeWindow Intersect(TimeWindow one, TimeWindow other) =>
+        new(one.From > other.From ? one.From : other.From, one.Until < other.Until ? one.Until : other.Until);
+}
