@@ -31,7 +31,12 @@ internal sealed class TallyService(
     }
 
     /// <summary>Creates a campaign with a slug derived from its name. Fails if the slug is in use.</summary>
-    public Task<CampaignInfo> CreateCampaignAsync(Caller caller, SaveCampaign campaign) =>
+    /// <param name="checksOutNightly">Whether the main zone checks everybody out every night.</param>
+    public Task<CampaignInfo> CreateCampaignAsync(
+        Caller caller,
+        SaveCampaign campaign,
+        bool checksOutNightly = false
+    ) =>
         audit.DoAsync(
             caller,
             Scopes.TallyAdmin,
@@ -44,7 +49,10 @@ internal sealed class TallyService(
                 var details = await ParseEventDetailsAsync(slug, campaign);
                 var created = await grains.GetCampaignAdminGrain(slug).CreateAsync(Guid.NewGuid(), change)
                     ?? throw new ProblemException(TallyProblems.CampaignExists);
-                await UpdateEntryRulesAsync(slug, details, campaign.Capacity);
+                Zone[]? zones = checksOutNightly
+                    ? [new(Zone.MainId, DayEnds: RulePresets.NightlyCheckOut, CheckOut: true)]
+                    : null;
+                await UpdateEntryRulesAsync(slug, details, campaign.Capacity, zones);
                 cache.Invalidate(caller);
                 return created;
             },
@@ -362,11 +370,11 @@ internal sealed class TallyService(
     }
 
     /// <summary>Saves the settings that belong to the entry rules. The campaign's capacity is the main zone's.</summary>
-    private async Task UpdateEntryRulesAsync(string slug, EventDetails? details, int? capacity)
+    private async Task UpdateEntryRulesAsync(string slug, EventDetails? details, int? capacity, Zone[]? zones = null)
     {
-        if (details is not null || capacity is not null)
+        if (details is not null || capacity is not null || zones is not null)
         {
-            await grains.GetEntryRulesGrain(slug).ChangeAsync(new(Event: details, MainCapacity: capacity));
+            await grains.GetEntryRulesGrain(slug).ChangeAsync(new(zones, Event: details, MainCapacity: capacity));
         }
     }
 

@@ -18,7 +18,7 @@ internal sealed class RulePresets(EntryRules rules, int? entries, Language langu
     private const int WorkshopCapacity = 30;
 
     /// <summary>Late enough that an evening which runs past midnight still belongs to its day.</summary>
-    private static readonly TimeOnly s_nightlyCheckOut = new(4, 0);
+    public static readonly TimeOnly NightlyCheckOut = new(4, 0);
 
     private Zone MainZone => rules.Zones[0];
 
@@ -112,14 +112,14 @@ internal sealed class RulePresets(EntryRules rules, int? entries, Language langu
             throw new ProblemException(EntryRulesProblems.DatesNeeded);
         }
 
-        var zones = rules.Zones.Select(zone => zone with { DayEnds = s_nightlyCheckOut, CheckOut = true });
+        var zones = rules.Zones.Select(zone => zone with { DayEnds = NightlyCheckOut, CheckOut = true });
         var types = EventDays
             .List(rules.Event)
             .Select(
                 (day, index) =>
                     GetOrCreateType($"day-{index + 1}", Translatable("Day {number}", index + 1)) with
                     {
-                        Windows = [ZoneDays.GetPeriod(rules.Event, s_nightlyCheckOut, day)],
+                        Windows = [ZoneDays.GetPeriod(rules.Event, NightlyCheckOut, day)],
                     }
             );
         return new EntryRulesChange(Zones: [.. zones], Types: [.. types]);

@@ -47,4 +47,37 @@ public sealed class EventPagesConsoleTests(ConsoleHost host)
         await using var list = await host.OpenPageAsync("/console/campaigns");
         list.ShouldHaveRow("Future fair", "Corn Exchange", "16–17 March 2037", "Upcoming");
     }
+
+    [Theory]
+    [InlineData("nightly-two-days", "2037-03-17", true, "04:00")]
+    [InlineData("nightly-one-day", "2037-03-16", false, "00:00")]
+    public async Task EventsPage_NewEvent_ChecksOutNightlyIfItHasSeveralDays(
+        string slug,
+        string lastDay,
+        bool checksOut,
+        string dayEnds
+    )
+    {
+        await using var page = await host.OpenPageAsync("/console/campaigns?new=true");
+        await page.FillAsync("Name", slug);
+        await page.FillAsync("First day", "2037-03-16");
+        await page.FillAsync("Last day", lastDay);
+
+        await page.SubmitAsync();
+
+        var zone = await host.GetAsync($"/api/campaigns/{slug}/zones/main");
+        Assert.Equal((checksOut, dayEnds), ((bool)zone["checkOut"]!, (string)zone["dayEnds"]!));
+    }
+
+    [Fact]
+    public async Task SettingsPage_SeveralDaysWithoutNightlyCheckOut_Warns()
+    {
+        await host.PutAsync("/api/campaigns/extended", new { name = "Extended", startDate = "2037-03-16" });
+        await using var page = await host.OpenPageAsync("/console/campaigns/extended/settings");
+        Assert.False(page.ShowsText("refused the next day"));
+
+        await page.FillAsync("Last day", "2037-03-17");
+
+        page.ShouldShow("refused the next day");
+    }
 }
