@@ -329,7 +329,7 @@ internal sealed class PeopleImport(
         var questions = new QuestionList(table);
         var context = CreateContext(table, questions, rules, known, secret);
         var rows = table.Rows.Select(row => new PersonRow(context, row)).ToList();
-        var people = WithoutDuplicates(WithoutRepetitions(rows, questions));
+        var people = WithoutDuplicates(WithoutRepetitions(rows, questions, known, baselines));
         AttendeeMatcher.Match(people, rows, known, baselines, secret);
         var matched = people.FindAll(row => row.Result.Problem is null);
         new DeskChanges(baselines, questions, caller.HasScope(Scopes.TallyRead, slug)).Resolve(matched);
@@ -380,7 +380,12 @@ internal sealed class PeopleImport(
     /// Returns the rows that stand for tickets. Rows with the same name and address and no ticket number may be
     /// namesakes, one buyer's tickets or a mistake, so the user decides.
     /// </summary>
-    private static List<PersonRow> WithoutRepetitions(List<PersonRow> rows, QuestionList questions)
+    private static List<PersonRow> WithoutRepetitions(
+        List<PersonRow> rows,
+        QuestionList questions,
+        IReadOnlyList<Holder> known,
+        ImportBaselines baselines
+    )
     {
         const string Separate = "separate";
         const string Skip = "skip";
@@ -413,7 +418,7 @@ internal sealed class PeopleImport(
             ]
         )
         {
-            Suggestion = Separate,
+            Suggestion = MayHaveBeenSkipped(repeated, known, baselines) ? null : Separate,
         };
         var isSkipped = questions.Ask(question) == Skip;
         foreach (var row in repeated)
@@ -423,6 +428,29 @@ internal sealed class PeopleImport(
         }
 
         return candidates.FindAll(row => row.Result.Outcome is not ImportOutcome.Skipped);
+    }
+
+    /// <summary>
+    /// Returns whether a repeated row was never imported although its attendee has a ticket. Answers are not stored, so
+    /// suggesting a ticket for it could reverse an earlier decision to leave it out.
+    /// </summary>
+    private static bool MayHaveBeenSkipped(
+        List<PersonRow> repeated,
+        IReadOnlyList<Holder> known,
+        ImportBaselines baselines
+    )
+    {
+        var imported = known.Select(holder => baselines.FindIdentity(holder.Id)).ToHashSet();
+        var ticketCounts = known
+            .Where(holder => !holder.Revoked)
+            .CountBy(holder => PersonKey.From(holder).Identity)
+            .ToDictionary();
+        return repeated
+            .Where(row => !imported.Contains(baselines.HashIdentity(row)))
+            .Where(row => ticketCounts.GetValueOrDefault(row.Key.Identity) <= row.Occurrence)
+            .Any(row =>
+                ticketCounts.ContainsKey(row.Key.Identity) || imported.Contains(baselines.HashNameAndEmail(row))
+            );
     }
 
     /// <summary>Returns the ticket types to create, and adds a warning to the rows whose type does not fit.</summary>

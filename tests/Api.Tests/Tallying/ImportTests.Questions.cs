@@ -225,6 +225,19 @@ public sealed partial class ImportTests
     }
 
     [Fact]
+    public async Task Import_RepeatedRowThatWasSkipped_IsAnOpenQuestion()
+    {
+        const string Twice = "Name;Status\nAda;paid\nAda;paid";
+        await ImportAsync(Twice, "answers=repeated:skip");
+
+        using var again = await PostImportFileAsync(new StringContent(Twice), "suggestions=true");
+
+        await again.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "questions_open");
+        Assert.Single(await ListAttendeesAsync());
+        Assert.Equal("1 new, 1 unchanged, line 3 row_repeated", await ImportAsync(Twice, "answers=repeated:separate"));
+    }
+
+    [Fact]
     public async Task Import_WorkbookWithSeveralSheetsAndLongNumbers_AsksAndLosesNoDigits()
     {
         using var book = new XLWorkbook();
