@@ -100,7 +100,7 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
             await page.RefreshUntilAsync(() =>
                 page.ShowsText("Checked in · Marie") && page.GetDefinitionValue("Inside now") == "1"
             );
-            Assert.Equal("–", page.GetDefinitionValue("Checked in"));
+            Assert.Equal("–", page.GetDefinitionValue("Arrived"));
         }
         finally
         {

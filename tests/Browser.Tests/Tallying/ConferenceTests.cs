@@ -177,13 +177,13 @@ public sealed class ConferenceTests
     private static async Task ExpectCountsAsync(ConsoleBrowser desk)
     {
         // The page opens on day 2.
-        await Expect(desk.DetailValue("Checked in today")).ToContainTextAsync("4 of ");
+        await Expect(desk.DetailValue("Arrived today")).ToContainTextAsync("4 of ");
         await Expect(desk.MainContent.Locator(".card:has(h2:text-is('Zones')) .bars .end"))
             .ToHaveTextAsync(["3", "0", "1 / 2"]);
         await Expect(desk.MainContent.GetByText("No open conflicts")).ToBeVisibleAsync();
         await CheckAppearanceAsync(desk, "conference-live");
         await desk.ClickAsync("All days");
-        await Expect(desk.DetailValue("Checked in")).ToContainTextAsync("6 of 799");
+        await Expect(desk.DetailValue("Arrived")).ToContainTextAsync("6 of 799");
 
         // The columns are zone, check-ins and check-outs.
         await desk.ClickAsync("Reports");
@@ -195,7 +195,7 @@ public sealed class ConferenceTests
         ];
         await Expect(desk.MainContent.Locator("#zones td")).ToHaveTextAsync(zones.SelectMany(row => row));
 
-        // The columns are ticket type, expected, checked in and no-shows. The main entrance, the lounge and the
+        // The columns are ticket type, expected, arrived and no-shows. The main entrance, the lounge and the
         // workshop each list day 1, then day 2.
         string[][] attendance =
         [
