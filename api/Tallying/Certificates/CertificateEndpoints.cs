@@ -40,7 +40,8 @@ internal static class CertificateEndpoints
                 "After an update, earlier QR codes remain valid, but readers mark them as outdated. The properties "
                     + "`type`, `note`, `blocked` and `barcodes` are not part of the QR code, and keep their values if "
                     + "omitted. `barcodes` lists up to 5 codes of other ticket shops, which are stored as hashes. A "
-                    + "date without a time in `validity_end` includes that whole day in the campaign's time zone."
+                    + "date without a time in `validity_end` includes that whole day in the campaign's time zone. "
+                    + "`data`, `metadata` and the validity are removed if omitted."
             );
         staff
             .MapGet("get-certificate/{uuid}", GetAsync)

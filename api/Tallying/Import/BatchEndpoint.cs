@@ -24,7 +24,9 @@ internal static class BatchEndpoint
             .WithDescription(
                 "A row that includes a `uuid` creates or updates that certificate, so it is safe to send again. "
                     + "The other rows are safe to send again with the same `Idempotency-Key` header. In "
-                    + "CSV, a cell in the column `barcodes` holds one barcode or a JSON array of barcodes."
+                    + "CSV, a cell in the column `barcodes` holds one barcode or a JSON array of barcodes. An update "
+                    + "replaces `data`, `metadata` and the validity, even if the row omits them. A JSON row that has "
+                    + "an unknown property and no `data` is refused."
             )
             .Produces<BatchReport>()
             .ProducesProblem(StatusCodes.Status404NotFound);

@@ -7,6 +7,7 @@ namespace Actors.Api.Tallying;
 internal sealed class JsonBatchReader(string campaign, TimeZoneInfo zone, Charset charset)
 {
     private const int MaxLineBytes = 64 << 10;
+    private const int MaxReportedNameLength = 100;
 
     private static readonly JsonSerializerOptions s_arrayOptions = new()
     {
@@ -18,6 +19,14 @@ internal sealed class JsonBatchReader(string campaign, TimeZoneInfo zone, Charse
         MaxDepth = 8,
         AllowDuplicateProperties = false,
     };
+
+    private static readonly string[] s_knownProperties =
+    [
+        "uuid",
+        .. RequestBodies
+            .SnakeCaseOptions.GetTypeInfo(typeof(CertificateBody))
+            .Properties.Select(property => property.Name),
+    ];
 
     public async IAsyncEnumerable<BatchRow> ReadArrayAsync(
         Stream body,
@@ -73,6 +82,32 @@ internal sealed class JsonBatchReader(string campaign, TimeZoneInfo zone, Charse
         }
     }
 
+    /// <summary>
+    /// Returns an error if a row's data seems to be misspelt or misplaced, because saving the row would empty the
+    /// certificate. Unknown properties beside <c>data</c> are ignored, as they were in version 0.1.0.
+    /// </summary>
+    private static LocalizableText? GetMisplacedDataError(JsonElement item)
+    {
+        if (item.TryGetProperty("data", out var data) && data.ValueKind != JsonValueKind.Null)
+        {
+            return null;
+        }
+
+        var unknown = item.EnumerateObject()
+            .Select(property => property.Name)
+            .FirstOrDefault(name => !s_knownProperties.Contains(name));
+        if (unknown is null)
+        {
+            return null;
+        }
+
+        return Translatable(
+            "The row has no 'data', and '{field}' is not a known property. Use: {known}.",
+            string.Concat(unknown.EnumerateRunes().Take(MaxReportedNameLength)),
+            string.Join(", ", s_knownProperties)
+        );
+    }
+
     private BatchRow ParseLine(BodyLine line)
     {
         if (!charset.TryConvertToUtf8(line.Text, out var text))
@@ -110,6 +145,11 @@ internal sealed class JsonBatchReader(string campaign, TimeZoneInfo zone, Charse
             if (hasUuid && (uuid.ValueKind != JsonValueKind.String || !Uuids.TryParse(uuid.GetString(), out id)))
             {
                 return BatchRow.Invalid(line, Translatable("'uuid' must be a UUID."));
+            }
+
+            if (GetMisplacedDataError(item) is { } error)
+            {
+                return BatchRow.Invalid(line, error);
             }
 
             var body = item.Deserialize<CertificateBody>(RequestBodies.SnakeCaseOptions.WithTimeZone(zone))!;

@@ -32,6 +32,34 @@ public sealed class CertificateBatchTests(SharedApiFactory api)
         Assert.Equal("Ada", (string?)(await saved.ReadJsonAsync())["data"]!["name"]);
     }
 
+    [Theory]
+    [InlineData("application/json", """[{"uuid":"@","name":"Bob"}]""", "'name'")]
+    [InlineData("application/x-ndjson", """{"uuid":"@","type":"vip","Data":{"name":"Bob"}}""", "'Data'")]
+    public async Task JsonRow_WithMisplacedData_IsRefusedAndKeepsTheAttendee(string type, string template, string named)
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var id = await campaign.NewCertificateAsync(new { data = new { name = "Ada" } });
+        var body = template.Replace("@", id, StringComparison.Ordinal);
+
+        var report = await PostBatchAndReadReportAsync(campaign, type, body);
+
+        var refused = Assert.Single(report["refused"]!.AsArray())!;
+        Assert.Contains(named, (string?)refused["reason"], StringComparison.Ordinal);
+        Assert.Equal("Ada", await GetAttendeeNameAsync(campaign, Guid.Parse(id)));
+    }
+
+    [Theory]
+    [InlineData("""[{"data":{"name":"Ada"},"source":"shop"}]""")]
+    [InlineData("""[{"validityEnd":"2200-01-01"}]""")]
+    public async Task JsonRow_WithDataOrOnlyKnownProperties_IsSaved(string body)
+    {
+        using var campaign = await api.NewCampaignAsync();
+
+        var report = await PostBatchAndReadReportAsync(campaign, "application/json", body);
+
+        Assert.Equal(1, (int)report["saved"]!);
+    }
+
     [Fact]
     public async Task JsonLines_WithOneMalformedLine_SavesTheOtherLines()
     {
