@@ -29,7 +29,8 @@ internal static class CertificateEndpoints
             .WithExample(Examples.SaveCertificate, Examples.CertificateSaved)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("createCertificate")
-            .WithSummary("Creates a certificate.");
+            .WithSummary("Creates a certificate.")
+            .WithDescription("Each request creates another certificate. To retry safely, put a UUID in the path.");
         staff
             .MapPost("save-certificate/{uuid}", SaveAsync)
             .WithExample(Examples.SaveCertificate, Examples.CertificateSaved)

@@ -29,7 +29,8 @@ internal static class BatchEndpoint
                     + "an unknown property and no `data` is refused."
             )
             .Produces<BatchReport>()
-            .ProducesProblem(StatusCodes.Status404NotFound);
+            .ProducesProblem(StatusCodes.Status404NotFound)
+            .ProducesProblem(StatusCodes.Status409Conflict);
 
     private static async Task<BatchReport> CreateAsync(
         HttpContext http,
@@ -37,7 +38,8 @@ internal static class BatchEndpoint
         TallyService tally,
         EntryRulesLookup rules,
         TimeProvider time,
-        string slug
+        string slug,
+        [FromHeader(Name = "Idempotency-Key")] string? idempotencyKey
     )
     {
         using var timeout = new CancellationTokenSource(s_timeout, time);
@@ -64,8 +66,7 @@ internal static class BatchEndpoint
                 ),
             };
             var language = http.FindRequestedLanguage(area: null) ?? Language.English;
-            var idempotencyKey = http.Request.Headers["Idempotency-Key"].ToString();
-            var report = await tally.ImportAsync(caller, slug, rows, idempotencyKey, language, linked.Token);
+            var report = await tally.ImportAsync(caller, slug, rows, idempotencyKey ?? "", language, linked.Token);
             if (report is { Saved: 0, Refused: [{ Code: BatchRow.MalformedErrorCode } malformed] })
             {
                 throw new ProblemException(

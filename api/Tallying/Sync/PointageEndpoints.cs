@@ -28,7 +28,10 @@ internal static class PointageEndpoints
             .WithName("synchronise")
             .WithSummary("Uploads a reader's scans and returns the campaign's new scan events.")
             .WithDescription(
-                "With `\"protocol\":2`, the response lists the events of all zones, and without a cursor it starts at "
+                "To let Actors decide, send `\"answer\":\"ask\"` and a new `event` UUID for each scan, and admit only "
+                    + "if its `answer` in `outcomes` is `admitted`. Without `ask`, a late scan counts as admitted even "
+                    + "if the ticket is used. Retry an `unconfirmed` scan with the same `event`. "
+                    + "With `\"protocol\":2`, the response lists the events of all zones, and without a cursor it starts at "
                     + "the beginning of the log. Other clients receive only the events of their reader's zone. An "
                     + "event can have a `barcode` of another ticket shop instead of a `certificate`. When the "
                     + "response's `epoch` changes, upload the recent scans again with `\"resent\":true`."
