@@ -17,6 +17,7 @@ namespace Actors.Tallying;
 /// The certificate's current state without its data, or null if it was not looked up or is not in this campaign.
 /// </param>
 /// <param name="BarcodeOwner">For a scan of a known barcode, its certificate. The API process sets it.</param>
+/// <param name="IsQrText">Whether the barcode was the text of a QR code of Actors. The API process sets it.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.scan-result")]
 public sealed record ScanResult(
     Guid EventId,
@@ -26,5 +27,6 @@ public sealed record ScanResult(
     bool WrongDirection = false,
     Scan? Stored = null,
     CertificateChange? Certificate = null,
-    Guid? BarcodeOwner = null
+    Guid? BarcodeOwner = null,
+    bool IsQrText = false
 );

@@ -48,7 +48,7 @@ internal sealed class BarcodeScans(SyncRequest request, Dictionary<string, Guid?
             }
             else if (owners.TryGetValue(barcode, out var owner))
             {
-                var result = remaining.Dequeue();
+                var result = remaining.Dequeue() with { IsQrText = QrTextHint.AppliesTo(barcode) };
                 merged.Add(result.Outcome == ScanOutcome.Unknown ? result : result with { BarcodeOwner = owner });
             }
             else

@@ -34,7 +34,8 @@ internal static class PointageEndpoints
                     + "With `\"protocol\":2`, the response lists the events of all zones, and without a cursor it starts at "
                     + "the beginning of the log. Other clients receive only the events of their reader's zone. An "
                     + "event can have a `barcode` of another ticket shop instead of a `certificate`. When the "
-                    + "response's `epoch` changes, upload the recent scans again with `\"resent\":true`."
+                    + "response's `epoch` changes, upload the recent scans again with `\"resent\":true`. "
+                    + QrTextHint.Message
             );
         pages
             .MapPost(
@@ -235,6 +236,11 @@ internal static class PointageEndpoints
     ) => WithValidReaderAsync(grains, time, uuid, async reader =>
         {
             var body = await RequestBodies.BindAsync<BarcodeLookupRequest>(http, BarcodeLookupRequest.MaxBytes);
+            if (QrTextHint.AppliesTo(body.Barcode))
+            {
+                return TallyProblems.CodeUnknown.ToResult(Verbatim(QrTextHint.Message));
+            }
+
             var guess = await resolver.ResolveAsync(reader, body.Barcode, http, http.RequestAborted);
             if (guess.RetryAfter is { } wait)
             {

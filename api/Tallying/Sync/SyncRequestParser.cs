@@ -328,7 +328,9 @@ internal static class SyncRequestParser
             return Guid.Empty;
         }
 
-        throw new FormatException("'certificate' must be a UUID.");
+        var sent = GetOptionalProperty(item, "certificate") ?? GetOptionalProperty(item, "certificate_uuid");
+        var hint = QrTextHint.AppliesTo(ReadString(sent)) ? $" {QrTextHint.Message}" : "";
+        throw new FormatException($"'certificate' must be a UUID.{hint}");
     }
 
     /// <summary>Reads what the door said. Only a refused scan always has an answer.</summary>

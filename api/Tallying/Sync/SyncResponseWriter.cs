@@ -71,6 +71,11 @@ internal static class SyncResponseWriter
             json.WriteString("certificate", owner);
         }
 
+        if (result.IsQrText)
+        {
+            json.WriteString("hint", QrTextHint.Message);
+        }
+
         if (result.Returning)
         {
             json.WriteBoolean("returning", true);

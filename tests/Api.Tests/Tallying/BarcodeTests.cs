@@ -79,6 +79,28 @@ public sealed class BarcodeTests(SharedApiFactory api)
     }
 
     [Fact]
+    public async Task QrText_SentAsBarcodeOrCertificate_IsRefusedWithAdvice()
+    {
+        const string QrText = "AC1:6BF";
+        const string Advice = "send the UUID in its claim 7";
+        using var campaign = await api.NewCampaignAsync();
+        var reader = await campaign.NewReaderAsync();
+
+        var asBarcode = await ScanAsync(campaign, reader, TallyCampaign.CreateBarcodeScan(QrText));
+        using var lookup = await campaign.LookUpBarcodeAsync(reader, QrText);
+        using var asCertificate = await campaign.StaffClient.PostAsJsonAsync(
+            $"/pointage/?uuid={reader}".ToUri(),
+            new { events = new[] { TallyCampaign.CreateScan(QrText) } },
+            Cancellation
+        );
+
+        Assert.Equal("unknown", (string?)asBarcode["answer"]);
+        Assert.Contains(Advice, (string?)asBarcode["hint"], StringComparison.Ordinal);
+        Assert.Contains(Advice, (string?)(await lookup.ReadJsonAsync())["err_desc"], StringComparison.Ordinal);
+        Assert.Contains(Advice, (string?)(await asCertificate.ReadJsonAsync())["err_desc"], StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Sync_Barcode_IsAScanOfItsCertificate()
     {
         using var campaign = await api.NewCampaignAsync();
