@@ -28,6 +28,7 @@ public sealed class ClusterMonitoringTests
     {
         Prerequisites.Require(Prerequisite.Prometheus);
         await using var postgres = await PostgresServer.StartAsync();
+        await using var redis = await RedisServer.StartAsync(Cancellation);
         await using var collector = await TraceCollector.StartAsync();
         await using var bbb = await BbbDouble.StartAsync();
         await using var mail = await MailServer.StartAsync();
@@ -38,6 +39,7 @@ public sealed class ClusterMonitoringTests
         string[] Settings(int process) =>
             [
                 .. collector.ExporterArguments,
+                $"--ConnectionStrings:Redis={redis.ConnectionString}",
                 $"--Prometheus:Listen={targets[process]}",
                 $"--Bbb:Servers:visio:Url={bbb.Address}",
                 $"--Bbb:Servers:visio:Secret={bbb.Secret}",
