@@ -56,6 +56,7 @@ public sealed class FirstEventTests
         await Expect(desk.Row().Locator(".row-link")).ToHaveTextAsync(["Zoé Müller 001", "Zoé Müller 499"]);
         await desk.ClickAsync("Export");
         var list = Encoding.UTF8.GetString(await desk.DownloadAsync("Download CSV"));
+        TestContext.Current.TestOutputHelper?.WriteLine(list);
         Assert.Matches(@"^.+\n.*Zoé Müller 001.+zoe1@.+\n.*Zoé Müller 499.+zoe499@.+$", list);
     }
 
@@ -79,6 +80,9 @@ public sealed class FirstEventTests
         var reader = new ReaderPage(phone);
         await reader.OpenAsync(link);
         await reader.ExpectTextAsync("#answer-name", holder);
+
+        // On a busy machine, the first result can be "Not confirmed". Dismissing it would withdraw the scan.
+        await Expect(phone.Page.Locator("#answer:is([data-tone=first], [data-tone=seen])")).ToBeAttachedAsync();
         await reader.StopCameraAsync();
     }
 }
