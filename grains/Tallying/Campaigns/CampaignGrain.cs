@@ -131,10 +131,11 @@ internal sealed partial class CampaignGrain(
             return null;
         }
 
+        // Callers such as "api chaos" take this list as proof of what is stored, so it must not come from a cache.
         var since = time.GetUtcNow() - options.Value.RecentWindow;
-        var page = await tallyLog.ReadSinceAsync(Slug, after, limit, since, mayLag: false);
+        var page = await tallyLog.ReadSinceAsync(Slug, after, limit, since, LogSource.Database);
 
-        // The silo's cache of the newest rows does not notice that they have been anonymised.
+        // The rows are anonymised in the background, so some may still have names.
         return IsClosed ? page with { Events = [.. page.Events.Select(AnonymousReaders.RemoveNames)] } : page;
     }
 

@@ -42,11 +42,8 @@ internal interface ITallyLog
     /// </param>
     Task<EventPage> ReadAsync(string campaign, long after, int limit, CancellationToken cancellationToken);
 
-    /// <summary>
-    /// Like <see cref="ReadAsync"/>, but in a cluster the page may end up to <see cref="LogTailCache.MaxLag"/> before the
-    /// end of the log. The next read returns the remaining rows.
-    /// </summary>
-    Task<EventPage> ReadWithLagAsync(string campaign, long after, int limit);
+    /// <summary>Like <see cref="ReadAsync"/>, which uses <see cref="LogSource.Cache"/>, with a choice of source.</summary>
+    Task<EventPage> ReadFromAsync(LogSource source, string campaign, long after, int limit);
 
     /// <summary>Returns whether a position is greater than every position that the campaign's log has assigned.</summary>
     Task<bool> IsBeyondEndAsync(string campaign, long position);
@@ -59,20 +56,13 @@ internal interface ITallyLog
     /// After the database is restored from a backup, a client may hold a cursor beyond the end of the log. That cursor
     /// is treated as 0, or the client would miss new events.
     /// </remarks>
-    /// <param name="mayLag">Whether to read with <see cref="ReadWithLagAsync"/>.</param>
-    async Task<EventPage> ReadSinceAsync(string campaign, long after, int limit, DateTimeOffset since, bool mayLag)
+    async Task<EventPage> ReadSinceAsync(string campaign, long after, int limit, DateTimeOffset since, LogSource source)
     {
-        EventPage? page = null;
-        if (after > 0)
-        {
-            page = mayLag
-                ? await ReadWithLagAsync(campaign, after, limit)
-                : await ReadAsync(campaign, after, limit, CancellationToken.None);
-        }
-
+        var page = after > 0 ? await ReadFromAsync(source, campaign, after, limit) : null;
         if (page is null || (page.Events.IsEmpty && await IsBeyondEndAsync(campaign, after)))
         {
-            page = await ReadAsync(campaign, LogPositionCounter.GetPositionAt(since), limit, CancellationToken.None);
+            var currentSource = source == LogSource.LaggingCache ? LogSource.Cache : source;
+            page = await ReadFromAsync(currentSource, campaign, LogPositionCounter.GetPositionAt(since), limit);
         }
 
         return page.WithoutRevocations();

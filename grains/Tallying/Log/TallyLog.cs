@@ -69,10 +69,10 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         );
 
     public Task<EventPage> ReadAsync(string campaign, long after, int limit, CancellationToken cancellationToken) =>
-        ReadPageAsync(campaign, after, limit, mayLag: false, cancellationToken);
+        ReadPageAsync(campaign, after, limit, LogSource.Cache, cancellationToken);
 
-    public Task<EventPage> ReadWithLagAsync(string campaign, long after, int limit) =>
-        ReadPageAsync(campaign, after, limit, mayLag: true, CancellationToken.None);
+    public Task<EventPage> ReadFromAsync(LogSource source, string campaign, long after, int limit) =>
+        ReadPageAsync(campaign, after, limit, source, CancellationToken.None);
 
     public async Task<bool> IsBeyondEndAsync(string campaign, long position) =>
         position > _tails.GetKnownEnd(campaign)
@@ -191,13 +191,17 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         string campaign,
         long after,
         int limit,
-        bool mayLag,
+        LogSource source,
         CancellationToken cancellationToken
     )
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(limit, 1);
         limit = Math.Min(limit, MaxPageSize);
-        if (await _tails.ReadAsync(campaign, after, limit, mayLag, cancellationToken) is { } page)
+        var mayLag = source == LogSource.LaggingCache;
+        if (
+            source != LogSource.Database
+            && await _tails.ReadAsync(campaign, after, limit, mayLag, cancellationToken) is { } page
+        )
         {
             return page;
         }

@@ -146,8 +146,8 @@ internal sealed partial class ReaderGrain(
         var counters = _gossip!.Counters;
 
         // Every scan reads the log, so these reads share a query. A reader that only polls gets the current end.
-        var mayLag = !command.Events.IsEmpty;
-        var events = command.List is { } list ? await ReadEventsAsync(_reader!, list, mayLag) : null;
+        var source = command.Events.IsEmpty ? LogSource.Cache : LogSource.LaggingCache;
+        var events = command.List is { } list ? await ReadEventsAsync(_reader!, list, source) : null;
         return new(status, results, counters, events, _reader!.ZoneId);
     }
 
@@ -214,13 +214,13 @@ internal sealed partial class ReaderGrain(
         }
     }
 
-    private async Task<EventPage> ReadEventsAsync(ReaderInfo reader, ListEvents list, bool mayLag)
+    private async Task<EventPage> ReadEventsAsync(ReaderInfo reader, ListEvents list, LogSource source)
     {
         var since = time.GetUtcNow() - options.Value.RecentWindow;
         try
         {
             return await tallyLog
-                .ReadSinceAsync(reader.Campaign, list.After, list.Limit, since, mayLag)
+                .ReadSinceAsync(reader.Campaign, list.After, list.Limit, since, source)
                 .WaitAsync(s_logReadTimeout, time);
         }
         catch (Exception exception) when (exception is DependencyUnavailableException or TimeoutException)

@@ -80,10 +80,10 @@ internal sealed class StorageFaults : StorageInterceptor
             return log.ReadAsync(campaign, after, limit, cancellationToken);
         }
 
-        public Task<EventPage> ReadWithLagAsync(string campaign, long after, int limit)
+        public Task<EventPage> ReadFromAsync(LogSource source, string campaign, long after, int limit)
         {
             BeforeRead();
-            return log.ReadWithLagAsync(campaign, after, limit);
+            return log.ReadFromAsync(source, campaign, after, limit);
         }
 
         public Task<bool> IsBeyondEndAsync(string campaign, long position) => log.IsBeyondEndAsync(campaign, position);

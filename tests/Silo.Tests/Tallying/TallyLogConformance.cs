@@ -275,8 +275,8 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
         var since = Storage.Clock.GetUtcNow();
         var end = (await Log.AppendAsync(SampleScanLogRows.Create()))!.Value;
 
-        Assert.Empty((await Log.ReadSinceAsync("expo", end, 10, since, mayLag: true)).Events);
-        Assert.Single((await Log.ReadSinceAsync("expo", end + 1, 10, since, mayLag: true)).Events);
+        Assert.Empty((await Log.ReadSinceAsync("expo", end, 10, since, LogSource.LaggingCache)).Events);
+        Assert.Single((await Log.ReadSinceAsync("expo", end + 1, 10, since, LogSource.LaggingCache)).Events);
     }
 
     [Fact]

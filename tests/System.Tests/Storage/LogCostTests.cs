@@ -91,7 +91,13 @@ public sealed class LogCostTests : IDisposable
         /// <summary>Returns the positions of the new events.</summary>
         public async Task<List<long>> ReadAsync()
         {
-            var page = await log.ReadSinceAsync("expo", _cursor, 1_000, DateTimeOffset.UnixEpoch, mayLag: true);
+            var page = await log.ReadSinceAsync(
+                "expo",
+                _cursor,
+                1_000,
+                DateTimeOffset.UnixEpoch,
+                LogSource.LaggingCache
+            );
             _cursor = page.Cursor;
             return [.. page.Events.Select(logged => logged.Position)];
         }

@@ -124,7 +124,7 @@ public sealed class LogOrderTests : IDisposable
         }
 
         var queued = await QueueScansAsync();
-        var page = await Log.ReadSinceAsync("b", phoneCursor, 10, DateTimeOffset.UnixEpoch, mayLag: false);
+        var page = await Log.ReadSinceAsync("b", phoneCursor, 10, DateTimeOffset.UnixEpoch, LogSource.Cache);
 
         Assert.Equal(expected.Order(), queued.Order());
         Assert.DoesNotContain(delivered.Certificate, queued);
