@@ -32,6 +32,14 @@ public static class PostgresFailure
         exception is NpgsqlException { InnerException: TimeoutException }
         && exception.Message.StartsWith("The connection pool has been exhausted", StringComparison.Ordinal);
 
+    /// <summary>Returns whether a transaction was aborted by a lock timeout or a deadlock. It can be retried.</summary>
+    public static bool IsLockConflict(Exception? exception) =>
+        exception
+            is PostgresException
+            {
+                SqlState: PostgresErrorCodes.LockNotAvailable or PostgresErrorCodes.DeadlockDetected
+            };
+
     /// <summary>
     /// Returns whether a connection error at startup is worth retrying, because the database is unreachable or not
     /// ready yet. A wrong user name, password or database name is not.

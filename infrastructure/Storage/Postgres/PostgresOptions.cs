@@ -20,6 +20,11 @@ public sealed record PostgresOptions
     /// </summary>
     public TimeSpan StartupTimeout { get; init; }
 
+    /// <summary>
+    /// How often to retry a migration that could not lock its tables. A retry after a lock timeout takes four seconds.
+    /// </summary>
+    public int MigrationRetries { get; init; } = 15;
+
     /// <summary>Cancels the startup retries when the process is stopping.</summary>
     public CancellationToken StoppingToken { get; init; }
 

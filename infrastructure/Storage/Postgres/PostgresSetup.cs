@@ -13,10 +13,13 @@ internal static partial class PostgresSetup
 
     /// <summary>
     /// Creates a pool, validates the database settings and applies pending schema migrations. Retries for up to
-    /// <see cref="PostgresOptions.StartupTimeout"/> while the database is starting. Other errors are not retried.
+    /// <see cref="PostgresOptions.StartupTimeout"/> while the database is starting, and up to
+    /// <see cref="PostgresOptions.MigrationRetries"/> times after a lock conflict. Other errors are not retried.
     /// </summary>
     /// <exception cref="InvalidDataException">The database or its connection pooler is not supported.</exception>
-    /// <exception cref="DependencyUnavailableException">The database is unreachable or rejects the login.</exception>
+    /// <exception cref="DependencyUnavailableException">
+    /// The database is unreachable or rejects the login, or a table stays locked.
+    /// </exception>
     public static NpgsqlDataSource Open(
         PostgresOptions options,
         DatabaseRestoreDetector? guard = null,
@@ -28,6 +31,7 @@ internal static partial class PostgresSetup
         try
         {
             var startedAt = TimeProvider.System.GetTimestamp();
+            var retriesLeft = options.MigrationRetries;
             while (true)
             {
                 try
@@ -39,14 +43,22 @@ internal static partial class PostgresSetup
                     guard.Initialize(connection);
                     break;
                 }
+                catch (DependencyUnavailableException exception)
+                    when (PostgresFailure.IsLockConflict(exception.InnerException)
+                        && retriesLeft > 0
+                        && !options.StoppingToken.IsCancellationRequested
+                    )
+                {
+                    retriesLeft--;
+                    WaitBeforeRetry(exception);
+                }
                 catch (NpgsqlException exception)
                     when (PostgresFailure.IsTransientAtStartup(exception)
                         && TimeProvider.System.GetElapsedTime(startedAt) < options.StartupTimeout
                         && !options.StoppingToken.IsCancellationRequested
                     )
                 {
-                    LogWaiting(logger ?? NullLogger.Instance, PostgresFailure.ToIOException(exception).Message);
-                    options.StoppingToken.WaitHandle.WaitOne(s_retryDelay);
+                    WaitBeforeRetry(PostgresFailure.ToIOException(exception));
                 }
             }
 
@@ -57,6 +69,12 @@ internal static partial class PostgresSetup
         {
             source.Dispose();
             throw exception is NpgsqlException ? PostgresFailure.ToIOException(exception) : exception;
+        }
+
+        void WaitBeforeRetry(IOException problem)
+        {
+            LogWaiting(logger ?? NullLogger.Instance, problem.Message);
+            options.StoppingToken.WaitHandle.WaitOne(s_retryDelay);
         }
     }
 

@@ -1,3 +1,4 @@
+using Dapper;
 using Npgsql;
 
 namespace Actors.SystemTests.Storage;
@@ -37,6 +38,43 @@ public sealed class PostgresSchemaTests
             );
         Assert.Equal(scripts, QueryScalar<long>(after, "SELECT count(DISTINCT scriptname) FROM schemaversions"));
         Assert.Equal(scripts, QueryScalar<long>(after, "SELECT count(*) FROM schemaversions"));
+    }
+
+    [Fact]
+    public async Task Open_AfterMigrating_LeavesTheTimeoutsOnEveryConnection()
+    {
+        using var source = PostgresSetup.Open(await CreateOptionsAsync() with { MaxConnections = 3 });
+        await using var first = await source.OpenConnectionAsync(TestContext.Current.CancellationToken);
+        await using var second = await source.OpenConnectionAsync(TestContext.Current.CancellationToken);
+        await using var third = await source.OpenConnectionAsync(TestContext.Current.CancellationToken);
+
+        Assert.All([first, second, third], connection =>
+        {
+            Assert.NotEqual("0", connection.ExecuteScalar<string>("SHOW lock_timeout"));
+            Assert.NotEqual("0", connection.ExecuteScalar<string>("SHOW statement_timeout"));
+        });
+    }
+
+    [Fact]
+    public async Task Open_InEveryScript_BuildsIndexesWithoutTheStatementTimeout()
+    {
+        var options = await CreateOptionsAsync();
+        await using var observer = NpgsqlDataSource.Create(options.ConnectionString);
+        Execute(
+            observer,
+            """
+            CREATE SCHEMA test;
+            CREATE TABLE test.seen (timeout text);
+            CREATE FUNCTION test.record_timeout() RETURNS event_trigger LANGUAGE plpgsql
+              AS 'BEGIN INSERT INTO test.seen VALUES (current_setting(''statement_timeout'')); END';
+            CREATE EVENT TRIGGER on_index ON ddl_command_start WHEN TAG IN ('CREATE INDEX')
+              EXECUTE FUNCTION test.record_timeout()
+            """
+        );
+
+        using var source = PostgresSetup.Open(options);
+
+        Assert.Equal("0", QueryScalar<string>(observer, "SELECT string_agg(DISTINCT timeout, ' ') FROM test.seen"));
     }
 
     [Fact]

@@ -6,5 +6,4 @@ CREATE TABLE tally_exit_reader (
   PRIMARY KEY (campaign, reader)
 );
 
-$allow_full_scan$
 INSERT INTO tally_exit_reader (campaign, reader) SELECT DISTINCT campaign, reader FROM tally_event WHERE type = 3;

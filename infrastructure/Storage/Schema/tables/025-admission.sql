@@ -1,11 +1,21 @@
--- Entry rules and order-independent admission. The new columns are NULL in rows that version 0.1.0 wrote.
+-- Entry rules and order-independent admission.
+-- A scan locks tally_certificate before tally_event. This script uses the same order, to avoid a deadlock.
+
+-- revision: the number of changes. Unlike version, it also rises when the QR code stays the same.
+-- past_terms: JSON. The former type, validity, block and revocation, for offline scans that are uploaded late.
+ALTER TABLE tally_certificate ADD COLUMN revision bigint NOT NULL DEFAULT 0;
+ALTER TABLE tally_certificate ADD COLUMN ticket_type $key$;
+ALTER TABLE tally_certificate ADD COLUMN blocked boolean NOT NULL DEFAULT FALSE;
+ALTER TABLE tally_certificate ADD COLUMN note text;
+ALTER TABLE tally_certificate ADD COLUMN past_terms text;
+
+-- These columns are NULL in rows that version 0.1.0 wrote.
 -- zone: the reader's zone. Rows of version 0.1.0 get 'main' when their certificate is migrated.
 -- answer: what the door said (ScanAnswer).
 -- passage: the row's type if it is an admitted entry or an exit that has not been undone.
 -- terms, waived: JSON. What the rules said about an entry, and the refusals that a supervisor overrode.
 -- state: JSON. The certificate's check-in state after this row.
 -- counts, conflicts: JSON. What this row adds to its zone's counts, and the conflicts that it opens and closes.
-$allow_full_scan$
 ALTER TABLE tally_event ADD COLUMN zone $key$;
 ALTER TABLE tally_event ADD COLUMN answer smallint;
 ALTER TABLE tally_event ADD COLUMN passage smallint;
@@ -19,11 +29,3 @@ ALTER TABLE tally_event ADD COLUMN conflicts text;
 CREATE INDEX tally_event_passage ON tally_event (certificate, zone, passage, time, event_id) WHERE passage IS NOT NULL;
 CREATE INDEX tally_event_related ON tally_event (related_event, certificate) WHERE related_event IS NOT NULL;
 CREATE INDEX tally_event_unmigrated ON tally_event (certificate) WHERE zone IS NULL AND number IS NOT NULL;
-
--- revision: the number of changes. Unlike version, it also rises when the QR code stays the same.
--- past_terms: JSON. The former type, validity, block and revocation, for offline scans that are uploaded late.
-ALTER TABLE tally_certificate ADD COLUMN revision bigint NOT NULL DEFAULT 0;
-ALTER TABLE tally_certificate ADD COLUMN ticket_type $key$;
-ALTER TABLE tally_certificate ADD COLUMN blocked boolean NOT NULL DEFAULT FALSE;
-ALTER TABLE tally_certificate ADD COLUMN note text;
-ALTER TABLE tally_certificate ADD COLUMN past_terms text;

@@ -12,5 +12,4 @@ CREATE TABLE tally_campaign_lifecycle (
   change_cursor   bigint   NOT NULL DEFAULT 0
 );
 
-$allow_full_scan$
 CREATE INDEX tally_walk_in_campaign ON tally_walk_in (campaign, certificate);

@@ -7,5 +7,4 @@ CREATE TABLE tally_campaign_details (
 );
 
 -- The latest refusals, for the live page. An admitted scan does not update this index.
-$allow_full_scan$
 CREATE INDEX tally_event_refusal ON tally_event (campaign, id) WHERE answer >= 5;

@@ -1,6 +1,5 @@
 -- surname_key: sorts the attendee list by surname. An attendee who is already listed sorts by the whole name until the
 -- next change or scan, so that no campaign has to be indexed again.
-$allow_full_scan$
 ALTER TABLE tally_attendee ADD COLUMN surname_key $key$ NOT NULL DEFAULT '';
 UPDATE tally_attendee SET surname_key = name_key;
 
