@@ -82,13 +82,17 @@ public sealed class ClusterGuideTests
             Assert.NotEqual(old, Assert.Single(await GetRunningVersionsAsync(guide)));
 
             await RunSectionAndSaveReportAsync(guide, "Test fault tolerance", "chaos");
-            await RunSectionAndSaveReportAsync(guide, "Scale", "scale");
+
+            // Whether a new silo confirms its first scans in time depends on the free CPU. An HTTP error is never
+            // expected. The report lists the first failures, and HTTP errors with their URL.
+            var scaling = await RunSectionAndSaveReportAsync(guide, "Scale", "scale");
+            Assert.DoesNotMatch("(GET|POST) http", scaling);
 
             const string Campaigns =
                 """curl -H "Authorization: Bearer $ACTORS_TOKEN" --retry 20 $URL/api/campaigns | grep -o '"slug":"[^"]*"' | sort""";
             var before = await guide.RunCommandsAsync(Campaigns, Cancellation);
             await guide.RunSectionAsync("Restore", Cancellation);
-            Assert.Equal(3, before.Split('\n').Length);
+            Assert.Equal(4, before.Split('\n').Length);
             Assert.Equal(before, await guide.RunCommandsAsync(Campaigns, Cancellation));
 
             // Upgrade once more with empty program paths, as a reader of the guide would. The script then builds the
@@ -115,10 +119,11 @@ public sealed class ClusterGuideTests
             )
         ).Split('\n');
 
-    private static async Task RunSectionAndSaveReportAsync(Document guide, string section, string name) =>
-        await File.WriteAllTextAsync(
-            Path.Combine(Repository.Root, $"artifacts/test-results/{name}-report.txt"),
-            await guide.RunSectionAsync(section, Cancellation),
-            Cancellation
-        );
+    private static async Task<string> RunSectionAndSaveReportAsync(Document guide, string section, string name)
+    {
+        var report = await guide.RunSectionAsync(section, Cancellation);
+        var path = Repository.PathOf($"artifacts/test-results/{name}-report.txt");
+        await File.WriteAllTextAsync(path, report, Cancellation);
+        return report;
+    }
 }
