@@ -56,7 +56,9 @@ public sealed class RetentionMarkerTests
         await RunDailyScrubAsync(server, clock);
 
         var data = await ReadAsync();
-        data.Add("log", server.Log);
+
+        // Mask the log as the console formatters do, because Orleans names the grain when it warns of a slow turn.
+        data.Add("log", Silo.Telemetry.Masking.MaskSecrets(server.Log));
         MarkerAssert.Gone(data, scenario.Ada, scenario.Grace, scenario.Volunteer);
         MarkerAssert.Kept(data, scenario.Subscriber);
         MarkerAssert.NoProblems(
