@@ -48,6 +48,8 @@ export class Link {
   downSince: number | null = null;
   /** The new links that `reconnect` opened to replace this one, or null if it is not reconnecting. */
   replacementLinks: Link[] | null = null;
+  /** A newer link to the same peer. This link is dropped once that one has spare connections. */
+  successor: Link | null = null;
   private spares: SpareConnections<Connection> | null = null;
   private peerSpares: SpareConnections<LinkCode> | null = null;
   /** The number of times the spare connections were renewed. Both phones must agree on it to reconnect. */
@@ -80,6 +82,11 @@ export class Link {
 
   get isConnected(): boolean {
     return !this.isEnded && this.peerLog !== null && this.connection.isConnected;
+  }
+
+  /** Whether both phones have announced spare connections, without which a lost link cannot be replaced. */
+  get hasSpares(): boolean {
+    return this.spares !== null && this.peerSpares !== null;
   }
 
   /**

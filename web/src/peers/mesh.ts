@@ -62,9 +62,10 @@ export class Mesh implements LinkOwner {
 
   onHandshakeComplete(link: Link): void {
     // If two phones have several links to each other, only the phone with the smaller ID drops the extra
-    // ones. Otherwise, each phone could close the link that the other kept.
+    // ones. Otherwise, each phone could close the link that the other kept. They are not dropped yet, because
+    // their spare connections are the only way to reconnect until this link has its own.
     const hasSmallerId = this.ledger.ownLog!.pass.phone < link.peerLog!.pass.phone;
-    if (hasSmallerId) for (const duplicate of this.findOtherLinksToSamePeer(link)) this.dropLink(duplicate);
+    if (hasSmallerId) for (const duplicate of this.findOtherLinksToSamePeer(link)) duplicate.successor = link;
     void this.sendHeartbeats();
     this.onChange('doors');
   }
@@ -85,7 +86,7 @@ export class Mesh implements LinkOwner {
   private checkLinks(): void {
     const now = performance.now();
     for (const link of this.links) {
-      if (link.isEnded) this.dropLink(link);
+      if (link.isEnded || link.successor?.hasSpares) this.dropLink(link);
       else if (!link.peerLog) this.checkHandshake(link, now);
       else if (link.isConnected) this.handleLinkUp(link);
       else this.handleLinkDown(link, now);
@@ -109,7 +110,7 @@ export class Mesh implements LinkOwner {
     const downMs = now - link.downSince;
     if (
       downMs > dropAfterDownMs ||
-      this.findOtherLinksToSamePeer(link).some(({ isConnected }) => isConnected)
+      this.findOtherLinksToSamePeer(link).some(({ isConnected, hasSpares }) => isConnected && hasSpares)
     )
       this.dropLink(link);
     else if (downMs >= reconnectAfterMs && !link.replacementLinks)
