@@ -28,17 +28,30 @@ public sealed class ClusterFaultTests(ClusterFixture fixture)
         var creating = meetings.AssertNewMeetingsAreCreatedAsync(run.Cancellation);
         await silo.Process.KillAsync();
 
-        await Task.WhenAll(
-            creating,
-            run.WaitForAcknowledgedScansAsync(),
-            pages.AssertUpdatesArriveAsync(api, run.Cancellation),
-            meetings.AssertUsersJoinTheSameConferencesAsync(run.Cancellation),
-            printing.AssertJobsArriveAsync(run.Cancellation),
-            pushes.AssertAllAreDeliveredAsync(api, run.Cancellation)
-        );
-        await Cluster.WaitUntilDeclaredDeadAsync(silo, run.Cancellation);
+        try
+        {
+            await Task.WhenAll(
+                creating,
+                run.WaitForAcknowledgedScansAsync(),
+                pages.AssertUpdatesArriveAsync(api, run.Cancellation),
+                meetings.AssertUsersJoinTheSameConferencesAsync(run.Cancellation),
+                printing.AssertJobsArriveAsync(run.Cancellation),
+                pushes.AssertAllAreDeliveredAsync(api, run.Cancellation)
+            );
+            await Cluster.WaitUntilDeclaredDeadAsync(silo, run.Cancellation);
+        }
+        catch (HttpRequestException exception)
+        {
+            var outages = run.GetLoggedOutages().Order(StringComparer.Ordinal).TakeLast(10);
+            Assert.Fail($"A request failed. The latest outages were:\n{string.Join('\n', outages)}\n{exception}");
+        }
+        finally
+        {
+            // Later tests share this cluster, and would time out waiting for the silo.
+            using var restart = Deadline.Start();
+            await silo.StartAsync(restart.Token);
+        }
 
-        await silo.StartAsync(run.Cancellation);
         await run.AssertRecoveredAsync();
         await pages.AssertUpdatesArriveAsync(api, run.Cancellation);
         Assert.All(Cluster.Silos, member => Assert.True(member.CrashCount == 0, member.Output));

@@ -95,7 +95,14 @@ public sealed class FaultRun : IAsyncDisposable
             return;
         }
 
-        var causes = _cluster
+        throw new InvalidOperationException(
+            $"{failures.Count} requests failed:\n{string.Join('\n', failures.Concat(GetLoggedOutages()))}"
+        );
+    }
+
+    /// <summary>Returns the log entries that say why requests failed, including those of earlier tests.</summary>
+    public IEnumerable<string> GetLoggedOutages() =>
+        _cluster
             .Apis.Select(api => api.Process.Output)
             .Concat(_cluster.Silos.Select(silo => silo.Output))
             .SelectMany(output => output.Split('\n'))
@@ -103,10 +110,6 @@ public sealed class FaultRun : IAsyncDisposable
                 line.Contains("could not be served", StringComparison.Ordinal)
                 || line.Contains("did not decide", StringComparison.Ordinal)
             );
-        throw new InvalidOperationException(
-            $"{failures.Count} requests failed:\n{string.Join('\n', failures.Concat(causes))}"
-        );
-    }
 
     public async ValueTask DisposeAsync()
     {
