@@ -14,7 +14,8 @@ internal sealed partial class OutageLoggingHandler(ILogger<OutageLoggingHandler>
         var cause = (exception as ProblemException)?.Cause ?? exception;
         if (Outages.IsOutage(cause))
         {
-            LogOutage(cause, httpContext.GetEndpoint()?.DisplayName);
+            // The exception handler middleware has already cleared the request's own endpoint.
+            LogOutage(cause, httpContext.Features.Get<IExceptionHandlerFeature>()?.Endpoint?.DisplayName);
         }
 
         return ValueTask.FromResult(false);

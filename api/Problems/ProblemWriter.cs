@@ -25,7 +25,9 @@ internal sealed class ProblemWriter(
         var problem = context.ProblemDetails;
         var texts = ResolveProblem(http, problem);
         AddTraceIdAndHeaders(http, problem);
-        if (HttpMethods.IsHead(http.Request.Method))
+
+        // Writing to a client that has disconnected throws, and ASP.NET Core would log that as an unhandled error.
+        if (HttpMethods.IsHead(http.Request.Method) || http.RequestAborted.IsCancellationRequested)
         {
             return;
         }
