@@ -50,8 +50,15 @@ public sealed class SiloLossMonitor : IOutgoingGrainCallFilter, IClusterConnecti
         {
             await call.WaitAsync(lost);
         }
-        catch (OperationCanceledException exception) when (lost.IsCancellationRequested && !call.IsCompleted)
+        catch (OperationCanceledException exception) when (lost.IsCancellationRequested)
         {
+            // The response can arrive just after the wait was cancelled. Its outcome then takes precedence.
+            if (call.IsCompleted)
+            {
+                await call;
+                return;
+            }
+
             // Observe a later failure of the abandoned call, so that it is not reported as an unobserved exception.
             _ = call.ContinueWith(
                 static abandoned => abandoned.Exception,
