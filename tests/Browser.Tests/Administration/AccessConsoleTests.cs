@@ -33,7 +33,7 @@ public sealed class AccessConsoleTests
         await using var colleague = await ConsoleBrowser.OpenAsync(api.BaseAddress, "/console/audit", token);
         await Expect(colleague.Page.Locator("#menu a")).ToHaveTextAsync(["Home", "Audit log"]);
         await colleague.Page.EvaluateAsync("Blazor.navigateTo('/console/tokens')");
-        await Expect(colleague.MainContent.Locator("h1")).ToHaveTextAsync("This page is restricted");
+        await Expect(colleague.PageHeading).ToHaveTextAsync("This page is restricted");
         await desk.Field("Search").FillAsync("auditor zoe");
         var key = desk.MainContent.Locator(".list[aria-label='API keys'] tbody tr");
         await Expect(key).ToContainTextAsync(["Signed in"]);
@@ -48,9 +48,9 @@ public sealed class AccessConsoleTests
 
         await Expect(desk.StatusNotice).ToContainTextAsync("The API key is revoked.");
         await Expect(desk.Row("Zoé")).ToHaveCountAsync(0);
-        await Expect(colleague.MainContent.Locator("h1")).ToHaveTextAsync("Sign in to the console");
+        await Expect(colleague.PageHeading).ToHaveTextAsync("Sign in to the console");
         await desk.ClickMenuAsync("Audit log");
-        await Expect(desk.MainContent.Locator("h1")).ToHaveTextAsync("Audit log");
+        await Expect(desk.PageHeading).ToHaveTextAsync("Audit log");
         await desk.Field("Search").FillAsync("create Zoé");
         await Expect(desk.Row("Created an API key")).ToContainTextAsync("admin");
     }

@@ -43,7 +43,7 @@ public sealed class EveryPageTests
             {
                 await desk.Page.EvaluateAsync("path => Blazor.navigateTo(path)", $"{path}?id=sample");
                 await Expect(desk.Page.Locator("[data-skip]")).ToHaveAttributeAsync("href", $"{path}#main");
-                await Expect(desk.MainContent.Locator("h1")).ToBeVisibleAsync();
+                await Expect(desk.PageHeading).ToBeVisibleAsync();
                 var name = $"page-{locale}{path.Replace(certificate, "attendee").Replace('/', '-')}";
                 var failure = await Record.ExceptionAsync(() => desk.Page.AssertAccessibleAndResponsiveAsync(name));
                 if (failure is not null)

@@ -121,15 +121,15 @@ public sealed class SignInTests
         await Expect(desk.MainContent).ToContainTextAsync("This API key is unknown");
         await desk.Field("API key").FillAsync($" {ApiFactory.AdminToken} ");
         await desk.Page.Keyboard.PressAsync("Enter");
-        await Expect(desk.MainContent.Locator("h1")).ToHaveTextAsync("Today");
+        await Expect(desk.PageHeading).ToHaveTextAsync("Today");
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-start");
 
         await desk.ClickAsync("Français", desk.Page.Locator("footer"));
-        await Expect(desk.MainContent.Locator("h1")).ToHaveTextAsync("Aujourd’hui");
+        await Expect(desk.PageHeading).ToHaveTextAsync("Aujourd’hui");
         await Expect(desk.Page).ToHaveURLAsync("/console");
         await desk.ClickAsync("Menu", desk.Page.Locator("header"));
         await desk.ClickMenuAsync("Se déconnecter");
-        await Expect(desk.MainContent.Locator("h1")).ToHaveTextAsync("Connexion à la console");
+        await Expect(desk.PageHeading).ToHaveTextAsync("Connexion à la console");
     }
 
     [Fact]
@@ -141,7 +141,7 @@ public sealed class SignInTests
 
         await desk.ClickAsync("Français", desk.Page.Locator("footer"));
 
-        await Expect(desk.MainContent.Locator("h1")).ToHaveTextAsync("Aujourd’hui");
+        await Expect(desk.PageHeading).ToHaveTextAsync("Aujourd’hui");
     }
 
     [Fact]

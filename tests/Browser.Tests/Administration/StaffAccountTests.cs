@@ -64,7 +64,7 @@ public sealed class StaffAccountTests
         Assert.Contains("half typed", await ReadSessionStorageAsync(colleague.Page), StringComparison.Ordinal);
         await admin.ClickAsync("Deactivate");
         await admin.SubmitDialogAsync();
-        await Expect(colleague.MainContent.Locator("h1")).ToHaveTextAsync("Sign in to the console");
+        await Expect(colleague.PageHeading).ToHaveTextAsync("Sign in to the console");
         await colleague.Page.WaitForLoadStateAsync();
         Assert.DoesNotContain("half typed", await ReadSessionStorageAsync(colleague.Page), StringComparison.Ordinal);
         await colleague.ClickAsync("Sign in with a passkey");

@@ -49,7 +49,7 @@ public sealed class NotificationConsoleTests(NotificationConsoleTests.Server ser
         await desk.Field("User ID").FillAsync("ada");
         await desk.Field("Title").FillAsync("Your card is ready");
         await desk.ClickAsync("Send");
-        await Expect(desk.MainContent.Locator("h1")).ToHaveTextAsync("Your card is ready");
+        await Expect(desk.PageHeading).ToHaveTextAsync("Your card is ready");
         Assert.Contains(
             "Your card",
             (await _portal.PushService.WaitForNextMessageAsync(Cancellation)).Text,

@@ -97,6 +97,7 @@ public sealed class CodesConsoleTests
         await desk.ClickAsync("Tickets");
         var preview = desk.Page.Locator("mail-preview");
         await Expect(preview.GetByAltText("Ticket QR code")).ToBeVisibleAsync();
+        await Expect(desk.PageHeading).ToHaveCountAsync(1);
         await desk.Field("Message").FillAsync("Dear {firstname}");
         await Expect(desk.MainContent).ToContainTextAsync("{firstname} is not a placeholder");
         await desk.Field("Message").FillAsync("Dear {first_name}");

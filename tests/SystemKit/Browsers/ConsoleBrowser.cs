@@ -15,6 +15,9 @@ public sealed class ConsoleBrowser : IAsyncDisposable
 
     public ILocator MainContent => Page.Locator("main");
 
+    /// <summary>The page's top-level heading. An email preview has an <c>h1</c> too, with a lower ARIA level.</summary>
+    public ILocator PageHeading => MainContent.Locator("h1:not([aria-level])");
+
     public ILocator Dialog => Page.Locator("dialog[open]");
 
     /// <summary>The status message about the last action.</summary>
