@@ -90,6 +90,19 @@ check_health() {
     done
 }
 
+# Unless its MAC address is set, a bridge takes the lowest address of its ports. A new container can then cut the others
+# off from DNS until their ARP entries expire. Debian 12 lacks the fix, https://github.com/containers/netavark/pull/833.
+pin_bridge_addresses() {
+    local bridge explicitly_set=3 # NET_ADDR_SET in linux/netdevice.h
+    while sleep 1; do
+        for bridge in $(grep -rhoP '"network_interface": "\K[^"]+' "$dir/networks"); do
+            if grep -qsvx $explicitly_set "/sys/class/net/$bridge/addr_assign_type"; then
+                ip link set "$bridge" address "$(cat "/sys/class/net/$bridge/address")" || true
+            fi
+        done
+    done
+}
+
 stop() {
     [ ! -f "$run/pids" ] || xargs kill <"$run/pids" || true
     rm -f "$run"/{pids,engine.sock}
@@ -112,6 +125,8 @@ start() {
     podman system service --time 0 "$DOCKER_HOST" &
     echo $! >"$run/pids"
     check_health >/dev/null &
+    echo $! >>"$run/pids"
+    pin_bridge_addresses &
     echo $! >>"$run/pids"
     curl -fsS --retry 20 --retry-delay 1 --retry-all-errors --unix-socket "$run/engine.sock" http://engine/_ping
 }
