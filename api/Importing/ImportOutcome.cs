@@ -5,6 +5,9 @@ public enum ImportOutcome
 {
     New,
     Updated,
+
+    /// <summary>The ticket goes to another person. Its certificate is revoked and replaced.</summary>
+    Transferred,
     Unchanged,
 
     /// <summary>

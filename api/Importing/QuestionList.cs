@@ -9,6 +9,9 @@ internal sealed class QuestionList(ImportTable table)
         Translatable("Answer all questions before you import. Nothing has been saved.")
     );
 
+    /// <summary>The number of rows of one question that can be decided one by one.</summary>
+    private const int MaxRowQuestions = 30;
+
     private readonly List<ImportQuestion> _questions = [];
 
     public IReadOnlyList<ImportQuestion> Questions => _questions;
@@ -29,6 +32,31 @@ internal sealed class QuestionList(ImportTable table)
 
         _questions.Add(question with { Answer = answer });
         return answer ?? question.Suggestion;
+    }
+
+    /// <summary>Asks a question about several rows, and lets the user answer differently for each of the first.</summary>
+    /// <param name="rows">The rows in the order of the file. A key must identify its row in later files too.</param>
+    /// <returns>The answer for each row, in the same order.</returns>
+    public string?[] AskForEach(
+        ImportQuestion question,
+        IReadOnlyList<(string Key, int Line, LocalizableText Text)> rows
+    )
+    {
+        var commonAnswer = Ask(question);
+        var answers = Enumerable.Repeat(commonAnswer, rows.Count).ToArray();
+        if (rows.Count == 1)
+        {
+            return answers;
+        }
+
+        foreach (var (index, (key, line, text)) in rows.Take(MaxRowQuestions).Index())
+        {
+            var label = Translatable("Line {line}: {reason}", line, text);
+            var id = CreateId(question.Id, key);
+            answers[index] = Ask(new(id, question.Topic, label, Count: 1, question.Choices) { Answer = commonAnswer });
+        }
+
+        return answers;
     }
 
     /// <exception cref="ProblemException">A question has no answer.</exception>

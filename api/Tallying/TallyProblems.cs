@@ -118,6 +118,16 @@ internal static class TallyProblems
         409,
         Translatable("This ticket is revoked and can no longer be changed. Replace it first.")
     );
+    public static readonly Problem CertificateBlocked = new(
+        "certificate_blocked",
+        409,
+        Translatable("This ticket is blocked. Unblock it first.")
+    );
+    public static readonly Problem CertificateTransferred = new(
+        "certificate_transferred",
+        409,
+        Translatable("This ticket was transferred to another person, who has a new one.")
+    );
     public static readonly Problem CertificateErased = new(
         "certificate_erased",
         409,

@@ -48,6 +48,7 @@ internal static class TallyingExtensions
         services.AddSingleton<AdmissionCheckService>();
         services.AddSingleton<StaffZones>();
         services.AddSingleton<TicketService>();
+        services.AddSingleton<ReplacementService>();
         services.AddSingleton<AttendeeErasureService>();
         services.AddSingleton<DeskService>();
         services.AddSingleton<BulkScanService>();

@@ -35,6 +35,12 @@ public sealed record CertificateInfo(
 {
     public TicketTerms GetCurrentTerms() => new(Type, ValidityStart, ValidityEnd, Revoked, Blocked);
 
+    public bool HasContent(CertificateContent content) =>
+        Data.SequenceEqual(content.Data)
+        && Metadata.SequenceEqual(content.Metadata)
+        && ValidityStart == content.ValidityStart
+        && ValidityEnd == content.ValidityEnd;
+
     public TicketTerms GetTermsAt(DateTimeOffset time) =>
         PastTerms?.FirstOrDefault(past => time < past.Until)?.Terms ?? GetCurrentTerms();
 

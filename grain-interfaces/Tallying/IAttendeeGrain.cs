@@ -1,10 +1,10 @@
 namespace Actors.Tallying;
 
 /// <summary>
-/// Lets staff replace an attendee's lost certificate or undo a scan. The key is the certificate's UUID.
+/// Lets staff replace or transfer an attendee's certificate, or undo a scan. The key is the certificate's UUID.
 /// </summary>
 /// <remarks>
-/// Both operations take several steps and can change several certificates. If a crash interrupts an operation, the
+/// These operations take several steps and can change several certificates. If a crash interrupts an operation, the
 /// grain resumes it automatically.
 /// </remarks>
 [Alias("actors.tallying.attendee"), Orleans.CodeGeneration.Version(1)]
@@ -20,6 +20,18 @@ public interface IAttendeeGrain : IGrainWithStringKey
     /// </returns>
     [Alias("replace"), Idempotent]
     Task<Guid?> ReplaceAsync(string campaign);
+
+    /// <summary>Like <see cref="ReplaceAsync"/>, but the replacement is for another person.</summary>
+    /// <param name="newHolder">
+    /// The replacement's content. The ticket type, block and note are inherited unless the command sets them. The
+    /// replacement gets only the barcodes that the command lists, and takes them from this certificate if it has them.
+    /// </param>
+    /// <returns>
+    /// The replacement, also for a retry. The status is <see cref="SaveCertificateStatus.Revoked"/> if the certificate
+    /// was revoked, or has a replacement with other content.
+    /// </returns>
+    [Alias("transfer"), Idempotent]
+    Task<SaveCertificateOutcome> TransferAsync(SaveCertificate newHolder);
 
     /// <summary>Revokes the certificate and all its replacements, including one that is still being created.</summary>
     /// <returns>False if there was no valid certificate to revoke.</returns>

@@ -166,6 +166,11 @@ internal static class AuditPhrases
         new(Translatable("Unblocked tickets"), "UnblockTickets"),
         new(Translatable("Replaced a ticket"), "ReplaceCertificate", "POST /api/campaigns/*/certificates/*/replace"),
         new(
+            Translatable("Transferred a ticket"),
+            "TransferCertificate",
+            "POST /api/campaigns/*/certificates/*/transfer"
+        ),
+        new(
             Translatable("Revoked a ticket"),
             "Revoke /console/campaigns",
             "POST /api/campaigns/*/certificates/*/revoke"

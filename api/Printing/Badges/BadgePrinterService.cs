@@ -208,7 +208,7 @@ internal sealed class BadgePrinterService(
     private async Task<Guid> GetReaderUuidAsync(string slug, string readerId) =>
         await readers.FindUuidAsync(slug, readerId) ?? throw new ProblemException(TallyProblems.ReaderUnknown);
 
-    /// <summary>Returns the UUID of the attendee's current ticket.</summary>
+    /// <summary>Refuses a replaced ticket too. Otherwise, its finder would get a badge with the new QR code.</summary>
     private async Task<Guid> GetValidTicketAsync(string slug, string uuid, CancellationToken cancellationToken)
     {
         if (
@@ -219,12 +219,12 @@ internal sealed class BadgePrinterService(
             throw new ProblemException(TallyProblems.CertificateUnknown);
         }
 
-        if (found.Certificate.Revoked || found.Certificate.Erased)
+        if (found.Certificate.Id != id || found.Certificate.Revoked || found.Certificate.Erased)
         {
             throw new ProblemException(Problem.Conflict, Translatable("This ticket is no longer valid."));
         }
 
-        return found.Certificate.Id;
+        return found.Certificate.Blocked ? throw new ProblemException(TallyProblems.CertificateBlocked) : id;
     }
 
     private async Task<BadgePairing> ChoosePairingAsync(

@@ -27,8 +27,8 @@ internal static class AttendanceEndpoints
             .WithSummary("Searches the campaign's attendees.")
             .WithDescription(
                 "`status` is one of `expected` (never checked in), `came` (checked in at least once), `inside`, "
-                    + "`left`, `revoked` or `no-show` (entitled to enter, but never checked in). Sort by `name`, "
-                    + "`surname`, `status`, `firstEntry` or `type`. "
+                    + "`left`, `blocked` (and never checked in), `revoked` or `no-show` (entitled to enter, but "
+                    + "never checked in). Sort by `name`, `surname`, `status`, `firstEntry` or `type`. "
                     + FiltersDescription
             );
         read.MapGet(
@@ -85,8 +85,20 @@ internal static class AttendanceEndpoints
             .WithSummary("Undoes one of an attendee's entries or exits.");
         write
             .MapPost("replace", ReplaceAsync)
+            .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("replaceCertificate")
             .WithSummary("Revokes a lost certificate and returns a replacement with the same content.");
+        write
+            .MapPost("transfer", TransferAsync)
+            .WithExample("""{"data":{"name":"Bo Kern"},"metadata":{"email":"bo@example.org"}}""")
+            .ProducesProblem(StatusCodes.Status400BadRequest)
+            .ProducesProblem(StatusCodes.Status409Conflict)
+            .WithName("transferCertificate")
+            .WithSummary("Revokes a certificate and returns a replacement for another person.")
+            .WithDescription(
+                "The replacement keeps the used entries, the validity, the type, the block and the note. Of the fields, "
+                    + "it keeps only `category` and `reference`. Barcodes stop working. The request is safe to retry."
+            );
     }
 
     private static Task<ListPage<AttendeeLine>> ListCertificatesAsync(
@@ -203,14 +215,36 @@ internal static class AttendanceEndpoints
 
     private static async Task<CertificateView> ReplaceAsync(
         Caller caller,
-        AttendanceService people,
+        ReplacementService replacements,
         TallyService tally,
         string slug,
         string uuid
     )
     {
-        var replacement = await people.ReplaceCertificateAsync(caller, slug, uuid);
+        var replacement = await replacements.ReplaceCertificateAsync(caller, slug, uuid);
         return CampaignEndpoints.ToResponse(await tally.GetCertificateAsync(caller, slug, replacement.ToString()));
+    }
+
+    private static async Task<CertificateView> TransferAsync(
+        Caller caller,
+        ReplacementService replacements,
+        TallyService tally,
+        string slug,
+        string uuid,
+        TransferRequest body
+    )
+    {
+        var replacement = await replacements.TransferAsync(
+            caller,
+            slug,
+            uuid,
+            ToPairs(body.Data),
+            ToPairs(body.Metadata)
+        );
+        return CampaignEndpoints.ToResponse(await tally.GetCertificateAsync(caller, slug, replacement.ToString()));
+
+        static ImmutableArray<TextPair> ToPairs(IReadOnlyDictionary<string, string?>? fields) =>
+            fields is null ? [] : [.. fields.Select(field => new TextPair(field.Key, field.Value ?? ""))];
     }
 
     private static Language ParseLanguage(string? tag)

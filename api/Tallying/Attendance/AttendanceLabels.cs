@@ -38,6 +38,7 @@ internal static class AttendanceLabels
             AttendeeStatuses.Expected => language.P("attendee status", "Not arrived"),
             AttendeeStatuses.Inside => language.P("attendee status", "Checked in"),
             AttendeeStatuses.Left => language.P("attendee status", "Checked out"),
+            AttendeeStatuses.Blocked => language.P("attendee status", "Blocked"),
             _ => language.P("attendee status", "Ticket revoked"),
         };
 
@@ -48,6 +49,7 @@ internal static class AttendanceLabels
             AttendeeStatuses.Expected => language.P("attendee status", "Expected"),
             AttendeeStatuses.Inside => language.P("attendee status", "Inside"),
             AttendeeStatuses.Left => language.P("attendee status", "Left"),
+            AttendeeStatuses.Blocked => language.P("attendee status", "Blocked"),
             _ => language.P("attendee status", "Ticket revoked"),
         };
 }

@@ -3,7 +3,7 @@ using Actors.Privacy;
 namespace Actors.Api.Tallying;
 
 /// <summary>
-/// Staff operations on a campaign's attendees: searching, counting, undoing scans and replacing lost certificates.
+/// Staff operations on a campaign's attendees: searching, counting, exporting and undoing scans.
 /// </summary>
 internal sealed class AttendanceService(
     IGrainFactory grains,
@@ -48,6 +48,11 @@ internal sealed class AttendanceService(
         var exact = await FindExactMatchAsync(slug, query.Search, includeCodes, cancellationToken);
         query = exact is null ? query : query with { Search = null };
         await audit.AddAccessAsync(caller, slug);
+        if (await FindReplacedAsync(slug, exact, cancellationToken) is { } replaced)
+        {
+            return new([replaced], Total: 1);
+        }
+
         return await ReadCachedAsync(
             caller,
             slug,
@@ -113,6 +118,11 @@ internal sealed class AttendanceService(
         var everybody = new AttendeeFilter(await rules.GetCurrentAsync(slug), time.GetUtcNow());
         var query = new ListQuery(Limit: limit);
         var exact = await FindExactMatchAsync(slug, search, includeCodes: true, cancellationToken);
+        if (await FindReplacedAsync(slug, exact, cancellationToken) is { } replaced)
+        {
+            return new([replaced], Total: 1);
+        }
+
         var filter = exact is null ? everybody with { EmailOrReference = search } : everybody;
         var matches = await store.ListAsync(slug, query, filter, exact, cancellationToken);
         if (matches.Total > 0)
@@ -356,32 +366,6 @@ internal sealed class AttendanceService(
         });
 
     /// <summary>
-    /// Revokes a certificate and creates a replacement with the same content. The operation is idempotent: a retry
-    /// returns the same UUID.
-    /// </summary>
-    public Task<Guid> ReplaceCertificateAsync(Caller caller, string slug, string uuid) =>
-        audit.DoForCampaignAsync(caller, Scopes.TallyWrite, slug, uuid, async () =>
-        {
-            CampaignChecks.EnsureOpen((await grains.GetCampaignOrThrowAsync(slug)).Lifecycle);
-            if (!Uuids.TryParse(uuid, out var id))
-            {
-                throw new ProblemException(TallyProblems.CertificateUnknown);
-            }
-
-            if (await grains.GetAttendeeGrain(id).ReplaceAsync(slug) is not { } replacement)
-            {
-                var stored = (await certificates.FindAsync(id)).Content;
-                var isErased = stored is { Erased: true } && stored.Campaign == slug;
-                throw new ProblemException(
-                    isErased ? TallyProblems.CertificateErased : TallyProblems.CertificateUnknown
-                );
-            }
-
-            cache.Invalidate(caller);
-            return replacement;
-        });
-
-    /// <summary>
     /// Returns whether a row only corrects counts, or removes a passage that was moved to a replacement.
     /// </summary>
     private static bool IsBookkeeping(TallyRow row, AttendeeHistory history) =>
@@ -461,6 +445,37 @@ internal sealed class AttendanceService(
         return Barcodes.IsValid(search) && await secrets.FindAsync(slug) is { } secret
             ? await barcodes.FindOwnerAsync(slug, secret.HashBarcode(search), cancellationToken)
             : null;
+    }
+
+    /// <summary>Describes a replaced certificate, which the attendee list lacks. Returns null for any other.</summary>
+    /// <remarks>Its codes must not find the replacement, because their finder would be taken for the attendee.</remarks>
+    private async Task<AttendeeLine?> FindReplacedAsync(string slug, Guid? match, CancellationToken cancellationToken)
+    {
+        if (match is not { } id || !await store.IsReplacedAsync(id, cancellationToken))
+        {
+            return null;
+        }
+
+        var certificate = (await certificates.FindAsync(id)).Content;
+        if (certificate?.Campaign != slug)
+        {
+            return null;
+        }
+
+        var attendee = new Attendee(certificate, Rows: []);
+        return new AttendeeLine(
+            id,
+            attendee.Name,
+            attendee.Email,
+            attendee.Reference,
+            AttendeeStatuses.Revoked,
+            FirstEntry: null,
+            Gate: null,
+            certificate.Type,
+            certificate.Blocked,
+            WalkInReaderName: null,
+            certificate.Erased
+        );
     }
 
     private async Task<T> ReadFilteredAsync<T>(

@@ -48,7 +48,7 @@ internal sealed partial class AttendeeBulkService(
         return [.. page.Items.Select(line => line.Uuid)];
     }
 
-    /// <summary>Returns the current tickets of those attendees who can have a badge.</summary>
+    /// <summary>Returns those of the tickets that can have a badge.</summary>
     public async Task<IReadOnlyList<Guid>> ListPrintableAsync(
         Caller caller,
         string slug,
@@ -59,7 +59,8 @@ internal sealed partial class AttendeeBulkService(
         caller.EnsureScope(Scopes.TallyWrite, slug);
         EnsureWithinLimit(uuids.Count);
         var attendees = await store.FindAsync(slug, uuids, cancellationToken);
-        return [.. attendees.Where(HasValidTicket).Select(attendee => attendee.Certificate.Id)];
+        var printable = attendees.Where(attendee => HasValidTicket(attendee) && !attendee.Certificate.Blocked);
+        return [.. printable.Select(attendee => attendee.Certificate.Id).Intersect(uuids)];
     }
 
     /// <summary>Checks attendees in to a zone, if its rules allow it. Refusals are never overridden.</summary>
@@ -138,6 +139,11 @@ internal sealed partial class AttendeeBulkService(
             var recipients = new ConcurrentQueue<Guid>();
             var result = await ApplyToValidTicketsAsync(slug, uuids, attendee =>
             {
+                if (attendee.Certificate.Blocked)
+                {
+                    return Task.FromResult(Outcome.Refuse(TallyProblems.CertificateBlocked.Title));
+                }
+
                 var email = attendee.Certificate.Metadata.FirstOrDefault(pair => pair.Key == Attendee.EmailField);
                 if (email is null || !MailAddresses.IsValid(email.Value))
                 {
@@ -278,9 +284,13 @@ internal sealed partial class AttendeeBulkService(
             try
             {
                 // Read again, because a scanner may have checked the attendee in since the action started.
-                return await store.FindAsync(slug, [id], cancellationToken) is [var current]
-                    ? await apply(current)
-                    : Outcome.Refuse(TallyProblems.CertificateUnknown.Title);
+                if (await store.FindAsync(slug, [id], cancellationToken) is not [var current])
+                {
+                    return Outcome.Refuse(TallyProblems.CertificateUnknown.Title);
+                }
+
+                var isReplaced = current.Certificate.Id != id;
+                return isReplaced ? Outcome.Refuse(ScanAnswerTexts.Describe(ScanAnswer.Revoked)) : await apply(current);
             }
             catch (ProblemException exception)
             {

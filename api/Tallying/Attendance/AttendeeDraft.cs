@@ -4,13 +4,22 @@ namespace Actors.Api.Tallying;
 /// The fields of an attendee while staff add or edit them. Only the fields that were changed are written, so all others
 /// keep their key, position and exact value.
 /// </summary>
-internal sealed class AttendeeDraft
+public sealed class AttendeeDraft
 {
     private static readonly string[] s_usualKeys =
     [
         Attendee.CompanyField,
         Attendee.EmailField,
         Attendee.ReferenceField,
+    ];
+
+    private static readonly string[] s_personalKeys =
+    [
+        Attendee.CompanyField,
+        Attendee.EmailField,
+        Attendee.GivenNameField,
+        Attendee.LatinNameField,
+        Attendee.SurnameField,
     ];
 
     private readonly ImmutableArray<TextPair> _data;
@@ -58,6 +67,9 @@ internal sealed class AttendeeDraft
     /// <summary>A ticket with another shop's barcode, or one that was created without a name, needs none.</summary>
     public bool NeedsName { get; }
 
+    /// <summary>The full name before the edit, or an empty string.</summary>
+    public string StoredName => _storedName.Full;
+
     public string FullName { get; set; }
 
     public string GivenName { get; set; }
@@ -66,6 +78,31 @@ internal sealed class AttendeeDraft
 
     /// <summary>The fields other than the name.</summary>
     public IReadOnlyList<DraftField> Fields { get; }
+
+    /// <summary>Whether the edits seem to give the ticket to another person, who needs a code of their own.</summary>
+    public bool NamesAnotherPerson
+    {
+        get
+        {
+            var (data, metadata) = ApplyEdits();
+            var name = Attendee.FindName(data) ?? "";
+            var change = HolderChangeRules.Classify(_storedName.Full, GetEmail(_metadata), name, GetEmail(metadata));
+            return change >= HolderChange.LikelyTransfer;
+        }
+    }
+
+    /// <summary>
+    /// Starts the draft of a ticket's next holder. The event's own fields are filled in for staff to review, because
+    /// they can describe the ticket, such as a seat, or the person.
+    /// </summary>
+    public static AttendeeDraft ForTransfer(CertificateInfo ticket) =>
+        new(
+            ticket with
+            {
+                Data = ticket.Data.RemoveAll(pair => pair.Key != Holder.CategoryField),
+                Metadata = ticket.Metadata.RemoveAll(pair => s_personalKeys.Contains(pair.Key)),
+            }
+        );
 
     /// <summary>Suggests a given name and a surname for a name that was never split.</summary>
     public void SplitName()
@@ -80,6 +117,23 @@ internal sealed class AttendeeDraft
     /// <summary>Returns the data and metadata to save.</summary>
     /// <exception cref="ProblemException">The attendee needs a name and has none.</exception>
     public (ImmutableArray<TextPair> Data, ImmutableArray<TextPair> Metadata) Build()
+    {
+        var (data, metadata) = ApplyEdits();
+        var hasName = HasNameFields
+            ? data.Any(pair => pair.Key == Attendee.NameField)
+            : Attendee.FindName(data) is not null;
+        if (NeedsName && !hasName)
+        {
+            throw new ProblemException(Problem.Invalid, Translatable("Enter a name."));
+        }
+
+        return (data, metadata);
+    }
+
+    private static string GetEmail(ImmutableArray<TextPair> metadata) =>
+        metadata.FirstOrDefault(pair => pair.Key == Attendee.EmailField)?.Value ?? "";
+
+    private (ImmutableArray<TextPair> Data, ImmutableArray<TextPair> Metadata) ApplyEdits()
     {
         var data = _data;
         var metadata = _metadata;
@@ -107,14 +161,6 @@ internal sealed class AttendeeDraft
             }
         }
 
-        var hasName = HasNameFields
-            ? data.Any(pair => pair.Key == Attendee.NameField)
-            : Attendee.FindName(data) is not null;
-        if (NeedsName && !hasName)
-        {
-            throw new ProblemException(Problem.Invalid, Translatable("Enter a name."));
-        }
-
         return (data, metadata);
     }
 
@@ -128,7 +174,7 @@ internal sealed class AttendeeDraft
 
     /// <param name="IsData">Whether the field is part of the QR code, instead of the metadata.</param>
     /// <param name="Stored">The value before the edit, or an empty string.</param>
-    internal sealed record DraftField(bool IsData, string Key, string Stored)
+    public sealed record DraftField(bool IsData, string Key, string Stored)
     {
         public string Value { get; set; } = Stored;
     }

@@ -20,6 +20,7 @@ internal sealed record AttendeeQuery(
         AttendeeStatuses.Came,
         AttendeeStatuses.Inside,
         AttendeeStatuses.Left,
+        AttendeeStatuses.Blocked,
         AttendeeStatuses.Revoked,
         AttendeeStatuses.NoShow,
     ];

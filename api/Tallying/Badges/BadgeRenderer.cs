@@ -21,7 +21,7 @@ internal sealed class BadgeRenderer(
 
     /// <summary>
     /// Renders one badge as a PDF with one page of the badge's own size. Returns null if the certificate is unknown,
-    /// revoked or erased.
+    /// revoked, blocked or erased.
     /// </summary>
     /// <param name="format">One of <see cref="LabelFormat.SingleFormats"/>.</param>
     public async Task<byte[]?> RenderOneAsync(
@@ -33,7 +33,7 @@ internal sealed class BadgeRenderer(
     {
         var label = LabelFormat.GetByName(format).ToSingleLabel();
         if (
-            await holders.FindAsync(slug, uuid, cancellationToken) is not { Revoked: false, Erased: false } holder
+            await holders.FindAsync(slug, uuid, cancellationToken) is not { CanBeIssued: true } holder
             || await FindEventAsync(slug) is not { } badges
         )
         {

@@ -54,7 +54,7 @@ internal sealed class BadgeService(
     }
 
     /// <summary>
-    /// Renders the badges of unrevoked certificates as a PDF, sorted by surname. A large campaign is split into several
+    /// Renders the badges of valid certificates as a PDF, sorted by surname. A large campaign is split into several
     /// PDFs, called parts. Returns the requested part and the total number of parts.
     /// </summary>
     public Task<(byte[] Pdf, int Parts)> PrintCodesAsync(

@@ -21,7 +21,7 @@ internal sealed class EventBadges(
     public static Holder[] Sort(IEnumerable<Holder> holders) =>
         [
             .. holders
-                .Where(holder => !holder.Revoked && !holder.Erased)
+                .Where(holder => holder.CanBeIssued)
                 .OrderBy(holder => holder.NameOrEmpty.Length == 0)
                 .ThenBy(holder => holder.PersonName.SortKey, StringComparer.Ordinal)
                 .ThenBy(holder => holder.Id),

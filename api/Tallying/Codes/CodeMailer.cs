@@ -21,6 +21,7 @@ internal sealed class CodeMailer(
 
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
+        await mails.RemoveWithdrawnFromQueueAsync(cancellationToken);
         if (!mailServer.Current.IsSendingEnabled)
         {
             return;

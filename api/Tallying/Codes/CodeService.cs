@@ -140,7 +140,7 @@ internal sealed class CodeService(
 
     /// <summary>
     /// Emails the tickets of some attendees, even if they were sent before. Skips those that are unknown, revoked,
-    /// without an address or still pending.
+    /// blocked, without an address or still pending.
     /// </summary>
     public Task<MailCountResponse> ResendCodesAsync(Caller caller, string slug, IReadOnlyCollection<Guid> uuids) =>
         audit.DoForCampaignAsync(caller, Scopes.TallyWrite, slug, $"{uuids.Count} tickets", async () =>
@@ -176,6 +176,7 @@ internal sealed class CodeService(
         {
             null => throw new ProblemException(TallyProblems.CertificateUnknown),
             { Erased: true } => throw new ProblemException(TallyProblems.CertificateErased),
+            { Revoked: false, Blocked: true } => throw new ProblemException(TallyProblems.CertificateBlocked),
             var holder => holder,
         };
 

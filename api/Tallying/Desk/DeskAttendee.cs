@@ -3,11 +3,14 @@ namespace Actors.Api.Tallying;
 /// <summary>What the check-in desk needs to know about an attendee. It contains no codes.</summary>
 /// <param name="Uuid">The UUID with which to check the attendee in or out.</param>
 /// <param name="EmailHint">The initial and the domain of the email address, to tell namesakes apart, or null.</param>
-/// <param name="Status"><c>expected</c> (never checked in), <c>inside</c>, <c>left</c> or <c>revoked</c>.</param>
+/// <param name="Status">
+/// <c>expected</c> or <c>blocked</c> (both never checked in), <c>inside</c>, <c>left</c> or <c>revoked</c>.
+/// </param>
 /// <param name="Type">The ID of the ticket type, or null.</param>
 /// <param name="Blocked">Whether staff have blocked the certificate.</param>
 /// <param name="Note">The note for the door, or null.</param>
 /// <param name="Erased">Whether the attendee's personal data has been erased.</param>
+/// <param name="Replaced">Whether the search was for the code of a lost or transferred ticket, which is revoked.</param>
 public sealed record DeskAttendee(
     Guid Uuid,
     string Name,
@@ -16,5 +19,6 @@ public sealed record DeskAttendee(
     string? Type,
     bool Blocked,
     string? Note,
-    bool Erased
+    bool Erased,
+    bool Replaced
 );

@@ -76,9 +76,19 @@ internal sealed class DeskService(
 
         DeskAttendee ToDeskAttendee(AttendeeLine line)
         {
-            var note = found.Find(attendee => attendee.Certificate.Id == line.Uuid)?.Certificate.Note;
-            var emailHint = MaskEmail(line.Email);
-            return new(line.Uuid, line.Name, emailHint, line.Status, line.Type, line.Blocked, note, line.Erased);
+            // The store returns the replacement in place of a replaced certificate.
+            var current = found.Find(attendee => attendee.Certificate.Id == line.Uuid)?.Certificate;
+            return new(
+                line.Uuid,
+                line.Name,
+                MaskEmail(line.Email),
+                line.Status,
+                line.Type,
+                line.Blocked,
+                current?.Note,
+                line.Erased,
+                Replaced: current is null
+            );
         }
     }
 

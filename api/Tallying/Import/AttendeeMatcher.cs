@@ -42,19 +42,26 @@ internal sealed class AttendeeMatcher
     /// <summary>Sets the certificate of each row, or rejects the row.</summary>
     /// <param name="rows">One row per ticket, valid tickets first.</param>
     /// <param name="allRows">All rows of the file, including rejected ones.</param>
+    /// <param name="walkIns">
+    /// The certificates that no row may take. A reader chose their names and addresses, they are usually used already,
+    /// and voiding the reader revokes them.
+    /// </param>
     public static void Match(
         List<PersonRow> rows,
         List<PersonRow> allRows,
         IReadOnlyList<Holder> known,
+        HashSet<Guid> walkIns,
         ImportBaselines baselines,
+        QuestionList questions,
         CertificateSecret secret
     )
     {
-        var matcher = new AttendeeMatcher(rows, known, secret);
+        var matcher = new AttendeeMatcher(rows, [.. known.Where(holder => !walkIns.Contains(holder.Id))], secret);
         matcher.MatchByBarcode(allRows);
         matcher.MatchByLastImport(baselines);
         matcher.MatchByInterruptedImport(baselines);
         matcher.MatchByNumberAndName();
+        matcher.SeparateNamesakes(baselines, questions);
         matcher.MatchByNameInLastImport(baselines);
         matcher.DeriveRemainingIds();
     }
@@ -293,11 +300,58 @@ internal sealed class AttendeeMatcher
         foreach (var group in groups)
         {
             var (hasNumber, hasEmail) = group.Key;
-
-            // A scanner could add a walk-in with a buyer's name and another address, to receive the buyer's ticket.
-            var eligible = (hasNumber ? withoutNumber : candidates).Where(candidate => !candidate.Holder.IsWalkIn);
+            var eligible = hasNumber ? withoutNumber : candidates;
             MatchBy(group, eligible.Where(candidate => !hasEmail || candidate.Key.Email.Length == 0), key => key.Name);
         }
+    }
+
+    /// <summary>
+    /// Asks about purchases that share only a name with an attendee who was not imported. Merging two people would
+    /// leave them with one ticket.
+    /// </summary>
+    private void SeparateNamesakes(ImportBaselines baselines, QuestionList questions)
+    {
+        const string Separate = "separate";
+        var rows = _rows
+            .Where(row => row is { HasUniqueKey: true, IsMatchCertain: false, ExistingCertificate: not null })
+            .Where(row => SharesOnlyName(row.Key, PersonKey.From(row.ExistingCertificate!)))
+            .Where(row => baselines.FindIdentity(row.CertificateId) is null)
+            .OrderBy(row => row.Result.Source.Line)
+            .ToList();
+        if (rows.Count == 0)
+        {
+            return;
+        }
+
+        var question = new ImportQuestion(
+            "namesakes",
+            Translatable("Same person or another?"),
+            Translatable(
+                "Rows with only the same name as an attendee who was not imported, such as {name}",
+                rows[0].Result.Name
+            ),
+            rows.Count,
+            [
+                new ImportChoice(Separate, Translatable("Another person: add a ticket")),
+                new ImportChoice("same", Translatable("The same person: keep the ticket")),
+            ]
+        )
+        {
+            Suggestion = Separate,
+        };
+        var answers = questions.AskForEach(
+            question,
+            rows.ConvertAll(row => ($"{row.CertificateId}", row.Result.Source.Line, Verbatim(row.Result.Name)))
+        );
+        foreach (var (row, _) in rows.Zip(answers).Where(pair => pair.Second == Separate))
+        {
+            _rowsByCertificate.Remove(row.CertificateId);
+            row.ExistingCertificate = null;
+        }
+
+        static bool SharesOnlyName(PersonKey row, PersonKey known) =>
+            (row.TicketNumber.Length == 0 || row.TicketNumber != known.TicketNumber)
+            && (row.Email.Length == 0 || row.Email != known.Email);
     }
 
     /// <param name="mayReplaceBarcode">

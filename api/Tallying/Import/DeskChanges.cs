@@ -9,9 +9,6 @@ internal sealed class DeskChanges(ImportBaselines baselines, QuestionList questi
     private const string Keep = "keep";
     private const string UseFile = "file";
 
-    /// <summary>The number of rows of each kind that can be decided one by one.</summary>
-    private const int MaxRowQuestions = 30;
-
     private static readonly ImportChoice[] s_choices =
     [
         new(Keep, Translatable("Keep what is here")),
@@ -60,22 +57,16 @@ internal sealed class DeskChanges(ImportBaselines baselines, QuestionList questi
             Answer = differences[0].Origin is ChangeOrigin.Desk ? Keep : null,
             Suggestion = Keep,
         };
-        var commonAnswer = questions.Ask(question);
-        foreach (var (index, (row, _, values)) in differences.OrderBy(item => item.Row.Result.Source.Line).Index())
+        var ordered = differences.OrderBy(difference => difference.Row.Result.Source.Line).ToList();
+        var answers = questions.AskForEach(
+            question,
+            ordered.ConvertAll(item =>
+                ($"{item.Row.CertificateId}", item.Row.Result.Source.Line, Describe(item.Values))
+            )
+        );
+        foreach (var ((row, _, values), answer) in ordered.Zip(answers))
         {
-            var description = JoinSentences(values.Select(Describe));
-            var answer = commonAnswer;
-            if (differences.Count > 1 && index < MaxRowQuestions)
-            {
-                var label = Translatable("Line {line}: {reason}", row.Result.Source.Line, description);
-                answer = questions.Ask(
-                    new ImportQuestion(QuestionList.CreateId(id, $"{row.CertificateId}"), topic, label, 1, s_choices)
-                    {
-                        Answer = commonAnswer,
-                    }
-                );
-            }
-
+            var description = Describe(values);
             if (answer == UseFile)
             {
                 var replaced = Translatable("The file replaces what is here. {changes}", description);
@@ -90,7 +81,9 @@ internal sealed class DeskChanges(ImportBaselines baselines, QuestionList questi
         }
     }
 
-    private LocalizableText Describe(ImportedValue value) =>
+    private LocalizableText Describe(ImportedValue[] values) => JoinSentences(values.Select(DescribeValue));
+
+    private LocalizableText DescribeValue(ImportedValue value) =>
         value.Key == ImportedValue.BlockedKey
             ? Translatable("The ticket was unblocked here, but is not valid in the file.")
             : Translatable(

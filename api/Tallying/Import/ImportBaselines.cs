@@ -40,10 +40,13 @@ internal sealed class ImportBaselines
     public string? FindIdentity(Guid certificate) => Read(certificate).GetValueOrDefault(IdentityKey);
 
     /// <summary>Returns the values that a row and its ticket disagree about, by where they have changed.</summary>
+    /// <remarks>A transfer takes all personal values from the file, so they are left out.</remarks>
     public ILookup<ChangeOrigin, ImportedValue> Compare(PersonRow row)
     {
         var baseline = Read(row.CertificateId);
-        return row.ListValues().Where(value => value.InFile != value.Current).ToLookup(FindOrigin);
+        return row.ListValues()
+            .Where(value => value.InFile != value.Current && !(row.IsTransfer && value.DescribesPerson))
+            .ToLookup(FindOrigin);
 
         ChangeOrigin FindOrigin(ImportedValue value)
         {

@@ -11,5 +11,12 @@ internal sealed record ImportedValue(string Key, LocalizableText Label, string I
     public const string EndKey = "end";
     public const string BlockedKey = "blocked";
 
-    public static string GetMetadataKey(string field) => $"metadata.{field}";
+    private const string MetadataPrefix = "metadata.";
+
+    /// <summary>Whether the value belongs to the attendee, and so is not passed on by a transfer.</summary>
+    public bool DescribesPerson =>
+        Key == NameKey
+        || (Key.StartsWith(MetadataPrefix, StringComparison.Ordinal) && Key != GetMetadataKey(Attendee.ReferenceField));
+
+    public static string GetMetadataKey(string field) => $"{MetadataPrefix}{field}";
 }

@@ -15,10 +15,12 @@ internal sealed class PeopleImport(
     PublicOptions organisation,
     BulkLimiter limiter,
     GuessableBarcodeService guessable,
+    ReplacementService replacements,
     AuditTrail audit
 )
 {
     private const int BatchSize = 200;
+    private const int MaxConcurrentTransfers = 16;
 
     /// <summary>The warning for a ticket that the import would revoke if it were asked to.</summary>
     public static readonly ImportProblem CancelledAndBlocked = new(
@@ -116,6 +118,13 @@ internal sealed class PeopleImport(
         )
     );
 
+    private static readonly ImportProblem s_walkInWithSameName = new(
+        "walk_in_namesake",
+        Translatable(
+            "A walk-in has the same name, and keeps a separate ticket. If it is the same attendee, revoke one of the two."
+        )
+    );
+
     private static readonly ImportProblem s_ticketTypeNotCreated = new(
         EntryRulesProblems.TooManyTicketTypes.Code,
         Translatable(
@@ -200,10 +209,14 @@ internal sealed class PeopleImport(
             result => string.Join(", ", result.Counts.Select(count => $"{count.Value} {count.Key}".ToLowerInvariant()))
         );
 
+    private static ImportProblem? FindSaveProblem(string code) =>
+        Array.Find(s_saveProblems, known => known.Code == code);
+
     private static bool HasTicketAfterImport(PersonRow row) =>
         row.Result.Outcome
             is ImportOutcome.New
                 or ImportOutcome.Updated
+                or ImportOutcome.Transferred
                 or ImportOutcome.Unchanged
                 or ImportOutcome.Blocked;
 
@@ -290,10 +303,15 @@ internal sealed class PeopleImport(
         {
             // The report's messages are already in English. Look up the translatable version, by error code or by row.
             var error = changed.Find(row => row.Line == index)?.Error;
-            var problem = Array.Find(s_saveProblems, known => known.Code == code)
-                ?? new ImportProblem(code, error ?? Verbatim(reason));
+            var problem = FindSaveProblem(code) ?? new ImportProblem(code, error ?? Verbatim(reason));
             rows[index].Result = rows[index].Result.RejectIfProblem(problem);
         }
+
+        await Parallel.ForEachAsync(
+            rows.Where(row => row.Result.Outcome is ImportOutcome.Transferred),
+            new ParallelOptions { MaxDegreeOfParallelism = MaxConcurrentTransfers },
+            async (row, _) => await TransferAsync(caller, slug, row)
+        );
 
         foreach (var row in rows.Where(row => row.Result.Outcome is ImportOutcome.Revoked))
         {
@@ -305,6 +323,34 @@ internal sealed class PeopleImport(
                 () => grains.GetCertificateGrain(row.CertificateId).RevokeAsync(slug),
                 action: "Revoke"
             );
+        }
+    }
+
+    private async Task TransferAsync(Caller caller, string slug, PersonRow row)
+    {
+        var body = row.ToCertificateBody();
+        if (RequestBodies.GetValidationError(body) is { } error)
+        {
+            row.Result = row.Result.RejectIfProblem(new(Problem.Invalid.Code, error));
+            return;
+        }
+
+        var newHolder = new SaveCertificate(
+            slug,
+            body.Data,
+            body.Metadata,
+            body.ValidityStart,
+            body.ValidityEnd,
+            row.ExistingCertificate!.Content,
+            new TicketChange(body.Type, Barcodes: row.ListedBarcodes)
+        );
+        try
+        {
+            row.CertificateId = await replacements.TransferCertificateAsync(caller, row.CertificateId, newHolder);
+        }
+        catch (ProblemException exception) when (FindSaveProblem(exception.Problem.Code) is { } problem)
+        {
+            row.Result = row.Result.RejectIfProblem(problem);
         }
     }
 
@@ -330,18 +376,30 @@ internal sealed class PeopleImport(
         var context = CreateContext(table, questions, rules, known, secret);
         var rows = table.Rows.Select(row => new PersonRow(context, row)).ToList();
         var people = WithoutDuplicates(WithoutRepetitions(rows, questions, known, baselines));
-        AttendeeMatcher.Match(people, rows, known, baselines, secret);
+        var walkIns = FindWalkIns(known, baselines, secret);
+        AttendeeMatcher.Match(people, rows, known, walkIns, baselines, questions, secret);
         var matched = people.FindAll(row => row.Result.Problem is null);
-        new DeskChanges(baselines, questions, caller.HasScope(Scopes.TallyRead, slug)).Resolve(matched);
+        var mayShowTickets = caller.HasScope(Scopes.TallyRead, slug);
+        var transfers = new Transfers(baselines, questions, mayShowTickets);
+        transfers.ResolveChangesInFile(matched);
+        matched.RemoveAll(IsSkipped);
+        new DeskChanges(baselines, questions, mayShowTickets).Resolve(matched);
+        transfers.ResolveChangesByStaff(matched);
+        matched.RemoveAll(IsSkipped);
+
         var absent = known
             .Where(holder => !holder.Revoked)
             .ExceptBy(people.Select(row => row.CertificateId), holder => holder.Id)
-            .Select(holder => NameKey.From(holder.NameOrEmpty))
-            .ToHashSet();
+            .ToLookup(holder => NameKey.From(holder.NameOrEmpty), holder => holder.Id);
         foreach (var row in matched)
         {
             row.Result = DecideOutcome(row, table.RevokeCancelled);
-            row.Result = row.Result.WarnIfProblem(GetWarning(row, absent));
+            if (row.Result.Outcome is ImportOutcome.Transferred)
+            {
+                row.Result = row.Result with { Warnings = row.Result.Warnings.AddRange(transfers.ListWarnings(row)) };
+            }
+
+            row.Result = row.Result.WarnIfProblem(GetWarning(row, absent, walkIns));
             if (row.IsImported)
             {
                 row.Result = row.Result with { Warnings = row.Result.Warnings.AddRange(row.ListCellWarnings()) };
@@ -349,6 +407,34 @@ internal sealed class PeopleImport(
         }
 
         return new(rows, PlanTicketTypes(people, context.Types), questions, baselines);
+    }
+
+    private static bool IsSkipped(PersonRow row) => row.Result.Outcome is ImportOutcome.Skipped;
+
+    /// <summary>
+    /// Returns the certificates that readers added and their replacements, except those that staff have linked to a
+    /// row by a ticket number or a barcode.
+    /// </summary>
+    private static HashSet<Guid> FindWalkIns(
+        IReadOnlyList<Holder> known,
+        ImportBaselines baselines,
+        CertificateSecret secret
+    )
+    {
+        var byId = known.ToDictionary(holder => holder.Id);
+        var walkIns = new HashSet<Guid>();
+        foreach (var first in known.Where(holder => holder.IsWalkIn))
+        {
+            for (var link = first; link is not null; link = byId.GetValueOrDefault(secret.GetReplacementId(link.Id)))
+            {
+                if (link is { Reference: "", Barcodes: null } && baselines.FindIdentity(link.Id) is null)
+                {
+                    walkIns.Add(link.Id);
+                }
+            }
+        }
+
+        return walkIns;
     }
 
     /// <summary>Asks the questions whose answers are needed to read the rows.</summary>
@@ -535,8 +621,8 @@ internal sealed class PeopleImport(
     }
 
     /// <summary>Returns a warning if the row should be reviewed, otherwise null.</summary>
-    /// <param name="namesNotInFile">The normalised names of attendees with a ticket but no row in the file.</param>
-    private static ImportProblem? GetWarning(PersonRow row, HashSet<string> namesNotInFile)
+    /// <param name="notInFile">The tickets that have no row in the file, by their normalised name.</param>
+    private static ImportProblem? GetWarning(PersonRow row, ILookup<string, Guid> notInFile, HashSet<Guid> walkIns)
     {
         if (row.KeptValues.Contains(ImportedValue.BlockedKey))
         {
@@ -568,7 +654,11 @@ internal sealed class PeopleImport(
         {
             warning = GetMatchWarning(row, known);
         }
-        else if (row.Key is { TicketNumber: "", Name: not "" } && namesNotInFile.Contains(row.Key.Name))
+        else if (notInFile[row.Key.Name].Any(walkIns.Contains))
+        {
+            warning = s_walkInWithSameName;
+        }
+        else if (row.Key is { TicketNumber: "", Name: not "" } && notInFile.Contains(row.Key.Name))
         {
             warning = s_sameNameExists;
         }
@@ -578,10 +668,15 @@ internal sealed class PeopleImport(
 
     private static ImportProblem? GetMatchWarning(PersonRow row, Holder known)
     {
+        if (row.IsTransfer)
+        {
+            return known.Blocked ? s_stillBlocked : null;
+        }
+
         var old = PersonKey.From(known);
         if (old.Name.Length > 0 && row.TakesName && old.Name != row.Key.Name)
         {
-            return new("renamed", Translatable("Takes over the ticket of {name}.", known.Name));
+            return new("renamed", Translatable("The name was {name}. The ticket stays valid.", known.Name));
         }
 
         if (row.ReplacesBarcode)
@@ -670,6 +765,11 @@ internal sealed class PeopleImport(
         if (known is null)
         {
             return result;
+        }
+
+        if (row.IsTransfer)
+        {
+            return result with { Outcome = ImportOutcome.Transferred };
         }
 
         var isUnchanged =

@@ -133,6 +133,9 @@ internal sealed partial class PersonRow
     /// <summary>Whether the certificate was found by its barcode or by the last import, and not by a name.</summary>
     public bool IsMatchCertain { get; set; }
 
+    /// <summary>Whether the row gives the ticket to another person, who gets a new certificate.</summary>
+    public bool IsTransfer { get; set; }
+
     /// <summary>Whether the barcode belongs to a ticket that staff replaced as lost. It must stay invalid.</summary>
     public bool IsBarcodeLost { get; set; }
 
@@ -148,6 +151,20 @@ internal sealed partial class PersonRow
 
     public bool ReplacesBarcode => SetsBarcode && ExistingCertificate?.Barcodes is { Length: > 0 };
 
+    /// <summary>The valid barcodes that the row lists. A transfer passes on only these.</summary>
+    public BarcodeHash[] ListedBarcodes
+    {
+        get
+        {
+            if (Barcode is null || IsBarcodeLost)
+            {
+                return [];
+            }
+
+            return HasLostLeadingZeros ? ExistingCertificate?.Barcodes ?? [] : [Barcode];
+        }
+    }
+
     public RowStatus Status { get; }
 
     /// <summary>Whether the row stands for a ticket, valid or not.</summary>
@@ -160,7 +177,12 @@ internal sealed partial class PersonRow
 
     /// <summary>Whether the row's ticket is valid after the import.</summary>
     public bool IsImported =>
-        IsValidInShop && Result.Outcome is ImportOutcome.New or ImportOutcome.Updated or ImportOutcome.Unchanged;
+        IsValidInShop
+        && Result.Outcome
+            is ImportOutcome.New
+                or ImportOutcome.Updated
+                or ImportOutcome.Transferred
+                or ImportOutcome.Unchanged;
 
     public ImportRow Result { get; set; }
 
@@ -168,6 +190,9 @@ internal sealed partial class PersonRow
     public Holder? ExistingCertificate { get; set; }
 
     public Guid CertificateId { get; set; }
+
+    /// <summary>The name on the existing certificate, or an empty string.</summary>
+    public string CurrentName => Attendee.FindName(WithoutBarcodes(ExistingCertificate?.Data ?? [])) ?? "";
 
     /// <summary>Returns the warnings about cells that are left out or may be damaged.</summary>
     public IEnumerable<ImportProblem> ListCellWarnings()
@@ -195,7 +220,7 @@ internal sealed partial class PersonRow
         }
 
         var data = WithoutBarcodes(known?.Data ?? []);
-        var currentName = Attendee.FindName(data) ?? "";
+        var currentName = CurrentName;
         if (_name.Full.Length > 0)
         {
             yield return new(ImportedValue.NameKey, AttendeeFields.Name.Label, _name.Full, currentName);
@@ -235,11 +260,11 @@ internal sealed partial class PersonRow
     /// <summary>
     /// Builds the certificate to save. If the attendee already has one, the fields that are not in the file are kept,
     /// unless they contain a barcode. An empty cell does not clear an existing name, email address, ticket number or
-    /// barcode. A ticket that is not valid in the file is only blocked.
+    /// barcode. A ticket that is not valid in the file is only blocked. A transfer keeps nothing of the former holder.
     /// </summary>
     public CertificateBody ToCertificateBody()
     {
-        var known = ExistingCertificate;
+        var known = IsTransfer ? ExistingCertificate?.WithoutPerson() : ExistingCertificate;
         if (!IsValidInShop && known is not null)
         {
             return new()

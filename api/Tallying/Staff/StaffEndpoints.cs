@@ -48,7 +48,8 @@ internal static class StaffEndpoints
             .WithSummary("Checks an attendee in to a zone, if its rules allow it.")
             .WithDescription(
                 "A refusal is recorded and also has the status 200, so check `answer`. To admit the attendee anyway, "
-                    + "send a new request that lists the refusal in `override`. That needs the scope `tally.write`."
+                    + "send a new request that lists the refusal in `override`. That needs the scope `tally.write`. "
+                    + "A certificate that was replaced or transferred is refused as `revoked`."
             );
         campaign
             .MapPost(

@@ -1,8 +1,10 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>
-/// Staff actions on one attendee's certificate. If that certificate was replaced, they apply to the current one.
-/// </summary>
+/// <summary>Staff actions on one attendee's certificate.</summary>
+/// <remarks>
+/// A change to a replaced certificate applies to its replacement. A check-in or check-out never does, because a lost
+/// ticket must be refused here as it is at the door.
+/// </remarks>
 internal sealed class TicketService(
     IGrainFactory grains,
     AttendanceStore attendees,
@@ -139,7 +141,11 @@ internal sealed class TicketService(
         var zone = request.Zone ?? Zone.MainId;
         await zones.EnsureExistsAsync(slug, zone);
         await grains.EnsureCampaignIsOpenAsync(slug);
-        var certificate = await GetCurrentCertificateAsync(slug, uuid);
+        var certificate = Uuids.TryParse(uuid, out var id) ? await grains.GetCertificateGrain(id).GetAsync() : null;
+        if (certificate?.Campaign != slug)
+        {
+            throw new ProblemException(TallyProblems.CertificateUnknown);
+        }
 
         // Phones compare times in milliseconds, and must put the scans in the same order as the certificate grain.
         var now = DateTimeOffset.FromUnixTimeMilliseconds(time.GetUtcNow().ToUnixTimeMilliseconds());

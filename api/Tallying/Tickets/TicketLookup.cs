@@ -75,6 +75,11 @@ internal sealed class TicketLookup(
             return holder.Blocked ? TicketStatus.Blocked : TicketStatus.Valid;
         }
 
+        if (await holders.IsTransferredAsync(holder.Id, cancellationToken))
+        {
+            return TicketStatus.Transferred;
+        }
+
         var replacementId = context.Secret.GetReplacementId(holder.Id);
         var replacement = await holders.FindAsync(context.Campaign.Slug, replacementId, cancellationToken);
         return replacement is null ? TicketStatus.Revoked : TicketStatus.Replaced;

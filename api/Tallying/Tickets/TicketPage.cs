@@ -109,6 +109,10 @@ internal sealed class TicketPage(OrganisationProvider organisations, WalletPass 
                 language.L("This ticket has been replaced"),
                 language.L("Use your new ticket. If you have not received it, contact the organiser.")
             ),
+            TicketStatus.Transferred => (
+                language.L("This ticket has been transferred"),
+                language.L("If you think this is a mistake, contact the organiser.")
+            ),
             TicketStatus.Revoked => (
                 language.L("This ticket has been cancelled"),
                 language.L("If you think this is a mistake, contact the organiser.")

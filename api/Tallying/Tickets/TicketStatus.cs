@@ -7,5 +7,6 @@ internal enum TicketStatus
     Blocked,
     Revoked,
     Replaced,
+    Transferred,
     Erased,
 }

@@ -45,7 +45,7 @@ public sealed class BadgeJobStore(Tables tables, TimeProvider time)
         tables.FindAsync<bool>(
             $"""
             SELECT 1 FROM tally_certificate c
-            WHERE c.certificate = @certificate AND c.campaign = @campaign AND NOT c.revoked AND NOT c.erased
+            WHERE c.certificate = @certificate AND c.campaign = @campaign AND {HolderStore.CanBeIssuedSql}
               AND EXISTS (SELECT 1 FROM tally_event e
                 WHERE e.certificate = c.certificate AND e.passage = {PassageSql.Entry}
                   AND {PassageSql.IsNotUndone("e")})
@@ -150,7 +150,7 @@ public sealed class BadgeJobStore(Tables tables, TimeProvider time)
 
     /// <remarks>
     /// The condition on <c>related_event</c> omits the passages that were copied to a replacement ticket. A revoked
-    /// ticket gets no badge, even if an offline door has admitted it.
+    /// or blocked ticket gets no badge, even if an offline door has admitted it.
     /// </remarks>
     private ValueTask<ImmutableArray<CheckInRow>> ReadCheckInsAsync(
         string campaign,
@@ -166,7 +166,7 @@ public sealed class BadgeJobStore(Tables tables, TimeProvider time)
               AND e.received_at - e.time <= {MaxScanDelay.Ticks}
               AND p.reader = e.reader AND e.time >= p.paired_at AND {BadgePairingStore.IsActiveSql}
               AND EXISTS (SELECT 1 FROM tally_certificate c
-                WHERE c.certificate = e.certificate AND NOT c.revoked AND NOT c.erased)
+                WHERE c.certificate = e.certificate AND {HolderStore.CanBeIssuedSql})
               AND NOT EXISTS (SELECT 1 FROM print_badge b WHERE b.certificate = e.certificate)
               AND NOT EXISTS (SELECT 1 FROM tally_replacement r CROSS JOIN print_badge b
                 WHERE r.replacement = e.certificate AND b.certificate = r.certificate)

@@ -2,7 +2,7 @@ namespace Actors.Tallying;
 
 /// <summary>How many of a campaign's attendees have checked in, and when.</summary>
 /// <param name="People">
-/// The number of attendees. An attendee with a revoked certificate counts only if they checked in.
+/// The number of attendees. An attendee with a revoked or blocked certificate counts only if they checked in.
 /// </param>
 /// <param name="Came">The number of attendees who have checked in at least once.</param>
 /// <param name="FirstEntries">

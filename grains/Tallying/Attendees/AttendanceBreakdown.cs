@@ -12,7 +12,7 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
     /// <summary>Ticket types need not be declared, so the rules do not limit the number of counts.</summary>
     private const int MaxCounts = 10_000;
 
-    private const string GroupColumns = "ticket_type, valid_from, valid_until";
+    private const string GroupColumns = "ticket_type, valid_from, valid_until, revoked, blocked";
 
     private string TypeCondition => filter.Type is null ? "" : "AND ticket_type = @type";
 
@@ -27,8 +27,8 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
 
         var attendees = await tables.ListAsync<Group>(
             $"""
-            SELECT {GroupColumns}, revoked, count(*) AS count FROM tally_attendee
-            WHERE campaign = @campaign {TypeCondition} GROUP BY {GroupColumns}, revoked
+            SELECT {GroupColumns}, count(*) AS count FROM tally_attendee
+            WHERE campaign = @campaign {TypeCondition} GROUP BY {GroupColumns}
             """,
             new { campaign, type = filter.Type },
             cancellationToken
@@ -56,9 +56,9 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
         var period = ZoneDays.GetPeriod(filter.Rules, zone, day);
         var came = await tables.ListAsync<Group>(
             $"""
-            SELECT {GroupColumns}, revoked, count(DISTINCT certificate) AS count FROM tally_entry
+            SELECT {GroupColumns}, count(DISTINCT certificate) AS count FROM tally_entry
             WHERE campaign = @campaign AND zone = @zone AND time >= @From AND time < @Until {TypeCondition}
-            GROUP BY {GroupColumns}, revoked
+            GROUP BY {GroupColumns}
             """,
             new
             {
@@ -90,7 +90,7 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
 
     private static long CountEntitled(IEnumerable<Group> groups, List<TimeWindow> windows) =>
         groups
-            .Where(group => !group.Revoked)
+            .Where(group => !group.Revoked && !group.Blocked)
             .Where(group => windows.Exists(window => window.From < group.ValidUntil && group.ValidFrom < window.Until))
             .Sum(group => group.Count);
 
@@ -150,6 +150,7 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
         DateTimeOffset ValidFrom,
         DateTimeOffset ValidUntil,
         bool Revoked,
+        bool Blocked,
         long Count
     );
 }

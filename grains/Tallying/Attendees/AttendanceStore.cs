@@ -47,6 +47,14 @@ public sealed class AttendanceStore(Tables tables)
         return [.. found.Select(certificate => new Attendee(certificate, [.. rows[certificate.Id]]))];
     }
 
+    /// <summary>Returns whether a certificate has been replaced, because it was lost or transferred.</summary>
+    public ValueTask<bool> IsReplacedAsync(Guid certificate, CancellationToken cancellationToken) =>
+        tables.FindAsync<bool>(
+            "SELECT 1 FROM tally_replacement WHERE certificate = @certificate",
+            new { certificate },
+            cancellationToken
+        );
+
     /// <summary>Returns the log rows of certificates and of all that they replaced, in log order.</summary>
     internal async Task<ILookup<Guid, TallyRow>> ReadRowsAsync(
         IEnumerable<Guid> certificates,
@@ -83,6 +91,17 @@ public sealed class AttendanceStore(Tables tables)
             cancellationToken
         );
 
+    /// <summary>
+    /// Records that a replacement is for another person. Call this method after <see cref="SaveReplacementAsync"/>, and
+    /// before saving the new certificate.
+    /// </summary>
+    internal async Task SaveTransferAsync(Guid certificate, Guid replacement, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "UPDATE tally_replacement SET last_held = @certificate WHERE replacement = @replacement AND last_held IS NULL",
+            new { certificate, replacement },
+            cancellationToken
+        );
+
     /// <summary>Returns a page of a campaign's attendees.</summary>
     /// <param name="certificate">The certificate to filter by, or null for all.</param>
     public Task<ListPage<AttendeeLine>> ListAsync(
@@ -98,8 +117,7 @@ public sealed class AttendanceStore(Tables tables)
         if (certificate is { } id)
         {
             sql.Parameters["id"] = id;
-            where +=
-                " AND a.certificate = coalesce((SELECT replacement FROM tally_replacement WHERE certificate = @id), @id)";
+            where += " AND a.certificate = @id";
         }
 
         if (filter.EmailOrReference is { } contact)
@@ -173,10 +191,12 @@ public sealed class AttendanceStore(Tables tables)
             $"""
             SELECT count(*) AS total, count(*) FILTER (WHERE has_entered) AS came,
               count(*) FILTER (WHERE is_inside AND NOT is_revoked) AS inside,
-              count(*) FILTER (WHERE NOT has_entered AND NOT is_inside AND NOT is_revoked) AS expected,
+              count(*) FILTER (WHERE NOT (has_entered OR is_inside OR is_revoked OR is_blocked)) AS expected,
+              count(*) FILTER (WHERE is_blocked AND NOT (has_entered OR is_inside OR is_revoked)) AS blocked,
               count(*) FILTER (WHERE is_revoked) AS revoked
             FROM (
-              SELECT a.revoked AS is_revoked, {sql.HasEntered} AS has_entered, {sql.IsInside} AS is_inside
+              SELECT a.revoked AS is_revoked, a.blocked AS is_blocked, {sql.HasEntered} AS has_entered,
+                {sql.IsInside} AS is_inside
               FROM tally_attendee a WHERE {sql.Where} LIMIT {int.MaxValue}) AS attendees
             """,
             sql.Parameters,
@@ -226,9 +246,9 @@ public sealed class AttendanceStore(Tables tables)
             SELECT count(*) AS people, count(*) FILTER (WHERE has_entered) AS came,
               count(*) FILTER (WHERE is_entitled AND NOT has_entered) AS no_shows
             FROM (
-              SELECT a.revoked, {sql.HasEntered} AS has_entered, {sql.IsEntitled} AS is_entitled
+              SELECT {AttendeeFilterSql.IsValid} AS is_valid, {sql.HasEntered} AS has_entered, {sql.IsEntitled} AS is_entitled
               FROM tally_attendee a WHERE {sql.CampaignAndType} LIMIT {int.MaxValue}) AS attendees
-            WHERE has_entered OR {(sql.HasZoneOrDay ? "is_entitled" : "NOT revoked")}
+            WHERE has_entered OR {(sql.HasZoneOrDay ? "is_entitled" : "is_valid")}
             """,
             sql.Parameters,
             cancellationToken

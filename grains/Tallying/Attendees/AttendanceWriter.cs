@@ -10,9 +10,10 @@ internal sealed class AttendanceWriter(Tables tables)
     private const string CursorUnchanged = "campaign = @campaign AND change = @change AND place = @place";
     private const string IsCurrent = $"EXISTS (SELECT 1 FROM tally_attendee_cursor WHERE {CursorUnchanged})";
 
-    private const string TicketColumns = "ticket_type text, valid_from bigint, valid_until bigint, revoked boolean";
+    private const string TicketColumns =
+        "ticket_type text, valid_from bigint, valid_until bigint, revoked boolean, blocked boolean";
     private const string AttendeeColumns =
-        "certificate uuid, name text, email text, reference text, name_key text, search_key text, blocked boolean, "
+        "certificate uuid, name text, email text, reference text, name_key text, search_key text, "
         + $"surname_key text, inside_until bigint, {TicketColumns}";
     private const string EntryColumns =
         $"event_id uuid, certificate uuid, zone text, time bigint, gate text, {TicketColumns}";
@@ -135,12 +136,12 @@ internal sealed class AttendanceWriter(Tables tables)
             NameKey = ColumnText.Truncate(NameKey.From(attendee.Name)),
             SurnameKey = ColumnText.Truncate(name.Full.Length > 0 ? name.SortKey : NameKey.From(attendee.Name)),
             attendee.SearchKey,
-            certificate.Blocked,
             InsideUntil = GetStays(change).Select(GetInsideUntil).DefaultIfEmpty().Max(),
             TicketType = certificate.Type,
             ValidFrom = GetValidFrom(certificate),
             ValidUntil = GetValidUntil(certificate),
             certificate.Revoked,
+            certificate.Blocked,
         };
     }
 
@@ -158,6 +159,7 @@ internal sealed class AttendanceWriter(Tables tables)
             ValidFrom = GetValidFrom(certificate),
             ValidUntil = GetValidUntil(certificate),
             certificate.Revoked,
+            certificate.Blocked,
         };
     }
 

@@ -84,7 +84,12 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
             return AttendeeStatuses.Inside;
         }
 
-        return FirstEntry is null ? AttendeeStatuses.Expected : AttendeeStatuses.Left;
+        if (FirstEntry is not null)
+        {
+            return AttendeeStatuses.Left;
+        }
+
+        return Certificate.Blocked ? AttendeeStatuses.Blocked : AttendeeStatuses.Expected;
     }
 
     /// <summary>Returns the attendee's name or, if the certificate has none, its masked UUID.</summary>

@@ -6,6 +6,9 @@ namespace Actors.Tallying;
 /// </summary>
 internal sealed class AttendeeFilterSql
 {
+    /// <summary>The condition that the ticket is neither revoked nor blocked. Only such a ticket is expected.</summary>
+    public const string IsValid = "(NOT a.revoked AND NOT a.blocked)";
+
     /// <summary>Stands for every ticket type that the rules do not restrict or allow by name, and for none.</summary>
     private const string OtherTypes = "";
 
@@ -39,7 +42,8 @@ internal sealed class AttendeeFilterSql
     public string Status =>
         $"""
             CASE WHEN a.revoked THEN '{AttendeeStatuses.Revoked}' WHEN {IsInside} THEN '{AttendeeStatuses.Inside}'
-              WHEN {HasEntered} THEN '{AttendeeStatuses.Left}' ELSE '{AttendeeStatuses.Expected}' END
+              WHEN {HasEntered} THEN '{AttendeeStatuses.Left}' WHEN a.blocked THEN '{AttendeeStatuses.Blocked}'
+              ELSE '{AttendeeStatuses.Expected}' END
             """;
 
     public string FirstEntry => HasZoneOrDay ? SelectFromFirstEntry("time") : "a.first_entry";
@@ -47,7 +51,7 @@ internal sealed class AttendeeFilterSql
     public string Gate => HasZoneOrDay ? SelectFromFirstEntry("gate") : "a.gate";
 
     /// <summary>The condition that the attendee may enter the zone on the day.</summary>
-    public string IsEntitled => $"(NOT a.revoked AND {_isEntitled})";
+    public string IsEntitled => $"({IsValid} AND {_isEntitled})";
 
     /// <summary>The condition that the attendee checked in to the zone on the day.</summary>
     public string HasEntered =>
@@ -95,7 +99,9 @@ internal sealed class AttendeeFilterSql
         (_filter.Status, HasZoneOrDay) switch
         {
             (AttendeeStatuses.All, false) => "1 = 1",
-            (AttendeeStatuses.All, true) => $"({IsEntitled} OR {HasEntered})",
+            (AttendeeStatuses.All, true) => $"((NOT a.revoked AND {_isEntitled}) OR {HasEntered})",
+            (AttendeeStatuses.Blocked, false) => $"{Status} = '{AttendeeStatuses.Blocked}'",
+            (AttendeeStatuses.Blocked, true) => $"{Status} = '{AttendeeStatuses.Blocked}' AND {_isEntitled}",
             (AttendeeStatuses.Came, _) => $"CASE WHEN {HasEntered} THEN 1 ELSE 0 END = 1",
             (AttendeeStatuses.Inside, _) => $"NOT a.revoked AND {IsInside}",
             (AttendeeStatuses.Left, _) => $"{Status} = '{AttendeeStatuses.Left}'",

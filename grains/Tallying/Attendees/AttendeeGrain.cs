@@ -14,6 +14,7 @@ internal sealed class AttendeeGrain(
     [PersistentState("attendee-intent")] IPersistentState<AttendeeIntent> intent,
     AttendanceStore attendance,
     CertificateStore certificates,
+    BarcodeStore barcodes,
     PassageStore passages,
     CertificateSecrets secrets,
     EntryRulesCache rules,
@@ -42,6 +43,7 @@ internal sealed class AttendeeGrain(
 
     public async Task<Guid?> ReplaceAsync(string campaign)
     {
+        await FinishInterruptedIntentAsync();
         var certificate = await GrainFactory.GetCertificateGrain(Id).GetAsync();
         if (certificate is not { Erased: false } || certificate.Campaign != campaign)
         {
@@ -53,14 +55,41 @@ internal sealed class AttendeeGrain(
         return await GetReplacementIdAsync(campaign);
     }
 
-    public async Task<bool> RevokeAsync(string campaign)
+    public async Task<SaveCertificateOutcome> TransferAsync(SaveCertificate newHolder)
     {
-        if (intent.RecordExists)
+        await FinishInterruptedIntentAsync();
+        var campaign = newHolder.Campaign;
+        var certificate = await GrainFactory.GetCertificateGrain(Id).GetAsync();
+        if (certificate?.Campaign != campaign)
         {
-            // Finish an interrupted replacement first. Otherwise the reminder would create a valid certificate later.
+            return new(SaveCertificateStatus.OtherCampaign, Certificate: null);
+        }
+
+        if (certificate is { Revoked: false, Erased: false })
+        {
+            if (await ValidateTransferAsync(certificate, newHolder) is { } problem)
+            {
+                return new(problem, Certificate: null);
+            }
+
+            var content = newHolder with { Expected = null };
+            await StoreIntentAsync(new AttendeeIntent(campaign, IsReplacement: true, content));
             await ContinueIntentAsync();
         }
 
+        var replacement = (await certificates.FindAsync(await GetReplacementIdAsync(campaign))).Content;
+        var isTransferred =
+            replacement is not null
+            && replacement.Data.SequenceEqual(newHolder.Data)
+            && replacement.Metadata.SequenceEqual(newHolder.Metadata);
+        return isTransferred
+            ? new(SaveCertificateStatus.Saved, replacement)
+            : new(SaveCertificateStatus.Revoked, Certificate: null, certificate.Erased);
+    }
+
+    public async Task<bool> RevokeAsync(string campaign)
+    {
+        await FinishInterruptedIntentAsync();
         var certificate = GrainFactory.GetCertificateGrain(Id);
         var wasRevoked = await certificate.GetAsync() is { Revoked: true };
         if (await certificate.RevokeAsync(campaign) is null)
@@ -106,6 +135,37 @@ internal sealed class AttendeeGrain(
 
     public Task ReceiveReminder(string reminderName, TickStatus status) => ContinueIntentAsync();
 
+    /// <summary>
+    /// Call this before a command. Otherwise, the command could overwrite a pending transfer, or the reminder could
+    /// create a valid certificate after a revocation.
+    /// </summary>
+    private async Task FinishInterruptedIntentAsync()
+    {
+        if (intent.RecordExists)
+        {
+            await ContinueIntentAsync();
+        }
+    }
+
+    /// <summary>Returns why the replacement would be rejected. After the revocation, it is too late for that.</summary>
+    private async Task<SaveCertificateStatus?> ValidateTransferAsync(CertificateInfo current, SaveCertificate newHolder)
+    {
+        if (newHolder.Expected is { } expected && !current.HasContent(expected))
+        {
+            return SaveCertificateStatus.Changed;
+        }
+
+        var wanted = newHolder.Ticket?.Barcodes ?? [];
+        var fits = CertificateLimits.AreSatisfiedBy(newHolder.Data, newHolder.Metadata);
+        if (!fits || wanted.Length > Barcodes.MaxPerCertificate)
+        {
+            return SaveCertificateStatus.TooLarge;
+        }
+
+        var isTaken = await barcodes.IsAnyTakenAsync(current.Campaign, wanted, except: Id);
+        return isTaken ? SaveCertificateStatus.BarcodeTaken : null;
+    }
+
     private async Task StoreIntentAsync(AttendeeIntent next)
     {
         // Register the reminder before storing the intent. Otherwise, a crash in between would leave an intent that is
@@ -125,10 +185,10 @@ internal sealed class AttendeeGrain(
 
         if (intent.RecordExists)
         {
-            var (campaign, isReplacement) = intent.State;
+            var (campaign, isReplacement, newHolder) = intent.State;
             if (isReplacement && !await HasReplacementAsync(campaign))
             {
-                await RevokeAndReissueAsync(campaign);
+                await RevokeAndReissueAsync(campaign, newHolder);
             }
 
             if (!await TryFinishMovingAsync(campaign))
@@ -150,24 +210,49 @@ internal sealed class AttendeeGrain(
         }
     }
 
-    private async Task RevokeAndReissueAsync(string campaign)
+    private async Task RevokeAndReissueAsync(string campaign, SaveCertificate? newHolder)
     {
-        var lost = await GrainFactory.GetCertificateGrain(Id).RevokeAsync(campaign)
+        var change = newHolder?.Ticket ?? new TicketChange();
+        await ReleaseBarcodesAsync(campaign, change.Barcodes ?? []);
+        var old = await GrainFactory.GetCertificateGrain(Id).RevokeAsync(campaign)
             ?? throw new InvalidOperationException("The certificate to replace does not exist.");
         var replacementId = await GetReplacementIdAsync(campaign);
         await attendance.SaveReplacementAsync(Id, replacementId, CancellationToken.None);
-        var command = new SaveCertificate(
-            campaign,
-            lost.Data,
-            lost.Metadata,
-            lost.ValidityStart,
-            lost.ValidityEnd,
-            Ticket: new TicketChange(lost.Type, lost.Blocked, lost.Note)
+        if (newHolder is not null)
+        {
+            await attendance.SaveTransferAsync(Id, replacementId, CancellationToken.None);
+        }
+
+        var content = newHolder ?? new(campaign, old.Data, old.Metadata, old.ValidityStart, old.ValidityEnd);
+        var ticket = new TicketChange(
+            change.Type ?? old.Type,
+            change.Blocked ?? old.Blocked,
+            change.Note ?? old.Note,
+            change.Barcodes
         );
-        var saved = await GrainFactory.GetCertificateGrain(replacementId).SaveAsync(command);
+        var replacement = GrainFactory.GetCertificateGrain(replacementId);
+        var saved = await replacement.SaveAsync(content with { Ticket = ticket });
+        if (saved.Status == SaveCertificateStatus.BarcodeTaken)
+        {
+            // Another ticket took a barcode after the validation. The new holder must still get a ticket.
+            saved = await replacement.SaveAsync(content with { Ticket = ticket with { Barcodes = null } });
+        }
+
         if (saved.Status != SaveCertificateStatus.Saved)
         {
             throw new InvalidOperationException($"The replacement certificate was rejected: {saved.Status}.");
+        }
+    }
+
+    /// <summary>Frees barcodes for the replacement. A revoked certificate would keep them for good.</summary>
+    private async Task ReleaseBarcodesAsync(string campaign, BarcodeHash[] released)
+    {
+        var certificate = await GrainFactory.GetCertificateGrain(Id).GetAsync();
+        if (certificate is { Revoked: false, Barcodes: { } own } && own.Intersect(released).Any())
+        {
+            // If the change is rejected, the barcodes stay taken, which the caller handles.
+            var change = new TicketChange(Barcodes: [.. own.Except(released)]);
+            _ = await GrainFactory.GetCertificateAdminGrain(Id).ChangeAsync(campaign, change);
         }
     }
 

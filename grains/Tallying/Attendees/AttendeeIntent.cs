@@ -8,5 +8,6 @@ namespace Actors.Tallying;
 /// True if the certificate must be revoked and replaced. False if only its passages have to be moved to its
 /// replacement.
 /// </param>
+/// <param name="NewHolder">For a transfer, the content of the replacement. Null copies the certificate's own.</param>
 [GenerateSerializer, Alias("actors.tallying.attendee-intent")]
-internal sealed record AttendeeIntent(string Campaign, bool IsReplacement);
+internal sealed record AttendeeIntent(string Campaign, bool IsReplacement, SaveCertificate? NewHolder = null);

@@ -5,7 +5,9 @@ namespace Actors.Tallying;
 /// and the gate refer to that zone and day.
 /// </summary>
 /// <param name="Uuid">The UUID of the attendee's certificate.</param>
-/// <param name="Status"><c>expected</c> (never checked in), <c>inside</c>, <c>left</c> or <c>revoked</c>.</param>
+/// <param name="Status">
+/// <c>expected</c> or <c>blocked</c> (both never checked in), <c>inside</c>, <c>left</c> or <c>revoked</c>.
+/// </param>
 /// <param name="FirstEntry">The time of the first check-in, or null if the attendee has not checked in.</param>
 /// <param name="Gate">The gate of the first check-in, or null.</param>
 /// <param name="Type">The ID of the ticket type, or null.</param>

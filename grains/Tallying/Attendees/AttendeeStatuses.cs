@@ -6,6 +6,9 @@ public static class AttendeeStatuses
     /// <summary>The attendee has not checked in.</summary>
     public const string Expected = "expected";
 
+    /// <summary>The attendee has not checked in, and is not expected, because the ticket is blocked.</summary>
+    public const string Blocked = "blocked";
+
     public const string Inside = "inside";
 
     /// <summary>The attendee has checked out, or was checked out automatically.</summary>

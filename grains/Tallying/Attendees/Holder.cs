@@ -33,6 +33,9 @@ public sealed record Holder(
 
     public CertificateContent Content => new(Data, Metadata, ValidityStart, ValidityEnd);
 
+    /// <summary>Whether the ticket may be handed to its attendee, in an email or on a badge.</summary>
+    public bool CanBeIssued => !Revoked && !Blocked && !Erased;
+
     /// <summary>The attendee's name or, if the certificate has none, its masked UUID.</summary>
     public string Name => Attendee.GetDisplayName(Id, Data);
 
@@ -50,6 +53,17 @@ public sealed record Holder(
     public string Email => GetField(Metadata, Attendee.EmailField);
 
     public string Reference => GetField(Metadata, Attendee.ReferenceField);
+
+    /// <summary>
+    /// Returns the ticket as a transfer passes it on. Only the category and the ticket number remain of its fields,
+    /// because any other could describe the former holder.
+    /// </summary>
+    public Holder WithoutPerson() =>
+        this with
+        {
+            Data = SetField([], CategoryField, Category),
+            Metadata = SetField([], Attendee.ReferenceField, Reference),
+        };
 
     /// <summary>
     /// Returns a copy of the fields in which one field is added or updated. An empty value removes the field.

@@ -11,6 +11,9 @@ public sealed class HolderStore(Tables tables)
         + "c.ticket_type, c.blocked, c.barcodes, c.erased, "
         + "EXISTS (SELECT 1 FROM tally_walk_in walk_in WHERE walk_in.certificate = c.certificate) AS is_walk_in";
 
+    /// <summary>The SQL form of <see cref="Holder.CanBeIssued"/>, for the same alias.</summary>
+    public const string CanBeIssuedSql = "(NOT c.revoked AND NOT c.blocked AND NOT c.erased)";
+
     private const int RowsPerRead = 2_000;
 
     public ValueTask<Holder?> FindAsync(string campaign, Guid certificate, CancellationToken cancellationToken) =>
@@ -58,13 +61,18 @@ public sealed class HolderStore(Tables tables)
         }
     }
 
+    /// <summary>Returns whether a certificate belonged to an attendee whose ticket has since been transferred.</summary>
+    public ValueTask<bool> IsTransferredAsync(Guid certificate, CancellationToken cancellationToken) =>
+        tables.FindAsync<bool>(
+            "SELECT 1 FROM tally_replacement WHERE certificate = @certificate AND last_held IS NOT NULL",
+            new { certificate },
+            cancellationToken
+        );
+
     /// <summary>Counts the printable certificates, optionally only those created or changed since a time.</summary>
     public ValueTask<int> CountAsync(string campaign, DateTimeOffset? since, CancellationToken cancellationToken) =>
         tables.FindAsync<int>(
-            """
-            SELECT count(*) FROM tally_certificate
-            WHERE campaign = @campaign AND change > @after AND NOT revoked AND NOT erased
-            """,
+            $"SELECT count(*) FROM tally_certificate c WHERE campaign = @campaign AND change > @after AND {CanBeIssuedSql}",
             new { campaign, after = ToPosition(since) },
             cancellationToken
         );

@@ -21,6 +21,15 @@ public sealed class BarcodeStore : IDisposable
     public Task<Guid?> FindOwnerAsync(string campaign, BarcodeHash barcode, CancellationToken cancellationToken) =>
         _ownerBatcher.AddAsync(new BarcodeKey(campaign, barcode.Value)).WaitAsync(cancellationToken);
 
+    /// <summary>Returns whether one of the barcodes belongs to a certificate other than the given one.</summary>
+    internal async Task<bool> IsAnyTakenAsync(string campaign, BarcodeHash[] barcodes, Guid except)
+    {
+        var owners = await Task.WhenAll(
+            barcodes.Select(barcode => FindOwnerAsync(campaign, barcode, CancellationToken.None))
+        );
+        return Array.Exists(owners, owner => owner is not null && owner != except);
+    }
+
     /// <summary>Returns which kinds of barcodes a campaign has. The cost does not depend on their number.</summary>
     public Task<BarcodeKinds> GetKindsAsync(string campaign, CancellationToken cancellationToken) =>
         _kindsBatcher.AddAsync(campaign).WaitAsync(cancellationToken);

@@ -12,7 +12,7 @@ internal sealed partial class CertificateGrain
 
         // The primary key of the index decides. Check first anyway, because a violation fails a whole batch of writes,
         // which is then retried in parts.
-        var isTaken = IsAnyTakenAsync(next.Campaign, barcodes);
+        var isTaken = barcodeStore.IsAnyTakenAsync(next.Campaign, barcodes, except: Id);
         var isFirstOfKind = IsAnyFirstOfKindAsync(next.Campaign, barcodes);
         await Task.WhenAll(isTaken, isFirstOfKind);
         if (await isTaken || !await TryStoreAsync(next, barcodes))
@@ -38,21 +38,13 @@ internal sealed partial class CertificateGrain
         }
         catch (RowRefusedException)
         {
-            if (await IsAnyTakenAsync(next.Campaign, barcodes))
+            if (await barcodeStore.IsAnyTakenAsync(next.Campaign, barcodes, except: Id))
             {
                 return false;
             }
 
             throw;
         }
-    }
-
-    private async Task<bool> IsAnyTakenAsync(string campaign, BarcodeHash[] barcodes)
-    {
-        var owners = await Task.WhenAll(
-            barcodes.Select(barcode => barcodeStore.FindOwnerAsync(campaign, barcode, CancellationToken.None))
-        );
-        return Array.Exists(owners, owner => owner is not null && owner != Id);
     }
 
     /// <summary>

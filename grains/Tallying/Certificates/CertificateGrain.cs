@@ -171,12 +171,7 @@ internal sealed partial class CertificateGrain(
     private long GetNextVersion() =>
         Math.Max(time.GetUtcNow().ToUnixTimeSeconds(), (_cached.Content?.Version ?? 0) + 1);
 
-    private bool HasContent(CertificateContent content) =>
-        _cached.Content is { } stored
-        && stored.Data.SequenceEqual(content.Data)
-        && stored.Metadata.SequenceEqual(content.Metadata)
-        && stored.ValidityStart == content.ValidityStart
-        && stored.ValidityEnd == content.ValidityEnd;
+    private bool HasContent(CertificateContent content) => _cached.Content?.HasContent(content) is true;
 
     private async Task<CertificateInfo?> SignAsync(SaveCertificate command)
     {

@@ -1,6 +1,6 @@
 namespace Actors.Tallying;
 
-/// <summary>The number of attendees with unrevoked certificates, by the status of their QR code email.</summary>
+/// <summary>The number of attendees whose ticket is not revoked or blocked, by the status of their email.</summary>
 /// <param name="Unsent">The number of attendees whose current address has not been emailed yet.</param>
 public sealed record CodeMailCounts(int WithoutAddress, int Unsent, int Queued, int Sent, int Failed)
 {

@@ -33,7 +33,10 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
 
     /// <summary>The SQL condition for requested emails that still have to enter the mail queue.</summary>
     public const string RequestedCondition =
-        "m.state = 0 AND NOT c.revoked AND replace(c.metadata, m.entry, '') <> c.metadata";
+        $"m.state = 0 AND {HolderStore.CanBeIssuedSql} AND replace(c.metadata, m.entry, '') <> c.metadata";
+
+    /// <summary>The SQL condition for rows of the mail queue that are neither finished nor being sent.</summary>
+    private const string IsWaitingSql = "(tries = 0 OR (state = 1 AND last_error IS NOT NULL))";
 
     private readonly ConcurrentDictionary<string, (VersionRow? Version, CodeMailCounts Counts)> _countsCache = new();
 
@@ -79,7 +82,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
         var rowSource = tables.JsonRowsSql("@rows", Types);
         var resendStates = string.Join(", ", statesToResend.Select(state => (int)state).Append(CancelledState));
         var count = 0;
-        foreach (var batch in people.Where(holder => !holder.Revoked && holder.Email.Length > 0).Chunk(RowsPerWrite))
+        foreach (var batch in people.Where(holder => holder.CanBeIssued && holder.Email.Length > 0).Chunk(RowsPerWrite))
         {
             var requested = await tables.WriteAsync<int>(
                 $"""
@@ -130,7 +133,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
                 $"""
                 {tables.AdvisoryLockSql(AdvisoryLockId)} {IncrementRevisionSql} = @campaign;
                 DELETE FROM mail WHERE id IN (SELECT m.mail FROM tally_code_mail m WHERE {batchFilter})
-                  AND (tries = 0 OR (state = 1 AND last_error IS NOT NULL));
+                  AND {IsWaitingSql};
                 UPDATE tally_code_mail AS m SET state = {CancelledState}, error = NULL
                 WHERE {batchFilter} AND NOT EXISTS (SELECT 1 FROM mail q WHERE q.id = m.mail) RETURNING 1
                 """,
@@ -187,6 +190,33 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
                 ),
             cancellationToken
         );
+    }
+
+    /// <summary>
+    /// Removes the waiting emails of tickets that were revoked or blocked from the mail queue.
+    /// <see cref="SyncWithQueueAsync"/> then marks them as cancelled.
+    /// </summary>
+    public async Task RemoveWithdrawnFromQueueAsync(CancellationToken cancellationToken)
+    {
+        // Read first, because on SQLite any write makes scans wait.
+        var withdrawn = await tables.ListAsync(
+            $"SELECT m.mail FROM {MailWithCertificateSql} WHERE m.state = 1 AND NOT {HolderStore.CanBeIssuedSql}",
+            parameters: null,
+            (string mail) => new { mail },
+            cancellationToken
+        );
+        if (!withdrawn.IsEmpty)
+        {
+            await tables.WriteAsync(
+                $"""
+                {tables.AdvisoryLockSql(AdvisoryLockId)}
+                DELETE FROM mail
+                WHERE id IN (SELECT item.mail FROM {tables.JsonRowsSql("@rows", "mail text")}) AND {IsWaitingSql}
+                """,
+                new { rows = ColumnTypes.ToJson(withdrawn) },
+                cancellationToken
+            );
+        }
     }
 
     /// <summary>Deletes the emails of attendees who were erased while these emails were being enqueued.</summary>
@@ -308,7 +338,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
               WHEN replace(c.metadata, @any, '') <> c.metadata AND replace(c.metadata, @empty, '') = c.metadata
               THEN {CancelledState} ELSE {NoAddress} END AS state, count(*) AS count
             FROM tally_certificate c LEFT JOIN tally_code_mail m ON m.certificate = c.certificate
-            WHERE c.campaign = @campaign AND NOT c.revoked GROUP BY 1
+            WHERE c.campaign = @campaign AND {HolderStore.CanBeIssuedSql} GROUP BY 1
             """,
             new
             {
@@ -367,7 +397,8 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
                 "m.name_key, m.certificate"
             )
             {
-                Where = $"m.campaign = @campaign AND m.state <> {CancelledState} AND NOT c.revoked {condition}",
+                Where =
+                    $"m.campaign = @campaign AND m.state <> {CancelledState} AND {HolderStore.CanBeIssuedSql} {condition}",
                 NameSearchSql = "m.name_key",
                 TextSearchSql = "m.address",
                 Sorts = { ["name"] = "m.name_key", ["state"] = "m.state" },

@@ -63,8 +63,12 @@ internal sealed class AttendeeDataHandler(
             return null;
         }
 
-        var rows = await attendance.ReadRowsAsync(chain.Select(ticket => ticket.Certificate), cancellationToken);
-        var distinctRows = rows.SelectMany(group => group).DistinctBy(row => row.Scan.EventId);
+        // The rows include those of the ticket's former holders.
+        var ids = chain.Select(ticket => ticket.Certificate).ToHashSet();
+        var rows = await attendance.ReadRowsAsync(ids, cancellationToken);
+        var distinctRows = rows.SelectMany(group => group)
+            .Where(row => ids.Contains(row.Certificate))
+            .DistinctBy(row => row.Scan.EventId);
         return AttendeeExport.Create(chain, distinctRows.OrderBy(row => row.Position));
     }
 
@@ -131,7 +135,7 @@ internal sealed class AttendeeDataHandler(
             .Distinct()
             .ToList();
 
-        // List the earlier names too. They show that a ticket was passed on to another person.
+        // List the earlier names too, because the search may have matched one of them.
         return new PersonalRecord(
             chain[0].Certificate.ToString(),
             names[0],
@@ -153,12 +157,12 @@ internal sealed class AttendeeDataHandler(
 
     /// <summary>
     /// Waits for a replacement that started before the erasure, and may have copied the data. No other one can start,
-    /// because an erased certificate cannot be replaced.
+    /// because an erased certificate cannot be replaced. The ticket of a later holder is left alone.
     /// </summary>
     private async Task FinishReplacementsAsync(ImmutableArray<AttendeeTicket> chain)
     {
         var campaign = chain[0].Campaign;
-        if (await secrets.FindAsync(campaign) is not { } secret)
+        if (chain[0].IsTransferred || await secrets.FindAsync(campaign) is not { } secret)
         {
             return;
         }

@@ -54,25 +54,28 @@ internal sealed class AttendeeRecordStore(Tables tables)
     }
 
     /// <summary>
-    /// Returns a certificate with all that it replaced and all that replaced it, oldest first. The result is empty if
-    /// the certificate does not exist.
+    /// Returns a certificate with the earlier and later ones of the same holder, oldest first. A transfer starts a new
+    /// chain. The result is empty if the certificate does not exist.
     /// </summary>
     public async Task<ImmutableArray<AttendeeTicket>> ReadChainAsync(
         Guid certificate,
         CancellationToken cancellationToken
     )
     {
-        const string Newest =
-            "coalesce((SELECT replacement FROM tally_replacement WHERE certificate = @certificate), @certificate)";
+        const string FromOwnRow = "FROM tally_replacement WHERE certificate = @certificate";
+        const string Newest = $"coalesce((SELECT replacement {FromOwnRow}), @certificate)";
+        const string LastHeld = $"coalesce((SELECT coalesce(last_held, replacement) {FromOwnRow}), @certificate)";
         const string FromMail = "FROM tally_code_mail m WHERE m.certificate = c.certificate";
         var tickets = await tables.ListAsync<AttendeeTicket>(
             $"""
             SELECT {CertificateRow.Columns}, change,
               coalesce((SELECT l.name FROM tally_campaign_list l WHERE l.slug = c.campaign), campaign) AS campaign_name,
               (SELECT m.mail {FromMail}) AS mail_id, (SELECT m.address {FromMail}) AS mail_address,
-              (SELECT CAST(m.state AS integer) {FromMail}) AS mail_status, (SELECT m.error {FromMail}) AS mail_error
+              (SELECT CAST(m.state AS integer) {FromMail}) AS mail_status, (SELECT m.error {FromMail}) AS mail_error,
+              EXISTS (SELECT 1 {FromOwnRow} AND last_held IS NOT NULL) AS is_transferred
             FROM tally_certificate c WHERE c.certificate IN (
-              SELECT {Newest} UNION SELECT r.certificate FROM tally_replacement r WHERE r.replacement = {Newest})
+              SELECT {LastHeld} UNION SELECT r.certificate FROM tally_replacement r
+              WHERE r.replacement = {Newest} AND coalesce(r.last_held, r.replacement) = {LastHeld})
             """,
             new { certificate },
             cancellationToken

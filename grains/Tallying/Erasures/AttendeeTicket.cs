@@ -7,6 +7,9 @@ internal sealed record AttendeeTicket : CertificateRow
 
     public required string CampaignName { get; init; }
 
+    /// <summary>Whether the attendee's ticket has since been transferred to another person.</summary>
+    public required bool IsTransferred { get; init; }
+
     /// <summary>The email's ID in the mail queue, or null if no email was requested.</summary>
     public required string? MailId { get; init; }
 

@@ -56,13 +56,13 @@ public sealed class CampaignOverviewStore(Tables tables)
     {
         var rows = await tables.ListAsync<CampaignTotals>(
             $"""
-            SELECT count(*) FILTER (WHERE first_entry IS NOT NULL OR NOT revoked) AS attendees,
+            SELECT count(*) FILTER (WHERE first_entry IS NOT NULL OR {AttendeeFilterSql.IsValid}) AS attendees,
               count(first_entry) AS checked_in,
               (SELECT count(*) FROM tally_open_conflict WHERE campaign = @campaign) AS open_conflicts,
               (SELECT count(*) FROM {CodeMailStore.MailWithCertificateSql}
-                WHERE m.campaign = @campaign AND m.state = {(int)MailState.Failed} AND NOT c.revoked
+                WHERE m.campaign = @campaign AND m.state = {(int)MailState.Failed} AND {HolderStore.CanBeIssuedSql}
                   AND replace(c.metadata, m.entry, '') <> c.metadata) AS failed_emails
-            FROM tally_attendee WHERE campaign = @campaign
+            FROM tally_attendee a WHERE campaign = @campaign
             """,
             new { campaign },
             cancellationToken
@@ -84,7 +84,7 @@ public sealed class CampaignOverviewStore(Tables tables)
             SELECT ticket_type AS type, count(*) AS expected, count(*) FILTER (WHERE has_entered) AS checked_in
             FROM (
               SELECT a.ticket_type, {sql.HasEntered} AS has_entered,
-                {(sql.HasZoneOrDay ? sql.IsEntitled : "NOT a.revoked")} AS is_expected
+                {(sql.HasZoneOrDay ? sql.IsEntitled : AttendeeFilterSql.IsValid)} AS is_expected
               FROM tally_attendee a WHERE {sql.CampaignAndType} LIMIT {int.MaxValue}) AS attendees
             WHERE has_entered OR is_expected GROUP BY ticket_type ORDER BY 2 DESC, 1 LIMIT {MaxTypeCounts}
             """,

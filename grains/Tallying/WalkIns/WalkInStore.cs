@@ -74,12 +74,17 @@ internal sealed class WalkInStore(Tables tables, TimeProvider time)
         );
 
     /// <summary>Marks a reader's walk-ins as voided, including those that are still being issued.</summary>
+    /// <remarks>A ticket that has since been imported or given a barcode is a purchase, and stays valid.</remarks>
     /// <param name="since">The earliest time of upload to void, or null for all.</param>
     public async Task VoidAsync(Guid readerId, DateTimeOffset? since, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             $"""
             UPDATE tally_walk_in SET state = {(int)WalkInState.Voided}
             WHERE reader_id = @readerId AND added_at >= @since AND state < {(int)WalkInState.Voided}
+              AND NOT EXISTS (SELECT 1 FROM tally_certificate c
+                WHERE (c.import_baseline IS NOT NULL OR c.barcodes IS NOT NULL) AND c.certificate IN (
+                  tally_walk_in.certificate,
+                  (SELECT r.replacement FROM tally_replacement r WHERE r.certificate = tally_walk_in.certificate)))
             """,
             new { readerId, since = since ?? DateTimeOffset.MinValue },
             cancellationToken

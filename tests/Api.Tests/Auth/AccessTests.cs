@@ -59,6 +59,7 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         tally.admin               GET    /api/campaigns/{slug}/certificates/{uuid}/erasure
         tally.admin               POST   /api/campaigns/{slug}/certificates/{uuid}/erasure
         tally.write               POST   /api/campaigns/{slug}/certificates/{uuid}/replace
+        tally.write               POST   /api/campaigns/{slug}/certificates/{uuid}/transfer
         tally.write               POST   /api/campaigns/{slug}/certificates/{uuid}/revoke
         tally.read                GET    /api/campaigns/{slug}/certificates/{uuid}/scans
         tally.write               POST   /api/campaigns/{slug}/certificates/{uuid}/scans/{eventId}/undo

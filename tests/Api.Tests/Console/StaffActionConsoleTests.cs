@@ -28,6 +28,35 @@ public sealed class StaffActionConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task Edit_ToAnotherPerson_IsRefusedUnconfirmed_AndATransferWithdrawsTheOldCode()
+    {
+        var campaign = await SampleCampaign.CreateAsync(host, "transfer");
+        await using var page = await host.OpenPageAsync($"/console/campaigns/transfer/people/{campaign.CertificateId}");
+
+        await page.ClickAsync("Edit");
+        await page.FillAsync("Name", "Bo Kern");
+        page.ShouldShow("This looks like another person");
+        await page.SubmitExpectingErrorAsync("Confirm that this is the same person");
+        await page.ClickAsync("Cancel");
+
+        await page.ClickAsync("Transfer ticket");
+        await page.SubmitExpectingErrorAsync("Enter the name of the new attendee");
+        await page.FillAsync("Given name", "Bo");
+        await page.FillAsync("Surname", "Kern");
+        await page.SubmitAsync();
+        page.ShouldShow("Bo Kern");
+        Assert.Equal("revoked", await campaign.ScanAsync());
+        await page.ClickAsync("Check in");
+        Assert.Equal("Checked in", page.GetDefinitionValue("Status"));
+
+        await using var desk = await host.OpenPageAsync("/console/desk/transfer");
+        await desk.FillAsync("Name, email or ticket number", $"{campaign.CertificateId}");
+        await desk.SubmitAsync();
+        desk.ShouldShow("This code no longer works");
+        Assert.Empty(desk.GetTexts(".desk-buttons"));
+    }
+
+    [Fact]
     public async Task TicketTypeAndNote_SetByStaff_AreShown()
     {
         var campaign = await SampleCampaign.CreateAsync(host, "upgrade");

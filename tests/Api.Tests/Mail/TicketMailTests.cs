@@ -101,6 +101,26 @@ public sealed class TicketMailTests(TicketMailTests.Fixture shared) : IClassFixt
     }
 
     [Fact]
+    public async Task Mailing_TicketBlockedWhileItsEmailAwaitsARetry_CancelsTheEmail()
+    {
+        await using var api = CreateApi(port: 1);
+        using var campaign = await api.NewCampaignAsync();
+        var ticket = await TestTicket.IssueAsync(campaign, "Ada", "ada@example.org");
+        await StartMailingAsync(campaign);
+        await campaign.StaffClient.GetUntilAsync(GetCampaignPath(campaign, "mails?failed=true"), failures =>
+            (int)failures["total"]! == 1
+        );
+
+        var path = GetCampaignPath(campaign, $"certificates/{ticket.Uuid}");
+        using var blocked = await campaign.StaffClient.PatchAsJsonAsync(path, new { blocked = true }, Cancellation);
+
+        var tables = api.Services.GetRequiredService<Tables>();
+        await Eventually.TrueAsync(async () =>
+            await tables.FindAsync<long>("SELECT count(*) FROM mail", parameters: null, Cancellation) == 0
+        );
+    }
+
+    [Fact]
     public async Task StatusPage_WhenTicketEmailsAreStuck_ReportsAProblem()
     {
         await using var api = CreateApi(port: 25);

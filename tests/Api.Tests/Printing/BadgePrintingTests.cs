@@ -83,6 +83,26 @@ public sealed class BadgePrintingTests(BadgePrintingApi api) : IClassFixture<Bad
     }
 
     [Fact]
+    public async Task Print_ByStaffForALostOrBlockedTicket_IsRefused()
+    {
+        await using var kiosk = await ConnectKioskAsync();
+        await Eventually.TrueAsync(async () => (await GetTerminalAsync(_terminal.Id)).IsConnected);
+        var lost = await _campaign.NewCertificateAsync();
+        await PostAsync($"certificates/{lost}/replace", new { });
+        var blocked = await _campaign.NewCertificateAsync(new { data = new { name = "Bo" }, blocked = true });
+
+        foreach (var (ticket, code) in new[] { (lost, "conflict"), (blocked, "certificate_blocked") })
+        {
+            var path = $"{CampaignPath}/certificates/{ticket}/badge";
+            using var response = await _campaign.StaffClient.PostAsJsonAsync(path, new { }, Cancellation);
+            await response.ShouldBeProblemAsync(HttpStatusCode.Conflict, code);
+        }
+
+        await _door.SendAsync(new DoorEvent(blocked, "admitted"));
+        await AssertBadgesAsync();
+    }
+
+    [Fact]
     public async Task Scan_RefusedOrExitOrBeforeThePairing_PrintsNothing()
     {
         var revoked = await _campaign.NewCertificateAsync();

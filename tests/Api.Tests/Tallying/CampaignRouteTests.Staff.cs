@@ -114,7 +114,7 @@ public sealed partial class CampaignRouteTests
 
         Assert.Equal("12", (string?)third["metadata"]!["seat"]);
         Assert.Equal(entered, GetPropertyOfEachItem(await GetAsync(campaign, "certificates"), "firstEntry"));
-        var (code, _) = await campaign.GetShortCodeAndQrUrlAsync(lost);
+        var (code, _) = await campaign.GetShortCodeAndQrUrlAsync($"{third["uuid"]}");
         Assert.Equal(
             [$"{third["uuid"]}"],
             GetPropertyOfEachItem(await GetAsync(campaign, $"certificates?status=inside&search={code}"), "uuid")

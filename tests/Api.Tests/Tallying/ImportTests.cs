@@ -172,7 +172,10 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
             "1 new, 1 updated",
             await ImportAsync("Name;Email;Ticket #\nZoé Roy;zoe@example.org;007\nZoé Roy;zoe@example.org;008")
         );
-        Assert.Equal("1 updated, line 2 renamed", await ImportAsync("Name;Ticket #\nAda Roy;7"));
+        Assert.Equal(
+            "1 updated, line 2 renamed",
+            await ImportAsync("Name;Ticket #\nAda Roy;7", "answers=likely-transfers:same")
+        );
         Assert.Equal("1 new, line 2 namesake", await ImportAsync("Name;Email\nAda Roy;namesake@example.org"));
 
         Assert.Equal(

@@ -51,7 +51,7 @@ public sealed class CodesConsoleTests
                 new StringBuilder(AttendeesCsv).Replace("Müller;Zoé", "Roy;Zoé").Replace("Payé", "Remboursé").ToString()
             )
         );
-        await Expect(desk.Row("Zoé Roy")).ToContainTextAsync("Takes over the ticket of Zoé Müller");
+        await Expect(desk.Row("Zoé Roy")).ToContainTextAsync("The name was Zoé Müller");
         await desk.Field("Revoke cancelled tickets instead of blocking them").CheckAsync();
         await desk.ClickAsync("Import, and revoke 1");
         await desk.ClickAsync("Send the tickets");

@@ -161,6 +161,32 @@ public sealed class FaultTests
     }
 
     [Fact]
+    public async Task TransferCertificate_InterruptedAfterRevokingTheOldOne_IsCompletedForTheNewHolder()
+    {
+        await using var world = await StartAsync();
+        var former = await world.CreateCertificateAsync();
+        var secret = new CertificateSecret((await world.CampaignGrain.GetSecretAsync())!.Value);
+        BarcodeHash[] barcodes = [secret.HashBarcode("4006381333931")];
+        var ticket = new TicketChange(Barcodes: barcodes);
+        await world.Cluster.Grains.GetCertificateAdminGrain(former).ChangeAsync(TallyWorld.CampaignSlug, ticket);
+        var newHolder = new SaveCertificate(TallyWorld.CampaignSlug, [new("name", "Bo")], [], null, null, null, ticket);
+        var attendee = world.Cluster.Grains.GetAttendeeGrain(former);
+        _faults.ShouldFailLogAppend = true;
+        await Assert.ThrowsAnyAsync<Exception>(() => attendee.TransferAsync(newHolder));
+        _faults.ShouldFailLogAppend = false;
+        await world.Cluster.DeactivateAllAsync();
+
+        // A replacement that is requested meanwhile must not give the ticket back to the former holder.
+        var id = await attendee.ReplaceAsync(TallyWorld.CampaignSlug);
+
+        var replacement = (await attendee.TransferAsync(newHolder)).Certificate!;
+        Assert.Equal(id, replacement.Id);
+        Assert.Equal("Bo", Attendee.FindName(replacement.Data));
+        Assert.Equal(barcodes, replacement.Barcodes);
+        Assert.False(await world.Cluster.HasStoredStateAsync(attendee, "attendee-intent"));
+    }
+
+    [Fact]
     public async Task CreateCampaign_WriteResponseLost_CanBeRetriedOnlyWithTheSameRequestId()
     {
         await using var world = await StartAsync();

@@ -33,6 +33,8 @@ public abstract partial class AttendanceConformance<THarness>
         await Scans.EnterAsync(attendees[0]);
         await Scans.EnterAsync(attendees[1]);
         await Scans.ExitAsync(attendees[1]);
+        var blocked = new CertificateInfo(Guid.NewGuid(), "expo", [], [], null, null, 1, Revoked: false, "AC1:");
+        await Storage.GetService<CertificateStore>().SaveAsync(blocked with { Blocked = true }, "ABCD1234");
         await UpdateIndexAsync(Index);
 
         foreach (var filter in new[] { Everybody, Everybody with { ZoneId = Zone.MainId } })
@@ -41,7 +43,7 @@ public abstract partial class AttendanceConformance<THarness>
             var left = filter with { Status = AttendeeStatuses.Left };
             var list = await Store.ListAsync("expo", new(), left, certificate: null, Cancellation);
 
-            Assert.Equal(new(Total: 4, Came: 2, Inside: 1, Expected: 2, Revoked: 0), counts);
+            Assert.Equal(new(Total: 5, Came: 2, Inside: 1, Expected: 2, Blocked: 1, Revoked: 0), counts);
             Assert.Equal(list.Total, counts.GetLeft());
         }
     }

@@ -41,7 +41,7 @@ public abstract partial class AttendanceConformance<THarness> : StorageConforman
         await Scans.MoveAsync(zoe, replacement);
         await SaveCertificateAsync(replacement, new TextPair("name", "Zoé"));
 
-        Assert.Equal(["Zoé left"], await ListAttendeesAsync(new(), AttendeeStatuses.Came, zoe));
+        Assert.Equal(["Zoé left"], await ListAttendeesAsync(new(), AttendeeStatuses.Came, replacement));
         Assert.Empty((await Store.ListConflictsAsync("expo", new(), Cancellation)).Items);
         var attendee = Assert.Single(await ExportAsync());
         Assert.Equal((replacement, first.Time, "North"), (attendee.Uuid, attendee.FirstEntry!.Value, attendee.Gate));

@@ -50,6 +50,36 @@ public abstract class AttendeeErasureConformance<THarness> : StorageConformance<
     }
 
     [Fact]
+    public async Task ReadChain_TicketTransferredTwice_KeepsEachHoldersCertificatesApart()
+    {
+        string[] holders = ["Ada", "Ada", "Bo", "Cy", "Cy"];
+        var attendance = Storage.GetService<AttendanceStore>();
+        var ids = new List<Guid>();
+        foreach (var (index, holder) in holders.Index())
+        {
+            ids.Add((await AddCertificateAsync("expo", holder)).Id);
+            if (index > 0)
+            {
+                await attendance.SaveReplacementAsync(ids[^2], ids[^1], Cancellation);
+            }
+
+            if (index > 0 && holder != holders[index - 1])
+            {
+                await attendance.SaveTransferAsync(ids[^2], ids[^1], Cancellation);
+            }
+        }
+
+        foreach (var (id, holder) in ids.Zip(holders))
+        {
+            var chain = await Records.ReadChainAsync(id, Cancellation);
+            Assert.Equal(ids.Where((_, index) => holders[index] == holder), chain.Select(ticket => ticket.Certificate));
+            Assert.Equal(holder != "Cy", chain[0].IsTransferred);
+            Assert.Equal(holder != "Cy", await Storage.GetService<HolderStore>().IsTransferredAsync(id, Cancellation));
+            Assert.Equal(id != ids[^1], await attendance.IsReplacedAsync(id, Cancellation));
+        }
+    }
+
+    [Fact]
     public async Task ReadChain_OnlyTheLostTicketIsErased_StillStartsWithIt()
     {
         var lost = await AddCertificateAsync("expo", "Zoé");

@@ -46,6 +46,30 @@ public abstract class CodeMailStoreConformance<THarness> : StorageConformance<TH
     }
 
     [Fact]
+    public async Task RemoveWithdrawnFromQueue_OneOfTwoTicketsRevoked_RemovesOnlyItsEmail()
+    {
+        var queue = Storage.GetService<MailStore>();
+        var zoe = await SaveCertificateAsync("Zoé", "zoe@example.org");
+        await SaveCertificateAsync("Léo", "leo@example.org");
+        await Store.SaveTemplateAsync(new("expo", "Code", "Hello", ""), Cancellation);
+        await RequestMailsAsync();
+        var requested = await Store.ListRequestedAsync(maxUnattempted: 2, Cancellation);
+        foreach (var mail in requested)
+        {
+            await queue.EnqueueAsync(mail.QueueId, [1], Storage.Clock.GetUtcNow(), Cancellation);
+            await Store.SyncWithQueueAsync([mail.Holder.Id], Cancellation);
+        }
+
+        await SaveCertificateAsync("Zoé", "zoe@example.org", zoe, revoked: true);
+        await Store.RemoveWithdrawnFromQueueAsync(Cancellation);
+
+        foreach (var mail in requested)
+        {
+            Assert.Equal(mail.Holder.Id != zoe, await queue.IsQueuedAsync(mail.QueueId, Cancellation));
+        }
+    }
+
+    [Fact]
     public async Task Mailing_RequestedTwiceConcurrently_SendsOnceAndKeepsItsStateAfterTheQueueIsPurged()
     {
         var (queue, now) = (Storage.GetService<MailStore>(), Storage.Clock.GetUtcNow());

@@ -128,7 +128,7 @@ public static class PersonalDataCatalog
         new("campaign", Blanked, "Names of gates"),
         new("campaign-zone-counts", NotPlanted, "Names of scanners and gates, saved only periodically"),
         new("campaign-counts", NotPlanted, "The same, written only by version 0.1.0"),
-        new("attendee-intent", Pseudonymous, "The UUID of a ticket that is being replaced"),
+        new("attendee-intent", NotPlanted, "A ticket that is being replaced, and the new holder during a transfer"),
         new("bulk-scan-intent", Pseudonymous, "A running check-out or void"),
         new("entry-rules", NotPersonal, "Zones, ticket types and dates"),
         new("campaign-copy-intent", NotPersonal, "An event that is being copied"),

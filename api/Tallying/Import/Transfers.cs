@@ -1,0 +1,186 @@
+using Actors.Api.Importing;
+
+namespace Actors.Api.Tallying;
+
+/// <summary>Finds the rows that give an existing ticket to another person, and asks where that is not certain.</summary>
+/// <param name="mayShowTickets">Whether the caller may see the tickets' current values.</param>
+internal sealed class Transfers(ImportBaselines baselines, QuestionList questions, bool mayShowTickets)
+{
+    private const string Transfer = "transfer";
+    private const string SamePerson = "same";
+    private const string Skip = "skip";
+
+    private static readonly ImportChoice[] s_choices =
+    [
+        new(Transfer, Translatable("Another person: issue a new ticket, and revoke the old one")),
+        new(SamePerson, Translatable("The same person: keep the ticket")),
+        new(Skip, Translatable("Leave these rows out")),
+    ];
+
+    private static readonly ImportProblem s_barcodeTransferred = new(
+        "barcode_transferred",
+        Translatable(
+            "The file still lists the shop’s barcode, so it stays valid, and the former holder could use it. Reissue "
+                + "it in your shop, and import again."
+        )
+    );
+
+    private static readonly ImportProblem s_barcodeWithdrawn = new(
+        "barcode_withdrawn",
+        Translatable("The shop’s barcode stops working too.")
+    );
+
+    /// <summary>The rows about which the user has been asked.</summary>
+    private readonly HashSet<PersonRow> _decided = [];
+
+    /// <summary>
+    /// Decides the rows whose person has changed in the file. Call this before <see cref="DeskChanges"/>, which would
+    /// otherwise keep the former holder's corrected address on the new holder's ticket.
+    /// </summary>
+    public void ResolveChangesInFile(IEnumerable<PersonRow> rows)
+    {
+        var changes = FindChanges(rows).ToLookup(row => (Change: Classify(row), Origin: FindOrigin(row)));
+        Ask(
+            "transfers",
+            Translatable("Tickets with another name and another email address"),
+            changes[(HolderChange.Transfer, ChangeOrigin.File)],
+            Transfer,
+            isCertain: true
+        );
+        Ask(
+            "likely-transfers",
+            Translatable("Tickets that seem to go to another person"),
+            changes[(HolderChange.LikelyTransfer, ChangeOrigin.File)],
+            Transfer
+        );
+        Ask(
+            "likely-corrections",
+            Translatable("Tickets with a similar name"),
+            changes[(HolderChange.LikelyCorrection, ChangeOrigin.File)],
+            SamePerson
+        );
+        Ask(
+            "holder-conflicts",
+            Translatable("Tickets that name another person here than in the file, and may have been changed by hand"),
+            changes
+                .Where(group =>
+                    group.Key is (>= HolderChange.LikelyTransfer, ChangeOrigin.Both or ChangeOrigin.Unknown)
+                )
+                .SelectMany(group => group),
+            Skip
+        );
+    }
+
+    /// <summary>
+    /// Decides the rows whose ticket staff have given to another person. Call this after <see cref="DeskChanges"/>.
+    /// </summary>
+    public void ResolveChangesByStaff(IEnumerable<PersonRow> rows)
+    {
+        var outdated = FindChanges(rows)
+            .Where(row => !_decided.Contains(row) && Classify(row) >= HolderChange.LikelyTransfer)
+            .ToLookup(row => row.KeptValues.Contains(GetDecisiveKey(row)));
+
+        // The row describes the former holder, whose new address must not receive the current holder's ticket.
+        foreach (var row in outdated[true])
+        {
+            row.KeptValues.UnionWith(row.ListValues().Where(value => value.DescribesPerson).Select(value => value.Key));
+        }
+
+        Ask("former-holders", Translatable("Tickets that go back to their former holder"), outdated[false], Transfer);
+    }
+
+    /// <summary>Returns the warnings of a row that transfers its ticket.</summary>
+    public IEnumerable<ImportProblem> ListWarnings(PersonRow row)
+    {
+        var known = row.ExistingCertificate!;
+        yield return new(
+            "transferred",
+            Translatable(
+                "The ticket of {name} stops working, and this attendee gets a new one, which you still have to send.",
+                mayShowTickets ? known.Name : "…"
+            )
+        );
+
+        if (known.Barcodes is not { Length: > 0 } barcodes)
+        {
+            yield break;
+        }
+
+        if (barcodes.Intersect(row.ListedBarcodes).Any())
+        {
+            yield return s_barcodeTransferred;
+        }
+        else if (row.Barcode is null)
+        {
+            yield return s_barcodeWithdrawn;
+        }
+    }
+
+    private static IEnumerable<PersonRow> FindChanges(IEnumerable<PersonRow> rows) =>
+        rows.Where(row => row is { IsValidInShop: true, ExistingCertificate: { Revoked: false, Erased: false } })
+            .Where(row => Classify(row) is not HolderChange.None);
+
+    private static HolderChange Classify(PersonRow row)
+    {
+        var known = row.ExistingCertificate!;
+        return HolderChangeRules.Classify(row.CurrentName, known.Email, row.Result.Name, row.Key.Email);
+    }
+
+    /// <summary>Returns the key of the value that identifies the person: the name, if both sides have one.</summary>
+    private static string GetDecisiveKey(PersonRow row) =>
+        row.Key.Name.Length > 0 && row.CurrentName.Length > 0
+            ? ImportedValue.NameKey
+            : ImportedValue.GetMetadataKey(Attendee.EmailField);
+
+    private static string Describe(string name, string email) =>
+        ColumnText.Truncate(ImportRow.JoinDetails(name, email));
+
+    private ChangeOrigin FindOrigin(PersonRow row)
+    {
+        var key = GetDecisiveKey(row);
+        return baselines.Compare(row).First(values => values.Any(value => value.Key == key)).Key;
+    }
+
+    /// <param name="isCertain">Whether the suggestion applies without confirmation.</param>
+    private void Ask(
+        string id,
+        LocalizableText text,
+        IEnumerable<PersonRow> affected,
+        string suggestion,
+        bool isCertain = false
+    )
+    {
+        var rows = affected.OrderBy(row => row.Result.Source.Line).ToList();
+        if (rows.Count == 0)
+        {
+            return;
+        }
+
+        var fullText = Translatable("{kind}, such as {example}", text, DescribeChange(rows[0]));
+        var question = new ImportQuestion(id, Translatable("Same person or another?"), fullText, rows.Count, s_choices)
+        {
+            Answer = isCertain ? suggestion : null,
+            Suggestion = suggestion,
+        };
+        var answers = questions.AskForEach(
+            question,
+            rows.ConvertAll(row => ($"{row.CertificateId}", row.Result.Source.Line, DescribeChange(row)))
+        );
+        foreach (var (row, answer) in rows.Zip(answers))
+        {
+            _decided.Add(row);
+            row.IsTransfer = answer == Transfer;
+            if (answer == Skip)
+            {
+                row.Result = row.Result with { Outcome = ImportOutcome.Skipped };
+            }
+        }
+    }
+
+    private LocalizableText DescribeChange(PersonRow row) =>
+        Translatable(
+            "“{current}” here, “{imported}” in the file",
+            mayShowTickets ? Describe(row.CurrentName, row.ExistingCertificate!.Email) : "…",
+            Describe(row.Result.Name, row.Key.Email)
+        );
+}
