@@ -361,16 +361,23 @@ internal sealed partial class DossierGrain(
             permit.Starts is { } starts ? calendar.GetStartOfDay(starts) : null,
             permit.Ends is { } ends ? calendar.GetStartOfDay(ends.AddDays(1)) : null
         );
-        return (await GrainFactory.GetCertificateGrain(certificate.Id).SaveAsync(command)).Status;
+        var status = (await GrainFactory.GetCertificateGrain(certificate.Id).SaveAsync(command)).Status;
+        if (status is SaveCertificateStatus.Revoked)
+        {
+            // The dossier is about to forget this certificate, and could then no longer withdraw a replacement of it.
+            await GrainFactory.GetAttendeeGrain(certificate.Id).RevokeAsync(certificate.Campaign);
+        }
+
+        return status;
     }
 
     /// <summary>
-    /// Revokes a certificate and removes its data. The dossier then forgets the certificate, so a later erasure could
-    /// not find it.
+    /// Revokes a certificate with any replacements that staff have made, and removes its data. The dossier then forgets
+    /// the certificate, so a later erasure could not find it.
     /// </summary>
     private async Task RevokeCertificateAsync(DossierCertificate certificate)
     {
-        await GrainFactory.GetCertificateGrain(certificate.Id).RevokeAsync(certificate.Campaign);
+        await GrainFactory.GetAttendeeGrain(certificate.Id).RevokeAsync(certificate.Campaign);
         try
         {
             await certificates.EraseAsync(certificate.Campaign, certificate.Id, revoke: true, CancellationToken.None);

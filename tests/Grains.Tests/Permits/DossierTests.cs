@@ -117,6 +117,33 @@ public sealed class DossierTests
         Assert.Null((await world.GetDossierGrain(dossier).GetAsync())!.Certificate);
     }
 
+    [Theory]
+    [InlineData("refused", 300)]
+    [InlineData("closed", 200)]
+    public async Task PermitQrCode_ReplacedByStaff_IsRevokedWhenThePermitChanges(string state, int days)
+    {
+        await using var world = await PermitWorld.StartAsync();
+        var dossier = new SampleDossier()
+            .WithState("closed", world.Now)
+            .WithDates(s_firstOfJanuary, s_firstOfJanuary.AddDays(300));
+        await world.SaveDossierAsync(dossier);
+        var grains = world.Cluster.Grains;
+        await grains.GetCampaignGrain("permits").SaveAsync("Permis");
+        var issued = (await world.GetDossierGrain(dossier).IssueCertificateAsync("permits")).Certificate!;
+        var replacement = await grains.GetAttendeeGrain(issued.Id).ReplaceAsync("permits");
+
+        await world.SaveDossierAsync(
+            dossier
+                .WithState(state, world.Now.AddSeconds(1))
+                .WithDates(s_firstOfJanuary, s_firstOfJanuary.AddDays(days))
+        );
+
+        await world.AdvanceUntilAsync(async () =>
+            (await world.GetDossierGrain(dossier).GetAsync())!.Certificate is null
+        );
+        Assert.True((await grains.GetCertificateGrain(replacement!.Value).GetAsync())!.Revoked);
+    }
+
     [Fact]
     public async Task PermitQrCode_WithAnotherPublicLanguage_KeepsItsDataKeys()
     {
