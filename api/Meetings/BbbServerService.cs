@@ -12,6 +12,7 @@ internal sealed class BbbServerService(
     RecordingDeletionQueue recordingDeletions,
     MeetingOptions settings,
     DemoSwitch demo,
+    TokenService tokens,
     AuditTrail audit
 )
 {
@@ -72,6 +73,7 @@ internal sealed class BbbServerService(
     public Task AddAsync(Caller caller, string name, BbbServerRequest body, CancellationToken cancellationToken) =>
         audit.DoAsync(caller, Scopes.Admin, FormatAuditText(name, body), async () =>
         {
+            await tokens.EnsurePermanentAsync(caller, cancellationToken);
             var server = ValidateAndMerge(body, new RuntimeBbbServer(name, Pool: null, new()));
             if ((await store.ListAsync(cancellationToken)).Count(other => other.Name != name) >= MaxRuntimeServers)
             {
@@ -90,6 +92,12 @@ internal sealed class BbbServerService(
     public Task ChangeAsync(Caller caller, string name, BbbServerRequest body, CancellationToken cancellationToken) =>
         audit.DoAsync(caller, Scopes.Admin, FormatAuditText(name, body), async () =>
         {
+            // This also covers a new URL, which needs a secret.
+            if (body.Secret is not null)
+            {
+                await tokens.EnsurePermanentAsync(caller, cancellationToken);
+            }
+
             var server = ValidateAndMerge(body, await GetRuntimeServerAsync(name, cancellationToken));
             if (!await store.UpdateAsync(server, cancellationToken))
             {
@@ -207,7 +215,9 @@ internal sealed class BbbServerService(
             throw Invalid(Translatable("Enter an address such as https://bbb.example.org/bigbluebutton/."));
         }
 
-        var secret = body.Secret ?? server.Settings.Secret;
+        // Stored secrets sign no requests to another URL, whose owner could replay them to the real server.
+        var stored = url == server.Settings.Url ? server.Settings : new BbbServerOptions();
+        var secret = body.Secret ?? stored.Secret;
         if (secret is null)
         {
             throw Invalid(Translatable("Enter the server’s secret."));
@@ -220,7 +230,7 @@ internal sealed class BbbServerService(
             {
                 Url = url,
                 Secret = secret,
-                PreviousSecret = GetPreviousSecret(body, server.Settings),
+                PreviousSecret = GetPreviousSecret(body, stored),
                 Algorithm = body.Algorithm ?? server.Settings.Algorithm,
                 Weight = body.Weight ?? server.Settings.Weight,
             }

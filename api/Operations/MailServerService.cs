@@ -1,6 +1,7 @@
 namespace Actors.Api.Operations;
 
 /// <summary>Reads, changes and tests the mail server that administrators enter in the console.</summary>
+/// <remarks>The mail server receives every reset link, so only a permanent administrator may choose it.</remarks>
 internal sealed class MailServerService(
     OrganisationStore store,
     OrganisationProvider organisation,
@@ -8,6 +9,7 @@ internal sealed class MailServerService(
     MailOptions configured,
     MailSignal signal,
     MailLayout layout,
+    TokenService tokens,
     AuditTrail audit,
     TimeProvider time
 )
@@ -40,16 +42,23 @@ internal sealed class MailServerService(
 
     public Task<MailServerInfo> SaveMailServerAsync(Caller caller, MailServerRequest request) =>
         audit.DoAsync(caller, Scopes.Admin, ColumnText.Truncate(request.Host ?? ""), async () =>
-            await ReplaceAsync(caller, await ParseAsync(request))
-        );
+        {
+            await tokens.EnsurePermanentAsync(caller, CancellationToken.None);
+            return await ReplaceAsync(caller, await ParseAsync(request));
+        });
 
     public Task<MailServerInfo> RemoveMailServerAsync(Caller caller) =>
-        audit.DoAsync(caller, Scopes.Admin, "", () => ReplaceAsync(caller, server: null));
+        audit.DoAsync(caller, Scopes.Admin, "", async () =>
+        {
+            await tokens.EnsurePermanentAsync(caller, CancellationToken.None);
+            return await ReplaceAsync(caller, server: null);
+        });
 
     /// <summary>Sends a test email from this process, without saving the mail server.</summary>
     public Task<Finding> TestMailServerAsync(Caller caller, TestMailServerRequest request) =>
         audit.DoAsync(caller, Scopes.Admin, ColumnText.Truncate(request.Server.Host ?? ""), async () =>
         {
+            await tokens.EnsurePermanentAsync(caller, CancellationToken.None);
             var options = mailServer.Combine(await ParseAsync(request.Server));
             if (!IsAddress(request.To))
             {

@@ -3,7 +3,12 @@ using Actors.Api.Branding;
 namespace Actors.Api.Operations;
 
 /// <summary>Reads and changes the organisation's profile, logo and modules.</summary>
-internal sealed class OrganisationService(OrganisationStore store, OrganisationProvider organisation, AuditTrail audit)
+internal sealed class OrganisationService(
+    OrganisationStore store,
+    OrganisationProvider organisation,
+    TokenService tokens,
+    AuditTrail audit
+)
 {
     /// <summary>Returns the fields in effect, including a change that another process has just saved.</summary>
     public async Task<OrganisationDetails> GetProfileAsync(Caller caller, CancellationToken cancellationToken)
@@ -23,6 +28,11 @@ internal sealed class OrganisationService(OrganisationStore store, OrganisationP
             if (errors.Count > 0)
             {
                 throw new ProblemException(errors);
+            }
+
+            if (!HasSameAddresses(details, await GetProfileAsync(caller, CancellationToken.None)))
+            {
+                await tokens.EnsurePermanentAsync(caller, CancellationToken.None);
             }
 
             await store.SaveDetailsAsync(details, CancellationToken.None);
@@ -60,6 +70,14 @@ internal sealed class OrganisationService(OrganisationStore store, OrganisationP
             await organisation.RefreshAsync(CancellationToken.None);
             return Describe(found);
         });
+
+    /// <summary>Compares the links of pages and emails, and the address for replies, which quote tickets.</summary>
+    private static bool HasSameAddresses(OrganisationDetails first, OrganisationDetails second) =>
+        first.ContactEmail == second.ContactEmail
+        && first.ContactUrl == second.ContactUrl
+        && first.LegalNoticeUrl == second.LegalNoticeUrl
+        && first.PrivacyUrl == second.PrivacyUrl
+        && first.AccessibilityUrl == second.AccessibilityUrl;
 
     private ModuleInfo Describe(ProductModule productModule) =>
         new(

@@ -7,6 +7,7 @@ internal sealed class DossierSourceService(
     EarlierSourceDossiers earlierDossiers,
     DossierReader reader,
     IGrainFactory grains,
+    TokenService tokens,
     AuditTrail audit,
     IOptions<PermitOptions> options
 )
@@ -43,6 +44,8 @@ internal sealed class DossierSourceService(
     public Task<DossierSourceInfo> SaveDossierSourceAsync(Caller caller, DossierSourceRequest request) =>
         audit.DoAsync(caller, Scopes.Admin, request.ToString(), async () =>
         {
+            await tokens.EnsurePermanentAsync(caller, CancellationToken.None);
+
             // With Kinto, the stored connection is not shown. Keep it for the day when DS_API is removed.
             var connection = UsesKinto
                 ? await store.ReadConnectionAsync(CancellationToken.None)

@@ -5,7 +5,7 @@ namespace Actors.Api.Webhooks;
 /// <summary>A webhook's settings and delivery status.</summary>
 /// <param name="Id">The webhook's ID.</param>
 /// <param name="Name">The unique display name.</param>
-/// <param name="Url">The URL that events are posted to.</param>
+/// <param name="Url">The URL that events are posted to. Its path is omitted if the caller's access expires.</param>
 /// <param name="Events">The subscribed event types.</param>
 /// <param name="Email">The address to notify when the webhook is disabled after a day of failures.</param>
 /// <param name="Enabled">Whether events are delivered. A disabled webhook still queues them.</param>

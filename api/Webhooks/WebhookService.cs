@@ -6,7 +6,7 @@ namespace Actors.Api.Webhooks;
 
 /// <summary>
 /// Manages webhooks for administrators. The audit log records only a webhook's host, because the URL path may contain
-/// a secret.
+/// a secret. For the same reason, an administrator whose access expires does not see the path.
 /// </summary>
 internal sealed class WebhookService(
     WebhookStore hooks,
@@ -14,6 +14,7 @@ internal sealed class WebhookService(
     IGrainFactory grains,
     WebhookOptions options,
     CampaignLimitValidator limits,
+    TokenService tokens,
     AuditTrail audit,
     TimeProvider time
 )
@@ -57,19 +58,22 @@ internal sealed class WebhookService(
     )
     {
         caller.EnsureScope(Scopes.Admin);
-        var page = (await hooks.ListAsync(cancellationToken)).Page(
-            query,
-            hook => $"{hook.Name} {hook.Url} {hook.Events}",
-            ("name", hook => hook.Name)
-        );
+        var all = await hooks.ListAsync(cancellationToken);
+        var isTemporary = await tokens.IsTemporaryAsync(caller, cancellationToken);
+        var page = all.Select(hook => isTemporary ? WithoutPath(hook) : hook)
+            .Page(query, hook => $"{hook.Name} {hook.Url} {hook.Events}", ("name", hook => hook.Name));
         return new(
             await Task.WhenAll(page.Items.Select(hook => LoadWebhookInfoAsync(hook, cancellationToken))),
             page.Total
         );
     }
 
-    public async Task<WebhookInfo> GetAsync(Caller caller, string id, CancellationToken cancellationToken) =>
-        await LoadWebhookInfoAsync(await AuthorizeAndGetWebhookAsync(caller, id, cancellationToken), cancellationToken);
+    public async Task<WebhookInfo> GetAsync(Caller caller, string id, CancellationToken cancellationToken)
+    {
+        var hook = await AuthorizeAndGetWebhookAsync(caller, id, cancellationToken);
+        var isTemporary = await tokens.IsTemporaryAsync(caller, cancellationToken);
+        return await LoadWebhookInfoAsync(isTemporary ? WithoutPath(hook) : hook, cancellationToken);
+    }
 
     public async Task<ListPage<WebhookDelivery>> ListDeliveriesAsync(
         Caller caller,
@@ -90,6 +94,7 @@ internal sealed class WebhookService(
             GetHost(body),
             async () =>
             {
+                await tokens.EnsurePermanentAsync(caller, cancellationToken);
                 var blank = new Webhook(
                     Id: RandomNumberGenerator.GetHexString(12, lowercase: true),
                     Name: "",
@@ -139,7 +144,8 @@ internal sealed class WebhookService(
                 return await hooks.UpdateAsync(hook, cancellationToken);
             },
             cancellationToken,
-            GetHost(body)
+            GetHost(body),
+            needsPermanentAccess: true
         );
 
     public Task<WebhookInfo> EnableAsync(Caller caller, string id, CancellationToken cancellationToken) =>
@@ -147,7 +153,8 @@ internal sealed class WebhookService(
             caller,
             id,
             hook => hooks.SetEnabledAsync(hook.Id, enabled: true, cancellationToken),
-            cancellationToken
+            cancellationToken,
+            needsPermanentAccess: true
         );
 
     public Task<WebhookInfo> DisableAsync(Caller caller, string id, CancellationToken cancellationToken) =>
@@ -172,7 +179,8 @@ internal sealed class WebhookService(
             caller,
             id,
             hook => hooks.SetSecretAsync(hook.Id, secret, GetOverlapEnd(overlapHours), cancellationToken),
-            cancellationToken
+            cancellationToken,
+            needsPermanentAccess: true
         );
         return new(id, secret);
     }
@@ -229,6 +237,12 @@ internal sealed class WebhookService(
 
     private static string GetHost(WebhookBody body) =>
         Uri.TryCreate(body.Url, UriKind.Absolute, out var url) ? url.Host : "";
+
+    private static Webhook WithoutPath(Webhook hook) =>
+        hook with
+        {
+            Url = $"{new Uri(hook.Url).GetLeftPart(UriPartial.Authority)}/…",
+        };
 
     /// <summary>
     /// Rejects a narrower limit. The webhook's queue and history would still hold the events of the other campaigns,
@@ -310,6 +324,7 @@ internal sealed class WebhookService(
         Func<Webhook, Task<bool>> change,
         CancellationToken cancellationToken,
         string? auditSubject = null,
+        bool needsPermanentAccess = false,
         [CallerMemberName] string action = ""
     ) =>
         audit.DoAsync(
@@ -318,6 +333,11 @@ internal sealed class WebhookService(
             auditSubject ?? id,
             async () =>
             {
+                if (needsPermanentAccess)
+                {
+                    await tokens.EnsurePermanentAsync(caller, cancellationToken);
+                }
+
                 var hook = await AuthorizeAndGetWebhookAsync(caller, id, cancellationToken);
                 if (!await change(hook))
                 {

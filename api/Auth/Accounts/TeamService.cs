@@ -73,6 +73,12 @@ internal sealed class TeamService(
         {
             EnsureCanIssueLink(sendEmail);
             var account = await GetAccountAsync(id, cancellationToken);
+            if (account.PasswordHash is not null)
+            {
+                // The current roles are no limit: the caller could remove them, and another administrator restore them.
+                await tokens.EnsurePermanentAsync(caller, cancellationToken);
+            }
+
             await EnsureRolesEndWithCallerAsync(caller, account.Roles, cancellationToken);
             var (link, url) = CreateLink(caller, account);
             if (!await accounts.TryReplaceLinksAsync(account.Id, link, cancellationToken))
@@ -141,7 +147,10 @@ internal sealed class TeamService(
     /// <exception cref="ProblemException">The caller may not remove this account.</exception>
     public async Task EnsureMayRemoveAsync(Caller caller, string id, CancellationToken cancellationToken)
     {
-        if (await IsTemporaryAsync(caller, cancellationToken) && await accounts.IsLastAdminAsync(id, cancellationToken))
+        if (
+            await tokens.IsTemporaryAsync(caller, cancellationToken)
+            && await accounts.IsLastAdminAsync(id, cancellationToken)
+        )
         {
             throw new ProblemException(AccountProblems.LastAdministrator);
         }
@@ -167,9 +176,6 @@ internal sealed class TeamService(
     private async Task<StaffAccount> GetAccountAsync(string id, CancellationToken cancellationToken) =>
         await accounts.FindAsync(id, cancellationToken) ?? throw new ProblemException(Problem.NotFound);
 
-    private async Task<bool> IsTemporaryAsync(Caller caller, CancellationToken cancellationToken) =>
-        (await tokens.GetOriginAsync(caller, cancellationToken)).NotAfter is not null;
-
     private async Task<StaffAccount> DeactivateAccountAsync(
         Caller caller,
         string id,
@@ -180,7 +186,7 @@ internal sealed class TeamService(
         var account = await GetAccountAsync(id, cancellationToken);
 
         // A temporary administrator could not reactivate the account.
-        var allowLastAdmin = (force || !options.Enabled) && !await IsTemporaryAsync(caller, cancellationToken);
+        var allowLastAdmin = (force || !options.Enabled) && !await tokens.IsTemporaryAsync(caller, cancellationToken);
         if (!await accounts.TryDeactivateAsync(account.Id, allowLastAdmin, cancellationToken))
         {
             throw new ProblemException(AccountProblems.LastAdministrator);

@@ -169,6 +169,29 @@ internal sealed class TokenService(
         return latest == DateTimeOffset.MaxValue ? new TokenOrigin(createdBy) : new TokenOrigin(createdBy, latest);
     }
 
+    /// <summary>Returns whether an administrator's token or role expires.</summary>
+    public async Task<bool> IsTemporaryAsync(Caller caller, CancellationToken cancellationToken)
+    {
+        var origin = await GetOriginAsync(caller, cancellationToken);
+        return origin.NotAfter is not null;
+    }
+
+    /// <summary>
+    /// Throws if an administrator's access expires. Call it before a change that sends credentials or data to another
+    /// address, or reveals a secret, and that cannot expire with the caller.
+    /// </summary>
+    /// <exception cref="ProblemException">The caller's access expires.</exception>
+    public async Task EnsurePermanentAsync(Caller caller, CancellationToken cancellationToken)
+    {
+        if (await IsTemporaryAsync(caller, cancellationToken))
+        {
+            throw new ProblemException(
+                Problem.Forbidden,
+                Translatable("Only an administrator whose access does not expire can do this.")
+            );
+        }
+    }
+
     /// <summary>Creates a token that expires at <see cref="TokenOrigin.NotAfter"/>, or never if that is null.</summary>
     public async ValueTask<(ApiToken Token, string Secret)> CreateAsync(
         string name,
