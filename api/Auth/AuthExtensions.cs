@@ -76,6 +76,13 @@ internal static class AuthExtensions
     public static TBuilder WithBasicChallenge<TBuilder>(this TBuilder builder)
         where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new BasicAuthentication());
 
+    /// <summary>
+    /// Lets Publik call an endpoint with a signed URL. An intercepted URL can be sent to any such endpoint with any
+    /// body, so use this only for what Publik's workflows need.
+    /// </summary>
+    public static TBuilder AllowSignedUrls<TBuilder>(this TBuilder builder)
+        where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new AcceptsSignedUrl());
+
     private static TBuilder RequireLimitableScope<TBuilder>(TBuilder builder, RequiredScope required)
         where TBuilder : IEndpointConventionBuilder
     {

@@ -10,6 +10,7 @@ internal static class LinkEndpoints
             .MapPost("", AddAsync)
             .RequireScope(Scopes.MeetingsWrite)
             .WithExample(MeetingExamples.AddLinkRequest, MeetingExamples.Link)
+            .AllowSignedUrls()
             .WithName("addMeetingLink")
             .WithSummary(
                 "Creates a personal link, and emails it if `invite` is true. "
@@ -19,18 +20,21 @@ internal static class LinkEndpoints
             .MapGet("", ListAsync)
             .RequireScope(Scopes.MeetingsRead)
             .WithExample(response: MeetingExamples.Links)
+            .AllowSignedUrls()
             .WithName("listMeetingLinks")
             .WithSummary("Lists a meeting's personal links, including recently revoked ones.");
         links
             .MapDelete("{id}", RevokeAsync)
             .RequireScope(Scopes.MeetingsWrite)
             .WithExample(response: MeetingExamples.Link)
+            .AllowSignedUrls()
             .WithName("revokeMeetingLink")
             .WithSummary("Revokes a personal link. If its holder was invited by email, emails them a cancellation.");
         links
             .MapPost("{id}/invitation", InviteAsync)
             .RequireScope(Scopes.MeetingsWrite)
             .WithExample(response: MeetingExamples.Link)
+            .AllowSignedUrls()
             .WithName("inviteToMeeting")
             .WithSummary("Emails a link's invitation again, at most once per minute.");
     }

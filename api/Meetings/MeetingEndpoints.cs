@@ -12,12 +12,14 @@ internal static class MeetingEndpoints
         meetings
             .MapPost("", CreateAsync)
             .RequireScope(Scopes.MeetingsWrite)
+            .AllowSignedUrls()
             .WithName("createMeeting")
             .WithExample(MeetingExamples.CreateRequest, MeetingExamples.Meeting)
             .ProducesProblem(StatusCodes.Status404NotFound)
             .WithSummary("Creates a meeting. Repeating the request with the same idempotent_id returns that meeting.");
         meetings
             .MapGet("{guid}", GetAsync)
+            .AllowSignedUrls()
             .WithName("getMeeting")
             .WithExample(response: MeetingExamples.Meeting)
             .ProducesProblem(StatusCodes.Status404NotFound)
@@ -27,6 +29,7 @@ internal static class MeetingEndpoints
             );
         meetings
             .MapGet("{guid}/is-running", IsRunningAsync)
+            .AllowSignedUrls()
             .WithName("isMeetingRunning")
             .WithExample(response: MeetingExamples.IsRunningResponse)
             .ProducesProblem(StatusCodes.Status404NotFound)
@@ -44,6 +47,7 @@ internal static class MeetingEndpoints
         meetings
             .MapPost("{guid}/reschedule", RescheduleAsync)
             .RequireScope(Scopes.MeetingsWrite)
+            .AllowSignedUrls()
             .WithName("rescheduleMeeting")
             .WithExample(MeetingExamples.RescheduleBody, MeetingExamples.Meeting)
             .ProducesProblem(StatusCodes.Status404NotFound)
@@ -51,6 +55,7 @@ internal static class MeetingEndpoints
         meetings
             .MapPost("{guid}/cancel", CancelAsync)
             .RequireScope(Scopes.MeetingsWrite)
+            .AllowSignedUrls()
             .WithName("cancelMeeting")
             .WithExample(response: MeetingExamples.EndResponse)
             .ProducesProblem(StatusCodes.Status404NotFound)
@@ -58,6 +63,7 @@ internal static class MeetingEndpoints
         meetings
             .MapPost("{guid}/end", EndAsync)
             .RequireScope(Scopes.MeetingsWrite)
+            .AllowSignedUrls()
             .WithName("endMeeting")
             .WithExample(response: MeetingExamples.EndResponse)
             .ProducesProblem(StatusCodes.Status404NotFound)

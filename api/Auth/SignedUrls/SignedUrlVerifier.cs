@@ -2,8 +2,8 @@ namespace Actors.Api.Auth;
 
 /// <summary>Authenticates a request by its <see cref="SignedUrl"/>.</summary>
 /// <remarks>
-/// The signature covers neither the path nor the body. A URL therefore works only once, and never where a single
-/// request could obtain lasting access: in the console, on a hub or on a route for administrators.
+/// The signature covers neither the path nor the body. A URL therefore works only once, and only on the endpoints
+/// that are marked with <see cref="AcceptsSignedUrl"/>.
 /// </remarks>
 internal sealed class SignedUrlVerifier(TokenStore tokens, TimeProvider time)
 {
@@ -12,13 +12,8 @@ internal sealed class SignedUrlVerifier(TokenStore tokens, TimeProvider time)
     /// <summary>Much longer than a URL is valid, because the clocks of the cluster's processes can differ.</summary>
     private static readonly TimeSpan s_nonceLifetime = TimeSpan.FromHours(1);
 
-    private static readonly string[] s_paths = ["/api", "/qrcode", "/bbb"];
-
-    /// <summary>Returns whether the request has a signature, on a path that accepts one.</summary>
-    public static bool AppliesTo(HttpRequest request) =>
-        request.QueryString.HasValue
-        && Array.Exists(s_paths, path => request.Path.StartsWithSegments(path, StringComparison.OrdinalIgnoreCase))
-        && request.Query.ContainsKey("signature");
+    public static bool HasSignature(HttpRequest request) =>
+        request.QueryString.HasValue && request.Query.ContainsKey("signature");
 
     /// <summary>Verifies the request's URL and uses up its nonce.</summary>
     public async Task<SignedUrlResult> VerifyAsync(HttpContext http)
@@ -59,15 +54,14 @@ internal sealed class SignedUrlVerifier(TokenStore tokens, TimeProvider time)
             return Refuse(Translatable("This signed URL was already used. Sign every request with a new nonce."));
         }
 
-        var requiredScopes = http.GetEndpoint()?.Metadata.GetOrderedMetadata<RequiredScope>() ?? [];
-        if (requiredScopes.Any(required => required.Scope == Scopes.Admin))
+        // Check the route last, so that a URL which was signed for another route is used up too.
+        if (http.GetEndpoint()?.Metadata.GetMetadata<AcceptsSignedUrl>() is null)
         {
-            return Refuse(
-                Translatable("Routes for administrators do not accept signed URLs. Send an Authorization header.")
-            );
+            return Refuse(Translatable("This route does not accept signed URLs. Send an Authorization header."));
         }
 
-        return new SignedUrlResult(new Caller(key.Token.Id, key.Token.Name, key.Token.Scopes), Refusal: null);
+        var caller = new Caller(key.Token.Id, key.Token.Name, SigningKeyScopes.GetEffective(key.Token));
+        return new SignedUrlResult(caller, Refusal: null);
     }
 
     private static SignedUrlResult Refuse(LocalizableText reason) => new(Caller: null, reason);

@@ -41,7 +41,7 @@ internal sealed class TokenAuthenticationHandler(
 
     protected override async Task<AuthenticateResult> HandleAuthenticateAsync()
     {
-        if (!IsConsole && SignedUrlVerifier.AppliesTo(Request) && ReadApiToken(Request) is null)
+        if (!IsConsole && SignedUrlVerifier.HasSignature(Request) && ReadApiToken(Request) is null)
         {
             var result = await signedUrls.VerifyAsync(Context);
             _signedUrlRefusal = result.Refusal;

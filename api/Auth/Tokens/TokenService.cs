@@ -61,7 +61,7 @@ internal sealed class TokenService(
             _cache.Clear();
         }
 
-        var caller = new Caller(token.Id, token.Name, token.Scopes);
+        var caller = new Caller(token.Id, token.Name, SigningKeyScopes.GetEffective(token));
         var cacheUntil = now + CacheDuration;
         _cache[key] = (caller, token.ExpiresAt < cacheUntil ? token.ExpiresAt.Value : cacheUntil);
         return caller;
@@ -236,6 +236,15 @@ internal sealed class TokenService(
 
         var secret = TokenSecret.Create();
         var token = BuildToken(name, scopes, secret, origin) with { Orig = host };
+        if (!token.Scopes.All(SigningKeyScopes.IsAllowed))
+        {
+            var error = Translatable(
+                "The key of a Publik site can have only these scopes: {scopes}.",
+                string.Join(", ", SigningKeyScopes.All)
+            );
+            throw new ProblemException(new Dictionary<string, LocalizableText[]> { ["scopes"] = [error] });
+        }
+
         if (!await store.InsertSigningKeyAsync(new SigningKey(token, secret), cancellationToken))
         {
             throw new InvalidOperationException("The randomly generated token id is already in use.");

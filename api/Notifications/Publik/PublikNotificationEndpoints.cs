@@ -18,6 +18,7 @@ internal static class PublikNotificationEndpoints
             .WithMetadata(Envelope.Instance)
             .DisableBodyTimeout()
             .WithExample(Example, ExampleResponse)
+            .AllowSignedUrls()
             .WithName("addPublikNotification")
             .WithSummary("Sends a notification to up to 1,000 users, in the format of Publik.")
             .WithDescription(

@@ -28,6 +28,7 @@ internal static class CertificateEndpoints
             )
             .WithExample(Examples.SaveCertificate, Examples.CertificateSaved)
             .ProducesProblem(StatusCodes.Status409Conflict)
+            .AllowSignedUrls()
             .WithName("createCertificate")
             .WithSummary("Creates a certificate.")
             .WithDescription("Each request creates another certificate. To retry safely, put a UUID in the path.");
@@ -35,6 +36,7 @@ internal static class CertificateEndpoints
             .MapPost("save-certificate/{uuid}", SaveAsync)
             .WithExample(Examples.SaveCertificate, Examples.CertificateSaved)
             .ProducesProblem(StatusCodes.Status409Conflict)
+            .AllowSignedUrls()
             .WithName("saveCertificate")
             .WithSummary("Creates or updates the certificate with this UUID.")
             .WithDescription(
@@ -47,6 +49,7 @@ internal static class CertificateEndpoints
         staff
             .MapGet("get-certificate/{uuid}", GetAsync)
             .WithExample(response: Examples.CertificateResponse)
+            .AllowSignedUrls()
             .WithName("getCertificate")
             .WithSummary("Returns a certificate.");
         passerelle
@@ -54,6 +57,7 @@ internal static class CertificateEndpoints
             .ProducesProblem(StatusCodes.Status401Unauthorized)
             .ProducesProblem(StatusCodes.Status403Forbidden)
             .Produces(StatusCodes.Status200OK, contentType: "image/png", additionalContentTypes: "image/svg+xml")
+            .AllowSignedUrls()
             .WithName("getQrCode")
             .WithSummary("Returns a certificate's QR code as an image.")
             .WithDescription(

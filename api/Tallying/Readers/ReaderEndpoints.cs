@@ -25,17 +25,20 @@ internal static class ReaderEndpoints
             )
             .WithExample(Examples.SaveReader, Examples.ReaderSaved)
             .ProducesProblem(StatusCodes.Status409Conflict)
+            .AllowSignedUrls()
             .WithName("createReader")
             .WithSummary("Creates a reader. Anyone with the returned URL can use it.");
         staff
             .MapPost("save-reader/{uuid}", SaveAsync)
             .WithExample(Examples.SaveReader, Examples.ReaderSaved)
             .ProducesProblem(StatusCodes.Status409Conflict)
+            .AllowSignedUrls()
             .WithName("saveReader")
             .WithSummary("Creates or updates the reader with this UUID.");
         staff
             .MapGet("get-reader/{uuid}", GetAsync)
             .WithExample(response: Examples.ReaderResponse)
+            .AllowSignedUrls()
             .WithName("getReader")
             .WithSummary("Returns a reader's settings and permissions.");
         passerelle.MapGet("open-reader/{uuid}", ServeReaderPageAsync).ExcludeFromDescription();

@@ -9,7 +9,7 @@ public sealed class AdministrationConsoleTests(ConsoleHost host)
         await using var page = await host.OpenPageAsync("/console/tokens");
         await page.ClickAsync("New API key");
         await page.FillAsync("Name", "Town forms");
-        await page.SetCheckboxAsync("Reads the audit log");
+        await page.SetCheckboxAsync("push.send");
         await page.FillAsync("Publik site", "https://forms.example.org/");
         await page.SubmitExpectingErrorAsync("Enter only the host name of the Publik site, such as forms.example.org.");
 

@@ -1,3 +1,5 @@
+using Actors.Api.Auth;
+
 namespace Actors.Api.Tests.Publik;
 
 /// <summary>Tests that signed URLs authenticate Publik, and each way in which an attacker could abuse one.</summary>
@@ -227,30 +229,68 @@ public sealed class SignedUrlTests(SignedUrlApi api) : IClassFixture<SignedUrlAp
         Assert.Equal(HttpStatusCode.Forbidden, response.StatusCode);
     }
 
-    [Theory]
-    [InlineData("/api/tokens")]
-    [InlineData("/hubs/terminals/negotiate")]
-    public async Task Post_InterceptedUrlOfAnAdministrator_GivesNoLastingAccess(string path)
+    [Fact]
+    public async Task EveryRoute_WithAnInterceptedUrl_IsRefusedUnlessPublikNeedsIt()
     {
-        var site = await PublikSite.CreateAsync(_admin, "admin");
+        string[] needed =
+        [
+            "POST /api/notification/add/",
+            "POST /bbb/{slug}/meeting/",
+            "POST /bbb/{slug}/meeting/{guid}/cancel",
+            "POST /bbb/{slug}/meeting/{guid}/end",
+            "GET /bbb/{slug}/meeting/{guid}/links/",
+            "POST /bbb/{slug}/meeting/{guid}/links/",
+            "DELETE /bbb/{slug}/meeting/{guid}/links/{id}",
+            "POST /bbb/{slug}/meeting/{guid}/links/{id}/invitation",
+            "POST /bbb/{slug}/meeting/{guid}/reschedule",
+            "GET /qrcode/{campaign}/get-certificate/{uuid}",
+            "GET /qrcode/{campaign}/get-qrcode/{uuid}",
+            "GET /qrcode/{campaign}/get-reader/{uuid}",
+            "POST /qrcode/{campaign}/save-certificate",
+            "POST /qrcode/{campaign}/save-certificate/{uuid}",
+            "POST /qrcode/{campaign}/save-reader",
+            "POST /qrcode/{campaign}/save-reader/{uuid}",
+        ];
+        var site = await StoreAdminSiteAsync();
+        var accepted = new List<string>();
 
-        using var response = await PublikSite.PostAsync(
-            _anonymous,
-            site.Sign(path, api.Now),
-            """{"name":"Mallory","scopes":["admin"]}"""
-        );
+        foreach (var route in Routes.GetAll(api).Append(new("POST", "/hubs/terminals/negotiate")))
+        {
+            var path = route.FillParameters(_ => "1");
+            var needsCredential = await IsUnauthorizedAsync(route.Method, path);
+            if (needsCredential && !await IsUnauthorizedAsync(route.Method, site.Sign(path, api.Now)))
+            {
+                accepted.Add(route.ToString());
+            }
+        }
 
-        Assert.Equal(HttpStatusCode.Unauthorized, response.StatusCode);
+        Assert.Equal(needed, accepted);
+    }
+
+    [Theory]
+    [InlineData("admin")]
+    [InlineData("print.terminal.service")]
+    [InlineData("privacy.manage")]
+    public async Task CreateToken_ForASiteWithAScopeThatPublikDoesNotNeed_IsRefused(string scope)
+    {
+        var body = $$"""{"name":"Publik","scopes":["push.send","{{scope}}"],"orig":"forms.example.org"}""";
+
+        using var response = await PublikSite.PostAsync(_admin, "/api/tokens", body);
+
+        await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
     }
 
     [Fact]
-    public async Task Get_ConsoleWithASignedUrl_IsRefused()
+    public async Task Post_StoredAdminKeyAsABearerToken_HasOnlyTheScopesOfPublik()
     {
-        var site = await PublikSite.CreateAsync(_admin, "admin");
+        var site = await StoreAdminSiteAsync();
+        using var client = api.CreateClientWithToken(site.Key);
 
-        using var response = await _anonymous.GetAsync(site.Sign("/console/tokens", api.Now).ToUri(), Cancellation);
+        using var notified = await PublikSite.PostAsync(client, Path, Body);
+        using var created = await PublikSite.PostAsync(client, "/api/tokens", """{"name":"M","scopes":["admin"]}""");
 
-        Assert.Equal(HttpStatusCode.Unauthorized, response.StatusCode);
+        Assert.Equal(HttpStatusCode.OK, notified.StatusCode);
+        Assert.Equal(HttpStatusCode.Forbidden, created.StatusCode);
     }
 
     [Fact]
@@ -292,6 +332,28 @@ public sealed class SignedUrlTests(SignedUrlApi api) : IClassFixture<SignedUrlAp
     }
 
     private Task<PublikSite> CreateSiteAsync() => PublikSite.CreateAsync(_admin, "push.send");
+
+    /// <summary>Stores a site's key with the admin scope, which version 1.0.0 allowed.</summary>
+    private async Task<PublikSite> StoreAdminSiteAsync()
+    {
+        var site = new PublikSite(
+            $"forms-{Guid.NewGuid():n}.example.org",
+            TokenSecret.CreateId(),
+            TokenSecret.Create()
+        );
+        var hash = TokenSecret.Hash(site.Key);
+        var token = new ApiToken(site.KeyId, "Publik", [Scopes.Admin], hash, api.Now, RevokedAt: null, Orig: site.Orig);
+        await api.Services.GetRequiredService<TokenStore>().InsertSigningKeyAsync(new(token, site.Key), Cancellation);
+        return site;
+    }
+
+    private async Task<bool> IsUnauthorizedAsync(string method, string url)
+    {
+        using var request = new HttpRequestMessage(new HttpMethod(method), url);
+        request.Content = method is "GET" ? null : new StringContent("{}", Encoding.UTF8, "application/json");
+        using var response = await _anonymous.SendAsync(request, Cancellation);
+        return response.StatusCode is HttpStatusCode.Unauthorized;
+    }
 
     private async Task AssertAcceptedAsync(string url)
     {
