@@ -17,6 +17,7 @@ internal static class AccountExtensions
 
         services.AddSingleton<AccountLinks>();
         services.AddSingleton<AccountService>();
+        services.AddSingleton<CredentialNotices>();
         services.AddSingleton<InitialAdminLink>();
         services.AddSingleton<OwnAccountService>();
         services.AddSingleton<PasswordService>();

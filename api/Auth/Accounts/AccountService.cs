@@ -5,6 +5,7 @@ internal sealed class AccountService(
     StaffAccountStore accounts,
     PasswordService passwords,
     AccountLinks links,
+    CredentialNotices notices,
     InitialAdminLink initialLink,
     SignInLimiter limiter,
     SessionService sessions,
@@ -96,6 +97,7 @@ internal sealed class AccountService(
             throw new ProblemException(AccountProblems.InvalidLink);
         }
 
+        await notices.SendAsync(changed, Translatable("Your password was set with an invitation or reset link."));
         await RecordAndSignInAsync(http, changed, account.IsActive ? "password reset" : "invitation accepted");
     }
 

@@ -7,6 +7,7 @@ internal sealed class OwnAccountService(
     PasswordService passwords,
     SignInLimiter limiter,
     SessionService sessions,
+    CredentialNotices notices,
     AuditTrail audit,
     TimeProvider time
 )
@@ -36,19 +37,28 @@ internal sealed class OwnAccountService(
         ?? throw new ProblemException(Problem.Forbidden, Translatable("You are signed in without a staff account."));
 
     /// <summary>Changes the password, and ends the account's other sessions.</summary>
+    /// <param name="keepPasskeysAndLinks">Whether to keep the passkeys, and the links issued to colleagues.</param>
     /// <exception cref="ProblemException">The current password is wrong, or the new one is not acceptable.</exception>
-    public async Task ChangePasswordAsync(HttpContext http, string currentPassword, string newPassword)
+    public async Task ChangePasswordAsync(
+        HttpContext http,
+        string currentPassword,
+        string newPassword,
+        bool keepPasskeysAndLinks
+    )
     {
         var account = await ReauthenticateAsync(http, currentPassword);
         var hash = await passwords.HashNewAsync(account, newPassword, http.RequestAborted);
         var session = SessionService.GetSessionId(http.User) ?? "";
-        if (!await accounts.TryChangePasswordAsync(account, hash, session, CancellationToken.None))
+        if (
+            !await accounts.TryChangePasswordAsync(account, hash, session, keepPasskeysAndLinks, CancellationToken.None)
+        )
         {
             throw new ProblemException(AccountProblems.WrongPassword);
         }
 
         sessions.RememberBrowser(http, account with { PasswordHash = hash });
         await audit.AddAsync(Caller.From(http.User).WithRequest(http), StatusCodes.Status200OK, "password changed");
+        await notices.SendAsync(account, Translatable("Your password was changed."));
     }
 
     public async Task<IReadOnlyList<StaffPasskey>> ListPasskeysAsync(
@@ -74,5 +84,9 @@ internal sealed class OwnAccountService(
         }
 
         await audit.AddAsync(caller, StatusCodes.Status200OK, $"{PasskeyService.Describe(id)} removed");
+        if (await accounts.FindAsync(caller.Id, CancellationToken.None) is { } account)
+        {
+            await notices.SendAsync(account, Translatable("A passkey was removed from your account."));
+        }
     }
 }

@@ -15,6 +15,7 @@ internal sealed class PasskeyService(
     SignInLimiter limiter,
     SessionService sessions,
     OrganisationProvider organisation,
+    CredentialNotices notices,
     AuditTrail audit,
     TimeProvider time
 )
@@ -104,6 +105,7 @@ internal sealed class PasskeyService(
 
         var caller = Caller.From(http.User).WithRequest(http);
         await audit.AddAsync(caller, StatusCodes.Status201Created, $"{Describe(passkey.Id)} added");
+        await notices.SendAsync(account, Translatable("A passkey was added to your account."));
     }
 
     /// <summary>Starts a sign-in. It names no account, so it reveals none.</summary>

@@ -6,6 +6,7 @@ namespace Actors.Api.Auth;
 internal sealed class TeamService(
     StaffAccountStore accounts,
     AccountLinks links,
+    CredentialNotices notices,
     AccountOptions options,
     RoleAssignmentValidator validator,
     TokenService tokens,
@@ -86,6 +87,14 @@ internal sealed class TeamService(
                 throw new ProblemException(
                     Problem.Conflict,
                     Translatable("The account is deactivated. Reactivate it first.")
+                );
+            }
+
+            if (account.IsActive && !sendEmail)
+            {
+                await notices.SendAsync(
+                    account,
+                    Translatable("An administrator created a link that resets your password.")
                 );
             }
 

@@ -5,6 +5,11 @@ namespace Actors.Api.Auth;
 /// <param name="NotAfter">The latest allowed expiry; null for no limit.</param>
 internal sealed record TokenOrigin(string? CreatedBy, DateTimeOffset? NotAfter = null)
 {
+    /// <summary>Returns the ID in a <see cref="CreatedBy"/> of the form <c>name (id)</c>, or null.</summary>
+    /// <remarks>The last parentheses count, because the name can contain others.</remarks>
+    public static string? FindCreatorId(string? createdBy) =>
+        createdBy?.Split('(') is [_, .., var last] ? last.Split(')')[0] : null;
+
     /// <summary>Returns the earlier of the requested expiry and <see cref="NotAfter"/>.</summary>
     public DateTimeOffset LimitExpiry(DateTimeOffset requested) => NotAfter < requested ? NotAfter.Value : requested;
 }

@@ -10,6 +10,7 @@ internal sealed class TokenService(
     LocalAdminToken machine,
     AuditTrail audit,
     CampaignLimitValidator limits,
+    CredentialNotices notices,
     TimeProvider time
 )
 {
@@ -112,12 +113,15 @@ internal sealed class TokenService(
                     origin = origin with { NotAfter = origin.LimitExpiry(requested) };
                 }
 
-                if (token.Orig is { } orig)
+                var created = token.Orig is { } orig
+                    ? await CreateSigningKeyAsync(token.Name, scopes, origin, orig, cancellationToken)
+                    : await CreateAsync(token.Name, scopes, origin, cancellationToken);
+                if (await accounts.FindAsync(caller.Id, CancellationToken.None) is { } account)
                 {
-                    return await CreateSigningKeyAsync(token.Name, scopes, origin, orig, cancellationToken);
+                    await notices.SendAsync(account, Translatable("An API key was created with your account."));
                 }
 
-                return await CreateAsync(token.Name, scopes, origin, cancellationToken);
+                return created;
             },
             static created => Describe(created.Token)
         );
@@ -211,7 +215,7 @@ internal sealed class TokenService(
     }
 
     /// <summary>Creates a token that is also the shared key with which a Publik site signs URLs.</summary>
-    /// <exception cref="ProblemException">The host name is invalid, or the site has too many keys.</exception>
+    /// <exception cref="ProblemException">The host name or a scope is invalid, or there are too many keys.</exception>
     public async Task<(ApiToken Token, string Secret)> CreateSigningKeyAsync(
         string name,
         IEnumerable<string> scopes,
@@ -288,23 +292,26 @@ internal sealed class TokenService(
     public async Task<IReadOnlyList<TokenInfo>> ListAsync(Caller caller, CancellationToken cancellationToken)
     {
         caller.EnsureScope(Auth.Scopes.Admin);
-        return
-        [
-            .. (await ListAsync(cancellationToken))
-                .Select(uses.WithLatestUse)
-                .Select(token => new TokenInfo(
-                    token.Id,
-                    token.Name,
-                    CampaignScopes.GetNames(token.Scopes),
-                    token.CreatedAt,
-                    token.UsedAt,
-                    token.UsedFor,
-                    token.ExpiresAt,
-                    token.CreatedBy,
-                    CampaignScopes.GetCampaigns(token.Scopes),
-                    token.Orig
-                )),
-        ];
+        var tokens = await ListAsync(cancellationToken);
+        return [.. tokens.Select(ToInfo)];
+    }
+
+    /// <summary>
+    /// Lists the active tokens that the caller created, newest first. It includes those created with such a token, even
+    /// if that one has been revoked since.
+    /// </summary>
+    public async Task<IReadOnlyList<TokenInfo>> ListCreatedByAsync(Caller caller, CancellationToken cancellationToken)
+    {
+        var all = await store.ListAsync(cancellationToken);
+        var byCreator = all.ToLookup(token => TokenOrigin.FindCreatorId(token.CreatedBy), StringComparer.Ordinal);
+        var created = byCreator[caller.Id].ToList();
+        for (var index = 0; index < created.Count; index++)
+        {
+            created.AddRange(byCreator[created[index].Id]);
+        }
+
+        var active = created.Where(token => token.IsValidAt(time.GetUtcNow()));
+        return [.. active.OrderByDescending(token => token.CreatedAt).Select(ToInfo)];
     }
 
     public async ValueTask<ImmutableArray<ApiToken>> ListAsync(CancellationToken cancellationToken) =>
@@ -371,6 +378,24 @@ internal sealed class TokenService(
         }
 
         return null;
+    }
+
+    private TokenInfo ToInfo(ApiToken stored)
+    {
+        var token = uses.WithLatestUse(stored);
+        var scopes = SigningKeyScopes.GetEffective(token);
+        return new TokenInfo(
+            token.Id,
+            token.Name,
+            CampaignScopes.GetNames(scopes),
+            token.CreatedAt,
+            token.UsedAt,
+            token.UsedFor,
+            token.ExpiresAt,
+            token.CreatedBy,
+            CampaignScopes.GetCampaigns(scopes),
+            token.Orig
+        );
     }
 
     private void ThrowIfExpiryIsPast(DateTimeOffset expiresAt)

@@ -130,7 +130,13 @@ internal static class AccountEndpoints
 
     private static async Task<IResult> ChangePasswordAsync(HttpContext http, OwnAccountService account)
     {
-        await account.ChangePasswordAsync(http, http.GetField("current"), http.GetField("password"));
+        var keepPasskeysAndLinks = http.GetField("keep") is "true";
+        await account.ChangePasswordAsync(
+            http,
+            http.GetField("current"),
+            http.GetField("password"),
+            keepPasskeysAndLinks
+        );
         return Results.NoContent();
     }
 

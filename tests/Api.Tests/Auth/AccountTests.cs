@@ -293,6 +293,74 @@ public sealed class AccountTests(AccountTests.AccountApi api) : IClassFixture<Ac
         Assert.Equal("passkey_rejected", await browser.TryPostAsync("sign-in/passkey", afterReset));
     }
 
+    [Theory]
+    [InlineData("", "passkey_rejected")]
+    [InlineData("true", null)]
+    public async Task ChangePassword_UnlessAskedToKeepThem_RemovesThePasskeys(string keep, string? error)
+    {
+        using var owner = await JoinAsync("auditor");
+        using var thief = OpenBrowser();
+        using var authenticator = new SoftwareAuthenticator(Domain);
+        Assert.Null(await thief.TrySignInAsync(_email));
+        Assert.Null(await TryAddPasskeyAsync(thief, thief, authenticator));
+
+        Assert.Null(await TryChangePasswordAsync(owner, StaffBrowser.Password, keep));
+
+        var answer = await AnswerChallengeAsync(thief, authenticator, Origin);
+        Assert.Equal(error, await thief.TryPostAsync("sign-in/passkey", answer));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task NewPassword_ChangedOrReset_EndsTheLinksThatTheAccountIssued(bool isReset)
+    {
+        using var owner = await JoinAsync("admin");
+        var id = await GetAccountIdAsync();
+        var thief = new Caller(id, "Ada Lovelace", [Scopes.Admin], BaseUrl: Origin);
+        var request = new InviteStaffRequest($"{Guid.NewGuid():N}@example.org", "Mallory", []);
+        var invitation = await api.Services.GetRequiredService<TeamService>().InviteAsync(thief, request, Cancellation);
+
+        var error = isReset
+            ? await owner.TryUseLinkAsync(await IssueLinkAsync(id), OtherPassword)
+            : await TryChangePasswordAsync(owner, StaffBrowser.Password);
+
+        Assert.Null(error);
+        using var browser = OpenBrowser();
+        Assert.Equal("invalid_link", await browser.TryUseLinkAsync(invitation.Url!));
+    }
+
+    [Fact]
+    public async Task Credentials_AtEveryChange_AreReportedToTheOwnerWithoutTheirNames()
+    {
+        using var browser = await JoinAsync("admin");
+        using var authenticator = new SoftwareAuthenticator(Domain);
+        var caller = new Caller(await GetAccountIdAsync(), "Ada Lovelace", [Scopes.Admin]);
+        var own = api.Services.GetRequiredService<OwnAccountService>();
+        var tokens = api.Services.GetRequiredService<TokenService>();
+
+        Assert.Null(await TryAddPasskeyAsync(browser, browser, authenticator));
+        var passkey = Assert.Single(await own.ListPasskeysAsync(caller, Cancellation));
+        await own.RemovePasskeyAsync(caller, passkey.Id, Cancellation);
+        await tokens.CreateAsync(caller, new CreateTokenRequest("Phone", [Scopes.AuditRead]), Cancellation);
+        Assert.Null(await TryChangePasswordAsync(browser, StaffBrowser.Password));
+        Assert.Null(await browser.TryUseLinkAsync(await IssueLinkAsync(caller.Id)));
+
+        string[] expected =
+        [
+            "A passkey was added to your account.",
+            "A passkey was removed from your account.",
+            "An API key was created with your account.",
+            "An administrator created a link that resets your password.",
+            "Your password was changed.",
+            "Your password was set with an invitation or reset link.",
+            "Your password was set with an invitation or reset link.",
+        ];
+        var mails = await ReadMailsAsync();
+        Assert.Equal(expected, mails.Select(text => text.Split("\n\n")[1]).Order(StringComparer.Ordinal));
+        Assert.All(mails, text => Assert.DoesNotMatch("Phone|http", text));
+    }
+
     [Fact]
     public async Task AddPasskey_WithTheChallengeOfAnotherAccount_IsRejected()
     {
@@ -327,8 +395,8 @@ public sealed class AccountTests(AccountTests.AccountApi api) : IClassFixture<Ac
         Assert.Equal(HttpStatusCode.NotFound, gone.StatusCode);
     }
 
-    private static Task<string?> TryChangePasswordAsync(StaffBrowser browser, string current) =>
-        browser.TryPostAsync("account/password", ("current", current), ("password", OtherPassword));
+    private static Task<string?> TryChangePasswordAsync(StaffBrowser browser, string current, string keep = "") =>
+        browser.TryPostAsync("account/password", ("current", current), ("password", OtherPassword), ("keep", keep));
 
     /// <summary>Gets a challenge in one browser, and sends the answer from another.</summary>
     private static async Task<string?> TryAddPasskeyAsync(
@@ -393,6 +461,14 @@ public sealed class AccountTests(AccountTests.AccountApi api) : IClassFixture<Ac
 
     private async Task<IEnumerable<string>> ReadMailedLinksAsync()
     {
+        var mails = await ReadMailsAsync();
+        return mails
+            .SelectMany(text => text.Split('\n'))
+            .Where(line => line.StartsWith("http", StringComparison.Ordinal));
+    }
+
+    private async Task<List<string>> ReadMailsAsync()
+    {
         var payloads = await api
             .Services.GetRequiredService<Tables>()
             .ListAsync<byte[]>(
@@ -400,9 +476,7 @@ public sealed class AccountTests(AccountTests.AccountApi api) : IClassFixture<Ac
                 new { pattern = $"%>{_email}" },
                 Cancellation
             );
-        return payloads
-            .SelectMany(payload => ((string)JsonNode.Parse(payload)!["Mail"]!["Text"]!).Split('\n'))
-            .Where(line => line.StartsWith("http", StringComparison.Ordinal));
+        return [.. payloads.Select(payload => (string)JsonNode.Parse(payload)!["Mail"]!["Text"]!)];
     }
 
     private async Task<JsonNode?> SendAsAdminAsync(HttpMethod method, string path, object? body = null)
@@ -422,6 +496,7 @@ public sealed class AccountTests(AccountTests.AccountApi api) : IClassFixture<Ac
         public AccountApi()
         {
             Settings["Public:Url"] = Origin;
+            Settings["Public:Language"] = "en";
             Settings["Mail:Host"] = "127.0.0.1";
             Settings["Mail:Port"] = "1";
             Settings["Mail:From"] = "desk@example.org";

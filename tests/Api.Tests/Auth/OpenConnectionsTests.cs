@@ -24,6 +24,7 @@ public sealed class OpenConnectionsTests
                 new LocalAdminToken(),
                 audit: null!,
                 limits: null!,
+                notices: null!,
                 _clock
             ),
             sessions: null!,

@@ -78,5 +78,5 @@ public sealed class TokenServiceTests
     }
 
     private TokenService CreateService() =>
-        new(_store, accounts: null!, uses: null!, _localAdminToken, audit: null!, limits: null!, _time);
+        new(_store, accounts: null!, uses: null!, _localAdminToken, audit: null!, limits: null!, notices: null!, _time);
 }

@@ -1,3 +1,5 @@
+using Actors.Api.Auth;
+
 namespace Actors.Api.Tests.StaffConsole;
 
 [Collection(nameof(ConsoleHost))]
@@ -18,6 +20,29 @@ public sealed class AdministrationConsoleTests(ConsoleHost host)
 
         page.ShouldHaveRow("Town forms", "Publik site: forms.example.org");
         page.ShouldShow("This key is stored unencrypted");
+    }
+
+    [Fact]
+    public async Task MyAccount_KeyCreatedThroughARevokedKeyOfTheAccount_IsListed()
+    {
+        var invitation = new InviteStaffRequest("robbed@example.org", "Robbed", [new("admin", [], ExpiresAt: null)]);
+        var invited = await host.PostAsync("/api/staff", invitation);
+        var owner = new Caller((string)invited["accountId"]!, invitation.Name, [Scopes.Admin]);
+        var first = await CreateTokenAsync(owner, "Go-between (1)");
+        var second = await CreateTokenAsync(new Caller(first.Id, first.Name, first.Scopes), "Back door");
+        await host.Tokens.RevokeAsync(first.Id, TestContext.Current.CancellationToken);
+
+        await using var page = await host.OpenPageAsync("/console/account", user: owner.ToPrincipal("Session"));
+
+        page.ShouldHaveRow(second.Name, second.Id);
+        Assert.Single(page.GetTexts("[aria-label='API keys'] tbody small"));
+
+        async Task<ApiToken> CreateTokenAsync(Caller caller, string name)
+        {
+            var request = new CreateTokenRequest(name, [Scopes.Admin]);
+            var (token, _) = await host.Tokens.CreateAsync(caller, request, TestContext.Current.CancellationToken);
+            return token;
+        }
     }
 
     [Fact]

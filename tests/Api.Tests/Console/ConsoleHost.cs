@@ -43,6 +43,8 @@ public sealed class ConsoleHost : IAsyncLifetime, ICollectionFixture<ConsoleHost
     /// <summary>The fake BigBlueButton server, which is configured under the name <c>visio</c>.</summary>
     internal BbbDouble Bbb { get; private set; } = null!;
 
+    internal TokenService Tokens => _api.Services.GetRequiredService<TokenService>();
+
     internal RecordingDeletionQueue RecordingDeletions => _api.Services.GetRequiredService<RecordingDeletionQueue>();
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

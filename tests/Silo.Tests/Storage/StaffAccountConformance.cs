@@ -77,14 +77,18 @@ public abstract class StaffAccountConformance<THarness> : StorageConformance<THa
         Assert.False(await Accounts.TryAddLinkAsync(ada.Id, CreateLink(), TimeSpan.FromMinutes(1), Cancellation));
         Assert.NotNull(await Accounts.FindByLinkAsync(link.Hash, Cancellation));
 
-        Assert.True(await Accounts.TryChangePasswordAsync(ada, "new", "kept", Cancellation));
+        Assert.True(
+            await Accounts.TryChangePasswordAsync(ada, "new", "kept", keepPasskeysAndLinks: false, Cancellation)
+        );
         await SignInAsync(ada, "late");
 
         var session = Assert.Single(await Sessions.FindValidAsync(["kept", "late"], Cancellation));
         Assert.Equal("kept", session.Id);
         Assert.Equal("admin", Assert.Single(session.Roles!).Role);
         Assert.Null(await Accounts.FindByLinkAsync(link.Hash, Cancellation));
-        Assert.False(await Accounts.TryChangePasswordAsync(ada, "stale", "kept", Cancellation));
+        Assert.False(
+            await Accounts.TryChangePasswordAsync(ada, "stale", "kept", keepPasskeysAndLinks: false, Cancellation)
+        );
         Assert.False(await Passkeys.TryAddAsync(CreatePasskey(ada), ada.Stamp, Cancellation));
     }
 

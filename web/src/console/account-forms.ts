@@ -99,7 +99,7 @@ async function addPasskeyAnswer(form: HTMLFormElement, fields: URLSearchParams):
 function readFields(form: HTMLFormElement): URLSearchParams {
   const fields = new URLSearchParams();
   for (const input of form.querySelectorAll<HTMLInputElement>('input[name]')) {
-    fields.set(input.name, input.value);
+    if (input.type !== 'checkbox' || input.checked) fields.set(input.name, input.value);
   }
   if (form.dataset['accountForm'] === 'link') fields.set('secret', location.hash.slice(1));
   return fields;

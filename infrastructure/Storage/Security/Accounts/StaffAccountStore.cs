@@ -201,8 +201,8 @@ public sealed class StaffAccountStore(Tables tables, TimeProvider time)
         );
 
     /// <summary>
-    /// Uses a link to set the password. It removes the account's links, sessions and passkeys, because an intruder may
-    /// have added them.
+    /// Uses a link to set the password. It removes the account's links, sessions and passkeys, and the links that it
+    /// issued, because an intruder may have added them.
     /// </summary>
     /// <param name="changed">The account with its new password hash and a new stamp.</param>
     /// <returns>False if the link is not valid for this account.</returns>
@@ -212,7 +212,7 @@ public sealed class StaffAccountStore(Tables tables, TimeProvider time)
             UPDATE staff_account SET password_hash = @PasswordHash, stamp = @stamp, failures = 0, locked_until = NULL
             WHERE id = @id AND deactivated_at IS NULL
               AND EXISTS (SELECT 1 FROM staff_link l WHERE l.hash = @hash AND l.account_id = @id AND {IsValidLinkSql});
-            DELETE FROM staff_link WHERE account_id = @id AND {HasStampSql};
+            DELETE FROM staff_link WHERE (account_id = @id OR issued_by = @id) AND {HasStampSql};
             DELETE FROM staff_passkey WHERE account_id = @id AND {HasStampSql};
             DELETE FROM staff_challenge WHERE account_id = @id AND {HasStampSql};
             DELETE FROM console_session WHERE subject = @id AND {HasStampSql};
@@ -231,17 +231,21 @@ public sealed class StaffAccountStore(Tables tables, TimeProvider time)
 
     /// <summary>Changes the password, and ends the account's links and its other sessions.</summary>
     /// <param name="account">The account as it was when its current password was checked.</param>
+    /// <param name="keepPasskeysAndLinks">Whether to keep its passkeys, and the links that it issued to others.</param>
     /// <returns>False if the account was deactivated or got another password in the meantime.</returns>
     public Task<bool> TryChangePasswordAsync(
         StaffAccount account,
         string passwordHash,
         string keptSessionId,
+        bool keepPasskeysAndLinks,
         CancellationToken cancellationToken
     ) =>
         TryWriteAsync(
             $"""
             UPDATE staff_account SET password_hash = @passwordHash, stamp = @stamp WHERE id = @id AND stamp = @oldStamp;
             DELETE FROM staff_link WHERE account_id = @id AND {HasStampSql};
+            DELETE FROM staff_link WHERE issued_by = @id AND NOT @keepPasskeysAndLinks AND {HasStampSql};
+            DELETE FROM staff_passkey WHERE account_id = @id AND NOT @keepPasskeysAndLinks AND {HasStampSql};
             DELETE FROM staff_challenge WHERE account_id = @id AND {HasStampSql};
             DELETE FROM console_session WHERE subject = @id AND id <> @keptSessionId AND {HasStampSql};
             UPDATE console_session SET account_stamp = @stamp
@@ -255,6 +259,7 @@ public sealed class StaffAccountStore(Tables tables, TimeProvider time)
                 stamp = StaffAccount.CreateStamp(),
                 passwordHash,
                 keptSessionId,
+                keepPasskeysAndLinks,
             },
             cancellationToken
         );
