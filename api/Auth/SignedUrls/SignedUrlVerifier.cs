@@ -60,8 +60,7 @@ internal sealed class SignedUrlVerifier(TokenStore tokens, TimeProvider time)
             return Refuse(Translatable("This route does not accept signed URLs. Send an Authorization header."));
         }
 
-        var caller = new Caller(key.Token.Id, key.Token.Name, SigningKeyScopes.GetEffective(key.Token));
-        return new SignedUrlResult(caller, Refusal: null);
+        return new SignedUrlResult(new Caller(key.Token.Id, key.Token.Name, key.Token.Scopes), Refusal: null);
     }
 
     private static SignedUrlResult Refuse(LocalizableText reason) => new(Caller: null, reason);

@@ -14,8 +14,7 @@ namespace Actors.Api.Auth;
 /// </param>
 /// <param name="Orig">
 /// The host name of a Publik site, such as <c>forms.example.org</c>. The token is then also the shared key with which
-/// that site signs URLs, and can have only <c>tally.write</c>, <c>meetings.read</c>, <c>meetings.write</c> and
-/// <c>push.send</c>. Default: none.
+/// that site signs URLs. Default: none.
 /// </param>
 public sealed record CreateTokenRequest(
     [property: Required, StringLength(TokenService.MaxNameLength, MinimumLength = 1)] string Name,

@@ -62,7 +62,7 @@ internal sealed class TokenService(
             _cache.Clear();
         }
 
-        var caller = new Caller(token.Id, token.Name, SigningKeyScopes.GetEffective(token));
+        var caller = new Caller(token.Id, token.Name, token.Scopes);
         var cacheUntil = now + CacheDuration;
         _cache[key] = (caller, token.ExpiresAt < cacheUntil ? token.ExpiresAt.Value : cacheUntil);
         return caller;
@@ -215,7 +215,7 @@ internal sealed class TokenService(
     }
 
     /// <summary>Creates a token that is also the shared key with which a Publik site signs URLs.</summary>
-    /// <exception cref="ProblemException">The host name or a scope is invalid, or there are too many keys.</exception>
+    /// <exception cref="ProblemException">The host name is invalid, or the site has too many keys.</exception>
     public async Task<(ApiToken Token, string Secret)> CreateSigningKeyAsync(
         string name,
         IEnumerable<string> scopes,
@@ -240,15 +240,6 @@ internal sealed class TokenService(
 
         var secret = TokenSecret.Create();
         var token = BuildToken(name, scopes, secret, origin) with { Orig = host };
-        if (!token.Scopes.All(SigningKeyScopes.IsAllowed))
-        {
-            var error = Translatable(
-                "The key of a Publik site can have only these scopes: {scopes}.",
-                string.Join(", ", SigningKeyScopes.All)
-            );
-            throw new ProblemException(new Dictionary<string, LocalizableText[]> { ["scopes"] = [error] });
-        }
-
         if (!await store.InsertSigningKeyAsync(new SigningKey(token, secret), cancellationToken))
         {
             throw new InvalidOperationException("The randomly generated token id is already in use.");
@@ -383,17 +374,16 @@ internal sealed class TokenService(
     private TokenInfo ToInfo(ApiToken stored)
     {
         var token = uses.WithLatestUse(stored);
-        var scopes = SigningKeyScopes.GetEffective(token);
         return new TokenInfo(
             token.Id,
             token.Name,
-            CampaignScopes.GetNames(scopes),
+            CampaignScopes.GetNames(token.Scopes),
             token.CreatedAt,
             token.UsedAt,
             token.UsedFor,
             token.ExpiresAt,
             token.CreatedBy,
-            CampaignScopes.GetCampaigns(scopes),
+            CampaignScopes.GetCampaigns(token.Scopes),
             token.Orig
         );
     }

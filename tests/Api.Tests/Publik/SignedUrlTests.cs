@@ -1,5 +1,3 @@
-using Actors.Api.Auth;
-
 namespace Actors.Api.Tests.Publik;
 
 /// <summary>Tests that signed URLs authenticate Publik, and each way in which an attacker could abuse one.</summary>
@@ -251,7 +249,7 @@ public sealed class SignedUrlTests(SignedUrlApi api) : IClassFixture<SignedUrlAp
             "POST /qrcode/{campaign}/save-reader",
             "POST /qrcode/{campaign}/save-reader/{uuid}",
         ];
-        var site = await StoreAdminSiteAsync();
+        var site = await PublikSite.CreateAsync(_admin, "admin");
         var accepted = new List<string>();
 
         foreach (var route in Routes.GetAll(api).Append(new("POST", "/hubs/terminals/negotiate")))
@@ -267,30 +265,14 @@ public sealed class SignedUrlTests(SignedUrlApi api) : IClassFixture<SignedUrlAp
         Assert.Equal(needed, accepted);
     }
 
-    [Theory]
-    [InlineData("admin")]
-    [InlineData("print.terminal.service")]
-    [InlineData("privacy.manage")]
-    public async Task CreateToken_ForASiteWithAScopeThatPublikDoesNotNeed_IsRefused(string scope)
-    {
-        var body = $$"""{"name":"Publik","scopes":["push.send","{{scope}}"],"orig":"forms.example.org"}""";
-
-        using var response = await PublikSite.PostAsync(_admin, "/api/tokens", body);
-
-        await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
-    }
-
     [Fact]
-    public async Task Post_StoredAdminKeyAsABearerToken_HasOnlyTheScopesOfPublik()
+    public async Task Get_ConsoleWithASignedUrl_IsRefused()
     {
-        var site = await StoreAdminSiteAsync();
-        using var client = api.CreateClientWithToken(site.Key);
+        var site = await PublikSite.CreateAsync(_admin, "admin");
 
-        using var notified = await PublikSite.PostAsync(client, Path, Body);
-        using var created = await PublikSite.PostAsync(client, "/api/tokens", """{"name":"M","scopes":["admin"]}""");
+        using var response = await _anonymous.GetAsync(site.Sign("/console/tokens", api.Now).ToUri(), Cancellation);
 
-        Assert.Equal(HttpStatusCode.OK, notified.StatusCode);
-        Assert.Equal(HttpStatusCode.Forbidden, created.StatusCode);
+        Assert.Equal(HttpStatusCode.Unauthorized, response.StatusCode);
     }
 
     [Fact]
@@ -332,20 +314,6 @@ public sealed class SignedUrlTests(SignedUrlApi api) : IClassFixture<SignedUrlAp
     }
 
     private Task<PublikSite> CreateSiteAsync() => PublikSite.CreateAsync(_admin, "push.send");
-
-    /// <summary>Stores a site's key with the admin scope, which version 1.0.0 allowed.</summary>
-    private async Task<PublikSite> StoreAdminSiteAsync()
-    {
-        var site = new PublikSite(
-            $"forms-{Guid.NewGuid():n}.example.org",
-            TokenSecret.CreateId(),
-            TokenSecret.Create()
-        );
-        var hash = TokenSecret.Hash(site.Key);
-        var token = new ApiToken(site.KeyId, "Publik", [Scopes.Admin], hash, api.Now, RevokedAt: null, Orig: site.Orig);
-        await api.Services.GetRequiredService<TokenStore>().InsertSigningKeyAsync(new(token, site.Key), Cancellation);
-        return site;
-    }
 
     private async Task<bool> IsUnauthorizedAsync(string method, string url)
     {
