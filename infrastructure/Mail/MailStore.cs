@@ -10,8 +10,8 @@ public class MailStore(Tables tables)
     private const string LastCharacter = "\U0010FFFF";
 
     /// <summary>
-    /// The state of a tombstone, which keeps an erased email from being queued again. Its id is a hash, because a row's
-    /// id contains the address. Tombstones expire like sent emails.
+    /// The state of a tombstone, which keeps an erased email from being queued again. Its id is a hash of the email's
+    /// id without the recipient, whose address a guess could otherwise confirm. Tombstones expire like sent emails.
     /// </summary>
     private const int TombstoneState = 4;
 
@@ -25,7 +25,7 @@ public class MailStore(Tables tables)
         await tables.WriteAsync(
             """
             INSERT INTO mail (id, state, tries, next_attempt_at, payload) SELECT @id, 1, 0, @dueAt, @payload
-            WHERE NOT EXISTS (SELECT 1 FROM mail WHERE id IN (@rowTombstone, @mailTombstone))
+            WHERE NOT EXISTS (SELECT 1 FROM mail WHERE id = @tombstone)
             ON CONFLICT (id) DO NOTHING
             """,
             new
@@ -33,8 +33,7 @@ public class MailStore(Tables tables)
                 id,
                 payload,
                 dueAt,
-                rowTombstone = GetTombstoneId(id),
-                mailTombstone = GetTombstoneId(id.Split('>')[0]),
+                tombstone = GetTombstoneId(id),
             },
             cancellationToken
         ) == 1;
@@ -200,8 +199,46 @@ public class MailStore(Tables tables)
         }
     }
 
+    /// <summary>
+    /// Deletes the rows that have one of these addresses in their id, and keeps them from being queued again. An email
+    /// that is still queued for another record stays, because people can share an address.
+    /// </summary>
+    public async Task EraseByRecipientAsync(
+        IEnumerable<string> addresses,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    )
+    {
+        var recipients = addresses
+            .Where(MailAddresses.IsValid)
+            .Select(address => MailAddresses.Parse(address).Address)
+            .ToHashSet(StringComparer.OrdinalIgnoreCase);
+        if (recipients.Count == 0)
+        {
+            return;
+        }
+
+        // The address ends the id, so no index finds it.
+        ImmutableArray<MailKey> page = [];
+        do
+        {
+            page = await tables.ListAsync<MailKey>(
+                $"""
+                SELECT id, state FROM mail WHERE id > @after AND state <> {TombstoneState}
+                ORDER BY id LIMIT {EraseBatchSize}
+                """,
+                new { after = page.LastOrDefault()?.Id ?? "" },
+                cancellationToken
+            );
+            var ids = page.Where(row => recipients.Contains(row.Id.Split('>')[^1]))
+                .Where(row => row.State is not MailState.Queued || UnownedMailIds.Contains(row.Id))
+                .Select(row => row.Id);
+            await ReplaceWithTombstonesAsync([.. ids], now, cancellationToken);
+        } while (page.Length == EraseBatchSize);
+    }
+
     private static string GetTombstoneId(string id) =>
-        $"erased-{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(id)))}";
+        $"erased-{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(id.Split('>')[0])))}";
 
     private async Task ReplaceWithTombstonesAsync(
         IReadOnlyCollection<string> ids,
@@ -214,6 +251,7 @@ public class MailStore(Tables tables)
             return;
         }
 
+        var tombstones = ids.Where(id => !UnownedMailIds.Contains(id)).Select(id => new { Id = GetTombstoneId(id) });
         await tables.WriteAsync(
             $"""
             INSERT INTO mail (id, state, tries, next_attempt_at, payload)
@@ -225,10 +263,12 @@ public class MailStore(Tables tables)
             {
                 now,
                 empty = Array.Empty<byte>(),
-                tombstones = ColumnTypes.ToJson(ids.Select(id => new { Id = GetTombstoneId(id) })),
+                tombstones = ColumnTypes.ToJson(tombstones),
                 ids = ColumnTypes.ToJson(ids),
             },
             cancellationToken
         );
     }
+
+    private sealed record MailKey(string Id, MailState State);
 }

@@ -54,7 +54,7 @@ internal sealed class TicketMessageService(
 
             await actions.CountTestTicketAsync(caller, CancellationToken.None);
             var ticket = context.CreateSample(ticketMail.GetLanguage(template), template.Site);
-            var id = $"ticket-test-{Guid.NewGuid():N}";
+            var id = $"{UnownedMailIds.TestTicketPrefix}{Guid.NewGuid():N}";
             var mail = ticketMail.Create(id, MailAddresses.Parse(request.To), template, ticket);
             await queue.EnqueueAsync(mail, CancellationToken.None);
             return new MailCountResponse(1);

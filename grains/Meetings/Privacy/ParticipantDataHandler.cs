@@ -63,6 +63,7 @@ internal sealed class ParticipantDataHandler(MeetingRecordIndex records, IGrainF
         return new RecordTraces
         {
             MailIdPrefixes = [InvitationSender.GetMailIdPrefix(record.Meeting, record.Link, link.Created)],
+            MailRecipients = link.Content.Email is { } address ? [address] : [],
             Audit = [MeetingAuditTraces.ForLink(link.Content)],
         };
     }

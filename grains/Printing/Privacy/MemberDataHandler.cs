@@ -76,9 +76,13 @@ internal sealed class MemberDataHandler(
             .Where(identity => (identity.UnionNumber ?? identity.StudentNumber) is not null)
             .SelectMany(numbered => identities.Select(identity => numbered with { Surname = identity.Surname }))
             .Select(MemberDirectory.GetDisplayName);
+        var ownPrinters = await data.ListPrintersAsync(member, cancellationToken);
+        var codes = await data.ListMailCodesAsync(member, cancellationToken);
+        var addresses = ownPrinters.Select(printer => printer.Mail).Union(codes.Select(code => code.Address));
         return new RecordTraces
         {
             MailIdPrefixes = [PrintMailIds.GetPrefix(member)],
+            MailRecipients = [.. addresses.OfType<string>()],
             Webhooks = [new WebhookTrace(WebhookEventTypes.Printed, "member", $"{member}")],
             Audit = [.. withIds.Union(displayNames).Select(value => new AuditTrace(value, Actions: []))],
         };

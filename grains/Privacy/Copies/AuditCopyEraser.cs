@@ -5,9 +5,15 @@ internal sealed class AuditCopyEraser(AuditStore audit) : ICopyEraser
 {
     private const int PageSize = 1_000;
 
+    /// <summary>The route and the console action whose audit events have an email address as their target.</summary>
+    private static readonly string[] s_mailActions = ["/tests/mail", "TestMail"];
+
     public async Task EraseAsync(IReadOnlyList<RecordTraces> records, CancellationToken cancellationToken)
     {
-        var redactor = new AuditRedactor(records.SelectMany(record => record.Audit));
+        var recipients = records
+            .SelectMany(record => record.MailRecipients)
+            .Select(address => new AuditTrace(address, s_mailActions));
+        var redactor = new AuditRedactor(records.SelectMany(record => record.Audit).Concat(recipients));
         if (redactor.IsEmpty)
         {
             return;

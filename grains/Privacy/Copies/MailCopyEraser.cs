@@ -1,13 +1,19 @@
 namespace Actors.Privacy;
 
-/// <summary>Deletes the emails about a record, whether or not they were sent.</summary>
+/// <summary>
+/// Deletes the emails about a record, whether or not they were sent, and the rows that name its addresses.
+/// </summary>
 internal sealed class MailCopyEraser(MailStore mails, TimeProvider time) : ICopyEraser
 {
-    public Task EraseAsync(IReadOnlyList<RecordTraces> records, CancellationToken cancellationToken) =>
-        mails.EraseAsync(
+    public async Task EraseAsync(IReadOnlyList<RecordTraces> records, CancellationToken cancellationToken)
+    {
+        await mails.EraseAsync(
             records.SelectMany(record => record.MailIds).ToHashSet(StringComparer.Ordinal),
             records.SelectMany(record => record.MailIdPrefixes).ToHashSet(StringComparer.Ordinal),
             time.GetUtcNow(),
             cancellationToken
         );
+        var recipients = records.SelectMany(record => record.MailRecipients);
+        await mails.EraseByRecipientAsync(recipients, time.GetUtcNow(), cancellationToken);
+    }
 }

@@ -14,6 +14,9 @@ public sealed record RecordTraces
     /// <summary>Emails whose IDs start with one of these texts are about the record.</summary>
     public IReadOnlyList<string> MailIdPrefixes { get; init; } = [];
 
+    /// <summary>The person's email addresses, which are in the keys of all emails to that person.</summary>
+    public IReadOnlyList<string> MailRecipients { get; init; } = [];
+
     public IReadOnlyList<WebhookTrace> Webhooks { get; init; } = [];
 
     /// <summary>Personal values that audit events can contain, such as a surname or a user ID.</summary>

@@ -57,6 +57,7 @@ internal sealed partial class ErasureProcessor(
         {
             MailIds = [.. first.MailIds.Union(second.MailIds)],
             MailIdPrefixes = [.. first.MailIdPrefixes.Union(second.MailIdPrefixes)],
+            MailRecipients = [.. first.MailRecipients.Union(second.MailRecipients)],
             Webhooks = [.. first.Webhooks.Union(second.Webhooks)],
             Audit = [.. first.Audit.UnionBy(second.Audit, trace => (trace.Value, string.Join('\n', trace.Actions)))],
         };

@@ -64,6 +64,7 @@ public sealed class StaffAccountHandler(StaffAccountStore accounts, PasskeyStore
         return new RecordTraces
         {
             MailIdPrefixes = [StaffLink.GetMailIdPrefix(account.Id), StaffAccount.GetNoticeMailIdPrefix(account.Id)],
+            MailRecipients = [account.Email],
             Audit = [new AuditTrace($"{account.Name} ({account.Id})", Actions: [])],
         };
     }

@@ -76,21 +76,13 @@ internal sealed class AttendeeDataHandler(
     public async Task<RecordTraces> FindTracesAsync(string id, CancellationToken cancellationToken)
     {
         var chain = await ReadChainAsync(id, cancellationToken);
-        var mailPrefixes = new HashSet<string>(StringComparer.Ordinal);
-        foreach (var mailId in chain.Select(ticket => ticket.MailId).OfType<string>())
-        {
-            // The ID ends with the address, which must not be stored with the erasure.
-            var addressStart = mailId.IndexOf('>', StringComparison.Ordinal) + 1;
-            if (addressStart > 0)
-            {
-                mailPrefixes.Add(mailId[..addressStart]);
-                mailPrefixes.UnionWith(await records.ListFinishedMailsAsync(mailId[addressStart..], cancellationToken));
-            }
-        }
-
+        var addresses = chain
+            .SelectMany(ticket => new[] { new Attendee(ticket.ToCertificate(), []).Email, ticket.MailAddress })
+            .OfType<string>();
         return new RecordTraces
         {
-            MailIdPrefixes = [.. mailPrefixes],
+            MailIds = [.. chain.Select(ticket => ticket.MailId?.Split('>')[0]).OfType<string>()],
+            MailRecipients = [.. addresses.Distinct()],
             Webhooks = [.. chain.Select(ticket => new WebhookTrace("tally.", "certificate", $"{ticket.Certificate}"))],
         };
     }

@@ -12,9 +12,6 @@ internal sealed class AttendeeRecordStore(Tables tables)
 {
     private const int RowsPerRead = 1_000;
 
-    /// <summary>The length of <c>code-{32 digits}&gt;</c>, which precedes the address in an email's ID.</summary>
-    private const int MailIdPrefixLength = 38;
-
     /// <summary>Returns the UUIDs of the certificates that match. One that changes meanwhile can be repeated.</summary>
     public async IAsyncEnumerable<Guid> SearchAsync(
         PersonMatch match,
@@ -91,25 +88,6 @@ internal sealed class AttendeeRecordStore(Tables tables)
                 .ThenBy(ticket => ticket.Change),
         ];
     }
-
-    /// <summary>
-    /// Returns the IDs, without the address, of the finished ticket emails to an address. Version 0.1.0 forgot an
-    /// email's certificate when it sent the ticket again.
-    /// </summary>
-    public ValueTask<ImmutableArray<string>> ListFinishedMailsAsync(
-        string address,
-        CancellationToken cancellationToken
-    ) =>
-        tables.ListAsync<string>(
-            $"""
-            SELECT substr(id, 1, {MailIdPrefixLength}) AS prefix FROM mail
-            WHERE id >= 'code-' AND id < 'code.' AND substr(id, {MailIdPrefixLength + 1}) = @address
-              AND state <> {(int)MailState.Queued}
-            ORDER BY id LIMIT {RowsPerRead}
-            """,
-            new { address },
-            cancellationToken
-        );
 
     /// <summary>Removes the personal fields from the attendee list, and from the list of version 0.1.0.</summary>
     public async Task EraseFromListsAsync(string campaign, Guid certificate, CancellationToken cancellationToken)

@@ -15,6 +15,13 @@ internal static class MarkerAssert
         NoProblems(markers.Concat(references).Select(hit => $"{hit.Place} still has: {hit.Excerpt}"));
     }
 
+    /// <summary>Asserts that no value that had one of the person's markers is left as a hash without a key.</summary>
+    public static void HashesGone(StoredData before, StoredData after, MarkedPerson person)
+    {
+        var hits = after.FindHashes(before.ListValues(person.Prefix).Union(person.Markers));
+        NoProblems(hits.Select(hit => $"{hit.Place} still has a hash: {hit.Excerpt}"));
+    }
+
     public static void NoProblems(IEnumerable<string> problems)
     {
         var report = string.Join('\n', problems);

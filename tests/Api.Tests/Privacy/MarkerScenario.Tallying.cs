@@ -78,6 +78,16 @@ internal sealed partial class MarkerScenario
         await PostAsVisitorAsync($"/pointage/walk-ins?uuid={door}", new { walkIns = new[] { walkIn } });
     }
 
+    /// <summary>Sends emails that belong to no record to the addresses of the person's records.</summary>
+    private async Task SendTestTicketsAsync(MarkedPerson person)
+    {
+        var message = new { subject = "Your ticket", text = "See you soon." };
+        foreach (var field in (string[])["ticketemail", "linkemail", "printeremail", "staffemail"])
+        {
+            await PostAsync($"/api/campaigns/{Concert}/mailing/test", new { to = person.MarkEmail(field), message });
+        }
+    }
+
     private async Task<string> AddTicketAsync(string campaign, object ticket) =>
         (string)(await PostAsync($"/qrcode/{campaign}/save-certificate/", ticket))["data"]!["uuid"]!;
 

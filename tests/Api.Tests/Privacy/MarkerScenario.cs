@@ -105,6 +105,7 @@ internal sealed partial class MarkerScenario : IAsyncDisposable
         {
             await PlantMemberAsync(person);
             await PlantStaffAccountAsync(person);
+            await SendTestTicketsAsync(person);
         }
 
         await WaitForEveryWebhookAsync();

@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Data.Common;
+using System.Security.Cryptography;
 using Dapper;
 using Microsoft.Data.Sqlite;
 
@@ -13,6 +14,7 @@ internal sealed class StoredData
     private readonly List<(string Place, string Text)> _contents = [];
     private readonly Dictionary<string, int> _rowCounts = [];
     private readonly HashSet<string> _tableNames = [];
+    private readonly HashSet<string> _textValues = [];
 
     public IReadOnlySet<string> TableNames => _tableNames;
 
@@ -72,6 +74,17 @@ internal sealed class StoredData
     /// <summary>Returns each place that contains a marker in any encoding, with the text around it.</summary>
     public IEnumerable<(string Place, string Excerpt)> Find(string marker) =>
         FindAny(SearchValues.Create(GetSpellings(marker), StringComparison.OrdinalIgnoreCase));
+
+    /// <summary>Returns the texts in columns that contain a marker, such as the keys of rows.</summary>
+    public IEnumerable<string> ListValues(string marker) =>
+        _textValues.Where(value => value.Contains(marker, StringComparison.OrdinalIgnoreCase));
+
+    /// <summary>Returns each place that contains the start of a value's SHA-256 hash, in hexadecimal.</summary>
+    public IEnumerable<(string Place, string Excerpt)> FindHashes(IEnumerable<string> values)
+    {
+        var hashes = values.Select(value => Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(value)), 0, 8));
+        return FindAny(SearchValues.Create(hashes.ToArray(), StringComparison.OrdinalIgnoreCase));
+    }
 
     /// <summary>Returns the tables in which a column has a value.</summary>
     public IEnumerable<(string Place, string Excerpt)> FindColumn(string column, object value) =>
@@ -134,6 +147,7 @@ internal sealed class StoredData
     private void AddRows(string place, List<IDictionary<string, object?>> rows)
     {
         _rowCounts[place] = rows.Count;
+        _textValues.UnionWith(rows.SelectMany(row => row.Values).OfType<string>());
         var columns = rows.SelectMany(row => row).Select(column => FormatColumn(column.Key, column.Value));
         Add(place, string.Concat(columns));
     }

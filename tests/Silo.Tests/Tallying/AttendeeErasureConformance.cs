@@ -102,13 +102,9 @@ public abstract class AttendeeErasureConformance<THarness> : StorageConformance<
         await mails.SaveTemplateAsync(new("expo", "Code", "Hello", ""), Cancellation);
         await mails.RequestEmailsAsync("expo", holders, [], Cancellation);
         var requested = await mails.ListRequestedAsync(maxUnattempted: 1, Cancellation);
-        var earlierMail = $"code-{Guid.NewGuid():N}>";
-        await queue.EnqueueAsync($"{earlierMail}zoe@example.org", [1], Storage.Clock.GetUtcNow(), Cancellation);
-        await queue.MarkSentAsync($"{earlierMail}zoe@example.org", Cancellation);
         Assert.True(await Storage.GetService<AttendanceIndex>().TryCatchUpAsync("expo", Cancellation));
         var ticket = Assert.Single(await Records.ReadChainAsync(certificate.Id, Cancellation));
         Assert.Equal(requested[0].QueueId, ticket.MailId);
-        Assert.Equal(earlierMail, Assert.Single(await Records.ListFinishedMailsAsync("zoe@example.org", Cancellation)));
 
         await SaveAsync(ToErased(certificate));
         await mails.EraseAsync("expo", certificate.Id, Cancellation);

@@ -55,6 +55,7 @@ public sealed class ErasureMarkerTests
             await scenario.WaitForErasuresAsync();
             var data = await installation.ReadEverythingAsync();
             MarkerAssert.Gone(data, scenario.Ada);
+            MarkerAssert.HashesGone(before, data, scenario.Ada);
             MarkerAssert.Kept(data, scenario.Grace, scenario.Volunteer, scenario.Subscriber);
             Assert.Equal(counts, await scenario.ReadCountsAsync());
             return data;
