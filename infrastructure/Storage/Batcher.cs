@@ -22,7 +22,7 @@ public sealed class Batcher<TItem, TResult> : IDisposable
     /// Processes a batch and returns one result per item, in order. If it throws <see cref="RowRefusedException"/>, the
     /// items are retried in smaller batches.
     /// </param>
-    /// <param name="beforeBatch">Delays a batch, so that it can collect more items. It must not throw.</param>
+    /// <param name="beforeBatch">Delays a batch, so that it collects more items. If it throws, the batch fails.</param>
     public Batcher(Func<List<TItem>, Task<TResult[]>> run, int maxSize = 500, Func<Task>? beforeBatch = null)
     {
         _processBatch = run;
@@ -53,23 +53,39 @@ public sealed class Batcher<TItem, TResult> : IDisposable
 #pragma warning restore VSTHRD002
     }
 
+    private static void Fail(List<PendingItem> batch, Exception exception) =>
+        batch.ForEach(pending => pending.Result.TrySetException(exception));
+
     private async Task ProcessQueueAsync(int maxSize)
     {
         while (await _queue.Reader.WaitToReadAsync())
         {
-            if (_beforeBatch is not null)
+            try
             {
-                await _beforeBatch();
-            }
+                if (_beforeBatch is not null)
+                {
+                    await _beforeBatch();
+                }
 
-            var batch = new List<PendingItem>();
-            while (batch.Count < maxSize && _queue.Reader.TryRead(out var next))
+                await RunBatchAsync(TakeBatch(maxSize));
+            }
+            catch (Exception exception)
             {
-                batch.Add(next);
+                // If the loop ended, every later caller would wait forever.
+                Fail(TakeBatch(maxSize), exception);
             }
-
-            await RunBatchAsync(batch);
         }
+    }
+
+    private List<PendingItem> TakeBatch(int maxSize)
+    {
+        var batch = new List<PendingItem>();
+        while (batch.Count < maxSize && _queue.Reader.TryRead(out var next))
+        {
+            batch.Add(next);
+        }
+
+        return batch;
     }
 
     private async Task RunBatchAsync(List<PendingItem> batch)
@@ -91,7 +107,7 @@ public sealed class Batcher<TItem, TResult> : IDisposable
         }
         catch (Exception exception)
         {
-            batch.ForEach(pending => pending.Result.SetException(exception));
+            Fail(batch, exception);
         }
     }
 

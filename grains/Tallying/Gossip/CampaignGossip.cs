@@ -16,6 +16,7 @@ internal sealed partial class CampaignGossip
     private const int RandomSiloCount = 3;
     private const int PageSize = 1_000;
     private const int MaxContacts = 1_000;
+    private const int MaxOutgoingBatches = 10_000;
 
     /// <summary>Only a certificate's latest events are indexed, so that a much-used pass costs no more than a new one.</summary>
     private const int MaxEventsPerCertificate = 16;
@@ -49,9 +50,14 @@ internal sealed partial class CampaignGossip
     private readonly Dictionary<Guid, ImmutableArray<TallyEvent>> _eventsByCertificate = [];
     private readonly Queue<Guid> _evictionQueue = new();
 
-    /// <summary>New events that are waiting to be pushed to pages and forwarded to other silos.</summary>
+    /// <summary>
+    /// New events that are waiting to be pushed to pages and forwarded to other silos. Those that do not fit are
+    /// dropped, because pages and silos also read the scan log.
+    /// </summary>
     private readonly Channel<(ImmutableArray<TallyEvent> ToPush, ImmutableArray<TallyEvent> ToPassOn)> _outgoingEvents =
-        Channel.CreateUnbounded<(ImmutableArray<TallyEvent> ToPush, ImmutableArray<TallyEvent> ToPassOn)>();
+        Channel.CreateBounded<(ImmutableArray<TallyEvent> ToPush, ImmutableArray<TallyEvent> ToPassOn)>(
+            MaxOutgoingBatches
+        );
 
     private ImmutableArray<ReaderNode> _otherSilos = [];
     private bool _isCursorInitialized;
@@ -443,30 +449,40 @@ internal sealed partial class CampaignGossip
     {
         while (await _outgoingEvents.Reader.WaitToReadAsync())
         {
-            var toPush = new List<TallyEvent>();
-            var toPassOn = new List<TallyEvent>();
-            while (_outgoingEvents.Reader.TryRead(out var news))
+            try
             {
-                toPush.AddRange(news.ToPush);
-                toPassOn.AddRange(news.ToPassOn);
+                SendOutgoingEvents();
             }
-
-            _services.Instruments.Pushes.Add(1);
-            PushToPages(
-                toPush.Count > _services.Options.PushPageSize
-                    ? new EventsPush([], More: true)
-                    : new EventsPush([.. toPush])
-            );
-            if (toPassOn.Count > 0)
+            catch (Exception exception) when (exception is not OutOfMemoryException)
             {
-                foreach (var peer in ChooseTargetSilos())
-                {
-                    PickReaderGrain(peer).OnGossipAsync([.. toPassOn]).Ignore();
-                }
+                LogSendFailed(exception, _campaign);
             }
 
             _counters.RequestRefresh();
             await Task.Delay(_services.Options.PushInterval, _services.Time);
+        }
+    }
+
+    private void SendOutgoingEvents()
+    {
+        var toPush = new List<TallyEvent>();
+        var toPassOn = new List<TallyEvent>();
+        while (_outgoingEvents.Reader.TryRead(out var news))
+        {
+            toPush.AddRange(news.ToPush);
+            toPassOn.AddRange(news.ToPassOn);
+        }
+
+        _services.Instruments.Pushes.Add(1);
+        PushToPages(
+            toPush.Count > _services.Options.PushPageSize ? new EventsPush([], More: true) : new EventsPush([.. toPush])
+        );
+        if (toPassOn.Count > 0)
+        {
+            foreach (var peer in ChooseTargetSilos())
+            {
+                PickReaderGrain(peer).OnGossipAsync([.. toPassOn]).Ignore();
+            }
         }
     }
 
@@ -490,4 +506,10 @@ internal sealed partial class CampaignGossip
         Message = "Could not refresh the event cache of campaign {Campaign}. Retrying in a few seconds."
     )]
     private partial void LogRefreshFailed(Exception exception, string campaign);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Could not send new events of campaign {Campaign}. Pages and silos will read them from the scan log."
+    )]
+    private partial void LogSendFailed(Exception exception, string campaign);
 }

@@ -63,18 +63,23 @@ internal sealed class ReaderDirectoryGrain(CampaignStore store, TimeProvider tim
         }
 
         _isNotifying = true;
-        while (_hasConfigurationChanged)
+        try
         {
-            _hasConfigurationChanged = false;
-            foreach (var node in GetRegisteredSilos(time.GetUtcNow()))
+            while (_hasConfigurationChanged)
             {
-                GrainFactory.GetReaderGrain(node.Readers[0]).OnConfigurationChangedAsync().Ignore();
+                _hasConfigurationChanged = false;
+                foreach (var node in GetRegisteredSilos(time.GetUtcNow()))
+                {
+                    GrainFactory.GetReaderGrain(node.Readers[0]).OnConfigurationChangedAsync().Ignore();
+                }
+
+                await Task.Delay(s_notificationInterval, TimeProvider.System);
             }
-
-            await Task.Delay(s_notificationInterval, TimeProvider.System);
         }
-
-        _isNotifying = false;
+        finally
+        {
+            _isNotifying = false;
+        }
     }
 
     public Task<ImmutableArray<ReaderContact>> ReadContactsAsync() =>
