@@ -372,9 +372,16 @@ internal sealed class TallyService(
     /// <summary>Saves the settings that belong to the entry rules. The campaign's capacity is the main zone's.</summary>
     private async Task UpdateEntryRulesAsync(string slug, EventDetails? details, int? capacity, Zone[]? zones = null)
     {
-        if (details is not null || capacity is not null || zones is not null)
+        if (details is null && capacity is null && zones is null)
         {
-            await grains.GetEntryRulesGrain(slug).ChangeAsync(new(zones, Event: details, MainCapacity: capacity));
+            return;
+        }
+
+        var change = new EntryRulesChange(zones, Event: details, MainCapacity: capacity);
+        var outcome = await grains.GetEntryRulesGrain(slug).ChangeAsync(change);
+        if (EntryRulesProblems.FromStatus(outcome.Status) is { } problem)
+        {
+            throw new ProblemException(problem);
         }
     }
 

@@ -1,7 +1,8 @@
 namespace Actors.Tallying;
 
 /// <summary>
-/// Staff commands for a reader. Unless stated otherwise, a null result means that the reader does not exist.
+/// Staff commands for a reader. A null result means that the change was refused, because the reader does not exist
+/// or its campaign is closed.
 /// </summary>
 /// <remarks>
 /// Commands change individual settings instead of saving the whole reader, so concurrent commands do not overwrite each

@@ -199,7 +199,9 @@ internal sealed class ReaderService(
             {
                 var id = await FindUuidAsync(slug, readerId) ?? throw new ProblemException(TallyProblems.ReaderUnknown);
                 await grains.EnsureCampaignIsOpenAsync(slug);
-                var reader = await operation(id);
+
+                // The reader was just found, so it can only be missing or refuse if its campaign has closed since.
+                var reader = await operation(id) ?? throw new ProblemException(TallyProblems.CampaignClosed);
                 cache.Invalidate(caller);
                 return ToLink(caller, reader);
             },

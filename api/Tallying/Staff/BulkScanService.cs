@@ -38,9 +38,9 @@ internal sealed class BulkScanService(
             {
                 await grains.EnsureCampaignIsOpenAsync(slug);
                 var id = await GetReaderUuidAsync(slug, readerId);
-                if (endReader)
+                if (endReader && await grains.GetReaderAdminGrain(id).EndAsync() is null)
                 {
-                    await grains.GetReaderAdminGrain(id).EndAsync();
+                    throw new ProblemException(TallyProblems.CampaignClosed);
                 }
 
                 await GetVoidGrain(slug, id).StartAsync(BulkScanCommand.CreateVoid(slug, id, since));

@@ -83,6 +83,7 @@ internal sealed partial class CampaignGrain
             await AnonymiseStateAsync(campaign);
         }
 
+        secrets.Forget(Slug);
         await this.ClearIfStoredAsync(legacyCounts);
         await AdvanceStageAsync(GetFinalStage(erasure));
         return true;

@@ -14,6 +14,7 @@ internal sealed partial class CampaignGrain(
     CampaignStore campaigns,
     CampaignLifecycleStore lifecycles,
     ErasureStore erasures,
+    CertificateSecrets secrets,
     TimeProvider time,
     IOptions<TallyingOptions> options,
     TallyingInstruments instruments,

@@ -59,13 +59,17 @@ internal sealed partial class ReaderGrain
         // A crash between the next two steps needs no recovery. It leaves only an unused new reader, which a retry
         // finds again because its ID is deterministic.
         var status = await GrainFactory.GetReaderAdminGrain(id).CreateAsync(WithPastExpiryCleared(reader));
+        if (status == SaveReaderStatus.CampaignClosed)
+        {
+            return null;
+        }
+
         if (status != SaveReaderStatus.Saved)
         {
             throw new InvalidOperationException($"The replacement reader was rejected: {status}.");
         }
 
-        await EndAsync();
-        return await GrainFactory.GetReaderGrain(id).GetAsync();
+        return await EndAsync() is null ? null : await GrainFactory.GetReaderGrain(id).GetAsync();
     }
 
     public async Task RecordUseAsync()
@@ -106,12 +110,13 @@ internal sealed partial class ReaderGrain
 
     private async Task<ReaderInfo?> ChangeAsync(Func<ReaderInfo, ReaderInfo> change)
     {
-        if (_reader is { } reader)
+        if (_reader is not { } reader)
         {
-            await SaveAsync(change(reader));
+            return null;
         }
 
-        return _reader;
+        var status = await SaveAsync(change(reader));
+        return status == SaveReaderStatus.Saved ? _reader : null;
     }
 
     private async Task UpdateReaderListAsync()

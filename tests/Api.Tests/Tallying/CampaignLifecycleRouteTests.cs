@@ -90,6 +90,44 @@ public sealed class CampaignLifecycleRouteTests(TallyApi api) : IClassFixture<Ta
         }
     }
 
+    [Fact]
+    public async Task Anonymise_Campaign_MakesTheKeysOfTicketLinksUnknown()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var ticket = await TestTicket.IssueAsync(campaign, "Ada");
+
+        Assert.Equal(HttpStatusCode.Accepted, await PostAsync(campaign, "anonymise", new { confirm = campaign.Slug }));
+        await Poll.UntilAsync(
+            async () => (string?)(await campaign.GetAsync("/lifecycle"))["stage"] == "anonymised",
+            Cancellation
+        );
+
+        using var page = await campaign.AnonymousClient.GetAsync(ticket.Page, Cancellation);
+        Assert.Equal(HttpStatusCode.NotFound, page.StatusCode);
+    }
+
+    [Theory]
+    [InlineData("PUT", "/readers/{0}")]
+    [InlineData("POST", "/readers/{0}/end")]
+    [InlineData("POST", "/readers/{0}/reopen")]
+    [InlineData("POST", "/readers/{0}/replace")]
+    [InlineData("PUT", "")]
+    public async Task Change_WhileTheCampaignIsBeingClosed_IsReportedAsRefused(string method, string route)
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var path = string.Format(CultureInfo.InvariantCulture, route, await campaign.NewReaderAsync());
+        using var request = new HttpRequestMessage(new HttpMethod(method), $"/api/campaigns/{campaign.Slug}{path}");
+        request.Content = JsonContent.Create<object>(
+            route.Length > 0 ? new { name = "North" } : new { name = "Fair", place = "Hall" }
+        );
+
+        // This is what a request meets if the campaign closes just after the API has checked its stage.
+        await api.Services.GetRequiredService<IGrainFactory>().GetEntryRulesGrain(campaign.Slug).CloseAsync();
+        using var response = await campaign.StaffClient.SendAsync(request, Cancellation);
+
+        await response.ShouldBeProblemAsync(HttpStatusCode.Conflict, "campaign_closed");
+    }
+
     private static Task<string> ListAsync(TallyCampaign campaign, string query) =>
         campaign.StaffClient.GetStringAsync($"/api/campaigns{query}".ToUri(), Cancellation);
 

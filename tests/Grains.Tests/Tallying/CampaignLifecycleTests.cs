@@ -24,8 +24,9 @@ public sealed class CampaignLifecycleTests
         await EraseAsync(world, CampaignErasure.Anonymisation);
 
         Assert.True(await world.GetCertificateGrain(ticket).GetAsync() is { Erased: true, Data.IsEmpty: true });
-        var reopened = await grains.GetReaderAdminGrain(reader).ReopenAsync();
-        Assert.True(reopened is { Name: AnonymousReaders.Name, Gate: null, ValidityEnd: not null });
+        Assert.Null(await grains.GetReaderAdminGrain(reader).ReopenAsync());
+        var ended = await world.GetReaderGrain(reader).GetAsync();
+        Assert.True(ended is { Name: AnonymousReaders.Name, Gate: null, ValidityEnd: not null });
         Assert.All(await world.ReadScanLogAsync(), scan => Assert.DoesNotMatch("Marie|North", scan.ToString()));
         var statistics = (await world.CampaignGrain.GetStatisticsAsync())!;
         Assert.Equal(AnonymousReaders.Name, Assert.Single(statistics.Readers).ReaderName);
@@ -43,6 +44,25 @@ public sealed class CampaignLifecycleTests
         Assert.Null(await grains.GetCheckOutGrain(Slug, zone: null).GetProgressAsync());
         await world.Cluster.DeactivateAllAsync();
         Assert.Null(await grains.GetCampaignAdminGrain(Slug).CreateAsync(Guid.NewGuid(), new CampaignChange("Again")));
+    }
+
+    [Fact]
+    public async Task Secret_CachedByAnotherProcess_FollowsAnonymisationAndDeletion()
+    {
+        await using var world = await TallyWorld.StartAsync();
+        var secrets = new CertificateSecrets(world.Cluster.Grains, world.Cluster.Clock);
+        var before = (await secrets.FindAsync(Slug))!.GetAttendeeId("ada@example.org");
+
+        await EraseAsync(world, CampaignErasure.Anonymisation);
+        world.AdvanceSeconds(5);
+        await Poll.UntilAsync(
+            async () => (await secrets.FindAsync(Slug))!.GetAttendeeId("ada@example.org") != before,
+            Cancellation
+        );
+
+        await EraseAsync(world, CampaignErasure.Deletion);
+        world.AdvanceSeconds(5);
+        await Poll.UntilAsync(async () => await secrets.FindAsync(Slug) is null, Cancellation);
     }
 
     [Fact]

@@ -150,9 +150,11 @@ public sealed class CertificateTests
         Assert.Equal(
             [one],
             await world.CampaignGrain.FindByCodeAsync(
-                (await new CertificateSecrets(world.Cluster.Grains).FindAsync(TallyWorld.CampaignSlug))!.GetShortCode(
-                    one
-                )
+                (
+                    await new CertificateSecrets(world.Cluster.Grains, world.Cluster.Clock).FindAsync(
+                        TallyWorld.CampaignSlug
+                    )
+                )!.GetShortCode(one)
             )
         );
         Assert.Empty(await world.CampaignGrain.FindByCodeAsync("00000000"));
