@@ -9,29 +9,56 @@ namespace Actors.Api.Hubs;
 /// </summary>
 internal sealed class NegotiationLimiter : IDisposable
 {
-    private readonly PartitionedRateLimiter<string> _buckets;
+    /// <summary>All anonymous callers together get this many times the allowance of one network.</summary>
+    private const int AnonymousShares = 4;
+
+    private readonly PartitionedRateLimiter<string> _callers;
+    private readonly PartitionedRateLimiter<string> _anonymous;
 
     /// <param name="replenishmentPeriod">
     /// How often a caller's allowance grows by 50 requests, up to a maximum of 1,000.
     /// </param>
     public NegotiationLimiter(TimeSpan replenishmentPeriod)
     {
-        var bucket = new TokenBucketRateLimiterOptions
-        {
-            TokenLimit = 1_000,
-            TokensPerPeriod = 50,
-            ReplenishmentPeriod = replenishmentPeriod,
-        };
-        _buckets = PartitionedRateLimiter.Create<string, string>(key =>
-            RateLimitPartition.GetTokenBucketLimiter(key, _ => bucket)
-        );
+        _callers = CreateBuckets(shares: 1, replenishmentPeriod);
+        _anonymous = CreateBuckets(AnonymousShares, replenishmentPeriod);
     }
 
     public bool TryAcquire(string hub, HttpContext http)
     {
-        using var permit = _buckets.AttemptAcquire($"{hub} {BodyLease.GetCallerKey(http)}");
+        var caller = BodyLease.GetCallerKey(http);
+        if (caller != BodyLease.AnonymousCallerKey)
+        {
+            return TryAcquire(_callers, $"{hub} {caller}");
+        }
+
+        // Check the network first, so that its rejected requests do not use up the allowance of the others.
+        var network = ClientNetworks.GetSiteKey(http.Connection.RemoteIpAddress);
+        return TryAcquire(_callers, $"{hub} {network}") && TryAcquire(_anonymous, hub);
+    }
+
+    public void Dispose()
+    {
+        _callers.Dispose();
+        _anonymous.Dispose();
+    }
+
+    private static bool TryAcquire(PartitionedRateLimiter<string> buckets, string key)
+    {
+        using var permit = buckets.AttemptAcquire(key);
         return permit.IsAcquired;
     }
 
-    public void Dispose() => _buckets.Dispose();
+    private static PartitionedRateLimiter<string> CreateBuckets(int shares, TimeSpan replenishmentPeriod)
+    {
+        var bucket = new TokenBucketRateLimiterOptions
+        {
+            TokenLimit = shares * 1_000,
+            TokensPerPeriod = shares * 50,
+            ReplenishmentPeriod = replenishmentPeriod,
+        };
+        return PartitionedRateLimiter.Create<string, string>(key =>
+            RateLimitPartition.GetTokenBucketLimiter(key, _ => bucket)
+        );
+    }
 }

@@ -92,7 +92,12 @@ internal static class ImportEndpoints
         ProblemException.ThrowIfInvalid(query);
         var content = await RequestBodies.ReadAsync(http, ImportFile.MaxBytes, body => body.ToArray());
         var table = ImportTable.FromBestSheet(
-            await ImportFile.ReadAsync(content, RequestBodies.GetCharset(http), http.RequestAborted),
+            await ImportFile.ReadAsync(
+                QueueCaller.ForRequest(http),
+                content,
+                RequestBodies.GetCharset(http),
+                http.RequestAborted
+            ),
             fields,
             query.Sheet,
             query.HeaderLine

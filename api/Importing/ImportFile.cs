@@ -71,15 +71,21 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
     /// </summary>
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(2);
 
-    private static readonly SemaphoreSlim s_concurrencyLimit = new(2);
+    private static readonly FairQueue s_queue = new(capacity: 2, maxQueued: 100);
     private long _visitedCells;
     private (int Lines, long Cells, long Characters) _totals;
 
     /// <summary>Reads a file and returns its visible, non-empty sheets. Throws if there are none.</summary>
-    /// <exception cref="ProblemException">The file is too large or cannot be read.</exception>
-    public static async Task<Sheet[]> ReadAsync(byte[] content, Charset charset, CancellationToken cancellationToken)
+    /// <exception cref="ProblemException">The file is too large or cannot be read, or the queue is full.</exception>
+    public static async Task<Sheet[]> ReadAsync(
+        QueueCaller caller,
+        byte[] content,
+        Charset charset,
+        CancellationToken cancellationToken
+    )
     {
-        await s_concurrencyLimit.WaitAsync(cancellationToken);
+        using var lease = await s_queue.TryAcquireAsync(caller, cancellationToken)
+            ?? throw new ProblemException(Problem.Unavailable);
         try
         {
             using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -100,10 +106,6 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
             // Catch everything, because CsvHelper and ExcelDataReader throw many exception types for a damaged file.
             var isTooLarge = exception is OperationCanceledException or RecordTooLongException;
             throw new ProblemException(isTooLarge ? TooLarge : s_fileUnreadable);
-        }
-        finally
-        {
-            s_concurrencyLimit.Release();
         }
     }
 

@@ -2,7 +2,8 @@ namespace Actors.Api.Limits;
 
 /// <summary>
 /// Limits the total memory that request bodies and partly received hub messages use in this process. One caller can use
-/// at most a quarter of the budget. All anonymous callers count as one caller.
+/// at most a quarter of the budget. All anonymous callers count as one caller, and one network can use a quarter
+/// of their share.
 /// </summary>
 internal sealed class BodyBudget(LimitsOptions limits) : SharedBudget(4 * GetShareBytes(limits), GetShareBytes(limits))
 {
@@ -17,6 +18,9 @@ internal sealed class BodyBudget(LimitsOptions limits) : SharedBudget(4 * GetSha
     /// body that any route buffers by default.
     /// </summary>
     private const int MinShareBytes = 64 << 20;
+
+    /// <summary>Divides the share of anonymous callers between their networks.</summary>
+    public SharedBudget AnonymousNetworks { get; } = new(GetShareBytes(limits), GetShareBytes(limits) / 4);
 
     private static long GetShareBytes(LimitsOptions limits) => Math.Max(MinShareBytes, limits.BodyBytes);
 }

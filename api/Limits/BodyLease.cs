@@ -3,12 +3,14 @@ namespace Actors.Api.Limits;
 /// <summary>The part of the <see cref="BodyBudget"/> held by one request or hub connection. Not thread-safe.</summary>
 internal sealed class BodyLease(BodyBudget budget, HttpContext http) : IDisposable
 {
-    private const string AnonymousCallerKey = "anonymous";
+    public const string AnonymousCallerKey = "anonymous";
+
     private const int MaxAnonymousBytes = RequestBodies.MaxEntityBytes;
 
     private static readonly object s_readerKey = new();
 
     private string? _callerKey;
+    private string? _networkKey;
     private long _heldBytes;
 
     /// <summary>
@@ -35,7 +37,7 @@ internal sealed class BodyLease(BodyBudget budget, HttpContext http) : IDisposab
             throw new ProblemException(Problem.TooLarge);
         }
 
-        if (!budget.TryAdd(_callerKey, charged - _heldBytes))
+        if (!TryAdd(charged - _heldBytes))
         {
             throw new ProblemException(
                 Problem.Unavailable,
@@ -60,5 +62,27 @@ internal sealed class BodyLease(BodyBudget budget, HttpContext http) : IDisposab
         }
 
         return Caller.GetId(http.User) is { } token ? $"token {token}" : AnonymousCallerKey;
+    }
+
+    private bool TryAdd(long bytes)
+    {
+        if (_callerKey != AnonymousCallerKey)
+        {
+            return budget.TryAdd(_callerKey, bytes);
+        }
+
+        _networkKey ??= ClientNetworks.GetSiteKey(http.Connection.RemoteIpAddress);
+        if (!budget.AnonymousNetworks.TryAdd(_networkKey, bytes))
+        {
+            return false;
+        }
+
+        if (!budget.TryAdd(_callerKey, bytes))
+        {
+            budget.AnonymousNetworks.TryAdd(_networkKey, -bytes);
+            return false;
+        }
+
+        return true;
     }
 }

@@ -1,5 +1,3 @@
-using System.Net;
-using System.Net.Sockets;
 using System.Threading.RateLimiting;
 using Actors.Silo.Telemetry;
 
@@ -51,10 +49,13 @@ internal sealed class GuessLimiter(
             return Requester.Trusted;
         }
 
-        var key = Caller.GetId(http.User) is { } token
-            ? "token " + token
-            : GetNetworkKey(http.Connection.RemoteIpAddress);
-        return new Requester(key, limits.Misses, GetIpAddress(http));
+        if (Caller.GetId(http.User) is { } token)
+        {
+            return new Requester("token " + token, limits.Misses, GetIpAddress(http));
+        }
+
+        var networks = ClientNetworks.List(http.Connection.RemoteIpAddress);
+        return new Requester(networks[^1], limits.Misses, GetIpAddress(http)) { WiderNetworks = networks[..^1] };
     }
 
     /// <summary>
@@ -131,10 +132,17 @@ internal sealed class GuessLimiter(
             return null;
         }
 
-        var count = await counter.GetCountAsync(kind.Name, requester.Key, cancellationToken);
-        return count.EstimatedCount >= requester.MaxFailedAttempts
-            ? GetRetryAfter(count, requester.MaxFailedAttempts)
-            : null;
+        TimeSpan? longest = null;
+        foreach (var (key, limit) in requester.ListLimits())
+        {
+            var count = await counter.GetCountAsync(kind.Name, key, cancellationToken);
+            if (count.EstimatedCount >= limit)
+            {
+                longest = new[] { longest, GetRetryAfter(count, limit) }.Max();
+            }
+        }
+
+        return longest;
     }
 
     /// <summary>Counts a failed attempt and writes it to the audit log, unless the requester is trusted.</summary>
@@ -145,7 +153,11 @@ internal sealed class GuessLimiter(
             return;
         }
 
-        await counter.AddAsync(kind.Name, requester.Key, cancellationToken);
+        foreach (var (key, _) in requester.ListLimits())
+        {
+            await counter.AddAsync(kind.Name, key, cancellationToken);
+        }
+
         if (audit is not null)
         {
             // The requester's key is either a name, such as "token abc", or an IP address. Only names contain a space,
@@ -167,20 +179,4 @@ internal sealed class GuessLimiter(
         );
 
     private static string GetIpAddress(HttpContext http) => http.Connection.RemoteIpAddress?.ToString() ?? "";
-
-    /// <summary>
-    /// Returns the rate limit key of an IP address. For IPv6 it is the /64 prefix, because one client controls all
-    /// addresses in it.
-    /// </summary>
-    public static string GetNetworkKey(IPAddress? address)
-    {
-        if (address is { AddressFamily: AddressFamily.InterNetworkV6, IsIPv4MappedToIPv6: false })
-        {
-            var bytes = address.GetAddressBytes();
-            Array.Clear(bytes, 8, 8);
-            return new IPAddress(bytes).ToString();
-        }
-
-        return (address is { IsIPv4MappedToIPv6: true } ? address.MapToIPv4() : address)?.ToString() ?? "unknown";
-    }
 }

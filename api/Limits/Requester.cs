@@ -15,5 +15,12 @@ internal readonly record struct Requester(string Key, int MaxFailedAttempts, str
     /// </summary>
     public static readonly Requester Trusted = new("trusted", int.MaxValue);
 
+    /// <summary>The IPv6 networks that contain the client's own, widest first.</summary>
+    public ImmutableArray<string> WiderNetworks { get; init; } = [];
+
     public bool IsTrusted => MaxFailedAttempts == int.MaxValue;
+
+    /// <summary>Returns every key under which the client's attempts are counted, with its limit.</summary>
+    public IEnumerable<(string Key, int Limit)> ListLimits() =>
+        ClientNetworks.GetLimits(WiderNetworks.Add(Key), MaxFailedAttempts);
 }

@@ -1,10 +1,9 @@
-using System.Threading.RateLimiting;
 using Microsoft.AspNetCore.Identity;
 
 namespace Actors.Api.Auth;
 
 /// <summary>Hashes and verifies passwords. It uses at most half of the processors, so that scans never wait.</summary>
-internal sealed class PasswordService(StaffAccountStore accounts, IOptions<PasswordHasherOptions> options) : IDisposable
+internal sealed class PasswordService(StaffAccountStore accounts, IOptions<PasswordHasherOptions> options)
 {
     private const int MaxQueuedHashes = 64;
 
@@ -12,22 +11,14 @@ internal sealed class PasswordService(StaffAccountStore accounts, IOptions<Passw
     private static readonly object s_anyUser = new();
 
     private readonly PasswordHasher<object> _hasher = new(options);
-    private readonly ConcurrencyLimiter _concurrency = new(
-        new ConcurrencyLimiterOptions
-        {
-            PermitLimit = Math.Max(1, Environment.ProcessorCount / 2),
-            QueueLimit = MaxQueuedHashes,
-        }
-    );
-
-    public void Dispose() => _concurrency.Dispose();
+    private readonly FairQueue _queue = new(Math.Max(1, Environment.ProcessorCount / 2), MaxQueuedHashes);
 
     /// <summary>Checks a new password against the <see cref="PasswordPolicy"/>, and returns its hash.</summary>
     /// <exception cref="ProblemException">The password is not acceptable, or the process is overloaded.</exception>
     public async Task<string> HashNewAsync(StaffAccount account, string password, CancellationToken cancellationToken)
     {
         PasswordPolicy.EnsureAcceptable(password, account);
-        using var lease = await AcquireAsync(cancellationToken);
+        using var lease = await AcquireAsync(QueueCaller.ForAccount(account.Id), cancellationToken);
         return _hasher.HashPassword(s_anyUser, password);
     }
 
@@ -38,11 +29,12 @@ internal sealed class PasswordService(StaffAccountStore accounts, IOptions<Passw
     public async Task<bool> VerifyAsync(
         StaffAccount? account,
         string password,
+        QueueCaller caller,
         bool isKnownBrowser,
         CancellationToken cancellationToken
     )
     {
-        using var lease = await AcquireAsync(cancellationToken);
+        using var lease = await AcquireAsync(caller, cancellationToken);
         if (
             account?.PasswordHash is not { } hash
             || (!isKnownBrowser && !await accounts.TryCountAttemptAsync(account.Id, cancellationToken))
@@ -65,15 +57,6 @@ internal sealed class PasswordService(StaffAccountStore accounts, IOptions<Passw
         return true;
     }
 
-    private async Task<RateLimitLease> AcquireAsync(CancellationToken cancellationToken)
-    {
-        var lease = await _concurrency.AcquireAsync(permitCount: 1, cancellationToken);
-        if (!lease.IsAcquired)
-        {
-            lease.Dispose();
-            throw new ProblemException(Problem.Unavailable);
-        }
-
-        return lease;
-    }
+    private async Task<IDisposable> AcquireAsync(QueueCaller caller, CancellationToken cancellationToken) =>
+        await _queue.TryAcquireAsync(caller, cancellationToken) ?? throw new ProblemException(Problem.Unavailable);
 }

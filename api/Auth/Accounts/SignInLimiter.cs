@@ -16,11 +16,13 @@ internal sealed class SignInLimiter(
     public async Task<bool> CheckPasswordAsync(HttpContext http, StaffAccount? account, string password)
     {
         var requester = guesses.GetRequester(http, GuessKind.Passwords);
+        var caller = QueueCaller.ForRequest(http);
         var isKnownBrowser = false;
         if (account is not null && KnownBrowser.IsKnown(http.Request, account))
         {
-            // The account's known browsers share a limit of their own, which strangers cannot use up.
+            // The account's known browsers share a limit and a turn of their own, which strangers cannot use up.
             isKnownBrowser = true;
+            caller = QueueCaller.ForAccount(account.Id);
             requester = new Requester($"browser {account.Id}", StaffAccountStore.MaxFailures, requester.Address);
         }
 
@@ -28,7 +30,7 @@ internal sealed class SignInLimiter(
             GuessKind.Passwords,
             requester,
             target: null,
-            () => passwords.VerifyAsync(account, password, isKnownBrowser, http.RequestAborted),
+            () => passwords.VerifyAsync(account, password, caller, isKnownBrowser, http.RequestAborted),
             isRight => !isRight,
             http.RequestAborted
         );
@@ -65,13 +67,19 @@ internal sealed class SignInLimiter(
     /// <summary>Limits anonymous requests that write to the database. They are not audited.</summary>
     private async Task CountRequestAsync(HttpContext http, string kind, int limit)
     {
-        var network = GuessLimiter.GetNetworkKey(http.Connection.RemoteIpAddress);
-        var count = await counter.GetCountAsync(kind, network, http.RequestAborted);
-        if (count.EstimatedCount >= limit)
+        var networks = ClientNetworks.List(http.Connection.RemoteIpAddress);
+        foreach (var (network, networkLimit) in ClientNetworks.GetLimits(networks, limit))
         {
-            throw CreateTooManyAttempts(http, GuessLimiter.GetRetryAfter(count, limit));
+            var count = await counter.GetCountAsync(kind, network, http.RequestAborted);
+            if (count.EstimatedCount >= networkLimit)
+            {
+                throw CreateTooManyAttempts(http, GuessLimiter.GetRetryAfter(count, networkLimit));
+            }
         }
 
-        await counter.AddAsync(kind, network, http.RequestAborted);
+        foreach (var network in networks)
+        {
+            await counter.AddAsync(kind, network, http.RequestAborted);
+        }
     }
 }

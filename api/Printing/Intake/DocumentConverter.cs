@@ -2,7 +2,6 @@ using System.ComponentModel;
 using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
-using System.Threading.RateLimiting;
 
 namespace Actors.Api.Printing;
 
@@ -16,10 +15,10 @@ internal sealed partial class DocumentConverter(
     IOptions<PrintingOptions> options,
     TimeProvider time,
     ILogger<DocumentConverter> logger
-) : IDisposable
+)
 {
     private const int MaxConcurrency = 2;
-    private const int MaxQueuedPerSender = 20;
+    private const int MaxQueued = 200;
     private const int MaxFormatListBytes = 1_000;
     private const int MaxLengthDigits = 12;
     private const int BufferBytes = 64 << 10;
@@ -31,16 +30,7 @@ internal sealed partial class DocumentConverter(
     private static readonly TimeSpan s_formatsMaxAge = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_initialFormatsTimeout = TimeSpan.FromSeconds(2);
 
-    private readonly SemaphoreSlim _conversionSlots = new(MaxConcurrency);
-    private readonly PartitionedRateLimiter<string> _senderLimiter = PartitionedRateLimiter.Create<string, string>(
-        sender =>
-            RateLimitPartition.GetConcurrencyLimiter(sender, static _ => new ConcurrencyLimiterOptions
-            {
-                PermitLimit = 1,
-                QueueLimit = MaxQueuedPerSender,
-            })
-    );
-
+    private readonly FairQueue _queue = new(MaxConcurrency, MaxQueued);
     private readonly Lock _lock = new();
     private Task? _refreshTask;
     private long _refreshStartedAt;
@@ -102,13 +92,13 @@ internal sealed partial class DocumentConverter(
     /// Converts a spool file to PDF, overwriting the original. If the PDF is too large, the file is left empty.
     /// </summary>
     /// <returns>The PDF's length in bytes, even if it is too large. 0 if the conversion failed.</returns>
-    /// <exception cref="TimeoutException">The sender's queue is full, or the timeout has elapsed.</exception>
+    /// <exception cref="TimeoutException">The queue is full, or the timeout has elapsed.</exception>
     /// <exception cref="DependencyUnavailableException">The converter is unavailable.</exception>
     public async Task<long> ConvertAsync(
         SpoolFile spool,
         string format,
         DocumentSettings settings,
-        string sender,
+        QueueCaller sender,
         CancellationToken cancellationToken
     )
     {
@@ -116,38 +106,20 @@ internal sealed partial class DocumentConverter(
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
         try
         {
-            using var lease = await _senderLimiter.AcquireAsync(sender, permitCount: 1, linked.Token);
-            if (!lease.IsAcquired)
-            {
-                throw new TimeoutException("Too many files from one sender are waiting for conversion.");
-            }
-
-            await _conversionSlots.WaitAsync(linked.Token);
-            try
-            {
-                await using var file = spool.Open();
-                var layout = settings.Fill ? "fill" : "fit";
-                var colors = settings.Gray ? "gray" : "color";
-                var request = $"{format} {file.Length} {layout} {colors}";
-                // If the caller cancels, the conversion stops too, because its sandbox is killed or its connection is
-                // closed.
-                return await SendRequestAsync(request, file, options.Value.MaxSize, linked.Token);
-            }
-            finally
-            {
-                _conversionSlots.Release();
-            }
+            using var lease = await _queue.TryAcquireAsync(sender, linked.Token)
+                ?? throw new TimeoutException("Too many files are waiting for conversion.");
+            await using var file = spool.Open();
+            var layout = settings.Fill ? "fill" : "fit";
+            var colors = settings.Gray ? "gray" : "color";
+            var request = $"{format} {file.Length} {layout} {colors}";
+            // If the caller cancels, the conversion stops too, because its sandbox is killed or its connection is
+            // closed.
+            return await SendRequestAsync(request, file, options.Value.MaxSize, linked.Token);
         }
         catch (OperationCanceledException exception) when (!cancellationToken.IsCancellationRequested)
         {
             throw new TimeoutException("The converter is busy.", exception);
         }
-    }
-
-    public void Dispose()
-    {
-        _conversionSlots.Dispose();
-        _senderLimiter.Dispose();
     }
 
     /// <summary>

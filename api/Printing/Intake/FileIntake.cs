@@ -136,6 +136,18 @@ internal sealed class FileIntake(
         await quota.ReleaseAsync(file.Id);
     }
 
+    private static QueueCaller GetSender(PrintOwner? owner, string? address)
+    {
+        if (owner is not null)
+        {
+            return new QueueCaller("member", $"{owner.Id}");
+        }
+
+        return address is null
+            ? PdfCheckerPool.TrustedClients
+            : new QueueCaller("guest", ClientNetworks.ToSiteKey(address), address);
+    }
+
     /// <summary>Converts the spool file to PDF if necessary, and counts its pages.</summary>
     private async Task<(int Pages, PrintResult? Refused)> ConvertAndCountPagesAsync(
         SpoolFile spool,
@@ -146,10 +158,10 @@ internal sealed class FileIntake(
         CancellationToken cancellationToken
     )
     {
-        var sender = owner is null ? address : $"member {owner.Id}";
+        var sender = GetSender(owner, address);
         if (
             conversion is not null
-            && await ConvertAsync(spool, name, conversion, sender ?? "", cancellationToken) is { } rejection
+            && await ConvertAsync(spool, name, conversion, sender, cancellationToken) is { } rejection
         )
         {
             return (0, rejection);
@@ -163,7 +175,7 @@ internal sealed class FileIntake(
         SpoolFile spool,
         string name,
         DocumentSettings settings,
-        string sender,
+        QueueCaller sender,
         CancellationToken cancellationToken
     )
     {

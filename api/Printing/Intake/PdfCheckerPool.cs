@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Threading.RateLimiting;
 
 namespace Actors.Api.Printing;
 
@@ -11,7 +10,7 @@ internal sealed partial class PdfCheckerPool(TimeProvider time, ILogger<PdfCheck
 {
     private const int MaxWorkers = 4;
 
-    private const int MaxQueuedPerSender = 100;
+    private const int MaxQueued = 1_000;
 
     /// <summary>
     /// The time limit for checking one file. It is CPU time rather than elapsed time, so that a busy machine does not
@@ -19,33 +18,28 @@ internal sealed partial class PdfCheckerPool(TimeProvider time, ILogger<PdfCheck
     /// </summary>
     private static readonly TimeSpan s_cpuTimePerFile = TimeSpan.FromSeconds(5);
 
-    private readonly SemaphoreSlim _workerSlots = new(MaxWorkers);
-    private readonly PartitionedRateLimiter<string?> _senderLimiter = PartitionedRateLimiter.Create<string?, string>(
-        sender =>
-            RateLimitPartition.GetConcurrencyLimiter(sender ?? "", static sender => new ConcurrencyLimiterOptions
-            {
-                PermitLimit = sender.Length == 0 ? MaxWorkers - 1 : 1,
-                QueueLimit = MaxQueuedPerSender,
-            })
+    private readonly FairQueue _queue = new(MaxWorkers, MaxQueued, sender =>
+        sender == TrustedClients ? MaxWorkers - 1 : 1
     );
     private readonly ConcurrentStack<PdfChecker> _idleCheckers = new();
     private readonly ConcurrentDictionary<PdfChecker, bool> _allCheckers = new();
     private readonly ILogger<PdfCheckerPool> _logger = logger;
 
-    /// <summary>Checks that a file is a printable PDF, and counts its pages.</summary>
-    /// <param name="sender">
-    /// The member or IP address that sent the file. Null if a trusted API client sent a file without an owner.
-    /// </param>
-    /// <exception cref="TimeoutException">The machine is overloaded, or the sender's queue is full.</exception>
-    public async Task<PdfCheckResult> CountPagesAsync(string path, string? sender, CancellationToken cancellationToken)
-    {
-        using var lease = await _senderLimiter.AcquireAsync(sender, permitCount: 1, cancellationToken);
-        if (!lease.IsAcquired)
-        {
-            throw new TimeoutException("Too many files from one sender are waiting to be checked.");
-        }
+    /// <summary>
+    /// The sender of the files that API clients send without an owner. It may use all workers but one.
+    /// </summary>
+    public static QueueCaller TrustedClients { get; } = new("trusted");
 
-        await _workerSlots.WaitAsync(cancellationToken);
+    /// <summary>Checks that a file is a printable PDF, and counts its pages.</summary>
+    /// <exception cref="TimeoutException">The machine is overloaded, or the queue is full.</exception>
+    public async Task<PdfCheckResult> CountPagesAsync(
+        string path,
+        QueueCaller sender,
+        CancellationToken cancellationToken
+    )
+    {
+        using var lease = await _queue.TryAcquireAsync(sender, cancellationToken)
+            ?? throw new TimeoutException("Too many files are waiting to be checked.");
         PdfChecker? checker = null;
         try
         {
@@ -75,8 +69,6 @@ internal sealed partial class PdfCheckerPool(TimeProvider time, ILogger<PdfCheck
                 _allCheckers.TryRemove(checker, out _);
                 checker.Dispose();
             }
-
-            _workerSlots.Release();
         }
     }
 
@@ -87,9 +79,6 @@ internal sealed partial class PdfCheckerPool(TimeProvider time, ILogger<PdfCheck
         {
             checker.Dispose();
         }
-
-        _workerSlots.Dispose();
-        _senderLimiter.Dispose();
     }
 
     [LoggerMessage(

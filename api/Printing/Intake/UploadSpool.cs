@@ -15,8 +15,8 @@ internal sealed class UploadSpool(
     private static readonly TimeSpan s_reservationLifetime = TimeSpan.FromMinutes(30);
 
     /// <summary>
-    /// Limits the disk space that unfinished uploads use. One IP address may use only a quarter of it, because a small
-    /// gzip request can expand into a large file.
+    /// Limits the disk space that unfinished uploads use. One IPv4 address or IPv6 /48 may use only a quarter of it,
+    /// because a small gzip request can expand into a large file.
     /// </summary>
     private readonly SharedBudget _budget = new(options.Value.SpoolBytes, options.Value.SpoolBytes / 4);
 
@@ -44,7 +44,7 @@ internal sealed class UploadSpool(
     /// </exception>
     public void ReserveDiskSpace(string? address, long bytes)
     {
-        if (!_budget.TryAdd(address, bytes))
+        if (!_budget.TryAdd(GetShareKey(address), bytes))
         {
             throw new DependencyUnavailableException(
                 "Unfinished uploads have used up Print:SpoolBytes, or one address's share of it."
@@ -52,5 +52,7 @@ internal sealed class UploadSpool(
         }
     }
 
-    public void ReleaseDiskSpace(string? address, long bytes) => _budget.TryAdd(address, -bytes);
+    public void ReleaseDiskSpace(string? address, long bytes) => _budget.TryAdd(GetShareKey(address), -bytes);
+
+    private static string? GetShareKey(string? address) => address is null ? null : ClientNetworks.ToSiteKey(address);
 }

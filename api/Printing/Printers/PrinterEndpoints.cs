@@ -143,7 +143,7 @@ internal static class PrinterEndpoints
     )
     {
         var (printer, _) = await GetPrinterBySecretAsync(secret, http, printers);
-        var caller = GuessLimiter.GetNetworkKey(http.Connection.RemoteIpAddress);
+        var caller = ClientNetworks.GetQuotaKey(http.Connection.RemoteIpAddress);
         var problem = await mail.SendCodeAsync(printer, body.Address, caller, http.RequestAborted);
         return problem?.ToResult() ?? Results.Accepted();
     }

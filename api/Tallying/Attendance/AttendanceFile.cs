@@ -63,13 +63,14 @@ internal sealed class AttendanceFile(
     public static async Task<AttendanceFile> CreateAsync(
         AttendanceStore store,
         AttendanceExportLimiter limiter,
+        Caller caller,
         string slug,
         AttendeeFilter filter,
         Language language,
         CancellationToken cancellationToken
     )
     {
-        var lease = await limiter.AcquireAsync(cancellationToken);
+        var lease = await limiter.AcquireAsync(caller, cancellationToken);
         AttendeeSnapshot? attendees = null;
         try
         {

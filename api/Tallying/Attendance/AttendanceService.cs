@@ -266,6 +266,7 @@ internal sealed class AttendanceService(
                 file = await AttendanceFile.CreateAsync(
                     store,
                     exportLimiter,
+                    caller,
                     slug,
                     filter,
                     language,

@@ -9,15 +9,13 @@ internal sealed class BadgeRenderer(
     EntryRulesService entryRules,
     FontLibrary fonts,
     OrganisationProvider organisation
-) : IDisposable
+)
 {
     private const int PreviewPictures = 4;
     private const int MaxWarningExamples = 10;
 
     /// <summary>Lets only one sheet be drawn at a time, which leaves the other CPU cores free for scans.</summary>
-    private readonly SemaphoreSlim _sheetLock = new(1);
-
-    public void Dispose() => _sheetLock.Dispose();
+    private readonly FairQueue _sheets = new(capacity: 1, maxQueued: 100);
 
     /// <summary>
     /// Renders one badge as a PDF with one page of the badge's own size. Returns null if the certificate is unknown,
@@ -59,7 +57,9 @@ internal sealed class BadgeRenderer(
 
     /// <summary>Renders sheets of badges as a PDF.</summary>
     /// <param name="labels">The attendee on each label, in order. A null element leaves that label blank.</param>
+    /// <exception cref="ProblemException">Too many of the caller's sheets are waiting.</exception>
     public async Task<byte[]> RenderSheetsAsync(
+        Caller caller,
         EventBadges badges,
         LabelFormat format,
         Holder?[] labels,
@@ -70,15 +70,9 @@ internal sealed class BadgeRenderer(
         var contents = labels.Select(holder => holder is null ? null : badges.Describe(holder));
         foreach (var sheet in contents.Chunk(format.LabelsPerSheet))
         {
-            await _sheetLock.WaitAsync(cancellationToken);
-            try
-            {
-                await Task.Run(() => pdf.AddSheet(sheet), cancellationToken);
-            }
-            finally
-            {
-                _sheetLock.Release();
-            }
+            using var lease = await _sheets.TryAcquireAsync(QueueCaller.ForAccount(caller.Id), cancellationToken)
+                ?? throw new ProblemException(Problem.Unavailable);
+            await Task.Run(() => pdf.AddSheet(sheet), cancellationToken);
         }
 
         return pdf.Save();

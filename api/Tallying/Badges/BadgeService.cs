@@ -48,7 +48,7 @@ internal sealed class BadgeService(
         var badges = await AuthorizeAndGetEventAsync(caller, slug);
         var format = Validate(request);
         await audit.AddAccessAsync(caller, slug);
-        using var lease = await limiter.AcquireAsync(rows: 0, cancellationToken);
+        using var lease = await limiter.AcquireAsync(caller, rows: 0, cancellationToken);
         var attendees = await ListAsync(slug, request, cancellationToken);
         return await Task.Run(() => renderer.Preview(badges, format, attendees, cancellationToken), cancellationToken);
     }
@@ -72,7 +72,7 @@ internal sealed class BadgeService(
             }
 
             using var lease = request.Certificates is null
-                ? await limiter.AcquireAsync(rows: 0, cancellationToken)
+                ? await limiter.AcquireAsync(caller, rows: 0, cancellationToken)
                 : null;
             Holder?[] labels =
             [
@@ -86,7 +86,7 @@ internal sealed class BadgeService(
                 throw new ProblemException(s_nothingToPrint);
             }
 
-            var pdf = await renderer.RenderSheetsAsync(badges, format, part, cancellationToken);
+            var pdf = await renderer.RenderSheetsAsync(caller, badges, format, part, cancellationToken);
             return (pdf, format.CountFiles(labels.Length));
         });
 

@@ -1,12 +1,10 @@
-using System.Threading.RateLimiting;
-
 namespace Actors.Api.Tallying;
 
 /// <summary>
 /// Limits how many imports, previews and PDF exports run concurrently, because each loads a whole campaign into memory.
-/// At most three run at a time, and fewer if they import very large files.
+/// At most three run at a time, two of them for one caller, and fewer if they import very large files.
 /// </summary>
-internal sealed class BulkLimiter : IDisposable
+internal sealed class BulkLimiter
 {
     private const int MinRowsPerOperation = 50_000;
 
@@ -16,18 +14,15 @@ internal sealed class BulkLimiter : IDisposable
         Translatable("Too many imports and PDF exports are running. Try again in a minute.")
     );
 
-    private readonly ConcurrencyLimiter _rowLimiter = new(
-        new() { PermitLimit = 160_000, QueueLimit = 10 * MinRowsPerOperation }
-    );
+    private readonly FairQueue _queue = new(capacity: 160_000, maxQueued: 10, getShare: _ => 2 * MinRowsPerOperation);
 
     /// <summary>Waits for capacity and returns a lease. Dispose the lease to release the capacity.</summary>
     /// <param name="rows">The number of rows in the imported file, or 0 if there is no file.</param>
     /// <exception cref="ProblemException">The queue is full.</exception>
-    public async Task<IDisposable> AcquireAsync(int rows, CancellationToken cancellationToken)
+    public async Task<IDisposable> AcquireAsync(Caller caller, int rows, CancellationToken cancellationToken)
     {
-        var lease = await _rowLimiter.AcquireAsync(Math.Max(rows, MinRowsPerOperation), cancellationToken);
-        return lease.IsAcquired ? lease : throw new ProblemException(s_busy);
+        var permits = Math.Max(rows, MinRowsPerOperation);
+        return await _queue.TryAcquireAsync(QueueCaller.ForAccount(caller.Id), permits, cancellationToken)
+            ?? throw new ProblemException(s_busy);
     }
-
-    public void Dispose() => _rowLimiter.Dispose();
 }

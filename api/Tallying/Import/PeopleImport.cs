@@ -143,7 +143,7 @@ internal sealed class PeopleImport(
     )
     {
         caller.EnsureScope(Scopes.TallyWrite, slug);
-        using var lease = await limiter.AcquireAsync(table.Rows.Count, cancellationToken);
+        using var lease = await limiter.AcquireAsync(caller, table.Rows.Count, cancellationToken);
         var plan = await PlanImportAsync(caller, slug, table, cancellationToken);
         var isOffline = await guessable.IsCheckedOfflineAsync(slug);
         if (table.OfflineGuessableBarcodes is { } requested && requested != isOffline)
@@ -187,7 +187,7 @@ internal sealed class PeopleImport(
             $"{table.Rows.Count} rows",
             async () =>
             {
-                using var lease = await limiter.AcquireAsync(table.Rows.Count, cancellationToken);
+                using var lease = await limiter.AcquireAsync(caller, table.Rows.Count, cancellationToken);
                 var plan = await PlanImportAsync(caller, slug, table, cancellationToken);
                 plan.Questions.ThrowIfOpen();
 

@@ -37,7 +37,7 @@ internal static class PeerEndpoints
         }
 
         var body = await RequestBodies.BindAsync<RegisterPhoneRequest>(http, MaxRegistrationBytes);
-        var network = GuessLimiter.GetNetworkKey(http.Connection.RemoteIpAddress);
+        var network = ClientNetworks.GetQuotaKey(http.Connection.RemoteIpAddress);
         return Envelope.Success(await peers.RegisterPhoneAsync(reader, body, network));
     }
 

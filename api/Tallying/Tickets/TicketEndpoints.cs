@@ -59,6 +59,8 @@ internal static class TicketEndpoints
         }
 
         var content = await limiter.RunAsync(
+            QueueCaller.ForRequest(http),
+            ticket.Links.Certificate,
             () => pdf.Write(WithAbsoluteLinks(http, ticket), language),
             http.RequestAborted
         );
@@ -99,6 +101,8 @@ internal static class TicketEndpoints
         }
 
         var content = await limiter.RunAsync(
+            QueueCaller.ForRequest(http),
+            ticket.Links.Certificate,
             () => wallet.Write(WithAbsoluteLinks(http, ticket), language),
             http.RequestAborted
         );

@@ -8,16 +8,39 @@ namespace Actors.Api.Tallying;
 /// </summary>
 internal sealed class TicketFileLimiter : IDisposable
 {
-    private readonly ConcurrencyLimiter _limiter = new(
-        new ConcurrencyLimiterOptions { PermitLimit = 1, QueueLimit = 200 }
+    private const int MaxQueuedPerTicket = 8;
+
+    private readonly FairQueue _queue = new(capacity: 1, maxQueued: 200);
+
+    /// <summary>
+    /// Admits one request per ticket to the shared queue, from however many addresses it is requested.
+    /// </summary>
+    private readonly PartitionedRateLimiter<Guid> _tickets = PartitionedRateLimiter.Create<Guid, Guid>(ticket =>
+        RateLimitPartition.GetConcurrencyLimiter(ticket, static _ => new ConcurrencyLimiterOptions
+        {
+            PermitLimit = 1,
+            QueueLimit = MaxQueuedPerTicket,
+        })
     );
 
-    public void Dispose() => _limiter.Dispose();
+    public void Dispose() => _tickets.Dispose();
 
-    /// <exception cref="ProblemException">Too many requests are waiting.</exception>
-    public async Task<T> RunAsync<T>(Func<T> write, CancellationToken cancellationToken)
+    /// <exception cref="ProblemException">Too many requests of this ticket or this caller are waiting.</exception>
+    public async Task<T> RunAsync<T>(
+        QueueCaller caller,
+        Guid ticket,
+        Func<T> write,
+        CancellationToken cancellationToken
+    )
     {
-        using var lease = await _limiter.AcquireAsync(permitCount: 1, cancellationToken);
-        return lease.IsAcquired ? write() : throw new ProblemException(Problem.Unavailable);
+        using var ticketLease = await _tickets.AcquireAsync(ticket, permitCount: 1, cancellationToken);
+        if (!ticketLease.IsAcquired)
+        {
+            throw new ProblemException(Problem.Unavailable);
+        }
+
+        using var lease = await _queue.TryAcquireAsync(caller, cancellationToken)
+            ?? throw new ProblemException(Problem.Unavailable);
+        return write();
     }
 }

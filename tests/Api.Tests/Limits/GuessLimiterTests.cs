@@ -74,6 +74,35 @@ public sealed class GuessLimiterTests
         );
     }
 
+    [Theory]
+    [InlineData("2001:db8:1:2{0:x2}::1", 4, "2001:db8:1:300::1")]
+    [InlineData("2001:db8:1:{0:x2}00::1", 16, "2001:db8:2::1")]
+    public async Task RateLimit_ManyNetworksOfOneIPv6Prefix_BlocksThatPrefix(
+        string format,
+        int networks,
+        string outside
+    )
+    {
+        using var limiter = CreateLimiter(new LimitsOptions { Misses = 2 });
+        for (var network = 0; network < networks; network++)
+        {
+            Assert.Null(await GetRetryAfterAsync(GetAddress(0xFF)));
+            await RecordFailedAttemptsAsync(limiter, CreateRequestFrom(GetAddress(network)), 2);
+        }
+
+        Assert.NotNull(await GetRetryAfterAsync(GetAddress(0xFF)));
+        Assert.Null(await GetRetryAfterAsync(outside));
+
+        string GetAddress(int network) => string.Format(CultureInfo.InvariantCulture, format, network);
+
+        ValueTask<TimeSpan?> GetRetryAfterAsync(string address) =>
+            limiter.GetRetryAfterAsync(
+                s_guessKind,
+                limiter.GetRequester(CreateRequestFrom(address), s_guessKind),
+                Cancellation
+            );
+    }
+
     [Fact]
     public async Task RateLimit_ExemptsTokensWithTheScope_AndCountsOtherTokensSeparately()
     {

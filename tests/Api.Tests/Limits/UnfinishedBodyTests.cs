@@ -146,7 +146,7 @@ public sealed class UnfinishedBodyTests(BodyBudgetFixture server) : IAsyncLifeti
     }
 
     [Fact]
-    public async Task Hub_NegotiateRequestsWithoutAConnection_AreRateLimited()
+    public async Task Hub_NegotiateRequestsWithoutAConnection_AreRateLimitedPerNetwork()
     {
         var route = "/hubs/meetings/negotiate".ToUri();
         using var client = server.Api.CreateClient(admin: false);
@@ -159,6 +159,9 @@ public sealed class UnfinishedBodyTests(BodyBudgetFixture server) : IAsyncLifeti
         using var excess = await client.PostAsync(route, null, Cancellation);
 
         Assert.Equal(HttpStatusCode.ServiceUnavailable, excess.StatusCode);
+        using var neighbour = server.Api.CreateClientFromIpAddress("192.0.2.1");
+        using var served = await neighbour.PostAsync(route, null, Cancellation);
+        Assert.Equal(HttpStatusCode.OK, served.StatusCode);
     }
 
     [Fact]

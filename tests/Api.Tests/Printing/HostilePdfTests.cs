@@ -18,7 +18,7 @@ public sealed class HostilePdfTests(PrintApi api)
         var checkers = api.Server.Services.GetRequiredService<PdfCheckerPool>();
         var path = Path.GetTempFileName();
         await File.WriteAllBytesAsync(path, PdfBuilder.RepeatedPageTree(times, levels, declared: 1), Cancellation);
-        Assert.Equal(pages, (await checkers.CountPagesAsync(path, "ada", Cancellation)).Pages);
+        Assert.Equal(pages, (await checkers.CountPagesAsync(path, new("ada"), Cancellation)).Pages);
         File.Delete(path);
     }
 }

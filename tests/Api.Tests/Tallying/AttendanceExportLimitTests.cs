@@ -1,3 +1,4 @@
+using Actors.Api.Auth;
 using Actors.Api.Tallying;
 
 namespace Actors.Api.Tests.Tallying;
@@ -5,6 +6,33 @@ namespace Actors.Api.Tests.Tallying;
 public sealed class AttendanceExportLimitTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Export_WhileOneCallerKeepsDownloadsOpen_IsServedToOthers()
+    {
+        await using var api = new TallyApi();
+        using var campaign = await api.NewCampaignAsync();
+        var service = api.Services.GetRequiredService<AttendanceService>();
+        var slow = new Caller("slow", "Slow", [Scopes.TallyRead]);
+        var first = await ExportAsync();
+        var second = ExportAsync();
+
+        for (var download = 0; download < 2; download++)
+        {
+            var export = campaign.StaffClient.GetByteArrayAsync(
+                $"/api/campaigns/{campaign.Slug}/attendance.csv".ToUri(),
+                Cancellation
+            );
+            Assert.NotEmpty(await export.WaitAsync(Poll.Timeout, Cancellation));
+        }
+
+        Assert.False(second.IsCompleted);
+        first.Dispose();
+        (await second).Dispose();
+
+        Task<AttendanceFile> ExportAsync() =>
+            service.ExportAttendanceAsync(slow, campaign.Slug, new AttendeeQuery(), Language.English, Cancellation);
+    }
 
     [Fact]
     public async Task Export_WhileOthersAreOpen_IsQueuedOrRefusedUntilTheyAreDisposed()
@@ -17,8 +45,17 @@ public sealed class AttendanceExportLimitTests
         var filter = new AttendeeFilter(EntryRules.CreateDefault("UTC"), DateTimeOffset.UnixEpoch);
         var exports = Enumerable
             .Range(0, AttendanceExportLimiter.MaxRunning + AttendanceExportLimiter.MaxQueued)
-            .Select(_ =>
-                AttendanceFile.CreateAsync(store, limiter, campaign.Slug, filter, Language.English, Cancellation)
+            .Select(index => new Caller($"caller-{index}", "", []))
+            .Select(caller =>
+                AttendanceFile.CreateAsync(
+                    store,
+                    limiter,
+                    caller,
+                    campaign.Slug,
+                    filter,
+                    Language.English,
+                    Cancellation
+                )
             )
             .ToList();
         await Task.WhenAll(exports.Take(AttendanceExportLimiter.MaxRunning));

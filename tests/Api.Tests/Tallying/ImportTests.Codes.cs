@@ -74,7 +74,10 @@ public sealed partial class ImportTests
     {
         var leases = Enumerable
             .Range(0, 13)
-            .Select(_ => api.Services.GetRequiredService<BulkLimiter>().AcquireAsync(rows: 0, Cancellation))
+            .Select(index => new Api.Auth.Caller($"caller-{index}", "", []))
+            .Select(caller =>
+                api.Services.GetRequiredService<BulkLimiter>().AcquireAsync(caller, rows: 0, Cancellation)
+            )
             .ToList();
         var responses = await Task.WhenAll(
             PostImportFileAsync(new StringContent("Name\nAda"), ""),

@@ -130,7 +130,7 @@ public sealed partial class ImportTests
         var charset = new Charset(new SignallingEncoding(caller.Cancel));
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
-            ImportFile.ReadAsync(Encoding.Latin1.GetBytes("Name\nZoé"), charset, caller.Token)
+            ImportFile.ReadAsync(new("ada"), Encoding.Latin1.GetBytes("Name\nZoé"), charset, caller.Token)
         );
     }
 

@@ -28,10 +28,10 @@ public sealed class PdfCheckerProcessTests : IDisposable
 
         var held = Enumerable
             .Range(1, 20)
-            .Select(i => checkers.CountPagesAsync(GetScratchPath($"{i}"), "mallory", end.Token))
+            .Select(i => checkers.CountPagesAsync(GetScratchPath($"{i}"), new("mallory"), end.Token))
             .ToList();
 
-        var good = checkers.CountPagesAsync(GetScratchPath("good.pdf"), "ada", Cancellation);
+        var good = checkers.CountPagesAsync(GetScratchPath("good.pdf"), new("ada"), Cancellation);
         Assert.Equal(new PdfCheckResult(3), await good.WaitAsync(Poll.Timeout, Cancellation));
         Assert.DoesNotContain(held, file => file.IsCompleted);
         await end.CancelAsync();
@@ -43,7 +43,7 @@ public sealed class PdfCheckerProcessTests : IDisposable
         using var checkers = new PdfCheckerPool(TimeProvider.System, NullLogger<PdfCheckerPool>.Instance);
         using var leaving = new CancellationTokenSource();
         await _scratch.RunAsync("mkfifo endless");
-        var check = checkers.CountPagesAsync(GetScratchPath("endless"), "ada", leaving.Token);
+        var check = checkers.CountPagesAsync(GetScratchPath("endless"), new("ada"), leaving.Token);
 
         await leaving.CancelAsync();
 
