@@ -16,8 +16,8 @@ namespace Actors.Tallying;
 /// <param name="Zone">The zone for which the page decided the scan, or null if the client does not report it.</param>
 /// <param name="Override">The refusals to waive, or null. They are ignored unless the reader is a supervisor.</param>
 /// <param name="Resent">
-/// Whether the scan was acknowledged once and the database may have lost it since. It then keeps its time, even if that
-/// is before the reader's last sync. Only the API process sets this.
+/// Whether the client claims that the scan was acknowledged once. If the database can have lost it since, it keeps its
+/// time, even if that is before the reader's last sync.
 /// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.scan-report")]
 public sealed record ScanReport(

@@ -114,8 +114,7 @@ internal sealed partial class RecoveringSync(
         var ids = request.Scans.Select(scan => scan.EventId);
         var logged = await store.FindOutcomesAsync(readerId, ids, cancellationToken);
         var scans = request.Scans.ToLookup(scan => !logged.ContainsKey(scan.EventId) && scan.ReaderTime > oldest);
-        var missing = scans[true]
-            .Select(scan => scan with { Resent = RecoveryRules.MayHaveBeenLost(scan.ReaderTime, epoch) });
+        var missing = scans[true].Select(scan => scan with { Resent = true });
 
         // Like relayed scans, these have times by the API's clock, and say nothing about the phone's unsent scans.
         var outcome = await sync.RunAsync(

@@ -54,7 +54,9 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         await _tables.WriteAsync(
             """
             INSERT INTO tally_reader (reader, synced_at) VALUES (@reader, @at)
-            ON CONFLICT (reader) DO UPDATE SET synced_at = excluded.synced_at
+            ON CONFLICT (reader) DO UPDATE SET synced_at = excluded.synced_at,
+              synced_before_epoch = CASE WHEN tally_reader.synced_at <= (SELECT max(started_at) FROM storage_epoch)
+                THEN tally_reader.synced_at ELSE tally_reader.synced_before_epoch END
             WHERE tally_reader.synced_at < excluded.synced_at
             """,
             new { reader, at },

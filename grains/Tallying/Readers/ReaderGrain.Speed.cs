@@ -35,6 +35,7 @@ internal sealed partial class ReaderGrain
     )
     {
         _speedRule.MarkCaughtUp(_reader!.CreatedAt ?? DateTimeOffset.MinValue);
+        _speedRule.MarkCaughtUp(_reader.ValidityStart ?? DateTimeOffset.MinValue);
         var isTooFast = false;
         var hasOldScans = false;
         foreach (var received in scans)
@@ -45,8 +46,8 @@ internal sealed partial class ReaderGrain
             {
                 // Do not use the corrected time. The correction can move a whole backlog to the same instant.
                 var scannedAt = scan.Answer == ScanAnswer.Ask ? now : scan.ReaderTime;
-                isTooFast |= received.IsResent
-                    ? _speedRule.AddResentPassage(scannedAt)
+                isTooFast |= received.Loss is { } loss
+                    ? _speedRule.AddResentPassage(scannedAt, loss.Duration)
                     : _speedRule.AddPassage(scannedAt, now);
             }
         }

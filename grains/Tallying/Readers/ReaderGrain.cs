@@ -11,6 +11,7 @@ internal sealed partial class ReaderGrain(
     CertificateSecrets secrets,
     EntryRulesCache rules,
     SpeedWarningStore speedWarnings,
+    RecoveryStore recovery,
     GossipService gossip,
     TimeProvider time,
     IOptions<TallyingOptions> options,
@@ -245,13 +246,14 @@ internal sealed partial class ReaderGrain(
             _speedRule.MarkCaughtUp(_syncTracker.LastSyncAt ?? DateTimeOffset.MinValue);
         }
 
+        var loss = command.Events.Any(report => report.Resent)
+            ? await recovery.FindPossibleLossAsync(reader, CancellationToken.None)
+            : null;
         var offset = TimeCorrection.GetClockOffset(now, command.ReaderNow);
         var lastSync = command.Relayed ? _syncTracker.LastSyncAt : _syncTracker.BeginBatch(now);
         var scans = command
             .Events.DistinctBy(report => (report.EventId, report.CertificateId))
-            .Select(report =>
-                ReceivedScan.Create(reader, report, now, offset, GetEarliestTime(reader, report, lastSync))
-            )
+            .Select(Receive)
             .ToList();
         TimeCorrection.SeparateClampedScans(scans);
         var responses = await new ScanDispatcher(GrainFactory, tallyLog, time, options.Value, logger).DispatchAsync(
@@ -259,7 +261,9 @@ internal sealed partial class ReaderGrain(
         );
         if (!command.Relayed)
         {
-            _syncTracker.EndBatch(now, command.More, areAllScansConfirmed: responses.Count == scans.Count);
+            // An empty batch that announces scans must not take the place of the stored last sync, which limits them.
+            var hasMore = command.More || (command.Events.IsEmpty && command.Unsent > 0);
+            _syncTracker.EndBatch(now, hasMore, areAllScansConfirmed: responses.Count == scans.Count);
         }
 
         if (scans.Count > 0 && _syncTracker.LastFinishedSyncAt - _savedLastSync >= s_lastSyncSaveInterval)
@@ -285,16 +289,22 @@ internal sealed partial class ReaderGrain(
         NotifyConflicts(responses);
         CheckSpeed(command, scans, responses, now);
         return responses;
+
+        ReceivedScan Receive(ScanReport report)
+        {
+            if (report.Resent && loss is not null && loss.ScanTimes.Contains(report.ReaderTime))
+            {
+                var notBefore = reader.CreatedAt > loss.ScanTimes.From ? reader.CreatedAt : loss.ScanTimes.From;
+                return ReceivedScan.Create(reader, report, now, offset, notBefore) with { Loss = loss };
+            }
+
+            return ReceivedScan.Create(reader, report, now, offset, GetEarliestTime(reader, report, lastSync));
+        }
     }
 
     /// <summary>Returns the time before which a scan cannot have been made, or null if there is no limit.</summary>
     private DateTimeOffset? GetEarliestTime(ReaderInfo reader, ScanReport report, DateTimeOffset? lastSync)
     {
-        if (report.Resent)
-        {
-            return reader.CreatedAt;
-        }
-
         var earliest = report is { Offline: true, Answer: not null } ? _syncTracker.LastFinishedSyncAt : lastSync;
         return earliest is null || earliest < reader.CreatedAt ? reader.CreatedAt : earliest;
     }

@@ -3,8 +3,8 @@ namespace Actors.Tallying;
 /// <summary>
 /// An uploaded scan, after its time has been corrected and it has been checked against the reader's direction.
 /// </summary>
-/// <param name="IsResent">See <see cref="ScanReport.Resent"/>.</param>
-internal sealed record ReceivedScan(Guid Certificate, Scan Scan, bool IsResent = false)
+/// <param name="Loss">The loss that a resent scan can be part of, or null if it counts as a new scan.</param>
+internal sealed record ReceivedScan(Guid Certificate, Scan Scan, PossibleLoss? Loss = null)
 {
     /// <summary>
     /// Identifies the scan within a batch. The certificate is included because a faulty page may reuse an event ID.
@@ -58,7 +58,7 @@ internal sealed record ReceivedScan(Guid Certificate, Scan Scan, bool IsResent =
             scan = scan with { Type = TallyEventType.Refused };
         }
 
-        return new ReceivedScan(report.CertificateId, scan, report.Resent);
+        return new ReceivedScan(report.CertificateId, scan);
     }
 
     private static ScanAnswer? GetAnswer(ScanReport report) =>

@@ -19,6 +19,8 @@ internal sealed class ScanSpeedRule(int maxPerMinute)
     /// </summary>
     private long _busyUntil;
 
+    private long _resentCount;
+
     /// <summary>Records that the reader had no backlog at a time. Earlier time is no longer credited.</summary>
     public void MarkCaughtUp(DateTimeOffset at) => _busyUntil = Math.Max(_busyUntil, at.UtcTicks);
 
@@ -32,15 +34,24 @@ internal sealed class ScanSpeedRule(int maxPerMinute)
     }
 
     /// <summary>
-    /// Counts a passage that the database had lost, and returns whether the reader was too fast at that time. The
-    /// reader has had no backlog since, so the passage cannot be required to fit into the real time.
+    /// Counts a passage that the database may have lost, and returns whether the reader is too fast. Such passages must
+    /// fit into the real time of the loss, because the reader has had no backlog since.
     /// </summary>
-    public bool AddResentPassage(DateTimeOffset scanTime) => AddToScanTime(scanTime);
+    /// <param name="lostTime">See <see cref="PossibleLoss.Duration"/>.</param>
+    public bool AddResentPassage(DateTimeOffset scanTime, TimeSpan lostTime)
+    {
+        _resentCount++;
+        var exceedsScanTime = AddToScanTime(scanTime);
+
+        // Allow a burst of one minute, as for other passages.
+        return exceedsScanTime || _resentCount > (lostTime.TotalMinutes + 1) * maxPerMinute;
+    }
 
     /// <summary>Forgets the passages so far, so that they do not cause another warning.</summary>
     public void Reset(DateTimeOffset now)
     {
         _countsByBucket.Clear();
+        _resentCount = 0;
         _busyUntil = Math.Min(_busyUntil, now.UtcTicks);
     }
 

@@ -3,7 +3,13 @@ using Actors.Privacy;
 namespace Actors.Tallying;
 
 /// <summary>Finds the scans that the log has lost, and records which readers have sent theirs again.</summary>
-public sealed class RecoveryStore(Tables tables, CampaignStore campaigns, RetentionPeriods retention, TimeProvider time)
+public sealed class RecoveryStore(
+    Tables tables,
+    EpochStore epochs,
+    CampaignStore campaigns,
+    RetentionPeriods retention,
+    TimeProvider time
+)
 {
     private const int MaxAwaitedReaders = 1_000;
 
@@ -76,6 +82,29 @@ public sealed class RecoveryStore(Tables tables, CampaignStore campaigns, Retent
             cancellationToken
         );
         return new RecoveryProgress(recovered, await ListAwaitedReadersAsync(epoch, cancellationToken));
+    }
+
+    /// <summary>Returns what the database can have lost of a reader's scans, or null for nothing.</summary>
+    internal async Task<PossibleLoss?> FindPossibleLossAsync(ReaderInfo reader, CancellationToken cancellationToken)
+    {
+        var epoch = await epochs.RefreshAsync(cancellationToken);
+        var lastSync = await tables.FindAsync<DateTimeOffset?>(
+            """
+            SELECT CASE WHEN synced_at <= @StartedAt THEN synced_at ELSE synced_before_epoch END
+            FROM tally_reader WHERE reader = @Id
+            """,
+            new { reader.Id, epoch.StartedAt },
+            cancellationToken
+        );
+        var lastScan = await tables.FindAsync<DateTimeOffset?>(
+            """
+            SELECT received_at FROM tally_event
+            WHERE campaign = @Campaign AND id < @position ORDER BY id DESC LIMIT 1
+            """,
+            new { reader.Campaign, position = LogPositionCounter.GetPositionAt(epoch.StartedAt) },
+            cancellationToken
+        );
+        return RecoveryRules.GetPossibleLoss(reader, epoch, lastSync, lastScan);
     }
 
     private async Task<List<AwaitedReader>> ListAwaitedReadersAsync(

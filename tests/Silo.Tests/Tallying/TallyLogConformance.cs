@@ -74,6 +74,26 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
     }
 
     [Fact]
+    public async Task FindPossibleLoss_AfterSyncsInTheNewEpoch_StillStartsAtTheLastSyncBeforeIt()
+    {
+        var now = Storage.Clock.GetUtcNow();
+        var reader = new ReaderInfo("expo", "North", [], Tally: true, OfflineRoster: false, null, null)
+        {
+            Id = Guid.NewGuid(),
+        };
+        var recovery = Storage.GetService<RecoveryStore>();
+        await Log.SaveLastSyncAsync(reader.Id, now.AddHours(-1));
+        Assert.Null(await recovery.FindPossibleLossAsync(reader, Cancellation));
+        await Storage.GetService<EpochStore>().ReportMissingWriteAsync(now, Cancellation);
+
+        for (var minutes = 1; minutes <= 3; minutes++)
+        {
+            Assert.Equal(TimeSpan.FromHours(1), (await recovery.FindPossibleLossAsync(reader, Cancellation))!.Duration);
+            await Log.SaveLastSyncAsync(reader.Id, now.AddMinutes(minutes));
+        }
+    }
+
+    [Fact]
     public async Task SaveLastSync_EarlierThanTheStoredTime_ChangesNothing()
     {
         var (reader, now) = (Guid.NewGuid(), Storage.Clock.GetUtcNow());
