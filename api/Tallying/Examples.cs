@@ -53,6 +53,14 @@ internal static class Examples
         "note":null,"revision":1}}
         """;
 
+    public const string ReaderSearchRequest = """{"search":"ada@example.org"}""";
+
+    public const string ReaderSearchResponse = """
+        {"err":0,"data":{"certificates":[{"certificate":"1b4e28ba-2fa1-4d2e-883f-b9a761bde3fb","data":{"name":"Ada"},
+        "validityStart":null,"validityEnd":null,"revoked":false,"version":1795350000,"type":"saturday","blocked":false,
+        "note":null,"revision":1}]}}
+        """;
+
     public const string ReaderContactsResponse = """
         {"err":0,"data":{"readers":[{"reader":"3f2504e0-4f89-41d3-9a0c-0305e82c3301","reader_name":"South door",
         "contact":1795350000.125}]}}

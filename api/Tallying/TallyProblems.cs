@@ -93,6 +93,11 @@ internal static class TallyProblems
         403,
         Translatable("Check-in is not enabled for this scanner.")
     );
+    public static readonly Problem NamesNotAllowed = new(
+        "names_not_allowed",
+        403,
+        Translatable("This scanner may not search the attendee list.")
+    );
     public static readonly Problem ReaderExpired = new(
         "reader_expired",
         403,

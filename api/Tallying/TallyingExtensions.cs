@@ -30,6 +30,7 @@ internal static class TallyingExtensions
         services.AddHostedService<CodeMailer>();
         services.AddSingleton<EntryRulesLookup>();
         services.AddSingleton<BarcodeResolver>();
+        services.AddSingleton<ReaderSearchService>();
         services.AddSingleton<ReaderConfiguration>();
         services.AddSingleton<ISnapshotSource, SnapshotSource>();
         services.AddSingleton<SnapshotCache>();

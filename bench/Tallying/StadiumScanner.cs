@@ -162,14 +162,10 @@ internal static class StadiumScanner
     private static async Task MeasureSearchAsync(StadiumCampaign stadium, ThrottledPhone phone, StadiumResults results)
     {
         var ticket = stadium.UsedTicket;
-        var times = new List<double>();
-        foreach (var text in new[] { ticket.Name, ticket.Email, ticket.Reference })
-        {
-            times.AddRange(await phone.TypeInSearchAsync(text));
-            var found = await phone.ReadSearchResultsAsync();
-            var isFound = found.Contains(ticket.Name, StringComparison.Ordinal);
-            results.CheckAnswer($"a search for {text}", "found", isFound ? "found" : found);
-        }
+        var times = new List<double>(await phone.TypeInSearchAsync(ticket.Name));
+        var found = await phone.ReadSearchResultsAsync();
+        var isFound = found.Contains(ticket.Name, StringComparison.Ordinal);
+        results.CheckAnswer($"a search for {ticket.Name}", "found", isFound ? "found" : found);
 
         foreach (var text in s_hardQueries)
         {

@@ -5,9 +5,7 @@ namespace Actors.Tallying;
 /// <param name="Type">The ID of the ticket type, or null.</param>
 /// <param name="Note">The text that the door must confirm, or null.</param>
 /// <param name="Barcodes">All barcodes, including the guessable ones that a reader may not hold, or null.</param>
-/// <param name="LookupTexts">
-/// The attendee's email address and ticket number, or null. Readers may receive only their hashes.
-/// </param>
+/// <param name="LookupTexts">Always null. It remains because a parameter's position is its serialization ID.</param>
 /// <param name="Erased">Whether readers must delete the personal data that they hold about it.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.certificate-change")]
 public sealed record CertificateChange(

@@ -250,6 +250,8 @@ internal static class AuditPhrases
             Translatable("Looked up a ticket on a scanner"),
             "GET /pointage/code/*",
             "POST /pointage/barcode",
+            "SearchOnReader",
+            "POST /pointage/search",
             "GET /qrcode/*/read-metadata/*",
             "read metadata"
         ),

@@ -12,7 +12,6 @@ internal static class CertificateResponses
     /// <summary>Builds a page of changed certificates, with the content that a reader may hold.</summary>
     public static object ToChangesPage(CertificateChanges changes, SnapshotContent content, CertificateSecret secret)
     {
-        using var hasher = secret.CreateLookupHasher();
         var items = changes.Certificates.Select(change => new CertificateChangeItem(
             change.Id,
             change.Revoked,
@@ -28,7 +27,6 @@ internal static class CertificateResponses
                 ? ToDictionary(change.Data)
                 : null,
             NullIfEmpty(content.GetBarcodes(change)),
-            NullIfEmpty(content.GetLookups(change, hasher)),
             change.Revoked ? secret.GetReplacementId(change.Id) : null,
             change.Erased
         ));
@@ -105,7 +103,6 @@ internal static class CertificateResponses
         long Revision,
         [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] Dictionary<string, string>? Data,
         [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string[]? Barcodes,
-        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string[]? Lookups,
         [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] Guid? ReplacedBy,
         [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool Erased
     );

@@ -1,7 +1,7 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>What a reader may hold for offline use, from a snapshot or from the certificates feed.</summary>
-/// <param name="HasNames">Whether it gets the certificates' data, and the hashes of emails and ticket numbers.</param>
+/// <param name="HasNames">Whether it gets the certificates' data, and may search by email and ticket number.</param>
 internal sealed record SnapshotContent(bool HasNames, bool HasGuessableBarcodes, bool HasScans)
 {
     public static SnapshotContent For(ReaderInfo reader, DoorSettings? doors) =>
@@ -18,7 +18,8 @@ internal sealed record SnapshotContent(bool HasNames, bool HasGuessableBarcodes,
     /// <param name="generation">The campaign's data generation.</param>
     public string GetKind(long generation)
     {
-        var kind = $"{(HasNames ? 'n' : '-')}{(HasGuessableBarcodes ? 'g' : '-')}{(HasScans ? 's' : '-')}";
+        // Version 1.0.0 wrote 'n'. Its snapshots have hashes of email addresses, so phones must replace them.
+        var kind = $"{(HasNames ? 'N' : '-')}{(HasGuessableBarcodes ? 'g' : '-')}{(HasScans ? 's' : '-')}";
         return generation == 0 ? kind : kind + generation.ToString(CultureInfo.InvariantCulture);
     }
 
@@ -33,8 +34,4 @@ internal sealed record SnapshotContent(bool HasNames, bool HasGuessableBarcodes,
         var allowed = barcodes.Where(barcode => HasGuessableBarcodes || !barcode.IsGuessable);
         return [.. allowed.Select(barcode => barcode.Value)];
     }
-
-    /// <summary>Returns the hashes of a certificate's email and ticket number, if the reader may hold them.</summary>
-    public string[] GetLookups(CertificateChange certificate, LookupHasher hasher) =>
-        HasNames && certificate.LookupTexts is { } texts ? Array.ConvertAll(texts, hasher.Hash) : [];
 }

@@ -18,7 +18,6 @@ internal sealed class SnapshotWriter : IDisposable
     private readonly SnapshotKey _key;
     private readonly CertificateSecret _secret;
     private readonly SnapshotScans _scans;
-    private readonly LookupHasher _lookups;
     private readonly SnapshotEventWriter _events = new();
     private readonly Dictionary<Guid, TicketLines> _tickets = [];
     private readonly ArrayBufferWriter<byte> _buffer = new();
@@ -29,7 +28,6 @@ internal sealed class SnapshotWriter : IDisposable
         _key = key;
         _secret = secret;
         _scans = scans;
-        _lookups = secret.CreateLookupHasher();
 
         // The default encoder escapes control and non-ASCII characters, which the format relies on.
         _json = new Utf8JsonWriter(_buffer, new JsonWriterOptions { SkipValidation = true });
@@ -70,11 +68,7 @@ internal sealed class SnapshotWriter : IDisposable
         return new Snapshot(output.ToArray(), cursors, _tickets.Count);
     }
 
-    public void Dispose()
-    {
-        _json.Dispose();
-        _lookups.Dispose();
-    }
+    public void Dispose() => _json.Dispose();
 
     private void WriteHeader(SnapshotCursors cursors, int pageCount)
     {
@@ -166,18 +160,13 @@ internal sealed class SnapshotWriter : IDisposable
             Encoding.UTF8.GetBytes(SearchWords.From(certificate.Data).AsSpan(), _buffer);
         }
 
-        WriteHashes("\t#"u8, _key.Content.GetLookups(certificate, _lookups));
-        WriteHashes("\t!"u8, _key.Content.GetBarcodes(certificate));
-        _buffer.Write("\n"u8);
-    }
-
-    private void WriteHashes(ReadOnlySpan<byte> prefix, string[] hashes)
-    {
-        foreach (var hash in hashes)
+        foreach (var hash in _key.Content.GetBarcodes(certificate))
         {
-            _buffer.Write(prefix);
+            _buffer.Write("\t!"u8);
             Encoding.UTF8.GetBytes(hash.AsSpan(), _buffer);
         }
+
+        _buffer.Write("\n"u8);
     }
 
     private void WriteIfSet(ReadOnlySpan<byte> name, string? value)

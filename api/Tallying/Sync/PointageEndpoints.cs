@@ -74,6 +74,14 @@ internal static class PointageEndpoints
             .WithSummary("Looks up a certificate by the barcode of another ticket shop.")
             .WithDescription("Returns 429 after the reader has sent too many unknown barcodes.");
         pages
+            .MapPost("/pointage/search", SearchAsync)
+            .WithExample(Examples.ReaderSearchRequest, Examples.ReaderSearchResponse)
+            .WithName("readerSearch")
+            .WithSummary("Finds up to 20 certificates by a whole email address or ticket number.")
+            .WithDescription(
+                "Returns 403 unless the reader may download names, and 429 after 60 searches in ten minutes."
+            );
+        pages
             .MapGet("/qrcode/{campaign}/read-metadata/{reader}", GetMetadataAsync)
             .WithExample(response: Examples.MetadataResponse)
             .WithName("readMetadata")
@@ -255,6 +263,24 @@ internal static class PointageEndpoints
 
             await AuditReadAsync(http, reader, certificate.Id);
             return Envelope.Success(CertificateResponses.ForReader(certificate));
+        });
+
+    private static Task<IResult> SearchAsync(
+        HttpContext http,
+        IGrainFactory grains,
+        ReaderSearchService searches,
+        TimeProvider time,
+        string? uuid
+    ) => WithValidReaderAsync(grains, time, uuid, async reader =>
+        {
+            var body = await RequestBodies.BindAsync<ReaderSearchRequest>(http, ReaderSearchRequest.MaxBytes);
+            var found = await searches.SearchOnReaderAsync(
+                reader.ToCaller(http),
+                reader,
+                body.Search,
+                http.RequestAborted
+            );
+            return Envelope.Success(new { Certificates = found.Select(CertificateResponses.ForReader).ToList() });
         });
 
     private static Task<IResult> GetMetadataAsync(

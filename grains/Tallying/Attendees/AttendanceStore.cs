@@ -102,6 +102,32 @@ public sealed class AttendanceStore(Tables tables)
             cancellationToken
         );
 
+    /// <summary>
+    /// Returns the current certificates of the attendees who have a whole email address or ticket number. Leading zeros
+    /// of the number are ignored, because spreadsheets drop them.
+    /// </summary>
+    public ValueTask<ImmutableArray<Guid>> FindByEmailOrReferenceAsync(
+        string campaign,
+        string text,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync<Guid>(
+            """
+            SELECT certificate FROM tally_attendee
+            WHERE campaign = @campaign AND (lower(email) = lower(@text)
+              OR (reference <> '' AND lower(ltrim(reference, '0')) = lower(ltrim(@text, '0'))))
+            ORDER BY name_key, certificate LIMIT @limit
+            """,
+            new
+            {
+                campaign,
+                text,
+                limit,
+            },
+            cancellationToken
+        );
+
     /// <summary>Returns a page of a campaign's attendees.</summary>
     /// <param name="certificate">The certificate to filter by, or null for all.</param>
     public Task<ListPage<AttendeeLine>> ListAsync(

@@ -75,8 +75,8 @@ public sealed class CertificateSecret(ImmutableArray<byte> secret)
     }
 
     /// <summary>
-    /// Returns the 16-byte key of <see cref="HashBarcode"/> and <see cref="LookupHasher"/>. Readers receive it, so that
-    /// they can hash what they scan. It reveals nothing about the other values that are derived from the secret.
+    /// Returns the 16-byte key of <see cref="HashBarcode"/>. Readers receive it, so that they can hash what they scan.
+    /// They can therefore test guesses against its hashes, so never use it for a personal value.
     /// </summary>
     public byte[] GetLookupKey() => [.. LookupKey];
 
@@ -86,9 +86,6 @@ public sealed class CertificateSecret(ImmutableArray<byte> secret)
         var hash = HMACSHA256.HashData(LookupKey, Encoding.UTF8.GetBytes($"barcode:{Barcodes.Normalize(barcode)}"));
         return new(Base64Url.EncodeToString(hash.AsSpan(0, BarcodeHashBytes)), Barcodes.IsGuessable(barcode));
     }
-
-    /// <summary>Creates the hasher for email addresses and ticket numbers.</summary>
-    public LookupHasher CreateLookupHasher() => new(LookupKey);
 
     private byte[] Hash(string purpose, Guid certificate) =>
         HMACSHA256.HashData(secret.AsSpan(), Encoding.UTF8.GetBytes($"{purpose}:{certificate:D}"));

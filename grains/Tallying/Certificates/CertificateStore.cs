@@ -50,7 +50,7 @@ public class CertificateStore : IDisposable
         var rows = await _tables.ListAsync<ChangeRow>(
             """
             SELECT change, certificate, version, revoked, validity_start, validity_end, data, revision, ticket_type,
-              blocked, note, barcodes, metadata, erased
+              blocked, note, barcodes, erased
             FROM tally_certificate
             WHERE campaign = @campaign AND change > @after ORDER BY change LIMIT @limit
             """,
@@ -189,7 +189,6 @@ public class CertificateStore : IDisposable
         bool Blocked,
         string? Note,
         string? Barcodes,
-        string Metadata,
         bool Erased
     )
     {
@@ -206,12 +205,8 @@ public class CertificateStore : IDisposable
                 Blocked,
                 Note,
                 ColumnTypes.FromJsonOrNull<BarcodeHash[]>(Barcodes),
-                [.. TextPairColumn.Parse(Metadata).Where(IsLookupField).Select(pair => pair.Value)],
-                Erased
+                Erased: Erased
             );
-
-        private static bool IsLookupField(TextPair pair) =>
-            pair.Key is Attendee.EmailField or Attendee.ReferenceField && !string.IsNullOrWhiteSpace(pair.Value);
     }
 
     /// <summary>

@@ -374,6 +374,7 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         reader                    POST   /pointage/peers
         reader                    GET    /pointage/readers
         reader                    POST   /pointage/relay
+        reader                    POST   /pointage/search
         reader                    GET    /pointage/snapshot
         reader                    POST   /pointage/walk-ins
         anyone                    GET    /print

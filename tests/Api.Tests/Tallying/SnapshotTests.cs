@@ -48,7 +48,7 @@ public sealed class SnapshotTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task SnapshotAndFeed_WithNames_HaveHashesInsteadOfSecrets()
+    public async Task SnapshotAndFeed_WithNames_HaveNoTraceOfAddressesOrTicketNumbers()
     {
         using var campaign = await api.NewCampaignAsync();
         var secret = await GetSecretAsync(campaign);
@@ -60,23 +60,24 @@ public sealed class SnapshotTests(SharedApiFactory api)
         var snapshot = await DownloadedSnapshot.GetAsync(campaign, reader);
         var feed = await ReadFeedAsync(campaign, reader);
 
-        using var hasher = secret.CreateLookupHasher();
-        string[] lookups = [hasher.Hash(Email), hasher.Hash(Reference)];
         var barcode = secret.HashBarcode(LongBarcode).Value;
         var line = snapshot.Tickets[ticket];
-        Assert.Equal($" zoé o brien\t#{lookups[0]}\t#{lookups[1]}\t!{barcode}", snapshot.Keys[ticket]);
+        Assert.Equal($" zoé o brien\t!{barcode}", snapshot.Keys[ticket]);
         Assert.Equal(["version", "revision", "type", "validityEnd", "data"], line.Select(member => member.Key));
         Assert.Equal("Zoé O'Brien", (string?)line["data"]!["name"]);
         Assert.Equal(7_258_118_400, (long)line["validityEnd"]!);
-        Assert.Equal(lookups, feed[0]["lookups"]!.AsArray().Select(hash => (string)hash!));
+        Assert.False(feed[0].ContainsKey("lookups"));
         Assert.Equal(barcode, (string?)Assert.Single(feed[0]["barcodes"]!.AsArray()));
         Assert.False(feed[0].ContainsKey("replacedBy"));
+
+        // A phone replaces a snapshot of version 1.0.0, which has such hashes, because its kind differs.
+        Assert.NotEqual("n--", (string?)snapshot.Header["kind"]);
 
         var replacement = secret.GetReplacementId(Guid.Parse(lost));
         Assert.True((bool)snapshot.Tickets[lost]["revoked"]!);
         Assert.Equal(replacement, (Guid)snapshot.Tickets[lost]["replacedBy"]!);
         Assert.Equal(replacement, (Guid)feed[1]["replacedBy"]!);
-        Assert.False(feed[1].ContainsKey("lookups") || feed[1].ContainsKey("barcodes"));
+        Assert.False(feed[1].ContainsKey("barcodes"));
 
         string[] secrets = [Email, Reference, LongBarcode, ShortBarcode, "vegetarian"];
         var everything = snapshot.Text + feed[0].ToJsonString();
@@ -100,7 +101,7 @@ public sealed class SnapshotTests(SharedApiFactory api)
         Assert.Equal($"\t!{barcode}", snapshot.Keys[ticket]);
         Assert.Equal(["version", "revision", "type", "validityEnd"], snapshot.Tickets[ticket].Select(pair => pair.Key));
         Assert.Empty(snapshot.Header["readers"]!.AsArray());
-        Assert.False(Assert.Single(await ReadFeedAsync(campaign, checker)).ContainsKey("lookups"));
+        Assert.False(Assert.Single(await ReadFeedAsync(campaign, checker)).ContainsKey("data"));
     }
 
     [Fact]

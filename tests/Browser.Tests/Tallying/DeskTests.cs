@@ -81,6 +81,11 @@ public sealed class DeskTests : IAsyncLifetime
         foreach (var text in (string[])["anna", "Anna@Example.org", "417"])
         {
             await _desk.SearchAsync(text);
+            if (text != "anna")
+            {
+                await Page.Locator("#search-online").ClickAsync();
+            }
+
             await Expect(_desk.SearchResults).ToHaveCountAsync(1);
             await Expect(_desk.SearchResults).ToContainTextAsync("Anna Costa");
             await Expect(_desk.SearchResults).ToContainTextAsync("VIP");

@@ -15,6 +15,21 @@ public abstract partial class AttendanceConformance<THarness>
         );
     }
 
+    [Theory]
+    [InlineData("ADA@example.org", 1)]
+    [InlineData("417", 1)]
+    [InlineData("ada@example", 0)]
+    public async Task FindByEmailOrReference_AnyText_MatchesOnlyWholeValues(string text, int count)
+    {
+        ImmutableArray<TextPair> metadata = [new("email", "ada@example.org"), new("reference", "00417")];
+        await Storage
+            .GetService<CertificateStore>()
+            .SaveAsync(new(Guid.NewGuid(), "expo", [], metadata, null, null, 1, Revoked: false, "AC1:"), "ABCD1234");
+        await UpdateIndexAsync(Index);
+
+        Assert.Equal(count, (await Store.FindByEmailOrReferenceAsync("expo", text, 10, Cancellation)).Length);
+    }
+
     [Fact]
     public async Task HasMoreThan_AroundTheNumberOfAttendees_CountsOnlyThisCampaign()
     {

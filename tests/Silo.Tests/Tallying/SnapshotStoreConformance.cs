@@ -93,7 +93,6 @@ public abstract class SnapshotStoreConformance<THarness> : StorageConformance<TH
         Assert.Equal(SnapshotStore.RowsPerRead + 1, read.Count);
         Assert.Equal((_ticket, 2L), (read[^1].Id, read[^1].Revision));
         Assert.Equal(new TextPair("key", "Zoé \"Ω\" \n"), Assert.Single(read[^1].Data));
-        Assert.Equal("zoe@example.org", Assert.Single(read[^1].LookupTexts!));
     }
 
     [Fact]

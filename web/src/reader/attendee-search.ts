@@ -5,14 +5,14 @@ import {
   type StoredCertificate,
   type StoredReader,
 } from '../shared/database';
-import { hashLookup } from '../shared/lookup-hashes';
 import { NameQuery, splitNameIntoWords } from '../shared/names';
+import { searchCertificates } from '../shared/reader-api';
 import { yieldThread, yieldToScans } from '../shared/scan-priority';
-import { createSearchKey, findToken, getWords, toLookupToken } from '../shared/snapshot/format';
-import { getLineAt, getParallelLine } from '../shared/snapshot/lines';
+import { createSearchWords, getWords } from '../shared/snapshot/format';
+import { getLineAt } from '../shared/snapshot/lines';
 import { getCertificateAt, type Snapshot } from '../shared/snapshot/snapshot';
 import { loadSnapshot } from '../shared/snapshot/storage';
-import { mergeWithSnapshot, readStoredCertificates } from '../shared/tally/certificates';
+import { mergeWithSnapshot, readStoredCertificates, rememberCertificate } from '../shared/tally/certificates';
 import { previewEntries, type EntryPreview } from '../shared/tally/scans';
 import { splitNameFromData } from './attendee-name';
 
@@ -26,6 +26,8 @@ export interface SearchResult {
   readonly ticketCount: number;
 }
 
+export type OnlineSearchProblem = 'not-found' | 'offline' | 'limited' | 'failed';
+
 /** What is searched: the snapshot, and the certificates that have changed since. */
 interface SearchIndex {
   readonly snapshot: Snapshot;
@@ -37,10 +39,12 @@ const maxResults = 20;
 /** A search gives the thread back after this long, so that a scan or the next key does not wait for it. */
 const timeSliceMs = 12;
 
-/** Searches the tickets on this device by name, email address or ticket number. */
+/** Searches the tickets on this device by name, and through the API by email address or ticket number. */
 export class AttendeeSearch {
   private index: Promise<SearchIndex> | null = null;
   private searchCount = 0;
+  /** The certificates that the API last found, and the text for which it found them. */
+  private online: { readonly text: string; readonly ids: readonly string[] } | null = null;
 
   constructor(
     private readonly session: { readonly reader: StoredReader },
@@ -65,6 +69,31 @@ export class AttendeeSearch {
   /** Drops the loaded tickets, because they may contain names that have been removed from this device. */
   reset(): void {
     this.index = null;
+    this.online = null;
+  }
+
+  /**
+   * Asks the API for the tickets with a whole email address or ticket number. `find` then lists them for this text.
+   * @returns Null if there is a match.
+   */
+  async findOnline(text: string): Promise<OnlineSearchProblem | null> {
+    const { reader } = this.session;
+    const reply = await searchCertificates(reader.uuid, text);
+    if (reply.kind === 'offline') return 'offline';
+    if (reply.kind !== 'ok') return reply.kind === 'unknown' && reply.isRateLimited ? 'limited' : 'failed';
+    if (reply.value.length === 0) return 'not-found';
+    const db = await this.getDatabase();
+    const snapshot = await loadSnapshot(db, reader);
+    for (const found of reply.value) {
+      await rememberCertificate(db, snapshot, { ...found, campaign: reader.campaign.slug });
+    }
+    await this.prepare();
+    this.online = { text, ids: reply.value.map(({ certificate }) => certificate) };
+    return null;
+  }
+
+  hasFoundOnline(text: string): boolean {
+    return this.online?.text === text;
   }
 
   /** Returns null if another search has started in the meantime. */
@@ -74,9 +103,13 @@ export class AttendeeSearch {
     const { reader } = this.session;
     if (!this.index) await this.prepare();
     const index = await this.index!;
-    const lookupHash = reader.lookupKey ? await hashLookup(reader.lookupKey, text) : null;
-    const matches = new Matches(index, new NameQuery(text), lookupHash && toLookupToken(lookupHash));
+    const matches = new Matches(
+      index,
+      new NameQuery(text),
+      this.online?.text === text ? this.online.ids : [],
+    );
 
+    matches.addFoundOnline();
     matches.addChanged();
     await visitPages(index.snapshot, (page) => matches.addPage(page), isSuperseded);
     if (isSuperseded()) return null;
@@ -99,7 +132,7 @@ export class AttendeeSearch {
       for (const stored of batch.filter(({ campaign }) => campaign === reader.campaign.slug)) {
         const certificate = mergeWithSnapshot(snapshot, stored.certificate, stored) ?? stored;
         if (certificate === stored) ticketCount++;
-        changed.set(stored.certificate, { certificate, key: createSearchKey(certificate) });
+        changed.set(stored.certificate, { certificate, key: createSearchWords(certificate) });
       }
     }
     await visitPages(snapshot, getWords);
@@ -125,50 +158,49 @@ async function visitPages(
 
 /** Collects matching tickets by rank. Each rank keeps one more than is shown, which proves that there are more. */
 class Matches {
-  private readonly byLookup: StoredCertificate[] = [];
+  private readonly foundOnline: StoredCertificate[] = [];
   private readonly byWholeWords: StoredCertificate[] = [];
   private readonly byWordStarts: StoredCertificate[] = [];
 
   constructor(
     private readonly index: SearchIndex,
     private readonly query: NameQuery,
-    private readonly lookupToken: string | null,
+    private readonly onlineIds: readonly string[],
   ) {}
 
+  addFoundOnline(): void {
+    const { changed, snapshot } = this.index;
+    for (const id of this.onlineIds) {
+      this.add(this.foundOnline, () => changed.get(id)?.certificate ?? snapshot.findCertificate(id));
+    }
+  }
+
   addChanged(): void {
-    for (const { certificate, key } of this.index.changed.values()) {
-      if (this.lookupToken && key.includes(this.lookupToken)) this.add(this.byLookup, () => certificate);
-      else this.add(this.rankByName(key), () => certificate);
+    for (const [id, { certificate, key }] of this.index.changed) {
+      if (!this.onlineIds.includes(id)) this.add(this.rankByName(key), () => certificate);
     }
   }
 
   addPage(page: SnapshotPage): void {
-    const { lookupToken, query } = this;
-    const { keys } = page;
+    const { query } = this;
     const load = (lines: string, offset: number) => () => {
       const id = getCertificateAt(page, lines, offset);
-      return this.index.changed.has(id) ? undefined : this.index.snapshot.findCertificate(id);
+      const isListed = this.index.changed.has(id) || this.onlineIds.includes(id);
+      return isListed ? undefined : this.index.snapshot.findCertificate(id);
     };
-    let at = lookupToken ? findToken(keys, lookupToken) : -1;
-    const lookupInPage = at === -1 ? null : lookupToken;
-    while (lookupInPage && at !== -1) {
-      this.add(this.byLookup, load(keys, at));
-      at = findToken(keys, lookupInPage, keys.indexOf('\n', at));
-    }
     if (isFull(this.byWholeWords)) return;
     // Once enough names start with the typed words, only a name with the whole words can improve the result.
     const needsWholeWords = isFull(this.byWordStarts);
     const words = getWords(page);
-    at = query.findMatch(words, 0, needsWholeWords);
+    let at = query.findMatch(words, 0, needsWholeWords);
     while (at !== -1) {
-      const isListed = lookupInPage && getParallelLine(words, at, keys).includes(lookupInPage);
-      if (!isListed) this.add(this.rankByName(getLineAt(words, at)), load(words, at));
+      this.add(this.rankByName(getLineAt(words, at)), load(words, at));
       at = query.findMatch(words, words.indexOf('\n', at), needsWholeWords);
     }
   }
 
   list(): StoredCertificate[] {
-    return [this.byLookup, this.byWholeWords, this.byWordStarts].flatMap(sortByName);
+    return [this.foundOnline, this.byWholeWords, this.byWordStarts].flatMap(sortByName);
   }
 
   private rankByName(key: string): StoredCertificate[] | null {

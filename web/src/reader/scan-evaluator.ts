@@ -11,7 +11,7 @@ import {
   type StoredReader,
   type TallyRecord,
 } from '../shared/database';
-import { hashBarcode } from '../shared/lookup-hashes';
+import { hashBarcode } from '../shared/barcode-hash';
 import { loadSnapshot } from '../shared/snapshot/storage';
 import { findCertificateByBarcode, rememberCertificate } from '../shared/tally/certificates';
 import { isIncomplete, loadCursor } from '../shared/tally/cursors';

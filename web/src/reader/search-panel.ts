@@ -4,7 +4,7 @@ import type { StoredCertificate } from '../shared/database';
 import { getReaderZone, getRules } from '../shared/tally/readers';
 import { byId, setText } from '../ui/dom';
 import { createAttendeeRow } from './attendee-row';
-import type { SearchResult } from './attendee-search';
+import type { OnlineSearchProblem, SearchResult } from './attendee-search';
 import type { ReaderSession, ShortCodeProblem } from './reader-session';
 import { updateRows } from './ticket-rows';
 
@@ -12,16 +12,18 @@ import { updateRows } from './ticket-rows';
 const refreshIntervalMs = 2_000;
 const doubleTapMs = 500;
 
-/** Finds attendees on this phone by name, email or ticket number, and through the API by their short code. */
+/** Finds attendees on this phone by name, and through the API by email address, ticket number or short code. */
 export class SearchPanel {
   private readonly root = byId('panel-search');
   private readonly field = byId<HTMLInputElement>('search');
   private readonly list = byId('search-results');
   private readonly codeButton = byId('check-code');
+  private readonly onlineButton = byId('search-online');
   private refreshTimer: number | null = null;
   private chosenAt = Number.NEGATIVE_INFINITY;
   private chosenCertificate = '';
   private isCheckingCode = false;
+  private isSearchingOnline = false;
 
   constructor(
     private readonly session: ReaderSession,
@@ -29,13 +31,15 @@ export class SearchPanel {
   ) {
     this.field.addEventListener('input', () => {
       session.requestNewTickets();
-      this.showCodeProblem(null);
+      this.showProblem(null);
       void this.search();
     });
     byId('search-form').addEventListener('submit', (event) => {
       event.preventDefault();
-      void this.checkShortCode();
+      if (parseShortCode(this.field.value) === null) void this.searchOnline();
+      else void this.checkShortCode();
     });
+    this.onlineButton.addEventListener('click', () => void this.searchOnline());
     this.codeButton.addEventListener('click', () => void this.checkShortCode());
   }
 
@@ -44,7 +48,8 @@ export class SearchPanel {
     this.list.replaceChildren();
     delete this.list.dataset.query;
     this.codeButton.hidden = true;
-    this.showCodeProblem(null);
+    this.onlineButton.hidden = true;
+    this.showProblem(null);
   }
 
   /** Repeats the search with the current data, if the panel is visible. */
@@ -98,12 +103,20 @@ export class SearchPanel {
     if (isUnmatched && !document.hidden) this.session.requestNewTickets();
     if (this.list.dataset.query !== text) this.list.dataset.query = text;
     setText(byId('search-status'), this.describeResults(text, results));
+    this.onlineButton.hidden = !this.offersOnlineSearch(text, results);
     // Many names and ticket numbers are also well-formed codes, so offer the lookup only if nothing matches.
     this.codeButton.hidden = rows.length > 0 || parseShortCode(text) === null;
     setText(this.codeButton, L('Check code {code}', { code: text.trim().toUpperCase() }));
   }
 
-  private describeResults(text: string, { attendees, hasMore, ticketCount }: SearchResult): string {
+  /** A ticket number can also match a field of another ticket, such as its seat. */
+  private offersOnlineSearch(text: string, { attendees }: SearchResult): boolean {
+    if (!this.session.reader.holdsNames || text.trim() === '') return false;
+    return attendees.length === 0 || (/[@\d]/.test(text) && !this.session.search.hasFoundOnline(text));
+  }
+
+  private describeResults(text: string, results: SearchResult): string {
+    const { attendees, hasMore, ticketCount } = results;
     const count = attendees.length;
     if (hasMore) return L('Showing the first {count}. Keep typing to find the others.', { count });
     if (count > 0) return N('{count} attendee found', '{count} attendees found', count);
@@ -112,6 +125,8 @@ export class SearchPanel {
       lines.push(
         L('This scanner has no attendee list. It finds only the names on tickets that it has scanned.'),
       );
+    if (this.session.isApiDown && this.offersOnlineSearch(text, results))
+      lines.push(describeSearchProblem('offline'));
     return lines.join(' ');
   }
 
@@ -134,7 +149,7 @@ export class SearchPanel {
       const found = await this.session.findByShortCode(code);
       // The operator has moved on to another attendee.
       if (this.field.value !== text || this.root.hidden) return;
-      if (typeof found === 'string') return this.showCodeProblem(found);
+      if (typeof found === 'string') return this.showProblem(describeCodeProblem(found));
       this.clear();
       this.field.focus();
       this.onChosen(found);
@@ -143,9 +158,44 @@ export class SearchPanel {
     }
   }
 
-  private showCodeProblem(problem: ShortCodeProblem | null): void {
-    this.field.setAttribute('aria-invalid', String(problem !== null));
-    setText(byId('code-error'), problem ? describeCodeProblem(problem) : '');
+  /** Asks the API for the typed email address or ticket number. It limits searches, so this is not automatic. */
+  private async searchOnline(): Promise<void> {
+    const text = this.field.value;
+    if (this.isSearchingOnline) return;
+    this.isSearchingOnline = true;
+    try {
+      await this.search();
+      if (this.onlineButton.hidden) return;
+      const problem = await this.session.search.findOnline(text);
+      if (this.field.value !== text) return;
+      this.showProblem(problem && describeSearchProblem(problem));
+      // The button is about to be hidden.
+      if (!problem) this.field.focus();
+      await this.search();
+    } catch (error) {
+      console.error(error);
+      this.showProblem(describeSearchProblem('failed'));
+    } finally {
+      this.isSearchingOnline = false;
+    }
+  }
+
+  private showProblem(message: string | null): void {
+    this.field.setAttribute('aria-invalid', String(message !== null));
+    setText(byId('code-error'), message ?? '');
+  }
+}
+
+function describeSearchProblem(problem: OnlineSearchProblem): string {
+  switch (problem) {
+    case 'not-found':
+      return L('No ticket has this email address or ticket number.');
+    case 'offline':
+      return L('Offline, you cannot search by email address or ticket number. Search by name.');
+    case 'limited':
+      return L('Too many attempts. Wait a moment and try again.');
+    case 'failed':
+      return L('The search failed. Try again.');
   }
 }
 

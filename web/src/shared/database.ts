@@ -247,7 +247,7 @@ export interface StoredCertificate extends Ticket {
   readonly erased?: true | undefined;
   /** The version that `data` belongs to. */
   readonly dataVersion: number;
-  /** Missing unless the certificate came from the snapshot, the certificates feed or the walk-in form. */
+  /** Missing unless the certificate came from the snapshot or the certificates feed. */
   readonly aliases?: CertificateAliases | undefined;
   /** Whether this is a walk-in that the API has not issued yet. */
   readonly isAwaitingIssue?: boolean | undefined;
@@ -255,14 +255,12 @@ export interface StoredCertificate extends Ticket {
   readonly walkInError?: string | undefined;
 }
 
-/** The other ways to refer to a certificate's ticket. See `lookup-hashes.ts`. */
+/** The other ways to refer to a certificate's ticket. See `barcode-hash.ts`. */
 export interface CertificateAliases {
   /** The certificate's revision when it had these aliases. */
   readonly revision: number;
   /** The hashes of its barcodes. */
   readonly barcodes: readonly string[];
-  /** The hashes of its email address and ticket number. */
-  readonly lookups: readonly string[];
   /** For a revoked certificate, the UUID that its replacement has or would have. */
   readonly replacedBy?: string | undefined;
 }
@@ -288,7 +286,7 @@ export interface SnapshotHeader {
 export interface SnapshotPage {
   /** Each line is a UUID, a tab and a JSON object. */
   readonly tickets: string;
-  /** Each line is a search key. See `createSearchKey`. */
+  /** Each line is a search key: the words of `createSearchWords`, and then a token for each barcode. */
   readonly keys: string;
 }
 

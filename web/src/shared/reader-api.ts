@@ -186,6 +186,15 @@ export const fetchCertificateByBarcode = (
 ): Promise<ApiReply<CertificateRecord>> =>
   request(`/pointage/barcode?uuid=${reader}`, parseCertificate, timeoutMs, createJsonPost({ barcode }));
 
+/** Finds the certificates that have a whole email address or ticket number. */
+export const searchCertificates = (reader: string, search: string): Promise<ApiReply<CertificateRecord[]>> =>
+  request(
+    `/pointage/search?uuid=${reader}`,
+    parseSearchResult,
+    interactiveTimeoutMs,
+    createJsonPost({ search }),
+  );
+
 /** Returns the outcomes by certificate UUID. */
 export const postWalkIns = (
   reader: string,
@@ -537,13 +546,17 @@ function parseCertificate(value: unknown): CertificateRecord | null {
   return { certificate: asString(value.certificate), ...parseCertificateState(value) };
 }
 
+const parseSearchResult = (value: unknown): CertificateRecord[] | null =>
+  isJsonObject(value) && Array.isArray(value.certificates)
+    ? value.certificates.flatMap((item) => parseCertificate(item) ?? [])
+    : null;
+
 function parseFeedEntry(value: JsonObject): CertificateRecord[] {
   const certificate = parseCertificate(value);
   if (!certificate) return [];
   const aliases = {
     revision: asNumber(value.revision),
     barcodes: asStringList(value.barcodes),
-    lookups: asStringList(value.lookups),
     replacedBy: asString(value.replacedBy) || undefined,
   };
   return [{ ...certificate, aliases }];

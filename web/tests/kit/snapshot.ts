@@ -12,6 +12,7 @@ export interface SnapshotTicket {
   readonly certificate: string;
   readonly data?: Record<string, string>;
   readonly barcodes?: readonly string[];
+  /** The hashes of the email address and ticket number, which only version 1.0.0 sent. */
   readonly lookups?: readonly string[];
   readonly [member: string]: unknown;
 }

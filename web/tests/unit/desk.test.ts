@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { AttendeeSearch } from '../../src/reader/attendee-search';
-import { hashBarcode, hashLookup } from '../../src/shared/lookup-hashes';
+import { hashBarcode } from '../../src/shared/barcode-hash';
 import { downloadSnapshot } from '../../src/shared/snapshot/download';
 import { syncCertificates, syncReader } from '../../src/shared/sync';
 import { updateCursor } from '../../src/shared/tally/cursors';
@@ -57,12 +57,30 @@ describe('the search', () => {
     expect(await find(' ')).toEqual({ attendees: [], hasMore: false, ticketCount: 4 });
   });
 
-  it('finds a whole email address or ticket number by its hash', async () => {
-    const lookups = [await hashLookup(lookupKey, 'a.c@example.org'), await hashLookup(lookupKey, '42')];
-    await download(createTicket('Anna Costa', { lookups }), createTicket('Rui Costa'));
+  it('lists the tickets that the API finds for an email address, until the text changes', async () => {
+    const known = createTicket('Anna Costa');
+    await download(known);
+    const certificates = [known, createTicket('Rui Costa')].map((ticket) => ({
+      ...ticket,
+      version: 100,
+      revision: 1,
+    }));
+    scanner.network.fault = { status: 200, body: { err: 0, data: { certificates } } };
+    const search = new AttendeeSearch(scanner.session);
 
-    expect(await findNames(' A.C@Example.org')).toEqual(['Anna Costa']);
-    expect(await findNames('0042')).toEqual(['Anna Costa']);
+    expect(await search.findOnline('a.c@example.org')).toBeNull();
+
+    expect((await search.find('a.c@example.org'))?.attendees).toHaveLength(2);
+    expect((await search.find('a.c@example.or'))?.attendees).toEqual([]);
+  });
+
+  it.each([
+    ['offline', 'offline'],
+    [{ status: 429 }, 'limited'],
+    [{ status: 200, body: { err: 0, data: { certificates: [] } } }, 'not-found'],
+  ] as const)('tells why an online search has no result (%j)', async (fault, problem) => {
+    scanner.network.fault = fault;
+    expect(await new AttendeeSearch(scanner.session).findOnline('a.c@example.org')).toBe(problem);
   });
 
   it('shows a replaced ticket once, and a revoked ticket that has no replacement', async () => {
@@ -172,11 +190,6 @@ describe('a walk-in', () => {
     expect((await new AttendeeSearch(scanner.session).find('beat'))?.attendees).toMatchObject([
       { isInside: true },
     ]);
-  });
-
-  it('is found by its email address before the API knows it', async () => {
-    await addAndCheckIn();
-    expect((await new AttendeeSearch(scanner.session).find('B@example.org'))?.attendees).toHaveLength(1);
   });
 
   it('is stored once if saving it is repeated', async () => {

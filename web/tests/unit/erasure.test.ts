@@ -68,6 +68,19 @@ async function receiveErasure(certificate: string): Promise<void> {
   await applyCertificates(scanner.db, scanner.session.reader, (await getCursor()).feedPosition, page);
 }
 
+it('removes the hashes of addresses that version 1.0.0 stored, and keeps names and barcodes', async () => {
+  const { db, session } = scanner;
+  const aliases = { revision: 2, barcodes: ['other'], lookups: ['feedhash'] };
+  await db.put('certificates', { ...scanOf(late).certificate, aliases });
+
+  await removeObsoleteNames(db);
+
+  expect(await dump()).not.toMatch(/mailhash|feedhash/);
+  expect((await new AttendeeSearch(session).find('lovelace'))?.attendees).toHaveLength(1);
+  expect(await findCertificateByBarcode(db, session.reader, 'bar')).toMatchObject({ certificate: ada });
+  expect(await findCertificateByBarcode(db, session.reader, 'other')).toMatchObject({ certificate: late });
+});
+
 describe('an erasure in the certificates feed', () => {
   it('removes only that attendee, without a new snapshot', async () => {
     const { db, session } = scanner;

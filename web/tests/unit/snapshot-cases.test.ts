@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { hashBarcode, hashLookup } from '../../src/shared/lookup-hashes';
+import { hashBarcode } from '../../src/shared/barcode-hash';
 import { normaliseSearchKeys, splitNameIntoWords } from '../../src/shared/names';
 import { getPageNumber } from '../../src/shared/snapshot/format';
 
@@ -9,7 +9,6 @@ interface Cases {
   readonly words: { text: string; sent: string; words: string[] }[];
   readonly pages: { uuid: string; pages: number; page: number }[];
   readonly barcodes: { text: string; hash: string }[];
-  readonly lookups: { text: string; hash: string }[];
 }
 
 const readJson = (path: string): unknown =>
@@ -31,8 +30,4 @@ test.each(cases.pages)('finds $uuid on the same one of $pages pages', ({ uuid, p
 
 test.each(cases.barcodes)('hashes the barcode $text like the server', async ({ text, hash }) => {
   expect(await hashBarcode(cases.lookupKey, text)).toBe(hash);
-});
-
-test.each(cases.lookups)('hashes the lookup $text like the server', async ({ text, hash }) => {
-  expect(await hashLookup(cases.lookupKey, text)).toBe(hash);
 });

@@ -12,10 +12,6 @@ public sealed class BarcodesTests
     {
         Assert.Equal("S5UWDruB3Y3LqyAikojcgQ", Base64Url.EncodeToString(s_secret.GetLookupKey()));
         Assert.Equal(new BarcodeHash("fD2z0gNgbVDFa7_IK3NarA", IsGuessable: true), s_secret.HashBarcode(" Ab-12\n"));
-        using var hasher = s_secret.CreateLookupHasher();
-        Assert.Equal("GILHdEqn", hasher.Hash(" Ada@Example.org "));
-        Assert.Equal("B2AJ9nf_", hasher.Hash("0042"));
-        Assert.Equal("-DaIeSUi", hasher.Hash("000"));
     }
 
     [Theory]

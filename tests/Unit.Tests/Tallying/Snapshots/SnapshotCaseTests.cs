@@ -52,14 +52,9 @@ public sealed class SnapshotCaseTests
     [Fact]
     public void Hashes_OfEachCase_EqualThoseOfThePage()
     {
-        using var hasher = Secret.CreateLookupHasher();
-
         Assert.Equal((string?)s_cases["lookupKey"], Base64Url.EncodeToString(Secret.GetLookupKey()));
         Assert.All(GetCases("barcodes"), item =>
             Assert.Equal((string?)item["hash"], Secret.HashBarcode((string)item["text"]!).Value)
-        );
-        Assert.All(GetCases("lookups"), item =>
-            Assert.Equal((string?)item["hash"], hasher.Hash((string)item["text"]!))
         );
     }
 

@@ -1,13 +1,7 @@
 /** The format of `GET /pointage/snapshot`. It is specified in docs/reference/scanner-snapshot.md. */
 import { parseAnswer, parseOverride, parseTerms } from '../admission/parsing';
 import { mainZone } from '../admission/rules';
-import type {
-  CertificateAliases,
-  SnapshotHeader,
-  SnapshotPage,
-  StoredCertificate,
-  TallyRecord,
-} from '../database';
+import type { SnapshotHeader, SnapshotPage, StoredCertificate, TallyRecord } from '../database';
 import { asNumberOrNull, asObjectList, asString, asStringList, isJsonObject } from '../json';
 import { splitNameIntoWords } from '../names';
 
@@ -78,11 +72,7 @@ export function parseEvent(
   };
 }
 
-const lookupPrefix = '#';
 const barcodePrefix = '!';
-
-/** Returns the text by which a search key contains the hash of an email address or a ticket number. */
-export const toLookupToken = (hash: string): string => `\t${lookupPrefix}${hash}`;
 
 /** Returns the text by which a search key contains the hash of a barcode. */
 export const toBarcodeToken = (hash: string): string => `\t${barcodePrefix}${hash}`;
@@ -107,19 +97,16 @@ export function getWords(page: SnapshotPage): string {
   return words;
 }
 
-/** Returns a ticket's search key: its normalised words, each after a space, and then the tokens of its hashes. */
-export function createSearchKey({ data, aliases }: StoredCertificate): string {
-  const words = splitNameIntoWords(Object.values(data ?? {}).join(' ')).map((word) => ` ${word}`);
-  const tokens = [
-    ...(aliases?.lookups ?? []).map(toLookupToken),
-    ...(aliases?.barcodes ?? []).map(toBarcodeToken),
-  ];
-  return [...words, ...tokens].join('');
-}
+/** Returns a ticket's normalised words, each after a space, as its search key begins. */
+export const createSearchWords = ({ data }: StoredCertificate): string =>
+  splitNameIntoWords(Object.values(data ?? {}).join(' '))
+    .map((word) => ` ${word}`)
+    .join('');
 
-export function parseHashes(searchKey: string): Pick<CertificateAliases, 'barcodes' | 'lookups'> {
+/** Returns the hashes of the barcodes in a search key. */
+export function parseBarcodes(searchKey: string): string[] {
   const [, ...tokens] = searchKey.split('\t');
-  const select = (prefix: string) =>
-    tokens.filter((token) => token.startsWith(prefix)).map((token) => token.slice(prefix.length));
-  return { barcodes: select(barcodePrefix), lookups: select(lookupPrefix) };
+  return tokens
+    .filter((token) => token.startsWith(barcodePrefix))
+    .map((token) => token.slice(barcodePrefix.length));
 }

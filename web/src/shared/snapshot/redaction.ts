@@ -1,10 +1,10 @@
 /** Removes personal data from a snapshot's pages. What the door's answers depend on stays. */
 import type { SnapshotPage } from '../database';
 import type { JsonObject } from '../json';
-import { parseHashes, toBarcodeToken } from './format';
+import { parseBarcodes, toBarcodeToken } from './format';
 
 /**
- * Returns the page without the data, the search words and the lookup hashes of some tickets.
+ * Returns the page without the data and the search words of some tickets.
  * @param getChanges Returns the other properties to overwrite in a ticket, or null to leave the ticket as it is.
  */
 export function redactPage(
@@ -18,7 +18,7 @@ export function redactPage(
     const changes = json && getChanges(certificate);
     if (!changes) continue;
     const ticket = { ...(JSON.parse(json) as JsonObject), ...changes, data: undefined };
-    const { barcodes } = parseHashes(keys[index] ?? '');
+    const barcodes = parseBarcodes(keys[index] ?? '');
     tickets[index] = `${certificate}\t${JSON.stringify(ticket)}`;
     keys[index] = barcodes.map(toBarcodeToken).join('');
   }

@@ -1,7 +1,7 @@
 import type { SnapshotHeader, SnapshotPage, StoredCertificate, TallyRecord } from '../database';
 import { asString, type JsonObject } from '../json';
 import { parseCertificateState } from '../reader-api';
-import { findToken, getPageNumber, parseEvent, parseHashes, toBarcodeToken } from './format';
+import { findToken, getPageNumber, parseBarcodes, parseEvent, toBarcodeToken } from './format';
 import { getLineAt, getParallelLine } from './lines';
 
 /** The events of one certificate in a snapshot. */
@@ -45,7 +45,7 @@ export class Snapshot {
     const state = parseCertificateState(ticket);
     const aliases = {
       revision: state.revision ?? 0,
-      ...parseHashes(getParallelLine(page.tickets, offset, page.keys)),
+      barcodes: parseBarcodes(getParallelLine(page.tickets, offset, page.keys)),
       replacedBy: asString(ticket.replacedBy) || undefined,
     };
     return { certificate, campaign: this.campaign, ...state, aliases };

@@ -142,15 +142,12 @@ async function removeErasedAttendees(
   await processInSteps(certificates, removeBatch, priority);
 }
 
-export const hasPersonalData = ({ data, note, aliases }: StoredCertificate): boolean =>
-  Boolean(data ?? note ?? aliases?.lookups[0]);
+export const hasPersonalData = ({ data, note }: StoredCertificate): boolean => Boolean(data ?? note);
 
-/** Returns the certificate without its data and the hashes of its email address and ticket number. */
 export const withoutNames = (certificate: StoredCertificate): StoredCertificate => ({
   ...certificate,
   data: null,
   dataVersion: 0,
-  aliases: certificate.aliases && { ...certificate.aliases, lookups: [] },
 });
 
 export const withoutPersonalData = (certificate: StoredCertificate): StoredCertificate => ({

@@ -12,6 +12,7 @@ import { redactPage } from '../snapshot/redaction';
 import { deleteUnusedPages, loadSnapshot, markSnapshotOutdated, rewritePages } from '../snapshot/storage';
 import { hasPersonalData, readStoredCertificates, withoutNames, withoutPersonalData } from './certificates';
 import { loadCursor, updateCursor } from './cursors';
+import { removeLookupHashes } from './lookup-removal';
 import { listUnissuedCertificates } from './walk-ins';
 
 /** Why a reader's names must be removed. It is stored, so that an interrupted removal is repeated. */
@@ -80,6 +81,7 @@ export async function removeObsoleteNames(db: ActorsDb): Promise<void> {
       await tx.done;
     }
   }
+  await removeLookupHashes(db);
 }
 
 /** @param usable The readers of the campaign on this device that have not ended. */

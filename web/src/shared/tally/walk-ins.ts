@@ -4,7 +4,6 @@
  * them as scans of an unknown ticket.
  */
 import type { ActorsDb, PendingWalkIn, StoredCertificate, StoredReader } from '../database';
-import { hashLookup } from '../lookup-hashes';
 import { postWalkIns, type ApiReply, type WalkInOutcome } from '../reader-api';
 import { durable } from './scans';
 
@@ -18,8 +17,6 @@ export async function recordWalkIn(
   reader: StoredReader,
   details: WalkInDetails,
 ): Promise<StoredCertificate> {
-  const { lookupKey } = reader;
-  const lookups = lookupKey && details.email ? [await hashLookup(lookupKey, details.email)] : [];
   const certificate: StoredCertificate = {
     certificate: details.certificate,
     campaign: reader.campaign.slug,
@@ -30,7 +27,6 @@ export async function recordWalkIn(
     version: 0,
     data: { name: `${details.firstName} ${details.surname}`.trim() },
     dataVersion: 0,
-    aliases: { revision: 0, barcodes: [], lookups },
     isAwaitingIssue: true,
   };
   const tx = db.transaction(['walkIns', 'certificates'], 'readwrite', durable);

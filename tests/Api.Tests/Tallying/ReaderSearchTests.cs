@@ -1,0 +1,100 @@
+namespace Actors.Api.Tests.Tallying;
+
+/// <summary>Tests a reader's online search by email address and ticket number.</summary>
+public sealed class ReaderSearchTests(SharedApiFactory api) : IAsyncLifetime
+{
+    private TallyCampaign _campaign = null!;
+    private string _reader = "";
+    private string _ticket = "";
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    public async ValueTask InitializeAsync()
+    {
+        _campaign = await api.NewCampaignAsync();
+        _reader = await _campaign.NewReaderAsync(new { name = "Desk", offline_roster = true });
+        _ticket = await _campaign.NewCertificateAsync(
+            new { data = new { name = "Ada" }, metadata = new { email = "Lovelace@example.org", reference = "00417" } }
+        );
+    }
+
+    public ValueTask DisposeAsync()
+    {
+        _campaign.Dispose();
+        return ValueTask.CompletedTask;
+    }
+
+    [Theory]
+    [InlineData(" lovelace@EXAMPLE.org ")]
+    [InlineData("00417")]
+    [InlineData("417")]
+    public async Task Search_WholeValue_ReturnsTheTicketWithoutItsAddressOrNumber(string text)
+    {
+        var found = Assert.Single(await FindAsync(_reader, text))!;
+
+        Assert.Equal(_ticket, (string?)found["certificate"]);
+        Assert.Equal("""{"name":"Ada"}""", found["data"]!.ToJsonString());
+        Assert.DoesNotContain("lovelace", found.ToJsonString(), StringComparison.OrdinalIgnoreCase);
+    }
+
+    [Fact]
+    public async Task Search_PartOfAValueOrInAnotherCampaign_FindsNothing()
+    {
+        using var other = await api.NewCampaignAsync();
+        var stranger = await other.NewReaderAsync(new { offline_roster = true });
+
+        foreach (var text in (string[])["lovelace@", "@example.org", "%@example.org", "41", "0", "Ada"])
+        {
+            Assert.Empty(await FindAsync(_reader, text));
+        }
+
+        Assert.Empty(await FindAsync(stranger, "lovelace@example.org"));
+    }
+
+    [Theory]
+    [InlineData(" ")]
+    [InlineData("a\0b")]
+    public async Task Search_InvalidText_IsRefused(string text) =>
+        await TallyCampaign.AssertErrorAsync(await SearchAsync(_reader, text), HttpStatusCode.BadRequest, "invalid");
+
+    [Fact]
+    public async Task Search_WithoutTheRightToNames_IsRefused()
+    {
+        var door = await _campaign.NewReaderAsync();
+        await _campaign.PutAsync("", new { name = "The fair", offlineRoster = false });
+
+        foreach (var reader in new[] { door, _reader })
+        {
+            var response = await SearchAsync(reader, "lovelace@example.org");
+            await TallyCampaign.AssertErrorAsync(response, HttpStatusCode.Forbidden, "names_not_allowed");
+        }
+    }
+
+    [Fact]
+    public async Task Search_OverTheLimit_IsRefusedAndAuditedWithoutTheText()
+    {
+        for (var count = 0; count < 60; count++)
+        {
+            Assert.Single(await FindAsync(_reader, "lovelace@example.org"));
+        }
+
+        // The count is an estimate, which can lag slightly when a new window begins.
+        (await SearchAsync(_reader, "lovelace@example.org")).Dispose();
+        var refused = await SearchAsync(_reader.ToUpperInvariant(), "lovelace@example.org");
+
+        Assert.NotNull(refused.Headers.RetryAfter);
+        await TallyCampaign.AssertErrorAsync(refused, HttpStatusCode.TooManyRequests, "too_many_searches");
+        var who = $"Desk (reader {await _campaign.GetPublicIdAsync(_reader)})";
+        var log = await _campaign.StaffClient.GetFromJsonAsync<JsonNode>("/api/audit?limit=1000", Cancellation);
+        var records = log!["events"]!.AsArray().Where(line => (string?)line!["who"] == who).ToList();
+        Assert.Equal(["200", "429"], records.Select(line => $"{line!["outcome"]}").Distinct().Order());
+        Assert.DoesNotContain("lovelace", string.Concat(records), StringComparison.OrdinalIgnoreCase);
+        Assert.DoesNotContain(_reader, string.Concat(records), StringComparison.OrdinalIgnoreCase);
+    }
+
+    private Task<HttpResponseMessage> SearchAsync(string reader, string search) =>
+        _campaign.AnonymousClient.PostAsJsonAsync($"/pointage/search?uuid={reader}", new { search }, Cancellation);
+
+    private async Task<JsonArray> FindAsync(string reader, string text) =>
+        (await TallyCampaign.ReadDataAsync(await SearchAsync(reader, text)))["certificates"]!.AsArray();
+}
