@@ -8,9 +8,16 @@ internal sealed record TicketContext(CampaignInfo Campaign, EntryRules Rules, Ce
         Enumerable.Repeat("SAMPLE TICKET - NOT VALID FOR ENTRY.", 7)
     );
 
+    /// <summary>Creates what a ticket's email, page, PDF and pass show.</summary>
+    /// <remarks>
+    /// A walk-in's ticket has no text from its reader. Anyone who has a reader's link can send such a ticket to any
+    /// address, and could otherwise write to that person in the organisation's name.
+    /// </remarks>
     /// <param name="site">The base URL of the ticket's links, or an empty string for relative links.</param>
-    public IssuedTicket CreateTicket(Holder holder, string site) =>
-        new(
+    public IssuedTicket CreateTicket(Holder holder, string site)
+    {
+        var type = Rules.FindType(holder.Type);
+        var ticket = new IssuedTicket(
             Campaign.Name,
             Rules.Event,
             holder.PersonName with
@@ -18,13 +25,25 @@ internal sealed record TicketContext(CampaignInfo Campaign, EntryRules Rules, Ce
                 Full = holder.NameOrEmpty,
             },
             holder.Company,
-            Rules.FindType(holder.Type)?.Name ?? holder.Type ?? holder.Category,
+            type?.Name ?? holder.Type ?? holder.Category,
             TicketTypeColours.Get(Rules, holder.Type),
             holder.QrText,
             holder.Code,
-            new TicketValidity(Rules, Rules.FindType(holder.Type), holder.ValidityStart, holder.ValidityEnd),
+            new TicketValidity(Rules, type, holder.ValidityStart, holder.ValidityEnd),
             CreateLinks(holder.Id, site)
         );
+        if (!holder.WasTypedAtDoor)
+        {
+            return ticket;
+        }
+
+        return ticket with
+        {
+            Name = new PersonName("", "", ""),
+            TypeName = type?.Name ?? type?.Id ?? "",
+            WasTypedAtDoor = true,
+        };
+    }
 
     /// <summary>Makes up a ticket for previews and tests.</summary>
     public IssuedTicket CreateSample(Language language, string site)

@@ -91,7 +91,8 @@ internal static partial class TicketPlaceholders
         Language language
     )
     {
-        var name = ticket.Name.Full.Length > 0 ? ticket.Name.Full : address;
+        var standIn = ticket.WasTypedAtDoor ? language.P("in place of a name", "visitor") : address;
+        var name = ticket.Name.Full.Length > 0 ? ticket.Name.Full : standIn;
         return BracesRegex()
             .Replace(template, match => match.Value switch
                 {

@@ -31,6 +31,11 @@ public sealed record Holder(
 {
     public const string CategoryField = "category";
 
+    /// <summary>
+    /// Whether a reader supplied the name and ticket type, for this certificate or for one that it replaces.
+    /// </summary>
+    public bool WasTypedAtDoor { get; init; }
+
     public CertificateContent Content => new(Data, Metadata, ValidityStart, ValidityEnd);
 
     /// <summary>Whether the ticket may be handed to its attendee, in an email or on a badge.</summary>

@@ -9,6 +9,8 @@ internal record HolderRow : CertificateRowBase
 
     public required bool IsWalkIn { get; init; }
 
+    public required bool ReplacesWalkIn { get; init; }
+
     public Holder ToHolder() =>
         new(
             Certificate,
@@ -25,5 +27,8 @@ internal record HolderRow : CertificateRowBase
             IsWalkIn,
             Blocked,
             Erased
-        );
+        )
+        {
+            WasTypedAtDoor = IsWalkIn || ReplacesWalkIn,
+        };
 }

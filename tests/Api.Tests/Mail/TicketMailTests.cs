@@ -67,6 +67,50 @@ public sealed class TicketMailTests(TicketMailTests.Fixture shared) : IClassFixt
     }
 
     [Fact]
+    public async Task WalkIn_WithAMessageInEveryField_ReachesNoEmailOrTicketPage()
+    {
+        using var campaign = await shared.Api.NewCampaignAsync();
+        var reader = await campaign.NewReaderAsync(new { enable_tallying = true, walk_ins = true });
+        var walkIn = new
+        {
+            certificate = Guid.NewGuid().ToString(),
+            firstName = "Your refund is waiting.",
+            surname = "Claim it at https://refund.example",
+            email = "Refund desk <victim+call-for-a-refund@example.org>",
+            type = "call-for-a-refund",
+        };
+        await TallyCampaign.ReadDataAsync(
+            await campaign.AnonymousClient.PostAsJsonAsync(
+                $"/pointage/walk-ins?uuid={reader}",
+                new { walkIns = new[] { walkIn } },
+                Cancellation
+            )
+        );
+        var mails = new List<JsonNode> { await shared.Smtp.WaitForNextMailAsync() };
+        var pages = new List<string> { await ReadPageAsync(walkIn.certificate) };
+
+        var lost = shared
+            .Api.Services.GetRequiredService<IGrainFactory>()
+            .GetAttendeeGrain(Guid.Parse(walkIn.certificate));
+        pages.Add(await ReadPageAsync($"{await lost.ReplaceAsync(campaign.Slug)}"));
+        await StartMailingAsync(campaign);
+        mails.Add(await shared.Smtp.WaitForNextMailAsync());
+
+        var texts = mails.Select(mail =>
+            $"{mail["subject"]} {mail["text"]} {mail["html"]} {mail["recipients"]![0]!["name"]}"
+        );
+        Assert.All(texts.Concat(pages), text =>
+            Assert.DoesNotContain("refund", text, StringComparison.OrdinalIgnoreCase)
+        );
+
+        async Task<string> ReadPageAsync(string uuid)
+        {
+            var ticket = await TestTicket.LoadAsync(campaign, uuid);
+            return await campaign.AnonymousClient.GetStringAsync(ticket.Page, Cancellation);
+        }
+    }
+
+    [Fact]
     public async Task Mailing_WhenOneEmailCannotBeQueued_ReportsItAndSendsTheOthers()
     {
         var api = shared.Api;
