@@ -34,7 +34,9 @@ internal sealed class ProblemWriter(
 
         if (SmallPage.IsBrowserNavigation(http))
         {
-            await SmallPage.CreateError(http, http.Response.StatusCode, texts.Detail ?? texts.Title).ExecuteAsync(http);
+            // A value can come from the URL. A link must not put its author's text on a page of the organisation.
+            var text = texts.Detail is { Values.Count: 0 } fixedDetail ? fixedDetail : texts.Title;
+            await SmallPage.CreateError(http, http.Response.StatusCode, text).ExecuteAsync(http);
             return;
         }
 

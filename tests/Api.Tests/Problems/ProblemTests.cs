@@ -22,6 +22,21 @@ public sealed class ProblemTests(SharedApiFactory api)
     }
 
     [Fact]
+    public async Task ErrorPage_ForALinkThatContainsAMessage_DoesNotShowIt()
+    {
+        using var client = api.CreateClientWithToken();
+        client.DefaultRequestHeaders.Accept.ParseAdd("text/html");
+        using var response = await client.GetAsync("/api/mails/Call us for a refund/preview".ToUri(), Cancellation);
+
+        Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);
+        Assert.DoesNotContain(
+            "refund",
+            await response.Content.ReadAsStringAsync(Cancellation),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
     public async Task Put_GetOnlyRoute_ReturnsMethodNotAllowed()
     {
         using var client = api.CreateClient();
