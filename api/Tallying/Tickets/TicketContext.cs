@@ -32,7 +32,7 @@ internal sealed record TicketContext(CampaignInfo Campaign, EntryRules Rules, Ce
             new TicketValidity(Rules, type, holder.ValidityStart, holder.ValidityEnd),
             CreateLinks(holder.Id, site)
         );
-        if (!holder.WasTypedAtDoor)
+        if (!holder.IsWalkIn)
         {
             return ticket;
         }

@@ -9,7 +9,7 @@ namespace Actors.Tallying;
 /// </param>
 /// <param name="Type">The ID of the ticket type, or null.</param>
 /// <param name="Barcodes">The barcodes of other ticket shops, or null if there are none.</param>
-/// <param name="IsWalkIn">Whether a reader added the certificate at the door.</param>
+/// <param name="IsWalkIn">Whether a reader added the certificate at the door, or the lost one that it replaces.</param>
 /// <param name="Blocked">Whether the certificate is refused at every door until it is unblocked.</param>
 /// <param name="Erased">Whether the personal data and the QR code have been erased.</param>
 public sealed record Holder(
@@ -30,11 +30,6 @@ public sealed record Holder(
 )
 {
     public const string CategoryField = "category";
-
-    /// <summary>
-    /// Whether a reader supplied the name and ticket type, for this certificate or for one that it replaces.
-    /// </summary>
-    public bool WasTypedAtDoor { get; init; }
 
     public CertificateContent Content => new(Data, Metadata, ValidityStart, ValidityEnd);
 

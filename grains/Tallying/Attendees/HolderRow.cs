@@ -9,8 +9,6 @@ internal record HolderRow : CertificateRowBase
 
     public required bool IsWalkIn { get; init; }
 
-    public required bool ReplacesWalkIn { get; init; }
-
     public Holder ToHolder() =>
         new(
             Certificate,
@@ -27,8 +25,5 @@ internal record HolderRow : CertificateRowBase
             IsWalkIn,
             Blocked,
             Erased
-        )
-        {
-            WasTypedAtDoor = IsWalkIn || ReplacesWalkIn,
-        };
+        );
 }

@@ -9,10 +9,10 @@ public sealed class HolderStore(Tables tables)
     public const string Columns =
         "c.certificate, c.data, c.metadata, c.validity_start, c.validity_end, c.revoked, c.code, c.qr_text, c.change, "
         + "c.ticket_type, c.blocked, c.barcodes, c.erased, "
-        + "EXISTS (SELECT 1 FROM tally_walk_in walk_in WHERE walk_in.certificate = c.certificate) AS is_walk_in, "
-        + "EXISTS (SELECT 1 FROM tally_replacement earlier CROSS JOIN tally_walk_in walk_in "
-        + "WHERE earlier.replacement = c.certificate AND walk_in.certificate = earlier.certificate) "
-        + "AS replaces_walk_in";
+        + "(EXISTS (SELECT 1 FROM tally_walk_in walk_in WHERE walk_in.certificate = c.certificate) "
+        + "OR EXISTS (SELECT 1 FROM tally_replacement lost CROSS JOIN tally_walk_in walk_in "
+        + "WHERE lost.replacement = c.certificate AND lost.last_held IS NULL "
+        + "AND walk_in.certificate = lost.certificate)) AS is_walk_in";
 
     /// <summary>The SQL form of <see cref="Holder.CanBeIssued"/>, for the same alias.</summary>
     public const string CanBeIssuedSql = "(NOT c.revoked AND NOT c.blocked AND NOT c.erased)";
