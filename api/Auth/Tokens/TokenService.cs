@@ -113,15 +113,12 @@ internal sealed class TokenService(
                     origin = origin with { NotAfter = origin.LimitExpiry(requested) };
                 }
 
-                var created = token.Orig is { } orig
-                    ? await CreateSigningKeyAsync(token.Name, scopes, origin, orig, cancellationToken)
-                    : await CreateAsync(token.Name, scopes, origin, cancellationToken);
-                if (await accounts.FindAsync(caller.Id, CancellationToken.None) is { } account)
+                if (token.Orig is { } orig)
                 {
-                    await notices.SendAsync(account, Translatable("An API key was created with your account."));
+                    return await CreateSigningKeyAsync(token.Name, scopes, origin, orig, cancellationToken);
                 }
 
-                return created;
+                return await CreateAsync(token.Name, scopes, origin, cancellationToken);
             },
             static created => Describe(created.Token)
         );
@@ -211,6 +208,7 @@ internal sealed class TokenService(
             throw new InvalidOperationException("The randomly generated token id is already in use.");
         }
 
+        await NotifyCreatorAsync(token);
         return (token, secret);
     }
 
@@ -245,6 +243,7 @@ internal sealed class TokenService(
             throw new InvalidOperationException("The randomly generated token id is already in use.");
         }
 
+        await NotifyCreatorAsync(token);
         return (token, secret);
     }
 
@@ -369,6 +368,18 @@ internal sealed class TokenService(
         }
 
         return null;
+    }
+
+    /// <summary>Emails the owner of the staff account that created a token, also that of a print terminal.</summary>
+    private async Task NotifyCreatorAsync(ApiToken token)
+    {
+        if (
+            TokenOrigin.FindCreatorId(token.CreatedBy) is { } id
+            && await accounts.FindAsync(id, CancellationToken.None) is { } account
+        )
+        {
+            await notices.SendAsync(account, Translatable("An API key was created with your account."));
+        }
     }
 
     private TokenInfo ToInfo(ApiToken stored)

@@ -343,6 +343,9 @@ public sealed class AccountTests(AccountTests.AccountApi api) : IClassFixture<Ac
         var passkey = Assert.Single(await own.ListPasskeysAsync(caller, Cancellation));
         await own.RemovePasskeyAsync(caller, passkey.Id, Cancellation);
         await tokens.CreateAsync(caller, new CreateTokenRequest("Phone", [Scopes.AuditRead]), Cancellation);
+        await api
+            .Services.GetRequiredService<Api.Printing.PrintService>()
+            .CreateTerminalAsync(caller, "Phone", Cancellation);
         Assert.Null(await TryChangePasswordAsync(browser, StaffBrowser.Password));
         Assert.Null(await browser.TryUseLinkAsync(await IssueLinkAsync(caller.Id)));
 
@@ -350,6 +353,7 @@ public sealed class AccountTests(AccountTests.AccountApi api) : IClassFixture<Ac
         [
             "A passkey was added to your account.",
             "A passkey was removed from your account.",
+            "An API key was created with your account.",
             "An API key was created with your account.",
             "An administrator created a link that resets your password.",
             "Your password was changed.",
