@@ -85,8 +85,9 @@ internal sealed class CodeMailer(
             throw new FormatException("An earlier version encoded this address differently. Send the email again.");
         }
 
-        var site = template.Site.Length > 0 ? template.Site : publicOptions.Url?.GetLeftPart(UriPartial.Authority);
-        var mail = ticketMail.Create(id, recipient, template, context.CreateTicket(holder, site ?? ""));
+        // The template's site came from a request's Host header, so the configured address wins.
+        var site = publicOptions.Url?.GetLeftPart(UriPartial.Authority) ?? template.Site;
+        var mail = ticketMail.Create(id, recipient, template, context.CreateTicket(holder, site));
         await queue.EnqueueAsync(mail, cancellationToken);
     }
 }
