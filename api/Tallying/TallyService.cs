@@ -6,6 +6,7 @@ internal sealed class TallyService(
     CertificateSecrets secrets,
     CertificateLinks links,
     CampaignStore campaigns,
+    HolderStore holders,
     CampaignLifecycleStore lifecycles,
     PollCache cache,
     AuditTrail audit
@@ -217,7 +218,7 @@ internal sealed class TallyService(
         return (certificate, mayWrite ? await links.CreateAsync(caller, campaign, id) : null);
     }
 
-    /// <summary>Revokes a certificate permanently.</summary>
+    /// <summary>Revokes a certificate permanently, with any replacement that its holder has.</summary>
     public Task<(CertificateInfo Certificate, CertificateLink? Link)> RevokeAsync(
         Caller caller,
         string campaign,
@@ -228,6 +229,10 @@ internal sealed class TallyService(
             await grains.EnsureCampaignIsOpenAsync(campaign);
             var certificate = await grains.GetCertificateGrain(id).RevokeAsync(campaign)
                 ?? throw new ProblemException(TallyProblems.CertificateUnknown);
+            await holders.EnsureNotTransferredAsync(id);
+
+            // The caller, such as a shop that refunds the ticket, may not know that staff have replaced it.
+            await grains.GetAttendeeGrain(id).RevokeAsync(campaign);
             cache.Invalidate(caller);
             return (certificate, (CertificateLink?)await links.CreateAsync(caller, campaign, id));
         });

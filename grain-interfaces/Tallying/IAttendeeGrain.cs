@@ -23,7 +23,7 @@ public interface IAttendeeGrain : IGrainWithStringKey
 
     /// <summary>Like <see cref="ReplaceAsync"/>, but the replacement is for another person.</summary>
     /// <param name="newHolder">
-    /// The replacement's content. The ticket type, block and note are inherited unless the command sets them. The
+    /// The replacement's content. The ticket type and the block are inherited unless the command sets them. The
     /// replacement gets only the barcodes that the command lists, and takes them from this certificate if it has them.
     /// </param>
     /// <returns>

@@ -96,7 +96,7 @@ internal static class AttendanceEndpoints
             .WithName("transferCertificate")
             .WithSummary("Revokes a certificate and returns a replacement for another person.")
             .WithDescription(
-                "The replacement keeps the used entries, the validity, the type, the block and the note. Of the fields, "
+                "The replacement keeps the used entries, the validity, the type and the block. Of the fields, "
                     + "it keeps only `category` and `reference`. Barcodes stop working. The request is safe to retry."
             );
     }

@@ -96,7 +96,9 @@ internal static class CampaignEndpoints
             .RequireCampaignScope(Scopes.TallyWrite)
             .WithName("revokeCertificate")
             .WithSummary("Revokes a certificate permanently.")
+            .WithDescription("If it was replaced as lost, the replacement is revoked too.")
             .Produces<CertificateView>()
+            .ProducesProblem(StatusCodes.Status409Conflict)
             .ProducesProblem(StatusCodes.Status404NotFound);
     }
 

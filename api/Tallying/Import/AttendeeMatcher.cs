@@ -7,6 +7,9 @@ namespace Actors.Api.Tallying;
 /// </summary>
 internal sealed class AttendeeMatcher
 {
+    private const string OtherPerson = "separate";
+    private const string SamePerson = "same";
+
     private static readonly ImportProblem s_ambiguousMatch = new(
         "ambiguous",
         Translatable(
@@ -306,52 +309,62 @@ internal sealed class AttendeeMatcher
     }
 
     /// <summary>
-    /// Asks about purchases that share only a name with an attendee who was not imported. Merging two people would
-    /// leave them with one ticket.
+    /// Asks about rows that share only a name with their ticket, if either is a purchase with a ticket number or a
+    /// barcode. Merging two people would leave them with one ticket.
     /// </summary>
     private void SeparateNamesakes(ImportBaselines baselines, QuestionList questions)
     {
-        const string Separate = "separate";
         var rows = _rows
-            .Where(row => row is { HasUniqueKey: true, IsMatchCertain: false, ExistingCertificate: not null })
-            .Where(row => SharesOnlyName(row.Key, PersonKey.From(row.ExistingCertificate!)))
-            .Where(row => baselines.FindIdentity(row.CertificateId) is null)
+            .Where(row => !row.IsMatchCertain && row.ExistingCertificate is { } known && MayBeNamesake(row, known))
             .OrderBy(row => row.Result.Source.Line)
-            .ToList();
+            .ToLookup(row => baselines.FindIdentity(row.CertificateId) is not null);
+        AskAboutNamesakes(questions, "namesakes", [.. rows[false]], suggestion: OtherPerson);
+
+        // A later export of the same list often has more columns, or fewer.
+        AskAboutNamesakes(questions, "imported-namesakes", [.. rows[true]], suggestion: SamePerson);
+    }
+
+    private static bool MayBeNamesake(PersonRow row, Holder known)
+    {
+        var key = PersonKey.From(known);
+        var isPurchase = row.HasUniqueKey || key.TicketNumber.Length > 0 || HasBarcode(known);
+        var sharesNumber = key.TicketNumber.Length > 0 && key.TicketNumber == row.Key.TicketNumber;
+        var sharesEmail = key.Email.Length > 0 && key.Email == row.Key.Email;
+        return isPurchase && !sharesNumber && !sharesEmail;
+    }
+
+    private void AskAboutNamesakes(QuestionList questions, string id, List<PersonRow> rows, string suggestion)
+    {
         if (rows.Count == 0)
         {
             return;
         }
 
         var question = new ImportQuestion(
-            "namesakes",
+            id,
             Translatable("Same person or another?"),
             Translatable(
-                "Rows with only the same name as an attendee who was not imported, such as {name}",
+                "Rows that share only the name with an existing attendee, such as {name}",
                 rows[0].Result.Name
             ),
             rows.Count,
             [
-                new ImportChoice(Separate, Translatable("Another person: add a ticket")),
-                new ImportChoice("same", Translatable("The same person: keep the ticket")),
+                new ImportChoice(OtherPerson, Translatable("Another person: add a ticket")),
+                new ImportChoice(SamePerson, Translatable("The same person: keep the ticket")),
             ]
         )
         {
-            Suggestion = Separate,
+            Suggestion = suggestion,
         };
         var answers = questions.AskForEach(
             question,
             rows.ConvertAll(row => ($"{row.CertificateId}", row.Result.Source.Line, Verbatim(row.Result.Name)))
         );
-        foreach (var (row, _) in rows.Zip(answers).Where(pair => pair.Second == Separate))
+        foreach (var (row, _) in rows.Zip(answers).Where(pair => pair.Second == OtherPerson))
         {
-            _rowsByCertificate.Remove(row.CertificateId);
+            // The certificate stays reserved, so that no later step gives it to this row after all.
             row.ExistingCertificate = null;
         }
-
-        static bool SharesOnlyName(PersonKey row, PersonKey known) =>
-            (row.TicketNumber.Length == 0 || row.TicketNumber != known.TicketNumber)
-            && (row.Email.Length == 0 || row.Email != known.Email);
     }
 
     /// <param name="mayReplaceBarcode">

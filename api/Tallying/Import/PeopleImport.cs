@@ -97,7 +97,7 @@ internal sealed class PeopleImport(
 
     private static readonly ImportProblem s_barcodeLost = new(
         "barcode_lost",
-        Translatable("This ticket was replaced, so this barcode stays invalid. The attendee needs their new ticket.")
+        Translatable("This ticket was replaced or transferred, so this barcode is not valid. Only the new ticket is.")
     );
 
     private static readonly ImportProblem s_barcodeInCell = new(
@@ -380,11 +380,11 @@ internal sealed class PeopleImport(
         AttendeeMatcher.Match(people, rows, known, walkIns, baselines, questions, secret);
         var matched = people.FindAll(row => row.Result.Problem is null);
         var mayShowTickets = caller.HasScope(Scopes.TallyRead, slug);
-        var transfers = new Transfers(baselines, questions, mayShowTickets);
-        transfers.ResolveChangesInFile(matched);
+        var transfers = new Transfers(known, secret, baselines, questions, mayShowTickets);
+        transfers.ResolveNewHolders(matched);
         matched.RemoveAll(IsSkipped);
         new DeskChanges(baselines, questions, mayShowTickets).Resolve(matched);
-        transfers.ResolveChangesByStaff(matched);
+        transfers.ResolveRemaining(matched);
         matched.RemoveAll(IsSkipped);
 
         var absent = known

@@ -4,7 +4,13 @@ namespace Actors.Api.Tallying;
 
 /// <summary>Finds the rows that give an existing ticket to another person, and asks where that is not certain.</summary>
 /// <param name="mayShowTickets">Whether the caller may see the tickets' current values.</param>
-internal sealed class Transfers(ImportBaselines baselines, QuestionList questions, bool mayShowTickets)
+internal sealed class Transfers(
+    IReadOnlyList<Holder> tickets,
+    CertificateSecret secret,
+    ImportBaselines baselines,
+    QuestionList questions,
+    bool mayShowTickets
+)
 {
     private const string Transfer = "transfer";
     private const string SamePerson = "same";
@@ -30,63 +36,78 @@ internal sealed class Transfers(ImportBaselines baselines, QuestionList question
         Translatable("The shop’s barcode stops working too.")
     );
 
+    /// <summary>The revoked certificates, by the UUID that their replacement has or would have.</summary>
+    private readonly Dictionary<Guid, Holder> _replaced = tickets
+        .Where(ticket => ticket.Revoked)
+        .ToDictionary(ticket => secret.GetReplacementId(ticket.Id));
+
     /// <summary>The rows about which the user has been asked.</summary>
     private readonly HashSet<PersonRow> _decided = [];
 
     /// <summary>
-    /// Decides the rows whose person has changed in the file. Call this before <see cref="DeskChanges"/>, which would
+    /// Decides the rows in which the file names a new person. Call this before <see cref="DeskChanges"/>, which would
     /// otherwise keep the former holder's corrected address on the new holder's ticket.
     /// </summary>
-    public void ResolveChangesInFile(IEnumerable<PersonRow> rows)
+    public void ResolveNewHolders(IEnumerable<PersonRow> rows)
     {
-        var changes = FindChanges(rows).ToLookup(row => (Change: Classify(row), Origin: FindOrigin(row)));
+        var byOrigin = FindChanges(rows)
+            .Where(row => Classify(row) >= HolderChange.LikelyTransfer && !MayNameFormerHolder(row))
+            .ToLookup(FindOrigin);
         Ask(
             "transfers",
             Translatable("Tickets with another name and another email address"),
-            changes[(HolderChange.Transfer, ChangeOrigin.File)],
+            byOrigin[ChangeOrigin.File].Where(row => Classify(row) is HolderChange.Transfer),
             Transfer,
             isCertain: true
         );
         Ask(
             "likely-transfers",
             Translatable("Tickets that seem to go to another person"),
-            changes[(HolderChange.LikelyTransfer, ChangeOrigin.File)],
+            byOrigin[ChangeOrigin.File].Where(row => Classify(row) is HolderChange.LikelyTransfer),
             Transfer
-        );
-        Ask(
-            "likely-corrections",
-            Translatable("Tickets with a similar name"),
-            changes[(HolderChange.LikelyCorrection, ChangeOrigin.File)],
-            SamePerson
         );
         Ask(
             "holder-conflicts",
             Translatable("Tickets that name another person here than in the file, and may have been changed by hand"),
-            changes
-                .Where(group =>
-                    group.Key is (>= HolderChange.LikelyTransfer, ChangeOrigin.Both or ChangeOrigin.Unknown)
-                )
-                .SelectMany(group => group),
+            byOrigin[ChangeOrigin.Both].Concat(byOrigin[ChangeOrigin.Unknown]),
             Skip
         );
     }
 
     /// <summary>
-    /// Decides the rows whose ticket staff have given to another person. Call this after <see cref="DeskChanges"/>.
+    /// Decides the other rows that differ from their ticket's holder. Call this after <see cref="DeskChanges"/>, because
+    /// a name that the ticket keeps needs no question.
     /// </summary>
-    public void ResolveChangesByStaff(IEnumerable<PersonRow> rows)
+    public void ResolveRemaining(IEnumerable<PersonRow> rows)
     {
-        var outdated = FindChanges(rows)
-            .Where(row => !_decided.Contains(row) && Classify(row) >= HolderChange.LikelyTransfer)
-            .ToLookup(row => row.KeptValues.Contains(GetDecisiveKey(row)));
+        var changes = FindChanges(rows)
+            .Where(row => !_decided.Contains(row))
+            .ToLookup(row =>
+                (
+                    IsOtherPerson: Classify(row) >= HolderChange.LikelyTransfer,
+                    IsKept: row.KeptValues.Contains(GetDecisiveKey(row))
+                )
+            );
 
-        // The row describes the former holder, whose new address must not receive the current holder's ticket.
-        foreach (var row in outdated[true])
+        // The row describes another person, whose address and barcode must not lead to the current holder's ticket.
+        foreach (var row in changes[(IsOtherPerson: true, IsKept: true)])
         {
-            row.KeptValues.UnionWith(row.ListValues().Where(value => value.DescribesPerson).Select(value => value.Key));
+            row.KeptValues.UnionWith(ListPersonalKeys(row));
+            row.IsBarcodeLost |= row.SetsBarcode && MayNameFormerHolder(row);
         }
 
-        Ask("former-holders", Translatable("Tickets that go back to their former holder"), outdated[false], Transfer);
+        Ask(
+            "likely-corrections",
+            Translatable("Tickets with a similar name"),
+            changes[(IsOtherPerson: false, IsKept: false)],
+            SamePerson
+        );
+        Ask(
+            "former-holders",
+            Translatable("Tickets that may go back to a former holder, because the file is out of date"),
+            changes[(IsOtherPerson: true, IsKept: false)],
+            Skip
+        );
     }
 
     /// <summary>Returns the warnings of a row that transfers its ticket.</summary>
@@ -132,8 +153,29 @@ internal sealed class Transfers(ImportBaselines baselines, QuestionList question
             ? ImportedValue.NameKey
             : ImportedValue.GetMetadataKey(Attendee.EmailField);
 
+    private static List<string> ListPersonalKeys(PersonRow row) =>
+        [.. row.ListValues().Where(value => value.DescribesPerson).Select(value => value.Key)];
+
     private static string Describe(string name, string email) =>
         ColumnText.Truncate(ImportRow.JoinDetails(name, email));
+
+    /// <summary>Returns whether an earlier certificate of the ticket has the row's name, or may have had it.</summary>
+    private bool MayNameFormerHolder(PersonRow row)
+    {
+        var id = row.CertificateId;
+        while (_replaced.TryGetValue(id, out var earlier))
+        {
+            var change = HolderChangeRules.Classify(earlier.NameOrEmpty, earlier.Email, row.Result.Name, row.Key.Email);
+            if (earlier.Erased || change < HolderChange.LikelyTransfer)
+            {
+                return true;
+            }
+
+            id = earlier.Id;
+        }
+
+        return false;
+    }
 
     private ChangeOrigin FindOrigin(PersonRow row)
     {
@@ -169,8 +211,12 @@ internal sealed class Transfers(ImportBaselines baselines, QuestionList question
         foreach (var (row, answer) in rows.Zip(answers))
         {
             _decided.Add(row);
-            row.IsTransfer = answer == Transfer;
-            if (answer == Skip)
+            if (answer == Transfer)
+            {
+                row.IsTransfer = true;
+                row.KeptValues.ExceptWith(ListPersonalKeys(row));
+            }
+            else if (answer == Skip)
             {
                 row.Result = row.Result with { Outcome = ImportOutcome.Skipped };
             }

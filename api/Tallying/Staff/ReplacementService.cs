@@ -16,10 +16,9 @@ internal sealed class ReplacementService(IGrainFactory grains, HolderStore holde
                 ?? throw new ProblemException(TallyProblems.CertificateErased);
             cache.Invalidate(caller);
 
-            // The caller acts for the former holder, and must not get the new holder's ticket. Checking afterwards
-            // also covers a transfer that was still in progress.
-            var isTransferred = await holders.IsTransferredAsync(id, CancellationToken.None);
-            return isTransferred ? throw new ProblemException(TallyProblems.CertificateTransferred) : replacement;
+            // Checking afterwards also covers a transfer that was still in progress.
+            await holders.EnsureNotTransferredAsync(id);
+            return replacement;
         });
 
     /// <summary>Transfers a ticket to the person whom the fields describe, and returns the new UUID.</summary>

@@ -31,7 +31,7 @@ internal static class StaffEndpoints
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("changeCertificate")
             .WithSummary("Blocks or unblocks a certificate, or sets its ticket type or note.")
-            .WithDescription("The QR code stays the same. For a replaced certificate, the replacement is changed.");
+            .WithDescription("The QR code stays the same. For a lost certificate, the replacement is changed.");
     }
 
     private static void MapSingleScans(RouteGroupBuilder campaign)

@@ -2,12 +2,13 @@ namespace Actors.Api.Tallying;
 
 /// <summary>Staff actions on one attendee's certificate.</summary>
 /// <remarks>
-/// A change to a replaced certificate applies to its replacement. A check-in or check-out never does, because a lost
+/// A change to a lost certificate applies to its replacement. A check-in or check-out never does, because a lost
 /// ticket must be refused here as it is at the door.
 /// </remarks>
 internal sealed class TicketService(
     IGrainFactory grains,
     AttendanceStore attendees,
+    HolderStore holders,
     StaffZones zones,
     PollCache cache,
     AuditTrail audit,
@@ -183,6 +184,7 @@ internal sealed class TicketService(
             && await attendees.FindAsync(slug, [id], CancellationToken.None) is [var attendee]
         )
         {
+            await holders.EnsureNotTransferredAsync(id);
             return attendee.Certificate;
         }
 

@@ -169,7 +169,7 @@ public sealed class BadgeJobStore(Tables tables, TimeProvider time)
                 WHERE c.certificate = e.certificate AND {HolderStore.CanBeIssuedSql})
               AND NOT EXISTS (SELECT 1 FROM print_badge b WHERE b.certificate = e.certificate)
               AND NOT EXISTS (SELECT 1 FROM tally_replacement r CROSS JOIN print_badge b
-                WHERE r.replacement = e.certificate AND b.certificate = r.certificate)
+                WHERE r.replacement = e.certificate AND r.last_held IS NULL AND b.certificate = r.certificate)
             ORDER BY e.id LIMIT {BatchSize}
             """,
             new

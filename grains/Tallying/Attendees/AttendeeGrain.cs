@@ -227,7 +227,7 @@ internal sealed class AttendeeGrain(
         var ticket = new TicketChange(
             change.Type ?? old.Type,
             change.Blocked ?? old.Blocked,
-            change.Note ?? old.Note,
+            newHolder is null ? old.Note : change.Note,
             change.Barcodes
         );
         var replacement = GrainFactory.GetCertificateGrain(replacementId);

@@ -30,8 +30,8 @@ public static class HolderChangeRules
 
         if (AreAllFoundIn(oldWords, newWords) || AreAllFoundIn(newWords, oldWords))
         {
-            var isCertain = isSameEmail && !DifferOnlyInLastLetter(oldWords[0], newWords[0]);
-            return isCertain ? HolderChange.None : HolderChange.LikelyCorrection;
+            var mayBeRelative = oldWords.Any(word => newWords.Any(other => DifferOnlyInLastVowel(word, other)));
+            return isSameEmail && !mayBeRelative ? HolderChange.None : HolderChange.LikelyCorrection;
         }
 
         if (isOtherEmail)
@@ -75,6 +75,9 @@ public static class HolderChangeRules
     }
 
     /// <summary>Such given names, like Louis and Louise, often belong to relatives who share an address.</summary>
-    private static bool DifferOnlyInLastLetter(string one, string other) =>
-        one != other && one.AsSpan().CommonPrefixLength(other) == Math.Max(one.Length, other.Length) - 1;
+    private static bool DifferOnlyInLastVowel(string one, string other)
+    {
+        char[] vowels = ['A', 'E', 'O'];
+        return one != other && one.TrimEnd(vowels) == other.TrimEnd(vowels);
+    }
 }

@@ -54,6 +54,12 @@ public sealed class StaffActionConsoleTests(ConsoleHost host)
         await desk.SubmitAsync();
         desk.ShouldShow("This code no longer works");
         Assert.Empty(desk.GetTexts(".desk-buttons"));
+
+        await using var old = await host.OpenPageAsync($"/console/campaigns/transfer/people/{campaign.CertificateId}");
+        old.ShouldShow("This code no longer works");
+        Assert.Empty(old.GetTexts(".attendee-buttons, code"));
+        await old.ClickAsync("Open the current ticket");
+        Assert.Equal("Checked in", old.GetDefinitionValue("Status"));
     }
 
     [Fact]

@@ -83,6 +83,20 @@ public sealed class BadgePrintingTests(BadgePrintingApi api) : IClassFixture<Bad
     }
 
     [Fact]
+    public async Task CheckIn_WithATransferredTicket_PrintsTheNewHoldersBadge()
+    {
+        var former = await CheckInNewAttendeeAsync(_door);
+        await WaitForBadgeAsync(_terminal.Id, former);
+        var transferred = await PostAsync($"certificates/{former}/transfer", new { data = new { name = "Bo" } });
+        var current = (string)transferred["uuid"]!;
+
+        await _door.SendAsync(new DoorEvent(current, "left", "exit"));
+        Assert.Equal("admitted", await _door.AskAsync(current));
+
+        await AssertBadgesAsync(former, current);
+    }
+
+    [Fact]
     public async Task Print_ByStaffForALostOrBlockedTicket_IsRefused()
     {
         await using var kiosk = await ConnectKioskAsync();

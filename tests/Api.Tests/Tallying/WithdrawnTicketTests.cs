@@ -91,9 +91,83 @@ public sealed class WithdrawnTicketTests(WalkInApi api) : IClassFixture<WalkInAp
         var bo = await GetOnlyTicketAsync();
         Assert.Equal("duplicate", await _door.AskAsync(bo.Uuid));
 
-        var ada = await ImportAdaAsync();
+        await ImportAsync($"{Header}\nT-1,Ada Veld,ada@example.org", "answers=former-holders:transfer");
         Assert.Equal("revoked", await _door.AskAsync(bo.Uuid));
-        Assert.Equal("duplicate", await _door.AskAsync(ada.Uuid));
+        Assert.Equal("duplicate", await _door.AskAsync((await GetOnlyTicketAsync()).Uuid));
+    }
+
+    [Fact]
+    public async Task Import_OfTheFileFromBeforeATransfer_AsksAndSuggestsLeavingTheTicketAlone()
+    {
+        const string OldFile = $"{Header}\nT-1,Ada Veld,ada@example.org";
+        await ImportAsync(OldFile);
+        await ImportAsync($"{Header}\nT-1,Bo Kern,bo@example.org");
+
+        using var unanswered = await SendImportAsync(OldFile, query: "");
+
+        await unanswered.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "questions_open");
+        Assert.Equal("1 skipped", await ImportAsync(OldFile, "suggestions=true"));
+    }
+
+    [Fact]
+    public async Task Import_OfTheFormerHolderWithANewBarcode_DoesNotAddItToTheNewHoldersTicket()
+    {
+        await TransferAsync((await ImportAdaAsync()).Uuid, "Bo Kern");
+
+        var summary = await ImportAsync($"{Header}\nT-1,Ada Veld,ada@example.org,{Barcode}");
+
+        Assert.Equal("1 unchanged, change_kept, barcode_lost", summary);
+        using var lookup = await _campaign.LookUpBarcodeAsync(_door.Reader, Barcode);
+        Assert.Equal(HttpStatusCode.NotFound, lookup.StatusCode);
+    }
+
+    [Fact]
+    public async Task Import_SimilarNameOverATicketAddedByHand_OffersATransfer()
+    {
+        var body = new { data = new { name = "Paul Martin" }, metadata = new { reference = "T-1" } };
+        var former = await _campaign.NewCertificateAsync(body);
+
+        await ImportAsync($"{Header}\nT-1,Paul Durand", "answers=differences:file,likely-corrections:transfer");
+
+        Assert.Equal("revoked", await _door.AskAsync(former));
+    }
+
+    [Fact]
+    public async Task Revoke_OfALostTicket_RevokesItsReplacement()
+    {
+        var lost = await ImportAdaAsync();
+        var replacement = await ReplaceAsync(lost.Uuid);
+
+        await _campaign.RevokeAsync(lost.Uuid);
+
+        Assert.Equal("revoked", await _door.AskAsync(replacement));
+    }
+
+    [Theory]
+    [InlineData("POST", "/replace")]
+    [InlineData("POST", "/revoke")]
+    [InlineData("PATCH", "")]
+    public async Task Command_ForTheFormerHoldersTicket_DoesNotReachTheNewHolders(string method, string action)
+    {
+        var ada = await ImportAdaAsync();
+        var bo = await TransferAsync(ada.Uuid, "Bo Kern");
+        using var request = new HttpRequestMessage(new HttpMethod(method), GetUri($"certificates/{ada.Uuid}{action}"));
+        request.Content = JsonContent.Create(new { blocked = true });
+
+        using var response = await _campaign.StaffClient.SendAsync(request, Cancellation);
+
+        await response.ShouldBeProblemAsync(HttpStatusCode.Conflict, "certificate_transferred");
+        Assert.Equal("admitted", await _door.AskAsync(bo));
+    }
+
+    [Fact]
+    public async Task Transfer_OfATicketWithANote_DoesNotPassTheNoteOn()
+    {
+        var ada = await _campaign.NewCertificateAsync(new { data = new { name = "Ada" }, note = "Wheelchair" });
+
+        var bo = await TransferAsync(ada, "Bo Kern");
+
+        Assert.Null((await _campaign.GetAsync($"/certificates/{bo}"))["note"]);
     }
 
     [Theory]
@@ -169,10 +243,6 @@ public sealed class WithdrawnTicketTests(WalkInApi api) : IClassFixture<WalkInAp
         Assert.Equal(bo, await TransferAsync(ada.Uuid, "Bo Kern"));
         using var second = await SendAsync($"certificates/{ada.Uuid}/transfer", new { data = new { name = "Cy" } });
         await second.ShouldBeProblemAsync(HttpStatusCode.Conflict, "certificate_revoked");
-
-        // A portal that reports the former holder's ticket as lost must not receive the new holder's code.
-        using var replaced = await SendAsync($"certificates/{ada.Uuid}/replace");
-        await replaced.ShouldBeProblemAsync(HttpStatusCode.Conflict, "certificate_transferred");
 
         await ImportAsync($"{Header}\nT-1,Ada Veld,ada@example.net,{Barcode}", "suggestions=true");
         Assert.Equal([$"{bo} Bo Kern  T-1"], await ListAsync("uuid", "name", "email", "reference"));
@@ -260,6 +330,22 @@ public sealed class WithdrawnTicketTests(WalkInApi api) : IClassFixture<WalkInAp
 
         Assert.Equal("1 unchanged", await ImportAsync(File));
         Assert.Equal(attendees, (await ListAsync("name")).Length);
+    }
+
+    [Theory]
+    [InlineData("", Barcode)]
+    [InlineData(Barcode, "")]
+    public async Task Import_OfAGuestListAndAShopsFileThatShareOnlyAName_Asks(string first, string second)
+    {
+        var file = $"{Header}\n,Ada Veld,,{second}";
+        await ImportAsync($"{Header}\n,Ada Veld,,{first}");
+
+        using var unanswered = await SendImportAsync(file, query: "");
+        await unanswered.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "questions_open");
+        await ImportAsync(file, "answers=imported-namesakes:separate");
+
+        Assert.Equal("1 unchanged", await ImportAsync(file));
+        Assert.Equal(2, (await ListAsync("name")).Length);
     }
 
     [Fact]

@@ -17,7 +17,7 @@ public sealed class HolderChangeRulesTests
     [InlineData("Ada Veld", "Ada Velt", Other, HolderChange.LikelyCorrection)]
     [InlineData("Ada Veld", "Ada Kern", Same, HolderChange.LikelyCorrection)]
     [InlineData("Louis Roy", "Louise Roy", Same, HolderChange.LikelyCorrection)]
-    [InlineData("Mario Roy", "Maria Roy", Same, HolderChange.LikelyCorrection)]
+    [InlineData("ROY Mario", "ROY Maria", Same, HolderChange.LikelyCorrection)]
     [InlineData("Ada Veld", "Ida Veld", Same, HolderChange.LikelyTransfer)]
     [InlineData("Ada Veld", "Bo Veld", Other, HolderChange.LikelyTransfer)]
     [InlineData("Ada Veld", "Bo Kern", Same, HolderChange.LikelyTransfer)]
