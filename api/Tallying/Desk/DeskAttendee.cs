@@ -11,6 +11,9 @@ namespace Actors.Api.Tallying;
 /// <param name="Note">The note for the door, or null.</param>
 /// <param name="Erased">Whether the attendee's personal data has been erased.</param>
 /// <param name="Replaced">Whether the search was for the code of a lost or transferred ticket, which is revoked.</param>
+/// <param name="IsReplacement">
+/// Whether this ticket replaces a lost or transferred one. The bearer of that one can read its name and ticket number.
+/// </param>
 public sealed record DeskAttendee(
     Guid Uuid,
     string Name,
@@ -20,5 +23,6 @@ public sealed record DeskAttendee(
     bool Blocked,
     string? Note,
     bool Erased,
-    bool Replaced
+    bool Replaced,
+    bool IsReplacement
 );

@@ -77,7 +77,7 @@ internal sealed class DeskService(
         DeskAttendee ToDeskAttendee(AttendeeLine line)
         {
             // The store returns the replacement in place of a replaced certificate.
-            var current = found.Find(attendee => attendee.Certificate.Id == line.Uuid)?.Certificate;
+            var current = found.Find(attendee => attendee.Certificate.Id == line.Uuid);
             return new(
                 line.Uuid,
                 line.Name,
@@ -85,9 +85,10 @@ internal sealed class DeskService(
                 line.Status,
                 line.Type,
                 line.Blocked,
-                current?.Note,
+                current?.Certificate.Note,
                 line.Erased,
-                Replaced: current is null
+                Replaced: current is null,
+                IsReplacement: current?.Rows.Any(row => row.Certificate != line.Uuid) is true
             );
         }
     }

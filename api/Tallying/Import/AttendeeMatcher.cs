@@ -333,7 +333,7 @@ internal sealed class AttendeeMatcher
         return isPurchase && !sharesNumber && !sharesEmail;
     }
 
-    private void AskAboutNamesakes(QuestionList questions, string id, List<PersonRow> rows, string suggestion)
+    private static void AskAboutNamesakes(QuestionList questions, string id, List<PersonRow> rows, string suggestion)
     {
         if (rows.Count == 0)
         {
@@ -349,8 +349,8 @@ internal sealed class AttendeeMatcher
             ),
             rows.Count,
             [
-                new ImportChoice(OtherPerson, Translatable("Another person: add a ticket")),
-                new ImportChoice(SamePerson, Translatable("The same person: keep the ticket")),
+                new ImportChoice(OtherPerson, Translatable("Another person")),
+                new ImportChoice(SamePerson, Translatable("The same person")),
             ]
         )
         {

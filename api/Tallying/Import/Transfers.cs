@@ -18,8 +18,8 @@ internal sealed class Transfers(
 
     private static readonly ImportChoice[] s_choices =
     [
-        new(Transfer, Translatable("Another person: issue a new ticket, and revoke the old one")),
-        new(SamePerson, Translatable("The same person: keep the ticket")),
+        new(Transfer, Translatable("Another person: transfer")),
+        new(SamePerson, Translatable("The same person")),
         new(Skip, Translatable("Leave these rows out")),
     ];
 
@@ -34,6 +34,11 @@ internal sealed class Transfers(
     private static readonly ImportProblem s_barcodeWithdrawn = new(
         "barcode_withdrawn",
         Translatable("The shop’s barcode stops working too.")
+    );
+
+    private static readonly ImportProblem s_otherHolder = new(
+        "other_holder",
+        Translatable("The name on the ticket differs from this row. The ticket stays as it is.")
     );
 
     /// <summary>The revoked certificates, by the UUID that their replacement has or would have.</summary>
@@ -218,7 +223,7 @@ internal sealed class Transfers(
             }
             else if (answer == Skip)
             {
-                row.Result = row.Result with { Outcome = ImportOutcome.Skipped };
+                row.Result = row.Result.WarnIfProblem(s_otherHolder) with { Outcome = ImportOutcome.Skipped };
             }
         }
     }

@@ -49,6 +49,17 @@ public sealed class WithdrawnTicketTests(WalkInApi api) : IClassFixture<WalkInAp
     }
 
     [Fact]
+    public async Task Search_ByTheNameOnALostTicket_SaysThatItWasReplaced()
+    {
+        var lost = await ImportAdaAsync();
+        Assert.Equal(["false"], Describe(await PostAsync("desk/search", new { search = "Veld" }), "isReplacement"));
+
+        await ReplaceAsync(lost.Uuid);
+
+        Assert.Equal(["true"], Describe(await PostAsync("desk/search", new { search = "Veld" }), "isReplacement"));
+    }
+
+    [Fact]
     public async Task CheckIn_OfALostTicketAtTheDesk_IsRefusedAndLeavesTheNewTicketUnused()
     {
         var lost = await ImportAdaAsync();
@@ -106,7 +117,7 @@ public sealed class WithdrawnTicketTests(WalkInApi api) : IClassFixture<WalkInAp
         using var unanswered = await SendImportAsync(OldFile, query: "");
 
         await unanswered.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "questions_open");
-        Assert.Equal("1 skipped", await ImportAsync(OldFile, "suggestions=true"));
+        Assert.Equal("1 skipped, other_holder", await ImportAsync(OldFile, "suggestions=true"));
     }
 
     [Fact]

@@ -11,6 +11,7 @@ import { updateRows } from './ticket-rows';
 /** Other doors' scans arrive all the time, so they update the results at most this often. */
 const refreshIntervalMs = 2_000;
 const doubleTapMs = 500;
+const emailOrNumberPattern = /[@\d]/;
 
 /** Finds attendees on this phone by name, and through the API by email address, ticket number or short code. */
 export class SearchPanel {
@@ -112,7 +113,9 @@ export class SearchPanel {
   /** A ticket number can also match a field of another ticket, such as its seat. */
   private offersOnlineSearch(text: string, { attendees }: SearchResult): boolean {
     if (!this.session.reader.holdsNames || text.trim() === '') return false;
-    return attendees.length === 0 || (/[@\d]/.test(text) && !this.session.search.hasFoundOnline(text));
+    return (
+      attendees.length === 0 || (emailOrNumberPattern.test(text) && !this.session.search.hasFoundOnline(text))
+    );
   }
 
   private describeResults(text: string, results: SearchResult): string {
@@ -120,13 +123,15 @@ export class SearchPanel {
     const count = attendees.length;
     if (hasMore) return L('Showing the first {count}. Keep typing to find the others.', { count });
     if (count > 0) return N('{count} attendee found', '{count} attendees found', count);
-    const lines = [describeEmptyResults(text, ticketCount)];
-    if (this.session.reader.holdsNames === false)
+    // This phone holds no addresses or numbers, so it cannot say that there is no match.
+    if (emailOrNumberPattern.test(text) && this.offersOnlineSearch(text, results))
+      return L('Email addresses and ticket numbers can only be searched online.');
+    const hasNoNames = this.session.reader.holdsNames === false;
+    const lines = [describeEmptyResults(text, ticketCount, hasNoNames)];
+    if (hasNoNames)
       lines.push(
         L('This scanner has no attendee list. It finds only the names on tickets that it has scanned.'),
       );
-    if (this.session.isApiDown && this.offersOnlineSearch(text, results))
-      lines.push(describeSearchProblem('offline'));
     return lines.join(' ');
   }
 
@@ -199,7 +204,8 @@ function describeSearchProblem(problem: OnlineSearchProblem): string {
   }
 }
 
-function describeEmptyResults(text: string, ticketCount: number): string {
+function describeEmptyResults(text: string, ticketCount: number, hasNoNames: boolean): string {
+  if (text.trim() === '' && hasNoNames) return L('Type a name or the code under the QR code.');
   if (text.trim() === '')
     return L('Type a name, a whole email address, a ticket number or the code under the QR code.');
   if (ticketCount === 0) return L('No tickets on this device yet.');
