@@ -33,6 +33,11 @@ public interface IAttendeeGrain : IGrainWithStringKey
     [Alias("transfer"), Idempotent]
     Task<SaveCertificateOutcome> TransferAsync(SaveCertificate newHolder);
 
+    /// <summary>Finishes an interrupted operation now, instead of within a minute.</summary>
+    /// <returns>False if there was none.</returns>
+    [Alias("resume"), Idempotent]
+    Task<bool> ResumeAsync();
+
     /// <summary>Revokes the certificate and all its replacements, including one that is still being created.</summary>
     /// <returns>False if there was no valid certificate to revoke.</returns>
     [Alias("revoke"), Idempotent]

@@ -361,6 +361,25 @@ internal sealed class PeopleImport(
         CancellationToken cancellationToken
     )
     {
+        var plan = await CreatePlanAsync(caller, slug, table, cancellationToken);
+
+        // A ticket whose transfer was interrupted looks revoked until its replacement exists.
+        var resumed = await FanOut.RunAndCountAsync(
+            plan.Rows.FindAll(row => row.Result.Problem == s_ticketRevoked),
+            MaxConcurrentTransfers,
+            row => grains.GetAttendeeGrain(row.CertificateId).ResumeAsync(),
+            cancellationToken
+        );
+        return resumed == 0 ? plan : await CreatePlanAsync(caller, slug, table, cancellationToken);
+    }
+
+    private async Task<Plan> CreatePlanAsync(
+        Caller caller,
+        string slug,
+        ImportTable table,
+        CancellationToken cancellationToken
+    )
+    {
         CampaignChecks.EnsureEditable((await grains.GetCampaignOrThrowAsync(slug)).Lifecycle);
         var secret = (TextRules.IsSlug(slug) ? await secrets.FindAsync(slug) : null)
             ?? throw new ProblemException(TallyProblems.CampaignUnknown);

@@ -43,7 +43,7 @@ internal sealed class AttendeeGrain(
 
     public async Task<Guid?> ReplaceAsync(string campaign)
     {
-        await FinishInterruptedIntentAsync();
+        await ResumeAsync();
         var certificate = await GrainFactory.GetCertificateGrain(Id).GetAsync();
         if (certificate is not { Erased: false } || certificate.Campaign != campaign)
         {
@@ -57,7 +57,7 @@ internal sealed class AttendeeGrain(
 
     public async Task<SaveCertificateOutcome> TransferAsync(SaveCertificate newHolder)
     {
-        await FinishInterruptedIntentAsync();
+        await ResumeAsync();
         var campaign = newHolder.Campaign;
         var certificate = await GrainFactory.GetCertificateGrain(Id).GetAsync();
         if (certificate?.Campaign != campaign)
@@ -87,9 +87,24 @@ internal sealed class AttendeeGrain(
             : new(SaveCertificateStatus.Revoked, Certificate: null, certificate.Erased);
     }
 
+    /// <remarks>
+    /// Commands call this first. Otherwise, they could overwrite a pending transfer, or the reminder could create a valid
+    /// certificate after a revocation.
+    /// </remarks>
+    public async Task<bool> ResumeAsync()
+    {
+        if (!intent.RecordExists)
+        {
+            return false;
+        }
+
+        await ContinueIntentAsync();
+        return true;
+    }
+
     public async Task<bool> RevokeAsync(string campaign)
     {
-        await FinishInterruptedIntentAsync();
+        await ResumeAsync();
         var certificate = GrainFactory.GetCertificateGrain(Id);
         var wasRevoked = await certificate.GetAsync() is { Revoked: true };
         if (await certificate.RevokeAsync(campaign) is null)
@@ -134,18 +149,6 @@ internal sealed class AttendeeGrain(
     }
 
     public Task ReceiveReminder(string reminderName, TickStatus status) => ContinueIntentAsync();
-
-    /// <summary>
-    /// Call this before a command. Otherwise, the command could overwrite a pending transfer, or the reminder could
-    /// create a valid certificate after a revocation.
-    /// </summary>
-    private async Task FinishInterruptedIntentAsync()
-    {
-        if (intent.RecordExists)
-        {
-            await ContinueIntentAsync();
-        }
-    }
 
     /// <summary>Returns why the replacement would be rejected. After the revocation, it is too late for that.</summary>
     private async Task<SaveCertificateStatus?> ValidateTransferAsync(CertificateInfo current, SaveCertificate newHolder)

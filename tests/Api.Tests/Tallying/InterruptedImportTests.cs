@@ -34,6 +34,23 @@ public sealed class InterruptedImportTests(InterruptedImportTests.OutageApi api)
     }
 
     [Fact]
+    public async Task Import_InterruptedBetweenRevokingAndReissuing_FinishesTheTransferWhenRepeated()
+    {
+        const string Transfer = "Ticket #;Name;Email\n1;Bo Kern;bo@example.org";
+        using var campaign = await api.NewCampaignAsync();
+        await PostAsync(campaign, "import", "Ticket #;Name;Email\n1;Ada Veld;ada@example.org");
+        Outage.Start(campaign.Slug, afterSaves: 1);
+        await PostAsync(campaign, "import", Transfer, HttpStatusCode.ServiceUnavailable);
+        Assert.Equal(0, await CountCertificatesAsync(campaign));
+
+        Outage.End(campaign.Slug);
+        var resumed = await PostAsync(campaign, "import", Transfer);
+
+        Assert.Equal("""{"unchanged":1}""", resumed["counts"]!.ToJsonString());
+        Assert.Equal(1, await CountCertificatesAsync(campaign));
+    }
+
+    [Fact]
     public async Task Import_OfRepeatedRowsWhoseBaselinesWereNotSaved_CreatesNoFurtherTicket()
     {
         const string File = "Name;Email\nZoé Roy;zoe@example.org\nZoé Roy;zoe@example.org";
