@@ -74,6 +74,7 @@ export class FileUpload {
   onChange: () => void = () => undefined;
   private pageCount = 0;
   private savedOptions: PrintOptions = this.options;
+  private lastSave = Promise.resolve(true);
   private pollTimer: ReturnType<typeof setTimeout> | undefined;
   private uploadAbortController = new AbortController();
   private isSavedOnDevice = false;
@@ -218,15 +219,11 @@ export class FileUpload {
   }
 
   /** Saves the print options. Returns false if they are invalid or the request fails. */
-  async saveOptions(): Promise<boolean> {
-    this.showProblem(this.optionsError);
-    if (this.problem) return false;
-    if (this.pin === null || this.options === this.savedOptions) return true;
-    const requested = this.options;
-    const result = await this.context.api.updateOptions(this.pin, requested);
-    if (result.kind === 'ok') this.savedOptions = requested;
-    this.showProblem(this.toProblem('change', result));
-    return result.kind === 'ok';
+  saveOptions(): Promise<boolean> {
+    // Send one request at a time. Otherwise a delayed request could replace newer options.
+    const send = () => this.sendOptions();
+    this.lastSave = this.lastSave.then(send, send);
+    return this.lastSave;
   }
 
   /** Fetches the file's state and schedules the next poll. */
@@ -250,7 +247,7 @@ export class FileUpload {
 
   async cancelJob(): Promise<void> {
     if (this.pin === null) return;
-    this.problem = this.toProblem('cancel', await this.context.api.cancelJob(this.pin));
+    this.problem = this.toProblem('cancel', await this.context.api.cancelJob(this.pin)) ?? this.optionsError;
     await this.refresh();
     this.onChange();
   }
@@ -262,6 +259,18 @@ export class FileUpload {
     const result = await this.context.api.deleteFile(this.pin, owner);
     if (result.kind === 'ok' || (result.kind === 'refused' && result.status === 404)) this.markRemoved();
     else this.showProblem(this.toProblem('remove', result));
+  }
+
+  private async sendOptions(): Promise<boolean> {
+    this.showProblem(this.optionsError);
+    if (this.problem) return false;
+    if (this.pin === null || this.options === this.savedOptions) return true;
+    const requested = this.options;
+    const result = await this.context.api.updateOptions(this.pin, requested);
+    if (result.kind === 'ok') this.savedOptions = requested;
+    // The user may have typed invalid options during the request.
+    this.showProblem(this.optionsError ?? this.toProblem('change', result));
+    return this.problem === null;
   }
 
   private async createRemoteFile(signal: AbortSignal): Promise<void> {

@@ -46,11 +46,18 @@ class FakeServer {
     return Promise.resolve(answer);
   };
 
-  updateOptions = (pin: string, options: PrintFile['options']) => {
+  /** How long each of the next option changes takes to arrive, in milliseconds. */
+  changeDelays: number[] = [];
+
+  updateOptions = async (pin: string, options: PrintFile['options']) => {
     this.asked.push(`change ${pin} ${options.pages}`);
+    const delay = this.changeDelays.shift();
+    if (delay) await new Promise((resolve) => setTimeout(resolve, delay));
     this.options = options;
-    return Promise.resolve(ok);
+    return ok;
   };
+
+  cancelJob = () => Promise.resolve(ok);
 
   deleteFile = (pin: string) => {
     this.asked.push(`remove ${pin}`);
@@ -236,6 +243,46 @@ describe('print options', () => {
     expect(file.options.pages).toBe('2');
     expect(await file.saveOptions()).toBe(true);
     expect(server.options).toEqual({ pages: '2', copies: 1, twoSided: true });
+  });
+
+  it('still reports invalid options when an earlier save succeeds', async () => {
+    const file = chosen();
+    await file.upload();
+    server.changeDelays = [100];
+    file.setOptions({ ...file.options, pages: '1-2' });
+    void file.saveOptions();
+    await vi.advanceTimersByTimeAsync(50);
+
+    file.setOptions({ ...file.options, copies: NaN });
+    await vi.advanceTimersByTimeAsync(50);
+
+    expect(server.options.pages).toBe('1-2');
+    expect(file.problem?.key).toBe('copies-form');
+  });
+
+  it('still reports invalid options when the job is cancelled', async () => {
+    const file = chosen();
+    await file.upload();
+    file.setOptions({ ...file.options, copies: NaN });
+
+    await file.cancelJob();
+
+    expect(file.problem?.key).toBe('copies-form');
+  });
+
+  it('leaves the newest options on the server when an earlier save is slow', async () => {
+    const file = chosen();
+    await file.upload();
+    server.changeDelays = [100, 10];
+    file.setOptions({ ...file.options, pages: '1-2' });
+    void file.saveOptions();
+    await vi.advanceTimersByTimeAsync(10);
+
+    file.setOptions({ ...file.options, pages: '3' });
+    void file.saveOptions();
+    await vi.advanceTimersByTimeAsync(200);
+
+    expect(server.options.pages).toBe('3');
   });
 });
 
