@@ -1,8 +1,7 @@
-using Actors.Api.Tests.Tallying;
 using Microsoft.AspNetCore.Http.Connections;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.AspNetCore.SignalR;
-using Route = Actors.Api.Tests.Support.Route;
+using Route = Actors.ApiKit.Route;
 
 namespace Actors.Api.Tests.Auth;
 

@@ -1,5 +1,3 @@
-using Actors.Api.Tests.Tallying;
-
 namespace Actors.Api.Tests.Auth;
 
 /// <summary>Tests that issuing tickets and reading personal data are recorded in the audit log.</summary>

@@ -3,7 +3,6 @@ using System.Runtime.CompilerServices;
 using Actors.Api.Auth;
 using Actors.Api.Problems;
 using Actors.Api.Tallying;
-using Actors.Api.Tests.Tallying;
 
 namespace Actors.Api.Tests.Auth;
 

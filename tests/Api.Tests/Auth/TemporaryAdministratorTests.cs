@@ -108,7 +108,7 @@ public sealed class TemporaryAdministratorTests(AdjustableClockApi api)
     public async Task LastingChange_WithAnExpiringKey_IsForbidden(string route)
     {
         var parts = route.Split(' ');
-        var path = new Support.Route(parts[0], parts[1]).FillParameters(_ => _name);
+        var path = new ApiKit.Route(parts[0], parts[1]).FillParameters(_ => _name);
 
         using var response = await SendAsync(_temporary, parts[0], path, s_refused[route]);
 

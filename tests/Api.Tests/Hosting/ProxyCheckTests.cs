@@ -1,5 +1,4 @@
 using Actors.Api.Tests.Auth;
-using Actors.Api.Tests.Tallying;
 
 namespace Actors.Api.Tests.Hosting;
 

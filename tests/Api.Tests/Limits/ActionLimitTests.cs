@@ -1,6 +1,5 @@
 using Actors.Api.Auth;
 using Actors.Api.Limits;
-using Actors.Api.Tests.Tallying;
 
 namespace Actors.Api.Tests.Limits;
 

@@ -1,5 +1,3 @@
-using Actors.Api.Tests.Tallying;
-
 namespace Actors.Api.Tests.Limits;
 
 /// <summary>

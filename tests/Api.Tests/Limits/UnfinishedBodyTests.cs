@@ -1,5 +1,4 @@
 using System.Net.WebSockets;
-using Actors.Api.Tests.Tallying;
 
 namespace Actors.Api.Tests.Limits;
 

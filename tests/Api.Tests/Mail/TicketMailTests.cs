@@ -1,6 +1,3 @@
-using Actors.Api.Tests.Printing;
-using Actors.Api.Tests.Tallying;
-
 namespace Actors.Api.Tests.Mail;
 
 /// <summary>Tests ticket emails end to end, from importing the attendees to delivery at a real SMTP server.</summary>

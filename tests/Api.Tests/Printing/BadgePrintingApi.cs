@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using Actors.Api.Tests.Tallying;
 
 namespace Actors.Api.Tests.Printing;
 

@@ -1,5 +1,4 @@
 using Actors.Api.Printing;
-using Actors.Api.Tests.Tallying;
 
 namespace Actors.Api.Tests.Privacy;
 

@@ -1,5 +1,3 @@
-using Actors.Api.Tests.Tallying;
-
 namespace Actors.Api.Tests.Publik;
 
 /// <summary>Tests the routes under <c>/qrcode</c> with Publik's signed URLs and template bodies.</summary>

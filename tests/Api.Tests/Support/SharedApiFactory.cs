@@ -1,5 +1,3 @@
-using Actors.Api.Tests.Tallying;
-
 [assembly: AssemblyFixture(typeof(SharedApiFactory))]
 
 namespace Actors.Api.Tests.Support;

@@ -5,33 +5,13 @@ namespace Actors.Api.Tests.Tallying;
 /// </summary>
 public sealed class ExportFormulaTests(SharedApiFactory api)
 {
-    private static readonly string[] s_formulaInjections =
-    [
-        "=1+1",
-        " =1+1",
-        "a;=1+1;",
-        "a,=1+1,",
-        "a\t=1+1\t",
-        "a\n=1+1\n.",
-        "a\r=1+1\r.",
-        "a; =1+1;",
-        "a\";=1+1;\"",
-        "a\",=1+1,\"",
-        "a;\"=1+1\";",
-        "\u200B=1+1",
-        "＝1+1",
-        "a;＋1",
-        "a,-1+1",
-        "a;@SUM(1)",
-    ];
-
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task CsvExport_HasNoCellThatStartsWithAFormula_WhateverTheSeparator()
     {
         using var campaign = await api.NewCampaignAsync();
-        await CheckInWithFormulasAsync(campaign);
+        await FormulaInjections.CheckInAsync(campaign);
 
         var text = await campaign.StaffClient.GetStringAsync(
             $"/api/campaigns/{campaign.Slug}/attendance.csv".ToUri(),
@@ -54,7 +34,8 @@ public sealed class ExportFormulaTests(SharedApiFactory api)
     {
         using var source = await api.NewCampaignAsync();
         using var target = await api.NewCampaignAsync();
-        await CheckInAsync(source, new { data = new { name } });
+        var scan = TallyCampaign.CreateScan(await source.NewCertificateAsync(new { data = new { name } }));
+        await source.SyncAsync(await source.NewReaderAsync(), new { events = new[] { scan } });
         var csv = await source.StaffClient.GetByteArrayAsync(
             $"/api/campaigns/{source.Slug}/attendance.csv".ToUri(),
             Cancellation
@@ -72,20 +53,5 @@ public sealed class ExportFormulaTests(SharedApiFactory api)
             Cancellation
         );
         Assert.Equal(name, (string?)Assert.Single(list!["items"]!.AsArray())!["name"]);
-    }
-
-    /// <summary>Checks in an attendee whose metadata has spreadsheet formulas in its keys and values.</summary>
-    internal static Task CheckInWithFormulasAsync(TallyCampaign campaign)
-    {
-        var metadata = s_formulaInjections
-            .Index()
-            .ToDictionary(attack => $"h;=2+2;,=2+2,{attack.Index}", attack => attack.Item);
-        return CheckInAsync(campaign, new { data = new { name = "Ada" }, metadata });
-    }
-
-    private static async Task CheckInAsync(TallyCampaign campaign, object ticket)
-    {
-        var scan = TallyCampaign.CreateScan(await campaign.NewCertificateAsync(ticket));
-        await campaign.SyncAsync(await campaign.NewReaderAsync(), new { events = new[] { scan } });
     }
 }

@@ -1,6 +1,5 @@
 using System.IO.Compression;
 using Actors.Api.Importing;
-using Actors.Api.Tests.Printing;
 using ClosedXML.Excel;
 
 namespace Actors.Api.Tests.Tallying;

@@ -1,4 +1,3 @@
-using Actors.Api.Tests.Printing;
 using ClosedXML.Excel;
 
 namespace Actors.Api.Tests.Tallying;

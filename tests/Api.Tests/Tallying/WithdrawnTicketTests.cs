@@ -1,5 +1,3 @@
-using Actors.Api.Tests.Printing;
-
 namespace Actors.Api.Tests.Tallying;
 
 /// <summary>Tests that a ticket admits only its holder after it was replaced, transferred or blocked.</summary>

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Actors.Api.Tests.Printing;
 using Actors.Operations;
 using static Microsoft.Playwright.Assertions;
 

@@ -1,4 +1,3 @@
-using Actors.Api.Tests.Tallying;
 using Actors.Silo.Tests.Storage;
 
 namespace Actors.SystemTests.Cluster;

@@ -45,7 +45,7 @@ public sealed class HowToTests(HowToServer server) : IClassFixture<HowToServer>
     {
         await using var guide = OpenGuide("docs/how-to/printing.md");
         await File.WriteAllBytesAsync(Path.Combine(guide.Folder, "a.pdf"), PdfBuilder.WithPageCount(2), Cancellation);
-        File.Copy(Api.Tests.Printing.SampleFiles.GetPath("photo.jpg"), Path.Combine(guide.Folder, "photo.jpg"));
+        File.Copy(SampleFiles.GetPath("photo.jpg"), Path.Combine(guide.Folder, "photo.jpg"));
         await guide.RunNextBlockAsync("For programs", Cancellation);
         await using var terminal = await WindowsTerminal.ConnectAsync(
             server.Api.BaseAddress,

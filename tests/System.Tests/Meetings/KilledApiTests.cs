@@ -1,5 +1,3 @@
-using Actors.Api.Tests.Meetings;
-
 namespace Actors.SystemTests.Meetings;
 
 public sealed class KilledApiTests

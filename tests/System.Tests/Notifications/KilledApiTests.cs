@@ -1,5 +1,3 @@
-using Actors.Api.Tests.Notifications;
-
 namespace Actors.SystemTests.Notifications;
 
 /// <summary>

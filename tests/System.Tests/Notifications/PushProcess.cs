@@ -1,5 +1,3 @@
-using Actors.Api.Tests.Notifications;
-
 namespace Actors.SystemTests.Notifications;
 
 /// <summary>A notification fixture that runs the API as a child process.</summary>

@@ -1,7 +1,6 @@
 using System.IO.Compression;
 using System.IO.Hashing;
 using System.Net.Sockets;
-using Actors.Api.Tests.Printing;
 
 namespace Actors.SystemTests.Printing;
 

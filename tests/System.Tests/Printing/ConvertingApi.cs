@@ -1,5 +1,3 @@
-using Actors.Api.Tests.Printing;
-
 namespace Actors.SystemTests.Printing;
 
 /// <summary>An in-process API fixture that uses the real, sandboxed document converters.</summary>

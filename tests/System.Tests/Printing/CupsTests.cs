@@ -1,5 +1,4 @@
 using Actors.Api.Printing;
-using Actors.Api.Tests.Printing;
 
 namespace Actors.SystemTests.Printing;
 

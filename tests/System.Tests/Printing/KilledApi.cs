@@ -1,5 +1,3 @@
-using Actors.Api.Tests.Printing;
-
 namespace Actors.SystemTests.Printing;
 
 /// <summary>

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using Actors.Api.Tests.Printing;
 using Actors.Privacy;
 using MailKit.Search;
 

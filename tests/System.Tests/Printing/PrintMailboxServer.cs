@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Net.Sockets;
-using Actors.Api.Tests.Printing;
 using MailKit;
 using MailKit.Net.Imap;
 using MailKit.Search;

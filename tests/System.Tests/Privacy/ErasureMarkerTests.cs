@@ -1,5 +1,3 @@
-using Actors.Api.Tests.Privacy;
-
 namespace Actors.SystemTests.Privacy;
 
 /// <summary>

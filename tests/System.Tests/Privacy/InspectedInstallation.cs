@@ -1,6 +1,5 @@
 using System.Formats.Tar;
 using System.IO.Compression;
-using Actors.Api.Tests.Privacy;
 using Actors.SystemTests.Cli;
 using Npgsql;
 

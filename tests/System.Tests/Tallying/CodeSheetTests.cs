@@ -1,5 +1,4 @@
 using Actors.Api.Tallying;
-using Actors.Api.Tests.Tallying;
 
 namespace Actors.SystemTests.Tallying;
 

@@ -1,5 +1,3 @@
-using Actors.Api.Tests.Tallying;
-
 namespace Actors.SystemTests.Tallying;
 
 public sealed class PostgresAdmissionPropertyTests

@@ -1,5 +1,3 @@
-using Actors.Api.Tests.Tallying;
-
 namespace Actors.SystemTests.Tallying;
 
 /// <summary>
@@ -18,7 +16,7 @@ public sealed class SpreadsheetExportTests(TallyApi api) : IClassFixture<TallyAp
     {
         Prerequisites.Require(Prerequisite.LibreOffice);
         using var campaign = await api.NewCampaignAsync();
-        await ExportFormulaTests.CheckInWithFormulasAsync(campaign);
+        await FormulaInjections.CheckInAsync(campaign);
         await RecordPrintAsync("A;=3+3;,=3+3,");
         var exports = new Dictionary<string, string>
         {

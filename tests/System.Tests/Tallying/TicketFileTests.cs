@@ -1,5 +1,4 @@
 using System.IO.Compression;
-using Actors.Api.Tests.Tallying;
 
 namespace Actors.SystemTests.Tallying;
 

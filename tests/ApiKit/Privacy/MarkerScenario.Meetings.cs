@@ -1,0 +1,55 @@
+namespace Actors.ApiKit;
+
+internal sealed partial class MarkerScenario
+{
+    private const string MeetingsPath = "/bbb/visio/meeting/";
+
+    private readonly List<string> _runningMeetings = [];
+
+    /// <summary>Gives each user a link to a shared meeting, a past appointment and a running one.</summary>
+    private async Task PlantMeetingsAsync(Func<Task<StoredData>> readAsync)
+    {
+        var council = await PostAsync(MeetingsPath, new { name = "Council", idempotent_id = "council" });
+        var toEnd = new List<string>();
+        foreach (var person in Users)
+        {
+            var link = new
+            {
+                id = person.Mark("linkid"),
+                name = person.Mark("linkname"),
+                email = person.MarkEmail("linkemail"),
+                user = person.Mark("user"),
+                invite = true,
+            };
+            await PostAsync($"{MeetingsPath}{council["data"]!["guid"]}/links/", link);
+            toEnd.Add(await StartAppointmentAsync(person, "past"));
+            _runningMeetings.Add(await StartAppointmentAsync(person, "running"));
+        }
+
+        // A conference causes a webhook only if it was seen running.
+        var count = toEnd.Count + _runningMeetings.Count;
+        await Eventually.TrueAsync(async () => (await readAsync()).CountRows("webhook_conference") == count);
+        foreach (var meeting in toEnd)
+        {
+            await PostAsync($"{meeting}/end");
+        }
+    }
+
+    /// <returns>The meeting's path.</returns>
+    private async Task<string> StartAppointmentAsync(MarkedPerson person, string label)
+    {
+        var appointment = new
+        {
+            name = $"Appointment with {person.Mark($"{label}name")}",
+            idempotent_id = person.Mark($"{label}id"),
+            user_full_name = person.Mark($"{label}guest"),
+            create_parameters = new { logoutURL = $"https://portal.example.org/{person.Mark($"{label}url")}" },
+            metadata = new { place = person.Mark($"{label}place") },
+        };
+        var meeting = (await PostAsync(MeetingsPath, appointment))["data"]!;
+        using var browser = new HttpClient { BaseAddress = _visitor.BaseAddress };
+        browser.DefaultRequestHeaders.Accept.ParseAdd("text/html");
+        await SendAsync(browser, HttpMethod.Get, new Uri((string)meeting["join_agent_url"]!).AbsolutePath, body: null);
+        return $"{MeetingsPath}{meeting["guid"]}";
+    }
+}
