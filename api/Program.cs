@@ -1,4 +1,3 @@
-using Actors.Api.Chaos;
 using Actors.Api.Cli;
 using Actors.Api.Demo;
 using Actors.Api.Https;
@@ -27,11 +26,6 @@ if (ParsedCommandLine.Parse(Commands.Root, args, out var code) is not { } argume
 if (arguments.Command == Commands.Vapid)
 {
     return ToolCommands.PrintVapidKeys();
-}
-
-if (arguments.Command == ChaosCommand.Command)
-{
-    return await ChaosCommand.RunAsync(arguments);
 }
 
 string[] https = arguments.Parsed.GetResult(Commands.HttpsOption) is { Implicit: false }

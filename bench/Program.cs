@@ -79,8 +79,8 @@ Scenario[] scenarios =
         "chaos",
         "random faults under load: silos killed, frozen and partitioned, database restarts and failovers; exits with "
             + "1 if a scan was lost or an answer, count or conflict breaks the entry rules (arguments: --kills N, "
-            + "--seed S, --redis)",
-        Chaos.RunAsync
+            + "--seed S, --redis; or --url U and --fault COMMAND for an existing cluster, see chaos --help)",
+        ChaosCommand.RunAsync
     ),
     new(
         "rehearsal",

@@ -89,7 +89,6 @@ internal static class Commands
             """
         )
         {
-            Chaos.ChaosCommand.Command,
             Demo,
             new Command("token", "Manage the tokens of API clients and staff: token create, token list, token revoke.")
             {

@@ -33,7 +33,6 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
             ReaderCount,
             CancellationToken.None
         );
-        Check.That(venue.Rules is not null);
         Uri[] servers = [.. cluster.Apis.Select(api => api.Process.BaseAddress)];
         var started = TimeProvider.System.GetTimestamp();
         await using var load = ScanLoad.Start(venue, servers, new ScanHistory());

@@ -132,7 +132,7 @@ internal sealed partial class CampaignGrain(
             return null;
         }
 
-        // Callers such as "api chaos" take this list as proof of what is stored, so it must not come from a cache.
+        // Callers such as the chaos tool take this list as proof of what is stored, so it must not come from a cache.
         var since = time.GetUtcNow() - options.Value.RecentWindow;
         var page = await tallyLog.ReadSinceAsync(Slug, after, limit, since, LogSource.Database);
 

@@ -58,7 +58,11 @@ public sealed class ClusterGuideTests
         var folder = Directory.CreateTempSubdirectory("actors-cluster-").FullName;
         await using var guide = new Document(GuidePath, Repository.Root)
         {
-            Replacements = { ["/var/tmp/actors"] = folder },
+            Replacements =
+            {
+                ["/var/tmp/actors"] = folder,
+                ["dotnet run --project bench --"] = $"dotnet '{Programs.GetAssemblyPath(Programs.Bench)}'",
+            },
             Variables =
             {
                 ["CLUSTER_API"] = Programs.GetAssemblyPath(Programs.Api, release),

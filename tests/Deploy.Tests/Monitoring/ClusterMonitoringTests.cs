@@ -1,5 +1,4 @@
 using System.Net.Http.Headers;
-using Actors.Api.Chaos;
 
 namespace Actors.Deploy.Tests.Monitoring;
 

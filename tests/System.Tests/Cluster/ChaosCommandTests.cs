@@ -1,7 +1,7 @@
 namespace Actors.SystemTests.Cluster;
 
 /// <summary>
-/// Tests the options of <c>api chaos</c>, and the cases in which it must fail. <c>Deploy.Tests</c> injects faults.
+/// Tests the options of <c>chaos --url</c>, and the cases in which it must fail. <c>Deploy.Tests</c> injects faults.
 /// </summary>
 [Collection(ClusterFixture.CollectionName)]
 public sealed class ChaosCommandTests(ClusterFixture fixture)
@@ -26,14 +26,12 @@ public sealed class ChaosCommandTests(ClusterFixture fixture)
         Assert.Equal(1, code);
     }
 
-    [Theory]
-    [InlineData("", "with 6 zones")]
-    [InlineData("--no-zones", "without zones")]
-    public async Task Chaos_WithAHarmlessFault_Passes(string option, string workload)
+    [Fact]
+    public async Task Chaos_WithAHarmlessFault_Passes()
     {
-        var (code, output) = await RunAsync($"--url $URL --doors 2 --fault true {option}");
+        var (code, output) = await RunAsync("--url $URL --doors 2 --fault true");
 
-        Assert.Matches($"(?s){workload}.*\nPASSED$", output);
+        Assert.Matches("(?s)with 6 zones.*\nPASSED$", output);
         Assert.Equal(0, code);
     }
 
@@ -44,7 +42,7 @@ public sealed class ChaosCommandTests(ClusterFixture fixture)
     [InlineData(2, "Set the variable ACTORS_TOKEN", "--url $URL --fault true", "")]
     [InlineData(2, "--url 'staging' is not an HTTP URL", "--url staging --fault true")]
     [InlineData(2, "--doors must be a whole number from 1 to 500.", "--url $URL --fault true --doors many")]
-    [InlineData(2, "chaos has no option --round.", "--url $URL --fault true --round 2")]
+    [InlineData(2, "chaos --url has no option --round.", "--url $URL --fault true --round 2")]
     public async Task Chaos_WithInvalidArgumentsOrAFailingFaultCommand_ExitsWithTheReason(
         int expected,
         string message,
@@ -63,7 +61,7 @@ public sealed class ChaosCommandTests(ClusterFixture fixture)
         {
             Variables = { ["URL"] = fixture.Cluster.Apis[0].Process.BaseAddress.ToString(), ["ACTORS_TOKEN"] = token },
         }.TryRunAsync(
-            $"dotnet '{Programs.GetAssemblyPath(Programs.Api)}' chaos {arguments}",
+            $"dotnet '{Programs.GetAssemblyPath(Programs.Bench)}' chaos {arguments}",
             TestContext.Current.CancellationToken
         );
 }

@@ -1,4 +1,3 @@
-using Actors.Api.Chaos;
 using Actors.Api.Tallying;
 using Actors.Storage;
 using Actors.Tallying;

@@ -1,5 +1,3 @@
-using Actors.Api.Chaos;
-
 namespace Actors.SystemKit;
 
 /// <summary>

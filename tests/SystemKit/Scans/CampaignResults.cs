@@ -1,4 +1,4 @@
-namespace Actors.Api.Chaos;
+namespace Actors.SystemKit;
 
 /// <summary>Reads what the API reports about a test campaign.</summary>
 internal sealed class CampaignResults(LoadClient client, string slug)
@@ -28,13 +28,11 @@ internal sealed class CampaignResults(LoadClient client, string slug)
         return conflicts.ConvertAll(conflict => conflict.GetProperty("eventId").GetGuid());
     }
 
-    /// <summary>Reads the counts by zone ID. The result is empty in version 0.1.0, which has no zones.</summary>
+    /// <summary>Reads the counts by zone ID.</summary>
     public async Task<Dictionary<string, ZoneTotals>> ReadZoneTotalsAsync(CancellationToken cancellationToken)
     {
         var statistics = await GetAsync("statistics", cancellationToken);
-        return statistics.TryGetProperty("zones", out var zones)
-            ? zones.Deserialize<Dictionary<string, ZoneTotals>>(JsonSerializerOptions.Web) ?? []
-            : [];
+        return statistics.GetProperty("zones").Deserialize<Dictionary<string, ZoneTotals>>(JsonSerializerOptions.Web)!;
     }
 
     /// <summary>Reads all pages of a list.</summary>

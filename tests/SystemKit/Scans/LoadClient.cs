@@ -1,6 +1,4 @@
-using System.Net;
-
-namespace Actors.Api.Chaos;
+namespace Actors.SystemKit;
 
 /// <summary>
 /// An HTTP client that records failures. Like a load balancer, it fails over to the next API process when the current

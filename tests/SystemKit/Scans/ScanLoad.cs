@@ -1,4 +1,4 @@
-namespace Actors.Api.Chaos;
+namespace Actors.SystemKit;
 
 /// <summary>Sends scans from several simulated readers until it is stopped.</summary>
 internal sealed class ScanLoad : IAsyncDisposable

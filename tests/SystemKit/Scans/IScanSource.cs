@@ -1,4 +1,4 @@
-namespace Actors.Api.Chaos;
+namespace Actors.SystemKit;
 
 /// <summary>Makes up the scans of one simulated door.</summary>
 internal interface IScanSource

@@ -1,4 +1,4 @@
-namespace Actors.Api.Chaos;
+namespace Actors.SystemKit;
 
 /// <summary>A zone of a test campaign.</summary>
 /// <param name="Policy">The entry policy, as it appears in JSON.</param>

@@ -1,4 +1,4 @@
-namespace Actors.Api.Chaos;
+namespace Actors.SystemKit;
 
 /// <summary>A test campaign and its readers. It keeps creating certificates for the readers to scan.</summary>
 internal sealed class TestCampaign
@@ -55,11 +55,10 @@ internal sealed class TestCampaign
         string campaign,
         int readers,
         CancellationToken cancellationToken
-    ) => CreateCoreAsync(server, token, campaign, readers, wantsZones: false, cancellationToken);
+    ) => CreateCoreAsync(server, token, campaign, readers, hasZones: false, cancellationToken);
 
     /// <summary>
-    /// Creates a campaign with the zones of <see cref="TestRules"/>, and gives each door a reader in every zone. If the
-    /// API process runs version 0.1.0, creates a campaign without zones instead.
+    /// Creates a campaign with the zones of <see cref="TestRules"/>, and gives each door a reader in every zone.
     /// </summary>
     /// <exception cref="IOException">The API rejected a request or is unreachable.</exception>
     public static Task<TestCampaign> CreateWithZonesAsync(
@@ -68,7 +67,7 @@ internal sealed class TestCampaign
         string campaign,
         int doors,
         CancellationToken cancellationToken
-    ) => CreateCoreAsync(server, token, campaign, doors, wantsZones: true, cancellationToken);
+    ) => CreateCoreAsync(server, token, campaign, doors, hasZones: true, cancellationToken);
 
     /// <summary>Returns a certificate's ticket type in a campaign with zones. It follows from the UUID.</summary>
     public static string GetTicketType(Guid certificate) =>
@@ -149,7 +148,7 @@ internal sealed class TestCampaign
         string token,
         string campaign,
         int doorCount,
-        bool wantsZones,
+        bool hasZones,
         CancellationToken cancellationToken
     )
     {
@@ -170,8 +169,7 @@ internal sealed class TestCampaign
         );
 
         TestRules? rules = null;
-        var results = new CampaignResults(client, campaign);
-        if (wantsZones && (await results.ReadZoneTotalsAsync(cancellationToken)).Count > 0)
+        if (hasZones)
         {
             rules = TestRules.Create(TimeProvider.System.GetUtcNow());
             await SaveRulesAsync(client, campaign, rules, cancellationToken);

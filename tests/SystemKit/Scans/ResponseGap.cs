@@ -1,4 +1,4 @@
-namespace Actors.Api.Chaos;
+namespace Actors.SystemKit;
 
 /// <summary>An interval in which a client received no successful response.</summary>
 internal sealed record ResponseGap(object Client, DateTimeOffset From, DateTimeOffset To)

@@ -1,6 +1,4 @@
-using System.Collections.Concurrent;
-
-namespace Actors.Api.Chaos;
+namespace Actors.SystemKit;
 
 /// <summary>Collects the responses and failures that the simulated readers observe. It is thread-safe.</summary>
 internal sealed class ScanHistory

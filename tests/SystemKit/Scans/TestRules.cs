@@ -1,8 +1,8 @@
-namespace Actors.Api.Chaos;
+namespace Actors.SystemKit;
 
 /// <summary>The zones and ticket types of a test campaign, and the answers that they require.</summary>
 /// <remarks>
-/// This is deliberately a second implementation of the entry rules. If it used <see cref="AdmissionRules"/>, a fault
+/// This is deliberately a second implementation of the entry rules. If it used <c>AdmissionRules</c>, a fault
 /// test could not find a bug in that class.
 /// </remarks>
 /// <param name="DayEnd">The end of one day. Other days end at the same time of day in UTC.</param>

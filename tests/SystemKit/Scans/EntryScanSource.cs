@@ -1,9 +1,6 @@
-namespace Actors.Api.Chaos;
+namespace Actors.SystemKit;
 
-/// <summary>
-/// Makes up entry scans for a campaign without zones. Version 0.1.0 accepts these scans, and gives them the same
-/// outcomes as later versions do.
-/// </summary>
+/// <summary>Makes up entry scans for a campaign without zones, as a client with a numeric cursor sends them.</summary>
 internal sealed class EntryScanSource(TestCampaign campaign, Guid readerId) : IScanSource
 {
     private const int OfflinePercent = 5;

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Chaos;
+namespace Actors.SystemTests.Scans;
 
 /// <summary>
 /// Tests that <c>AdmissionChecker</c> accepts correct histories, and finds a planted violation of each entry rule.

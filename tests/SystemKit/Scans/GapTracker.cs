@@ -1,6 +1,4 @@
-using System.Collections.Concurrent;
-
-namespace Actors.Api.Chaos;
+namespace Actors.SystemKit;
 
 /// <summary>Tracks the longest time that any client went without a successful response.</summary>
 internal sealed class GapTracker

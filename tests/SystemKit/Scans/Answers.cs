@@ -1,4 +1,4 @@
-namespace Actors.Api.Chaos;
+namespace Actors.SystemKit;
 
 /// <summary>The answers that a fault test sends or expects, as they appear in JSON.</summary>
 internal static class Answers

@@ -1,4 +1,4 @@
-namespace Actors.Api.Chaos;
+namespace Actors.SystemKit;
 
 /// <summary>Makes up entries, exits and undos for a door that has one reader in each zone.</summary>
 /// <remarks>

@@ -1,4 +1,4 @@
-namespace Actors.Api.Chaos;
+namespace Actors.SystemKit;
 
 /// <summary>A scan as its reader sent it, with the answer and the time that the scan log holds for it.</summary>
 internal sealed record CheckedScan(SimulatedScan Sent, string? Answer, DateTimeOffset Time)

@@ -1,4 +1,4 @@
-namespace Actors.Api.Chaos;
+namespace Actors.SystemKit;
 
 /// <summary>A correctness error that a fault test found, such as a lost scan.</summary>
 /// <param name="Kind">The kind of violation.</param>

@@ -1,4 +1,4 @@
-namespace Actors.Api.Chaos;
+namespace Actors.SystemKit;
 
 /// <summary>Checks the answers, counts and conflicts of a campaign with zones against its entry rules.</summary>
 /// <remarks>

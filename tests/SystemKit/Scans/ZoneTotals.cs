@@ -1,4 +1,4 @@
-namespace Actors.Api.Chaos;
+namespace Actors.SystemKit;
 
 /// <summary>The counts of one zone, as in a campaign's statistics.</summary>
 internal sealed record ZoneTotals(long Inside, long Entries, long Exits)

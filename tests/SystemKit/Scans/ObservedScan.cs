@@ -1,4 +1,4 @@
-namespace Actors.Api.Chaos;
+namespace Actors.SystemKit;
 
 /// <summary>A response that a client received for a scan. A retried scan can have several responses.</summary>
 /// <param name="Certificate">The scanned certificate.</param>

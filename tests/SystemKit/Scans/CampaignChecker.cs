@@ -1,4 +1,4 @@
-namespace Actors.Api.Chaos;
+namespace Actors.SystemKit;
 
 /// <summary>Runs every check of a fault test, after all its scans have been acknowledged.</summary>
 internal static class CampaignChecker

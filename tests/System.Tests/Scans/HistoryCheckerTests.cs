@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Chaos;
+namespace Actors.SystemTests.Scans;
 
 /// <summary>
 /// Tests that <c>HistoryChecker</c> detects each kind of lost or double-counted scan, and accepts correct histories.
@@ -140,7 +140,7 @@ public sealed class HistoryCheckerTests
     }
 
     [Fact]
-    public void Check_AnswerOnlyInTheLogAfterAnUpgrade_ReportsNothing() =>
+    public void Check_ClientThatReadsOnlyTheOutcome_ReportsNothing() =>
         Assert.Empty(
             GetViolationKinds(
                 [CreateAcknowledgedScan(s_firstEventId, "duplicate")],

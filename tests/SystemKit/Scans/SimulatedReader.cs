@@ -1,4 +1,4 @@
-namespace Actors.Api.Chaos;
+namespace Actors.SystemKit;
 
 /// <summary>Simulates a reader page, which retries each scan with the same event ID until it is acknowledged.</summary>
 /// <param name="doorId">Identifies this client in <see cref="ScanHistory.Gaps"/>.</param>
@@ -92,7 +92,7 @@ internal sealed class SimulatedReader(Guid doorId, IScanSource source, LoadClien
     {
         var outcome = result.GetProperty("outcome").GetString()!;
 
-        // Without zones, the cluster may be upgrading from version 0.1.0, so only some responses have answers.
+        // Without zones, the reader acts as a client with a numeric cursor, which reads only the outcome.
         var hasZones = scan.Zone is not null;
         var answer = hasZones && result.TryGetProperty("answer", out var value) ? value.GetString() : null;
         if (!history.RecordResponse(new ObservedScan(scan.Certificate, scan.Event, outcome, scan.IsOnline, answer)))

@@ -1,4 +1,4 @@
-namespace Actors.Api.Chaos;
+namespace Actors.SystemKit;
 
 /// <summary>An entry, exit or undo that a simulated reader uploads.</summary>
 /// <param name="Event">The event ID, which stays the same across retries.</param>
@@ -28,7 +28,7 @@ internal sealed record SimulatedScan(Guid Certificate, Guid Event, Guid Reader, 
     /// <summary>For an undo, the event ID of its target.</summary>
     public Guid? Related { get; init; }
 
-    /// <summary>Returns the event's JSON properties. Without a zone, they are those of version 0.1.0.</summary>
+    /// <summary>Returns the event's JSON properties. Without a zone, only the required ones.</summary>
     public Dictionary<string, object?> ToRequestProperties()
     {
         var properties = new Dictionary<string, object?>

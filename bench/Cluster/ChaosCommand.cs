@@ -1,13 +1,14 @@
 using System.CommandLine;
-using System.Diagnostics;
 using System.Runtime.InteropServices;
+using Actors.Settings;
+using Actors.Silo.Hosting;
 
-namespace Actors.Api.Chaos;
+namespace Actors.Bench.Cluster;
 
 /// <summary>
-/// The <c>api chaos</c> command. It keeps sending scans to a deployment while it runs the operator's shell commands,
-/// which inject faults such as killing a silo. It then checks every response against the scan log and
-/// the entry rules.
+/// Runs <c>chaos --url</c>. It keeps sending scans to an existing cluster while it runs the operator's shell commands,
+/// which inject faults such as killing a silo. It then checks every response against the scan log and the entry rules.
+/// <see cref="Chaos"/> starts a cluster and chooses the faults itself instead.
 /// </summary>
 internal static class ChaosCommand
 {
@@ -51,27 +52,36 @@ internal static class ChaosCommand
     {
         Description = "Also fail if any request had to be retried.",
     };
-    private static readonly Option<bool> s_noZones = new("--no-zones")
+
+    private static readonly Command s_command = new(
+        "chaos",
+        $"Scan against a staging cluster while injecting faults, and report data loss. Set {TokenVariable}."
+    )
     {
-        Description = "Send only entry scans, without zones. Use it if an upgrade from 0.1.0 has already begun.",
+        s_urls,
+        s_faults,
+        s_rounds,
+        s_readerCount,
+        s_timeoutSeconds,
+        s_strict,
     };
 
-    public static Command Command { get; } =
-        new(
-            "chaos",
-            $"Scan against a staging cluster while injecting faults, and report data loss. Set {TokenVariable}."
-        )
+    /// <summary>Runs this command if one of its options is given, and <see cref="Chaos"/> otherwise.</summary>
+    public static async Task RunAsync(string[] arguments)
+    {
+        var names = arguments.Select(argument => argument.Split('=')[0]);
+        if (!names.Any(name => name == "--help" || s_command.Options.Any(option => option.Name == name)))
         {
-            s_urls,
-            s_faults,
-            s_rounds,
-            s_readerCount,
-            s_timeoutSeconds,
-            s_strict,
-            s_noZones,
-        };
+            await Chaos.RunAsync(arguments);
+            return;
+        }
 
-    public static async Task<int> RunAsync(Silo.Hosting.ParsedCommandLine arguments)
+        var root = new RootCommand { s_command };
+        var commandLine = ParsedCommandLine.Parse(root, [s_command.Name, .. arguments], out var exitCode);
+        Environment.ExitCode = commandLine is null ? exitCode : await RunAsync(commandLine);
+    }
+
+    private static async Task<int> RunAsync(ParsedCommandLine arguments)
     {
         var parsed = arguments.Parsed;
         var token = Environment.GetEnvironmentVariable(TokenVariable)?.Trim();
@@ -97,11 +107,11 @@ internal static class ChaosCommand
     }
 
     /// <summary>Returns the error in the arguments, or null if they are valid.</summary>
-    private static string? Validate(Silo.Hosting.ParsedCommandLine arguments, string[] urls, string? token)
+    private static string? Validate(ParsedCommandLine arguments, string[] urls, string? token)
     {
         if (arguments.Settings is [var setting, ..])
         {
-            return $"chaos has no option {setting.Split('=')[0]}. See chaos --help.";
+            return $"chaos --url has no option {setting.Split('=')[0]}. See chaos --help.";
         }
 
         foreach (var url in urls)
@@ -125,11 +135,10 @@ internal static class ChaosCommand
     {
         var campaign = $"chaos-{TimeProvider.System.GetUtcNow():yyyyMMdd-HHmmss}";
         var doors = parsed.GetValue(s_readerCount);
-        var venue = parsed.GetValue(s_noZones)
-            ? await TestCampaign.CreateAsync(servers[0], token, campaign, doors, CancellationToken.None)
-            : await TestCampaign.CreateWithZonesAsync(servers[0], token, campaign, doors, CancellationToken.None);
-        var zones = venue.Rules is null ? "without zones" : $"with {TestRules.Zones.Length} zones";
-        Console.WriteLine($"Scanning at {doors} doors in the campaign {campaign}, {zones}.");
+        var venue = await TestCampaign.CreateWithZonesAsync(servers[0], token, campaign, doors, CancellationToken.None);
+        Console.WriteLine(
+            $"Scanning at {doors} doors in the campaign {campaign}, with {TestRules.Zones.Length} zones."
+        );
         var history = new ScanHistory();
         var gaps = new List<TimeSpan>();
         string? problem;

@@ -1,4 +1,4 @@
-namespace Actors.Api.Chaos;
+namespace Actors.SystemKit;
 
 /// <summary>The kinds of correctness error that a fault test can find.</summary>
 internal enum ViolationKind

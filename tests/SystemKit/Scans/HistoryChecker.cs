@@ -1,4 +1,4 @@
-namespace Actors.Api.Chaos;
+namespace Actors.SystemKit;
 
 /// <summary>Compares the responses that clients received with the scan log.</summary>
 /// <remarks>
@@ -9,7 +9,7 @@ internal static class HistoryChecker
 {
     /// <summary>
     /// Returns the violations in a campaign without zones. It has only entry scans, so in addition at most one scan of
-    /// each certificate may have the outcome "first". This also holds in version 0.1.0, and during an upgrade from it.
+    /// each certificate may have the outcome "first".
     /// </summary>
     /// <param name="responses">
     /// The responses that clients received, except those with the outcome "unconfirmed".
