@@ -37,7 +37,8 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
         var started = TimeProvider.System.GetTimestamp();
         await using var load = ScanLoad.Start(venue, servers, new ScanHistory());
         await using var pages = ChaosPages.Open(venue, [.. cluster.Apis.Select(api => api.Process)]);
-        var chaos = new Chaos(cluster, load, pages, new ChaosFaults(cluster, new Random(seed)));
+        var exits = new ChaosExits(cluster);
+        var chaos = new Chaos(cluster, load, pages, new ChaosFaults(cluster, exits, new Random(seed)));
         try
         {
             await chaos.RunAsync(kills);
@@ -45,6 +46,7 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
         }
         finally
         {
+            Console.WriteLine(exits.FormatReport());
             if (GetOption(arguments, "--log") is { } folder)
             {
                 ChaosLog.Write(folder, cluster, chaos.Timeline);
@@ -135,7 +137,7 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
         load.History.Gaps.GetAndResetLongestGap();
         pages.UpdateGaps.GetAndResetLongestGap();
         await inject();
-        await Supervisor.WaitUntilHealthyAsync(cluster, name);
+        await Supervisor.WaitUntilHealthyAsync(cluster);
         await load.WaitForAcknowledgementsAsync(ScansBetweenFaults, CancellationToken.None);
         await pages.WaitForPushesAsync();
         if (!LongestWaitsByFault.TryGetValue(name, out var waits))

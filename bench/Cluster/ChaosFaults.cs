@@ -9,7 +9,11 @@ namespace Actors.Bench.Cluster;
 internal sealed record ChaosFault(string Name, string Target, Func<Task> RunAsync);
 
 /// <summary>Chooses the next fault at random.</summary>
-internal sealed class ChaosFaults(ProcessCluster cluster, Random random)
+/// <remarks>
+/// A process can exit at any time, for example as a late effect of the previous fault. A fault therefore waits until
+/// its target is running, and is lifted from that same process. <see cref="ChaosExits"/> reports the exits.
+/// </remarks>
+internal sealed class ChaosFaults(ProcessCluster cluster, ChaosExits exits, Random random)
 {
     private static readonly TimeSpan s_minFaultDuration = TimeSpan.FromMilliseconds(300);
     private static readonly TimeSpan s_maxFaultDuration = TimeSpan.FromSeconds(16);
@@ -27,7 +31,8 @@ internal sealed class ChaosFaults(ProcessCluster cluster, Random random)
         var silo = _lastKilledSilo = cluster.Silos[random.Next(cluster.Silos.Length)];
         return new ChaosFault("silos killed", silo.Name, async () =>
         {
-            await silo.Process.KillAsync();
+            var process = await silo.WaitUntilRunningAsync(CancellationToken.None);
+            await process.KillAsync();
             await silo.StartWithRetriesAsync(CancellationToken.None);
         });
     }
@@ -48,7 +53,9 @@ internal sealed class ChaosFaults(ProcessCluster cluster, Random random)
             0 => CreateDatabaseRestart(),
             1 => CreateApiKill(),
             2 or 3 or 4 => CreateSiloFault(cluster.Silos[random.Next(cluster.Silos.Length)]),
-            5 => new ChaosFault("synchronous failovers", "", () => Failover.ToSynchronousReplicaAsync(cluster)),
+            5 => new ChaosFault("synchronous failovers", "", () =>
+                exits.ExpectDuringAsync(silo: null, () => Failover.ToSynchronousReplicaAsync(cluster))
+            ),
             6 or 7 when cluster.Redis is { } redis => CreateRedisRestart(redis),
             _ => null,
         };
@@ -59,26 +66,13 @@ internal sealed class ChaosFaults(ProcessCluster cluster, Random random)
         var target = $"{silo.Name}, {time.TotalSeconds:N1} s";
         return random.Next(4) switch
         {
-            0 or 1 => new ChaosFault("silos frozen", target, () =>
-                InjectTemporarilyAsync(time, () => silo.Process.FreezeAsync(), () => silo.Process.ResumeAsync())
-            ),
-            2 => new ChaosFault("silos cut off from the others", target, () =>
-                InjectTemporarilyAsync(time, () => PartitionSiloAsync(silo), HealAsync)
-            ),
-            _ => new ChaosFault("silos cut off from the database", target, () => InjectTemporarilyAsync(
-                    time,
-                    () =>
-                    {
-                        silo.DatabaseRelay.PauseTraffic();
-                        return Task.CompletedTask;
-                    },
-                    () =>
-                    {
-                        silo.DatabaseRelay.RestoreTraffic();
-                        return Task.CompletedTask;
-                    }
-                )),
+            0 or 1 => Create("silos frozen", () => FreezeAsync(silo, time)),
+            2 => Create("silos cut off from the others", () => CutOffFromOtherSilosAsync(silo, time)),
+            _ => Create("silos cut off from the database", () => CutOffFromDatabaseAsync(silo, time)),
         };
+
+        ChaosFault Create(string name, Func<Task> inject) =>
+            new(name, target, () => exits.ExpectDuringAsync(silo, inject));
     }
 
     private ChaosFault CreateApiKill()
@@ -86,6 +80,7 @@ internal sealed class ChaosFaults(ProcessCluster cluster, Random random)
         var api = cluster.Apis[random.Next(cluster.Apis.Length)];
         return new ChaosFault("API processes killed", api.Process.BaseAddress.Authority, async () =>
         {
+            await api.RestartIfExitedAsync(CancellationToken.None);
             await api.Process.KillAsync();
             await api.StartAsync(CancellationToken.None);
         });
@@ -95,9 +90,12 @@ internal sealed class ChaosFaults(ProcessCluster cluster, Random random)
     {
         var mode = s_databaseStopModes[random.Next(s_databaseStopModes.Length)];
         var time = s_maxOutageDuration * random.NextDouble();
-        return new ChaosFault("database restarts", $"{mode}, {time.TotalSeconds:N1} s", () =>
-            InjectTemporarilyAsync(time, () => cluster.Postgres.StopAsync(mode), cluster.Postgres.StartAgainAsync)
-        );
+        return new ChaosFault("database restarts", $"{mode}, {time.TotalSeconds:N1} s", async () =>
+        {
+            await cluster.Postgres.StopAsync(mode);
+            await Task.Delay(time, TimeProvider.System);
+            await cluster.Postgres.StartAgainAsync();
+        });
     }
 
     /// <summary>Returns a fault that restarts Redis empty. Half of the time, it kills a silo meanwhile.</summary>
@@ -108,30 +106,50 @@ internal sealed class ChaosFaults(ProcessCluster cluster, Random random)
         var name = silo is null ? "Redis restarts" : "silos killed without Redis";
         return new ChaosFault(name, $"{silo?.Name} {time.TotalSeconds:N1} s", async () =>
         {
+            // A silo cannot restart without Redis, so wait for it first.
+            var process = silo is null ? null : await silo.WaitUntilRunningAsync(CancellationToken.None);
             await redis.StopAsync();
-            await (silo?.Process.KillAsync() ?? Task.CompletedTask);
+            if (process is not null)
+            {
+                await process.KillAsync();
+            }
+
             await Task.Delay(time, TimeProvider.System);
             await redis.StartAgainAsync(CancellationToken.None);
-            await (silo?.StartWithRetriesAsync(CancellationToken.None) ?? Task.CompletedTask);
+            if (silo is not null)
+            {
+                await silo.StartWithRetriesAsync(CancellationToken.None);
+            }
         });
     }
 
-    private static async Task InjectTemporarilyAsync(TimeSpan time, Func<Task> begin, Func<Task> end)
+    private static async Task FreezeAsync(ClusterSilo silo, TimeSpan time)
     {
-        await begin();
+        SiloProcess process;
+        do
+        {
+            process = await silo.WaitUntilRunningAsync(CancellationToken.None);
+        } while (!await process.TryFreezeAsync());
+
         await Task.Delay(time, TimeProvider.System);
-        await end();
+
+        // The kernel can kill a frozen process. Its successor was never frozen.
+        await process.TryResumeAsync();
     }
 
-    private Task PartitionSiloAsync(ClusterSilo silo)
+    private static async Task CutOffFromDatabaseAsync(ClusterSilo silo, TimeSpan time)
     {
+        await silo.WaitUntilRunningAsync(CancellationToken.None);
+        silo.DatabaseRelay.PauseTraffic();
+        await Task.Delay(time, TimeProvider.System);
+        silo.DatabaseRelay.RestoreTraffic();
+    }
+
+    private async Task CutOffFromOtherSilosAsync(ClusterSilo silo, TimeSpan time)
+    {
+        await silo.WaitUntilRunningAsync(CancellationToken.None);
         cluster.CutOffFromOtherSilos(silo);
-        return Task.CompletedTask;
-    }
-
-    private Task HealAsync()
-    {
+        await Task.Delay(time, TimeProvider.System);
         cluster.HealNetwork();
-        return Task.CompletedTask;
     }
 }

@@ -28,6 +28,6 @@ internal static class Failover
     {
         await cluster.FailOverToAsync(replica);
         await Task.Delay(s_reactionTime, TimeProvider.System);
-        await Supervisor.WaitUntilHealthyAsync(cluster, "failover");
+        await Supervisor.WaitUntilHealthyAsync(cluster);
     }
 }

@@ -99,10 +99,11 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
     /// </summary>
     private async Task FreezeSiloAsync()
     {
-        await TargetSilo.Process.FreezeAsync();
+        var process = TargetSilo.Process;
+        await process.FreezeAsync();
         await cluster.WaitUntilDeclaredDeadAsync(TargetSilo, run.Cancellation);
         await run.WaitForAcknowledgedScansAsync();
-        await TargetSilo.Process.ResumeAsync();
+        await process.ResumeAsync();
     }
 
     /// <summary>

@@ -3,19 +3,20 @@ namespace Actors.Bench.Cluster;
 /// <summary>Restarts the API processes that exit by themselves, as a service manager would. Silos have their own.</summary>
 internal static class Supervisor
 {
-    private const int ReportedLines = 5;
-
-    /// <summary>Waits until the cluster is healthy, and prints the last output of each API process that has exited.</summary>
-    /// <param name="fault">The name of the fault from which the cluster is recovering.</param>
-    public static async Task WaitUntilHealthyAsync(ProcessCluster cluster, string fault)
+    /// <summary>Waits until every process is running and the cluster is healthy.</summary>
+    public static async Task WaitUntilHealthyAsync(ProcessCluster cluster)
     {
         while (true)
         {
-            foreach (var api in cluster.Apis.Where(api => api.Process.HasExited))
+            foreach (var api in cluster.Apis)
             {
-                var lines = api.Process.Output.TrimEnd().Split('\n').TakeLast(ReportedLines);
-                Console.WriteLine($"An API process exited ({fault}):\n  {string.Join("\n  ", lines)}");
-                await api.StartAsync(CancellationToken.None);
+                await api.RestartIfExitedAsync(CancellationToken.None);
+            }
+
+            // The membership table still lists a silo as active for a few seconds after its exit.
+            foreach (var silo in cluster.Silos)
+            {
+                await silo.WaitUntilRunningAsync(CancellationToken.None);
             }
 
             try

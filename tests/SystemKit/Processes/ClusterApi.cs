@@ -5,6 +5,7 @@ public sealed class ClusterApi : IAsyncDisposable
 {
     private readonly string _connectionString;
     private readonly string[] _settings;
+    private readonly List<ProcessExit> _exits = [];
     private ApiProcess? _process;
 
     internal ClusterApi(string connectionString, TcpRelay databaseRelay, string[] settings)
@@ -20,6 +21,9 @@ public sealed class ClusterApi : IAsyncDisposable
     /// <summary>The current process.</summary>
     public ApiProcess Process => _process ?? throw new InvalidOperationException("The API process was never started.");
 
+    /// <summary>The exits that <see cref="RestartIfExitedAsync"/> has found.</summary>
+    public IReadOnlyList<ProcessExit> Exits => _exits;
+
     /// <summary>Starts the process, or restarts it on the same port, and waits until it is ready.</summary>
     public async Task StartAsync(CancellationToken cancellationToken)
     {
@@ -31,6 +35,16 @@ public sealed class ClusterApi : IAsyncDisposable
         else
         {
             await _process.RestartAsync(cancellationToken, arguments);
+        }
+    }
+
+    /// <summary>Restarts the process if it has exited, as a service manager would, and records the exit.</summary>
+    public async Task RestartIfExitedAsync(CancellationToken cancellationToken)
+    {
+        if (Process.HasExited)
+        {
+            _exits.Add(ProcessExit.Create("exited", Process.Output));
+            await StartAsync(cancellationToken);
         }
     }
 

@@ -69,6 +69,13 @@ public sealed class ClusterSilo : IAsyncDisposable
     /// <inheritdoc cref="SupervisedSilo.CrashCount"/>
     public int CrashCount => _silo.CrashCount;
 
+    /// <inheritdoc cref="SupervisedSilo.Exits"/>
+    public IReadOnlyCollection<ProcessExit> Exits => _silo.Exits;
+
+    /// <inheritdoc cref="SupervisedSilo.WaitUntilRunningAsync"/>
+    public Task<SiloProcess> WaitUntilRunningAsync(CancellationToken cancellationToken) =>
+        _silo.WaitUntilRunningAsync(cancellationToken);
+
     /// <inheritdoc cref="SupervisedSilo.StartWithRetriesAsync"/>
     public Task StartWithRetriesAsync(CancellationToken cancellationToken) =>
         _silo.StartWithRetriesAsync(cancellationToken);

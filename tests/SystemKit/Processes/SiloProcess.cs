@@ -10,6 +10,7 @@ public sealed class SiloProcess : IAsyncDisposable
     private readonly List<(string Text, TaskCompletionSource Seen)> _outputWaiters = [];
     private readonly string _folder;
     private readonly Process _process;
+    private readonly Task<int> _exitCode;
     private volatile bool _isStopRequested;
 
     /// <summary>
@@ -42,10 +43,14 @@ public sealed class SiloProcess : IAsyncDisposable
         ProcessId = _process.Id;
         _process.BeginOutputReadLine();
         _process.BeginErrorReadLine();
+        _exitCode = ReadExitCodeAsync();
     }
 
     /// <summary>The process ID.</summary>
     public int ProcessId { get; }
+
+    /// <summary>Whether the process has exited. This can also be read after disposal.</summary>
+    public bool HasExited => _exitCode.IsCompleted;
 
     /// <summary>The process's output so far.</summary>
     public string Output
@@ -108,14 +113,14 @@ public sealed class SiloProcess : IAsyncDisposable
         return seen.Task;
     }
 
-    /// <summary>Kills the process with SIGKILL.</summary>
+    /// <summary>Kills the process with SIGKILL, unless it has exited.</summary>
     public async Task KillAsync()
     {
-        _isStopRequested = true;
-        if (!_process.HasExited)
+        if (!HasExited)
         {
+            _isStopRequested = true;
             _process.Kill();
-            await _process.WaitForExitAsync();
+            await WaitForExitAsync(CancellationToken.None);
         }
     }
 
@@ -127,10 +132,10 @@ public sealed class SiloProcess : IAsyncDisposable
     {
         _isStopRequested = true;
         await SignalAsync("TERM");
-        await _process.WaitForExitAsync();
-        if (_process.ExitCode != 0)
+        var exitCode = await WaitForExitAsync(CancellationToken.None);
+        if (exitCode != 0)
         {
-            throw new InvalidOperationException($"The silo ended with code {_process.ExitCode}. It printed:\n{Output}");
+            throw new InvalidOperationException($"The silo ended with code {exitCode}. It printed:\n{Output}");
         }
     }
 
@@ -140,18 +145,20 @@ public sealed class SiloProcess : IAsyncDisposable
     /// <summary>Resumes the process with SIGCONT.</summary>
     public Task ResumeAsync() => SignalAsync("CONT");
 
-    /// <summary>Waits for the process to exit and returns its exit code.</summary>
-    public async Task<int> WaitForExitAsync(CancellationToken cancellationToken)
-    {
-        await _process.WaitForExitAsync(cancellationToken);
-        return _process.ExitCode;
-    }
+    /// <summary>Suspends the process, or returns false if it has exited.</summary>
+    public Task<bool> TryFreezeAsync() => TrySignalAsync("STOP");
 
-    /// <summary>Waits for the process to exit and returns whether the exit was unexpected.</summary>
-    internal async Task<bool> WaitForCrashAsync()
+    /// <summary>Resumes the process, or returns false if it has exited.</summary>
+    public Task<bool> TryResumeAsync() => TrySignalAsync("CONT");
+
+    /// <summary>Waits for the process to exit and returns its exit code.</summary>
+    public Task<int> WaitForExitAsync(CancellationToken cancellationToken) => _exitCode.WaitAsync(cancellationToken);
+
+    /// <summary>Waits for the process to exit. Returns null if the test has stopped it.</summary>
+    internal async Task<ProcessExit?> WaitForCrashAsync()
     {
-        await _process.WaitForExitAsync();
-        return !_isStopRequested;
+        var exitCode = await WaitForExitAsync(CancellationToken.None);
+        return _isStopRequested ? null : ProcessExit.Create($"exited with code {exitCode}", Output);
     }
 
     public async ValueTask DisposeAsync()
@@ -161,8 +168,31 @@ public sealed class SiloProcess : IAsyncDisposable
         Directory.Delete(_folder, recursive: true);
     }
 
-    private async Task SignalAsync(string signal) =>
-        await new Shell().RunAsync($"kill -{signal} {_process.Id}", CancellationToken.None);
+    private async Task<int> ReadExitCodeAsync()
+    {
+        await _process.WaitForExitAsync();
+        return _process.ExitCode;
+    }
+
+    private async Task SignalAsync(string signal)
+    {
+        if (!await TrySignalAsync(signal))
+        {
+            throw new InvalidOperationException($"The silo exited before SIG{signal}. It printed:\n{Output}");
+        }
+    }
+
+    private async Task<bool> TrySignalAsync(string signal)
+    {
+        // The ID of a process that has exited may belong to another process by now.
+        if (HasExited)
+        {
+            return false;
+        }
+
+        var (code, _) = await new Shell().TryRunAsync($"kill -{signal} {ProcessId}", CancellationToken.None);
+        return code == 0;
+    }
 
     private void AppendOutput(string? line)
     {

@@ -7,8 +7,10 @@ namespace Actors.SystemKit;
 public sealed class SupervisedSilo(Func<CancellationToken, Task<SiloProcess>> start) : IAsyncDisposable
 {
     private static readonly TimeSpan s_retryDelay = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_restartTimeout = TimeSpan.FromMinutes(4);
 
     private readonly SemaphoreSlim _replaceLock = new(1);
+    private readonly ConcurrentQueue<ProcessExit> _exits = new();
     private SiloProcess? _process;
     private volatile bool _isDisposed;
     private string _earlierOutput = "";
@@ -19,7 +21,10 @@ public sealed class SupervisedSilo(Func<CancellationToken, Task<SiloProcess>> st
     /// <summary>The number of unexpected exits.</summary>
     public int CrashCount { get; private set; }
 
-    /// <summary>The current process.</summary>
+    /// <summary>The unexpected exits, and the failed starts that were retried.</summary>
+    public IReadOnlyCollection<ProcessExit> Exits => _exits;
+
+    /// <summary>The current process. During a restart, this is the process that has exited.</summary>
     public SiloProcess Process => _process ?? throw new InvalidOperationException("The silo was never started.");
 
     /// <summary>Starts a process, replacing the current one. Fails if it exits before it joins the cluster.</summary>
@@ -31,6 +36,27 @@ public sealed class SupervisedSilo(Func<CancellationToken, Task<SiloProcess>> st
     /// </summary>
     public Task StartWithRetriesAsync(CancellationToken cancellationToken) =>
         ReplaceProcessAsync(_process, RetryStartAsync, cancellationToken);
+
+    /// <summary>Returns the running process. If the silo has exited by itself, first waits for its restart.</summary>
+    public async Task<SiloProcess> WaitUntilRunningAsync(CancellationToken cancellationToken)
+    {
+        var started = TimeProvider.System.GetTimestamp();
+        while (true)
+        {
+            var process = Process;
+            if (!process.HasExited)
+            {
+                return process;
+            }
+
+            if (TimeProvider.System.GetElapsedTime(started) > s_restartTimeout)
+            {
+                throw new TimeoutException($"The silo did not restart in {s_restartTimeout}. {_exits.LastOrDefault()}");
+            }
+
+            await Task.Delay(s_retryDelay, TimeProvider.System, cancellationToken);
+        }
+    }
 
     public async ValueTask DisposeAsync()
     {
@@ -91,9 +117,9 @@ public sealed class SupervisedSilo(Func<CancellationToken, Task<SiloProcess>> st
             {
                 return await start(cancellationToken);
             }
-            catch (InvalidOperationException) when (!_isDisposed)
+            catch (InvalidOperationException exception) when (!_isDisposed)
             {
-                // The process exited before it joined the cluster.
+                _exits.Enqueue(ProcessExit.Create("exited before it joined the cluster", exception.Message));
                 await Task.Delay(s_retryDelay, TimeProvider.System, cancellationToken);
             }
         }
@@ -101,8 +127,9 @@ public sealed class SupervisedSilo(Func<CancellationToken, Task<SiloProcess>> st
 
     private async Task RestartOnCrashAsync(SiloProcess process)
     {
-        if (await process.WaitForCrashAsync())
+        if (await process.WaitForCrashAsync() is { } exit)
         {
+            _exits.Enqueue(exit);
             CrashCount++;
             await ReplaceProcessAsync(process, RetryStartAsync, CancellationToken.None);
         }
