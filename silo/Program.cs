@@ -55,7 +55,7 @@ var clusterIdentity = $"{cluster.Id} in {(connections.Redis is null ? "PostgreSQ
 builder.Services.AddActorsStorage(
     builder.Services.GetSettings<DataOptions>().FullPath,
     database,
-    exclusive: true,
+    exclusive: arguments.Command != status,
     arguments.Command == status ? null : clusterIdentity
 );
 if (arguments.Command != status)

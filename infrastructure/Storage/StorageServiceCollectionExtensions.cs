@@ -21,7 +21,9 @@ public static class StorageServiceCollectionExtensions
     {
         services.TryAddSingleton(TimeProvider.System);
         return services
-            .AddSingleton(_ => SqliteDatabase.Open(dataPath, exclusive))
+            .AddSingleton(provider =>
+                SqliteDatabase.Open(dataPath, exclusive, provider.GetService<ILogger<SqliteDatabase>>())
+            )
             .AddSingleton<OrleansDatabase>(provider => new SqliteOrleansDatabase(
                 provider.GetRequiredService<SqliteDatabase>().StateFile
             ))
@@ -47,11 +49,13 @@ public static class StorageServiceCollectionExtensions
     /// <param name="connectionString">An Npgsql connection string, such as <c>Host=…;Database=…;Username=…</c>.</param>
     /// <param name="dataPath">This process's own data folder, in which incoming uploads are spooled.</param>
     /// <param name="cluster">See <see cref="PostgresOptions.Cluster"/>.</param>
+    /// <param name="canConvert">See <see cref="PostgresOptions.CanConvert"/>.</param>
     public static IServiceCollection AddPostgresStorage(
         this IServiceCollection services,
         string connectionString,
         string dataPath,
-        string? cluster = null
+        string? cluster = null,
+        bool canConvert = false
     )
     {
         services.TryAddSingleton(TimeProvider.System);
@@ -61,6 +65,7 @@ public static class StorageServiceCollectionExtensions
                 {
                     ConnectionString = connectionString,
                     Cluster = cluster,
+                    CanConvert = canConvert,
                     StartupTimeout = TimeSpan.FromMinutes(1),
                     StoppingToken = provider.GetService<IHostApplicationLifetime>()?.ApplicationStopping ?? default,
                     OnReplaced = () => ProcessShutdown.Begin(provider.GetService<IHostApplicationLifetime>()),

@@ -21,7 +21,9 @@ public static class SiloHosting
 
     /// <summary>Registers the stores on PostgreSQL if there is a connection string, and otherwise on SQLite.</summary>
     /// <param name="connectionString">The value of <c>ConnectionStrings:Actors</c>, or null.</param>
-    /// <param name="exclusive">Whether to lock the SQLite data folder.</param>
+    /// <param name="exclusive">
+    /// True for a server, which locks the SQLite data folder and converts a database of version 1.0.0.
+    /// </param>
     /// <param name="cluster">See <see cref="PostgresOptions.Cluster"/>.</param>
     public static IServiceCollection AddActorsStorage(
         this IServiceCollection services,
@@ -37,7 +39,9 @@ public static class SiloHosting
         ThreadPool.SetMinThreads(Math.Max(workers, Math.Max(MinThreads, 2 * Environment.ProcessorCount)), completions);
         return string.IsNullOrWhiteSpace(connectionString)
             ? services.AddSqliteStorage(dataPath, exclusive).AddCapabilityStores()
-            : services.AddPostgresStorage(connectionString, dataPath, cluster).AddCapabilityStores();
+            : services
+                .AddPostgresStorage(connectionString, dataPath, cluster, canConvert: exclusive)
+                .AddCapabilityStores();
     }
 
     /// <summary>

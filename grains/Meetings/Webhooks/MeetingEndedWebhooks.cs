@@ -39,7 +39,7 @@ internal sealed class MeetingEndedWebhooks(Tables tables)
             );
             await tables.WriteAsync(
                 """
-                INSERT INTO webhook_conference VALUES (@meeting, @server, @data)
+                INSERT INTO webhook_conference (meeting, server, data) VALUES (@meeting, @server, @data)
                 ON CONFLICT (meeting) DO UPDATE SET server = excluded.server
                 """,
                 new

@@ -2,6 +2,7 @@ using System.Data;
 using System.Data.Common;
 using Dapper;
 using Microsoft.Data.Sqlite;
+using Microsoft.Extensions.Logging.Abstractions;
 using Npgsql;
 
 namespace Actors.Storage;
@@ -110,6 +111,7 @@ public sealed class BackupService(
             }
 
             var manifest = BackupArchive.Read(input, passphrase, AllowUnencrypted, _workFolder, cancellationToken);
+            ConvertUnpackedBackup();
             using (var unpacked = SqliteDatabase.Open(_workFolder, exclusive: false))
             {
                 WorkSecrets.CheckAndUnprotect();
@@ -204,7 +206,8 @@ public sealed class BackupService(
         if (!Schema.IsCurrent(connection))
         {
             throw new InvalidDataException(
-                "The database was written by another version of this program. Make the backup with that version."
+                "The database was written by another version of this program, and was not modified. "
+                    + "Make the backup with that version."
             );
         }
     }
@@ -299,6 +302,21 @@ public sealed class BackupService(
         }
     }
 
+    private void ConvertUnpackedBackup()
+    {
+        try
+        {
+            SqliteConverter.Convert(_workFolder, canConvert: true, NullLogger.Instance);
+        }
+        catch (InvalidDataException exception)
+        {
+            throw new InvalidDataException(
+                $"Nothing was restored. Restore this backup with the version that made it. {exception.Message}",
+                exception
+            );
+        }
+    }
+
     /// <summary>Opens both database files in the work folder on one connection.</summary>
     private SqliteConnection OpenWorkDatabase()
     {
@@ -367,6 +385,7 @@ public sealed class BackupService(
             new PostgresOptions
             {
                 ConnectionString = settings.ConnectionString,
+                CanConvert = replace,
                 CommandTimeoutSeconds = StatementTimeoutSeconds,
             }
         );

@@ -14,7 +14,7 @@ namespace Actors.Storage;
 internal sealed class ClusterLock(string cluster, Action<Exception> onLost)
 {
     /// <summary>The first key of these locks, "Actc" in ASCII.</summary>
-    private const int LockNamespace = 0x41637463;
+    public const int LockNamespace = 0x41637463;
 
     private const string ConflictMessage =
         "The silos of another cluster are using this database. Give all silos the same Cluster:Id, and set "

@@ -25,6 +25,9 @@ public sealed record PostgresOptions
     /// </summary>
     public int MigrationRetries { get; init; } = 15;
 
+    /// <summary>Whether a database of version 1.0.0 is converted. If false, it is refused.</summary>
+    public bool CanConvert { get; init; }
+
     /// <summary>Cancels the startup retries when the process is stopping.</summary>
     public CancellationToken StoppingToken { get; init; }
 

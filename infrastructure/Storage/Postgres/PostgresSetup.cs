@@ -27,6 +27,7 @@ internal static partial class PostgresSetup
     )
     {
         guard ??= new DatabaseRestoreDetector();
+        logger ??= NullLogger.Instance;
         var source = Build(options, guard);
         try
         {
@@ -36,6 +37,7 @@ internal static partial class PostgresSetup
             {
                 try
                 {
+                    PostgresConverter.Convert(options, logger);
                     ConnectionPoolerCheck.ThrowIfSessionsAreShared(options);
                     using var connection = source.OpenConnection();
                     ValidateConfiguration(connection);
@@ -73,7 +75,7 @@ internal static partial class PostgresSetup
 
         void WaitBeforeRetry(IOException problem)
         {
-            LogWaiting(logger ?? NullLogger.Instance, problem.Message);
+            LogWaiting(logger, problem.Message);
             options.StoppingToken.WaitHandle.WaitOne(s_retryDelay);
         }
     }

@@ -10,8 +10,8 @@ using Npgsql;
 namespace Actors.Storage;
 
 /// <summary>
-/// Migrates a database to the current schema. DbUp runs each numbered script that has not been applied yet, in a
-/// transaction of its own.
+/// Migrates a database to the current schema. DbUp runs each script that has not been applied yet, in name order and in
+/// a transaction of its own. A module's first script is its baseline.
 /// </summary>
 internal static class Schema
 {
@@ -22,7 +22,7 @@ internal static class Schema
     /// Precedes every script on PostgreSQL. The pool's settings suit short requests, but a script may read or index a
     /// whole table, and runs in a process that is still slow from starting.
     /// </summary>
-    private const string PostgresScriptSettings = """
+    public const string PostgresScriptSettings = """
         SET LOCAL statement_timeout = 0; SET LOCAL enable_seqscan = on;
         SET LOCAL idle_in_transaction_session_timeout = '30s';
         """;
@@ -31,7 +31,8 @@ internal static class Schema
     /// "Acts" in ASCII. It is the SQLite <c>application_id</c> and the key of the PostgreSQL advisory lock that is held
     /// during migrations.
     /// </summary>
-    private const long ApplicationId = 0x41637473;
+    public const long ApplicationId = 0x41637473;
+
     private static readonly TimeSpan s_scriptTimeout = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan s_lockTimeout = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_lockRetryDelay = TimeSpan.FromMilliseconds(10);
@@ -44,7 +45,7 @@ internal static class Schema
     /// </exception>
     public static void Upgrade(string file, string scripts)
     {
-        using var schemaLock = AcquireLock(Path.Combine(Path.GetDirectoryName(file)!, "schema.lock"));
+        using var schemaLock = LockFolder(Path.GetDirectoryName(file)!);
         // Open the file only if it is new. On POSIX systems, closing any handle to a file releases all of the process's
         // locks on it, including SQLite's. On macOS, FileStream's own lock would also conflict with SQLite's.
         if (!File.Exists(file))
@@ -91,11 +92,6 @@ internal static class Schema
         );
         try
         {
-            if (lockConnection.ExecuteScalar<bool>("SELECT to_regclass('storage_version') IS NOT NULL"))
-            {
-                throw new InvalidDataException(GetLegacyDataMessage("database"));
-            }
-
             var target = DeployChanges.To.PostgresqlDatabase(new PostgresqlConnectionManager(source));
             var scripts = LoadScripts("postgres")
                 .Concat(LoadScripts(TablesFolder))
@@ -124,30 +120,13 @@ internal static class Schema
             .ToHashSet(StringComparer.Ordinal)
             .SetEquals(LoadScripts(TablesFolder).Select(script => script.Name));
 
-    private static void InitializeOrValidate(string connectionString, string file)
-    {
-        using var connection = new SqliteConnection(connectionString);
-        connection.Open();
-        if (connection.ExecuteScalar<long>("SELECT count(*) FROM sqlite_schema") == 0)
-        {
-            connection.Execute($"PRAGMA application_id = {ApplicationId}; PRAGMA journal_mode = WAL");
-        }
-        else if (connection.ExecuteScalar<long>("PRAGMA application_id") != ApplicationId)
-        {
-            throw new InvalidDataException($"The database file {file} belongs to another program.");
-        }
-        else if (connection.ExecuteScalar<long>("PRAGMA user_version") != 0)
-        {
-            throw new InvalidDataException(GetLegacyDataMessage($"data folder ({Path.GetDirectoryName(file)})"));
-        }
-    }
-
     /// <summary>
     /// Waits for the lock file that lets only one process migrate at a time. A CLI command and the API process may
     /// start together, and SQLite has no lock that spans several transactions.
     /// </summary>
-    private static FileStream AcquireLock(string file)
+    public static FileStream LockFolder(string folder)
     {
+        var file = Path.Combine(folder, "schema.lock");
         var startedAt = TimeProvider.System.GetTimestamp();
         while (true)
         {
@@ -167,12 +146,19 @@ internal static class Schema
         }
     }
 
-    /// <summary>
-    /// Returns the error message for a database from an unsupported early version of Actors, which did not use Orleans.
-    /// </summary>
-    private static string GetLegacyDataMessage(string store) =>
-        $"This {store} was written by an old version of this program and cannot be migrated. "
-        + "It was not modified. Start with an empty one.";
+    private static void InitializeOrValidate(string connectionString, string file)
+    {
+        using var connection = new SqliteConnection(connectionString);
+        connection.Open();
+        if (connection.ExecuteScalar<long>("SELECT count(*) FROM sqlite_schema") == 0)
+        {
+            connection.Execute($"PRAGMA application_id = {ApplicationId}; PRAGMA journal_mode = WAL");
+        }
+        else if (connection.ExecuteScalar<long>("PRAGMA application_id") != ApplicationId)
+        {
+            throw new InvalidDataException($"The database file {file} belongs to another program.");
+        }
+    }
 
     /// <summary>Applies the pending scripts. The caller must hold the migration lock.</summary>
     /// <param name="id">The SQL type that replaces <c>$id$</c> in the scripts.</param>

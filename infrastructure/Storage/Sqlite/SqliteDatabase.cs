@@ -1,5 +1,6 @@
 using Dapper;
 using Microsoft.Data.Sqlite;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Actors.Storage;
 
@@ -44,10 +45,13 @@ internal sealed class SqliteDatabase : IDisposable
     /// <param name="dataPath">The data folder. If it is missing, it is created with owner-only permissions.</param>
     /// <param name="exclusive">
     /// Whether to lock the folder. True for the API process. False for CLI commands, which may run alongside it.
+    /// A folder of version 1.0.0 is converted only if it is locked.
     /// </param>
     /// <exception cref="DataFolderInUseException">Another process has locked the folder.</exception>
-    /// <exception cref="InvalidDataException">One of the two database files has been lost.</exception>
-    public static SqliteDatabase Open(string dataPath, bool exclusive = true)
+    /// <exception cref="InvalidDataException">
+    /// One of the two database files has been lost, or they belong to an unsupported version.
+    /// </exception>
+    public static SqliteDatabase Open(string dataPath, bool exclusive = true, ILogger? logger = null)
     {
         var database = new SqliteDatabase(OwnerOnlyFile.CreateFolder(Path.GetFullPath(dataPath)), exclusive);
         try
@@ -60,6 +64,7 @@ internal sealed class SqliteDatabase : IDisposable
             }
 
             database.ThrowIfTablesFileLost();
+            SqliteConverter.Convert(dataPath, canConvert: exclusive, logger ?? NullLogger.Instance);
             Schema.Upgrade(database._tablesFile, Schema.TablesFolder);
             database.ThrowIfStateFileLost();
             Schema.Upgrade(database.StateFile, "sqlite-orleans");
@@ -120,6 +125,14 @@ internal sealed class SqliteDatabase : IDisposable
         }
     }
 
+    public static bool HasContent(string file) => new FileInfo(file) is { Exists: true, Length: > 0 };
+
+    public static InvalidDataException CreateLostFileException(string file) =>
+        new(
+            $"The database file {file} is missing or empty, but the data folder has been used. "
+                + "Put the file back, or run 'restore FILE --replace' with a backup. To start over, use a new folder."
+        );
+
     /// <summary>The tables file is created first, so the state file never exists without it.</summary>
     private void ThrowIfTablesFileLost()
     {
@@ -142,14 +155,6 @@ internal sealed class SqliteDatabase : IDisposable
             throw CreateLostFileException(StateFile);
         }
     }
-
-    private static bool HasContent(string file) => new FileInfo(file) is { Exists: true, Length: > 0 };
-
-    private static InvalidDataException CreateLostFileException(string file) =>
-        new(
-            $"The database file {file} is missing or empty, but the data folder has been used. "
-                + "Put the file back, or run 'restore FILE --replace' with a backup. To start over, use a new folder."
-        );
 
     private static int? ReadProcessId(string folder)
     {

@@ -38,17 +38,9 @@ public abstract class RetentionConformance<THarness> : StorageConformance<THarne
     [Fact]
     public async Task Get_AfterAnUpgrade_AppliesOnlyOldRulesUntilConfirmed()
     {
-        await Storage.GetService<SettingStore>().GetOrCreateAsync("older-data", () => [1], Cancellation);
         await Storage
             .GetService<Tables>()
-            .WriteAsync(
-                """
-                DROP TABLE erasure; DROP TABLE retention_period; DROP TABLE retention_setting;
-                DROP TABLE retention_confirmation; DELETE FROM schemaversions WHERE scriptname LIKE '%030-privacy.sql'
-                """,
-                parameters: null,
-                Cancellation
-            );
+            .WriteAsync("INSERT INTO retention_confirmation (id) VALUES (1)", parameters: null, Cancellation);
         Storage.Restart();
         var periods = CreatePeriods();
 

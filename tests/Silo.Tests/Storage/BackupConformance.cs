@@ -123,7 +123,7 @@ public abstract class BackupConformance : IDisposable
         await serving
             .GetRequiredService<Tables>()
             .WriteAsync(
-                "DELETE FROM schemaversions WHERE scriptname LIKE 'tables/015%'",
+                "DELETE FROM schemaversions WHERE scriptname LIKE 'tables/permits%'",
                 parameters: null,
                 Cancellation
             );

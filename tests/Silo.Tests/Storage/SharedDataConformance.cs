@@ -64,31 +64,6 @@ public abstract class SharedDataConformance<THarness> : StorageConformance<THarn
     }
 
     [Fact]
-    public async Task Migrate_MailRowsThatEarlierErasuresLeft_AreDeleted()
-    {
-        await Storage
-            .GetService<Tables>()
-            .WriteAsync(
-                """
-                INSERT INTO mail (id, state, tries, next_attempt_at, payload) VALUES
-                  ('erased-1', 4, 0, 0, @empty), ('ticket-test-1>ada@x.org', 2, 1, 0, @empty),
-                  ('print-unknown-1>ada@x.org', 3, 1, 0, @empty), ('code-1>lin@x.org', 2, 1, 0, @empty),
-                  ('ticket-test-2>lin@x.org', 1, 0, 0, @empty);
-                DELETE FROM schemaversions WHERE scriptname LIKE '%060-mail-keys.sql'
-                """,
-                new { empty = Array.Empty<byte>() },
-                Cancellation
-            );
-
-        Storage.Restart();
-
-        var ids = await Storage
-            .GetService<Tables>()
-            .ListAsync<string>("SELECT id FROM mail ORDER BY id", null, Cancellation);
-        Assert.Equal(["code-1>lin@x.org", "ticket-test-2>lin@x.org"], ids);
-    }
-
-    [Fact]
     public async Task EraseWebhooks_FailingDelivery_IsDeletedAndNoLongerBlocksTheWebhook()
     {
         var hooks = Storage.GetService<WebhookStore>();

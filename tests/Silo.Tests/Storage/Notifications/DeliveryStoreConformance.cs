@@ -233,20 +233,10 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
     }
 
     [Fact]
-    public async Task ListFormerOwners_OfAPushEndpoint_ReturnsEarlierUsersEvenFromBeforeTheMigration()
+    public async Task ListFormerOwners_OfAPushEndpoint_ReturnsEarlierUsers()
     {
         var endpoint = Sample.CreateTarget("phone", Sample.DefaultQueueKey).Endpoint;
-        await AddAsync(Sample.CreateDelivery("n1", "phone"), Sample.CreateDelivery("n1", "desk"));
-        await AddAsync(Sample.CreateDelivery("n2", "phone"));
-        await Storage
-            .GetService<Tables>()
-            .WriteAsync(
-                "DROP TABLE push_subscriber; "
-                    + "DELETE FROM schemaversions WHERE scriptname LIKE '%006-push-subscribers.sql'",
-                parameters: null,
-                Cancellation
-            );
-        Storage.Restart();
+        await Deliveries.SetEndpointOwnerAsync("ada", "phone", endpoint, Cancellation);
 
         await Deliveries.SetEndpointOwnerAsync("bob", "borrowed", endpoint, Cancellation);
         Assert.Equal(("ada", "phone"), Assert.Single(await Deliveries.ListFormerOwnersAsync(endpoint, Cancellation)));

@@ -1,2 +1,0 @@
--- A restore is one transaction: nothing is left to be resumed.
-DROP TABLE storage_migration;

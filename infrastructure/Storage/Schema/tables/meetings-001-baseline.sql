@@ -1,0 +1,62 @@
+-- Meetings and BigBlueButton servers. platform-001-baseline.sql explains the type variables and the unit of time.
+
+-- The list of meetings. Their grains hold the rest.
+-- number: identifies the meeting in the console, because its ID grants access.
+-- cancelled: whether a closed meeting was closed by cancelling it.
+CREATE TABLE meeting (
+  number     $id$,
+  id         $key$   NOT NULL UNIQUE,
+  slug       text    NOT NULL,
+  name       text    NOT NULL,
+  search_key $key$   NOT NULL,
+  created    bigint  NOT NULL,
+  starts     bigint,
+  closed     bigint,
+  cancelled  boolean NOT NULL DEFAULT FALSE
+);
+
+CREATE INDEX meeting_created ON meeting (created, number);
+CREATE INDEX meeting_starts ON meeting (starts);
+
+-- Finds people in the state of meeting grains. link: the number of a personal link, or 0 for the meeting's own texts.
+-- id: a hash that names the record in data-subject requests, because the meeting's ID grants access.
+CREATE TABLE meeting_record (
+  id         $uuid$  NOT NULL PRIMARY KEY,
+  meeting    $uuid$  NOT NULL,
+  link       integer NOT NULL,
+  search_key text    NOT NULL,
+  link_id    text,
+  email      text,
+  user_id    text
+);
+
+CREATE INDEX meeting_record_meeting ON meeting_record (meeting);
+
+-- The BigBlueButton servers that were added at run time. pool: the slug whose meetings the server shares, or NULL.
+CREATE TABLE bbb_server (
+  name     $key$ NOT NULL PRIMARY KEY,
+  pool     text,
+  settings text  NOT NULL
+);
+
+-- Recordings that must still be deleted from a BigBlueButton server. The meeting itself may no longer exist.
+-- started_before: later recordings are kept. watch_until: until then, the server may still be processing one.
+-- is_erasure: 1 if an erasure requested the deletion, or 0 if retention did.
+CREATE TABLE meeting_recording_deletion (
+  meeting        $uuid$  NOT NULL,
+  server         $key$   NOT NULL,
+  started_before bigint  NOT NULL,
+  watch_until    bigint  NOT NULL,
+  is_erasure     integer NOT NULL,
+  due_at         bigint  NOT NULL,
+  PRIMARY KEY (meeting, server)
+);
+
+CREATE INDEX meeting_recording_deletion_due ON meeting_recording_deletion (due_at);
+
+-- Running conferences whose end is reported to webhooks. data: JSON. The payload of that event.
+CREATE TABLE webhook_conference (
+  meeting $uuid$ NOT NULL PRIMARY KEY,
+  server  text   NOT NULL,
+  data    text   NOT NULL
+);

@@ -1,0 +1,129 @@
+-- Notifications and Web Push. platform-001-baseline.sql explains the type variables and the unit of time.
+
+-- Recipients ----------------------------------------------------------------------------------------------------------
+
+-- The users who have grain state. A row is written before the state, and deleted after it.
+-- active_at: when the user or one of their devices was last active, accurate to a day.
+CREATE TABLE push_user (
+  user_id   $key$  NOT NULL PRIMARY KEY,
+  active_at bigint NOT NULL
+);
+
+CREATE INDEX push_user_active ON push_user (active_at, user_id);
+
+-- The devices that subscribed with each push endpoint. An endpoint belongs to its newest row. The devices of its
+-- earlier rows are being removed.
+CREATE TABLE push_subscriber (
+  place    $id$,
+  endpoint $key$ NOT NULL,
+  user_id  $key$ NOT NULL,
+  device   $key$ NOT NULL
+);
+
+CREATE INDEX push_subscriber_endpoint ON push_subscriber (endpoint);
+CREATE INDEX push_subscriber_device ON push_subscriber (user_id, device);
+
+-- confirmed: when the member was last added again, accurate to a day. NULL until then.
+CREATE TABLE push_group_member (
+  group_id  $key$  NOT NULL,
+  user_id   $key$  NOT NULL,
+  added     bigint NOT NULL,
+  confirmed bigint,
+  PRIMARY KEY (group_id, user_id)
+);
+
+CREATE INDEX push_group_member_user ON push_group_member (user_id);
+CREATE INDEX push_group_member_confirmed ON push_group_member (coalesce(confirmed, added));
+
+-- Messages ------------------------------------------------------------------------------------------------------------
+
+-- A message's content, stored once for all recipients. They are user_id, group_id, or else in push_message_users.
+-- total, told, last, done: the progress of the fan-out. told counts the notified users, and last is the latest one.
+-- reference: a hash of the ID, which identifies the message for staff. search_key: normalised text for their searches.
+CREATE TABLE push_message (
+  id          $key$   NOT NULL PRIMARY KEY,
+  fingerprint $bytes$ NOT NULL,
+  content     $bytes$ NOT NULL,
+  created     bigint  NOT NULL,
+  due         bigint  NOT NULL,
+  group_id    $key$,
+  user_id     $key$,
+  total       integer NOT NULL,
+  told        integer NOT NULL,
+  last        $key$,
+  done        boolean NOT NULL,
+  reference   $key$,
+  search_key  text
+);
+
+CREATE INDEX push_message_unfinished ON push_message (due) WHERE NOT done;
+CREATE INDEX push_message_done ON push_message (created) WHERE done;
+CREATE INDEX push_message_reference ON push_message (reference);
+CREATE INDEX push_message_created ON push_message (created, id);
+CREATE INDEX push_message_user ON push_message (user_id, due) WHERE user_id IS NOT NULL;
+CREATE INDEX push_message_last ON push_message (last) WHERE last IS NOT NULL;
+
+-- A message's recipients, in the order given. Each row holds a JSON array of 1,000 users, so that 100,000 can be stored
+-- within one request.
+CREATE TABLE push_message_users (
+  message $key$   NOT NULL,
+  chunk   integer NOT NULL,
+  users   text    NOT NULL
+);
+
+CREATE UNIQUE INDEX push_message_users_chunk ON push_message_users (message, chunk);
+
+-- One message for one user. place: the insertion order, which is nearly that of created.
+-- mark: 0 new, 1 acknowledged, 2 forgotten.
+-- devices: JSON. The user's devices at the time, and what held the notification back from each.
+-- replacement_key: the user's next notification with the same key replaces this one, whose key is then set to NULL.
+CREATE TABLE notification (
+  place           $id$,
+  user_id         $key$    NOT NULL,
+  id              $key$    NOT NULL,
+  message         $key$    NOT NULL,
+  created         bigint   NOT NULL,
+  valid_to        bigint,
+  mark            smallint NOT NULL DEFAULT 0,
+  marked_at       bigint,
+  devices         text,
+  replacement_key $key$
+);
+
+CREATE UNIQUE INDEX notification_id ON notification (user_id, id);
+CREATE INDEX notification_list ON notification (user_id, created, id) WHERE mark < 2;
+CREATE INDEX notification_new ON notification (user_id, created, id) WHERE mark = 0;
+CREATE INDEX notification_message ON notification (message, user_id);
+
+-- The Web Push queue: one notification for one device. origin, part: the queue, by push service.
+-- kind: 0 shows the notification, 1 withdraws it. priority: 0 for a message to one user, 1 for a message to many.
+-- state: 0 pending, 1 retrying. The others are final: 2 sent, 3 failed, 4 expired, 5 subscription gone.
+-- last_reason: the push service's explanation of the last refusal.
+CREATE TABLE push_delivery (
+  place        $id$,
+  notification $key$    NOT NULL,
+  device       $key$    NOT NULL,
+  kind         smallint NOT NULL,
+  user_id      $key$    NOT NULL,
+  message      $key$    NOT NULL,
+  priority     smallint NOT NULL,
+  origin       $key$    NOT NULL,
+  part         smallint NOT NULL,
+  endpoint     $key$    NOT NULL,
+  p256dh       $bytes$  NOT NULL,
+  auth         $bytes$  NOT NULL,
+  queued       bigint   NOT NULL,
+  due          bigint   NOT NULL,
+  expires      bigint   NOT NULL,
+  state        smallint NOT NULL DEFAULT 0,
+  attempts     integer  NOT NULL DEFAULT 0,
+  last_status  integer,
+  last_reason  text,
+  last_attempt bigint,
+  shown_at     bigint
+);
+
+CREATE UNIQUE INDEX push_delivery_id ON push_delivery (notification, device, kind);
+CREATE INDEX push_delivery_due ON push_delivery (origin, part, priority, due, queued) WHERE state < 2;
+CREATE INDEX push_delivery_message ON push_delivery (message, state) WHERE kind = 0;
+CREATE INDEX push_delivery_user ON push_delivery (user_id, device, state, last_attempt);

@@ -1,0 +1,152 @@
+-- Dossiers, permits and reports. platform-001-baseline.sql explains the type variables and the unit of time.
+-- Dates (starts, ends, month) are day numbers, counted from 0001-01-01.
+
+-- Dossiers ------------------------------------------------------------------------------------------------------------
+
+-- record: the dossier and its certificate as JSON. The other columns repeat what is searched, counted and listed.
+-- etag: chosen by the writer, which can thereby recognise its own write after an error.
+-- next_look: when the dossier's alerts must be evaluated again. faults: a JSON array, or NULL if there are none.
+-- origin: identifies the source from which the dossier was last imported. NULL if it came through the API.
+CREATE TABLE permit_case (
+  key          $key$    NOT NULL PRIMARY KEY,
+  version      bigint   NOT NULL,
+  etag         bigint   NOT NULL DEFAULT 0,
+  saved_at     bigint   NOT NULL,
+  next_look    bigint,
+  source_id    $key$,
+  origin       $key$,
+  group_id     $key$    NOT NULL,
+  group_label  text     NOT NULL,
+  state        smallint NOT NULL,
+  initiated_at bigint,
+  received_at  bigint,
+  processed_at bigint,
+  starts       integer,
+  ends         integer,
+  nationality  text,
+  faults       $bytes$,
+  record       $bytes$  NOT NULL
+);
+
+CREATE INDEX permit_case_look ON permit_case (next_look, key) WHERE next_look IS NOT NULL;
+CREATE INDEX permit_case_source ON permit_case (source_id, key) WHERE source_id IS NOT NULL;
+CREATE INDEX permit_case_origin ON permit_case (origin) WHERE origin IS NOT NULL;
+CREATE INDEX permit_case_count ON permit_case (group_id, state);
+CREATE INDEX permit_case_faulty ON permit_case (key) WHERE faults IS NOT NULL;
+
+-- A covering index for the monthly reports. It starts with the time rather than the group, so that dossiers that are
+-- processed together are written to the same pages.
+CREATE INDEX permit_case_processed ON permit_case (
+  processed_at, key, group_id, state, initiated_at, received_at, starts, ends, nationality, group_label
+) WHERE processed_at IS NOT NULL;
+
+-- The dossiers that were deleted at the end of their retention period. fingerprint: a hash of the dossier's key.
+CREATE TABLE permit_expired (
+  fingerprint $key$  NOT NULL PRIMARY KEY,
+  expired_at  bigint NOT NULL
+);
+
+-- A dossier has at most one alert for each code. record: the alert as JSON.
+-- handled, snoozed_until: what staff did with the alert, for the filters of the list.
+CREATE TABLE permit_alert (
+  key           $key$    NOT NULL,
+  code          smallint NOT NULL,
+  group_id      $key$    NOT NULL,
+  opened_at     bigint   NOT NULL,
+  closed        boolean  NOT NULL,
+  mail          smallint NOT NULL,
+  handled       boolean,
+  snoozed_until bigint,
+  record        $bytes$  NOT NULL,
+  PRIMARY KEY (key, code)
+);
+
+CREATE INDEX permit_alert_open ON permit_alert (opened_at, key, code, group_id, mail, handled, snoozed_until, closed)
+  WHERE NOT closed;
+CREATE INDEX permit_alert_closed ON permit_alert (opened_at, key, code, group_id, mail) WHERE closed;
+CREATE INDEX permit_alert_unfilled ON permit_alert (key) WHERE handled IS NULL;
+
+-- The dossier source --------------------------------------------------------------------------------------------------
+
+-- The source and the mapping of fields that were entered in the console. The table has at most one row.
+-- address, procedure_number and token are all NULL without a source. token is encrypted if Secrets:Key is set.
+CREATE TABLE permit_source (
+  name             $key$ NOT NULL PRIMARY KEY,
+  address          text,
+  procedure_number integer,
+  token            text,
+  mapping          text  NOT NULL
+);
+
+-- Where the next synchronisation starts, in the source's own time. The table has at most one row.
+-- fingerprint: a hash of the settings with which the dossiers were read. With other settings, all are read again.
+-- complete_origin: the source's origin if its last synchronisation left no dossier unread, otherwise NULL.
+CREATE TABLE permit_source_cursor (
+  name              $key$ NOT NULL PRIMARY KEY,
+  fingerprint       text  NOT NULL,
+  changes           bigint,
+  pending_deletions bigint,
+  deletions         bigint,
+  complete_origin   $key$
+);
+
+-- The history of scheduled runs. done: the number of items processed.
+CREATE TABLE permit_run (
+  id       $uuid$ NOT NULL PRIMARY KEY,
+  schedule $key$  NOT NULL,
+  started  bigint NOT NULL,
+  ended    bigint,
+  done     bigint NOT NULL,
+  error    text
+);
+
+CREATE INDEX permit_run_started ON permit_run (schedule, started);
+
+-- Permits -------------------------------------------------------------------------------------------------------------
+
+-- The data for public validity checks. ends: the last day, or NULL if the permit has none.
+CREATE TABLE permit (
+  key    $key$   NOT NULL PRIMARY KEY,
+  number bigint  NOT NULL,
+  ends   integer,
+  record $bytes$ NOT NULL
+);
+
+CREATE INDEX permit_number ON permit (number);
+CREATE INDEX permit_ends ON permit (ends) WHERE ends IS NOT NULL;
+
+-- The log of validity checks. place: the insertion order, which is nearly that of at.
+CREATE TABLE permit_lookup (
+  place  $id$,
+  at     bigint  NOT NULL,
+  number bigint  NOT NULL,
+  valid  boolean NOT NULL,
+  client text    NOT NULL
+);
+
+CREATE INDEX permit_lookup_number ON permit_lookup (number, place);
+
+-- Reports -------------------------------------------------------------------------------------------------------------
+
+-- The monthly report of each group. month: its first day.
+CREATE TABLE permit_report (
+  month       integer NOT NULL,
+  group_id    $key$   NOT NULL,
+  revision    integer NOT NULL,
+  computed_at bigint  NOT NULL,
+  mailed_at   bigint,
+  report      $bytes$ NOT NULL,
+  PRIMARY KEY (month, group_id)
+);
+
+-- How many erased and expired dossiers belong in each line of a monthly report. month: its first day.
+CREATE TABLE permit_removed_count (
+  month       integer  NOT NULL,
+  group_id    $key$    NOT NULL,
+  state       smallint NOT NULL,
+  is_long     boolean  NOT NULL,
+  nationality text     NOT NULL,
+  group_label text     NOT NULL,
+  amount      integer  NOT NULL,
+  PRIMARY KEY (month, group_id, state, is_long, nationality)
+);
