@@ -2,8 +2,6 @@ using Actors.Browser.Tests;
 using Xunit.Sdk;
 using Xunit.v3;
 
-// Run more tests in parallel than there are cores, because browser tests spend much of their time waiting.
-[assembly: CollectionBehavior(MaxParallelThreads = 5)]
 [assembly: TestCollectionOrderer(typeof(LongTestsFirst))]
 
 namespace Actors.Browser.Tests;
