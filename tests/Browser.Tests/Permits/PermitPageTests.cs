@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using static Microsoft.Playwright.Assertions;
 
 namespace Actors.Browser.Tests.Permits;
@@ -64,8 +65,8 @@ public sealed class PermitPageTests
         await Expect(page.Locator("#meaning")).ToContainTextAsync("date of birth 11 December 1990");
         await Expect(page.Locator("#verdict")).ToHaveTextAsync("Not valid");
 
-        var asked = new List<string>();
-        page.Request += (_, request) => asked.Add(request.Url);
+        var asked = new ConcurrentQueue<string>();
+        page.Request += (_, request) => asked.Enqueue(request.Url);
         await page.GotoAsync("about:blank");
         await page.GotoAsync(link);
         await Expect(page.Locator("#verdict")).ToHaveTextAsync("Valid");

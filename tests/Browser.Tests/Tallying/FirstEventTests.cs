@@ -29,6 +29,7 @@ public sealed class FirstEventTests
         );
         await Expect(desk.DetailValue("New")).ToHaveTextAsync("500");
         await desk.ClickAsync("Import", desk.MainContent.Locator("form"));
+        await Expect(desk.MainContent).ToContainTextAsync("The import is finished.");
         await desk.ClickAsync("Badges");
         var badges = new Printout(await desk.DownloadAsync("Download PDF"));
         Assert.Equal(63, (await badges.ReadPageTextsAsync()).Length);
