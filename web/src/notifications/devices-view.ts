@@ -19,6 +19,7 @@ export function getTestOutcome(delivery: Delivery | undefined): TestOutcome {
 export class DevicesView {
   private devices: readonly Device[] = [];
   private ownDeviceId: string | null = null;
+  private latestRequestId = 0;
   private readonly statusTexts = new Map<string, string>();
 
   constructor(
@@ -33,9 +34,13 @@ export class DevicesView {
 
   /** Reloads the devices. `own` is this browser's device ID, or null if it is not subscribed. */
   refresh(own: string | null): Promise<void> {
+    const requestId = ++this.latestRequestId;
     return this.service.runAndShowErrors(async () => {
       this.ownDeviceId = own;
-      this.devices = (await this.service.request<{ items: readonly Device[] }>('GET', 'subscriptions')).items;
+      const { items } = await this.service.request<{ items: readonly Device[] }>('GET', 'subscriptions');
+      // Discard a stale response if a newer refresh has started.
+      if (requestId !== this.latestRequestId) return;
+      this.devices = items;
       byId('devices').hidden = false;
       this.show();
     });
