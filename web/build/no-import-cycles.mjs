@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import ts from 'typescript';
 
@@ -9,12 +9,28 @@ const compilerOptions = { moduleResolution: ts.ModuleResolutionKind.Bundler };
  * @param {string} file
  * @param {string} text
  */
-function findImports(file, text = readFileSync(file, 'utf8')) {
+function findImports(file, text) {
   return ts.preProcessFile(text).importedFiles.flatMap(({ fileName, pos }) => {
     if (!fileName.startsWith('.')) return [];
     const { resolvedModule } = ts.resolveModuleName(fileName, file, compilerOptions, ts.sys);
     return resolvedModule ? [{ target: resolve(resolvedModule.resolvedFileName), position: pos }] : [];
   });
+}
+
+/** @type {Map<string, { modified: number, imports: ReturnType<typeof findImports> }>} */
+const savedFiles = new Map();
+
+/**
+ * Returns the imports of a saved file. They are cached, because every search visits many files.
+ * @param {string} file
+ */
+function readImports(file) {
+  const modified = statSync(file).mtimeMs;
+  const cached = savedFiles.get(file);
+  if (cached?.modified === modified) return cached.imports;
+  const imports = findImports(file, readFileSync(file, 'utf8'));
+  savedFiles.set(file, { modified, imports });
+  return imports;
 }
 
 /**
@@ -28,7 +44,7 @@ function findChain(from, to, visited) {
   if (from === to) return [to];
   if (visited.has(from)) return null;
   visited.add(from);
-  for (const { target } of findImports(from)) {
+  for (const { target } of readImports(from)) {
     const chain = findChain(target, to, visited);
     if (chain) return [from, ...chain];
   }
