@@ -96,8 +96,14 @@ internal sealed class StadiumCampaign : IAsyncDisposable
     /// <summary>Waits for the background job that indexes the scans. It would otherwise slow the first phone.</summary>
     private async Task WaitForAttendeeListAsync()
     {
-        using var client = Api.CreateRetryingClient();
-        using var response = await client.GetAsync($"/api/campaigns/{Slug}/certificates");
-        response.EnsureSuccessStatusCode();
+        using var client = Api.CreateClient();
+        await Poll.UntilAsync(
+            async () =>
+            {
+                using var response = await client.GetAsync($"/api/campaigns/{Slug}/certificates");
+                return response.IsSuccessStatusCode;
+            },
+            CancellationToken.None
+        );
     }
 }

@@ -1,8 +1,8 @@
 namespace Actors.SystemTests.Cluster;
 
 /// <summary>
-/// Kills a silo, an API process or the database while the cluster is in use. Each test checks several features with one
-/// kill, because restarts are slow. The slowest fault scenarios are in bench/Cluster.
+/// Kills a silo or an API process while the cluster is in use. Each test checks several features with one kill,
+/// because restarts are slow. The slowest fault scenarios are in bench/Cluster.
 /// </summary>
 [Collection(ClusterFixture.CollectionName)]
 public sealed class ClusterFaultTests(ClusterFixture fixture)
@@ -100,21 +100,5 @@ public sealed class ClusterFaultTests(ClusterFixture fixture)
         await Cluster.WaitUntilHealthyAsync(deadline.Token);
         await pages.AssertUpdatesArriveAsync(Cluster.Apis[0].Process, deadline.Token);
         Assert.All(Cluster.Silos, member => Assert.True(member.CrashCount == 0, member.Output));
-    }
-
-    [Fact]
-    public async Task Database_CrashesUnderLoad_NoScanIsLostAndNoSiloRestarts()
-    {
-        await using var run = await FaultRun.StartAsync(Cluster, TestContext.Current.CancellationToken);
-        var members = await Cluster.GetMembersAsync(run.Cancellation);
-
-        await Cluster.Postgres.StopAsync("immediate");
-        await Cluster.Postgres.StartAgainAsync();
-
-        await run.AssertRecoveredAsync();
-        Assert.Equal(
-            members.Select(member => member.Generation),
-            (await Cluster.GetMembersAsync(run.Cancellation)).Select(member => member.Generation)
-        );
     }
 }

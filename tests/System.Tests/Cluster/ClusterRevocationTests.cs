@@ -19,7 +19,7 @@ public sealed class ClusterRevocationTests(ClusterFixture fixture)
     [Fact]
     public async Task Terminals_WhoseTokenIsRevoked_AreDisconnected()
     {
-        using var staff = AdminApi.CreateRetryingClient();
+        using var staff = AdminApi.CreateClient();
         var (kioskId, kioskToken) = await CreateTerminalAsync(staff);
         var (windowsId, windowsToken) = await CreateTerminalAsync(staff);
         await using var kiosk = await HubClient.ConnectAsync(
@@ -60,7 +60,7 @@ public sealed class ClusterRevocationTests(ClusterFixture fixture)
     [InlineData("validity_start", "2100-01-01T00:00:00Z")]
     public async Task ReaderPage_WhenTheReaderIsExpiredOrNotYetValid_IsDisconnected(string limit, string time)
     {
-        using var staff = AdminApi.CreateRetryingClient();
+        using var staff = AdminApi.CreateClient();
         var campaign = $"thrown-out-{Guid.NewGuid():N}";
         using var created = await staff.PutAsJsonAsync(
             $"/api/campaigns/{campaign}",

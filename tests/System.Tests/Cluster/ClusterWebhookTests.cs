@@ -10,7 +10,7 @@ public sealed class ClusterWebhookTests(ClusterFixture fixture)
     public async Task Webhook_WithAlertsFromSeveralSilos_ReceivesThemInOrder()
     {
         await using var receiver = await WebhookReceiver.StartAsync();
-        using var admin = fixture.Cluster.Apis[0].Process.CreateRetryingClient();
+        using var admin = fixture.Cluster.Apis[0].Process.CreateClient();
         var hook = new Api.Webhooks.WebhookBody("CRM", receiver.Url, ["alert.opened"], "it@example.org");
         using var created = await admin.PostAsJsonAsync("/api/webhooks", hook, Cancellation);
         created.EnsureSuccessStatusCode();

@@ -16,7 +16,7 @@ public sealed class FailoverTests
         string[] endpoint = ["--Cluster:Endpoint", $"127.0.0.1:{LoopbackPorts.Allocate()}"];
         await using var silo = await SiloProcess.StartAsync(database, Cancellation, endpoint);
         await using var api = await ApiProcess.StartAsync(Cancellation, "--ConnectionStrings:Actors", database);
-        using var client = api.CreateRetryingClient();
+        using var client = api.CreateClient();
         var ticket = await RecoveringReader.CreateCampaignWithTicketAsync(client);
         var north = await RecoveringReader.CreateAsync(client, "North");
         var south = await RecoveringReader.CreateAsync(client, "South");

@@ -15,7 +15,7 @@ internal sealed class HubScenario : IAsyncDisposable
     public static async Task<HubScenario> ConnectAsync(ApiProcess api, CancellationToken cancellationToken)
     {
         var scenario = new HubScenario();
-        using var client = api.CreateRetryingClient();
+        using var client = api.CreateClient();
         using var created = await client.PutAsJsonAsync(
             $"/api/campaigns/{scenario._campaign}",
             new { name = "Door" },

@@ -30,7 +30,7 @@ internal sealed class MeetingScenario : IDisposable
     )
     {
         var scenario = new MeetingScenario(cluster, bbb);
-        using var admin = cluster.Apis[0].Process.CreateRetryingClient();
+        using var admin = cluster.Apis[0].Process.CreateClient();
         var meetings = await Task.WhenAll(
             Enumerable.Range(0, MeetingCount).Select(number => CreateMeetingAsync(admin, number, cancellationToken))
         );

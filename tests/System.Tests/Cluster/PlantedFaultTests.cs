@@ -49,7 +49,7 @@ public sealed class PlantedFaultTests(ClusterFixture fixture)
 
     private async Task SetUpCampaignAsync()
     {
-        using var client = Cluster.Apis[0].Process.CreateRetryingClient();
+        using var client = Cluster.Apis[0].Process.CreateClient();
         await EnsureSuccessAsync(
             client.PutAsJsonAsync($"/api/campaigns/{_campaign}", new { name = "Door" }, Cancellation)
         );
@@ -71,7 +71,7 @@ public sealed class PlantedFaultTests(ClusterFixture fixture)
 
     private async Task<Guid> ScanAsync()
     {
-        using var client = Cluster.Apis[1].Process.CreateRetryingClient(admin: false);
+        using var client = Cluster.Apis[1].Process.CreateClient(admin: false);
         var scan = Guid.NewGuid();
         var now = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000.0;
         while (true)

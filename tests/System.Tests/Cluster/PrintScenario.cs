@@ -56,7 +56,7 @@ internal sealed class PrintScenario : IAsyncDisposable
 
     private static async Task PrintAsync(ApiProcess api, string code, string pin, CancellationToken cancellationToken)
     {
-        using var client = api.CreateRetryingClient(admin: false);
+        using var client = api.CreateClient(admin: false);
         using var printed = await client.PostAsJsonAsync(
             "/print/qr".ToUri(),
             new { qr_token = code, files = new[] { pin } },
@@ -67,7 +67,7 @@ internal sealed class PrintScenario : IAsyncDisposable
 
     private static async Task<string> CreateTerminalAsync(ApiProcess api, CancellationToken cancellationToken)
     {
-        using var admin = api.CreateRetryingClient();
+        using var admin = api.CreateClient();
         using var created = await admin.PostAsJsonAsync(
             "/api/print/terminals".ToUri(),
             new { name = "Hall" },

@@ -172,14 +172,6 @@ public sealed class ApiProcess : IAsyncDisposable
     /// <param name="admin">Whether the client sends the admin token.</param>
     public HttpClient CreateClient(bool admin = true) => Configure(new HttpClient(), admin);
 
-    /// <summary>
-    /// Creates a client that repeats a request after a 503 response, as the API asks its clients to. Use it on a shared
-    /// cluster, where a connection may still be broken by the fault that an earlier test injected.
-    /// </summary>
-    /// <param name="admin">Whether the client sends the admin token.</param>
-    public HttpClient CreateRetryingClient(bool admin = true) =>
-        Configure(new HttpClient(new RetryAfterHandler()), admin);
-
     /// <summary>Creates an anonymous client that connects from another local address, such as 127.0.0.7.</summary>
     public HttpClient CreateClientFrom(string address) =>
         new(
