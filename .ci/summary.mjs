@@ -1,10 +1,10 @@
 // Repeats the failures of a CI run, prints "N passed, N failed", and fails unless everything passed.
-//   node .ci/summary.mjs <results folder> <test project ...>
-// A skipped test, a failed step and a project without results all count as failures.
+//   node .ci/summary.mjs <results folder> <test project[:namespace,...] ...>
+// A skipped test, a failed step and a project or namespace without results all count as failures.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-const [folder, ...projects] = process.argv.slice(2);
+const [folder, ...expected] = process.argv.slice(2);
 const read = (name) => readFileSync(join(folder, name), 'utf8');
 const reports = readdirSync(folder)
   .filter((name) => name.endsWith('.trx'))
@@ -12,7 +12,7 @@ const reports = readdirSync(folder)
 
 let passed = 0;
 const failures = [];
-for (const project of projects) {
+for (const [project, namespaces] of expected.map((argument) => argument.split(':'))) {
   const report = reports.find((text) => text.toLowerCase().includes(`actors.${project}.tests.dll`.toLowerCase()));
   const results = parseResults(report ?? '');
   const notPassed = results.filter(({ outcome }) => outcome !== 'Passed');
@@ -20,6 +20,11 @@ for (const project of projects) {
   passed += results.length - notPassed.length;
   failures.push(...notPassed.map(({ name, outcome, message }) => `${name} (${outcome})\n${message}`));
   if (results.length === 0) failures.push(`${project}.Tests ran no test`);
+  for (const namespace of namespaces?.split(',') ?? []) {
+    if (!results.some(({ name }) => name.includes(`Tests.${namespace}.`))) {
+      failures.push(`${project}.Tests ran no test in ${namespace}`);
+    }
+  }
 }
 
 const failedSteps = read('failed-steps').split('\n').filter(Boolean);

@@ -1,21 +1,23 @@
 #!/usr/bin/env bash
 # Lists the Debian packages that a level of tests needs and this machine lacks, and installs them if you agree.
-#   tests/install-prerequisites.sh [system|deployment] [--yes]
-# The default level is system; deployment includes it. dotnet test needs none of these packages.
+#   tests/install-prerequisites.sh [gate|full|deployment] [--yes]
+# Each level includes the ones before it, and the default is full. dotnet test needs none of these packages.
 set -euo pipefail
 
-level=system
+level=full
 confirmed=false
 for argument; do
     case $argument in
-    system | deployment) level=$argument ;;
+    gate | full | deployment) level=$argument ;;
     --yes) confirmed=true ;;
     *)
-        echo "Unknown argument '$argument'. Usage: $0 [system|deployment] [--yes]" >&2
+        echo "Unknown argument '$argument'. Usage: $0 [gate|full|deployment] [--yes]" >&2
         exit 2
         ;;
     esac
 done
+
+declare -A rank=([gate]=1 [full]=2 [deployment]=3)
 
 is_installed() {
     local alternatives probe
@@ -32,20 +34,20 @@ is_installed() {
 
 missing=()
 while read -r row_level name probe packages; do
-    if [[ $row_level == system || $row_level == "$level" ]] && ! is_installed "$probe"; then
+    if ((rank[$row_level] <= rank[$level])) && ! is_installed "$probe"; then
         if [ "$packages" = - ]; then
             echo "The $name tests need ${probe//|/ or }, which Debian does not have. Install it first." >&2
             exit 1
         fi
-        [ ${#missing[@]} -gt 0 ] || echo "The $level tests need these packages:"
+        [ ${#missing[@]} -gt 0 ] || echo "The level $level needs these packages:"
         printf '  %-12s %s\n' "$name" "$packages"
         read -ra names <<<"$packages"
         missing+=("${names[@]}")
     fi
-done <"$(dirname "$0")/prerequisites.txt"
+done < <(grep '^[a-z]' "$(dirname "$0")/prerequisites.txt")
 
 if [ ${#missing[@]} = 0 ]; then
-    echo "Everything that the $level tests need is installed."
+    echo "Everything that the level $level needs is installed."
     exit 0
 fi
 

@@ -4,12 +4,15 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
 
 permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:
@@ -32,9 +35,10 @@ jobs:
           node-version: 22
       - run: dotnet test
 
+  # Every change runs the gate. The nightly run, or one that is started by hand, runs .ci/run --full.
   system:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 90
     # The system tests use Debian's packages; Ubuntu ships its browsers only as snaps. Network namespaces and the
     # converter's sandbox need a privileged container, and --init reaps the processes that the tests kill.
     container:
@@ -47,6 +51,8 @@ jobs:
           apt-get install --yes --no-install-recommends ca-certificates curl git libicu72 procps tzdata
       - uses: actions/checkout@v5
         with:
+          # The upgrade test builds the last release from the history.
+          fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-dotnet@v5
         with:
@@ -56,6 +62,9 @@ jobs:
           node-version: 22
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run
+        if: github.event_name == 'push' || github.event_name == 'pull_request'
+      - run: .ci/run --full
+        if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
       - uses: actions/upload-artifact@v4
         if: failure()
         with:

@@ -34,7 +34,7 @@ public sealed class PrerequisitesTests
         );
 
         Assert.Contains(
-            "This test needs the package redis-server. Run tests/install-prerequisites.sh system.",
+            "This test needs the package redis-server. Run tests/install-prerequisites.sh full.",
             output,
             StringComparison.Ordinal
         );

@@ -8,6 +8,7 @@ public sealed class LobbyPageTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
+    [Trait("Category", "Gate")]
     public async Task User_WaitsInTheLobby_AndJoinsOnceTheAgentStartsTheMeeting()
     {
         await using var bbb = await BbbDouble.StartAsync();

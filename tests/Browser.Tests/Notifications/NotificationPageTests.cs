@@ -11,6 +11,7 @@ public sealed class NotificationPageTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
+    [Trait("Category", "Gate")]
     public async Task Notification_AfterSubscribing_IsShownAndDisappearsOnceRead()
     {
         await using var portal = await Portal.StartAsync();

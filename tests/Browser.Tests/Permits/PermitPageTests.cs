@@ -10,6 +10,7 @@ public sealed class PermitPageTests
     private static readonly (string, string) s_paris = ("75", "Paris");
 
     [Fact]
+    [Trait("Category", "Gate")]
     public async Task Check_WithDossierNumberAndBirthDate_ShowsValidityAndCanBeSharedAsALink()
     {
         await using var office = await PermitOfficeFixture.OpenAsync();

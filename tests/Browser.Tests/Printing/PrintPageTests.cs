@@ -8,6 +8,7 @@ public sealed class PrintPageTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
+    [Trait("Category", "Gate")]
     public async Task File_UploadedAndPrintedWithATypedCode_ShowsProgressUntilPrinted()
     {
         await using var api = await PrintTestSetup.StartApiAsync();

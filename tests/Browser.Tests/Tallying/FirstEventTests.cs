@@ -8,6 +8,7 @@ public sealed class FirstEventTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
+    [Trait("Category", "Gate")]
     public async Task Organiser_OnANewInstallation_ImportsAttendeesPrintsBadgesAndChecksThemIn()
     {
         await using var api = await ApiProcess.StartWithoutTokenAsync(Cancellation);

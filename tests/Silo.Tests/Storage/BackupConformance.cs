@@ -5,6 +5,7 @@ using Dapper;
 namespace Actors.Silo.Tests.Storage;
 
 /// <summary>Backup tests that run on both SQLite and PostgreSQL.</summary>
+[Trait("Category", "Gate")]
 public abstract class BackupConformance : IDisposable
 {
     private readonly TemporaryFolder _folder = new();

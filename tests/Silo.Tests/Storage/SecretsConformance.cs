@@ -6,6 +6,7 @@ using Dapper;
 namespace Actors.Silo.Tests.Storage;
 
 /// <summary>Tests of <c>Secrets:Key</c> that run on both SQLite and PostgreSQL.</summary>
+[Trait("Category", "Gate")]
 public abstract class SecretsConformance : IDisposable
 {
     protected const string Marker = "planted-secret";

@@ -1,6 +1,7 @@
 namespace Actors.Silo.Tests.Storage;
 
 /// <summary>Base class for tests that every kind of database must pass. One subclass per database runs them.</summary>
+[Trait("Category", "Gate")]
 public abstract class StorageConformance<THarness> : IDisposable
     where THarness : IStorageHarness, new()
 {

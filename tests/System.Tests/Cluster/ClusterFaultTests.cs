@@ -10,6 +10,7 @@ public sealed class ClusterFaultTests(ClusterFixture fixture)
     private ProcessCluster Cluster => fixture.Cluster;
 
     [Fact]
+    [Trait("Category", "Gate")]
     public async Task Cluster_WhenASiloIsKilledUnderLoad_KeepsEveryFeatureWorking()
     {
         await using var run = await FaultRun.StartAsync(Cluster, TestContext.Current.CancellationToken);

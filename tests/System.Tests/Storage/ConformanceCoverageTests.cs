@@ -2,6 +2,7 @@ using Actors.Silo.Tests.Storage;
 
 namespace Actors.SystemTests.Storage;
 
+[Trait("Category", "Gate")]
 public sealed class ConformanceCoverageTests
 {
     [Theory]
