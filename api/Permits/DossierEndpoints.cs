@@ -246,9 +246,8 @@ internal static class DossierEndpoints
         Caller caller,
         PermitService permits,
         DossierReader reader,
-        DossierSourceStore source,
-        IOptions<PermitOptions> options
-    ) => permits.ImportAsync(caller, () => ImportLinesAsync(http, caller, permits, reader, source, options));
+        DossierSourceStore source
+    ) => permits.ImportAsync(caller, () => ImportLinesAsync(http, caller, permits, reader, source));
 
     /// <summary>
     /// Imports one dossier per line of the request body. The body is streamed, so a large import needs little memory.
@@ -258,8 +257,7 @@ internal static class DossierEndpoints
         Caller caller,
         PermitService permits,
         DossierReader reader,
-        DossierSourceStore source,
-        IOptions<PermitOptions> options
+        DossierSourceStore source
     )
     {
         var mapping = await source.ReadMappingAsync(http.RequestAborted);
@@ -274,7 +272,7 @@ internal static class DossierEndpoints
         await FanOut.ForEachByKeyAsync(
             ReadAsync(),
             dossier => dossier.Key,
-            options.Value.FanOut,
+            FanOut.DefaultLimit,
             async dossier =>
                 counts.AddOrUpdate(await permits.SaveDossierAsync(caller, dossier, isBulk: true), 1, (_, count) =>
                     count + 1

@@ -210,7 +210,7 @@ internal sealed class PermitService(
                 string[] keys = [.. page.Select(alert => alert.Key).Distinct()];
                 await FanOut.RunAndCountAsync(
                     keys,
-                    options.Value.FanOut,
+                    FanOut.DefaultLimit,
                     async key =>
                     {
                         // Count the dossier's alerts and not the page's, because some of them can be on later pages.

@@ -6,7 +6,7 @@ public interface IUserGrain : IWatchedGrain
 {
     /// <summary>
     /// Adds a device, or updates the device that has the same endpoint. Removes the oldest device if the user then
-    /// exceeds <c>Push:MaxDevices</c>.
+    /// has more than ten.
     /// </summary>
     [Alias("subscribe-device"), Idempotent]
     Task<DeviceInfo> SubscribeDeviceAsync(SubscribeDevice command);

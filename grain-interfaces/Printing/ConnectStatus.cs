@@ -8,7 +8,7 @@ public enum ConnectStatus
     Connected = 0,
 
     /// <summary>
-    /// The terminal already has a connection, which is being pinged. Retry after <c>Print:ProbeTime</c>.
+    /// The terminal already has a connection, which is being pinged. Retry after <c>PrintingOptions.ProbeTime</c>.
     /// </summary>
     Asked = 1,
 

@@ -14,7 +14,7 @@ public interface ITerminalGrain : IGrainWithStringKey
     /// <summary>Registers a new connection from the terminal. Only one connection can be active at a time.</summary>
     /// <remarks>
     /// If another connection is active, the grain pings it and returns <see cref="ConnectStatus.Asked"/>. Call again
-    /// after <c>Print:ProbeTime</c>. The new connection is accepted if the ping got no response.
+    /// after <c>PrintingOptions.ProbeTime</c>. The new connection is accepted if the ping got no response.
     /// </remarks>
     [Alias("connect"), Idempotent]
     Task<ConnectOutcome> ConnectAsync(ConnectTerminal command, IPushObserver observer);

@@ -10,6 +10,6 @@ public enum QueueStatus
     /// <summary>The QR token is unknown, expired or already used, or the terminal was removed.</summary>
     UnknownToken = 1,
 
-    /// <summary>The terminal's queue is full (<c>Print:MaxWaiting</c>).</summary>
+    /// <summary>The terminal's queue is full.</summary>
     Full = 2,
 }

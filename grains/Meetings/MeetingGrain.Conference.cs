@@ -26,7 +26,7 @@ internal sealed partial class MeetingGrain
 
     /// <summary>
     /// Finds or creates the conference. If the BigBlueButton server is unreachable, keeps retrying for up to
-    /// <c>Bbb:Patience</c>, and may switch to another server in the pool.
+    /// <see cref="MeetingOptions.RetryTimeout"/>, and may switch to another server in the pool.
     /// </summary>
     private async Task<ConferenceOutcome> EnsureConferenceAsync(StoredMeeting meeting)
     {
@@ -62,7 +62,7 @@ internal sealed partial class MeetingGrain
                 return outcome;
             }
 
-            if (time.GetElapsedTime(started) + s_retryDelay >= _options.Patience)
+            if (time.GetElapsedTime(started) + s_retryDelay >= _options.RetryTimeout)
             {
                 _gaveUpTimestamp = time.GetTimestamp();
                 return new(MeetingStatus.Unavailable);

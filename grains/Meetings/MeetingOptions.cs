@@ -21,18 +21,15 @@ public sealed partial class MeetingOptions : ISettings
     public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(4);
 
     /// <summary>
-    /// How long a create or join request keeps retrying when BigBlueButton is unreachable. Default: 00:00:09.
+    /// How long a create or join request keeps retrying when BigBlueButton is unreachable. With the default <see
+    /// cref="Timeout"/>, this leaves time to try another server of the pool.
     /// </summary>
-    [Range(typeof(TimeSpan), "00:00:00.1000000", "00:01:00", ErrorMessage = "{0} must be {1} to {2}")]
-    public TimeSpan Patience { get; set; } = TimeSpan.FromSeconds(9);
+    /// <remarks>Not a setting. Only tests change it.</remarks>
+    public TimeSpan RetryTimeout { get; internal set; } = TimeSpan.FromSeconds(9);
 
     /// <summary>How often a BigBlueButton server is polled while it is in use. Default: 00:00:03.</summary>
     [Range(typeof(TimeSpan), "00:00:00.1000000", "00:10:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan PollInterval { get; set; } = TimeSpan.FromSeconds(3);
-
-    /// <summary>How often an idle BigBlueButton server is polled. Default: 00:00:30.</summary>
-    [Range(typeof(TimeSpan), "00:00:00.1000000", "01:00:00", ErrorMessage = "{0} must be {1} to {2}")]
-    public TimeSpan IdlePollInterval { get; set; } = TimeSpan.FromSeconds(30);
 
     /// <summary>
     /// How long a BigBlueButton server can be unreachable before its meetings move to another server in the pool.

@@ -15,7 +15,6 @@ internal sealed class NotificationCleanUp(
     PushUserStore users,
     PushUserMigration migration,
     RetentionPeriods periods,
-    IOptions<PushOptions> options,
     JobScheduler scheduler,
     TimeProvider time,
     ILogger<NotificationCleanUp> logger
@@ -77,7 +76,7 @@ internal sealed class NotificationCleanUp(
 
         await KeysetPaging.FanOutAsync(
             KeysetPaging.ReadAsync<UserActivity>(last => users.ListInactiveAsync(cutoff, last, cancellationToken)),
-            options.Value.FanOut,
+            FanOut.DefaultLimit,
             async user =>
             {
                 await grains.GetUserAdminGrain(user.UserId).ExpireAsync(cutoff).WaitAsync(cancellationToken);

@@ -5,35 +5,15 @@ public sealed class PushOptions : ISettings
 {
     public static string Section => "Push";
 
-    /// <summary>The maximum number of devices per user. Adding another removes the oldest. Default: 10.</summary>
-    [Range(1, 100, ErrorMessage = "{0} must be {1} to {2}")]
-    public int MaxDevices { get; set; } = 10;
-
-    /// <summary>How long a delivery is retried, unless its notification expires earlier. Default: 24 hours.</summary>
-    [Range(typeof(TimeSpan), "00:01:00", "28.00:00:00", ErrorMessage = "{0} must be {1} to {2}")]
-    public TimeSpan GiveUpAfter { get; set; } = TimeSpan.FromHours(24);
-
-    /// <summary>The delay before the first retry. It doubles with each attempt. Default: 15 seconds.</summary>
-    [Range(typeof(TimeSpan), "00:00:00.0100000", "01:00:00", ErrorMessage = "{0} must be {1} to {2}")]
-    public TimeSpan RetryDelay { get; set; } = TimeSpan.FromSeconds(15);
-
-    /// <summary>The maximum delay between retries. Default: 1 hour.</summary>
-    [Range(typeof(TimeSpan), "00:00:01", "1.00:00:00", ErrorMessage = "{0} must be {1} to {2}")]
-    public TimeSpan MaxRetryDelay { get; set; } = TimeSpan.FromHours(1);
-
     /// <summary>
-    /// The maximum number of concurrent requests from each of a push service's eight queues. Default: 32.
+    /// The delay before the first retry, in which a busy push service can recover. It doubles with each attempt.
     /// </summary>
-    [Range(1, 1_000, ErrorMessage = "{0} must be {1} to {2}")]
-    public int Window { get; set; } = 32;
+    /// <remarks>Not a setting. Only tests change it.</remarks>
+    public TimeSpan RetryDelay { get; internal set; } = TimeSpan.FromSeconds(15);
 
-    /// <summary>The number of recipients of a message that are notified concurrently. Default: 64.</summary>
-    [Range(1, 1_000, ErrorMessage = "{0} must be {1} to {2}")]
-    public int FanOut { get; set; } = 64;
-
-    /// <summary>How often to check for scheduled or interrupted work. Default: 5 seconds.</summary>
-    [Range(typeof(TimeSpan), "00:00:00.1000000", "01:00:00", ErrorMessage = "{0} must be {1} to {2}")]
-    public TimeSpan SweepInterval { get; set; } = TimeSpan.FromSeconds(5);
+    /// <summary>How often to check for scheduled or interrupted work. A scheduled message can be this late.</summary>
+    /// <remarks>Not a setting. Only tests change it.</remarks>
+    public TimeSpan SweepInterval { get; internal set; } = TimeSpan.FromSeconds(5);
 
     /// <summary>
     /// How long notifications are kept. If set, it overrides the period chosen in the console. Default: 90 days.

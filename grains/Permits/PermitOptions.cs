@@ -108,14 +108,6 @@ public sealed class PermitOptions : ISettings
     [NotSecret]
     public IReadOnlyList<string> SystemSenders { get; set; } = [];
 
-    /// <summary>How often to check for jobs and dossier evaluations that are due. Default: 5 seconds.</summary>
-    [Range(typeof(TimeSpan), "00:00:00.1000000", "00:01:00", ErrorMessage = "{0} must be {1} to {2}")]
-    public TimeSpan SweepInterval { get; set; } = TimeSpan.FromSeconds(5);
-
-    /// <summary>The maximum number of dossiers that are processed concurrently. Default: 64.</summary>
-    [Range(1, 1_000, ErrorMessage = "{0} must be {1} to {2}")]
-    public int FanOut { get; set; } = 64;
-
     /// <summary>If set, fixes the period of <see cref="PermitRetention.Lookups"/>.</summary>
     [Range(typeof(TimeSpan), "1.00:00:00", "3650.00:00:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan KeepLookups { get; set; } = PermitRetention.Lookups.Default;

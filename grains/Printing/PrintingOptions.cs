@@ -86,10 +86,10 @@ public sealed class PrintingOptions : ISettings
 
     /// <summary>
     /// If a connected terminal opens a second connection, the first is pinged, and is replaced unless it responds
-    /// within this time. Default: 1 second.
+    /// within this time. A terminal that reconnects after a network failure waits this long.
     /// </summary>
-    [Range(typeof(TimeSpan), "00:00:00.0500000", "00:01:00")]
-    public TimeSpan ProbeTime { get; set; } = TimeSpan.FromSeconds(1);
+    /// <remarks>Not a setting. Only tests change it.</remarks>
+    public TimeSpan ProbeTime { get; internal set; } = TimeSpan.FromSeconds(1);
 
     /// <summary>The path prefix of the printing endpoints. Default: /print.</summary>
     [RegularExpression("^(/[A-Za-z0-9_-]{1,50}){1,5}$", ErrorMessage = "{0} must be a path such as /print"), NotSecret]
@@ -147,13 +147,11 @@ public sealed class PrintingOptions : ISettings
     [Range(1, 1_000_000)]
     public int TotalTerminalPinMisses { get; set; } = 12;
 
-    /// <summary>How long a kiosk's pairing code is valid. Default: 10 minutes.</summary>
-    [Range(typeof(TimeSpan), "00:01:00", "1.00:00:00")]
-    public TimeSpan PairingTime { get; set; } = TimeSpan.FromMinutes(10);
-
-    /// <summary>The maximum number of queued jobs and commands per terminal. Default: 50.</summary>
-    [Range(1, 1_000)]
-    public int MaxWaiting { get; set; } = 50;
+    /// <summary>
+    /// The maximum number of queued jobs and commands per terminal. The whole queue is written with each change.
+    /// </summary>
+    /// <remarks>Not a setting. Only tests change it.</remarks>
+    public int MaxWaiting { get; internal set; } = 50;
 
     /// <summary>The printer name shown in print dialogs, notifications and emails. Default: Counter.</summary>
     [StringLength(60, MinimumLength = 1), NotSecret]

@@ -11,6 +11,12 @@ namespace Actors;
 public sealed class FanOut(int limit)
 {
     /// <summary>
+    /// The usual limit for calls to many grains. It is high enough that their writes share commits, and low enough that
+    /// one batch does not delay other requests.
+    /// </summary>
+    public const int DefaultLimit = 64;
+
+    /// <summary>
     /// The number of failures after which no more calls start. Failures that are caused by an item's own data (see
     /// <see cref="Failures.IsCausedByInvalidItem"/>) do not count.
     /// </summary>

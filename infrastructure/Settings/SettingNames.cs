@@ -9,10 +9,13 @@ namespace Actors.Settings;
 public static class SettingNames
 {
     /// <summary>
-    /// Returns an error message for each unknown setting in files, arguments and environment variables. An environment
-    /// variable is checked only if it starts with a known section name, such as <c>Mail__</c>.
+    /// Returns each unknown setting in files, arguments and environment variables, with a description of its source. An
+    /// environment variable is checked only if it starts with a known section name, such as <c>Mail__</c>.
     /// </summary>
-    internal static IEnumerable<string> FindUnknown(IConfigurationRoot configuration, SettingsCatalog catalog)
+    internal static IReadOnlyDictionary<string, string> FindUnknown(
+        IConfigurationRoot configuration,
+        SettingsCatalog catalog
+    )
     {
         var unknown = new SortedDictionary<string, string>(StringComparer.OrdinalIgnoreCase);
         foreach (var provider in configuration.Providers)
@@ -34,9 +37,7 @@ public static class SettingNames
             }
         }
 
-        return unknown.Select(item =>
-            $"{item.Value} is not a setting of this program.{FormatSuggestion(item.Key, catalog.Names)}"
-        );
+        return unknown;
     }
 
     /// <summary>Returns " Did you mean X?" if one of the names is similar, or an empty string otherwise.</summary>

@@ -12,6 +12,7 @@ public sealed class SettingsCatalog
 {
     private readonly List<Entry> _entries = [];
     private readonly HashSet<string> _frameworkSections = new(StringComparer.OrdinalIgnoreCase);
+    private readonly HashSet<string> _removedNames = new(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>The full names of all known settings, such as <c>Data:Path</c>.</summary>
     public IEnumerable<string> Names => Properties.Select(property => property.Key);
@@ -22,7 +23,7 @@ public sealed class SettingsCatalog
             entry.Properties.Select(property => KeyValuePair.Create($"{entry.Section}:{property.Key}", property.Value))
         );
 
-    /// <summary>Adds a configuration section.</summary>
+    /// <summary>Adds a configuration section. Each property with a public setter is a setting.</summary>
     /// <param name="validate">
     /// Additional validation that the options class cannot do itself. It runs only if the section has no other errors.
     /// </param>
@@ -31,7 +32,7 @@ public sealed class SettingsCatalog
     {
         var properties = typeof(T)
             .GetProperties(BindingFlags.Public | BindingFlags.Instance)
-            .Where(property => property.CanWrite)
+            .Where(property => property.SetMethod is { IsPublic: true })
             .ToDictionary(
                 property => property.GetCustomAttribute<ConfigurationKeyNameAttribute>()?.Name ?? property.Name,
                 StringComparer.OrdinalIgnoreCase
@@ -58,10 +59,20 @@ public sealed class SettingsCatalog
         return this;
     }
 
+    /// <summary>
+    /// Declares settings that no longer exist. Unlike other unknown settings, they cause a warning instead of an error,
+    /// so that an installation that still has them starts after an upgrade.
+    /// </summary>
+    public SettingsCatalog AddRemovedSettings(params IEnumerable<string> names)
+    {
+        _removedNames.UnionWith(names);
+        return this;
+    }
+
     /// <summary>Binds, validates and registers every section, and returns the error messages.</summary>
     public IReadOnlyList<string> BindAndValidate(IConfigurationRoot configuration, IServiceCollection services)
     {
-        var problems = new List<string>(SettingNames.FindUnknown(configuration, this));
+        var problems = CheckNames(configuration, services);
         var effective = new EffectiveSettings(configuration);
         effective.AddFrameworkSettings();
         services.TryAddSingleton(effective);
@@ -140,6 +151,30 @@ public sealed class SettingsCatalog
 
         return SettingBinder.GetDictionaryValueType(property.PropertyType) is { } item
             && SettingBinder.IsDictionaryPath(item, parts[2..]);
+    }
+
+    /// <summary>Returns an error message for each unknown setting, and registers a warning for removed ones.</summary>
+    private List<string> CheckNames(IConfigurationRoot configuration, IServiceCollection services)
+    {
+        var problems = new List<string>();
+        var removed = new List<string>();
+        foreach (var (name, source) in SettingNames.FindUnknown(configuration, this))
+        {
+            if (_removedNames.Contains(name))
+            {
+                removed.Add(source);
+            }
+            else
+            {
+                problems.Add($"{source} is not a setting of this program.{SettingNames.FormatSuggestion(name, Names)}");
+            }
+        }
+
+        services.AddHostedService(provider => new RemovedSettingsWarning(
+            removed,
+            provider.GetRequiredService<ILogger<RemovedSettingsWarning>>()
+        ));
+        return problems;
     }
 
     private Entry? Find(string section) =>

@@ -29,5 +29,32 @@ public static class SiloSettings
             .Add<PushOptions>()
             .Add<PermitOptions>()
             .Add<WebhookOptions>()
-            .AddFrameworkSettings("Logging", "Environment", "ContentRoot", "ApplicationName", "ShutdownTimeoutSeconds");
+            .AddFrameworkSettings("Logging", "Environment", "ContentRoot", "ApplicationName", "ShutdownTimeoutSeconds")
+            .AddRemovedSettings(
+                "Bbb:IdlePollInterval",
+                "Bbb:Patience",
+                "Permits:FanOut",
+                "Permits:SweepInterval",
+                "Print:MaxWaiting",
+                "Print:PairingTime",
+                "Print:ProbeTime",
+                "Push:FanOut",
+                "Push:GiveUpAfter",
+                "Push:MaxDevices",
+                "Push:MaxRetryDelay",
+                "Push:RetryDelay",
+                "Push:SweepInterval",
+                "Push:Window",
+                "Tally:AttendeeListTimeout",
+                "Tally:BulkScanWait",
+                "Tally:CounterInterval",
+                "Tally:CountsInterval",
+                "Tally:FanOut",
+                "Tally:LateAfter",
+                "Tally:PushInterval",
+                "Tally:PushPageSize",
+                "Tally:RecentEvents",
+                "Tally:RecentWindow",
+                "Tally:SyncSpan"
+            );
 }

@@ -306,18 +306,7 @@ internal static class SettingTexts
                     Translatable("Use the server’s fonts"),
                     Translatable("Needed for Chinese, Japanese and Korean names.")
                 ),
-                new("Tally:RecentWindow", Translatable("Scan history sent to older scanners"), s_tuning),
-                new("Tally:LateAfter", Translatable("Delay after which a scan counts as offline"), s_tuning),
                 new("Tally:CallTimeout", Translatable("Time allowed to decide a scan"), s_tuning),
-                new("Tally:SyncSpan", Translatable("Time allowed to upload stored scans"), s_tuning),
-                new("Tally:FanOut", Translatable("Scans processed at once"), s_tuning),
-                new("Tally:PushInterval", Translatable("Pause between updates to a scanner"), s_tuning),
-                new("Tally:PushPageSize", Translatable("Scans per update to a scanner"), s_tuning),
-                new("Tally:RecentEvents", Translatable("Recent scans kept in memory"), s_tuning),
-                new("Tally:CounterInterval", Translatable("Pause between occupancy updates"), s_tuning),
-                new("Tally:CountsInterval", Translatable("Pause between saves of statistics"), s_tuning),
-                new("Tally:AttendeeListTimeout", Translatable("Wait for the attendee list"), s_tuning),
-                new("Tally:BulkScanWait", Translatable("Wait for a bulk check-out"), s_tuning),
             ]
         ),
         new(
@@ -425,18 +414,7 @@ internal static class SettingTexts
                     Translatable("Link in a print terminal’s QR code"),
                     Translatable("Without it, the QR code opens the print page.")
                 ),
-                new(
-                    "Print:PairingTime",
-                    Translatable("A pairing code works for"),
-                    Translatable("A new print terminal shows this code until you add it.")
-                ),
-                new(
-                    "Print:MaxWaiting",
-                    Translatable("Waiting jobs per print terminal"),
-                    Translatable("Further jobs are refused until the queue gets shorter.")
-                ),
                 new("Print:Prefix", Translatable("Path of the printing API"), s_apiPath),
-                new("Print:ProbeTime", Translatable("Wait for a print terminal that connects twice"), s_tuning),
             ]
         ),
         new(
@@ -520,9 +498,7 @@ internal static class SettingTexts
                     Translatable("By default, it exists until you configure a real server.")
                 ),
                 new("Bbb:Timeout", Translatable("Wait for a BigBlueButton server"), s_tuning),
-                new("Bbb:Patience", Translatable("Keep retrying a request for"), s_tuning),
                 new("Bbb:PollInterval", Translatable("Check a busy server every"), s_tuning),
-                new("Bbb:IdlePollInterval", Translatable("Check an idle server every"), s_tuning),
                 new("Bbb:MoveAfter", Translatable("Move meetings off a failed server after"), s_tuning),
             ]
         ),
@@ -535,16 +511,6 @@ internal static class SettingTexts
                     "Push:Subject",
                     Translatable("Contact for push services"),
                     Translatable("Apple refuses notifications unless this is a public address.")
-                ),
-                new(
-                    "Push:MaxDevices",
-                    Translatable("Devices per user"),
-                    Translatable("Adding another removes the oldest.")
-                ),
-                new(
-                    "Push:GiveUpAfter",
-                    Translatable("Keep trying to deliver for"),
-                    Translatable("After this time, an undelivered notification is dropped.")
                 ),
                 new("Push:KeepNotifications", Translatable("Keep notifications for"), s_retention),
                 new("Push:KeepDeliveries", Translatable("Keep delivery records for"), s_retention),
@@ -579,11 +545,6 @@ internal static class SettingTexts
                     Translatable("For tests only.")
                 ),
                 new("Push:Http2Cleartext", Translatable("Allow unencrypted HTTP/2"), Translatable("For tests only.")),
-                new("Push:RetryDelay", Translatable("Wait before the first retry"), s_tuning),
-                new("Push:MaxRetryDelay", Translatable("Longest wait between retries"), s_tuning),
-                new("Push:Window", Translatable("Requests at once per queue"), s_tuning),
-                new("Push:FanOut", Translatable("Recipients notified at once"), s_tuning),
-                new("Push:SweepInterval", Translatable("Look for due work every"), s_tuning),
             ]
         ),
         new(
@@ -666,8 +627,6 @@ internal static class SettingTexts
                 ),
                 new("Permits:KeepLookups", Translatable("Keep records of permit checks for"), s_retention),
                 new("Permits:API_PREFIX", Translatable("Path of the older permits API"), s_apiPath),
-                new("Permits:SweepInterval", Translatable("Look for due work every"), s_tuning),
-                new("Permits:FanOut", Translatable("Dossiers processed at once"), s_tuning),
             ]
         ),
         new(

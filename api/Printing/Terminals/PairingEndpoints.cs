@@ -18,6 +18,9 @@ internal static class PairingEndpoints
     /// </summary>
     private const string CodeSymbols = "23456789ABCDEFGHJKMNPQRSTVWXYZ";
 
+    /// <summary>Long enough to walk from the terminal to a staff computer, and too short to guess the code.</summary>
+    private static readonly TimeSpan s_codeLifetime = TimeSpan.FromMinutes(10);
+
     public static void MapPairings(this IEndpointRouteBuilder api)
     {
         api.MapPost("/pairings", StartPairingAsync)
@@ -42,12 +45,7 @@ internal static class PairingEndpoints
             .ProducesValidationProblem();
     }
 
-    private static async Task<IResult> StartPairingAsync(
-        HttpContext http,
-        IGrainFactory grains,
-        TimeProvider time,
-        IOptions<PrintingOptions> options
-    )
+    private static async Task<IResult> StartPairingAsync(HttpContext http, IGrainFactory grains, TimeProvider time)
     {
         // Each request activates a grain. To rate limit them per client, count every request as a failed attempt.
         if (await http.CountFailedAttemptAsync(GuessKind.PairingCodes) is { } wait)
@@ -56,7 +54,7 @@ internal static class PairingEndpoints
         }
 
         var secret = Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(SecretBytes));
-        var until = time.GetUtcNow() + options.Value.PairingTime;
+        var until = time.GetUtcNow() + s_codeLifetime;
         for (var attempt = 0; attempt < MaxCodeGenerationAttempts; attempt++)
         {
             var code = RandomNumberGenerator.GetString(CodeSymbols, CodeLength);

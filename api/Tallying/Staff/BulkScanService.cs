@@ -2,7 +2,7 @@ namespace Actors.Api.Tallying;
 
 /// <summary>Staff actions on many certificates: voiding a reader's scans, and checking everybody out.</summary>
 /// <remarks>
-/// Each action waits up to <see cref="TallyingOptions.BulkScanWait"/>. If the returned status is not
+/// Each action waits up to <see cref="s_maxWait"/>. If the returned status is not
 /// <see cref="BulkScanStatus.Done"/>, the work continues in the background.
 /// </remarks>
 internal sealed class BulkScanService(
@@ -11,10 +11,14 @@ internal sealed class BulkScanService(
     StaffZones zones,
     PollCache cache,
     AuditTrail audit,
-    TimeProvider time,
-    IOptions<TallyingOptions> options
+    TimeProvider time
 )
 {
+    /// <summary>
+    /// Most actions finish within this time, and it is well below the timeouts of clients and proxies.
+    /// </summary>
+    private static readonly TimeSpan s_maxWait = TimeSpan.FromSeconds(15);
+
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(25);
 
     /// <summary>Undoes a reader's entries and exits, revokes its walk-ins, and dismisses its speed warning.</summary>
@@ -102,7 +106,7 @@ internal sealed class BulkScanService(
     {
         var startedAt = time.GetTimestamp();
         var progress = await GetProgressAsync(grain);
-        while (progress.Status == BulkScanStatus.Running && time.GetElapsedTime(startedAt) < options.Value.BulkScanWait)
+        while (progress.Status == BulkScanStatus.Running && time.GetElapsedTime(startedAt) < s_maxWait)
         {
             await Task.Delay(s_pollInterval, time);
             progress = await GetProgressAsync(grain);

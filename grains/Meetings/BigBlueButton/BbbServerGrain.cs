@@ -12,6 +12,9 @@ internal sealed partial class BbbServerGrain(
 {
     private const int NotifyBatchSize = 16;
 
+    /// <summary>How often an idle server is polled. Only its health and the first arrival depend on it.</summary>
+    private static readonly TimeSpan s_idlePollInterval = TimeSpan.FromSeconds(30);
+
     /// <summary>
     /// How long the grain keeps polling at the fast rate (<c>Bbb:PollInterval</c>) after a caller asks about a meeting
     /// or creates a conference.
@@ -139,7 +142,7 @@ internal sealed partial class BbbServerGrain(
         )
         {
             await StartOrJoinPollAsync();
-            _nextIdlePollAt = time.GetUtcNow() + _options.IdlePollInterval;
+            _nextIdlePollAt = time.GetUtcNow() + s_idlePollInterval;
         }
     }
 

@@ -7,6 +7,15 @@ internal static class DeliveryRules
     public const int PartitionCount = 8;
 
     /// <summary>
+    /// How long a delivery is retried, unless its notification expires earlier. After that, a push would be stale, and
+    /// the user still finds the notification in the list.
+    /// </summary>
+    public static readonly TimeSpan GiveUpAfter = TimeSpan.FromHours(24);
+
+    /// <summary>After a long outage of a push service, deliveries resume within this time.</summary>
+    private static readonly TimeSpan s_maxRetryDelay = TimeSpan.FromHours(1);
+
+    /// <summary>
     /// Returns the queue partition for a user's deliveries. Stored deliveries contain this number, so the hash function
     /// must not change.
     /// </summary>
@@ -40,7 +49,7 @@ internal static class DeliveryRules
     public static TimeSpan GetRetryDelay(int attempts, PushOptions options, double random)
     {
         var delay = options.RetryDelay * Math.Pow(2, Math.Clamp(attempts - 1, 0, 30));
-        var cappedDelay = delay < options.MaxRetryDelay ? delay : options.MaxRetryDelay;
+        var cappedDelay = delay < s_maxRetryDelay ? delay : s_maxRetryDelay;
         return cappedDelay * (0.5 + random / 2);
     }
 

@@ -15,11 +15,17 @@ internal sealed partial class PushQueueGrain(
     ILogger<PushQueueGrain> logger
 ) : Grain, IPushQueueGrain, IPushQueueAdminGrain
 {
+    /// <summary>
+    /// The number of concurrent requests from one queue. A push service has eight queues, and may throttle a sender
+    /// that opens many more streams.
+    /// </summary>
+    private const int MaxRequests = 32;
+
     private const int DeliveriesPerLoad = 256;
 
     /// <summary>
-    /// The number of concurrent requests, in addition to <c>Push:Window</c>, that only messages with a single recipient
-    /// may use. This keeps such messages from waiting behind bulk messages.
+    /// The number of concurrent requests, in addition to <see cref="MaxRequests"/>, that only messages with a single
+    /// recipient may use. This keeps such messages from waiting behind bulk messages.
     /// </summary>
     private const int ExtraRequestsForDirectMessages = 8;
 
@@ -239,7 +245,7 @@ internal sealed partial class PushQueueGrain(
             return 1;
         }
 
-        return priority is DeliveryPriority.Direct ? _options.Window + ExtraRequestsForDirectMessages : _options.Window;
+        return priority is DeliveryPriority.Direct ? MaxRequests + ExtraRequestsForDirectMessages : MaxRequests;
     }
 
     private void ClearBuffer()

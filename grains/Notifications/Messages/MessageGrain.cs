@@ -10,7 +10,6 @@ internal sealed partial class MessageGrain(
     GroupStore groups,
     DeliveryStore deliveries,
     SkippedItemTracker skipped,
-    IOptions<PushOptions> options,
     TimeProvider time,
     ILogger<MessageGrain> logger
 ) : Grain, IMessageGrain, IMayBeEmpty
@@ -18,7 +17,6 @@ internal sealed partial class MessageGrain(
     private const int RecipientBatchSize = 512;
     private const int MaxListedDeliveries = 200;
 
-    private readonly PushOptions _options = options.Value;
     private IGrainTimer? _fanOutTimer;
     private bool _isFanningOut;
 
@@ -162,7 +160,7 @@ internal sealed partial class MessageGrain(
             var queues = new HashSet<string>(StringComparer.Ordinal);
             await FanOut.RunAndCountAsync(
                 users.RemoveAll(user => user == UserDataStore.ErasedRecipient),
-                _options.FanOut,
+                FanOut.DefaultLimit,
                 async user =>
                 {
                     var id = isBulk ? NotificationIds.ForRecipient(Id, user) : Id;

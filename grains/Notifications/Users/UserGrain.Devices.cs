@@ -13,7 +13,7 @@ internal sealed partial class UserGrain
         var (devices, subscribed, gone) = DeviceRules.Subscribe(
             state.State.Devices,
             command,
-            _options.MaxDevices,
+            UserState.MaxDevices,
             time.GetUtcNow()
         );
 
@@ -113,7 +113,7 @@ internal sealed partial class UserGrain
     {
         if (FindDevice(device)?.Subscription.Endpoint == endpoint)
         {
-            var expired = (state.State.Expired ?? []).Append(device).TakeLast(_options.MaxDevices);
+            var expired = (state.State.Expired ?? []).Append(device).TakeLast(UserState.MaxDevices);
             await this.StoreAsync(state, state.State with { Expired = [.. expired] });
         }
 

@@ -8,7 +8,6 @@ internal sealed partial class UserGrain(
     MessageStore messages,
     PushUserStore users,
     UserDataStore userData,
-    IOptions<PushOptions> options,
     ActivationLimiter activations,
     TimeProvider time,
     ILogger<UserGrain> logger
@@ -16,7 +15,6 @@ internal sealed partial class UserGrain(
 {
     private const int MaxUnreadCount = 1_000;
 
-    private readonly PushOptions _options = options.Value;
     private readonly Watchers _watchers = new(time, logger);
 
     private string UserId => this.GetPortalId();
@@ -100,7 +98,7 @@ internal sealed partial class UserGrain(
     {
         await RecordActivityIfStoredAsync();
         var now = time.GetUtcNow();
-        var sent = await deliveries.ListAsync(notification, _options.MaxDevices * 2, CancellationToken.None);
+        var sent = await deliveries.ListAsync(notification, UserState.MaxDevices * 2, CancellationToken.None);
         var mine = sent.Where(delivery => delivery.User == UserId).ToList();
         var removals = DeliveryPlan.CreateRemovalDeliveries(
             UserId,
@@ -108,7 +106,7 @@ internal sealed partial class UserGrain(
             notification,
             mine,
             device,
-            _options.GiveUpAfter,
+            DeliveryRules.GiveUpAfter,
             now
         );
         var previousMark = await notifications.MarkAsync(
@@ -191,7 +189,13 @@ internal sealed partial class UserGrain(
     /// <returns>The keys of the queues that must be woken.</returns>
     private async Task<ImmutableArray<string>> AddNotificationAsync(NotifyUser command, string? replacementKey)
     {
-        var plan = DeliveryPlan.CreateDeliveries(UserId, state.State, command, _options.GiveUpAfter, time.GetUtcNow());
+        var plan = DeliveryPlan.CreateDeliveries(
+            UserId,
+            state.State,
+            command,
+            DeliveryRules.GiveUpAfter,
+            time.GetUtcNow()
+        );
         var notification = new StoredNotification(
             UserId,
             command.Id,

@@ -4,10 +4,13 @@ namespace Actors.Notifications;
 [GenerateSerializer, Alias("actors.notifications.user-state")]
 internal sealed record UserState
 {
+    /// <summary>More than a person uses. It bounds the state, and the deliveries of one notification.</summary>
+    public const int MaxDevices = 10;
+
     /// <summary>The name under which the state is stored.</summary>
     public const string Name = "user";
 
-    /// <summary>The devices, oldest first. Limited by <see cref="PushOptions.MaxDevices"/>.</summary>
+    /// <summary>The devices, oldest first. Limited by <see cref="MaxDevices"/>.</summary>
     [Id(0)]
     public List<StoredDevice> Devices { get; set; } = [];
 

@@ -11,7 +11,6 @@ internal sealed class PermitCleanUp(
     ReportStore reports,
     ScheduleRunStore runs,
     RetentionPeriods periods,
-    IOptions<PermitOptions> options,
     JobScheduler scheduler,
     TimeProvider time,
     ILogger<PermitCleanUp> logger
@@ -59,7 +58,7 @@ internal sealed class PermitCleanUp(
         );
         await KeysetPaging.FanOutAsync(
             dossiers.ReadExpiredPagesAsync(cutoffs, cancellationToken),
-            options.Value.FanOut,
+            FanOut.DefaultLimit,
             async dossier =>
             {
                 var grain = grains.GetDossierAdminGrain(dossier.Key);

@@ -120,7 +120,7 @@ public sealed class PermitJobs(
         await synchronizer.SyncAsync(cancellationToken);
         return await KeysetPaging.FanOutAsync(
             dossiers.ReadKeyPagesAsync(cancellationToken),
-            _options.FanOut,
+            FanOut.DefaultLimit,
             key => grains.GetDossierGrain(key).EvaluateAlertsAsync(),
             cancellationToken
         );
@@ -129,7 +129,7 @@ public sealed class PermitJobs(
     private Task<long> MailAlertsAsync(CancellationToken cancellationToken) =>
         KeysetPaging.FanOutAsync(
             alerts.ReadPagesAsync(new AlertFilter(IsOpen: true, Mail: AlertMail.ToSend), cancellationToken),
-            _options.FanOut,
+            FanOut.DefaultLimit,
             async alert => await grains.GetDossierGrain(alert.Key).MailAlertAsync(alert.Code) is AlertMail.Sent,
             cancellationToken
         );
@@ -187,7 +187,7 @@ public sealed class PermitJobs(
     {
         var departments = await reports.ListDepartmentsAsync(cancellationToken);
         var groups = departments.Where(group => group.Id.Length > 0).ToList();
-        var calls = new FanOut(_options.FanOut);
+        var calls = new FanOut(FanOut.DefaultLimit);
         for (var month = from; month < until; month = month.AddMonths(1))
         {
             var reportMonth = month;

@@ -5,13 +5,15 @@ internal sealed class PermitScheduler(
     IGrainFactory grains,
     DossierStore dossiers,
     AlertStore alerts,
-    IOptions<PermitOptions> options,
     JobScheduler scheduler,
     TimeProvider time,
     ILogger<PermitScheduler> logger
-) : ClusterJob(options.Value.SweepInterval, scheduler, time, logger)
+) : ClusterJob(s_interval, scheduler, time, logger)
 {
     private const int BatchSize = 2_000;
+
+    /// <summary>A scheduled job or an alert can be this late. A run with nothing to do costs little.</summary>
+    private static readonly TimeSpan s_interval = TimeSpan.FromSeconds(5);
 
     protected override Task RunOnceAsync(CancellationToken cancellationToken) =>
         FanOut.RunStepsAsync(
@@ -40,7 +42,7 @@ internal sealed class PermitScheduler(
             var due = await dossiers.ListKeysDueForEvaluationAsync(Time.GetUtcNow(), BatchSize, cancellationToken);
             done = await FanOut.RunAndCountAsync(
                 due,
-                options.Value.FanOut,
+                FanOut.DefaultLimit,
                 key => grains.GetDossierGrain(key).EvaluateAlertsAsync().WaitAsync(cancellationToken),
                 cancellationToken
             );

@@ -8,8 +8,7 @@ public sealed class EarlierSourceDossiers(
     IDossierSourceProvider sources,
     DossierSourceStore store,
     DossierStore dossiers,
-    IGrainFactory grains,
-    IOptions<PermitOptions> options
+    IGrainFactory grains
 )
 {
     private const int PageSize = 500;
@@ -33,7 +32,7 @@ public sealed class EarlierSourceDossiers(
             return null;
         }
 
-        var calls = new FanOut(options.Value.FanOut);
+        var calls = new FanOut(FanOut.DefaultLimit);
         string? after = null;
         for (var pageNumber = 0; pageNumber < MaxPagesPerDeletion; pageNumber++)
         {

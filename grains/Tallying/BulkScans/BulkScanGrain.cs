@@ -17,7 +17,6 @@ internal sealed partial class BulkScanGrain(
     EntryRulesCache rules,
     RetentionPeriods retention,
     TimeProvider time,
-    IOptions<TallyingOptions> options,
     ILogger<BulkScanGrain> logger
 ) : Grain, IBulkScanGrain, IRemindable
 {
@@ -156,7 +155,7 @@ internal sealed partial class BulkScanGrain(
         var failed = 0;
         var revoked = await FanOut.RunAndCountAsync(
             voided,
-            options.Value.FanOut,
+            FanOut.DefaultLimit,
             async certificate =>
             {
                 try
@@ -231,7 +230,7 @@ internal sealed partial class BulkScanGrain(
         var failed = 0;
         await FanOut.RunAndCountAsync(
             usable.GroupBy(row => row.Certificate).ToList(),
-            options.Value.FanOut,
+            FanOut.DefaultLimit,
             async certificate =>
             {
                 var result = await ProcessCertificateAsync(intent, [.. certificate]);

@@ -16,11 +16,15 @@ internal sealed partial class CampaignGrain(
     ErasureStore erasures,
     CertificateSecrets secrets,
     TimeProvider time,
-    IOptions<TallyingOptions> options,
     TallyingInstruments instruments,
     ILogger<CampaignGrain> logger
 ) : Grain, ICampaignGrain, ICampaignAdminGrain, ICampaignCapacityGrain, ICampaignLifecycleGrain, IMayBeEmpty
 {
+    /// <summary>
+    /// How often the statistics are saved while scans arrive. After a crash, the rest is counted again from the log.
+    /// </summary>
+    private static readonly TimeSpan s_countsSaveInterval = TimeSpan.FromSeconds(5);
+
     /// <summary>
     /// The state as last saved. Interleaved calls read this copy, so they never see a change that is still being
     /// written.
@@ -133,7 +137,7 @@ internal sealed partial class CampaignGrain(
         }
 
         // Callers such as the chaos tool take this list as proof of what is stored, so it must not come from a cache.
-        var since = time.GetUtcNow() - options.Value.RecentWindow;
+        var since = time.GetUtcNow() - TallyLog.RecentWindow;
         var page = await tallyLog.ReadSinceAsync(Slug, after, limit, since, LogSource.Database);
 
         // The rows are anonymised in the background, so some may still have names.
@@ -226,11 +230,7 @@ internal sealed partial class CampaignGrain(
 
         if (_savedState is not null && _scanCounter.Cursor != counts.State.Cursor)
         {
-            _storeCountsTimer ??= this.RegisterGrainTimer(
-                StoreCountsAsync,
-                options.Value.CountsInterval,
-                options.Value.CountsInterval
-            );
+            _storeCountsTimer ??= this.RegisterGrainTimer(StoreCountsAsync, s_countsSaveInterval, s_countsSaveInterval);
         }
     }
 

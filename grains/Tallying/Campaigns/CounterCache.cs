@@ -11,6 +11,12 @@ internal sealed partial class CounterCache
     /// <summary>Limits how stale the counters get in a large cluster.</summary>
     private const int MaxIntervalFactor = 5;
 
+    /// <summary>
+    /// The pause between two refreshes on a single silo, which still looks live. It grows with the number of silos,
+    /// because they all call one campaign grain.
+    /// </summary>
+    private static readonly TimeSpan s_refreshInterval = TimeSpan.FromMilliseconds(200);
+
     private readonly Channel<bool> _refreshRequests = Channel.CreateBounded<bool>(
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
     );
@@ -57,10 +63,7 @@ internal sealed partial class CounterCache
         await foreach (var _ in _refreshRequests.Reader.ReadAllAsync())
         {
             await LoadCountersAsync();
-            await Task.Delay(
-                _services.Options.CounterInterval * Math.Min(SiloCount, MaxIntervalFactor),
-                _services.Time
-            );
+            await Task.Delay(s_refreshInterval * Math.Min(SiloCount, MaxIntervalFactor), _services.Time);
             if (!_refreshRequests.Reader.TryPeek(out var _))
             {
                 // The previous load may have just missed the newest scans, and no other refresh is pending. Load once

@@ -39,7 +39,7 @@ internal sealed class ScanRowBuilder(
 
     private async ValueTask<TallyRow> BuildScanAsync(CertificateInfo certificate, Scan scan)
     {
-        var reported = DoorAnswers.GetReported(scan, services.Options.LateAfter);
+        var reported = DoorAnswers.GetReported(scan);
         scan = reported == ScanAnswer.Ask ? await DecideAsync(certificate, scan) : Accept(certificate, scan, reported);
         var change = await Ledger.AddAsync(State, scan);
         var decision =

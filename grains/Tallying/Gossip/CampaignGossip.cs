@@ -13,6 +13,15 @@ namespace Actors.Tallying;
 /// </remarks>
 internal sealed partial class CampaignGossip
 {
+    /// <summary>
+    /// Enough to list a day of a large event while the database is unavailable. A silo with little memory caches fewer
+    /// (see <see cref="MemoryBudget"/>).
+    /// </summary>
+    private const int MaxCachedEvents = 50_000;
+
+    /// <summary>Bounds the size of a hub message. If there are more events, readers fetch them page by page.</summary>
+    private const int MaxEventsPerPush = 500;
+
     private const int RandomSiloCount = 3;
     private const int PageSize = 1_000;
     private const int MaxContacts = 1_000;
@@ -32,6 +41,11 @@ internal sealed partial class CampaignGossip
     /// forward scan events here. Several are listed because a grain can move to another silo.
     /// </summary>
     private const int MaxGossipRecipients = 4;
+
+    /// <summary>
+    /// The pause between two pushes. It combines the events of a busy campaign, and is too short to notice.
+    /// </summary>
+    private static readonly TimeSpan s_pushInterval = TimeSpan.FromMilliseconds(10);
 
     /// <summary>Events older than this are cached but not pushed to pages.</summary>
     private static readonly TimeSpan s_maxPushAge = TimeSpan.FromMinutes(1);
@@ -74,8 +88,8 @@ internal sealed partial class CampaignGossip
         _campaign = campaign;
         _services = services;
         _logger = services.Logger;
-        _capacity = services.Options.RecentEvents;
-        _cacheStart = LogPositionCounter.GetPositionAt(services.Time.GetUtcNow() - services.Options.RecentWindow);
+        _capacity = MaxCachedEvents;
+        _cacheStart = LogPositionCounter.GetPositionAt(services.Time.GetUtcNow() - TallyLog.RecentWindow);
         _cursor = _cacheStart;
         _counters = new CounterCache(campaign, services, PushToPages);
         Task.Run(RunSendLoopAsync).Ignore();
@@ -142,12 +156,12 @@ internal sealed partial class CampaignGossip
         }
     }
 
-    /// <summary>Sets how many events the cache holds, up to <see cref="TallyingOptions.RecentEvents"/>.</summary>
+    /// <summary>Sets how many events the cache holds, up to <see cref="MaxCachedEvents"/>.</summary>
     public void SetCapacity(int capacity)
     {
         lock (_lock)
         {
-            _capacity = Math.Min(capacity, _services.Options.RecentEvents);
+            _capacity = Math.Min(capacity, MaxCachedEvents);
             if (_evictionQueue.Count > _capacity)
             {
                 EvictOldest();
@@ -459,7 +473,7 @@ internal sealed partial class CampaignGossip
             }
 
             _counters.RequestRefresh();
-            await Task.Delay(_services.Options.PushInterval, _services.Time);
+            await Task.Delay(s_pushInterval, _services.Time);
         }
     }
 
@@ -474,9 +488,7 @@ internal sealed partial class CampaignGossip
         }
 
         _services.Instruments.Pushes.Add(1);
-        PushToPages(
-            toPush.Count > _services.Options.PushPageSize ? new EventsPush([], More: true) : new EventsPush([.. toPush])
-        );
+        PushToPages(toPush.Count > MaxEventsPerPush ? new EventsPush([], More: true) : new EventsPush([.. toPush]));
         if (toPassOn.Count > 0)
         {
             foreach (var peer in ChooseTargetSilos())

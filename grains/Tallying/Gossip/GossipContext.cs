@@ -7,7 +7,6 @@ internal sealed record GossipContext(
     IGrainFactory Grains,
     ITallyLog TallyLog,
     TimeProvider Time,
-    TallyingOptions Options,
     TallyingInstruments Instruments,
     ILogger Logger
 );

@@ -7,7 +7,6 @@ internal sealed class GossipService(
     IGrainFactory grains,
     ITallyLog tallyLog,
     TimeProvider time,
-    IOptions<TallyingOptions> options,
     MemoryBudget budget,
     TallyingInstruments instruments,
     ILogger<GossipService> logger
@@ -16,15 +15,7 @@ internal sealed class GossipService(
     private const int MaxConcurrentRefreshes = 8;
 
     private readonly ConcurrentDictionary<string, CampaignGossip> _campaigns = new(StringComparer.Ordinal);
-    private readonly GossipContext _services = new(
-        Guid.NewGuid(),
-        grains,
-        tallyLog,
-        time,
-        options.Value,
-        instruments,
-        logger
-    );
+    private readonly GossipContext _services = new(Guid.NewGuid(), grains, tallyLog, time, instruments, logger);
 
     public CampaignGossip GetOrCreate(string campaign)
     {

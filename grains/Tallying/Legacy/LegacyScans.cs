@@ -4,7 +4,7 @@ namespace Actors.Tallying;
 internal static class LegacyScans
 {
     /// <summary>
-    /// The default of <see cref="TallyingOptions.LateAfter"/>. The setting itself is not used, because changing it must
+    /// The default of <c>Tally:LateAfter</c>. The setting itself is not used, because changing it must
     /// not change the meaning of stored scans.
     /// </summary>
     public static TimeSpan LateAfter { get; } = TimeSpan.FromSeconds(5);

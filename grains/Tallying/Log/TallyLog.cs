@@ -17,6 +17,12 @@ internal sealed class TallyLog : ITallyLog, IDisposable
 
     public const string ColumnDefinitions = RowColumnDefinitions + ", passage int";
 
+    /// <summary>
+    /// How much history a client receives when it reads the log without a cursor. A day covers the current event, and
+    /// bounds the first sync of a campaign that runs for years.
+    /// </summary>
+    public static readonly TimeSpan RecentWindow = TimeSpan.FromHours(24);
+
     public static readonly string Columns = Tables.GetColumnNames(RowColumnDefinitions);
 
     /// <summary>The JSON of the states that grains have cached. A refusal stores the same state again.</summary>

@@ -7,10 +7,16 @@ namespace Actors.Tallying;
 /// <remarks>
 /// An upload can have several batches. <see cref="LastSyncAt"/> advances only after the last batch, and only if every
 /// scan was confirmed. If it advanced earlier, the scans still to be uploaded would look backdated. An upload that
-/// lasts longer than <c>maxSpan</c> is treated as finished.
+/// lasts longer than <see cref="s_maxUploadDuration"/> is treated as finished.
 /// </remarks>
-internal sealed class LastSyncTracker(TimeSpan maxSpan)
+internal sealed class LastSyncTracker
 {
+    /// <summary>
+    /// Enough for a long backlog on a slow network. Without a limit, a reader could backdate scans forever by never
+    /// finishing its upload.
+    /// </summary>
+    private static readonly TimeSpan s_maxUploadDuration = TimeSpan.FromMinutes(10);
+
     private DateTimeOffset? _firstBatchAt;
     private bool _areAllScansConfirmed = true;
 
@@ -41,7 +47,7 @@ internal sealed class LastSyncTracker(TimeSpan maxSpan)
     /// </summary>
     public DateTimeOffset? BeginBatch(DateTimeOffset received)
     {
-        if (_firstBatchAt is { } begun && received - begun > maxSpan)
+        if (_firstBatchAt is { } begun && received - begun > s_maxUploadDuration)
         {
             LastSyncAt = _areAllScansConfirmed ? begun : LastSyncAt;
             _firstBatchAt = null;

@@ -36,7 +36,7 @@ internal sealed partial class ReaderGrain(
     private static readonly TimeSpan s_lastSyncSaveInterval = TimeSpan.FromSeconds(10);
 
     private readonly Watchers _watchers = new(time, logger);
-    private readonly LastSyncTracker _syncTracker = new(options.Value.SyncSpan);
+    private readonly LastSyncTracker _syncTracker = new();
 
     /// <summary>
     /// The reader as last saved. Interleaved calls read this copy, so they never see a change that is still being
@@ -217,7 +217,7 @@ internal sealed partial class ReaderGrain(
 
     private async Task<EventPage> ReadEventsAsync(ReaderInfo reader, ListEvents list, LogSource source)
     {
-        var since = time.GetUtcNow() - options.Value.RecentWindow;
+        var since = time.GetUtcNow() - TallyLog.RecentWindow;
         try
         {
             return await tallyLog

@@ -44,7 +44,7 @@ internal sealed partial class ScanDispatcher(
         );
         await Task.WhenAll(
             Enumerable
-                .Range(0, Math.Min(options.FanOut, certificates.Count))
+                .Range(0, Math.Min(FanOut.DefaultLimit, certificates.Count))
                 .Select(_ => RunWorkerAsync(certificates, responses))
         );
         return responses;

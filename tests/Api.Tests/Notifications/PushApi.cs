@@ -7,7 +7,15 @@ public sealed class PushApi : PushFixture
 
     protected override async Task<Uri> StartApiAsync()
     {
-        _server = await ApiServer.StartAsync(CommandLineSettings);
+        _server = await ApiServer.StartAsync(
+            services =>
+            {
+                var options = services.GetSettings<PushOptions>();
+                options.RetryDelay = TimeSpan.FromMilliseconds(50);
+                options.SweepInterval = TimeSpan.FromMilliseconds(500);
+            },
+            CommandLineSettings
+        );
         return _server.BaseAddress;
     }
 

@@ -12,8 +12,11 @@ public sealed class BadgePrintingApi : TallyApi
 
     public BadgePrintingApi()
     {
-        Settings["Print:MaxWaiting"] = $"{2 * QueueLength}";
-        ConfigureServices = services => services.AddSingleton<IIncomingGrainCallFilter>(_filter);
+        ConfigureServices = services =>
+        {
+            services.GetSettings<PrintingOptions>().MaxWaiting = 2 * QueueLength;
+            services.AddSingleton<IIncomingGrainCallFilter>(_filter);
+        };
     }
 
     internal IGrainFactory Grains => Services.GetRequiredService<IGrainFactory>();

@@ -9,7 +9,10 @@ public sealed class AttendeeBacklogTests
     [Fact]
     public async Task AttendeeListsAndExports_WithALargeIndexBacklog_CatchUpOrReturn503()
     {
-        await using var api = new TallyApi { Settings = { ["Tally:AttendeeListTimeout"] = "00:00:00" } };
+        await using var api = new TallyApi
+        {
+            ConfigureServices = services => services.GetSettings<TallyingOptions>().AttendeeListTimeout = TimeSpan.Zero,
+        };
         using var campaign = await api.NewCampaignAsync();
         var path = $"/api/campaigns/{campaign.Slug}";
         await api.FreezeAttendeeListAsync(campaign.Slug);

@@ -30,7 +30,7 @@ public sealed class MeetingApi : IAsyncLifetime
     {
         StandaloneBbb = await BbbDouble.StartAsync();
         BbbPool = [await BbbDouble.StartAsync(), await BbbDouble.StartAsync()];
-        Server = await ApiServer.StartAsync(BbbTimeouts.RegisterServices, [.. GetCommandLineSettings()]);
+        Server = await ApiServer.StartAsync(ConfigureServices, [.. GetCommandLineSettings()]);
         AnonymousClient = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false })
         {
             BaseAddress = Server.BaseAddress,
@@ -115,6 +115,14 @@ public sealed class MeetingApi : IAsyncLifetime
         Assert.NotEqual("", (string)json["err_desc"]!);
     }
 
+    private void ConfigureServices(IServiceCollection services)
+    {
+        BbbTimeouts.RegisterServices(services);
+
+        // Make the API stop retrying almost at once, so that a request fails when its first BigBlueButton call fails.
+        services.GetSettings<MeetingOptions>().RetryTimeout = TimeSpan.FromMilliseconds(100);
+    }
+
     private IEnumerable<string> GetCommandLineSettings()
     {
         foreach (var algorithm in (string[])["sha1", "sha256", "sha384", "sha512"])
@@ -137,8 +145,6 @@ public sealed class MeetingApi : IAsyncLifetime
         yield return "--Bbb:Servers:rolling:Secret=the-next-one";
         yield return $"--Bbb:Servers:rolling:PreviousSecret={StandaloneBbb.Secret}";
         yield return $"--Bbb:MaxLinks={MaxLinks}";
-        // Make the API stop retrying almost at once, so that a request fails when its first BigBlueButton call fails.
-        yield return "--Bbb:Patience=00:00:00.1";
         yield return "--Bbb:MoveAfter=00:00:00.2";
         yield return "--Bbb:PollInterval=00:00:00.2";
         yield return "--Limits:Misses=100000";

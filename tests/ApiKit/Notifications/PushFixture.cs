@@ -15,8 +15,7 @@ public abstract class PushFixture : IAsyncLifetime
 
     public Uri BaseAddress { get; private set; } = null!;
 
-    protected static string[] CommandLineSettings =>
-        ["--Push:AllowPrivateEndpoints=true", "--Push:RetryDelay=00:00:00.05", "--Push:SweepInterval=00:00:00.5"];
+    protected static string[] CommandLineSettings => ["--Push:AllowPrivateEndpoints=true"];
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 

@@ -82,14 +82,16 @@ public class PrintApi : PrintFixture, IAsyncLifetime
         string[] converter = UsesRealConverter ? [] : [Converter.CommandLineArgument];
         Server = await ApiServer.StartAsync(
             services =>
+            {
+                services.GetSettings<PrintingOptions>().ProbeTime = s_pingTimeout;
                 services
                     .AddSingleton<TimeProvider>(_clock)
                     .AddSingleton<IIncomingGrainCallFilter>(_terminalCalls)
-                    .AddSingleton<IIncomingGrainCallFilter>(GrainFaults),
+                    .AddSingleton<IIncomingGrainCallFilter>(GrainFaults);
+            },
             [
                 $"--Print:QR_TOKEN_TTL={s_qrTokenLifetime.TotalSeconds}",
                 "--QR_TOKEN_DELAY=300",
-                $"--Print:ProbeTime={s_pingTimeout}",
                 // Raise the rate limits, because all tests come from one IP address and their wrong PINs add up.
                 "--Limits:Misses=100000",
                 "--Print:PinMisses=100000",

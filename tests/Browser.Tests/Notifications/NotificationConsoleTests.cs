@@ -140,8 +140,7 @@ public sealed class NotificationConsoleTests(NotificationConsoleTests.Server ser
     {
         internal Portal Portal { get; private set; } = null!;
 
-        public async ValueTask InitializeAsync() =>
-            Portal = await Portal.StartAsync("--Push:SweepInterval=00:00:00.5000000");
+        public async ValueTask InitializeAsync() => Portal = await Portal.StartAsync();
 
         public ValueTask DisposeAsync() => Portal.DisposeAsync();
     }

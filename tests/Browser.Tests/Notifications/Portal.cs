@@ -28,7 +28,11 @@ internal sealed class Portal : IAsyncDisposable
     public static async Task<Portal> StartAsync(params string[] settings)
     {
         var service = await PushServiceDouble.StartAsync();
-        return new Portal(await TestApi.StartAsync(["--Push:AllowPrivateEndpoints=true", .. settings]), service);
+        var api = await ApiServer.StartAsync(
+            services => services.GetSettings<PushOptions>().SweepInterval = TimeSpan.FromMilliseconds(500),
+            ["--Push:AllowPrivateEndpoints=true", .. settings]
+        );
+        return new Portal(api, service);
     }
 
     /// <summary>Creates a token for a user.</summary>

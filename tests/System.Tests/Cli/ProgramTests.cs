@@ -18,7 +18,7 @@ public sealed class ProgramTests : IDisposable
     [Theory]
     [InlineData("--Data:Pth is not a setting of this program. Did you mean Data:Path?", "--Data:Pth", "x")]
     [InlineData("Mail:Port is 'abc', but must be a whole number.", "--Mail:Port", "abc")]
-    [InlineData("Tally:FanOut", "--Tally:FanOut", "0")]
+    [InlineData("Tally:MaxWalkInsPerReader", "--Tally:MaxWalkInsPerReader", "0")]
     [InlineData(
         "ConnectionStrings:Actors is not a valid PostgreSQL connection string",
         "--ConnectionStrings:Actors",

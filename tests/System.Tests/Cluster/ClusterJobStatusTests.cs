@@ -9,20 +9,17 @@ public sealed class ClusterJobStatusTests
     {
         var server = await PostgresServer.GetSharedAsync();
         var database = await server.CreateDatabaseAsync($"jobs_{Guid.NewGuid():N}");
-        await using var silo = await SiloProcess.StartAsync(
-            database,
-            Cancellation,
-            "--Permits:SweepInterval=00:00:00.5"
-        );
+        await using var silo = await SiloProcess.StartAsync(database, Cancellation);
         await using var api = new ApiFactory { Settings = { ["ConnectionStrings:Actors"] = database } };
         using var client = api.CreateClientWithToken();
 
-        await api.ExecuteSqlAsync("ALTER TABLE permit_case RENAME TO permit_case_away");
-        await client.WaitForStatusProblemAsync("PermitScheduler");
+        // This job runs every two seconds. The status page does not read the column itself.
+        await api.ExecuteSqlAsync("ALTER TABLE erasure RENAME COLUMN traced_version TO away");
+        await client.WaitForStatusProblemAsync("ErasureJob");
 
-        await api.ExecuteSqlAsync("ALTER TABLE permit_case_away RENAME TO permit_case");
+        await api.ExecuteSqlAsync("ALTER TABLE erasure RENAME COLUMN away TO traced_version");
         await client.GetUntilAsync("/api/status", status =>
-            !status.ToJsonString().Contains("PermitScheduler", StringComparison.Ordinal)
+            !status.ToJsonString().Contains("ErasureJob", StringComparison.Ordinal)
         );
     }
 }

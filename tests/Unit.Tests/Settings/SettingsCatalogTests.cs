@@ -139,6 +139,15 @@ public sealed class SettingsCatalogTests
         Assert.Empty(Catalog.BindAndValidate(configuration, new ServiceCollection()));
     }
 
+    [Fact]
+    public void Read_PropertyWithoutAPublicSetter_IsNotASetting()
+    {
+        var (options, problems) = Read("--Sample:Internal=5");
+
+        Assert.Contains("--Sample:Internal is not a setting", Assert.Single(problems), StringComparison.Ordinal);
+        Assert.Equal(0, options.Internal);
+    }
+
     private static (SampleOptions Options, IReadOnlyList<string> Problems) Read(params string[] arguments)
     {
         var services = new ServiceCollection();
@@ -161,6 +170,8 @@ public sealed class SettingsCatalogTests
         public int Number { get; set; } = 3;
 
         public bool Flag { get; set; }
+
+        public int Internal { get; internal set; }
 
         public TimeSpan Span { get; set; }
 

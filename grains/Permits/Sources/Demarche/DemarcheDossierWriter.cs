@@ -5,8 +5,7 @@ internal sealed class DemarcheDossierWriter(
     DossierReader reader,
     DossierStore dossiers,
     IGrainFactory grains,
-    SkippedItemTracker skipped,
-    IOptions<PermitOptions> options
+    SkippedItemTracker skipped
 )
 {
     /// <summary>Saves dossiers, and returns how many were created or updated.</summary>
@@ -24,7 +23,7 @@ internal sealed class DemarcheDossierWriter(
                 .OfType<Dossier>()
                 .Select(dossier => dossier with { Origin = origin })
                 .ToList(),
-            options.Value.FanOut,
+            FanOut.DefaultLimit,
             dossier => RunOrSkipAsync(dossier.Key, () => SaveDossierAsync(dossier, requestedAt)),
             cancellationToken
         );
@@ -35,7 +34,7 @@ internal sealed class DemarcheDossierWriter(
         var missing = await dossiers.FindMissingKeysAsync(keys, cancellationToken);
         return await FanOut.RunAndCountAsync(
             keys.Except(missing).ToList(),
-            options.Value.FanOut,
+            FanOut.DefaultLimit,
             key => RunOrSkipAsync(key, () => grains.GetDossierGrain(key).DeleteAsync()),
             cancellationToken
         );

@@ -11,7 +11,6 @@ internal sealed partial class KintoSource(
     DossierReader reader,
     DossierStore dossiers,
     IGrainFactory grains,
-    IOptions<PermitOptions> options,
     SkippedItemTracker skipped,
     TimeProvider time,
     ILogger<KintoSource> logger
@@ -139,7 +138,7 @@ internal sealed partial class KintoSource(
         ];
         return FanOut.RunAndCountAsync(
             latest,
-            options.Value.FanOut,
+            FanOut.DefaultLimit,
             record => SaveDossierAsync(record, run),
             cancellationToken
         );
@@ -166,7 +165,7 @@ internal sealed partial class KintoSource(
     private Task<long> ApplyDeletionsAsync(SyncRun run, CancellationToken cancellationToken) =>
         FanOut.RunAndCountAsync(
             run.DeletedRecordIds,
-            options.Value.FanOut,
+            FanOut.DefaultLimit,
             async id =>
             {
                 var isChanged = false;

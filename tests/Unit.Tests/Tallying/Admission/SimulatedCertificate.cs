@@ -3,8 +3,6 @@ namespace Actors.Unit.Tests.Tallying.Admission;
 /// <summary>Passes the events of one certificate through the product's rules and ledger, without a database.</summary>
 internal sealed class SimulatedCertificate(EntryRulesHistory rules, Func<DateTimeOffset, TicketTerms> getTicketAt)
 {
-    private static readonly TimeSpan s_lateAfter = new TallyingOptions().LateAfter;
-
     public InMemoryPassageReader Log { get; } = new();
 
     public AdmissionTotals Totals { get; } = new();
@@ -51,7 +49,7 @@ internal sealed class SimulatedCertificate(EntryRulesHistory rules, Func<DateTim
 
     private Scan Answer(Scan scan, long inside)
     {
-        var reported = DoorAnswers.GetReported(scan, s_lateAfter);
+        var reported = DoorAnswers.GetReported(scan);
         if (reported == ScanAnswer.Ask)
         {
             return AdmissionRules.Decide(

@@ -48,7 +48,7 @@ public sealed class TimeCorrectionTests
     [Fact]
     public void LastSyncTime_AdvancesOnlyAfterTheFinalBatchOfASync()
     {
-        var floor = new LastSyncTracker(TimeSpan.FromMinutes(10));
+        var floor = new LastSyncTracker();
         Assert.Null(floor.BeginBatch(s_noon));
         floor.EndBatch(s_noon, hasMoreBatches: true, areAllScansConfirmed: true);
         Assert.Null(floor.BeginBatch(s_noon.AddMinutes(5)));
@@ -59,7 +59,7 @@ public sealed class TimeCorrectionTests
     [Fact]
     public void LastSyncTime_WhenBatchesNeverEnd_AdvancesAfterATimeLimit()
     {
-        var floor = new LastSyncTracker(TimeSpan.FromMinutes(10));
+        var floor = new LastSyncTracker();
         floor.BeginBatch(s_noon);
         floor.EndBatch(s_noon, hasMoreBatches: true, areAllScansConfirmed: true);
         Assert.Equal(s_noon, floor.BeginBatch(s_noon.AddMinutes(11)));
@@ -68,7 +68,7 @@ public sealed class TimeCorrectionTests
     [Fact]
     public void LastSyncTime_AfterAPartlyStoredBatch_DoesNotAdvance()
     {
-        var floor = new LastSyncTracker(TimeSpan.FromMinutes(10));
+        var floor = new LastSyncTracker();
         floor.SetLastSync(s_noon);
         floor.BeginBatch(s_noon.AddMinutes(1));
         floor.EndBatch(s_noon.AddMinutes(1), hasMoreBatches: true, areAllScansConfirmed: false);
