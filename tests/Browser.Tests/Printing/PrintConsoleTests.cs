@@ -195,7 +195,7 @@ public sealed class PrintConsoleTests : IAsyncLifetime
         await Expect(kiosk.Page.Locator("#name")).ToHaveTextAsync("East wing");
         await desk.ClickAsync("Reboot");
         await desk.SubmitDialogAsync();
-        await kiosk.Page.WaitForFunctionAsync("() => actorsMachine() === 'reboot'");
+        await kiosk.Page.WaitForFunctionAsync("() => actorsLauncher({ printer: null, job: null }).reboot");
         await desk.ClickAsync("Remove");
         await desk.SubmitDialogAsync();
 

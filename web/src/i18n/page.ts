@@ -15,18 +15,15 @@ let latestRequestId = 0;
  * page has a `#language` element, a language selector is added to it.
  * @param languages The default export of `virtual:catalogs/<area>`.
  * @param onChange Called after each later language change. It should redraw the texts that scripts have set.
- * @param options Set `isPrintPage` on the print and terminal pages. Version 0.1.0 saved their language under
- *   a separate storage key.
  */
 export async function setUpLanguage(
   languages: readonly OfferedLanguage[],
   onChange: () => void = () => {},
-  options: { readonly isPrintPage?: boolean } = {},
 ): Promise<void> {
   offeredLanguages = languages;
   selector = createSelector();
   document.getElementById('language')?.replaceChildren(selector);
-  await loadLanguage(chooseLanguage(languages, getPreferredLanguages(options)));
+  await loadLanguage(chooseLanguage(languages, getPreferredLanguages()));
   translatePage();
   delete document.documentElement.dataset['untranslated'];
   onLanguageChange = onChange;

@@ -437,7 +437,7 @@ function onLanguageChanged(): void {
   show();
 }
 
-await setUpLanguage(catalogs, onLanguageChanged, { isPrintPage: true });
+await setUpLanguage(catalogs, onLanguageChanged);
 byId('forget').addEventListener('click', () => {
   if (
     !window.confirm(

@@ -111,7 +111,7 @@ export class PrintApi {
       });
       signal.addEventListener('abort', () => xhr.abort());
       // Ask for error messages in English, because the page recognises some errors by their wording. The
-      // legacy upload route already answers in English.
+      // print-api upload route already answers in English.
       const query = { ...conversion, language: 'en' };
       if (conversion) xhr.open('PUT', this.buildUrl('/api/print/files', pin, '/document', query));
       else xhr.open('POST', this.buildUrl(`${this.prefix}/file`, pin));

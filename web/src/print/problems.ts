@@ -41,7 +41,7 @@ export function toProblem(
 ): Problem | null {
   if (result.kind === 'ok') return null;
   if (result.kind === 'offline') return createProblem('offline');
-  // The legacy API gives the remaining quota only inside its error message, as in "3 are left".
+  // The print-api routes give the remaining quota only inside their error message, as in "3 are left".
   const sheetsLeft = /(\d+) are left/.exec(result.message)?.[1];
   return createProblem(getProblemKey(operation, result), {
     ...getLimitMessageValues(limits),
@@ -96,7 +96,7 @@ const problemKeys: Readonly<Record<string, ProblemKey>> = {
 function getProblemKey(operation: PrintOperation, { status, code, message }: ErrorResponse): ProblemKey {
   // The API explains its own errors. A bare 413 comes from a proxy whose limit is lower than the API's.
   if (operation === 'upload' && status === 413 && code === '' && message === '') return 'proxy-limit';
-  // The legacy routes return no error code, so these errors are recognised by their English message.
+  // The print-api routes return no error code, so these errors are recognised by their English message.
   if (message.includes('too many files')) return 'too-much-kept';
   if (message.includes('limit for guests')) return 'guest-quota';
   if (operation === 'upload' && message.includes('count of page')) return 'too-many-sheets';

@@ -7,8 +7,7 @@ export interface TerminalClaim {
   readonly terminal: string | null;
   /** The expiry time in Unix milliseconds (device clock). */
   readonly expiresAt: number;
-  /** Absent in a claim that an earlier version stored. */
-  readonly printer?: TerminalPrinter;
+  readonly printer: TerminalPrinter;
 }
 
 /**

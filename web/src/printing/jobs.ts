@@ -31,7 +31,7 @@ export function isJobInProgress(job: PrintJob | null): boolean {
 }
 
 export interface PrintConfiguration {
-  /** The path prefix of the routes that are compatible with the older print-api service. */
+  /** The path prefix of the routes that are compatible with print-api. */
   readonly prefix: string;
   /** The maximum file size in bytes. */
   readonly maxSize: number;

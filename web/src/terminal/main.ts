@@ -269,7 +269,7 @@ async function run(): Promise<void> {
   render();
 }
 
-await setUpLanguage(catalogs, render, { isPrintPage: true });
+await setUpLanguage(catalogs, render);
 setUpLanguageButtons();
 void loadAllLanguages();
 void run();

@@ -3,7 +3,6 @@ import { BrowserPrinter } from './browser-printer';
 import { CupsPrinter } from './cups-printer';
 import { Launcher } from './launcher';
 import { printJob } from './print-job';
-import { PrinterMonitor } from './printer-monitor';
 import { SimulatedPrinter } from './simulated-printer';
 import { findStopReason } from './stop-reasons';
 import type { JobFile, KioskJob, PrinterReport } from './terminal-hub';
@@ -17,7 +16,6 @@ export class TerminalPrinter {
   isRebootRequested = false;
   private readonly usesCups: boolean;
   private readonly launcher = new Launcher();
-  private readonly monitor = new PrinterMonitor((problem) => this.reportWithoutCups(problem));
 
   constructor(
     private readonly identity: TerminalIdentity,
@@ -36,10 +34,6 @@ export class TerminalPrinter {
       }
       return { ...this.launcher.exchange(status), reboot: this.isRebootRequested };
     };
-    window.actorsMachine = (alerts, waiting = 0, newest = 0) => {
-      if (alerts !== undefined) this.monitor.recordStatus(alerts, waiting, newest);
-      return this.isRebootRequested ? 'reboot' : '';
-    };
     if (!this.usesCups) this.reportWithoutCups(null);
   }
 
@@ -54,10 +48,8 @@ export class TerminalPrinter {
       return printJob(job, fetchFile, new SimulatedPrinter(byId('tray-sheets')), onSheet);
     }
 
-    const previousJobNumber = this.monitor.newestJobNumber;
-    const browser = new BrowserPrinter(byId('paper'), this.identity.duplex);
-    await printJob(job, fetchFile, browser, onSheet);
-    await this.monitor.waitUntilPrinted(previousJobNumber);
+    // The job counts as printed once the browser has handed it to the operating system.
+    return printJob(job, fetchFile, new BrowserPrinter(byId('paper'), this.identity.duplex), onSheet);
   }
 
   /** A web page can choose neither the sides nor the colour, so the printer's defaults apply. */

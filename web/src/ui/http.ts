@@ -7,7 +7,7 @@ export interface ErrorResponse {
   readonly status: number;
   /** The API's error code, such as `file_too_large`. It is empty if the response has none. */
   readonly code: string;
-  /** The API's error message, in the visitor's language. Legacy routes answer in English. */
+  /** The API's error message, in the visitor's language. The print-api routes answer in English. */
   readonly message: string;
   /** The Retry-After delay in seconds, or null. */
   readonly retryAfterSeconds: number | null;

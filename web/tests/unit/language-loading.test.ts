@@ -3,8 +3,8 @@ import { getPreferredLanguages } from '../../src/i18n/preference';
 import { CatalogRecovery } from '../../src/terminal/catalog-recovery';
 import { sessionData } from '../../src/ui/site-data';
 
-function createStorage(entries: Record<string, string> = {}) {
-  const values = new Map(Object.entries(entries));
+function createStorage() {
+  const values = new Map<string, string>();
   return {
     getItem: (key: string) => values.get(key) ?? null,
     setItem: (key: string, value: string) => values.set(key, value),
@@ -17,18 +17,11 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-describe('the languages that version 0.1.0 saved', () => {
-  it.each([
-    [true, '', ['ru', 'fr', 'de']],
-    [false, '', ['fr', 'de']],
-    [true, 'actors-language=en', ['en', 'ru', 'fr', 'de']],
-  ])('with isPrintPage %s and the cookie %j give the order %j', (isPrintPage, cookie, expected) => {
-    vi.stubGlobal('localStorage', createStorage({ 'actors.language': 'fr', 'actors.print.language': 'ru' }));
-    vi.stubGlobal('location', { search: '' });
-    vi.stubGlobal('document', { cookie });
-    vi.stubGlobal('navigator', { languages: ['de'] });
-    expect(getPreferredLanguages({ isPrintPage })).toEqual(expected);
-  });
+it('prefers the language in the URL to the saved one, and that to those of the browser', () => {
+  vi.stubGlobal('location', { search: '?language=fr' });
+  vi.stubGlobal('document', { cookie: 'other=1; actors-language=en' });
+  vi.stubGlobal('navigator', { languages: ['de'] });
+  expect(getPreferredLanguages()).toEqual(['fr', 'en', 'de']);
 });
 
 describe('CatalogRecovery', () => {

@@ -3,7 +3,6 @@ import type { KioskJob, ProgressReport } from '../../src/terminal/terminal-hub';
 import { parseIdentity, pairTerminal } from '../../src/terminal/terminal-identity';
 import { PinEntry } from '../../src/terminal/pin-entry';
 import { toBatches, PrintFailure, layOutSheets, listPagesBySide } from '../../src/terminal/print-job';
-import { PrinterMonitor } from '../../src/terminal/printer-monitor';
 import { findStopReason } from '../../src/terminal/stop-reasons';
 import { JobQueue, type QueueHandlers } from '../../src/terminal/job-queue';
 import { PrintedJobs } from '../../src/terminal/printed-jobs';
@@ -271,57 +270,6 @@ describe('PrinterWatch', () => {
     ['fuser-over-temp-error', 'printer-error'],
     ['cups-waiting-for-job-completed other-warning', null],
   ])('maps the alerts %s to %s', (alerts, reason) => expect(findStopReason(alerts.split(' '))).toBe(reason));
-
-  describe('with a launcher', () => {
-    beforeEach(() => vi.useFakeTimers());
-    afterEach(() => vi.useRealTimers());
-
-    const news = async (printer: PrinterMonitor, ...told: readonly [string, number, number][]) => {
-      for (const [alerts, waiting, newest] of told) {
-        printer.recordStatus(alerts, waiting, newest);
-        await vi.advanceTimersByTimeAsync(2_000);
-      }
-    };
-
-    const ending = (printer: PrinterMonitor, before: number | null) => {
-      const end = { state: 'waits' };
-      printer.waitUntilPrinted(before).then(
-        () => (end.state = 'finished'),
-        (error: PrintFailure) => (end.state = error.reason),
-      );
-      return end;
-    };
-
-    it('finishes when the new job leaves the queue, and reports why the printer stopped', async () => {
-      const reasons: (string | null)[] = [];
-      const printer = new PrinterMonitor((reason) => reasons.push(reason));
-      await news(printer, ['media-needed-report', 0, 7]);
-      const end = ending(printer, printer.newestJobNumber);
-      await news(printer, ['none', 0, 7], ['media-needed-report', 1, 8], ['none', 1, 8], ['none', 0, 8]);
-      expect([end.state, reasons]).toEqual(['waits', ['paper-out', null]]);
-      await news(printer, ['none', 0, 8]);
-      expect(end.state).toBe('finished');
-    });
-
-    it('fails if the printer received no new job', async () => {
-      const printer = new PrinterMonitor(() => {});
-      await news(printer, ['none', 0, 7]);
-      const end = ending(printer, printer.newestJobNumber);
-      await news(printer, ...Array.from({ length: 8 }, () => ['none', 0, 7] as [string, number, number]));
-      expect(end.state).toBe('not-taken');
-    });
-
-    it('stops waiting when the launcher stops reporting', async () => {
-      const printer = new PrinterMonitor(() => {});
-      const never = ending(printer, printer.newestJobNumber);
-      await vi.advanceTimersByTimeAsync(10_000);
-      expect(never.state).toBe('finished');
-      await news(printer, ['none', 0, 7]);
-      const end = ending(printer, printer.newestJobNumber);
-      await vi.advanceTimersByTimeAsync(30_000);
-      expect(end.state).toBe('finished');
-    });
-  });
 });
 
 describe('the pin pad', () => {
