@@ -1,12 +1,11 @@
 import { isJsonObject, type JsonObject } from '../shared/json';
 import { protocolVersion } from '../shared/reader-api';
 import { maxPhones, type Ledger, type PhoneLog } from './ledger';
-import { getPassZone } from './shared-scans';
 import { verifyMessage } from './signatures';
 
 /**
  * Why a link to another phone was rejected. Phones authenticate with a pass, a credential signed by the API.
- * - `stranger`: the peer's pass could not be verified for this campaign.
+ * - `stranger`: the peer's pass could not be verified for this campaign, or the peer uses another protocol version.
  * - `ended`: the peer's pass is genuine, but has expired or was revoked.
  * - `refused`: the peer rejected this phone.
  */
@@ -51,8 +50,8 @@ const outOfReachSeconds = 60;
 
 /**
  * Runs the JSON protocol that replicates scans between two phones. The messages are:
- * - `hello`: the sender's pass and revocation list. The sender also signs the connection's DTLS fingerprints,
- *   which proves that it owns the pass and has not copied it.
+ * - `hello`: the sender's protocol version, pass and revocation list. The sender also signs the connection's DTLS
+ *   fingerprints, which proves that it owns the pass and has not copied it.
  * - `have`: accepts the peer, and lists how many scans the sender holds from each phone.
  * - `refused`: rejects the peer.
  * - `scans`: the next batch of one phone's scans.
@@ -80,8 +79,6 @@ export class Gossip {
    * the sequence number of the last one.
    */
   private unacknowledgedBatch: { readonly phone: string; last: number } | null = null;
-  /** False if the peer runs version 0.1.0, which would count the scans of every zone as its own zone's. */
-  private peerKnowsZones = false;
   private messageQueue: Promise<void>;
   private queuedMessageCount = 0;
   private isEnded = false;
@@ -194,6 +191,7 @@ export class Gossip {
   }
 
   private async handleHello({ protocol, pass, proof, revocations }: JsonObject): Promise<void> {
+    if (protocol !== protocolVersion) return this.end('stranger');
     const { ledger, transport } = this;
     // Apply the peer's revocation list before checking the peer's pass. Otherwise, this phone's older list
     // could reject a reader that staff have since restored.
@@ -208,7 +206,6 @@ export class Gossip {
       return this.end('stranger');
     if (!ledger.hasValidPass(log)) return this.end('ended');
     this.peerLog = log;
-    this.peerKnowsZones = protocol !== undefined;
     this.send({ kind: 'have', have: [...ledger.logs].map(([phone, { count }]) => [phone, count]) });
   }
 
@@ -288,8 +285,7 @@ export class Gossip {
   private getPeerScanCount = (log: PhoneLog): number => this.peerScanCounts!.get(log.pass.phone) ?? 0;
 
   private shouldForward(log: PhoneLog): boolean {
-    if (log === this.peerLog || this.ledger.isRevoked(log.pass.reader)) return false;
-    return this.peerKnowsZones || getPassZone(log.pass) === getPassZone(this.peerLog!.pass);
+    return log !== this.peerLog && !this.ledger.isRevoked(log.pass.reader);
   }
 
   /** Returns whether data may be exchanged. Ends the link if the peer's pass has expired or was revoked. */

@@ -19,13 +19,11 @@ import {
   type Priority,
 } from '../shared/scan-priority';
 import { loadSnapshot } from '../shared/snapshot/storage';
-import { getReaderZone } from '../shared/tally/readers';
 import { isPassageRecord, isScan } from '../shared/tally/records';
 import { listUnissuedCertificates } from '../shared/tally/walk-ins';
 import { addPeerRecords } from './peer-records';
 import {
   createSharedScan,
-  getPassZone,
   maxScanTextLength,
   parseSharedScan,
   toPeerRecord,
@@ -194,8 +192,8 @@ export class Ledger {
       if (known && known.pass.issued >= pass.issued) return known;
       if (pass.expires < this.context.now - keptSeconds || (!known && !this.isWithinPhoneLimits(pass)))
         return null;
-      if (known && getPassZone(known.pass) !== getPassZone(pass))
-        known.formerZone = { zone: getPassZone(known.pass), until: pass.issued };
+      if (known && known.pass.zone !== pass.zone)
+        known.formerZone = { zone: known.pass.zone, until: pass.issued };
       const passes = { pass, signedPass: verified.signed };
       const log = known
         ? Object.assign(known, passes)
@@ -231,16 +229,15 @@ export class Ledger {
       const { reader } = this.context;
       // Peers ignore a scan in a zone that the pass does not name. After the reader was moved, scans in the new
       // zone therefore wait for the new pass.
-      const zone = getReaderZone(reader);
-      const awaitsNewPass = (record: TallyRecord) =>
-        record.zone === zone && zone !== getPassZone(ownLog.pass);
+      const { zone } = reader;
+      const awaitsNewPass = (record: TallyRecord) => record.zone === zone && zone !== ownLog.pass.zone;
       const unshared = await db.getAllFromIndex('pointage', 'unshared', reader.uuid);
       const unissued = await listUnissuedCertificates(db);
       const ready = unshared
         .filter((record) => !awaitsNewPass(record) && !unissued.has(record.certificate_uuid))
         .sort((a, b) => a.time - b.time);
       if (ready.length === 0) return false;
-      // Refusals are not shared. Version 0.1.0 would count them as entries.
+      // Refusals are not shared, because no other door's answer depends on them.
       const shared = ready.filter((record) => !isScan(record) || isPassageRecord(record));
       const scans = shared.map((record, index) =>
         createSharedScan(record, {

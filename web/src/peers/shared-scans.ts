@@ -1,11 +1,9 @@
-import { isRefusal } from '../shared/admission/answers';
+import { isRefusal, type Answer } from '../shared/admission/answers';
 import { parseAnswer, parseOverride, parseTerms } from '../shared/admission/parsing';
-import { mainZone } from '../shared/admission/rules';
 import { computeTerms } from '../shared/admission/terms';
 import type { FormerZone, StoredReader, TallyRecord } from '../shared/database';
 import type { JsonObject } from '../shared/json';
-import { getRules } from '../shared/tally/readers';
-import { getAnswer, isScan } from '../shared/tally/records';
+import { isScan } from '../shared/tally/records';
 
 /**
  * A peer pass: a credential, signed by the API, which states that a phone acts as one of this campaign's
@@ -19,11 +17,10 @@ export interface PeerPass {
   readonly key: string;
   readonly issued: number;
   readonly expires: number;
-  readonly direction?: StoredReader['direction'];
-  /** Missing in the passes of version 0.1.0, which are for the main zone. */
-  readonly zone?: string | null;
+  readonly direction: StoredReader['direction'];
+  readonly zone: string;
   /** Whether the reader may override refusals. */
-  readonly supervisor?: boolean | null;
+  readonly supervisor: boolean;
   /** When the reader was created. A scan with an earlier timestamp gets this time instead. */
   readonly notBefore?: number | null;
 }
@@ -36,7 +33,7 @@ interface ScanPosition {
   readonly after: number;
 }
 
-/** The fields of a scan that are sent to other phones. Version 0.1.0 sends none of the last four. */
+/** The fields of a scan that are sent to other phones. `toPeerRecord` validates the last four. */
 export interface SharedScan extends ScanPosition {
   readonly event: string;
   readonly certificate: string;
@@ -51,10 +48,8 @@ export interface SharedScan extends ScanPosition {
   readonly terms?: unknown;
 }
 
-/** The maximum length of a signed scan's JSON text. Version 0.1.0 rejects longer texts, so it cannot be raised. */
+/** The maximum length of a signed scan's JSON text. Peers reject longer texts, so it is part of the protocol. */
 export const maxScanTextLength = 500;
-
-export const getPassZone = (pass: PeerPass): string => pass.zone ?? mainZone;
 
 export function createSharedScan(record: TallyRecord, position: ScanPosition): SharedScan {
   const scan: SharedScan = {
@@ -65,7 +60,7 @@ export function createSharedScan(record: TallyRecord, position: ScanPosition): S
     type: record.type,
     related: record.related,
     offline: record.sent === 0,
-    answer: getAnswer(record),
+    answer: record.decision,
     zone: record.zone,
     override: record.override,
   };
@@ -128,30 +123,30 @@ export function toPeerRecord(
   if (!isScan(scan)) return record;
 
   const zone = findAllowedZone(scan, sender, time);
-  if (zone === undefined || !allowsDirection(pass, scan.type) || !hasValidAnswer(scan)) return null;
-  if (scan.type === 'exit') return { ...record, zone, decision: parseAnswer(scan.answer) ?? 'left' };
+  const decision = parseAnswer(scan.answer);
+  if (zone === undefined || !allowsDirection(pass, scan.type) || !isValidAnswer(scan.type, decision))
+    return null;
+  if (scan.type === 'exit') return { ...record, zone, decision };
   return {
     ...record,
     zone,
-    decision: parseAnswer(scan.answer) ?? 'admitted',
+    decision,
     override: pass.supervisor ? parseOverride(scan.override) : undefined,
     terms: parseTerms(scan.terms) ?? estimateTerms(reader, zone, time),
   };
 }
 
-/** Returns whether the API accepts the answer for this type of scan. Version 0.1.0 sends no answer. */
-function hasValidAnswer(scan: SharedScan): boolean {
-  if (scan.answer === undefined || scan.answer === null) return true;
-  const answer = parseAnswer(scan.answer);
+/** Returns whether the API accepts the answer for this type of scan. */
+function isValidAnswer(type: string, answer: Answer | undefined): boolean {
   if (answer === 'ask' || answer === 'unconfirmed') return true;
-  if (scan.type === 'exit') return answer === 'left' || answer === 'absent';
+  if (type === 'exit') return answer === 'left' || answer === 'absent';
   return answer === 'admitted' || isRefusal(answer);
 }
 
 function findAllowedZone(scan: SharedScan, { pass, formerZone }: Sender, time: number): string | undefined {
-  const zones = [getPassZone(pass)];
-  if (formerZone && time < formerZone.until) zones.unshift(formerZone.zone);
-  return zones.find((zone) => scan.zone === undefined || scan.zone === zone);
+  const zones = [pass.zone];
+  if (formerZone && time < formerZone.until) zones.push(formerZone.zone);
+  return zones.find((zone) => zone === scan.zone);
 }
 
 const allowsDirection = ({ direction }: PeerPass, type: string): boolean =>
@@ -160,5 +155,5 @@ const allowsDirection = ({ direction }: PeerPass, type: string): boolean =>
 /** Computes terms from this phone's rules. Any objection to the ticket arrives later, with the API's row. */
 function estimateTerms(reader: StoredReader, zone: string, time: number) {
   const anyTicket = { revoked: false, validityStart: null, validityEnd: null };
-  return { ...computeTerms(getRules(reader), anyTicket, { zone, time }), objection: null };
+  return { ...computeTerms(reader.rules, anyTicket, { zone, time }), objection: null };
 }

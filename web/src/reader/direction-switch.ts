@@ -20,7 +20,7 @@ export class DirectionSwitch {
 
   render(): void {
     const { reader, direction } = this.session;
-    byId('direction').hidden = !reader.tally || (reader.direction ?? 'entry') === 'entry';
+    byId('direction').hidden = !reader.tally || reader.direction === 'entry';
     document.body.dataset.direction = direction;
     for (const each of directions) {
       const button = byId(`direction-${each}`);

@@ -1,6 +1,5 @@
 import { formatNumber, L, N } from '../i18n';
 import type { Occupancy } from '../shared/tally/counters';
-import { getReaderZone, getRules } from '../shared/tally/readers';
 import { byId, create, setText } from '../ui/dom';
 import { playFeedback } from './feedback';
 import { notices } from './notices';
@@ -120,9 +119,9 @@ export class OccupancyView {
       create('dt', '', gate.gate),
       create('dd', '', formatTotals(gate)),
     ]);
-    const rules = getRules(this.session.reader);
+    const { rules } = this.session.reader;
     byId('counter-zone').hidden = rules.zones.size <= 1;
-    setText(byId('counter-zone'), getZoneName(rules, getReaderZone(this.session.reader)));
+    setText(byId('counter-zone'), getZoneName(rules, this.session.reader.zone));
     byId('counter-body').replaceChildren(
       create('p', 'counter-inside', formatOccupancy(counters, null)),
       ...(this.isEstimate

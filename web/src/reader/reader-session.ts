@@ -18,10 +18,10 @@ import {
   fetchReadersLastSeen,
   fetchCertificateMetadata,
   parseCounters,
-  parseOutcome,
+  parseEventReply,
   protocolVersion,
   toUploadedEvent,
-  type EventOutcome,
+  type EventReply,
   type ApiFailure,
   type ReaderLastSeen,
   type ApiReply,
@@ -39,7 +39,7 @@ import { isOwn } from '../shared/tally/readers';
 import { listRecentScans, type RecentScan } from '../shared/tally/recent-scans';
 import { deleteOldData } from '../shared/tally/retention';
 import { listNewestScans, loadReviewItems } from '../shared/tally/review-items';
-import { applyPush, recordOutcomes } from '../shared/tally/scan-log';
+import { applyPush, recordReplies } from '../shared/tally/scan-log';
 import { recordResolve, recordUndo } from '../shared/tally/scans';
 import { exceedsUndoLimit } from '../shared/tally/undo-limit';
 import { recordWalkIn, uploadWalkIns, type WalkInDetails } from '../shared/tally/walk-ins';
@@ -135,7 +135,7 @@ export class ReaderSession {
 
   /** The direction of the next scan. */
   get direction(): Direction {
-    const { direction = 'entry' } = this.reader;
+    const { direction } = this.reader;
     return direction === 'both' ? this.selectedDirection : direction;
   }
 
@@ -346,9 +346,9 @@ export class ReaderSession {
     // If other events are still unsent, skip SignalR and use HTTP. Only an HTTP request can include those of the
     // same ticket, and tell the API that older ones will follow (`more`).
     const hasOtherUnsent = (await countPending(db, this.reader.uuid)) > 1;
-    const decision = hasOtherUnsent ? null : await this.askOverHub(question);
-    if (decision) {
-      await recordOutcomes(db, this.reader, [[question.event_uuid, decision]]);
+    const hubReply = hasOtherUnsent ? null : await this.askOverHub(question);
+    if (hubReply) {
+      await recordReplies(db, this.reader, [[question.event_uuid, hubReply]]);
       this.connectivity.recordResult('ok');
       broadcastDatabaseChange();
       return 'asked';
@@ -363,11 +363,11 @@ export class ReaderSession {
     return reply.kind === 'offline' || canAnswerAlone ? 'offline' : 'asked';
   }
 
-  private async askOverHub(question: TallyRecord): Promise<EventOutcome | null> {
+  private async askOverHub(question: TallyRecord): Promise<EventReply | null> {
     const request = { ...toUploadedEvent(question), protocol: protocolVersion, now: Date.now() / 1000 };
-    const decision =
-      this.hub.activeConnection?.invoke('Scan', request).then(parseOutcome, () => null) ?? null;
-    return withTimeout(hubTimeoutMs, decision);
+    const reply =
+      this.hub.activeConnection?.invoke('Scan', request).then(parseEventReply, () => null) ?? null;
+    return withTimeout(hubTimeoutMs, reply);
   }
 
   private async handleClockJump(jump: number): Promise<void> {

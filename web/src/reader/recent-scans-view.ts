@@ -1,5 +1,4 @@
 import { L, P } from '../i18n';
-import { getReaderZone, getRules } from '../shared/tally/readers';
 import type { RecentScan } from '../shared/tally/recent-scans';
 import { button, byId, create } from '../ui/dom';
 import { BadgeReprinter, canReprintBadge } from './badge-reprinter';
@@ -44,7 +43,7 @@ export class RecentScansView {
     this.toggle.hidden = !reader.tally;
     byId('recent-scans').hidden = !reader.tally;
     byId('recent-offline').hidden = !this.isExpanded || connectivity.status === 'online';
-    if (this.hasBadgeButtons !== (reader.printsBadges === true)) {
+    if (this.hasBadgeButtons !== reader.printsBadges) {
       this.hasBadgeButtons = !this.hasBadgeButtons;
       if (this.list.children.length > 0) void this.reload();
     }
@@ -79,14 +78,14 @@ export class RecentScansView {
   private createRow(scan: RecentScan, isLast: boolean): HTMLElement {
     const { record, certificate, canUndo } = scan;
     const { reader, now } = this.session;
-    const zone = record.zone ?? getReaderZone(reader);
-    const context = { rules: getRules(reader), zone, ticket: certificate, now };
+    const zone = record.zone ?? reader.zone;
+    const context = { rules: reader.rules, zone, ticket: certificate, now };
     const time = formatShortTime(record.time, context);
     const { tone, icon, text } = describeScan(scan, time, { ...context, now: record.time });
     const name = getName(scan);
     const type = tone === 'success' && certificate?.type ? getTypeName(context.rules, certificate.type) : '';
     const details = [text, type].filter(Boolean).join(' · ');
-    const hasBadge = reader.printsBadges === true && canReprintBadge(scan);
+    const hasBadge = reader.printsBadges && canReprintBadge(scan);
     const row = create(
       'li',
       'row',

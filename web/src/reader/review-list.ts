@@ -1,7 +1,7 @@
 import { formatNumber, getLanguage, L, N } from '../i18n';
 import type { StoredCertificate, TallyRecord } from '../shared/database';
 import type { ReviewItem } from '../shared/review';
-import { getReaderZone, getRules, isOwn } from '../shared/tally/readers';
+import { isOwn } from '../shared/tally/readers';
 import { button, byId, create, setText } from '../ui/dom';
 import { describeApiError } from './error-messages';
 import { playFeedback } from './feedback';
@@ -140,8 +140,8 @@ export class ReviewList {
     }
     const { reader, now } = this.session;
     const context = {
-      rules: getRules(reader),
-      zone: record.zone ?? getReaderZone(reader),
+      rules: reader.rules,
+      zone: record.zone ?? reader.zone,
       ticket: certificate,
       now,
     };

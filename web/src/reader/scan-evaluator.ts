@@ -22,7 +22,7 @@ import {
   resumeQuestion,
   withdrawQuestion,
 } from '../shared/tally/questions';
-import { getReaderZone, getRules, isOwn } from '../shared/tally/readers';
+import { isOwn } from '../shared/tally/readers';
 import { previewScan, recordLocalScan, recordRefusal, type Scan } from '../shared/tally/scans';
 import { computeVisit, readVisitRecords } from '../shared/tally/visits';
 import { InterruptedScan } from './interrupted-scan';
@@ -160,7 +160,7 @@ export class ScanEvaluator {
     if (stored.attempt.isDeclined) return { ...stored, tone: 'refused', reason: 'declined' };
     const findRefusal = ({ certificate, zone }: CheckedCertificate) => {
       const { reader } = this.session;
-      return findObjection(getRules(reader), certificate, { zone, time: estimateApiTime(reader) });
+      return findObjection(reader.rules, certificate, { zone, time: estimateApiTime(reader) });
     };
     let checked = stored;
     if (findRefusal(stored)) {
@@ -315,7 +315,7 @@ export class ScanEvaluator {
   private async checkCertificate(db: ActorsDb, attempt: ScanAttempt): Promise<CheckedCertificate> {
     const { reader } = this.session;
     const presented = attempt.certificate;
-    const zone = getReaderZone(reader);
+    const { zone } = reader;
     // Read the cursor first. A download that finished after the certificate was read must not count.
     const cursor = await loadCursor(db, reader.uuid);
     const snapshot = await loadSnapshot(db, reader);
@@ -334,7 +334,7 @@ export class ScanEvaluator {
   }
 
   private withoutStoredData(attempt: ScanAttempt): CheckedCertificate {
-    const zone = getReaderZone(this.session.reader);
+    const { zone } = this.session.reader;
     return { attempt, zone, certificate: attempt.certificate, outdated: false, incomplete: true };
   }
 }

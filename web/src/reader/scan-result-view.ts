@@ -1,7 +1,6 @@
 import { L, N, P } from '../i18n';
 import { getZone } from '../shared/admission/rules';
 import type { StoredReader } from '../shared/database';
-import { getReaderZone, getRules } from '../shared/tally/readers';
 import { byId, create, setText, setIcon } from '../ui/dom';
 import { splitNameFromData } from './attendee-name';
 import {
@@ -99,8 +98,8 @@ export class ScanResultView {
     this.shownAt = performance.now();
     if (this.hasChosen) this.ignoreDoubleTap();
     this.hasChosen = false;
-    const { tone, certificate, zone = getReaderZone(reader) } = result;
-    const context = { rules: getRules(reader), zone, ticket: certificate, now };
+    const { tone, certificate, zone = reader.zone } = result;
+    const context = { rules: reader.rules, zone, ticket: certificate, now };
     const isLocal = isAcceptedScan(result) && result.local;
     const isUnreliable = isAcceptedWithIncompleteData(result);
     Object.assign(this.dialog.dataset, {

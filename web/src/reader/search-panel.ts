@@ -1,7 +1,6 @@
 import { L, N } from '../i18n';
 import { parseShortCode } from '../shared/certificate';
 import type { StoredCertificate } from '../shared/database';
-import { getReaderZone, getRules } from '../shared/tally/readers';
 import { byId, setText } from '../ui/dom';
 import { createAttendeeRow } from './attendee-row';
 import type { OnlineSearchProblem, SearchResult } from './attendee-search';
@@ -93,7 +92,7 @@ export class SearchPanel {
 
   private showResults(text: string, results: SearchResult): void {
     const { reader, direction, now } = this.session;
-    const context = { rules: getRules(reader), zone: getReaderZone(reader), now };
+    const context = { rules: reader.rules, zone: reader.zone, now };
     const rows = results.attendees.map((attendee) =>
       createAttendeeRow(attendee, reader.tally ? direction : null, context, () =>
         this.choose(attendee.certificate),
@@ -126,7 +125,7 @@ export class SearchPanel {
     // This phone holds no addresses or numbers, so it cannot say that there is no match.
     if (emailOrNumberPattern.test(text) && this.offersOnlineSearch(text, results))
       return L('Email addresses and ticket numbers can only be searched online.');
-    const hasNoNames = this.session.reader.holdsNames === false;
+    const hasNoNames = !this.session.reader.holdsNames;
     const lines = [describeEmptyResults(text, ticketCount, hasNoNames)];
     if (hasNoNames)
       lines.push(

@@ -30,7 +30,7 @@ export class SnapshotDownloader {
   isAllowed(reader: StoredReader): boolean {
     const now = performance.now();
     const isRested = now >= this.storedAt + minIntervalMs || describeSettings(reader) !== this.storedSettings;
-    return reader.snapshotKind !== undefined && now >= this.retryAt && isRested;
+    return now >= this.retryAt && isRested;
   }
 
   /** Ends the pause after a successful download. The backoff after a failed one still applies. */

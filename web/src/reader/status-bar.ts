@@ -1,6 +1,5 @@
 import { getLanguage, getNumberFormat, L, N } from '../i18n';
 import { getLastFullSync } from '../shared/tally/cursors';
-import { getReaderZone, getRules } from '../shared/tally/readers';
 import { byId, setIcon, setPageTitle, setText } from '../ui/dom';
 import type { Connectivity } from './connectivity-tracker';
 import { notices } from './notices';
@@ -83,9 +82,9 @@ export class StatusBar {
     setText(byId('reader-name'), name);
     setText(byId('details-title'), name);
     setText(byId('campaign-name'), reader.campaign.name || reader.campaign.slug);
-    const rules = getRules(reader);
+    const { rules } = reader;
     byId('zone-name').hidden = rules.zones.size <= 1;
-    setText(byId('zone-name'), getZoneName(rules, getReaderZone(reader)));
+    setText(byId('zone-name'), getZoneName(rules, reader.zone));
   }
 
   private renderReadiness({ isComplete }: SessionStatus, progress: number | null): void {

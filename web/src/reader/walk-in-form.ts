@@ -2,7 +2,6 @@ import { L } from '../i18n';
 import { getZone, isWithin } from '../shared/admission/rules';
 import type { StoredCertificate } from '../shared/database';
 import { hasVisibleCharacter } from '../shared/names';
-import { getReaderZone, getRules } from '../shared/tally/readers';
 import { byId, create, setText } from '../ui/dom';
 import type { ReaderSession } from './reader-session';
 import { getTypeName } from './refusal-texts';
@@ -35,7 +34,7 @@ export class WalkInForm {
   /** Whether the reader may add walk-ins and check them in. */
   get isAvailable(): boolean {
     const { walkIns, tally, direction } = this.session.reader;
-    return walkIns === true && tally && direction !== 'exit';
+    return walkIns && tally && direction !== 'exit';
   }
 
   /** Shows an empty form. The form must be visible. */
@@ -63,8 +62,8 @@ export class WalkInForm {
   /** Returns the ticket types that this door admits now. If there are none, returns all types. */
   private listTicketTypes(): string[] {
     const { reader, now } = this.session;
-    const rules = getRules(reader);
-    const zoneTypes = getZone(rules, getReaderZone(reader)).types;
+    const { rules } = reader;
+    const zoneTypes = getZone(rules, reader.zone).types;
     const all = [...rules.types];
     const admitted = all.filter(
       ([id, { windows }]) => (zoneTypes?.includes(id) ?? true) && isWithin(windows, now),
@@ -74,7 +73,7 @@ export class WalkInForm {
 
   private createTypeChoice(type: string, checked: boolean): HTMLElement {
     const radio = Object.assign(create('input', ''), { type: 'radio', name: 'type', value: type, checked });
-    return create('label', 'choice', radio, getTypeName(getRules(this.session.reader), type));
+    return create('label', 'choice', radio, getTypeName(this.session.reader.rules, type));
   }
 
   private async submit(): Promise<void> {

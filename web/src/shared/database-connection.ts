@@ -1,4 +1,4 @@
-import { wrap, type DBSchema, type IDBPDatabase, type IDBPTransaction, type StoreNames } from 'idb';
+import { wrap, type DBSchema, type IDBPDatabase, type IDBPTransaction } from 'idb';
 
 /**
  * - `blocked`: an older page prevents the upgrade of the database.
@@ -9,11 +9,15 @@ export type DatabaseTrouble = 'blocked' | 'terminated';
 /** Starts opening a database, like `indexedDB.open`. */
 export type DatabaseOpener = (name: string, version?: number) => IDBOpenDBRequest;
 
+/** Has no schema, because the database is not in its current form yet. */
+export type UpgradeTransaction = IDBPTransaction<unknown, string[], 'versionchange'>;
+
+/** Creates or converts the database. It may await only requests of `tx`, which otherwise commits early. */
 type Upgrade<Schema extends DBSchema> = (
   db: IDBPDatabase<Schema>,
-  tx: IDBPTransaction<Schema, StoreNames<Schema>[], 'versionchange'>,
+  tx: UpgradeTransaction,
   oldVersion: number,
-) => void;
+) => Promise<void>;
 
 /** Some versions of Safari never answer a request to open a database. */
 const openTimeoutMs = 15_000;
@@ -117,7 +121,13 @@ export class DatabaseConnection<Schema extends DBSchema> {
       const [db, tx] = [wrap(request.result), wrap(request.transaction!)] as unknown as Parameters<
         Upgrade<Schema>
       >;
-      this.upgrade(db, tx, oldVersion);
+      // The request to open the database reports a failure.
+      tx.done.catch(() => {});
+      this.upgrade(db, tx, oldVersion).catch((error: unknown) => {
+        console.warn(error);
+        // Leave the database as it was. A failed request has already aborted the transaction.
+        if (request.transaction && !tx.error) tx.abort();
+      });
     });
     const connection = await waitUntilOpen(request);
     // Only WebKit creates the result of another frame's request in this page's realm, which `idb` depends on.

@@ -1,21 +1,22 @@
-import {
-  unwrap,
-  type DBSchema,
-  type IDBPDatabase,
-  type IDBPObjectStore,
-  type IDBPTransaction,
-  type StoreNames,
-} from 'idb';
+import type { DBSchema, IDBPDatabase, IDBPObjectStore, StoreNames } from 'idb';
 import type { Answer, OverridableRefusal } from './admission/answers';
 import type { Rules, Ticket } from './admission/rules';
 import type { Terms } from './admission/terms';
 import type { SigningKey } from './certificate';
 import { DatabaseConnection, type DatabaseOpener, type DatabaseTrouble } from './database-connection';
-import type { FirstScan, Outcome } from './outcomes';
+import { upgradeToVersion6 } from './migrations/version-6';
+
+/** The earlier entry that makes a scan a duplicate. */
+export interface FirstScan {
+  readonly event: string | null;
+  readonly reader: string;
+  readonly readerName: string;
+  readonly time: number;
+}
 
 /**
  * A scan event, made on this device or received from the API or a linked phone. The snake_case names come from
- * the legacy tallying clients. Times are Unix seconds.
+ * Passerelle's reader page. Times are Unix seconds.
  */
 export interface TallyRecord {
   readonly event_uuid: string;
@@ -29,7 +30,7 @@ export interface TallyRecord {
   readonly time: number;
   /** The clock origin at the scan. Set only if the clock offset was measured with the same origin. */
   readonly clockOrigin?: number | undefined;
-  /** When the API received the event, if known. */
+  /** When the API received the event. Set once the event's row has arrived from the scan log. */
   readonly received?: number | undefined;
   /** Whether the door answered without the API. */
   readonly offline?: boolean | undefined;
@@ -43,22 +44,23 @@ export interface TallyRecord {
   readonly type: string;
   /** Whether the event was made on this device. */
   readonly own: boolean;
-  /** Missing in records of version 0.1.0, which belong to the main zone. */
+  /** Missing for an undo or a resolution that is known only from a linked phone. */
   readonly zone?: string | undefined;
-  /** The scan's answer, called `answer` on the wire. Read it with `getAnswer`, which handles older records. */
+  /** The answer to a scan, called `answer` on the wire. An undo or a resolution has none. */
   readonly decision?: Answer | undefined;
   readonly terms?: Terms | undefined;
   readonly override?: readonly OverridableRefusal[] | undefined;
   /** The target of an undo or a "mark as resolved". */
   readonly related?: string | undefined;
-  readonly outcome?: Outcome | undefined;
+  /** Whether the API did not know the target of an undo when it received the undo. */
+  readonly isTargetUnknown?: true | undefined;
   /** For a duplicate, the earlier entry that the API reported. */
   readonly first?: FirstScan | undefined;
   /** Whether an own entry followed an exit. */
   readonly returning?: boolean | undefined;
   /** Whether this device let the attendee through without the API. */
   readonly acceptedLocally?: boolean | undefined;
-  /** The error code with which the API permanently rejected this event. Version 0.1.0 stored the message. */
+  /** The error code with which the API permanently rejected this event. */
   readonly refusal?: string;
   /** Set while the operator has not seen the answer to a question. See `tally/questions.ts`. */
   readonly questionExpiresAt?: number | undefined;
@@ -85,14 +87,6 @@ export interface TallyRecord {
   readonly passage?: Direction | undefined;
   /** Derived by `withIndexKeys`: when a refusal may be deleted. */
   readonly discardAt?: number | undefined;
-  /** Version 0.1.0 only: the kind of result that the page showed for an own scan. */
-  readonly answer?: 'confirmed' | 'local' | 'unconfirmed' | 'seen' | 'refused';
-  /** Version 0.1.0 only: why the page refused a code. */
-  readonly reason?: string;
-  /** Version 0.1.0 only: how an own event changed the occupancy. */
-  readonly insideChange?: number;
-  /** Version 0.1.0 only: how a linked phone's event changed the occupancy, until the API logged it. */
-  readonly peerChange?: number | undefined;
 }
 
 /**
@@ -155,32 +149,31 @@ export interface StoredReader {
   /** The reader's secret. Only the API and this device know it. */
   readonly uuid: string;
   /** The public ID, which identifies the reader in the scan log. */
-  readonly id?: string;
+  readonly id: string;
   readonly name: string;
   readonly tally: boolean;
   /** With `both`, the operator selects the direction. */
-  readonly direction?: Direction | 'both';
-  /** Missing if version 0.1.0 stored the reader, as are `supervisor` and `rules`. */
-  readonly zone?: string;
+  readonly direction: Direction | 'both';
+  readonly zone: string;
   /** Whether the reader may override refusals. */
-  readonly supervisor?: boolean;
-  readonly rules?: Rules;
+  readonly supervisor: boolean;
+  readonly rules: Rules;
   /** Whether the reader may download the attendees' names. */
-  readonly holdsNames?: boolean;
+  readonly holdsNames: boolean;
   /** Whether the reader may add walk-ins. */
-  readonly walkIns?: boolean;
+  readonly walkIns: boolean;
   /** Whether the reader is paired with a print terminal, at which it can reprint badges. */
-  readonly printsBadges?: boolean;
+  readonly printsBadges: boolean;
   /** Whether the API can email a ticket to a walk-in. */
-  readonly sendsTickets?: boolean;
+  readonly sendsTickets: boolean;
   /** The key of the hashes in `CertificateAliases`, in base64url. */
   readonly lookupKey?: string | undefined;
   /** Set if tickets have barcodes of other shops. Phones get no hashes of the ones that are checked online only. */
-  readonly barcodes?: { readonly hasOnlineOnly: boolean } | null;
-  /** Changes with what the reader's snapshot may contain. Missing if the API has no snapshots. */
-  readonly snapshotKind?: string | undefined;
+  readonly barcodes: { readonly hasOnlineOnly: boolean } | null;
+  /** Changes with what the reader's snapshot may contain. */
+  readonly snapshotKind: string;
   /** Rises when the campaign is anonymised. */
-  readonly dataGeneration?: number;
+  readonly dataGeneration: number;
   /** The epoch of the API's database when the configuration was downloaded. See `tally/epoch.ts`. */
   readonly epoch?: string | undefined;
   readonly readableMetadata: readonly string[];
@@ -196,12 +189,7 @@ export interface StoredReader {
   readonly openedAt: number;
 }
 
-/**
- * A reader's download progress. Times are Unix seconds (API clock).
- *
- * Version 0.1.0 kept its positions in `events` and `certificates`. They are ignored, because that version
- * downloaded neither zones nor ticket types. Both downloads therefore start again after an upgrade.
- */
+/** A reader's download progress. Times are Unix seconds (API clock). */
 export interface StoredCursor {
   readonly reader: string;
   /** The snapshot that the two positions continue from. Missing before the first download. */
@@ -313,7 +301,6 @@ interface ActorsSchema extends DBSchema {
       settled: [number, number];
       campaign: string;
       unshared: string;
-      peerChange: [string, number];
       passages: [string, string, Direction, number];
       related: string;
       questions: [string, number];
@@ -334,7 +321,7 @@ interface ActorsSchema extends DBSchema {
   certificates: {
     key: string;
     value: StoredCertificate;
-    indexes: { campaign: string; code: string; barcodes: string };
+    indexes: { campaign: string; barcodes: string };
   };
   /** The header of each reader's current snapshot, by the reader's UUID. */
   snapshotHeaders: { key: string; value: SnapshotHeader };
@@ -353,66 +340,52 @@ export type Store<
 
 export const databaseName = 'actors';
 
-type UpgradeTransaction = IDBPTransaction<ActorsSchema, StoreNames<ActorsSchema>[], 'versionchange'>;
-
 /**
- * One step per schema version. Never change a released step. Steps must be additive, because another tab may
- * still run the previous page.
+ * A change to the stored form needs a new version, with a conversion in `migrations`. It must not remove a store or an
+ * index, because another tab or the service worker's cache may still have the previous page.
  */
-const upgradeSteps: readonly ((db: ActorsDb, tx: UpgradeTransaction) => void)[] = [
-  (db) => {
-    const tally = db.createObjectStore('pointage', { keyPath: 'event_uuid' });
-    tally.createIndex('certificate_uuid', 'certificate_uuid');
-    tally.createIndex('event_uuid', 'event_uuid', { unique: true });
-    tally.createIndex('sent', 'sent');
-    tally.createIndex('outbox', ['reader', 'sent']);
-    tally.createIndex('campaign', 'campaign');
-    db.createObjectStore('readers', { keyPath: 'uuid' });
-    db.createObjectStore('cursors', { keyPath: 'reader' });
-    const certificates = db.createObjectStore('certificates', { keyPath: 'certificate' });
-    certificates.createIndex('campaign', 'campaign');
-    // Unused. Short codes are now looked up through the API.
-    certificates.createIndex('code', 'code');
-    db.createObjectStore('meta');
-  },
-  (_db, tx) => {
-    tx.objectStore('pointage').createIndex('settled', ['sent', 'time']);
-  },
-  (db, tx) => {
-    tx.objectStore('pointage').createIndex('unshared', 'unshared');
-    tx.objectStore('pointage').createIndex('peerChange', ['campaign', 'peerChange']);
-    const scans = db.createObjectStore('peerScans', { keyPath: ['phone', 'number'] });
-    scans.createIndex('due', ['campaign', 'due']);
-    scans.createIndex('time', 'time');
-    db.createObjectStore('phones', { keyPath: 'phone' }).createIndex('campaign', 'campaign');
-  },
-  // Existing records are not rewritten, which would delay the first scan. `tally/records.ts` interprets them.
-  (_db, tx) => {
-    const tally = tx.objectStore('pointage');
-    tally.createIndex('passages', ['certificate_uuid', 'zone', 'passage', 'time']);
-    tally.createIndex('related', 'related');
-    tally.createIndex('questions', ['reader', 'questionExpiresAt']);
-    tally.createIndex('discardAt', 'discardAt');
-  },
-  (db, tx) => {
-    db.createObjectStore('snapshotHeaders');
-    db.createObjectStore('snapshotPages');
-    db.createObjectStore('walkIns', { keyPath: 'certificate' }).createIndex('reader', 'reader');
-    tx.objectStore('certificates').createIndex('barcodes', 'aliases.barcodes', { multiEntry: true });
-    tx.objectStore('pointage').createIndex('occupancyChanges', 'occupancyChanges', { multiEntry: true });
-    // Version 0.1.0 created this index but never read it. Every index slows down every write.
-    const untypedScans = unwrap(tx).objectStore('pointage');
-    if (untypedScans.indexNames.contains('reader')) untypedScans.deleteIndex('reader');
-    tx.objectStore('pointage').createIndex('review', ['reviewIn', 'time']);
-    tx.objectStore('pointage').createIndex('recent', ['scannedBy', 'time']);
-  },
-];
+const databaseVersion = 6;
+
+function createStores(db: ActorsDb): void {
+  const tally = db.createObjectStore('pointage', { keyPath: 'event_uuid' });
+  tally.createIndex('certificate_uuid', 'certificate_uuid');
+  tally.createIndex('event_uuid', 'event_uuid', { unique: true });
+  tally.createIndex('sent', 'sent');
+  tally.createIndex('outbox', ['reader', 'sent']);
+  tally.createIndex('settled', ['sent', 'time']);
+  tally.createIndex('campaign', 'campaign');
+  tally.createIndex('unshared', 'unshared');
+  tally.createIndex('passages', ['certificate_uuid', 'zone', 'passage', 'time']);
+  tally.createIndex('related', 'related');
+  tally.createIndex('questions', ['reader', 'questionExpiresAt']);
+  tally.createIndex('occupancyChanges', 'occupancyChanges', { multiEntry: true });
+  tally.createIndex('discardAt', 'discardAt');
+  tally.createIndex('review', ['reviewIn', 'time']);
+  tally.createIndex('recent', ['scannedBy', 'time']);
+
+  const peerScans = db.createObjectStore('peerScans', { keyPath: ['phone', 'number'] });
+  peerScans.createIndex('due', ['campaign', 'due']);
+  peerScans.createIndex('time', 'time');
+
+  const certificates = db.createObjectStore('certificates', { keyPath: 'certificate' });
+  certificates.createIndex('campaign', 'campaign');
+  certificates.createIndex('barcodes', 'aliases.barcodes', { multiEntry: true });
+
+  db.createObjectStore('phones', { keyPath: 'phone' }).createIndex('campaign', 'campaign');
+  db.createObjectStore('readers', { keyPath: 'uuid' });
+  db.createObjectStore('cursors', { keyPath: 'reader' });
+  db.createObjectStore('snapshotHeaders');
+  db.createObjectStore('snapshotPages');
+  db.createObjectStore('walkIns', { keyPath: 'certificate' }).createIndex('reader', 'reader');
+  db.createObjectStore('meta');
+}
 
 const connection = new DatabaseConnection<ActorsSchema>(
   databaseName,
-  upgradeSteps.length,
-  (db, tx, oldVersion) => {
-    for (const step of upgradeSteps.slice(oldVersion)) step(db, tx);
+  databaseVersion,
+  async (db, tx, oldVersion) => {
+    if (oldVersion === 0) createStores(db);
+    else await upgradeToVersion6(tx, oldVersion, () => createStores(db));
   },
 );
 

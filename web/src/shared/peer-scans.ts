@@ -30,10 +30,6 @@ export function createScanBatch(phone: string, campaign: string, scans: readonly
   };
 }
 
-/** Returns the scans of a batch. The previous page stored each scan as its own record. */
-export const getScans = (stored: PeerScanBatch | PeerScan): readonly PeerScan[] =>
-  'scans' in stored ? stored.scans : [stored];
-
 /** Returns the first of a phone's scans whose numbers are greater than `after`, at most `limit` of them. */
 export async function readScansAfter(
   db: ActorsDb,
@@ -47,7 +43,8 @@ export async function readScansAfter(
     store.getAll(IDBKeyRange.bound([phone, after + limit], [phone, Infinity], true), 1),
   ]);
   // Batches overlap if two reader pages in this browser have received the same scans.
-  const byNumber = new Map([...withinLimit, ...next].flatMap(getScans).map((scan) => [scan.number, scan]));
+  const stored = [...withinLimit, ...next].flatMap(({ scans }) => scans);
+  const byNumber = new Map(stored.map((scan) => [scan.number, scan]));
   return [...byNumber.values()]
     .filter(({ number }) => number > after)
     .sort((a, b) => a.number - b.number)

@@ -1,10 +1,21 @@
+/**
+ * The client of `/pointage/` and the readers' hub. Their responses also have Passerelle's `outcome` for each event.
+ * Only this file reads it, for the few facts that an answer does not give.
+ */
 import type { Answer, OverridableRefusal } from './admission/answers';
 import { parseAnswer, parseOverride, parseRules, parseTerms } from './admission/parsing';
 import { mainZone } from './admission/rules';
 import type { Terms } from './admission/terms';
 import { getClockOrigin } from './clock';
 import type { SigningKey } from './certificate';
-import type { PendingWalkIn, Signed, StoredCertificate, StoredReader, TallyRecord } from './database';
+import type {
+  FirstScan,
+  PendingWalkIn,
+  Signed,
+  StoredCertificate,
+  StoredReader,
+  TallyRecord,
+} from './database';
 import {
   asNumberOrNull,
   asObjectList,
@@ -15,7 +26,6 @@ import {
   parseUnixSeconds,
   type JsonObject,
 } from './json';
-import { finalOutcomes, toLegacyReason, type FirstScan, type Outcome } from './outcomes';
 
 /** With this protocol version, the API sends answers, terms and the whole scan log of all zones. */
 export const protocolVersion = 2;
@@ -29,14 +39,19 @@ export type ApiFailure =
   /** The request may have been processed, but there was no usable response. */
   | { readonly kind: 'unknown'; readonly retryAfterSeconds: number | null; readonly isRateLimited?: true };
 
-/** The API's decision on one scan, such as checked in or duplicate. */
-export interface EventOutcome {
-  readonly outcome: Outcome;
+/** The API's reply to one uploaded event. */
+export interface EventReply {
+  /**
+   * - `stored`: the event is in the scan log.
+   * - `unconfirmed`: the event may not have been stored, and must be uploaded again.
+   * - `id-taken`: the event was not stored, because an event of another certificate has its ID.
+   */
+  readonly status: 'stored' | 'unconfirmed' | 'id-taken';
   /** For a duplicate, the earlier entry with the same certificate. */
   readonly first: FirstScan | null;
   /** Whether this is a re-entry after an exit. */
   readonly returning?: boolean;
-  /** The stored answer. An older API sends neither this nor the following properties. */
+  /** The stored answer. This and the following properties are set only for a stored event. */
   readonly answer?: Answer | undefined;
   readonly zone?: string | undefined;
   /** The stored time, in Unix seconds. */
@@ -47,12 +62,15 @@ export interface EventOutcome {
   readonly ticket?: Omit<CertificateRecord, 'certificate'> | undefined;
 }
 
+/** What became of a relayed scan. `reader-ended` means that the reader which made it may no longer record scans. */
+export type RelayStatus = 'stored' | 'unconfirmed' | 'reader-ended';
+
 /** A scan event from the API's log of the campaign. */
 export type LoggedEvent = Omit<TallyRecord, 'campaign'>;
 
 /**
- * The response to a sync. `events` are new in the scan log. `outcomes` holds the API's decision on each
- * uploaded scan, by event ID.
+ * The response to a sync. `events` are new in the scan log. `replies` holds the API's reply to each
+ * uploaded event, by its ID.
  */
 export interface SyncResponse {
   readonly cursor: string;
@@ -60,9 +78,9 @@ export interface SyncResponse {
   /** Whether events are missing from this response because the API could not read the log. */
   readonly gap: boolean;
   readonly events: readonly LoggedEvent[];
-  readonly outcomes: ReadonlyMap<string, EventOutcome>;
+  readonly replies: ReadonlyMap<string, EventReply>;
   readonly counters: Counters | null;
-  /** See `EpochState`. An older API sends neither. */
+  /** See `EpochState`. */
   readonly epoch?: string | undefined;
   readonly receipt?: string | undefined;
 }
@@ -83,8 +101,7 @@ export interface ZoneCounters extends Counts {
 /** The occupancy counters, as computed by the API. The top-level counts are those of the main zone. */
 export interface Counters extends Counts {
   readonly gates: readonly { readonly gate: string; readonly entries: number; readonly exits: number }[];
-  /** Missing in counters that version 0.1.0 stored. */
-  readonly zones?: ReadonlyMap<string, ZoneCounters>;
+  readonly zones: ReadonlyMap<string, ZoneCounters>;
 }
 
 /** When a reader was last online. `contact` is that time, in Unix seconds (API clock). */
@@ -246,14 +263,8 @@ export function toUploadedEvent(record: TallyRecord) {
   const { certificate_uuid, event_uuid, timestamp, type, related, zone, override, decision } = record;
   // A forged code has no certificate ID.
   const event = { certificate: certificate_uuid || undefined, event: event_uuid, timestamp, type, related };
-  if (decision === undefined) {
-    // Undos and resolutions have no answer. Scans of version 0.1.0 are sent as that version sent them.
-    const wasShown = record.answer === 'local' || record.answer === 'unconfirmed';
-    return { ...event, zone, reason: record.reason, offline: wasShown || undefined };
-  }
   if (record.questionExpiresAt !== undefined) return { ...event, zone, override, answer: 'ask' };
-  const reason = type === 'refused' ? toLegacyReason(decision) : undefined;
-  return { ...event, zone, override, answer: decision, reason, offline: record.offline };
+  return { ...event, zone, override, answer: decision, offline: record.offline };
 }
 
 /** Uploads scans and fetches the events logged since the cursor. */
@@ -282,7 +293,7 @@ export async function postSync(
   });
 }
 
-/** Uploads events that the API acknowledged in an earlier epoch. Only the response's outcomes are of use. */
+/** Uploads events that the API acknowledged in an earlier epoch. Only the response's replies are of use. */
 export const postResentEvents = (
   reader: string,
   events: readonly object[],
@@ -312,17 +323,17 @@ export const postPeers = (
   );
 
 /**
- * Uploads scans on behalf of the phones that signed them. Returns the outcome of each validly signed scan, by
+ * Uploads scans on behalf of the phones that signed them. Returns the status of each validly signed scan, by
  * event ID.
  */
 export const postRelay = (
   reader: string,
   passes: readonly Signed[],
   scans: readonly Signed[],
-): Promise<ApiReply<Record<string, string>>> =>
+): Promise<ApiReply<Map<string, RelayStatus>>> =>
   request(
     `/pointage/relay?uuid=${reader}`,
-    (data) => (isJsonObject(data) ? parseStringMap(data.outcomes) : null),
+    parseRelayStatuses,
     defaultTimeoutMs,
     createJsonPost({ passes, scans }),
   );
@@ -398,7 +409,7 @@ function parseReaderConfiguration(body: unknown, deviceNow: number): StoredReade
     sendsTickets: body.sendsTickets === true,
     lookupKey: asString(body.lookupKey) || undefined,
     barcodes: isJsonObject(body.barcodes) ? { hasOnlineOnly: body.barcodes.hasOnlineOnly === true } : null,
-    snapshotKind: typeof body.snapshotKind === 'string' ? body.snapshotKind : undefined,
+    snapshotKind: asString(body.snapshotKind),
     dataGeneration: asNumber(body.dataGeneration),
     epoch: asString(body.epoch) || undefined,
     readableMetadata: asStringList(reader.readableMetadata),
@@ -414,19 +425,27 @@ function parseReaderConfiguration(body: unknown, deviceNow: number): StoredReade
   };
 }
 
-/**
- * Reads a scan's outcome, turning `{ outcome: 'absent', reason: 'direction' }` into `direction`. The API uses
- * that longer form so that older pages still understand it.
- */
-const getRawOutcome = ({ outcome, reason }: JsonObject): unknown =>
-  reason === 'direction' ? reason : outcome;
+function parseRelayStatuses(data: unknown): Map<string, RelayStatus> | null {
+  const outcomes = isJsonObject(data) ? parseStringMap(data.outcomes) : null;
+  if (!outcomes) return null;
+  return new Map(Object.entries(outcomes).map(([event, outcome]) => [event, toRelayStatus(outcome)]));
+}
 
-export function parseOutcome(value: unknown): EventOutcome | null {
-  if (!isJsonObject(value)) return null;
-  const outcome = [...finalOutcomes, 'unconfirmed' as const].find((known) => known === getRawOutcome(value));
-  if (!outcome) return null;
+function toRelayStatus(outcome: string): RelayStatus {
+  if (outcome === 'reader_ended') return 'reader-ended';
+  return outcome === 'unconfirmed' ? outcome : 'stored';
+}
+
+function parseReplyStatus({ outcome, answer, timestamp }: JsonObject): EventReply['status'] {
+  if (outcome === 'unconfirmed') return outcome;
+  const describesStoredEvent = answer !== undefined || timestamp !== undefined;
+  return outcome === 'unknown' && !describesStoredEvent ? 'id-taken' : 'stored';
+}
+
+export function parseEventReply(value: unknown): EventReply | null {
+  if (!isJsonObject(value) || !asString(value.outcome)) return null;
   return {
-    outcome,
+    status: parseReplyStatus(value),
     first: parseFirstScan(value.first),
     returning: value.returning === true,
     answer: parseAnswer(value.answer),
@@ -474,7 +493,7 @@ function parseEvent(value: JsonObject): LoggedEvent[] {
       decision: parseAnswer(value.answer),
       terms: parseTerms(value.terms),
       override: parseOverride(value.override),
-      outcome: finalOutcomes.find((known) => known === getRawOutcome(value)),
+      isTargetUnknown: (value.type === 'undo' && value.outcome === 'unknown') || undefined,
       related: asString(value.related) || undefined,
     },
   ];
@@ -484,10 +503,10 @@ function parseSyncResponse(value: unknown): SyncResponse | null {
   if (!isJsonObject(value)) return null;
   const cursor = parseCursor(value.timestamp);
   if (cursor === null) return null;
-  const outcomes = new Map<string, EventOutcome>();
+  const replies = new Map<string, EventReply>();
   for (const [event, entry] of Object.entries(isJsonObject(value.outcomes) ? value.outcomes : {})) {
-    const outcome = parseOutcome(entry);
-    if (outcome) outcomes.set(event, outcome);
+    const reply = parseEventReply(entry);
+    if (reply) replies.set(event, reply);
   }
   const counters = parseCounters(value.counters);
   return {
@@ -495,7 +514,7 @@ function parseSyncResponse(value: unknown): SyncResponse | null {
     more: value.more === true,
     gap: value.gap === true,
     events: parseEvents(value.events),
-    outcomes,
+    replies,
     counters,
     epoch: asString(value.epoch) || undefined,
     receipt: asString(value.receipt) || undefined,

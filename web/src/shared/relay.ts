@@ -1,17 +1,14 @@
 import { estimateApiTime } from './clock';
 import type { ActorsDb, PeerScan, PeerScanBatch, StoredReader, TallyRecord } from './database';
-import { createScanBatch, getScans, isInSnapshot } from './peer-scans';
-import { postRelay } from './reader-api';
+import { createScanBatch, isInSnapshot } from './peer-scans';
+import { postRelay, type RelayStatus } from './reader-api';
 import { processInSteps } from './scan-priority';
 import { loadSnapshot } from './snapshot/storage';
 
 const maxScansPerRequest = 500;
 const maxRequests = 400;
-/**
- * If the API answers with one of these outcomes, the scan is uploaded again after this many seconds.
- * `reader_ended` means that the scan's reader is no longer valid. Staff may still restore it.
- */
-const retrySecondsByOutcome = { reader_ended: 600, unconfirmed: 20 } as Readonly<Record<string, number>>;
+/** The delays after which a scan that was not stored is uploaded again. Staff may still restore an ended reader. */
+const retrySecondsByStatus = { 'reader-ended': 600, unconfirmed: 20 };
 /** An uploaded scan is looked at again by the first sync after this delay. Its row has usually arrived by then. */
 const recheckSeconds = 1;
 
@@ -44,21 +41,21 @@ export async function relayScans(db: ActorsDb, reader: StoredReader): Promise<bo
     const snapshot = await loadSnapshot(db, reader);
     const isRecorded = ({ scan, record }: DueScan) =>
       scan.isUploaded === true ||
-      (record?.sent === 1 && (record.outcome !== undefined || isInSnapshot(reader, snapshot, record)));
+      (record?.sent === 1 && (record.received !== undefined || isInSnapshot(reader, snapshot, record)));
     const recorded = dueScans.filter(isRecorded);
     await markAsCounted(db, recorded);
 
     const missingFromApi = dueScans.filter((due) => !isRecorded(due));
-    const outcomes = await uploadSignedScans(db, reader, missingFromApi);
-    if (!outcomes) break;
+    const statuses = await uploadSignedScans(db, reader, missingFromApi);
+    if (!statuses) break;
     hasSent ||= missingFromApi.length > 0;
-    const isRefused = ({ scan }: DueScan) => (outcomes[scan.event] ?? 'reader_ended') === 'reader_ended';
+    const isRefused = ({ scan }: DueScan) => (statuses.get(scan.event) ?? 'reader-ended') === 'reader-ended';
     await deleteRecords(db, missingFromApi.filter(isRefused));
 
     const now = Math.max(startedAt, estimateApiTime(reader));
     const updates = new Map<PeerScan, PeerScan>();
     for (const { scan } of recorded) updates.set(scan, { ...scan, due: undefined });
-    for (const { scan } of missingFromApi) updates.set(scan, withOutcome(scan, outcomes[scan.event], now));
+    for (const { scan } of missingFromApi) updates.set(scan, withStatus(scan, statuses.get(scan.event), now));
     await saveBatches(db, batches, updates);
   }
   return hasSent;
@@ -70,7 +67,7 @@ async function readDueBatches(db: ActorsDb, reader: StoredReader, now: number): 
   let scanCount = 0;
   let cursor = await db.transaction('peerScans').store.index('due').openCursor(getDueRange(reader, now));
   while (cursor) {
-    scanCount += getScans(cursor.value).length;
+    scanCount += cursor.value.scans.length;
     if (scanCount > maxScansPerRequest) break;
     batches.push(cursor.value);
     cursor = await cursor.continue();
@@ -83,7 +80,7 @@ async function loadDueScans(
   batches: readonly PeerScanBatch[],
   now: number,
 ): Promise<DueScan[]> {
-  const all = batches.flatMap((batch) => getScans(batch).map((scan) => ({ phone: batch.phone, scan })));
+  const all = batches.flatMap((batch) => batch.scans.map((scan) => ({ phone: batch.phone, scan })));
   const due = all.filter(({ scan }) => scan.due !== undefined && scan.due <= now);
   const loaded: DueScan[] = [];
   await processInSteps(due, async (step) => {
@@ -94,11 +91,10 @@ async function loadDueScans(
   return loaded;
 }
 
-function withOutcome(scan: PeerScan, outcome: string | undefined, now: number): PeerScan {
-  if (outcome === undefined) return { ...scan, due: undefined };
-  const retrySeconds = retrySecondsByOutcome[outcome];
-  if (retrySeconds !== undefined) return { ...scan, due: now + retrySeconds };
-  return { ...scan, isUploaded: true, due: now + recheckSeconds };
+function withStatus(scan: PeerScan, status: RelayStatus | undefined, now: number): PeerScan {
+  if (status === undefined) return { ...scan, due: undefined };
+  if (status === 'stored') return { ...scan, isUploaded: true, due: now + recheckSeconds };
+  return { ...scan, due: now + retrySecondsByStatus[status] };
 }
 
 async function saveBatches(
@@ -108,7 +104,7 @@ async function saveBatches(
 ): Promise<void> {
   const tx = db.transaction('peerScans', 'readwrite');
   const writes = batches.map((batch) => {
-    const scans = getScans(batch).map((scan) => updates.get(scan) ?? scan);
+    const scans = batch.scans.map((scan) => updates.get(scan) ?? scan);
     return tx.store.put(createScanBatch(batch.phone, batch.campaign, scans));
   });
   await Promise.all([...writes, tx.done]);
@@ -123,7 +119,6 @@ const markAsCounted = (db: ActorsDb, scans: readonly DueScan[]): Promise<void> =
     ...record,
     awaited: undefined,
     occupancyChanges: undefined,
-    peerChange: undefined,
   }));
 
 /**
@@ -155,11 +150,11 @@ async function changeRecordsWithoutRow(
 }
 
 const isKnownOnlyFromPeer = (record: TallyRecord | undefined): boolean =>
-  record !== undefined && !record.own && record.outcome === undefined;
+  record !== undefined && !record.own && record.received === undefined;
 
-/** Uploads scans with their phones' passes. Returns the outcomes by event ID, or null on failure. */
+/** Uploads scans with their phones' passes. Returns the statuses by event ID, or null on failure. */
 async function uploadSignedScans(db: ActorsDb, reader: StoredReader, scans: readonly DueScan[]) {
-  if (scans.length === 0) return {};
+  if (scans.length === 0) return new Map<string, RelayStatus>();
   const phones = await Promise.all(
     [...new Set(scans.map(({ phone }) => phone))].map((id) => db.get('phones', id)),
   );

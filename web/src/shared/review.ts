@@ -2,7 +2,6 @@ import type { Refusal } from './admission/answers';
 import { fold } from './admission/fold';
 import type { StoredReader, TallyRecord } from './database';
 import type { ReaderLastSeen } from './reader-api';
-import { getReaderZone } from './tally/readers';
 import { findLaterRefusal, isPassageRecord, isScan, toAdmissionEvents } from './tally/records';
 
 /**
@@ -46,7 +45,7 @@ function groupByCertificate(records: readonly TallyRecord[]): TallyRecord[][] {
 
 /** Lists the conflicts among the events of one certificate. */
 function listConflicts(reader: StoredReader, records: readonly TallyRecord[]): ReviewItem[] {
-  const zone = getReaderZone(reader);
+  const { zone } = reader;
   const conflicts = fold(toAdmissionEvents(reader, records)).conflicts.filter(
     ({ entry }) => entry.zone === zone,
   );

@@ -107,8 +107,8 @@ async function exchangeEvents(db: ActorsDb, reader: StoredReader, maxPages: numb
     if (reply.kind === 'refused') await updateCursor(db, reader.uuid, { refusal: { code: reply.code } });
     if (reply.kind !== 'ok') return reply;
     for (const { event_uuid } of batch) tried.add(event_uuid);
-    const outcomes = [...reply.value.outcomes.values()];
-    unconfirmed += outcomes.filter(({ outcome }) => outcome === 'unconfirmed').length;
+    const replies = [...reply.value.replies.values()];
+    unconfirmed += replies.filter(({ status }) => status === 'unconfirmed').length;
     isBehind = reply.value.more;
     if (more || (isBehind && ++pageCount < maxPages)) continue;
     // The response may have shown that an ID is taken. That event is now unsent again, under a new ID.

@@ -5,7 +5,6 @@ import { parseAnswer, parseOverride, parseTerms } from '../../src/shared/admissi
 import { defaultRules, type Ticket } from '../../src/shared/admission/rules';
 import { computeTerms } from '../../src/shared/admission/terms';
 import type { Signed } from '../../src/shared/database';
-import { toLegacyReason } from '../../src/shared/outcomes';
 import { writeSnapshot, type SnapshotTicket } from './snapshot';
 
 export interface UploadedEvent {
@@ -22,9 +21,12 @@ export interface UploadedEvent {
 export interface DoorEvent extends UploadedEvent {
   readonly reader: string;
   readonly reader_name: string;
-  readonly outcome: string;
+  readonly received?: number;
   readonly terms?: unknown;
 }
+
+/** Stands for all outcomes of stored events, which the page does not tell apart. */
+const storedOutcome = 'stored';
 
 const validTicket: Ticket = { revoked: false, validityStart: null, validityEnd: null };
 
@@ -47,8 +49,6 @@ export class Door {
   epoch: string | undefined;
   /** Answers "unconfirmed" instead of deciding. */
   undecided = false;
-  /** Behaves like version 0.1.0, which replies only with outcomes. */
-  isLegacy = false;
   private readonly readers = new Map<string, { name: string; id: string }>();
   private readonly byEvent = new Map<string, DoorEvent>();
   private readonly byCertificate = new Map<string | undefined, DoorEvent[]>();
@@ -61,8 +61,7 @@ export class Door {
   sync(reader: string, events: readonly UploadedEvent[], since: string | undefined, limit: number): unknown {
     const outcomes = Object.fromEntries(events.map((event) => [event.event, this.receive(reader, event)]));
     const from = since === undefined ? 0 : Number.parseInt(since.slice(1), 36);
-    const rows = this.log.slice(from, from + limit);
-    const page = this.isLegacy ? rows.map((row) => ({ ...row, answer: undefined, terms: undefined })) : rows;
+    const page = this.log.slice(from, from + limit);
     const cursor = `p${(from + page.length).toString(36)}`;
     return {
       timestamp: cursor,
@@ -119,15 +118,13 @@ export class Door {
     if (this.undecided) return { outcome: 'unconfirmed' };
     this.updateIndexes();
     const row = this.byEvent.get(event.event) ?? this.append(reader, event);
-    return this.isLegacy
-      ? { outcome: row.outcome }
-      : { ...row, ticket: this.tickets.get(row.certificate ?? '') };
+    return { ...row, outcome: storedOutcome, ticket: this.tickets.get(row.certificate ?? '') };
   }
 
   private append(reader: string, uploaded: UploadedEvent): DoorEvent {
     const { name = '', id = reader } = this.readers.get(reader) ?? {};
     const ticket = { ...validTicket, ...this.tickets.get(uploaded.certificate ?? '') };
-    const report = { ...uploaded, reader: id, reader_name: name, outcome: '' };
+    const report = { ...uploaded, reader: id, reader_name: name };
     let event = toAdmissionEvent(report);
     if (event.answer === 'ask') {
       const state = fold((this.byCertificate.get(uploaded.certificate) ?? []).map(toAdmissionEvent));
@@ -135,7 +132,7 @@ export class Door {
     }
     const { answer, time: timestamp } = event;
     const terms = answer === 'admitted' ? computeTerms(this.rules, ticket, event) : undefined;
-    const row = { ...report, answer, timestamp, terms, outcome: getOutcome(event) };
+    const row = { ...report, answer, timestamp, terms, received: Date.now() / 1000 };
     this.log.push(row);
     return row;
   }
@@ -162,9 +159,3 @@ export const toAdmissionEvent = (row: DoorEvent): AdmissionEvent => ({
   related: row.related,
   terms: parseTerms(row.terms),
 });
-
-function getOutcome({ type, answer = 'admitted' }: AdmissionEvent): string {
-  if (type === 'undo') return 'undone';
-  if (answer === 'admitted') return 'first';
-  return ['left', 'absent', 'duplicate'].includes(answer) ? answer : toLegacyReason(answer);
-}

@@ -43,6 +43,9 @@ export function fakeNetwork(door: Door): FakeNetwork {
       const certificates = url.searchParams.has('cursor') ? [] : door.feed;
       return reply(200, { err: 0, data: { cursor: 'p1', more: false, certificates } });
     }
+    if (url.pathname === '/pointage/configuration') {
+      return reply(200, { reader: { uuid: reader }, campaign: {}, now: Date.now() / 1000 });
+    }
     if (url.pathname === '/pointage/snapshot') return new Response(door.createSnapshot());
     if (url.pathname === '/pointage/walk-ins') {
       const { walkIns } = JSON.parse(init?.body as string) as { walkIns: { certificate: string }[] };

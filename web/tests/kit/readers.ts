@@ -1,3 +1,4 @@
+import { defaultRules } from '../../src/shared/admission/rules';
 import type { SigningKey } from '../../src/shared/certificate';
 import {
   closeDatabase,
@@ -8,6 +9,7 @@ import {
 } from '../../src/shared/database';
 import { withIndexKeys } from '../../src/shared/tally/records';
 import type { Scan } from '../../src/shared/tally/scans';
+import { snapshotKind } from './snapshot';
 
 export const north = '11111111-1111-4111-8111-111111111111';
 export const south = '22222222-2222-4222-8222-222222222222';
@@ -15,8 +17,20 @@ export const south = '22222222-2222-4222-8222-222222222222';
 export function storedReader(uuid: string, name: string, keys: readonly SigningKey[] = []): StoredReader {
   return {
     uuid,
+    id: uuid,
     name,
     tally: true,
+    direction: 'entry',
+    zone: 'main',
+    supervisor: false,
+    rules: defaultRules,
+    holdsNames: false,
+    walkIns: false,
+    printsBadges: false,
+    sendsTickets: false,
+    barcodes: null,
+    snapshotKind,
+    dataGeneration: 0,
     readableMetadata: [],
     validityStart: null,
     validityEnd: null,
@@ -29,9 +43,10 @@ export function storedReader(uuid: string, name: string, keys: readonly SigningK
 
 let last = 0;
 
-/** Creates a record in the form that version 0.1.0 stored. */
-export function legacyRecord(change: Partial<TallyRecord> = {}): TallyRecord {
-  return {
+/** Creates an admitted entry, unless `change` says otherwise. */
+export function record(change: Partial<TallyRecord> = {}): TallyRecord {
+  const decisions = { seen: 'admitted', exit: 'left', refused: 'duplicate' } as const;
+  return withIndexKeys({
     event_uuid: `00000000-0000-4000-8000-${String(++last).padStart(12, '0')}`,
     certificate_uuid: 'certificate',
     sent: 0,
@@ -42,15 +57,10 @@ export function legacyRecord(change: Partial<TallyRecord> = {}): TallyRecord {
     campaign: 'fete',
     type: 'seen',
     own: true,
+    zone: 'main',
+    decision: decisions[(change.type ?? 'seen') as keyof typeof decisions],
     ...change,
-  };
-}
-
-/** Creates an admitted entry, unless `change` says otherwise. */
-export function record(change: Partial<TallyRecord> = {}): TallyRecord {
-  const decisions = { seen: 'admitted', exit: 'left', refused: 'duplicate' } as const;
-  const decision = decisions[(change.type ?? 'seen') as keyof typeof decisions];
-  return withIndexKeys(legacyRecord({ zone: 'main', decision, ...change }));
+  });
 }
 
 /** Creates the scan of a valid ticket that has no type. */

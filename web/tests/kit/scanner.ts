@@ -5,7 +5,6 @@ import { sendQuestion, syncCertificates } from '../../src/shared/sync';
 import { Door } from './door';
 import { fakeNetwork } from './fake-fetch';
 import { freshDatabase, north, south, storedReader } from './readers';
-import { snapshotKind } from './snapshot';
 
 export const lookupKey = 'AAECAwQFBgcICQoLDA0ODw';
 
@@ -19,7 +18,7 @@ export async function createScanner(keys: readonly SigningKey[] = []) {
   door.addReader(north, 'Nord', 'public-north');
   door.addReader(south, 'Sud');
   const session: { -readonly [Key in keyof ReaderSessionView]: ReaderSessionView[Key] } = {
-    reader: { ...storedReader(north, 'Nord', keys), id: 'public-north', snapshotKind, lookupKey },
+    reader: { ...storedReader(north, 'Nord', keys), id: 'public-north', lookupKey },
     direction: 'entry',
     isApiDown: false,
     refreshKeys: () => Promise.resolve(false),

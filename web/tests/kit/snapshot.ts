@@ -12,8 +12,6 @@ export interface SnapshotTicket {
   readonly certificate: string;
   readonly data?: Record<string, string>;
   readonly barcodes?: readonly string[];
-  /** The hashes of the email address and ticket number, which only version 1.0.0 sent. */
-  readonly lookups?: readonly string[];
   readonly [member: string]: unknown;
 }
 
@@ -41,11 +39,11 @@ export function writeSnapshot(
   ];
 
   const pages = Array.from({ length: pageCount }, () => ({ lines: '', keys: '' }));
-  for (const { certificate, barcodes = [], lookups = [], ...state } of tickets) {
+  for (const { certificate, barcodes = [], ...state } of tickets) {
     const { kept, truncated } = selectEvents(events.filter((event) => event.certificate === certificate));
     const json = JSON.stringify({ version: 100, revision: 1, ...state, events: kept.map(toItem), truncated });
     const words = splitNameIntoWords(Object.values(state.data ?? {}).join(' ')).map((word) => ` ${word}`);
-    const tokens = [...lookups.map((hash) => `\t#${hash}`), ...barcodes.map((hash) => `\t!${hash}`)];
+    const tokens = barcodes.map((hash) => `\t!${hash}`);
     const page = pages[getPageNumber(certificate, pageCount)]!;
     page.lines += `${certificate}\t${json}\n`;
     page.keys += `${[...words, ...tokens].join('')}\n`;

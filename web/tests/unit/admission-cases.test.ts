@@ -4,7 +4,6 @@ import { describe, expect, it } from 'vitest';
 import type { Answer } from '../../src/shared/admission/answers';
 import { decide } from '../../src/shared/admission/decide';
 import { fold, getVisit, isInside, type AdmissionEvent } from '../../src/shared/admission/fold';
-import { inferLegacyAnswer } from '../../src/shared/admission/legacy';
 import { parseRules } from '../../src/shared/admission/parsing';
 import { mainZone, type Ticket } from '../../src/shared/admission/rules';
 import { computeTerms } from '../../src/shared/admission/terms';
@@ -47,6 +46,8 @@ const repository = join(import.meta.dirname, '../../..');
 const file = resolve(repository, process.env.ADMISSION_CASES || 'tests/admission/cases.json');
 const { cases } = JSON.parse(readFileSync(file, 'utf8')) as { cases: Case[] };
 
+const lateAfterSeconds = 5;
+
 const toSeconds = (time: string): number => Date.parse(time) / 1000;
 
 /** A phone holds one version of the rules and of a ticket. Returns the one that it would hold at `time`. */
@@ -59,6 +60,13 @@ function getTicket({ ticket }: Case, time: number): Ticket {
   return { revoked: false, ...version, ...validity };
 }
 
+/** Applies the API's rule for clients that send no answer: a door that did not wait let the attendee through. */
+function inferAnswer({ type, offline, numericCursor }: CaseEvent, delaySeconds: number): Answer {
+  const hasWaited = !offline && !numericCursor && delaySeconds <= lateAfterSeconds;
+  if (hasWaited) return 'ask';
+  return type === 'exit' ? 'left' : 'admitted';
+}
+
 /** Returns the stored form of an event, given the events that were stored before it. */
 function receive(testCase: Case, stored: readonly AdmissionEvent[], report: CaseEvent): AdmissionEvent {
   const received = toSeconds(report.received ?? report.time);
@@ -66,8 +74,7 @@ function receive(testCase: Case, stored: readonly AdmissionEvent[], report: Case
   const event = { reader: 'a', zone: mainZone, ...report, time };
   if (event.type === 'undo') return event;
 
-  const offline = report.offline === true || report.numericCursor === true;
-  const answer = report.answer ?? inferLegacyAnswer({ type: event.type, time, received, offline });
+  const answer = report.answer ?? inferAnswer(report, received - time);
   const getRules = (at: number) => parseRules(findVersion(testCase.rules, at));
   if (answer !== 'ask')
     return { ...event, answer, terms: computeTerms(getRules(time), getTicket(testCase, time), event) };

@@ -30,7 +30,7 @@ const event = (id: string) => ({
   reader_name: 'Sud',
   timestamp: 5,
   type: 'seen',
-  outcome: 'first',
+  answer: 'admitted',
 });
 const cursor = async () => (await loadCursor(db, north)).logPosition;
 

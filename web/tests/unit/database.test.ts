@@ -1,4 +1,3 @@
-import { openDB } from 'idb';
 import { beforeEach, describe, expect, it } from 'vitest';
 import {
   closeDatabase,
@@ -7,14 +6,11 @@ import {
   type ActorsDb,
   type TallyRecord,
 } from '../../src/shared/database';
-import { toUploadedEvent } from '../../src/shared/reader-api';
-import { loadOccupancy } from '../../src/shared/tally/counters';
 import { loadCursor, updateCursor } from '../../src/shared/tally/cursors';
-import { countPending, listPending } from '../../src/shared/tally/outbox';
+import { countPending } from '../../src/shared/tally/outbox';
 import { refusalRetentionSeconds } from '../../src/shared/tally/records';
 import { deleteOldData } from '../../src/shared/tally/retention';
-import { previewScan } from '../../src/shared/tally/scans';
-import { freshDatabase, legacyRecord, north, record, scanOf, storedReader } from '../kit/readers';
+import { freshDatabase, north, record, scanOf, storedReader } from '../kit/readers';
 
 const now = 100_000_000;
 const old = now - refusalRetentionSeconds - 1;
@@ -80,76 +76,6 @@ describe('deleteOldData', () => {
     expect(await db.getAllKeys('pointage')).toEqual(['unsent']);
     expect(await db.count('certificates')).toBe(0);
     expect(await loadCursor(db, north)).toEqual({ reader: north, lastSync: null, refusal });
-  });
-});
-
-describe('a database of the previous page', () => {
-  const answerFor = async (certificate: string) =>
-    (await previewScan(db, reader, scanOf(certificate))).answer;
-
-  /** Creates the database as version 0.1.0 did, then opens it with the current schema. */
-  async function upgrade(...records: readonly TallyRecord[]): Promise<void> {
-    await freshDatabase();
-    const previous = await openDB(databaseName, 3, {
-      upgrade(created) {
-        const tally = created.createObjectStore('pointage', { keyPath: 'event_uuid' });
-        tally.createIndex('certificate_uuid', 'certificate_uuid');
-        tally.createIndex('outbox', ['reader', 'sent']);
-        tally.createIndex('peerChange', ['campaign', 'peerChange']);
-        created.createObjectStore('cursors', { keyPath: 'reader' });
-        created.createObjectStore('certificates', { keyPath: 'certificate' });
-        created.createObjectStore('meta');
-      },
-    });
-    for (const entry of records) await previous.put('pointage', entry);
-    await previous.put('cursors', {
-      reader: north,
-      events: 'p9',
-      certificates: 'p3',
-      lastSync: 5,
-      refusal: null,
-    });
-    previous.close();
-    db = await openDatabase();
-  }
-
-  it('keeps the meaning of its scans', async () => {
-    await upgrade(
-      legacyRecord({ certificate_uuid: 'offline', answer: 'local', insideChange: 1 }),
-      legacyRecord({ certificate_uuid: 'unconfirmed', answer: 'unconfirmed' }),
-      legacyRecord({ certificate_uuid: 'online', answer: 'confirmed', sent: 1, outcome: 'first' }),
-      legacyRecord({ certificate_uuid: 'peer', own: false, sent: 1, peerChange: 1 }),
-      legacyRecord({ certificate_uuid: 'refused', type: 'refused', reason: 'early' }),
-      legacyRecord({ certificate_uuid: 'revoked', answer: 'refused', sent: 1, outcome: 'revoked' }),
-      legacyRecord({ certificate_uuid: 'left', answer: 'confirmed', sent: 1, outcome: 'first' }),
-      legacyRecord({ certificate_uuid: 'left', type: 'exit', answer: 'local', time: 1001 }),
-    );
-    for (const certificate of ['offline', 'unconfirmed', 'online', 'peer'])
-      expect(await answerFor(certificate), certificate).toBe('duplicate');
-    for (const certificate of ['refused', 'revoked', 'left'])
-      expect(await answerFor(certificate), certificate).toBe('admitted');
-    expect(await loadOccupancy(db, reader, now)).toMatchObject({ inside: 2 });
-    const uploads = (await listPending(db, north)).map(toUploadedEvent);
-    expect(uploads).toMatchObject([
-      { type: 'seen', offline: true },
-      { type: 'seen', offline: true },
-      { type: 'refused', reason: 'early' },
-      { type: 'exit', offline: true },
-    ]);
-    expect(JSON.stringify(uploads)).not.toMatch(/answer|zone/);
-  });
-
-  it('reads a long history that is not indexed yet', async () => {
-    await upgrade(
-      ...Array.from({ length: 61 }, (_, time) => legacyRecord({ type: time % 2 ? 'exit' : 'seen', time })),
-    );
-    expect(await answerFor('certificate')).toBe('duplicate');
-  });
-
-  it('downloads the log and the certificates again', async () => {
-    await upgrade();
-    const { logPosition, feedPosition } = await loadCursor(db, north);
-    expect([logPosition, feedPosition]).toEqual([undefined, undefined]);
   });
 });
 

@@ -5,7 +5,7 @@ import { downloadSnapshot } from '../../src/shared/snapshot/download';
 import { syncCertificates, syncReader } from '../../src/shared/sync';
 import { updateCursor } from '../../src/shared/tally/cursors';
 import { listRecentScans } from '../../src/shared/tally/recent-scans';
-import { recordOutcomes } from '../../src/shared/tally/scan-log';
+import { recordReplies } from '../../src/shared/tally/scan-log';
 import { loadReviewItems } from '../../src/shared/tally/review-items';
 import { recordUndo } from '../../src/shared/tally/scans';
 import { recordWalkIn } from '../../src/shared/tally/walk-ins';
@@ -240,8 +240,8 @@ describe('a walk-in', () => {
     door.undecided = true;
     await sync();
     const [scan] = await db.getAll('pointage');
-    await recordOutcomes(db, session.reader, [
-      [scan!.event_uuid, { outcome: 'unknown', answer: 'unknown', first: null }],
+    await recordReplies(db, session.reader, [
+      [scan!.event_uuid, { status: 'stored', answer: 'unknown', first: null }],
     ]);
 
     expect(await loadReviewItems(db, session.reader)).toMatchObject([

@@ -25,13 +25,7 @@ beforeEach(async () => {
   scanner.session.isApiDown = true;
   await configure({ holdsNames: true });
   scanner.door.snapshotTickets.push(
-    {
-      certificate: ada,
-      data: { name: 'Lovelace' },
-      note: 'Wheelchair',
-      lookups: ['mailhash'],
-      barcodes: ['bar'],
-    },
+    { certificate: ada, data: { name: 'Lovelace' }, note: 'Wheelchair', barcodes: ['bar'] },
     { certificate: grace, data: { name: 'Hopper' }, note: 'Guide dog' },
   );
   await downloadSnapshot(scanner.db, scanner.session.reader, () => {});
@@ -68,19 +62,6 @@ async function receiveErasure(certificate: string): Promise<void> {
   await applyCertificates(scanner.db, scanner.session.reader, (await getCursor()).feedPosition, page);
 }
 
-it('removes the hashes of addresses that version 1.0.0 stored, and keeps names and barcodes', async () => {
-  const { db, session } = scanner;
-  const aliases = { revision: 2, barcodes: ['other'], lookups: ['feedhash'] };
-  await db.put('certificates', { ...scanOf(late).certificate, aliases });
-
-  await removeObsoleteNames(db);
-
-  expect(await dump()).not.toMatch(/mailhash|feedhash/);
-  expect((await new AttendeeSearch(session).find('lovelace'))?.attendees).toHaveLength(1);
-  expect(await findCertificateByBarcode(db, session.reader, 'bar')).toMatchObject({ certificate: ada });
-  expect(await findCertificateByBarcode(db, session.reader, 'other')).toMatchObject({ certificate: late });
-});
-
 describe('an erasure in the certificates feed', () => {
   it('removes only that attendee, without a new snapshot', async () => {
     const { db, session } = scanner;
@@ -88,7 +69,7 @@ describe('an erasure in the certificates feed', () => {
 
     await receiveErasure(ada);
 
-    expect(await dump()).not.toMatch(/lovelace|wheelchair|mailhash/i);
+    expect(await dump()).not.toMatch(/lovelace|wheelchair/i);
     expect(await dump()).toMatch(/Hopper/);
     expect(needsSnapshot(session.reader, await getCursor())).toBe(false);
     expect((await new AttendeeSearch(session).find('lovelace'))?.attendees).toEqual([]);
@@ -163,7 +144,7 @@ describe('removeObsoleteNames', () => {
 
     await removeObsoleteNames(db);
 
-    expect(await dump()).not.toMatch(/lovelace|hopper|turing|wheelchair|mailhash/i);
+    expect(await dump()).not.toMatch(/lovelace|hopper|turing|wheelchair/i);
     expect([await countPending(db, session.reader.uuid), await db.count('walkIns')]).toEqual([1, 1]);
     expect(needsSnapshot(session.reader, await getCursor())).toBe(true);
   });
@@ -176,7 +157,7 @@ describe('removeObsoleteNames', () => {
 
       await removeObsoleteNames(scanner.db);
 
-      expect(await dump()).not.toMatch(/lovelace|hopper|turing|mailhash/i);
+      expect(await dump()).not.toMatch(/lovelace|hopper|turing/i);
       expect(await dump()).toMatch(/Wheelchair/);
     },
   );

@@ -40,7 +40,7 @@ describe('the outbox', () => {
     expect(await countPending(db, north)).toBe(1);
     expect(await syncReader(db, reader)).toMatchObject({ kind: 'synced' });
     expect(await countPending(db, north)).toBe(0);
-    expect(await db.get('pointage', event_uuid)).toMatchObject({ sent: 1, outcome: 'first' });
+    expect(await db.get('pointage', event_uuid)).toMatchObject({ sent: 1, decision: 'admitted' });
   });
 
   it('resends a scan idempotently after a lost response', async () => {
@@ -53,7 +53,7 @@ describe('the outbox', () => {
     await syncReader(db, reader);
     expect(await countPending(db, north)).toBe(0);
     expect(door.log).toHaveLength(1);
-    expect(door.log[0]?.outcome).toBe('first');
+    expect(door.log[0]?.answer).toBe('admitted');
   });
 
   it('holds a scan made before a clock change until the API time is known', async () => {
@@ -121,13 +121,13 @@ describe('the outbox', () => {
     await updateCursor(db, north, { logPosition: 'pzzz' });
     network.badCursor = 'pzzz';
     expect((await syncReader(db, reader)).kind).toBe('synced');
-    expect(await db.get('pointage', event_uuid)).toMatchObject({ sent: 1, outcome: 'first' });
+    expect(await db.get('pointage', event_uuid)).toMatchObject({ sent: 1, decision: 'admitted' });
   });
 
   it('sends and fetches ten thousand scans in batches', async () => {
     for (let i = 0; i < 10_000; i++) {
       const event = { certificate: `x${i}`, event: `e${i}`, timestamp: i };
-      door.log.push({ ...event, reader: south, reader_name: 'Sud', type: 'seen', outcome: 'first' });
+      door.log.push({ ...event, reader: south, reader_name: 'Sud', type: 'seen', answer: 'admitted' });
     }
     const tx = db.transaction('pointage', 'readwrite');
     for (let i = 0; i < 1_200; i++) await tx.store.put(record({ certificate_uuid: `o${i}` }));

@@ -54,7 +54,7 @@ const verdict = async (phone: TestPhone, certificate: string) =>
 const countInside = async ({ db, reader, now }: TestPhone) => (await loadOccupancy(db, reader, now)).inside;
 const review = async ({ db, reader }: TestPhone) => listReviewItems(reader, await db.getAll('pointage'));
 
-const wrongDirection = { type: 'refused', outcome: 'absent', reason: 'direction' };
+const wrongDirection = { type: 'refused', answer: 'direction' };
 
 const scanBy = (signer: TestPhone, change: object = {}) =>
   signer.ledger.sign('scan', {
@@ -65,6 +65,8 @@ const scanBy = (signer: TestPhone, change: object = {}) =>
     certificate: crypto.randomUUID(),
     timestamp: signer.now,
     type: 'seen',
+    answer: 'admitted',
+    zone: signer.reader.zone,
     offline: true,
     ...change,
   });
@@ -136,7 +138,7 @@ describe('gossip', () => {
     await hears(b, 'A');
     expect(await countInside(b)).toBe(1);
     await applyPush(b.db, b.reader, {
-      events: [{ event, certificate, timestamp, reader: a.reader.id, outcome: 'first' }],
+      events: [{ event, certificate, timestamp, received: a.now, reader: a.reader.id, answer: 'admitted' }],
     });
     expect(await countInside(b)).toBe(0);
   });
@@ -193,7 +195,7 @@ describe('passes', () => {
   it('forwards and persists revocations, and rejects older or forged lists', async () => {
     await a.link(b);
     await b.link(c);
-    await a.ledger.acceptRevocations(await office.revocations([c.reader.id!]));
+    await a.ledger.acceptRevocations(await office.revocations([c.reader.id]));
     a.gossips[0]!.shareHeadsAndRevocations();
     await until(() => c.ended.length > 0);
     await b.ledger.acceptRevocations(await office.revocations([], b.now - 60));
@@ -207,14 +209,14 @@ describe('passes', () => {
 
 describe('the limit on passes', () => {
   it('accepts a reopened reader that presents a newer revocation list', async () => {
-    await a.ledger.acceptRevocations(await office.revocations([b.reader.id!], a.now - 60));
+    await a.ledger.acceptRevocations(await office.revocations([b.reader.id], a.now - 60));
     await b.ledger.acceptRevocations(await office.revocations([]));
     await a.link(b);
     expect(a.ended).toEqual([]);
   });
 
   it('cannot be exhausted by one reader or by a revoked one', async () => {
-    await a.ledger.acceptRevocations(await office.revocations([c.reader.id!]));
+    await a.ledger.acceptRevocations(await office.revocations([c.reader.id]));
     for (let count = 0; count < 60; count++) {
       for (const { reader, ledger, now } of [b, c])
         await a.ledger.acceptPass((await office.news({ id: crypto.randomUUID(), reader, ledger, now })).pass);
@@ -273,7 +275,7 @@ describe('signed scans', () => {
     passTime(1);
     await b.ledger.acceptPollResponse(await office.news(b, { direction: 'entry' }));
     const log = await logOf(b, c);
-    await c.ledger.acceptScans(log, 1, [await scanBy(b, { type: 'exit', certificate })]);
+    await c.ledger.acceptScans(log, 1, [await scanBy(b, { type: 'exit', answer: 'left', certificate })]);
     expect(await verdict(c, certificate)).toBe('duplicate');
     expect(await c.ledger.readScans(log, 0, 10)).toHaveLength(1);
   });
@@ -286,7 +288,9 @@ describe('signed scans', () => {
     const event = crypto.randomUUID();
     const refusal = { event, certificate, timestamp: b.now, reader: b.reader.id, ...wrongDirection };
     if (order === 'before') await applyPush(c.db, c.reader, { events: [refusal] });
-    await c.ledger.acceptScans(await logOf(b, c), 1, [await scanBy(b, { type: 'exit', certificate, event })]);
+    await c.ledger.acceptScans(await logOf(b, c), 1, [
+      await scanBy(b, { type: 'exit', answer: 'left', certificate, event }),
+    ]);
     if (order === 'after') await applyPush(c.db, c.reader, { events: [refusal] });
     expect(await verdict(c, certificate)).toBe('duplicate');
   });
@@ -321,7 +325,7 @@ describe('signed scans', () => {
     await a.link(c);
     await hears(c, 'AB');
     expect(await verdict(c, certificate)).toBe('duplicate');
-    const events = [{ event, certificate: crypto.randomUUID(), timestamp: a.now, outcome: 'unknown' }];
+    const events = [{ event, certificate: crypto.randomUUID(), timestamp: a.now, answer: 'unknown' }];
     await applyPush(a.db, a.reader, { events });
     const [again] = await listPending(a.db, a.reader.uuid);
     expect(again).toMatchObject({ certificate_uuid: certificate });
@@ -375,7 +379,7 @@ describe('zones', () => {
   const rules = parseRules({ zones: { main: {}, vip: {} } });
   const zonesAt = async ({ db }: TestPhone) => (await db.getAll('pointage')).map(({ zone }) => zone).sort();
 
-  it('counts only the scans in the zone of the pass, which is the main zone for an old pass', async () => {
+  it('counts only the scans in the zone of the pass', async () => {
     const vip = await TestPhone.open('V', office, { zone: 'vip', rules });
     await c.ledger.acceptScans(await logOf(a, c), 1, [
       await scanBy(a, { zone: 'vip' }),
@@ -419,7 +423,7 @@ describe('zones', () => {
     expect(await review(c)).toHaveLength(conflicts);
   });
 
-  it('signs no scan that is too long for the previous page', async () => {
+  it('signs no scan that is too long for its peers', async () => {
     const zone = 'z'.repeat(64);
     const longRules = parseRules({ zones: { [zone]: { policy: 'limited', max: 1000, checkOut: true } } });
     const phone = await TestPhone.open('S', office, { zone, rules: longRules, supervisor: true });
@@ -435,18 +439,14 @@ describe('zones', () => {
     expect(await c.db.getAll('pointage')).toMatchObject([{ terms: { policy: 'limited', max: 1000 } }]);
   });
 
-  it('sends the previous page only the scans of its own zone', async () => {
-    const vip = await TestPhone.open('V', office, { zone: 'vip', rules });
-    await vip.scan();
-    await vip.link(a);
-    await hears(a, 'V');
+  it('exchanges no scans with a phone that uses another protocol version', async () => {
     await a.scan();
-    const current: Gossip = a.attach('a', 'b', (text) => previous.receive(text));
-    const previous = b.attach('b', 'a', (text) => current.receive(text.replace('"protocol":2,', '')));
-    await hears(b, 'A');
-    await a.scan();
-    await hears(b, 'AA');
-    expect(b.ledger.logs.has(vip.id)).toBe(false);
+    await b.scan();
+    const current: Gossip = a.attach('a', 'b', (text) => other.receive(text));
+    const other = b.attach('b', 'a', (text) => current.receive(text.replace('"protocol":2,', '')));
+    await until(() => b.ended.length > 0);
+    expect([a.ended, b.ended]).toEqual([['stranger'], ['refused']]);
+    expect([await a.heard(), await b.heard()]).toEqual([[], []]);
   });
 });
 
@@ -521,7 +521,8 @@ describe('relaying', () => {
       certificate: logged.certificate_uuid,
       reader: a.reader.id,
       timestamp: 1,
-      outcome: 'first',
+      received: 1,
+      answer: 'admitted',
     };
     await applyPush(b.db, b.reader, { events: [event] });
     const counts: number[] = [];
@@ -543,6 +544,7 @@ describe('relaying', () => {
 
   it.each([
     ['seen', 'x'],
+    ['seen', undefined],
     ['seen', 'left'],
     ['exit', 'admitted'],
   ])('does not count a scan of the type %s with the answer %s', async (type, answer) => {
@@ -558,7 +560,7 @@ describe('relaying', () => {
     await hears(b, 'AA');
     const pushRow = ({ event_uuid: event, certificate_uuid: certificate, time: timestamp }: typeof logged) =>
       applyPush(b.db, b.reader, {
-        events: [{ event, certificate, timestamp, reader: a.reader.id, outcome: 'first' }],
+        events: [{ event, certificate, timestamp, received: a.now, reader: a.reader.id, answer: 'admitted' }],
       });
     await pushRow(logged);
     const outcomes = { [unrecorded.event_uuid]: outcome };

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { getDefaultTerms } from '../../src/shared/admission/terms';
 import type { TallyRecord } from '../../src/shared/database';
 import { listReviewItems } from '../../src/shared/review';
-import { legacyRecord, north, record, south, storedReader } from '../kit/readers';
+import { north, record, south, storedReader } from '../kit/readers';
 
 const reader = storedReader(north, 'Nord');
 const other = { reader: south, reader_name: 'Sud', own: false, sent: 1 } as const;
@@ -44,16 +44,6 @@ describe('listReviewItems', () => {
     expect(listKinds(theirs, mine, record({ ...other, type: 'undo', related: mine.event_uuid }))).toEqual([
       'conflict',
     ]);
-  });
-
-  it.each([
-    ['online', { received: 10.2 }, []],
-    ['late', { received: 90 }, ['conflict']],
-    ['offline', { received: 11, offline: true }, ['conflict']],
-  ])('reads a duplicate that an older API logged as %s', (_, change, expected) => {
-    expect(listKinds(theirs, legacyRecord({ ...other, time: 10, outcome: 'duplicate', ...change }))).toEqual(
-      expected,
-    );
   });
 
   it('lists offline entries that the API would have refused, and scans that it will not accept', () => {

@@ -65,8 +65,7 @@ const askAtAnotherDoor = () =>
   door.receive(south, { certificate, event: crypto.randomUUID(), type: 'seen', timestamp: 0, answer: 'ask' });
 
 describe('an online scan', () => {
-  it.each([false, true])('is answered by the API, duplicates included (older API: %s)', async (isLegacy) => {
-    door.isLegacy = isLegacy;
+  it('is answered by the API, duplicates included', async () => {
     expect(await scan()).toMatchObject({ tone: 'first', local: false });
     expect(await scan()).toMatchObject({ tone: 'seen', first: { mine: true, pending: false } });
     expect(listLog()).toEqual(['admitted', 'duplicate']);
@@ -140,7 +139,7 @@ describe('an offline scan', () => {
     await sync();
     expect(listLog().sort()).toEqual(['admitted', 'duplicate', 'foreign', 'wrong-type']);
     expect(network.posts[0]!.events).toContainEqual(
-      expect.objectContaining({ type: 'refused', answer: 'wrong-type', reason: 'foreign' }),
+      expect.objectContaining({ type: 'refused', answer: 'wrong-type' }),
     );
   });
 

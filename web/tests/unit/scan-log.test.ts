@@ -1,10 +1,11 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { openDatabase, type ActorsDb, type TallyRecord } from '../../src/shared/database';
+import { parseEventReply } from '../../src/shared/reader-api';
 import { listReviewItems } from '../../src/shared/review';
 import { syncReader } from '../../src/shared/sync';
 import { listPending } from '../../src/shared/tally/outbox';
 import { closeQuestion, recordQuestion, withdrawQuestion } from '../../src/shared/tally/questions';
-import { applyPush, recordOutcomes } from '../../src/shared/tally/scan-log';
+import { applyPush, recordReplies } from '../../src/shared/tally/scan-log';
 import { previewScan, recordLocalScan, recordResolve, recordUndo } from '../../src/shared/tally/scans';
 import { Door } from '../kit/door';
 import { fakeNetwork } from '../kit/fake-fetch';
@@ -45,7 +46,7 @@ describe('an offline admission whose ID is taken', () => {
       const entry = await admit();
       const door = new Door();
       const type = answer === 'admitted' ? 'seen' : 'refused';
-      door.log.push({ ...toRow(entry), ...refusal, type, answer, outcome: 'unknown' });
+      door.log.push({ ...toRow(entry), ...refusal, type, answer });
       fakeNetwork(door);
       await syncReader(db, reader);
       expect(door.log.slice(1)).toMatchObject([
@@ -56,13 +57,14 @@ describe('an offline admission whose ID is taken', () => {
     },
   );
 
-  it('is uploaded again only once after an unknown outcome without an answer', async () => {
+  it('is uploaded again only once if the reply describes no stored event', async () => {
+    const idTaken = parseEventReply({ outcome: 'unknown' })!;
     const entry = await admit();
-    await recordOutcomes(db, reader, [[entry.event_uuid, { outcome: 'unknown', first: null }]]);
+    await recordReplies(db, reader, [[entry.event_uuid, idTaken]]);
     const pending = await listPending(db, north);
     expect(pending).toMatchObject([{ decision: 'admitted', terms: entry.terms }]);
     expect(pending[0]!.event_uuid).not.toBe(entry.event_uuid);
-    await recordOutcomes(db, reader, [[pending[0]!.event_uuid, { outcome: 'unknown', first: null }]]);
+    await recordReplies(db, reader, [[pending[0]!.event_uuid, idTaken]]);
     expect(await listPending(db, north)).toEqual([]);
     expect(await review()).toMatchObject([{ kind: 'refused-later', reason: 'unknown' }]);
   });
@@ -84,7 +86,7 @@ it.each(['unknown', 'foreign', 'direction'] as const)(
   'does not upload an admission again after the verdict %s',
   async (answer) => {
     const entry = await admit();
-    await recordOutcomes(db, reader, [[entry.event_uuid, { outcome: answer, answer, first: null }]]);
+    await recordReplies(db, reader, [[entry.event_uuid, parseEventReply({ outcome: 'unknown', answer })!]]);
     await push({ ...toRow(entry), answer });
     expect(await listPending(db, north)).toEqual([]);
     expect(await review()).toMatchObject([{ kind: 'refused-later', reason: answer }]);
@@ -92,17 +94,11 @@ it.each(['unknown', 'foreign', 'direction'] as const)(
 );
 
 describe('a question', () => {
-  it.each(['duplicate', 'revoked'])(
-    'takes the outcome %s from a late row of an older API',
-    async (outcome) => {
-      const question = await recordQuestion(db, reader, scanOf('a'));
-      const row = { ...toRow(question), received: question.time + 8, outcome };
-      await push(row);
-      expect(await closeQuestion(db, reader, question.event_uuid)).toMatchObject({ decision: outcome });
-      await push(row);
-      expect(await db.get('pointage', question.event_uuid)).toMatchObject({ decision: outcome });
-    },
-  );
+  it('takes a refusal from its row if the reply was lost', async () => {
+    const question = await recordQuestion(db, reader, scanOf('a'));
+    await push({ ...toRow(question), received: question.time + 8, answer: 'duplicate' });
+    expect(await closeQuestion(db, reader, question.event_uuid)).toMatchObject({ decision: 'duplicate' });
+  });
 
   it('is closed durably', async () => {
     const question = await recordQuestion(db, reader, scanOf('a'));

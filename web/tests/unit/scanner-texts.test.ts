@@ -64,7 +64,7 @@ describe('error messages', () => {
     expect(describeApiError('reader_expired')).toBe('Dieser Scanner-Link ist abgelaufen.');
   });
 
-  it('show the error message that version 0.1.0 stored instead of a code', () => {
-    expect(describeApiError('bad request')).toBe('Server error: bad request');
+  it('show a code that has no message', () => {
+    expect(describeApiError('bad-request')).toBe('Server error: bad-request');
   });
 });

@@ -134,7 +134,7 @@ describe.each([false, true])('a scan that loses its connection (offline: %s)', (
 });
 
 describe('DatabaseConnection', () => {
-  const createConnection = () => new DatabaseConnection(crypto.randomUUID(), 1, () => {});
+  const createConnection = () => new DatabaseConnection(crypto.randomUUID(), 1, () => Promise.resolve());
 
   it('reports a connection that the browser closed, and opens a new one', async () => {
     const connection = createConnection();

@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { KioskJob, ProgressReport } from '../../src/terminal/terminal-hub';
 import { parseIdentity, pairTerminal } from '../../src/terminal/terminal-identity';
 import { PinEntry } from '../../src/terminal/pin-entry';

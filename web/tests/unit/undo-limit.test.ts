@@ -1,8 +1,9 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { openDatabase, type TallyRecord } from '../../src/shared/database';
+import { applyPush } from '../../src/shared/tally/scan-log';
 import { recordLocalScan, recordUndo } from '../../src/shared/tally/scans';
 import { exceedsUndoLimit } from '../../src/shared/tally/undo-limit';
-import { freshDatabase, north, record, scanOf, storedReader } from '../kit/readers';
+import { freshDatabase, north, record, scanOf, south, storedReader } from '../kit/readers';
 
 describe('the undo limit', () => {
   const reader = storedReader(north, 'Nord');
@@ -41,6 +42,19 @@ describe('the undo limit', () => {
       await db.add('pointage', target);
       await db.add('pointage', undo);
     }
+    const scan = record();
+    await db.add('pointage', scan);
+    expect(await exceedsUndoLimit(db, reader, scan.event_uuid)).toBe(expected);
+  });
+
+  it.each([
+    ['undone', true],
+    ['unknown', false],
+  ])('after two undos of missing scans with the outcome %s is reached: %s', async (outcome, expected) => {
+    const db = await openDatabase();
+    const undo = { certificate: 'certificate', type: 'undo', reader: south, timestamp: now, outcome };
+    const events = ['a', 'b'].map((related) => ({ ...undo, event: `undo of ${related}`, related }));
+    await applyPush(db, reader, { events });
     const scan = record();
     await db.add('pointage', scan);
     expect(await exceedsUndoLimit(db, reader, scan.event_uuid)).toBe(expected);

@@ -2,8 +2,6 @@ import { getZone, mainZone } from '../admission/rules';
 import { estimateApiTime } from '../clock';
 import type { ActorsDb, StoredReader } from '../database';
 import type { Counters, ZoneCounters } from '../reader-api';
-import { listPending } from './outbox';
-import { getReaderZone, getRules } from './readers';
 
 interface StoredCounters extends Counters {
   /** When this device received the counters, in Unix seconds (API clock). */
@@ -33,15 +31,14 @@ export async function saveCounters(
  * plus the scans of this phone and linked phones that the API has not counted.
  */
 export async function loadOccupancy(db: ActorsDb, reader: StoredReader, now: number): Promise<Occupancy> {
-  const zone = getReaderZone(reader);
+  const { zone } = reader;
   const stored = (await db.get('meta', getCountersKey(reader.campaign.slug))) as StoredCounters | undefined;
   const { inside, entries, exits, limit, checkOuts } = selectZone(reader, stored);
   const checkedOut = sum(checkOuts.filter(({ at }) => at <= now).map(({ count }) => count));
 
   const change = await sumUncountedChanges(db, reader, now);
-  const legacyChange = zone === mainZone ? await sumLegacyChanges(db, reader) : 0;
   return {
-    inside: Math.max(0, inside - checkedOut + change + legacyChange),
+    inside: Math.max(0, inside - checkedOut + change),
     entries,
     exits,
     limit,
@@ -51,33 +48,22 @@ export async function loadOccupancy(db: ActorsDb, reader: StoredReader, now: num
 }
 
 function selectZone(reader: StoredReader, counters: Counters | undefined): ZoneCounters {
-  const zone = getReaderZone(reader);
-  const ofZone = counters?.zones?.get(zone);
+  const { zone } = reader;
+  const ofZone = counters?.zones.get(zone);
   if (ofZone) return ofZone;
   if (counters && zone === mainZone) return { ...counters, checkOuts: [] };
-  return { inside: 0, entries: 0, exits: 0, limit: getZone(getRules(reader), zone).capacity, checkOuts: [] };
+  return { inside: 0, entries: 0, exits: 0, limit: getZone(reader.rules, zone).capacity, checkOuts: [] };
 }
 
 /** Sums the occupancy changes that have not lapsed and that the API has not counted. It reads no records. */
 async function sumUncountedChanges(db: ActorsDb, reader: StoredReader, now: number): Promise<number> {
   const changes = db.transaction('pointage').store.index('occupancyChanges');
   const countChanges = (count: 1 | -1) => {
-    const prefix = [reader.campaign.slug, getReaderZone(reader), count];
+    const prefix = [reader.campaign.slug, reader.zone, count];
     return changes.count(IDBKeyRange.bound([...prefix, now], [...prefix, Infinity], true));
   };
   const [entered, left] = await Promise.all([countChanges(1), countChanges(-1)]);
   return entered - left;
-}
-
-/** Sums the occupancy changes that version 0.1.0 stored and the API has not counted. */
-async function sumLegacyChanges(db: ActorsDb, reader: StoredReader): Promise<number> {
-  const byPeerChange = db.transaction('pointage').store.index('peerChange');
-  const { slug } = reader.campaign;
-  const [entered, left] = await Promise.all([byPeerChange.count([slug, 1]), byPeerChange.count([slug, -1])]);
-  // The outbox is ordered by time, so it has no records of that version unless the first one is.
-  const [oldest] = await listPending(db, reader.uuid, 1);
-  const pending = oldest && oldest.decision === undefined ? await listPending(db, reader.uuid) : [];
-  return entered - left + sum(pending.map(({ insideChange = 0 }) => insideChange));
 }
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);

@@ -1,5 +1,4 @@
 import type { ActorsDb, StoredCursor, StoredReader } from '../database';
-import { getRules } from './readers';
 
 /** Certificates are fetched once a minute, so they usually lag a little behind the scan log. */
 const certificatesLagSeconds = 120;
@@ -26,12 +25,12 @@ export async function updateCursor(
 
 /** Returns the highest number of entries that a zone counts. */
 export const getEntryLimit = (reader: StoredReader): number =>
-  Math.max(1, ...[...getRules(reader).zones.values()].map(({ max }) => max ?? 1));
+  Math.max(1, ...[...reader.rules.zones.values()].map(({ max }) => max ?? 1));
 
 /** Returns whether the reader has a snapshot that may no longer give the right answers. */
 export function isSnapshotOutdated(reader: StoredReader, { snapshot }: StoredCursor): boolean {
   if (!snapshot) return false;
-  const hasOtherKind = reader.snapshotKind !== undefined && reader.snapshotKind !== snapshot.kind;
+  const hasOtherKind = reader.snapshotKind !== snapshot.kind;
   return snapshot.isOutdated === true || hasOtherKind || getEntryLimit(reader) > snapshot.entryLimit;
 }
 

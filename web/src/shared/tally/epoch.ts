@@ -6,9 +6,6 @@ import type { ActorsDb, StoredReader } from '../database';
 import { processInSteps } from '../scan-priority';
 import { createEmptyCursor, loadCursor, updateCursor } from './cursors';
 
-/** The epoch of a database that has never been restored or failed over. */
-const initialEpoch = '00000000-0000-0000-0000-000000000000';
-
 /** How far the events have been sent again. They are sent in descending order of their IDs, which begin with the time. */
 export interface ResendProgress {
   /** The ID of the last event that is done. Missing at the start. */
@@ -59,21 +56,20 @@ export async function observeEpoch(
     return;
   }
 
-  const tx = db.transaction(['meta', 'cursors', 'pointage'], 'readwrite');
-  let state: EpochState = { id: epoch, receipt, resend: { doneCount: 0 } };
   if (known.id === undefined) {
-    // Only a page that was updated after the epoch began can have something to send again.
-    const sentEvent = await tx.objectStore('pointage').index('outbox').getKey([reader.uuid, 1]);
-    if (epoch === initialEpoch || sentEvent === undefined) state = { id: epoch, receipt };
-  } else {
-    const cursor = (await tx.objectStore('cursors').get(reader.uuid)) ?? createEmptyCursor(reader.uuid);
-    // The old snapshot answers scans until a new one is complete, which also replaces both positions.
-    const reset = cursor.snapshot
-      ? { ...cursor, snapshot: { ...cursor.snapshot, isOutdated: true } }
-      : createEmptyCursor(reader.uuid);
-    await tx.objectStore('cursors').put(reset);
-    state = { ...state, staleSnapshot: cursor.snapshot?.id ?? '' };
+    await db.put('meta', { id: epoch, receipt } satisfies EpochState, getStateKey(reader.uuid));
+    return;
   }
+
+  const tx = db.transaction(['meta', 'cursors'], 'readwrite');
+  const cursor = (await tx.objectStore('cursors').get(reader.uuid)) ?? createEmptyCursor(reader.uuid);
+  // The old snapshot answers scans until a new one is complete, which also replaces both positions.
+  const reset = cursor.snapshot
+    ? { ...cursor, snapshot: { ...cursor.snapshot, isOutdated: true } }
+    : createEmptyCursor(reader.uuid);
+  await tx.objectStore('cursors').put(reset);
+  const staleSnapshot = cursor.snapshot?.id ?? '';
+  const state: EpochState = { id: epoch, receipt, resend: { doneCount: 0 }, staleSnapshot };
   await Promise.all([tx.objectStore('meta').put(state, getStateKey(reader.uuid)), tx.done]);
 }
 

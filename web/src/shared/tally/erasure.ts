@@ -12,7 +12,6 @@ import { redactPage } from '../snapshot/redaction';
 import { deleteUnusedPages, loadSnapshot, markSnapshotOutdated, rewritePages } from '../snapshot/storage';
 import { hasPersonalData, readStoredCertificates, withoutNames, withoutPersonalData } from './certificates';
 import { loadCursor, updateCursor } from './cursors';
-import { removeLookupHashes } from './lookup-removal';
 import { listUnissuedCertificates } from './walk-ins';
 
 /** Why a reader's names must be removed. It is stored, so that an interrupted removal is repeated. */
@@ -51,8 +50,8 @@ export async function saveConfigurationReply(
 }
 
 function outdatesNames(previous: StoredReader, next: StoredReader): boolean {
-  const hasLostNames = previous.holdsNames === true && !next.holdsNames;
-  return hasLostNames || (next.dataGeneration ?? 0) > (previous.dataGeneration ?? 0);
+  const hasLostNames = previous.holdsNames && !next.holdsNames;
+  return hasLostNames || next.dataGeneration > previous.dataGeneration;
 }
 
 /** Removes the names of every reader on this device that has ended or whose names are outdated. Works offline. */
@@ -81,7 +80,6 @@ export async function removeObsoleteNames(db: ActorsDb): Promise<void> {
       await tx.done;
     }
   }
-  await removeLookupHashes(db);
 }
 
 /** @param usable The readers of the campaign on this device that have not ended. */

@@ -12,7 +12,6 @@ import { estimateApiTime } from '../clock';
 import type { ActorsDb, Store, StoredReader, TallyRecord } from '../database';
 import type { Snapshot } from '../snapshot/snapshot';
 import { loadSnapshot } from '../snapshot/storage';
-import { getReaderZone } from './readers';
 import { createRecord, isPassageRecord, withIndexKeys, withTime } from './records';
 import { addUndo, createRefusal, createScanRecord, durable, type Scan } from './scans';
 import { computeVisit, readVisitRecords, withEffects } from './visits';
@@ -61,7 +60,7 @@ export async function resumeQuestion(
   const question = open.find((record) => record.certificate_uuid === scan.certificate.certificate);
   if (!question) return null;
   const isSameScan =
-    (question.type === 'exit') === (scan.direction === 'exit') && question.zone === getReaderZone(reader);
+    (question.type === 'exit') === (scan.direction === 'exit') && question.zone === reader.zone;
   if (isSameScan && !isExpired(reader, question) && !question.refusal) {
     return keepQuestionOpen(db, reader, question.event_uuid);
   }

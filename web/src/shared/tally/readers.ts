@@ -1,9 +1,4 @@
-import { defaultRules, mainZone, type Rules } from '../admission/rules';
 import type { StoredReader } from '../database';
 
 /** Returns whether `id` is the UUID or the public ID of the reader. */
 export const isOwn = (reader: StoredReader, id: string): boolean => id === reader.uuid || id === reader.id;
-
-export const getReaderZone = (reader: StoredReader): string => reader.zone ?? mainZone;
-
-export const getRules = (reader: StoredReader): Rules => reader.rules ?? defaultRules;

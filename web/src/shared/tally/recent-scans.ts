@@ -3,7 +3,7 @@ import type { ActorsDb, StoredCertificate, StoredReader, TallyRecord } from '../
 import { loadSnapshot } from '../snapshot/storage';
 import { findCertificate } from './certificates';
 import { isOpenQuestion } from './questions';
-import { getAnswer, isPassageRecord } from './records';
+import { isPassageRecord } from './records';
 import { isUndone } from './visits';
 
 export interface RecentScan {
@@ -39,7 +39,7 @@ export async function listRecentScans(
       ...related,
       ...snapshot.findHistory(record.certificate_uuid).records,
     ]);
-    const answer = getAnswer(record) ?? 'unconfirmed';
+    const answer = record.decision ?? 'unconfirmed';
     scans.push({ record, answer, isUndone: wasUndone, canUndo: isPassageRecord(record) && !wasUndone });
   }
   return Promise.all(

@@ -1,10 +1,9 @@
-import { isRefusal, type Answer, type Refusal } from '../admission/answers';
+import { isRefusal, type Refusal } from '../admission/answers';
 import { isPassage, staffReader, type AdmissionEvent } from '../admission/fold';
-import { convertOutcomeToAnswer, inferLegacyAnswer } from '../admission/legacy';
 import { mainZone } from '../admission/rules';
 import { isCurrentOrigin } from '../clock';
 import type { ActorsDb, StoredReader, TallyRecord } from '../database';
-import { getReaderZone, isOwn } from './readers';
+import { isOwn } from './readers';
 
 /** How long refusals are kept. Passages, undos and resolutions are kept as long as their campaign. */
 export const refusalRetentionSeconds = 24 * 3600;
@@ -13,28 +12,13 @@ export const refusalRetentionSeconds = 24 * 3600;
 export const isScan = ({ type }: Pick<TallyRecord, 'type'>): boolean =>
   type === 'seen' || type === 'exit' || type === 'refused';
 
-/** Returns the answer to a scan, inferring it for a record of version 0.1.0. */
-export function getAnswer(record: TallyRecord): Answer | undefined {
-  if (!isScan(record)) return undefined;
-  if (record.decision) return record.decision;
-  if (record.type === 'refused') return convertOutcomeToAnswer(record.reason ?? record.outcome);
-  if (record.answer === 'seen') return 'duplicate';
-  // Version 0.1.0 counted every scan that the API had not decided, and sent unconfirmed scans as offline ones.
-  const isUndecided = record.outcome === undefined || record.outcome === 'unconfirmed';
-  const offline = record.offline === true || record.answer === 'local' || isUndecided;
-  return inferLegacyAnswer({ ...record, offline });
-}
-
 /** Returns whether a record took an attendee through the door. Events that the API rejected do not count. */
 export const isPassageRecord = (record: TallyRecord): boolean =>
-  !record.refusal && isPassage({ type: record.type, answer: getAnswer(record) });
+  !record.refusal && isPassage({ type: record.type, answer: record.decision });
 
 /** Returns why the API refused a scan that this device had accepted without it. */
-export function findLaterRefusal(record: TallyRecord): Refusal | undefined {
-  const wasAccepted = record.acceptedLocally === true || record.answer === 'local';
-  const answer = getAnswer(record);
-  return wasAccepted && isRefusal(answer) ? answer : undefined;
-}
+export const findLaterRefusal = ({ acceptedLocally, decision }: TallyRecord): Refusal | undefined =>
+  acceptedLocally && isRefusal(decision) ? decision : undefined;
 
 /** Returns whether the API rejected an own event, refused it, or did not accept the withdrawal of a question. */
 function hasUploadProblem(record: TallyRecord): boolean {
@@ -52,7 +36,7 @@ export function toAdmissionEvents(reader: StoredReader, records: readonly TallyR
       reader: record.staff ? staffReader : normaliseReaderId(reader, record.reader),
       zone: record.zone ?? mainZone,
       time: record.time,
-      answer: getAnswer(record),
+      answer: record.decision,
       override: record.override,
       related: record.related,
       terms: record.terms,
@@ -94,7 +78,7 @@ function withPassageKeys(record: TallyRecord): TallyRecord {
     return { ...record, passage: undefined, discardAt: record.time + refusalRetentionSeconds };
   }
   const passage = record.type === 'exit' ? 'exit' : 'entry';
-  return { ...record, zone: record.zone ?? mainZone, passage, discardAt: undefined };
+  return { ...record, passage, discardAt: undefined };
 }
 
 /** Creates an unsent event of this device, dated now. */
@@ -110,7 +94,7 @@ export function createRecord(reader: StoredReader, type: string, certificate: st
     reader: reader.uuid,
     reader_name: reader.name,
     campaign: reader.campaign.slug,
-    zone: getReaderZone(reader),
+    zone: reader.zone,
     type,
     own: true,
   };

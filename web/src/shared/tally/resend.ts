@@ -8,7 +8,6 @@ import type { ActorsDb, StoredReader, TallyRecord } from '../database';
 import { postResentEvents, type ApiReply } from '../reader-api';
 import { processInSteps } from '../scan-priority';
 import { loadEpochState, updateEpochState } from './epoch';
-import { getAnswer } from './records';
 
 const maxAgeSeconds = 7 * 86_400;
 const maxEvents = 20_000;
@@ -69,9 +68,9 @@ async function sendBatch(reader: StoredReader, records: readonly TallyRecord[]):
   if (records.length === 0) return { kind: 'ok', value: true };
   const reply = await postResentEvents(reader.uuid, records.map(toResentEvent), true);
   if (reply.kind === 'ok') {
-    const { outcomes } = reply.value;
+    const { replies } = reply.value;
     const isConfirmed = ({ event_uuid }: TallyRecord) =>
-      (outcomes.get(event_uuid)?.outcome ?? 'unconfirmed') !== 'unconfirmed';
+      (replies.get(event_uuid)?.status ?? 'unconfirmed') !== 'unconfirmed';
     return { kind: 'ok', value: records.every(isConfirmed) };
   }
   if (reply.kind !== 'refused' || ![400, 413, 422].includes(reply.status)) return reply;
@@ -83,8 +82,7 @@ async function sendBatch(reader: StoredReader, records: readonly TallyRecord[]):
 
 /** Converts an event to a fact: the time that the API stored, and the answer that the door showed. */
 function toResentEvent(record: TallyRecord) {
-  const { certificate_uuid, event_uuid, time, related, zone, override, offline } = record;
-  const answer = getAnswer(record);
+  const { certificate_uuid, event_uuid, time, related, zone, override, offline, decision: answer } = record;
   return {
     certificate: certificate_uuid || undefined,
     event: event_uuid,

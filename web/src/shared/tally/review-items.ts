@@ -3,7 +3,7 @@ import type { ActorsDb, StoredReader, TallyRecord } from '../database';
 import { listReviewItems, type ReviewItem } from '../review';
 import { processInSteps } from '../scan-priority';
 import { loadSnapshot } from '../snapshot/storage';
-import { isScan, updateRecord, withIndexKeys } from './records';
+import { isScan } from './records';
 import { mergeHistories } from './visits';
 
 /** Only this many of the newest marked events are reviewed. The console lists every conflict. */
@@ -11,7 +11,6 @@ const maxMarkedEvents = 500;
 const maxNewestScans = 200;
 
 export async function loadReviewItems(db: ActorsDb, reader: StoredReader): Promise<ReviewItem[]> {
-  await markOlderRecordsOnce(db, reader);
   const snapshot = await loadSnapshot(db, reader);
   const certificates = new Set([
     ...(snapshot.header?.conflicts ?? []),
@@ -47,17 +46,6 @@ async function explainRejectedWalkIn(db: ActorsDb, item: ReviewItem): Promise<Re
   return code === undefined
     ? item
     : { kind: 'walk-in-rejected', certificate: item.certificate, record: item.record, code };
-}
-
-/** Version 0.1.0 did not mark the events that need review. */
-async function markOlderRecordsOnce(db: ActorsDb, reader: StoredReader): Promise<void> {
-  const key = `review-marks-${reader.uuid}`;
-  if (await db.get('meta', key)) return;
-  const ownEvents = IDBKeyRange.bound([reader.uuid, 0], [reader.uuid, 1]);
-  for (const record of await db.getAllFromIndex('pointage', 'outbox', ownEvents)) {
-    if (withIndexKeys(record).reviewIn !== record.reviewIn) await updateRecord(db, record.event_uuid, {});
-  }
-  await db.put('meta', true, key);
 }
 
 /** Returns the campaign's newest scans that have reached the API or came from a linked phone. */

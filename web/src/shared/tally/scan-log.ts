@@ -1,22 +1,18 @@
 import type { Answer } from '../admission/answers';
-import { convertOutcomeToAnswer } from '../admission/legacy';
 import { mainZone } from '../admission/rules';
 import { estimateApiTime } from '../clock';
 import type { ActorsDb, Store, StoredReader, TallyRecord } from '../database';
 import { isJsonObject } from '../json';
-import { parseEvents, type EventOutcome, type LoggedEvent, type SyncResponse } from '../reader-api';
+import { parseEvents, type EventReply, type LoggedEvent, type SyncResponse } from '../reader-api';
 import { processInSteps, type Priority } from '../scan-priority';
 import type { Snapshot } from '../snapshot/snapshot';
 import { loadSnapshot, markSnapshotOutdated } from '../snapshot/storage';
 import { mergeCertificate } from './certificates';
 import { saveCounters } from './counters';
 import { createEmptyCursor } from './cursors';
-import { isAnswered, isOpenQuestion } from './questions';
-import { getAnswer, isPassageRecord, isSameEvent, isScan, withIndexKeys } from './records';
+import { isOpenQuestion } from './questions';
+import { isPassageRecord, isSameEvent, isScan, withIndexKeys } from './records';
 import { hasConflicts, readVisitRecords } from './visits';
-
-/** Clears the fields that mark an event as missing from the API's counters. */
-const notUncounted = { occupancyChanges: undefined, peerChange: undefined };
 
 /**
  * Stores a sync response. The cursor advances only if it is still at `since`, so that a delayed response cannot
@@ -31,7 +27,7 @@ export async function applySync(
 ): Promise<void> {
   // Store the counters first. Otherwise, they could replace newer ones that are pushed in the meantime.
   await saveCounters(db, reader, response.counters);
-  await processInSteps([...response.outcomes], (outcomes) => recordOutcomes(db, reader, outcomes), priority);
+  await processInSteps([...response.replies], (replies) => recordReplies(db, reader, replies), priority);
   await storeLoggedEvents(db, reader, response.events, priority);
 
   const tx = db.transaction('cursors', 'readwrite');
@@ -56,51 +52,48 @@ export async function applyPush(db: ActorsDb, reader: StoredReader, message: unk
 }
 
 /** Stores the API's replies to uploaded events. */
-export async function recordOutcomes(
+export async function recordReplies(
   db: ActorsDb,
   reader: StoredReader,
-  outcomes: readonly (readonly [event: string, outcome: EventOutcome])[],
+  replies: readonly (readonly [event: string, reply: EventReply])[],
 ): Promise<void> {
   const snapshot = await loadSnapshot(db, reader);
   const tx = db.transaction(['pointage', 'certificates'], 'readwrite');
-  for (const [event, outcome] of outcomes) {
-    await storeOutcome(tx.objectStore('pointage'), tx.objectStore('certificates'), snapshot, event, outcome);
+  for (const [event, reply] of replies) {
+    await storeReply(tx.objectStore('pointage'), tx.objectStore('certificates'), snapshot, event, reply);
   }
   await tx.done;
 }
 
-async function storeOutcome(
+async function storeReply(
   tally: Store<'pointage'>,
   certificates: Store<'certificates'>,
   snapshot: Snapshot,
   event: string,
-  reply: EventOutcome,
+  reply: EventReply,
 ): Promise<void> {
   const record = await tally.get(event);
-  if (!record?.own || reply.outcome === 'unconfirmed') return;
+  if (!record?.own || reply.status === 'unconfirmed') return;
   if (isDoorPassage(record)) {
-    // The API replies `unknown` without an answer if the ID belongs to another certificate. An older API gives
-    // the same reply for an unknown certificate, so one new ID is tried.
-    const mayBeTaken = reply.outcome === 'unknown' && reply.answer === undefined && !record.hasNewId;
-    if (mayBeTaken || contradictsDoor(record, reply.answer)) return moveToNewId(tally, record);
+    // A random ID is not taken twice. One attempt keeps a faulty reply from causing endless uploads.
+    const needsNewId = reply.status === 'id-taken' && !record.hasNewId;
+    if (needsNewId || contradictsDoor(record, reply.answer)) return moveToNewId(tally, record);
   }
   if (reply.ticket) {
     const { certificate_uuid: certificate, campaign } = record;
     await mergeCertificate(certificates, snapshot, { ...reply.ticket, certificate, campaign });
   }
-  // A reply without a time comes from an older API, and has no terms or override either.
   const stored =
     reply.time === undefined ? {} : { time: reply.time, terms: reply.terms, override: reply.override };
   await tally.put(
     withIndexKeys({
       ...record,
       ...stored,
-      ...notUncounted,
+      occupancyChanges: undefined,
       sent: 1,
       doorDecision: record.doorDecision ?? getDoorDecision(record),
       zone: reply.zone ?? record.zone,
-      decision: isScan(record) ? (reply.answer ?? inferAnswerFromOutcome(record, reply)) : undefined,
-      outcome: reply.outcome,
+      decision: getAnswerAfterReply(record, reply),
       first: reply.first ?? record.first,
       returning: reply.returning,
     }),
@@ -109,10 +102,10 @@ async function storeOutcome(
 
 /** Returns whether this device let the attendee through without the API. */
 const isDoorPassage = (record: TallyRecord): boolean =>
-  record.own && (record.offline === true || record.answer === 'local') && isPassageRecord(record);
+  record.own && record.offline === true && isPassageRecord(record);
 
 /** Returns whether the API found a scan invalid. Only then does it replace the answer of a door. */
-const isInvalidScan = (verdict: string): boolean => ['unknown', 'foreign', 'direction'].includes(verdict);
+const isInvalidScan = (answer: Answer): boolean => ['unknown', 'foreign', 'direction'].includes(answer);
 
 /** Returns whether a stored answer cannot belong to a door's passage, so that another event must have its ID. */
 function contradictsDoor(record: TallyRecord, stored: Answer | undefined): boolean {
@@ -122,14 +115,15 @@ function contradictsDoor(record: TallyRecord, stored: Answer | undefined): boole
 
 function getDoorDecision(record: TallyRecord): TallyRecord['doorDecision'] {
   if (!isDoorPassage(record)) return undefined;
-  const { time, zone, terms, override } = record;
-  return { decision: getAnswer(record), time, zone, terms, override };
+  const { decision, time, zone, terms, override } = record;
+  return { decision, time, zone, terms, override };
 }
 
-/** An older API replies only with an outcome. The door's own answer stands, unless the scan was invalid. */
-function inferAnswerFromOutcome(record: TallyRecord, { outcome }: EventOutcome): Answer | undefined {
-  const isInvalid = record.type !== 'refused' && isInvalidScan(outcome);
-  return record.decision === 'ask' || isInvalid ? convertOutcomeToAnswer(outcome) : getAnswer(record);
+/** An entry or exit whose ID stays taken does not count. A refusal keeps its reason. */
+function getAnswerAfterReply(record: TallyRecord, { status, answer }: EventReply): Answer | undefined {
+  if (!isScan(record)) return undefined;
+  if (status === 'id-taken' && record.type !== 'refused') return 'unknown';
+  return answer ?? record.decision;
 }
 
 /** Stores rows of the scan log. A row replaces this device's copy, so that all devices fold the same events. */
@@ -166,7 +160,7 @@ async function storeRow(
   // Most rows arrive twice: as a push, and again with the next sync.
   if (isKnown && !known.own && known.received !== undefined && known.received === row.received) return null;
   if (known && !isKnown && known.type !== 'refused') await moveToNewId(tally, known);
-  const record = withIndexKeys(isKnown ? replaceWithRow(known, row) : { ...row, decision: getAnswer(row) });
+  const record = withIndexKeys(isKnown ? replaceWithRow(known, row) : row);
   await tally.put(record);
   return record;
 }
@@ -194,21 +188,13 @@ function replaceWithRow(known: TallyRecord, row: TallyRecord): TallyRecord {
   return {
     ...known,
     ...row,
-    ...notUncounted,
+    occupancyChanges: undefined,
     own: known.own,
     reader: known.reader,
-    decision: row.decision ?? inferAnswerFromRow(known, row),
     sent: isOpenQuestion(known) ? known.sent : 1,
     awaited: undefined,
     doorDecision: undefined,
   };
-}
-
-/** An older API logs no answer. This device knows better than the legacy rule what it tells its operator. */
-function inferAnswerFromRow(known: TallyRecord, row: TallyRecord): Answer | undefined {
-  if (known.own && isAnswered(known)) return getAnswer(known);
-  // The door is still waiting, however late the question reached the API.
-  return isOpenQuestion(known) ? convertOutcomeToAnswer(row.outcome) : getAnswer(row);
 }
 
 /**
@@ -228,7 +214,7 @@ async function moveToNewId(tally: Store<'pointage'>, record: TallyRecord): Promi
 }
 
 function withNewId(record: TallyRecord): TallyRecord {
-  const renamed = { ...record, ...notUncounted, event_uuid: crypto.randomUUID() };
+  const renamed = { ...record, occupancyChanges: undefined, event_uuid: crypto.randomUUID() };
   if (!record.own) return renamed;
   return withIndexKeys({
     ...renamed,
@@ -236,6 +222,6 @@ function withNewId(record: TallyRecord): TallyRecord {
     doorDecision: undefined,
     hasNewId: true,
     sent: 0,
-    outcome: undefined,
+    received: undefined,
   });
 }

@@ -7,7 +7,6 @@ import type { ActorsDb, Direction, Store, StoredCertificate, StoredReader, Tally
 import type { Snapshot } from '../snapshot/snapshot';
 import { loadSnapshot } from '../snapshot/storage';
 import { loadOccupancy } from './counters';
-import { getReaderZone, getRules } from './readers';
 import { createRecord, withIndexKeys, withTime } from './records';
 import { computeVisit, readVisitRecords, withEffects } from './visits';
 
@@ -36,13 +35,13 @@ export const createScanRecord = (
 
 function decideScan(reader: StoredReader, scan: Scan, visit: Visit, occupancy: number): DecidedEvent {
   const { event_uuid: id, type, time, override } = createScanRecord(reader, scan);
-  const event = { id, type, time, override, reader: reader.uuid, zone: getReaderZone(reader) };
-  return decide(getRules(reader), scan.certificate, visit, event, occupancy);
+  const event = { id, type, time, override, reader: reader.uuid, zone: reader.zone };
+  return decide(reader.rules, scan.certificate, visit, event, occupancy);
 }
 
 /** Returns the occupancy of the reader's zone if the answer depends on it, and otherwise 0. */
 async function loadOccupancyIfEnforced(db: ActorsDb, reader: StoredReader): Promise<number> {
-  if (!getZone(getRules(reader), getReaderZone(reader)).refuseWhenFull) return 0;
+  if (!getZone(reader.rules, reader.zone).refuseWhenFull) return 0;
   return (await loadOccupancy(db, reader, estimateApiTime(reader))).inside;
 }
 
@@ -55,7 +54,7 @@ export async function previewScan(
   reader: StoredReader,
   scan: Scan,
 ): Promise<{ readonly answer: Answer; readonly dependsOnPeers: boolean }> {
-  const zone = getReaderZone(reader);
+  const { zone } = reader;
   const occupancy = await loadOccupancyIfEnforced(db, reader);
   const snapshot = await loadSnapshot(db, reader);
   const known = await readVisitRecords(
@@ -92,7 +91,7 @@ export async function previewEntries(
   reader: StoredReader,
   certificates: readonly StoredCertificate[],
 ): Promise<EntryPreview[]> {
-  const zone = getReaderZone(reader);
+  const { zone } = reader;
   const snapshot = await loadSnapshot(db, reader);
   const { store } = db.transaction('pointage');
   const previews = certificates.map(async (certificate) => {
@@ -122,7 +121,7 @@ export async function recordLocalScan(
   mayAdmit = true,
   onStoring?: (event: string) => void,
 ): Promise<TallyRecord | null> {
-  const zone = getReaderZone(reader);
+  const { zone } = reader;
   const occupancy = await loadOccupancyIfEnforced(db, reader);
   const snapshot = await loadSnapshot(db, reader);
   // Read and write in one transaction, so that two tabs cannot both admit the ticket.

@@ -12,9 +12,8 @@ const undoPeriodSeconds = 24 * 3_600;
  * of other readers are unknown, so every undo of an entry counts unless staff made it.
  */
 export async function exceedsUndoLimit(db: ActorsDb, reader: StoredReader, event: string): Promise<boolean> {
-  const { direction = 'entry' } = reader;
   const scan = await db.get('pointage', event);
-  if (direction !== 'entry' || !scan) return false;
+  if (reader.direction !== 'entry' || !scan) return false;
 
   const snapshot = await loadSnapshot(db, reader);
   const history = [
@@ -34,6 +33,6 @@ function isReaderUndoOfEntry(record: TallyRecord, recordsById: ReadonlyMap<strin
   if (record.type !== 'undo' || record.staff || !record.related) return false;
   const target = recordsById.get(record.related);
   // A snapshot leaves out the passages that were undone.
-  if (!target) return record.outcome !== 'unknown';
+  if (!target) return !record.isTargetUnknown;
   return target.type === 'seen' && isPassageRecord(target);
 }

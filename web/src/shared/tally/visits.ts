@@ -1,8 +1,7 @@
 import { fold, getVisit, isUndoOf, type Visit } from '../admission/fold';
-import { getZone, mainZone } from '../admission/rules';
+import { getZone } from '../admission/rules';
 import type { Direction, OccupancyChange, Store, StoredReader, TallyRecord } from '../database';
 import type { Snapshot, SnapshotHistory } from '../snapshot/snapshot';
-import { getRules } from './readers';
 import { isPassageRecord, toAdmissionEvents } from './records';
 
 type ScanStore = Store<'pointage', 'readonly'> | Store<'pointage'>;
@@ -47,9 +46,7 @@ export function mergeHistories(history: SnapshotHistory, stored: TallyRecord[]):
  */
 function precedesShortenedHistory(record: TallyRecord, history: SnapshotHistory): boolean {
   if (!history.isShortened || !isPassageRecord(record)) return false;
-  const passages = history.records.filter(
-    (other) => isPassageRecord(other) && other.zone === (record.zone ?? mainZone),
-  );
+  const passages = history.records.filter((other) => isPassageRecord(other) && other.zone === record.zone);
   const entryCount = passages.filter(({ type }) => type !== 'exit').length;
   return entryCount >= history.maxEntries && passages.every(({ time }) => time > record.time);
 }
@@ -68,10 +65,6 @@ async function readStoredRecords(
   const byCertificate = store.index('certificate_uuid');
   const oldest = await byCertificate.getAll(certificate, shortHistoryLength);
   if (oldest.length < shortHistoryLength) return oldest;
-  // Passages that version 0.1.0 stored are missing from the index until the log has been downloaded again.
-  if (oldest.some((record) => isPassageRecord(record) && !record.passage)) {
-    return byCertificate.getAll(certificate);
-  }
 
   const readNewest = async (direction: Direction, count: number): Promise<TallyRecord[]> => {
     const prefix = [certificate, zone, direction];
@@ -94,7 +87,7 @@ async function readStoredRecords(
     return records;
   };
   // One passage more than the policy needs gives the state before a new undo as well as after it.
-  const entryLimit = getZone(getRules(reader), zone).max ?? 1;
+  const entryLimit = getZone(reader.rules, zone).max ?? 1;
   const [entries, exits] = await Promise.all([readNewest('entry', entryLimit + 1), readNewest('exit', 2)]);
   // The undos of the snapshot's passages are not reached from any stored passage.
   const laterUndos = await Promise.all(
