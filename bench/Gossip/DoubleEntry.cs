@@ -116,7 +116,7 @@ internal static class DoubleEntry
                 """,
                 code
             );
-            await phone.Page.Locator("#answer[open][data-tone=first][data-local=true]").WaitForAsync();
+            await phone.Page.Locator("#answer[open][data-tone=admitted][data-local=true]").WaitForAsync();
             await phone.Page.Locator("#answer-dismiss").ClickAsync();
         }
 

@@ -29,8 +29,8 @@ internal sealed class PhoneDoor(string name, string zone, CameraPhone phone)
         await phone.EvaluateAsync("clearInterval(self.rescan)");
         var answer = result.Split(':')[0] switch
         {
-            "first" => Answers.Admitted,
-            "seen" => Answers.Duplicate,
+            "admitted" => Answers.Admitted,
+            "duplicate" => Answers.Duplicate,
             "refused" => ShownAnswer.Refused,
             _ => result,
         };

@@ -96,7 +96,7 @@ internal static class LinkedPhones
                     changes.onmessage = null;
                     new MutationObserver((_, shown) => {
                       shown.disconnect();
-                      answer.dataset.tone === 'seen' ? resolve(Date.now()) : reject(new Error('let in twice'));
+                      answer.dataset.tone === 'duplicate' ? resolve(Date.now()) : reject(new Error('let in twice'));
                       answer.close();
                     }).observe(answer, { attributeFilter: ['open'] });
                     {{scan}};

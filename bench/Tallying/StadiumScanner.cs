@@ -89,9 +89,9 @@ internal static class StadiumScanner
     {
         var reopening = await phone.ReopenOfflineAndScanAsync(await stadium.ReadQrTextAsync(stadium.UsedTicket));
         results.Reopening = $"{reopening.Milliseconds / 1_000:0.0} s";
-        results.CheckAnswer("a used ticket, offline", "seen", reopening.Tone);
+        results.CheckAnswer("a used ticket, offline", "duplicate", reopening.Tone);
         var unused = await phone.ScanAsync(await stadium.TakeUnusedQrTextAsync(), ScanCondition.AtRest);
-        results.CheckAnswer("an unused ticket, offline", "first", unused?.Tone);
+        results.CheckAnswer("an unused ticket, offline", "admitted", unused?.Tone);
         await phone.SetOfflineAsync(isOffline: false);
         await phone.WaitUntilIdleAsync();
 
@@ -140,7 +140,7 @@ internal static class StadiumScanner
                     break;
                 }
 
-                results.CheckAnswer($"an unused ticket ({condition})", "first", answer.Tone);
+                results.CheckAnswer($"an unused ticket ({condition})", "admitted", answer.Tone);
 
                 // An answer without the API is faster, and cannot be compared with the others.
                 if (!answer.IsLocal)

@@ -43,7 +43,7 @@ public sealed class BrandedEventTests
         await scanner.WaitUntilSynchronisedAsync();
 
         var badges = terminal.Page.Locator("#tray-sheets > li");
-        await scanner.ScanAsync(qrText, "first");
+        await scanner.ScanAsync(qrText, "admitted");
         await Expect(badges).ToHaveCountAsync(1);
         await Expect(terminal.Page.Locator("#now")).ToBeHiddenAsync();
         var ratio = await badges
@@ -62,7 +62,7 @@ public sealed class BrandedEventTests
         await scanner.WaitUntilSynchronisedAsync();
 
         // Badges print in order, so a badge for the second scan would come before the reprint and be listed too.
-        await scanner.ScanAsync(qrText, "seen");
+        await scanner.ScanAsync(qrText, "duplicate");
         await phone.Page.GetByRole(AriaRole.Button, new() { Name = $"Reprint badge, {AttendeeName}" }).ClickAsync();
         await scanner.ExpectTextAsync("#notices", "Badge sent to the printer.");
         await Expect(badges).ToHaveCountAsync(2);

@@ -75,14 +75,14 @@ public sealed class FirstVisitTests
 
         await scanner.ScanWithHandScannerAsync(qrText);
         await phone
-            .Page.Locator("#answer[data-tone=first]")
+            .Page.Locator("#answer[data-tone=admitted]")
             .WaitForAsync(new() { State = WaitForSelectorState.Attached });
         await SavePictureAsync(phone.Page, "scanner-checked-in", language);
         await phone.Page.Keyboard.PressAsync("Escape");
         await Expect(scanner.ScanResult).Not.ToBeVisibleAsync();
 
         await scanner.ScanWithHandScannerAsync(qrText);
-        await scanner.ExpectResultAsync("seen");
+        await scanner.ExpectResultAsync("duplicate");
         await SavePictureAsync(phone.Page, "scanner-already-checked-in", language);
         await scanner.DismissResultAsync();
         await scanner.SearchAsync("Okafor");

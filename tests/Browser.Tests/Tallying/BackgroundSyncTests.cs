@@ -18,7 +18,7 @@ public sealed class BackgroundSyncTests
         await page.WaitUntilSynchronisedAsync();
         await api.StopAsync();
         await page.ScanWithHandScannerAsync(code);
-        await page.ExpectResultAsync("first");
+        await page.ExpectResultAsync("admitted");
         await page.ExpectTextAsync("#pending", "à envoyer");
 
         var empty = await phone.Browser.NewPageAsync();

@@ -70,11 +70,11 @@ public sealed class BarcodeCameraTests
     {
         foreach (var picture in tickets.ForCamera)
         {
-            Assert.StartsWith("first:", await phone.ScanWithCameraAsync(picture), StringComparison.Ordinal);
+            Assert.StartsWith("admitted:", await phone.ScanWithCameraAsync(picture), StringComparison.Ordinal);
         }
 
-        Assert.StartsWith("seen:", await phone.ScanAsync(tickets.Alias), StringComparison.Ordinal);
-        Assert.StartsWith("first:", await phone.ScanAsync(tickets.TypedBarcode), StringComparison.Ordinal);
+        Assert.StartsWith("duplicate:", await phone.ScanAsync(tickets.Alias), StringComparison.Ordinal);
+        Assert.StartsWith("admitted:", await phone.ScanAsync(tickets.TypedBarcode), StringComparison.Ordinal);
     }
 
     /// <param name="ForCamera">One ticket for each format, and one that shows our own QR code.</param>

@@ -55,11 +55,11 @@ public sealed class ConferenceTests
         // Day 1. The front door and the lounge are online.
         await front.ScanAndExpectRefusalAsync(secondDayOnly.QrText, "Valid tomorrow only", "conference-tomorrow");
         await front.ExpectTextAsync("#answer-type", "Day 2");
-        await front.ScanAsync(vip.QrText, "first");
-        await front.ScanAsync(dan.QrText, "first");
-        await front.ScanAsync(jurgen.QrText, "first");
+        await front.ScanAsync(vip.QrText, "admitted");
+        await front.ScanAsync(dan.QrText, "admitted");
+        await front.ScanAsync(jurgen.QrText, "admitted");
         await lounge.ExpectTextAsync("#zone-name", "VIP lounge");
-        await lounge.ScanAsync(vip.QrText, "first");
+        await lounge.ScanAsync(vip.QrText, "admitted");
         await lounge.ScanAndExpectRefusalAsync(dan.QrText, "VIP tickets only", "conference-vip-only");
         await lounge.OpenOccupancyAsync();
         await lounge.ExpectTextAsync("#counter-zone", "VIP lounge");
@@ -70,9 +70,9 @@ public sealed class ConferenceTests
         sideNetwork.RefuseConnections();
         await sidePhone.Browser.SetOfflineAsync(true);
         await side.ExpectTextAsync("#link", "Offline");
-        await side.ScanAsync(anna.QrText, "first");
-        await side.ScanAsync(anna.QrText, "seen");
-        await side.ScanAsync(firstDayOnly.QrText, "first");
+        await side.ScanAsync(anna.QrText, "admitted");
+        await side.ScanAsync(anna.QrText, "duplicate");
+        await side.ScanAsync(firstDayOnly.QrText, "admitted");
         await side.ScanAndExpectRefusalAsync(secondDayOnly.QrText, "Valid tomorrow only", "conference-offline");
         await side.ExpectTextAsync("#counter", "Inside: about 5 (");
 
@@ -80,10 +80,10 @@ public sealed class ConferenceTests
         workshopNetwork.RefuseConnections();
         await workshopA.ExpectTextAsync("link", "Offline");
         await workshopB.ExpectTextAsync("link", "Offline");
-        Assert.StartsWith("first", await workshopA.ScanAsync(anna.QrText), StringComparison.Ordinal);
+        Assert.StartsWith("admitted", await workshopA.ScanAsync(anna.QrText), StringComparison.Ordinal);
         await workshopB.ExpectTextAsync("counter", "about 1 of 2");
         Assert.Matches("(?s)^seen.* by Workshop A ", await workshopB.ScanAsync(anna.QrText, "conference-linked"));
-        Assert.StartsWith("first", await workshopB.ScanAsync(dan.QrText), StringComparison.Ordinal);
+        Assert.StartsWith("admitted", await workshopB.ScanAsync(dan.QrText), StringComparison.Ordinal);
         await workshopA.ExpectTextAsync("counter", "about 2 of 2");
         Assert.Matches(
             @"(?s)^refused.*Workshop is full \(2 places\)",
@@ -99,13 +99,13 @@ public sealed class ConferenceTests
         await Task.WhenAll(phones.Select(phone => AdvanceClockAsync(phone, night)));
 
         // Day 2.
-        await side.ScanAsync(anna.QrText, "first");
+        await side.ScanAsync(anna.QrText, "admitted");
         await side.ExpectTextAsync("#counter", "Inside: about 1 (");
         await side.ScanAndExpectRefusalAsync(firstDayOnly.QrText, "Valid yesterday only", "conference-yesterday");
-        await side.ScanAsync(secondDayOnly.QrText, "first");
+        await side.ScanAsync(secondDayOnly.QrText, "admitted");
         await side.ExpectTextAsync("#pending", "7 scans to sync");
-        await front.ScanAsync(dan.QrText, "first");
-        Assert.StartsWith("first", await workshopA.ScanAsync(jurgen.QrText), StringComparison.Ordinal);
+        await front.ScanAsync(dan.QrText, "admitted");
+        Assert.StartsWith("admitted", await workshopA.ScanAsync(jurgen.QrText), StringComparison.Ordinal);
         sideNetwork.RestoreTraffic();
         await sidePhone.Browser.SetOfflineAsync(false);
         await side.ExpectTextAsync("#pending", "All scans sent");

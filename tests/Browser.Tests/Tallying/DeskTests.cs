@@ -154,7 +154,7 @@ public sealed class DeskTests : IAsyncLifetime
     /// </summary>
     private async Task CloseAcceptedResultAsync()
     {
-        var result = Page.Locator("#answer[data-tone=first]");
+        var result = Page.Locator("#answer[data-tone=admitted]");
         await result.WaitForAsync(new() { State = WaitForSelectorState.Attached });
         await result.EvaluateAsync("dialog => { dialog.close(); delete dialog.dataset.tone; }");
     }

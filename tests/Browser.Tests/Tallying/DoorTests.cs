@@ -42,11 +42,11 @@ public sealed class DoorTests : IAsyncLifetime
         await _readerPage.OpenAsync(_readerUrl);
         await _readerPage.WaitUntilSynchronisedAsync();
         await _readerPage.ExpectTextAsync("#notices", "bloque les données du site");
-        await _readerPage.ScanAsync(ada, "first");
-        await _readerPage.ScanAsync(ada, "seen");
+        await _readerPage.ScanAsync(ada, "admitted");
+        await _readerPage.ScanAsync(ada, "duplicate");
 
         await _phone.Browser.SetOfflineAsync(true);
-        await _readerPage.ScanAsync(grace, "first");
+        await _readerPage.ScanAsync(grace, "admitted");
         await _readerPage.ExpectTextAsync("#notices", "Gardez cette page ouverte");
         await _readerPage.SaveScreenshotAsync("site-data-blocked");
         await ReconnectAsync();
@@ -81,7 +81,7 @@ public sealed class DoorTests : IAsyncLifetime
                     validAround: TimeSpan.FromHours(1)
                 );
                 await Page.EvaluateAsync("hours => self.hoursOff = hours", hours);
-                await _readerPage.ScanAsync(code, "first");
+                await _readerPage.ScanAsync(code, "admitted");
             }
         }
     }
@@ -106,7 +106,7 @@ public sealed class DoorTests : IAsyncLifetime
         await _readerPage.WaitForServiceWorkerAsync();
         await _readerPage.WaitUntilSynchronisedAsync();
         network.RefuseConnections();
-        await _readerPage.ScanAsync(code, "first");
+        await _readerPage.ScanAsync(code, "admitted");
         await Page.EvaluateAsync("sessionStorage.corrected = true");
         await Page.GotoAsync("about:blank");
         Assert.Empty(await _campaign.ReadEventsAsync(Cancellation));
@@ -139,7 +139,7 @@ public sealed class DoorTests : IAsyncLifetime
 
         await SetReaderExpiryAsync("2200-01-01");
         await _readerPage.OpenAsync(_readerUrl);
-        await _readerPage.ScanAsync(code, "first");
+        await _readerPage.ScanAsync(code, "admitted");
 
         async Task SetReaderExpiryAsync(string day)
         {
@@ -189,7 +189,7 @@ public sealed class DoorTests : IAsyncLifetime
                 code
             );
 
-        await _readerPage.ExpectResultAsync("first");
+        await _readerPage.ExpectResultAsync("admitted");
         await Expect(Page.Locator("#search")).ToHaveValueAsync("ada");
         await Page.EvaluateAsync("document.getElementById('answer').close()");
         await _readerPage.ExpectTextAsync("#search-results", "Ada Lovelace");
@@ -225,7 +225,7 @@ public sealed class DoorTests : IAsyncLifetime
         await _phone.OpenAsync();
         await _readerPage.OpenAsync(_readerUrl);
         await _readerPage.WaitUntilSynchronisedAsync();
-        await _readerPage.ScanAsync(ada, "first");
+        await _readerPage.ScanAsync(ada, "admitted");
         await _readerPage.ExpectTextAsync("#counter", "Présents\u00a0: 1 sur 800");
 
         await _phone.Browser.SetOfflineAsync(true);
@@ -235,9 +235,9 @@ public sealed class DoorTests : IAsyncLifetime
         await _readerPage.ScanAsync(ada, "refused");
         await _readerPage.ExpectTextAsync("#counter", "environ 0 sur");
         await Page.Locator("#direction-entry").ClickAsync();
-        await _readerPage.ScanAsync(ada, "first");
+        await _readerPage.ScanAsync(ada, "admitted");
         await _readerPage.ExpectTextAsync("#answer-word", "Retour validé");
-        await _readerPage.ScanAsync(grace, "first");
+        await _readerPage.ScanAsync(grace, "admitted");
         await _readerPage.ExpectTextAsync("#counter", "environ 2 sur");
         await Page.AssertAccessibleAndResponsiveAsync("reader-offline");
         foreach (var (width, height) in ((int, int)[])[(320, 568), (568, 320), (740, 360), (360, 740)])
@@ -262,7 +262,7 @@ public sealed class DoorTests : IAsyncLifetime
         await Expect(Page.Locator("#notices")).Not.ToContainTextAsync("utilisé deux fois");
 
         await _readerPage.ScanWithHandScannerAsync(ada);
-        await _readerPage.ExpectResultAsync("seen");
+        await _readerPage.ExpectResultAsync("duplicate");
         await Page.AssertAccessibleAndResponsiveAsync("reader-answer");
         await _readerPage.DismissResultAsync();
         await ScanAtAnotherDoorAsync(certificate);

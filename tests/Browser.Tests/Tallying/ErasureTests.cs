@@ -22,7 +22,7 @@ public sealed class ErasureTests
         var page = new ReaderPage(phone);
         await page.OpenAsync(reader);
         await page.WaitUntilReadyForOfflineUseAsync();
-        await page.ScanAsync(code, "first");
+        await page.ScanAsync(code, "admitted");
         await page.ExpectTextAsync("#recent-list", ErasedName);
         Assert.True(await IsStoredAsync(ErasedName));
 

@@ -22,9 +22,9 @@ public sealed class ExitTests
             await door.AddReaderAsync("Porte sud", Cancellation, gate: "Sud", direction: "both")
         );
 
-        await entrance.ScanAsync(ada, "first");
+        await entrance.ScanAsync(ada, "admitted");
         await exit.ExpectTextAsync("#counter", "1 sur 2");
-        await entrance.ScanAsync(grace, "first");
+        await entrance.ScanAsync(grace, "admitted");
         await exit.ExpectTextAsync("#notices", "Capacité atteinte");
         await exit.SaveScreenshotAsync("full");
 
@@ -36,7 +36,7 @@ public sealed class ExitTests
         await exit.SaveScreenshotAsync("exit");
 
         // Ada's ticket is scanned in again by mistake, and the scan is undone.
-        await entrance.ScanAsync(ada, "first");
+        await entrance.ScanAsync(ada, "admitted");
         await entrance.ExpectTextAsync("#answer-word", "Retour validé");
         await exit.ExpectTextAsync("#counter", "2 sur 2");
         await Expect(entrance.RecentScans).ToContainTextAsync("Ada Lovelace");
@@ -47,7 +47,7 @@ public sealed class ExitTests
         await north.Page.Locator("#last-scan-undo").ClickAsync();
         await noticeShown;
         await exit.ExpectTextAsync("#counter", "1 sur 2");
-        await entrance.ScanAsync(ada, "first");
+        await entrance.ScanAsync(ada, "admitted");
 
         await exit.OpenOccupancyAsync();
         await exit.ExpectTextAsync("#counter-body", "Nord");
@@ -90,10 +90,10 @@ public sealed class ExitTests
         await Expect(phone.Page.Locator("#open-search")).Not.ToBeVisibleAsync();
         await page.WaitUntilSynchronisedAsync();
         await page.ScanWithHandScannerAsync(ada);
-        await page.ExpectResultAsync("first");
+        await page.ExpectResultAsync("admitted");
         await Expect(page.ScanResult).Not.ToBeVisibleAsync();
         await page.ScanWithHandScannerAsync(ada);
-        await page.ExpectResultAsync("seen");
+        await page.ExpectResultAsync("duplicate");
         await Expect(page.ScanResult).Not.ToBeVisibleAsync();
         await Expect(phone.Page.Locator("#recent")).Not.ToBeVisibleAsync();
         await page.SaveScreenshotAsync("kiosk");

@@ -84,7 +84,7 @@ public sealed class FirstEventTests
         await reader.ExpectTextAsync("#answer-name", holder);
 
         // On a busy machine, the first result can be "Not confirmed". Dismissing it would withdraw the scan.
-        await Expect(phone.Page.Locator("#answer:is([data-tone=first], [data-tone=seen])")).ToBeAttachedAsync();
+        await Expect(phone.Page.Locator("#answer:is([data-tone=admitted], [data-tone=duplicate])")).ToBeAttachedAsync();
         await reader.StopCameraAsync();
     }
 }

@@ -35,7 +35,7 @@ public sealed class LanguageTests
         await page.OpenAsync(await door.AddReaderAsync("Porte nord", Cancellation));
         await page.WaitForServiceWorkerAsync();
         await page.WaitUntilSynchronisedAsync();
-        await page.ScanAsync(code, "first");
+        await page.ScanAsync(code, "admitted");
         await phone.Browser.SetOfflineAsync(true);
 
         await page.OpenDetailsAsync();

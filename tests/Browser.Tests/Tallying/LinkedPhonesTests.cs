@@ -31,7 +31,7 @@ public sealed class LinkedPhonesTests
         for (var door = 0; door < doors.Length; door++)
         {
             Assert.StartsWith(
-                "first",
+                "admitted",
                 await doors[door].ScanAsync(guests[door], $"links-2-first-{door}"),
                 StringComparison.Ordinal
             );
@@ -55,7 +55,7 @@ public sealed class LinkedPhonesTests
         await a.TapAsync("details-close");
 
         // A mistaken scan is undone, and the first guest leaves through another door.
-        Assert.StartsWith("first", await a.ScanAsync(guests[3]), StringComparison.Ordinal);
+        Assert.StartsWith("admitted", await a.ScanAsync(guests[3]), StringComparison.Ordinal);
         await c.ExpectTextAsync("counter", "about 4 ");
         await a.TapAsync("last-scan-undo");
         await c.ExpectTextAsync("counter", "about 3 ");
@@ -113,7 +113,7 @@ public sealed class LinkedPhonesTests
         await a.WaitUntilAsync("document.getElementById('doors').hidden");
         await api.StopAsync();
         await Task.WhenAll(a.RestartAsync(), lost.RestartAsync());
-        Assert.StartsWith("first", await a.ScanAsync(guests[0]), StringComparison.Ordinal);
+        Assert.StartsWith("admitted", await a.ScanAsync(guests[0]), StringComparison.Ordinal);
 
         await a.PairWithAsync(stranger);
         await Task.WhenAll(

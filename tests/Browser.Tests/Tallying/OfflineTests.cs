@@ -85,7 +85,7 @@ public sealed class OfflineTests
         var page = new ReaderPage(phone);
         await page.OpenAsync(await door.AddReaderAsync("Porte nord", Cancellation));
         await page.TypeShortCodeAsync(code);
-        await page.ExpectResultAsync("first");
+        await page.ExpectResultAsync("admitted");
         await page.DismissResultAsync();
 
         await api.StopAsync();
@@ -106,7 +106,7 @@ public sealed class OfflineTests
         var page = new ReaderPage(phone);
         await page.OpenAsync(await door.AddReaderAsync("Porte nord", Cancellation));
 
-        await Expect(phone.Page.Locator("#answer")).ToHaveAttributeAsync("data-tone", "first");
+        await Expect(phone.Page.Locator("#answer")).ToHaveAttributeAsync("data-tone", "admitted");
         await api.KillAsync();
         await page.StopCameraAsync();
         await api.RestartAsync(Cancellation);
@@ -138,7 +138,7 @@ public sealed class OfflineTests
         var page = new ReaderPage(phone);
         await page.OpenAsync(address);
         // The result closes by itself, but keeps its attributes.
-        await Expect(phone.Page.Locator("#answer")).ToHaveAttributeAsync("data-tone", "first");
+        await Expect(phone.Page.Locator("#answer")).ToHaveAttributeAsync("data-tone", "admitted");
         await Expect(phone.Page.Locator("#answer")).ToHaveAttributeAsync("data-local", "true");
         return page;
     }

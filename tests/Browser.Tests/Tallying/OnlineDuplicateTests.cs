@@ -17,7 +17,7 @@ public sealed class OnlineDuplicateTests
         var northPage = new ReaderPage(north);
         await northPage.OpenAsync(await door.AddReaderAsync("Porte nord", Cancellation));
         var southReader = await door.AddReaderAsync("Porte sud", Cancellation);
-        await northPage.ScanAsync(code, "first");
+        await northPage.ScanAsync(code, "admitted");
 
         // Post a duplicate scan from a second reader directly to the API, as a legacy client would.
         using var client = api.CreateClient(admin: false);
@@ -43,7 +43,7 @@ public sealed class OnlineDuplicateTests
         // Create a real conflict and wait for the page to list it. This proves that the page has also processed the
         // earlier duplicate.
         var (later, laterCode) = await door.AddCertificateAsync("Grace Hopper", Cancellation);
-        await northPage.ScanAsync(laterCode, "first");
+        await northPage.ScanAsync(laterCode, "admitted");
         await door.ScanAsync(southReader, later, Cancellation, offline: true);
         await northPage.ReviewButton.ClickAsync();
         await northPage.ExpectTextAsync("#review-list", "Grace Hopper");

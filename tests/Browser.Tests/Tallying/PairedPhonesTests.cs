@@ -19,7 +19,7 @@ public abstract class PairedPhonesTests(bool isFirefox)
         var b = await venue.AddPhoneAsync("Door B", isFirefox, isIsolated: true);
         await api.StopAsync();
         await b.RestartAsync();
-        Assert.StartsWith("first", await a.ScanAsync(guests[0]), StringComparison.Ordinal);
+        Assert.StartsWith("admitted", await a.ScanAsync(guests[0]), StringComparison.Ordinal);
         await a.ExpectTextAsync("doors", "to catch tickets used twice");
         await a.SaveScreenshotAsync("hand-1-alone");
 
@@ -57,7 +57,7 @@ public abstract class PairedPhonesTests(bool isFirefox)
             a.ExpectTextAsync("doors", "Door B: out of range"),
             b.ExpectTextAsync("doors", "Door A: out of range")
         );
-        Assert.StartsWith("first", await b.ScanAsync(guests[1]), StringComparison.Ordinal);
+        Assert.StartsWith("admitted", await b.ScanAsync(guests[1]), StringComparison.Ordinal);
         await a.SaveScreenshotAsync("hand-6-break");
         // Wait in real time for WebRTC to drop the connection (consent timeout, RFC 7675). A fake clock cannot speed
         // this up.
@@ -72,7 +72,7 @@ public abstract class PairedPhonesTests(bool isFirefox)
         await Task.WhenAll(a.WaitForSpareConnectionsAsync(), b.WaitForSpareConnectionsAsync());
         await a.Host.DisconnectAsync();
         await b.ExpectTextAsync("doors", "Door A: out of range");
-        Assert.StartsWith("first", await a.ScanAsync(guests[2]), StringComparison.Ordinal);
+        Assert.StartsWith("admitted", await a.ScanAsync(guests[2]), StringComparison.Ordinal);
         await a.Host.ConnectAsync(address: 99);
         await ExpectAlreadyScannedAsync(b, guests[2], "Door A", inside: 3);
 
@@ -81,8 +81,8 @@ public abstract class PairedPhonesTests(bool isFirefox)
         await a.RestartAsync();
         await ExpectAlreadyScannedAsync(a, guests[1], "Door B", inside: 3);
         await a.ExpectTextAsync("doors", "Door B: last contact");
-        Assert.StartsWith("first", await a.ScanAsync(guests[3]), StringComparison.Ordinal);
-        Assert.StartsWith("first", await b.ScanAsync(guests[3]), StringComparison.Ordinal);
+        Assert.StartsWith("admitted", await a.ScanAsync(guests[3]), StringComparison.Ordinal);
+        Assert.StartsWith("admitted", await b.ScanAsync(guests[3]), StringComparison.Ordinal);
         await a.PairWithAsync(b);
         await ExpectLinkedAsync(a, b);
         await Task.WhenAll(

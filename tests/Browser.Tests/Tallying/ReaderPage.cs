@@ -121,7 +121,7 @@ public sealed class ReaderPage(Phone phone)
 
     /// <summary>Waits until the page shows a scan result of the given kind.</summary>
     /// <param name="resultKind">
-    /// The kind of result: first (checked in), seen (already checked in), left (checked out), refused, unconfirmed,
+    /// The kind of result: admitted, duplicate (already checked in), left (checked out), refused, unconfirmed,
     /// note (the ticket's note awaits confirmation) or valid.
     /// </param>
     public Task ExpectResultAsync(string resultKind) => WaitForResultAsync("#answer[open]", resultKind);

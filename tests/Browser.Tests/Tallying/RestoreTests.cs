@@ -22,7 +22,7 @@ public sealed class RestoreTests
         var page = new ReaderPage(phone);
         await page.OpenAsync(north);
         await page.WaitUntilSynchronisedAsync();
-        await page.ScanAsync(code, "first");
+        await page.ScanAsync(code, "admitted");
         await door.ExpectEntriesAsync(1);
         await page.ExpectTextAsync("#pending", "Tout est envoyé");
         await phone.Page.GotoAsync("about:blank");

@@ -18,12 +18,12 @@ public sealed class ScanTests
         await page.OpenAsync(await door.AddReaderAsync("Porte nord", Cancellation, "seat"));
         await page.ExpectTextAsync("#reader-name", "Porte nord");
         await page.SaveScreenshotAsync("reader-ready");
-        await page.ExpectResultAsync("first");
+        await page.ExpectResultAsync("admitted");
         await page.ExpectTextAsync("#answer-name", "Ada Lovelace");
         await page.ExpectTextAsync("#answer-metadata", "A 12");
         await page.SaveScreenshotAsync("answer-first");
 
-        await page.ExpectResultAsync("seen");
+        await page.ExpectResultAsync("duplicate");
         await page.SaveScreenshotAsync("answer-seen");
         var events = await door.ReadEventsAsync(Cancellation);
         Assert.Equal("first", events[0].GetProperty("outcome").GetString());

@@ -21,7 +21,7 @@ public sealed class SearchTests
         await page.ExpectTextAsync("#search-status", "Ce lecteur n’a pas la liste des participants");
 
         await page.ScanWithHandScannerAsync(code);
-        await page.ExpectResultAsync("first");
+        await page.ExpectResultAsync("admitted");
         await phone.Page.Keyboard.PressAsync("Enter");
         await Expect(page.ScanResult).Not.ToBeVisibleAsync();
         await page.ExpectTextAsync("#search-results", "Ada Lovelace");
@@ -37,7 +37,7 @@ public sealed class SearchTests
         await phone.Page.Keyboard.PressAsync("Tab");
         await Expect(phone.Page.Locator("#search-results button")).ToBeFocusedAsync();
         await phone.Page.Keyboard.PressAsync("Enter");
-        await page.ExpectResultAsync("seen");
+        await page.ExpectResultAsync("duplicate");
         await page.SaveScreenshotAsync("answer-seen-by-name");
         await phone.Page.Keyboard.PressAsync("Escape");
         await Expect(phone.Page.Locator("#search-results button")).ToBeFocusedAsync();

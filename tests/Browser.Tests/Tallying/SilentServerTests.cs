@@ -22,7 +22,7 @@ public sealed class SilentServerTests
         await page.SaveScreenshotAsync("answer-unconfirmed");
         await api.ResumeAsync();
         // The late response replaces the unconfirmed result.
-        await page.ExpectResultAsync("first");
+        await page.ExpectResultAsync("admitted");
         await page.ExpectTextAsync("#answer-reason", "Votre scan");
 
         var events = await door.ReadEventsAsync(Cancellation);
@@ -47,19 +47,19 @@ public sealed class SilentServerTests
         await api.FreezeAsync();
         await page.ScanAsync(ada, "unconfirmed");
         await page.ScanAsync(ada, "unconfirmed");
-        await page.ScanAsync(ada, "first");
+        await page.ScanAsync(ada, "admitted");
         // Waking the phone must not make the next scan wait again.
         await phone.Page.EvaluateAsync("() => document.dispatchEvent(new Event('visibilitychange'))");
-        await page.ScanAsync(grace, "first");
+        await page.ScanAsync(grace, "admitted");
         await page.ExpectTextAsync("#answer-word", "sur cet appareil");
-        await page.ScanAsync(ada, "seen");
+        await page.ScanAsync(ada, "duplicate");
         await page.ExpectTextAsync("#status-text", "Sans réponse");
         await page.SaveScreenshotAsync("silent-server");
 
         await api.ResumeAsync();
         await page.ExpectTextAsync("#pending", "Tout est envoyé");
         await page.ExpectTextAsync("#link", "En ligne");
-        await page.ScanAsync(alan, "first");
+        await page.ScanAsync(alan, "admitted");
         await page.ExpectTextAsync("#answer-word", "Entrée enregistrée");
     }
 }

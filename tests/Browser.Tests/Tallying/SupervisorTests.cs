@@ -32,7 +32,7 @@ public sealed class SupervisorTests
         // An extended ticket gets in with its old QR code.
         await door.ScanAndExpectRefusalAsync(expired, "Ticket expired", "answer-expired");
         await campaign.SetValidityEndAsync(graceId, "Grace Hopper", now.AddDays(1), Cancellation);
-        await door.ScanAsync(expired, "first");
+        await door.ScanAsync(expired, "admitted");
 
         await desk.ClickAsync("Block");
         await desk.SubmitDialogAsync();
@@ -59,7 +59,7 @@ public sealed class SupervisorTests
 
         // An override does not replace the confirmation of the note.
         await door.ScanWithHandScannerAsync(ada);
-        await door.ExpectResultAsync("seen");
+        await door.ExpectResultAsync("duplicate");
         await phone.Page.AssertAccessibleAndResponsiveAsync("answer-override");
         await phone.Page.Locator("#answer-override").ClickAsync();
         await door.ExpectResultAsync("note");
@@ -82,7 +82,7 @@ public sealed class SupervisorTests
         async Task ConfirmNoteAsync(string screenshotName)
         {
             await phone.Page.Locator("#answer-confirm").ClickAsync();
-            await door.ExpectResultAsync("first");
+            await door.ExpectResultAsync("admitted");
             await door.SaveScreenshotAsync(screenshotName);
             await phone.Page.Keyboard.PressAsync("Escape");
             await Expect(door.ScanResult).Not.ToBeVisibleAsync();

@@ -17,16 +17,16 @@ public sealed class UndoLimitTests
         await page.WaitUntilSynchronisedAsync();
         for (var i = 0; i < 2; i++)
         {
-            await page.ScanAsync(code, "first");
+            await page.ScanAsync(code, "admitted");
             await phone.Page.Locator("#last-scan-undo").ClickAsync();
             await page.ExpectTextAsync("#recent-list", "Scan annulé");
         }
 
-        await page.ScanAsync(code, "first");
+        await page.ScanAsync(code, "admitted");
         await phone.Page.Locator("#last-scan-undo").ClickAsync();
 
         await page.ExpectTextAsync("#notices", "Annulation impossible");
         await page.SaveScreenshotAsync("undo-limit");
-        await page.ScanAsync(code, "seen");
+        await page.ScanAsync(code, "duplicate");
     }
 }

@@ -29,7 +29,7 @@ public sealed class UpdateTests
         await Expect(notice).ToBeVisibleAsync();
         await page.SaveScreenshotAsync("update");
         await page.ScanWithHandScannerAsync(code);
-        await page.ExpectResultAsync("first");
+        await page.ExpectResultAsync("admitted");
         Assert.True(await phone.Page.EvaluateAsync<bool>("() => globalThis.sameDocument === true"));
         await page.DismissResultAsync();
 

@@ -19,20 +19,20 @@ public sealed class WebKitTests
         await phone.OpenReaderAsync(reader, Cancellation);
 
         await phone.KillStorageProcessAsync(Cancellation);
-        Assert.StartsWith("first:", await phone.ScanAsync(ada), StringComparison.Ordinal);
+        Assert.StartsWith("admitted:", await phone.ScanAsync(ada), StringComparison.Ordinal);
         await campaign.ExpectEntriesAsync(1);
 
         phone.GoOffline();
-        Assert.StartsWith("first:", await phone.ScanAsync(grace), StringComparison.Ordinal);
+        Assert.StartsWith("admitted:", await phone.ScanAsync(grace), StringComparison.Ordinal);
         await phone.KillStorageProcessAsync(Cancellation);
-        Assert.StartsWith("first:", await phone.ScanAsync(alan), StringComparison.Ordinal);
-        Assert.StartsWith("seen:", await phone.ScanAsync(grace), StringComparison.Ordinal);
+        Assert.StartsWith("admitted:", await phone.ScanAsync(alan), StringComparison.Ordinal);
+        Assert.StartsWith("duplicate:", await phone.ScanAsync(grace), StringComparison.Ordinal);
         // A reload would have removed the simulated devices.
         Assert.Equal("true", await phone.EvaluateAsync("'devices' in self"));
 
         await phone.OpenReaderAsync(reader, Cancellation);
-        Assert.StartsWith("seen:", await phone.ScanAsync(alan), StringComparison.Ordinal);
-        Assert.StartsWith("first:", await phone.ScanAsync(edsger), StringComparison.Ordinal);
+        Assert.StartsWith("duplicate:", await phone.ScanAsync(alan), StringComparison.Ordinal);
+        Assert.StartsWith("admitted:", await phone.ScanAsync(edsger), StringComparison.Ordinal);
         Assert.Equal("null", await phone.EvaluateAsync("document.querySelector('[data-notice=evicted]')"));
 
         phone.GoOnline();
@@ -56,7 +56,7 @@ public sealed class WebKitTests
         await phone.EvaluateAsync("devices.interrupt()");
         await phone.WaitUntilAsync("!devices.tracks.at(-1).muted && devices.audioContexts.at(-1).state === 'running'");
 
-        Assert.StartsWith("first:", await phone.ShowToCameraAsync(pictures[0]), StringComparison.Ordinal);
+        Assert.StartsWith("admitted:", await phone.ShowToCameraAsync(pictures[0]), StringComparison.Ordinal);
         await phone.WaitUntilAsync("devices.audioContexts.at(-1).noteCount > 0");
         await phone.TapAsync("recent-toggle");
         await phone.WaitUntilAsync("!devices.wakeLocks.at(-1).released");

@@ -48,7 +48,7 @@ public abstract class ScriptedPhone
 
     /// <summary>
     /// Types a code's text as a handheld scanner does. Returns the kind and the text of the scan result, such as
-    /// "first: …".
+    /// "admitted: …".
     /// </summary>
     /// <param name="screenshotName">The name under which to save a screenshot of the result, or null for none.</param>
     public Task<string> ScanAsync(string code, string? screenshotName = null) =>

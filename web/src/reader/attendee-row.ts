@@ -71,10 +71,10 @@ function describeAttendee(
   if (direction === null) return { tone: 'success', icon: 'valid', text: L('Valid ticket') };
   if (isInside && lastEntryAt !== null) {
     const time = formatShortTime(lastEntryAt, context);
-    return { tone: 'success', icon: 'first', text: L('Checked in at {time}', { time }) };
+    return { tone: 'success', icon: 'admitted', text: L('Checked in at {time}', { time }) };
   }
   if (answer === 'duplicate')
-    return { tone: 'warning', icon: 'seen', text: P('scan result', 'No entries left') };
+    return { tone: 'warning', icon: 'duplicate', text: P('scan result', 'No entries left') };
   if (lastEntryAt === null) return { tone: 'neutral', icon: null, text: L('Not arrived') };
   // A zone can check everyone out at the end of the day, without an exit.
   if (lastExitAt === null || lastExitAt < lastEntryAt)

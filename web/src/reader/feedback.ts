@@ -29,9 +29,9 @@ const acceptedFeedback = {
 /** The sound and vibration of each result, distinct enough to recognise without looking at the screen. */
 const feedbackByTone = {
   valid: acceptedFeedback,
-  first: acceptedFeedback,
+  admitted: acceptedFeedback,
   left: { vibration: [60], notes: [createNote('sine', 1320, 0, 0.12), createNote('sine', 880, 0.12, 0.2)] },
-  seen: {
+  duplicate: {
     vibration: [120, 100, 120],
     notes: [createNote('triangle', 520, 0, 0.18), createNote('triangle', 520, 0.28, 0.18)],
   },

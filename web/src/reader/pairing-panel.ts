@@ -87,7 +87,7 @@ export class PairingPanel {
     const state = this.getState();
     if (state === 'done' && this.pairedAt === null) {
       this.pairedAt = performance.now();
-      playFeedback('first');
+      playFeedback('admitted');
     }
     if (performance.now() - (this.pairedAt ?? Infinity) > closeAfterPairingMs) return this.close();
     byId('pairing').dataset.state = state;

@@ -139,7 +139,7 @@ function describeScan(
   if (isUndone) return { tone: 'neutral', icon: 'undone', text: L('Scan undone.') };
   switch (answer) {
     case 'admitted':
-      return { tone: 'success', icon: 'first', text: L('Checked in at {time}', { time }) };
+      return { tone: 'success', icon: 'admitted', text: L('Checked in at {time}', { time }) };
     case 'left':
       return { tone: 'success', icon: 'left', text: L('Checked out at {time}', { time }) };
     case 'absent':
@@ -149,7 +149,11 @@ function describeScan(
       return { tone: 'warning', icon: 'unconfirmed', text: P('scan result', 'Not confirmed') };
     case 'duplicate': {
       const explanation = explainDuplicate(record.first?.time ?? null, context);
-      return { tone: 'warning', icon: 'seen', text: explanation || P('scan result', 'Already checked in') };
+      return {
+        tone: 'warning',
+        icon: 'duplicate',
+        text: explanation || P('scan result', 'Already checked in'),
+      };
     }
     default: {
       const reason = explainRefusal(answer, context);

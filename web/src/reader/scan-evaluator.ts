@@ -168,7 +168,7 @@ export class ScanEvaluator {
       checked = await this.checkCertificateIfPossible(stored.attempt);
     }
     const reason = findRefusal(checked);
-    if (reason === 'duplicate') return { ...checked, tone: 'seen', first: null };
+    if (reason === 'duplicate') return { ...checked, tone: 'duplicate', first: null };
     if (reason) return { ...checked, tone: 'refused', reason };
     return hasUnconfirmedNote(checked)
       ? { ...checked, tone: 'note', event: null }
@@ -252,7 +252,7 @@ export class ScanEvaluator {
   ): Promise<ScanResult> {
     const { decision: answer, terms, zone = checked.zone } = record;
     if (answer === 'duplicate') {
-      return { ...checked, zone, tone: 'seen', first: await this.findEarlierEntry(db, record, zone) };
+      return { ...checked, zone, tone: 'duplicate', first: await this.findEarlierEntry(db, record, zone) };
     }
     if (isRefusal(answer) || answer === 'absent')
       return { ...checked, zone, tone: 'refused', reason: answer };
@@ -263,7 +263,7 @@ export class ScanEvaluator {
     const max = terms?.policy === 'limited' && !checked.incomplete ? terms.max : null;
     return {
       ...scan,
-      tone: answer === 'left' ? 'left' : 'first',
+      tone: answer === 'left' ? 'left' : 'admitted',
       local,
       incomplete: local && checked.incomplete === true,
       returning: record.returning ?? false,

@@ -99,7 +99,7 @@ export class ScanQueue {
       await this.session.correctForClockJump();
       const result = await runWithPriority(() => this.evaluate(input));
       this.onBusy(false);
-      const isRefused = result.tone === 'refused' || result.tone === 'seen';
+      const isRefused = result.tone === 'refused' || result.tone === 'duplicate';
       this.lastRefusal =
         isRefused && input.kind === 'code' ? { text: input.text, result, readAt: performance.now() } : null;
       this.scanInProgress = null;

@@ -119,13 +119,13 @@ export class ScanResultView {
       reasons.push(L('Short barcodes can only be checked online.'));
     byId('answer-reason').replaceChildren(...reasons.filter(Boolean).map((line) => create('p', '', line)));
     byId('answer-type').replaceChildren(...createTicketTypeLabel(context.rules, certificate));
-    const showsNote = !this.isKioskMode && ['note', 'refused', 'seen'].includes(tone);
+    const showsNote = !this.isKioskMode && ['note', 'refused', 'duplicate'].includes(tone);
     setText(byId('answer-ticket-note'), showsNote ? (certificate?.note ?? '') : '');
     setText(byId('answer-name'), certificate ? getDisplayName(certificate) : '');
     const { entries } = splitNameFromData(certificate?.data);
     const fields = entries.filter((entry) => !isReplacedByTicketType(entry, context));
     byId('answer-data').replaceChildren(...createDefinitionRows(fields));
-    const lines = [tone === 'first' ? this.getCapacityWarning() : '', ...getRemarks(result, context)];
+    const lines = [tone === 'admitted' ? this.getCapacityWarning() : '', ...getRemarks(result, context)];
     setText(byId('answer-notes'), lines.filter(Boolean).join('\n'));
     this.renderButtons(result, reader);
     byId('answer-metadata').replaceChildren();
@@ -180,7 +180,7 @@ export class ScanResultView {
   private getMinDisplayMs(result: ScanResult): number {
     if (isAcceptedWithIncompleteData(result)) return problemMinDisplayMs;
     if (isAcceptedScan(result) || result.tone === 'valid') return acceptedMinDisplayMs;
-    const isRefused = result.tone === 'refused' || result.tone === 'seen';
+    const isRefused = result.tone === 'refused' || result.tone === 'duplicate';
     return isRefused && !this.isKioskMode ? refusedMinDisplayMs : problemMinDisplayMs;
   }
 
@@ -231,14 +231,14 @@ const createDefinitionRows = (entries: readonly (readonly [string, string])[]): 
 function getTitle(result: ScanResult, { rules, zone }: RefusalContext, isThisDeviceOnly: boolean): string {
   if (isAcceptedWithIncompleteData(result)) return L('Not fully checked');
   switch (result.tone) {
-    case 'first':
+    case 'admitted':
       if (result.returning) return L('Checked back in');
       return isThisDeviceOnly ? L('Checked in on this device') : P('scan result', 'Checked in');
     case 'left':
       return isThisDeviceOnly ? L('Checked out on this device') : P('scan result', 'Checked out');
     case 'valid':
       return L('Valid ticket');
-    case 'seen':
+    case 'duplicate':
       if (getZone(rules, zone).policy === 'limited') return P('scan result', 'No entries left');
       return P('scan result', 'Already checked in');
     case 'note':
@@ -261,7 +261,7 @@ function getReasonLines(result: ScanResult, context: RefusalContext): string[] {
   if (isAcceptedWithIncompleteData(result))
     return [L('This ticket may be used or revoked. The scanner’s data is incomplete.')];
   switch (result.tone) {
-    case 'seen':
+    case 'duplicate':
       return [
         explainDuplicate(result.first?.time ?? null, context),
         ...describeEarlierEntry(result.first, context),

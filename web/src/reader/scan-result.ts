@@ -40,7 +40,7 @@ interface RecordedScan extends CheckedCertificate {
 }
 
 interface AcceptedScan extends RecordedScan {
-  readonly tone: 'first' | 'left';
+  readonly tone: 'admitted' | 'left';
   /** Whether this device decided without the API. */
   readonly local: boolean;
   /** Whether this is a re-entry after an exit. */
@@ -73,7 +73,7 @@ export type ScanResult =
   /** The operator must confirm the ticket's note. `event` is the open question, if the API was already asked. */
   | (CheckedCertificate & { readonly tone: 'note'; readonly event: string | null })
   /** The zone's policy allows no further entry. */
-  | (CheckedCertificate & { readonly tone: 'seen'; readonly first: EarlierEntry | null })
+  | (CheckedCertificate & { readonly tone: 'duplicate'; readonly first: EarlierEntry | null })
   | (Partial<CheckedCertificate> & {
       readonly tone: 'refused';
       readonly reason: RejectionReason;
@@ -82,14 +82,14 @@ export type ScanResult =
 
 /** Returns whether the result is an accepted entry or exit, which can be undone. */
 export const isAcceptedScan = (result: ScanResult): result is AcceptedScan =>
-  result.tone === 'first' || result.tone === 'left';
+  result.tone === 'admitted' || result.tone === 'left';
 
 /**
  * Returns true if this phone accepted a ticket by itself before it had downloaded all scans and revocations.
  * Such a ticket might already be used or revoked.
  */
 export function isAcceptedWithIncompleteData(result: ScanResult): boolean {
-  const isLocalAccept = result.tone === 'valid' || (result.tone === 'first' && result.local);
+  const isLocalAccept = result.tone === 'valid' || (result.tone === 'admitted' && result.local);
   return isLocalAccept && result.incomplete === true;
 }
 
@@ -104,6 +104,6 @@ export function createOverrideAttempt(result: ScanResult, reader: StoredReader):
 
 function getOverridableRefusal(result: ScanResult): OverridableRefusal | null {
   if (result.certificate?.erased) return null;
-  if (result.tone === 'seen') return 'duplicate';
+  if (result.tone === 'duplicate') return 'duplicate';
   return result.tone === 'refused' && isOverridable(result.reason) ? result.reason : null;
 }

@@ -59,7 +59,7 @@ async function run(check: CheckName, test: () => Outcome | Promise<Outcome>): Pr
 }
 
 function playSound(): Outcome {
-  playFeedback('first', audioOutput);
+  playFeedback('admitted', audioOutput);
   return 'sound-played';
 }
 

@@ -128,10 +128,10 @@ describe('a barcode of another shop', () => {
   it('is the same ticket as the certificate', async () => {
     const ticket = await createSoldTicket();
     await download(ticket);
-    expect(await scan(barcode)).toMatchObject({ tone: 'first' });
+    expect(await scan(barcode)).toMatchObject({ tone: 'admitted' });
     expect(await scanner.evaluator.evaluateCertificate(scanOf(ticket.certificate).certificate)).toMatchObject(
       {
-        tone: 'seen',
+        tone: 'duplicate',
       },
     );
   });
@@ -139,7 +139,7 @@ describe('a barcode of another shop', () => {
   it('is case sensitive, but other readings of the keystrokes are tried', async () => {
     await download(await createSoldTicket());
     expect(await scan(barcode.toUpperCase())).toEqual({ tone: 'refused', reason: 'unsynced-barcode' });
-    expect(await scan(barcode.replace('zZ', 'yY'), [barcode])).toMatchObject({ tone: 'first' });
+    expect(await scan(barcode.replace('zZ', 'yY'), [barcode])).toMatchObject({ tone: 'admitted' });
   });
 
   it('stops working when the shop has issued a new one', async () => {
@@ -147,14 +147,14 @@ describe('a barcode of another shop', () => {
     await download(ticket);
     await change({ ...(await createSoldTicket('a-new-code')), certificate: ticket.certificate });
     expect(await scan(barcode)).toMatchObject({ tone: 'refused' });
-    expect(await scan('a-new-code')).toMatchObject({ tone: 'first' });
+    expect(await scan('a-new-code')).toMatchObject({ tone: 'admitted' });
   });
 
   it('is looked up online if this device does not know it', async () => {
     scanner.session.isApiDown = false;
     expect(await scan(barcode)).toEqual({ tone: 'refused', reason: 'unknown-barcode' });
     scanner.session.findByBarcode = () => Promise.resolve(scanOf(crypto.randomUUID()).certificate);
-    expect(await scan(barcode)).toMatchObject({ tone: 'first', local: false });
+    expect(await scan(barcode)).toMatchObject({ tone: 'admitted', local: false });
   });
 
   it('is neither stored nor uploaded, whether it is known or not', async () => {
@@ -179,7 +179,7 @@ describe('a walk-in', () => {
     };
     const certificate = await recordWalkIn(scanner.db, scanner.session.reader, details);
     expect(await scanner.evaluator.evaluateCertificate(certificate)).toMatchObject({
-      tone: 'first',
+      tone: 'admitted',
       local: true,
     });
     return certificate.certificate;

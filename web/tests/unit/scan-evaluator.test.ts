@@ -66,8 +66,8 @@ const askAtAnotherDoor = () =>
 
 describe('an online scan', () => {
   it('is answered by the API, duplicates included', async () => {
-    expect(await scan()).toMatchObject({ tone: 'first', local: false });
-    expect(await scan()).toMatchObject({ tone: 'seen', first: { mine: true, pending: false } });
+    expect(await scan()).toMatchObject({ tone: 'admitted', local: false });
+    expect(await scan()).toMatchObject({ tone: 'duplicate', first: { mine: true, pending: false } });
     expect(listLog()).toEqual(['admitted', 'duplicate']);
   });
 
@@ -83,13 +83,13 @@ describe('an online scan', () => {
 
   it("names another reader's entry", async () => {
     askAtAnotherDoor();
-    expect(await scan()).toMatchObject({ tone: 'seen', first: { readerName: 'Sud', mine: false } });
+    expect(await scan()).toMatchObject({ tone: 'duplicate', first: { readerName: 'Sud', mine: false } });
   });
 
   it('admits a ticket that was extended after its code was printed', async () => {
     door.tickets.set(certificate, { version: 100, revision: 2, validityEnd: null });
     const result = await scan(await issuer.sign({ certificate, issuedAt: 100, expires: 200 }));
-    expect(result).toMatchObject({ tone: 'first', certificate: { validityEnd: null } });
+    expect(result).toMatchObject({ tone: 'admitted', certificate: { validityEnd: null } });
   });
 
   it.each([
@@ -110,7 +110,7 @@ describe('an online scan', () => {
       awaited: true,
     } as const;
     await db.put('pointage', record(entry));
-    expect(await scan()).toMatchObject({ tone: 'seen' });
+    expect(await scan()).toMatchObject({ tone: 'duplicate' });
     await sync();
     expect(listLog()).toEqual(['duplicate']);
   });
@@ -122,7 +122,7 @@ describe('an online scan', () => {
     expect(await scan()).toMatchObject({ usage: { used: 1, max: 2 } });
     session.isApiDown = true;
     expect(await scan()).toMatchObject({ usage: { used: 2, max: 2 } });
-    expect(await scan()).toMatchObject({ tone: 'seen' });
+    expect(await scan()).toMatchObject({ tone: 'duplicate' });
   });
 });
 
@@ -130,8 +130,8 @@ describe('an offline scan', () => {
   beforeEach(() => void (session.isApiDown = true));
 
   it('is answered by the phone, which uploads its refusals too', async () => {
-    expect(await scan()).toMatchObject({ tone: 'first', local: true });
-    expect(await scan()).toMatchObject({ tone: 'seen', first: { mine: true, pending: true } });
+    expect(await scan()).toMatchObject({ tone: 'admitted', local: true });
+    expect(await scan()).toMatchObject({ tone: 'duplicate', first: { mine: true, pending: true } });
     setMainZone({ types: ['vip'] });
     expect(await scan()).toMatchObject({ reason: 'wrong-type' });
     expect(await scan(await (await Issuer.create()).sign({}))).toMatchObject({ reason: 'foreign' });
@@ -174,9 +174,9 @@ describe.each([false, true])('an exit (offline: %s)', (isOffline) => {
 describe('an unconfirmed scan', () => {
   it('is repeated with the same ID', async () => {
     expect(await scanWithLostReply()).toMatchObject({ tone: 'unconfirmed', unconfirmedScanAt: null });
-    expect(await scan()).toMatchObject({ tone: 'first', unconfirmedScanAt: expect.any(Number) as number });
+    expect(await scan()).toMatchObject({ tone: 'admitted', unconfirmedScanAt: expect.any(Number) as number });
     expect(listLog()).toEqual(['admitted']);
-    expect(await scan()).toMatchObject({ tone: 'seen' });
+    expect(await scan()).toMatchObject({ tone: 'duplicate' });
   });
 
   it('shows the answer that a sync has received', async () => {
@@ -185,17 +185,17 @@ describe('an unconfirmed scan', () => {
     door.undecided = false;
     await sync();
     network.fault = 'offline';
-    expect(await scan()).toMatchObject({ tone: 'first', local: false });
+    expect(await scan()).toMatchObject({ tone: 'admitted', local: false });
   });
 
   it('is undone and replaced by a new event if the phone answers by itself', async () => {
     network.fault = 'answer-lost';
-    expect(await scan()).toMatchObject({ tone: 'first', local: true });
+    expect(await scan()).toMatchObject({ tone: 'admitted', local: true });
     network.fault = null;
     await sync();
     expect(listLog().sort()).toEqual(['admitted', 'admitted', 'undo']);
     expect(door.log.find(({ type }) => type === 'undo')).toMatchObject({ related: door.log[0]!.event });
-    expect(await scan()).toMatchObject({ tone: 'seen' });
+    expect(await scan()).toMatchObject({ tone: 'duplicate' });
   });
 
   it.each([false, true])(
@@ -222,7 +222,7 @@ describe('an unconfirmed scan', () => {
   it('does not refuse the visitor who comes back before the undo was sent', async () => {
     await scanWithLostReply();
     passTime(3600);
-    expect(await scan()).toMatchObject({ tone: 'first', unconfirmedScanAt: null });
+    expect(await scan()).toMatchObject({ tone: 'admitted', unconfirmedScanAt: null });
   });
 
   it('still checks the attendee out if it was an exit', async () => {
@@ -264,9 +264,9 @@ describe.each([false, true])('an override (offline: %s)', (isOffline) => {
 
     session.reader = { ...session.reader, supervisor: true };
     result = await evaluator.evaluateAttempt(createOverrideAttempt(result, session.reader)!);
-    expect(result).toMatchObject({ tone: 'seen' });
+    expect(result).toMatchObject({ tone: 'duplicate' });
     result = await evaluator.evaluateAttempt(createOverrideAttempt(result, session.reader)!);
-    expect(result).toMatchObject({ tone: 'first', local: isOffline });
+    expect(result).toMatchObject({ tone: 'admitted', local: isOffline });
     await sync();
     expect(door.log).toContainEqual(
       expect.objectContaining({ answer: 'admitted', override: ['wrong-type', 'duplicate'] }),
@@ -295,7 +295,7 @@ describe.each(['on the phone', 'on an offline phone', 'only to the API'])(
       const { tone, attempt } = await scan();
       expect(tone).toBe('note');
       expect(await evaluator.evaluateAttempt({ ...attempt!, confirmedNote: note })).toMatchObject({
-        tone: 'first',
+        tone: 'admitted',
       });
       await sync();
       expect(listLog()).toEqual(['admitted']);
@@ -366,7 +366,7 @@ describe('ScanQueue', () => {
     const { queue, shown, waitForResults } = createQueue();
     for (const text of [code, code, code, code, code, 'hello']) queue.enqueueCode(text);
     await waitForResults(3);
-    expect(shown).toEqual(['first', 'seen', 'refused']);
+    expect(shown).toEqual(['admitted', 'duplicate', 'refused']);
     expect(listLog()).toEqual(['admitted', 'duplicate']);
   });
 

@@ -62,7 +62,7 @@ describe('a new phone', () => {
     expect(network.posts).toHaveLength(1);
     session.isApiDown = true;
     expect(await evaluator.evaluateCertificate(scanOf(ticket).certificate)).toMatchObject({
-      tone: 'seen',
+      tone: 'duplicate',
       first: { readerName: 'Sud', time: 1000 },
     });
     expect(await evaluator.evaluateCertificate(scanOf(otherTicket).certificate)).toMatchObject({
@@ -196,7 +196,7 @@ describe('later changes', () => {
       reason: 'blocked',
     });
     expect(await evaluator.evaluateCertificate(scanOf(otherTicket).certificate)).toMatchObject({
-      tone: 'first',
+      tone: 'admitted',
     });
   });
 });

@@ -99,9 +99,9 @@ describe.each([false, true])('a scan that loses its connection (offline: %s)', (
       const endFault = loseConnection(fault, position);
       const result = await evaluator.evaluateCertificate(certificate);
       wasLost = endFault();
-      expect(result.tone, `transaction ${position}`).toBe('first');
+      expect(result.tone, `transaction ${position}`).toBe('admitted');
       expect(await countEntriesAfterSync(), `transaction ${position}`).toBe(position);
-      expect((await evaluator.evaluateCertificate(certificate)).tone).toBe('seen');
+      expect((await evaluator.evaluateCertificate(certificate)).tone).toBe('duplicate');
     }
   });
 
@@ -114,11 +114,11 @@ describe.each([false, true])('a scan that loses its connection (offline: %s)', (
       const endFault = loseConnection('after the commit', position, () => (isDown = true));
       const result = await new ScanEvaluator(session, getDatabase).evaluateCertificate(certificate);
       wasLost = endFault();
-      if (result.tone === 'first') continue;
+      if (result.tone === 'admitted') continue;
       expect(result).toMatchObject({ reason: 'not-saved' });
       // Another evaluator stands for the page after a reload.
       expect((await evaluator.evaluateCertificate(certificate)).tone, `transaction ${position}`).toBe(
-        'first',
+        'admitted',
       );
       expect(await countEntriesAfterSync()).toBe(position);
     }
