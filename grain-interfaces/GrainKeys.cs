@@ -30,15 +30,6 @@ public static class GrainKeys
     public static ICampaignGrain GetCampaignGrain(this IGrainFactory grains, string slug) =>
         grains.GetGrainCached<ICampaignGrain>("campaign:" + slug);
 
-    public static ICampaignAdminGrain GetCampaignAdminGrain(this IGrainFactory grains, string slug) =>
-        grains.GetGrain<ICampaignAdminGrain>(GrainId.Create("campaign", "campaign:" + slug));
-
-    public static ICampaignCapacityGrain GetCampaignCapacityGrain(this IGrainFactory grains, string slug) =>
-        grains.GetGrain<ICampaignCapacityGrain>(GrainId.Create("campaign", "campaign:" + slug));
-
-    public static ICampaignLifecycleGrain GetCampaignLifecycleGrain(this IGrainFactory grains, string slug) =>
-        grains.GetGrain<ICampaignLifecycleGrain>(GrainId.Create("campaign", "campaign:" + slug));
-
     /// <summary>Gets the grain that creates a campaign as a copy. Pass the slug of the copy.</summary>
     public static ICampaignCopyGrain GetCampaignCopyGrain(this IGrainFactory grains, string slug) =>
         grains.GetGrain<ICampaignCopyGrain>(GrainId.Create("campaigncopy", "campaign:" + slug));
@@ -60,9 +51,6 @@ public static class GrainKeys
     public static ICertificateGrain GetCertificateGrain(this IGrainFactory grains, Guid id) =>
         grains.GetGrainCached<ICertificateGrain>($"certificate:{id:N}");
 
-    public static ICertificateAdminGrain GetCertificateAdminGrain(this IGrainFactory grains, Guid id) =>
-        grains.GetGrain<ICertificateAdminGrain>(GrainId.Create("certificate", $"certificate:{id:N}"));
-
     public static IAttendeeGrain GetAttendeeGrain(this IGrainFactory grains, Guid certificate) =>
         grains.GetGrain<IAttendeeGrain>(GrainId.Create("attendee", $"certificate:{certificate:N}"));
 
@@ -79,9 +67,6 @@ public static class GrainKeys
 
     public static IReaderGrain GetReaderGrain(this IGrainFactory grains, Guid id) =>
         grains.GetGrainCached<IReaderGrain>($"reader:{id:N}");
-
-    public static IReaderAdminGrain GetReaderAdminGrain(this IGrainFactory grains, Guid id) =>
-        grains.GetGrain<IReaderAdminGrain>(GrainId.Create("reader", $"reader:{id:N}"));
 
     /// <summary>Gets a print file's grain by its PIN, ignoring case.</summary>
     public static IPrintFileGrain GetPrintFileGrain(this IGrainFactory grains, string pin) =>

@@ -48,7 +48,7 @@ internal sealed class TallyService(
                 ThrowIfInvalidSlug(slug);
                 var change = ToChange(campaign);
                 var details = await ParseEventDetailsAsync(slug, campaign);
-                var created = await grains.GetCampaignAdminGrain(slug).CreateAsync(Guid.NewGuid(), change)
+                var created = await grains.GetCampaignGrain(slug).CreateAsync(Guid.NewGuid(), change)
                     ?? throw new ProblemException(TallyProblems.CampaignExists);
                 Zone[]? zones = checksOutNightly
                     ? [new(Zone.MainId, DayEnds: RulePresets.NightlyCheckOut, CheckOut: true)]
@@ -357,7 +357,7 @@ internal sealed class TallyService(
         CampaignChecks.EnsureEditable(await lifecycles.GetAsync(slug, CancellationToken.None));
         var change = ToChange(campaign);
         var details = await ParseEventDetailsAsync(slug, campaign);
-        var saved = await grains.GetCampaignAdminGrain(slug).ApplyAsync(change);
+        var saved = await grains.GetCampaignGrain(slug).ApplyAsync(change);
         await UpdateEntryRulesAsync(slug, details, campaign.Capacity);
         return saved;
     }

@@ -7,9 +7,15 @@ namespace Actors.Tallying;
 [Alias("actors.tallying.campaign")]
 public interface ICampaignGrain : IGrainWithStringKey
 {
-    /// <summary>Renames the campaign. If it does not exist, creates it and its first signing key.</summary>
-    [Alias("save"), Idempotent]
-    Task<CampaignInfo> SaveAsync(string name);
+    /// <summary>Creates the campaign and its first signing key.</summary>
+    /// <param name="requestId">The idempotency key: a random ID that the caller reuses when it retries.</param>
+    /// <returns>The campaign, or null if another request has already created it.</returns>
+    [Alias("create"), Idempotent]
+    Task<CampaignInfo?> CreateAsync(Guid requestId, CampaignChange change);
+
+    /// <summary>Updates the campaign. If it does not exist, creates it and its first signing key.</summary>
+    [Alias("apply"), Idempotent]
+    Task<CampaignInfo> ApplyAsync(CampaignChange change);
 
     /// <summary>Sets the maximum occupancy, which is displayed but not enforced. Null removes it.</summary>
     [Alias("capacity"), Idempotent]
@@ -85,4 +91,46 @@ public interface ICampaignGrain : IGrainWithStringKey
     /// <summary>Returns up-to-date scan counts by outcome, reader and time interval.</summary>
     [Alias("statistics"), Idempotent, AlwaysInterleave]
     Task<CampaignStatistics?> GetStatisticsAsync();
+
+    /// <summary>
+    /// Reserves a place for an entry, if the zone has one left. The reservation lasts until the entry appears in the
+    /// scan log, or for a few seconds. Concurrent scans therefore cannot take the same last place.
+    /// </summary>
+    /// <returns>The number of places that other attendees have taken or reserved.</returns>
+    [Alias("reserve"), Idempotent, AlwaysInterleave]
+    Task<long> ReservePlaceAsync(string zone, int capacity, Guid eventId);
+
+    /// <summary>Archives the campaign, or takes it out of the archive.</summary>
+    /// <returns>Null if the campaign does not exist.</returns>
+    [Alias("set-archived"), Idempotent]
+    Task<CampaignLifecycle?> SetArchivedAsync(bool isArchived);
+
+    /// <summary>Keeps retention from anonymising anything before a time, and withdraws its warning.</summary>
+    /// <returns>Null if the campaign does not exist.</returns>
+    [Alias("postpone"), Idempotent]
+    Task<CampaignLifecycle?> PostponeAsync(DateTimeOffset until);
+
+    /// <summary>Warns staff that retention will anonymise the campaign, unless they have postponed that.</summary>
+    /// <param name="anonymiseAt">The time of the anonymisation, or null to withdraw the warning.</param>
+    [Alias("schedule"), Idempotent]
+    Task ScheduleAsync(DateTimeOffset? anonymiseAt);
+
+    /// <summary>Starts the anonymisation if the time that staff were warned of has come.</summary>
+    [Alias("anonymise-if-due"), Idempotent]
+    Task AnonymiseIfDueAsync();
+
+    /// <summary>Requests an erasure and closes the campaign. The erasure continues in the background.</summary>
+    /// <returns>Null if the campaign has never existed.</returns>
+    [Alias("request-erasure"), Idempotent]
+    Task<CampaignLifecycle?> RequestErasureAsync(CampaignErasure erasure);
+
+    /// <summary>The first step of an erasure: makes all silos refuse writes to the campaign, even if it is unknown.</summary>
+    /// <returns>The erasure to carry out. A deletion takes over from an anonymisation.</returns>
+    [Alias("close"), Idempotent]
+    Task<CampaignErasure> CloseAsync(CampaignErasure erasure);
+
+    /// <summary>The last step of an erasure: erases the keys and the grain state.</summary>
+    /// <returns>False if a deletion has taken over from this anonymisation.</returns>
+    [Alias("complete-erasure"), Idempotent]
+    Task<bool> CompleteErasureAsync(CampaignErasure erasure);
 }

@@ -122,7 +122,7 @@ internal sealed class CampaignLifecycleService(
         Caller caller,
         string slug,
         string about,
-        Func<ICampaignLifecycleGrain, Task<CampaignLifecycle?>> change,
+        Func<ICampaignGrain, Task<CampaignLifecycle?>> change,
         [CallerMemberName] string action = ""
     ) =>
         audit.DoForCampaignAsync(
@@ -132,7 +132,7 @@ internal sealed class CampaignLifecycleService(
             about,
             async () =>
             {
-                var lifecycle = await change(grains.GetCampaignLifecycleGrain(ValidateSlug(slug)))
+                var lifecycle = await change(grains.GetCampaignGrain(ValidateSlug(slug)))
                     ?? throw new ProblemException(TallyProblems.CampaignUnknown);
                 cache.Invalidate(caller);
                 return await ToViewAsync(slug, lifecycle);

@@ -25,7 +25,7 @@ internal sealed class ReaderConfiguration(
     {
         if (!reader.Tally)
         {
-            grains.GetReaderAdminGrain(reader.Id).RecordUseAsync().Ignore();
+            grains.GetReaderGrain(reader.Id).RecordUseAsync().Ignore();
         }
 
         var campaign = (await grains.GetCampaignGrain(reader.Campaign).GetAsync())!;

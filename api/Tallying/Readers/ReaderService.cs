@@ -91,7 +91,7 @@ internal sealed class ReaderService(
                     WalkIns: settings.WalkIns
                 );
                 var id = uuid ?? Guid.NewGuid();
-                var status = await grains.GetReaderAdminGrain(id).CreateAsync(reader);
+                var status = await grains.GetReaderGrain(id).CreateAsync(reader);
                 cache.Invalidate(caller);
                 if (TallyProblems.FromStatus(status) is { } problem)
                 {
@@ -118,16 +118,16 @@ internal sealed class ReaderService(
             }
 
             return await grains
-                .GetReaderAdminGrain(id)
+                .GetReaderGrain(id)
                 .UpdateAsync(name, gate, direction, zone, settings.Supervisor, settings.WalkIns);
         });
 
     public Task<ReaderLink> EndReaderAsync(Caller caller, string slug, string readerId) =>
-        WithReaderAsync(caller, slug, readerId, id => grains.GetReaderAdminGrain(id).EndAsync());
+        WithReaderAsync(caller, slug, readerId, id => grains.GetReaderGrain(id).EndAsync());
 
     /// <summary>Reactivates an expired reader, so that a recovered phone can upload its remaining scans.</summary>
     public Task<ReaderLink> ReopenReaderAsync(Caller caller, string slug, string readerId) =>
-        WithReaderAsync(caller, slug, readerId, id => grains.GetReaderAdminGrain(id).ReopenAsync());
+        WithReaderAsync(caller, slug, readerId, id => grains.GetReaderGrain(id).ReopenAsync());
 
     /// <summary>
     /// Expires a reader and creates a replacement with the same settings. A retry returns the same replacement, unless
@@ -136,7 +136,7 @@ internal sealed class ReaderService(
     public Task<ReaderLink> ReplaceReaderAsync(Caller caller, string slug, string readerId) =>
         WithReaderAsync(caller, slug, readerId, async id =>
         {
-            var replacement = await grains.GetReaderAdminGrain(id).ReplaceAsync();
+            var replacement = await grains.GetReaderGrain(id).ReplaceAsync();
             if (replacement is not null)
             {
                 await badges.MovePairingAsync(id, replacement.Id, CancellationToken.None);
@@ -148,7 +148,7 @@ internal sealed class ReaderService(
     public Task<ReaderLink> DismissSpeedWarningAsync(Caller caller, string slug, string readerId) =>
         WithReaderAsync(caller, slug, readerId, async id =>
         {
-            await grains.GetReaderAdminGrain(id).DismissSpeedWarningAsync();
+            await grains.GetReaderGrain(id).DismissSpeedWarningAsync();
             return await grains.GetReaderGrain(id).GetAsync();
         });
 

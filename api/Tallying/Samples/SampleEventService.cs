@@ -83,7 +83,7 @@ internal sealed class SampleEventService(
             doors.Stop();
             if (await FindAsync(CancellationToken.None) is { } sample)
             {
-                await grains.GetCampaignLifecycleGrain(sample.Slug).RequestErasureAsync(CampaignErasure.Deletion);
+                await grains.GetCampaignGrain(sample.Slug).RequestErasureAsync(CampaignErasure.Deletion);
             }
 
             cache.Invalidate(caller);

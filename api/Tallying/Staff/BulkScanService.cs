@@ -42,7 +42,7 @@ internal sealed class BulkScanService(
             {
                 await grains.EnsureCampaignIsOpenAsync(slug);
                 var id = await GetReaderUuidAsync(slug, readerId);
-                if (endReader && await grains.GetReaderAdminGrain(id).EndAsync() is null)
+                if (endReader && await grains.GetReaderGrain(id).EndAsync() is null)
                 {
                     throw new ProblemException(TallyProblems.CampaignClosed);
                 }
@@ -52,7 +52,7 @@ internal sealed class BulkScanService(
             },
             id => FormatAuditSubject(id, since, endReader)
         );
-        await grains.GetReaderAdminGrain(reader).DismissSpeedWarningAsync();
+        await grains.GetReaderGrain(reader).DismissSpeedWarningAsync();
         return await WaitAsync(caller, GetVoidGrain(slug, reader));
     }
 

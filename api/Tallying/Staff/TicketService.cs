@@ -35,7 +35,7 @@ internal sealed class TicketService(
             await zones.EnsureExistsAsync(slug, zone: null);
             await grains.EnsureCampaignIsOpenAsync(slug);
             var id = (await GetCurrentCertificateAsync(slug, uuid)).Id;
-            var outcome = await grains.GetCertificateAdminGrain(id).ChangeAsync(slug, change);
+            var outcome = await grains.GetCertificateGrain(id).ChangeAsync(slug, change);
             cache.Invalidate(caller);
             if (TallyProblems.FromOutcome(outcome) is { } problem)
             {

@@ -66,7 +66,7 @@ internal sealed partial class WalkInService(
         try
         {
             var status = await grains
-                .GetCertificateAdminGrain(id)
+                .GetCertificateGrain(id)
                 .IssueWalkInAsync(command)
                 .WaitAsync(options.Value.CallTimeout, time);
             if (status is IssueWalkInStatus.Issued or IssueWalkInStatus.IssuedWithoutMail)

@@ -4,10 +4,6 @@ namespace Actors.Tallying;
 /// A campaign's zones, ticket types, dates and time zone. The key is the campaign's slug. The caller checks that the
 /// campaign exists.
 /// </summary>
-/// <remarks>
-/// The rules are not part of the campaign grain's state, because a silo of version 0.1.0 would drop them when it saves
-/// that state during a rolling upgrade.
-/// </remarks>
 [Alias("actors.tallying.entry-rules-grain"), Orleans.CodeGeneration.Version(1)]
 public interface IEntryRulesGrain : IGrainWithStringKey
 {

@@ -255,7 +255,7 @@ internal sealed class AttendeeGrain(
         {
             // If the change is rejected, the barcodes stay taken, which the caller handles.
             var change = new TicketChange(Barcodes: [.. own.Except(released)]);
-            _ = await GrainFactory.GetCertificateAdminGrain(Id).ChangeAsync(campaign, change);
+            _ = await GrainFactory.GetCertificateGrain(Id).ChangeAsync(campaign, change);
         }
     }
 

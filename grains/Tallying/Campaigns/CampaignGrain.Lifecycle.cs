@@ -1,6 +1,6 @@
 namespace Actors.Tallying;
 
-// This part implements ICampaignLifecycleGrain. The lifecycle is stored in a table, because it outlives the grain state.
+// This part archives and erases the campaign. The lifecycle is stored in a table, because it outlives the grain state.
 internal sealed partial class CampaignGrain
 {
     private CampaignLifecycle _lifecycle = new();

@@ -18,7 +18,7 @@ internal sealed partial class CampaignGrain(
     TimeProvider time,
     TallyingInstruments instruments,
     ILogger<CampaignGrain> logger
-) : Grain, ICampaignGrain, ICampaignAdminGrain, ICampaignCapacityGrain, ICampaignLifecycleGrain, IMayBeEmpty
+) : Grain, ICampaignGrain, IMayBeEmpty
 {
     /// <summary>
     /// How often the statistics are saved while scans arrive. After a crash, the rest is counted again from the log.
@@ -97,8 +97,6 @@ internal sealed partial class CampaignGrain(
         var campaign = _savedState ?? new CampaignState(change.Name, [CreateKey()]);
         return StoreIfChangedAsync(campaign.Apply(change));
     }
-
-    public Task<CampaignInfo> SaveAsync(string name) => ApplyAsync(new CampaignChange(name));
 
     public async Task<CampaignInfo?> SetCapacityAsync(int? capacity) =>
         _savedState is null ? null : await StoreIfChangedAsync(_savedState with { Capacity = capacity });

@@ -77,7 +77,7 @@ internal sealed class CampaignScanCounter
         } while (page.More);
     }
 
-    /// <inheritdoc cref="ICampaignCapacityGrain.ReservePlaceAsync"/>
+    /// <inheritdoc cref="ICampaignGrain.ReservePlaceAsync"/>
     public long ReservePlace(string zone, int capacity, Guid eventId, DateTimeOffset now) =>
         _reservations.Reserve(zone, capacity, _zones.Get(zone).GetInsideAt(now), eventId, now);
 

@@ -20,7 +20,7 @@ internal sealed partial class CertificateGrain(
     ActivationLimiter activations,
     TimeProvider time,
     ILogger<CertificateGrain> logger
-) : Grain, ICertificateGrain, ICertificateAdminGrain, IMayBeEmpty
+) : Grain, ICertificateGrain, IMayBeEmpty
 {
     private const int MaxPastTerms = 32;
 

@@ -71,7 +71,7 @@ internal sealed class ScanRowBuilder(
         }
 
         var inside = await services
-            .Grains.GetCampaignCapacityGrain(scan.Campaign)
+            .Grains.GetCampaignGrain(scan.Campaign)
             .ReservePlaceAsync(scan.ZoneId, capacity, scan.EventId);
         return AdmissionRules.Decide(rules, certificate.GetTermsAt, visit, scan, now, inside);
     }

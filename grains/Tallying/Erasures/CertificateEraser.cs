@@ -18,7 +18,7 @@ internal sealed class CertificateEraser(IGrainFactory grains, AttendeeRecordStor
     /// </param>
     public async Task EraseAsync(string campaign, Guid certificate, bool revoke, CancellationToken cancellationToken)
     {
-        await grains.GetCertificateAdminGrain(certificate).EraseAsync(campaign, revoke).WaitAsync(cancellationToken);
+        await grains.GetCertificateGrain(certificate).EraseAsync(campaign, revoke).WaitAsync(cancellationToken);
         await EraseCopiesAsync(campaign, certificate, cancellationToken);
     }
 

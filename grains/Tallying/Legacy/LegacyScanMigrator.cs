@@ -36,7 +36,7 @@ internal sealed class LegacyScanMigrator(
 
     private async Task<bool> MigrateAsync(Guid certificate)
     {
-        await grains.GetCertificateAdminGrain(certificate).MigrateScansAsync();
+        await grains.GetCertificateGrain(certificate).MigrateScansAsync();
         return true;
     }
 }

@@ -63,7 +63,7 @@ internal sealed class CampaignCopyGrain(
         // The same command always has the same request ID, so a client can repeat it.
         var requestId = HashedUuid.Create(Encoding.UTF8.GetBytes(ColumnTypes.ToJson(command)));
         var change = new CampaignChange(command.Name, source.Capacity, source.Doors);
-        if (await GrainFactory.GetCampaignAdminGrain(Slug).CreateAsync(requestId, change) is null)
+        if (await GrainFactory.GetCampaignGrain(Slug).CreateAsync(requestId, change) is null)
         {
             return CopyCampaignStatus.SlugInUse;
         }
@@ -108,7 +108,7 @@ internal sealed class CampaignCopyGrain(
                 ValidityStart = reader.ValidityStart is { } start ? shift.Move(start) : null,
                 ValidityEnd = reader.ValidityEnd is { } end ? shift.Move(end) : null,
             };
-            var status = await GrainFactory.GetReaderAdminGrain(secret.GetReplacementId(reader.Id)).CreateAsync(copy);
+            var status = await GrainFactory.GetReaderGrain(secret.GetReplacementId(reader.Id)).CreateAsync(copy);
             return status == SaveReaderStatus.Saved;
         }
     }

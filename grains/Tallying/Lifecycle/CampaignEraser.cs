@@ -21,7 +21,7 @@ internal sealed class CampaignEraser(
     /// <returns>True if the erasure is complete, or false if this method must be called again.</returns>
     public async Task<bool> EraseAsync(string campaign, CampaignErasure requested, CancellationToken cancellationToken)
     {
-        var lifecycle = grains.GetCampaignLifecycleGrain(campaign);
+        var lifecycle = grains.GetCampaignGrain(campaign);
         var run = new Run(campaign, await lifecycle.CloseAsync(requested), time.GetTimestamp());
         await ClearCheckOutsAsync(campaign);
         await EraseKnownReadersAsync(run, cancellationToken);
@@ -146,7 +146,7 @@ internal sealed class CampaignEraser(
         async Task<bool> EraseReaderAsync(Guid reader)
         {
             await grains.GetVoidGrain(run.Campaign, ReaderRules.GetPublicId(reader)).ClearAsync();
-            await grains.GetReaderAdminGrain(reader).EraseAsync(run.Campaign, run.Erasure);
+            await grains.GetReaderGrain(reader).EraseAsync(run.Campaign, run.Erasure);
             if (run.IsDeletion)
             {
                 await store.DeleteReaderAsync(run.Campaign, reader, cancellationToken);

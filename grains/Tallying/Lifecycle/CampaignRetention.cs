@@ -107,7 +107,7 @@ internal sealed class CampaignRetention(
         }
         else if (tickets.LastStart < cutoff)
         {
-            await grains.GetCampaignLifecycleGrain(slug).AnonymiseIfDueAsync();
+            await grains.GetCampaignGrain(slug).AnonymiseIfDueAsync();
         }
         else
         {
@@ -154,7 +154,7 @@ internal sealed class CampaignRetention(
     {
         if (lifecycle.AnonymiseAt != anonymiseAt)
         {
-            await grains.GetCampaignLifecycleGrain(campaign).ScheduleAsync(anonymiseAt);
+            await grains.GetCampaignGrain(campaign).ScheduleAsync(anonymiseAt);
         }
     }
 

@@ -1,6 +1,6 @@
 namespace Actors.Tallying;
 
-// This part implements IReaderAdminGrain and keeps the reader's row in the reader list up to date.
+// This part has the staff commands, and keeps the reader's row in the reader list up to date.
 internal sealed partial class ReaderGrain
 {
     private static readonly TimeSpan s_useSaveInterval = TimeSpan.FromMinutes(10);
@@ -58,7 +58,7 @@ internal sealed partial class ReaderGrain
 
         // A crash between the next two steps needs no recovery. It leaves only an unused new reader, which a retry
         // finds again because its ID is deterministic.
-        var status = await GrainFactory.GetReaderAdminGrain(id).CreateAsync(WithPastExpiryCleared(reader));
+        var status = await GrainFactory.GetReaderGrain(id).CreateAsync(WithPastExpiryCleared(reader));
         if (status == SaveReaderStatus.CampaignClosed)
         {
             return null;

@@ -17,7 +17,7 @@ internal sealed partial class ReaderGrain(
     IOptions<TallyingOptions> options,
     TallyingInstruments instruments,
     ILogger<ReaderGrain> logger
-) : Grain, IReaderGrain, IReaderAdminGrain, IMayBeEmpty
+) : Grain, IReaderGrain, IMayBeEmpty
 {
     private const int MaxScansPerBatch = 1_000;
 

@@ -255,7 +255,7 @@ public sealed partial class CampaignRouteTests
         using var campaign = await api.NewCampaignAsync();
         var lost = Guid.Parse(await campaign.NewCertificateAsync());
         var grains = api.Services.GetRequiredService<IGrainFactory>();
-        await grains.GetCertificateAdminGrain(lost).ChangeAsync(campaign.Slug, new("vip", Blocked: true, "Check ID"));
+        await grains.GetCertificateGrain(lost).ChangeAsync(campaign.Slug, new("vip", Blocked: true, "Check ID"));
 
         var replacement = (Guid)(await PostAsync(campaign, $"certificates/{lost}/replace"))["uuid"]!;
 
@@ -303,7 +303,7 @@ public sealed partial class CampaignRouteTests
         var intruder = await campaign.NewCertificateAsync();
         var absent = Guid.Parse(await campaign.NewCertificateAsync());
         var grains = api.Services.GetRequiredService<IGrainFactory>();
-        await grains.GetCertificateAdminGrain(absent).ChangeAsync(campaign.Slug, new("vip"));
+        await grains.GetCertificateGrain(absent).ChangeAsync(campaign.Slug, new("vip"));
         var scan = new
         {
             certificate = intruder,

@@ -267,7 +267,7 @@ public sealed class WalkInTests(WalkInApi api) : IClassFixture<WalkInApi>, IAsyn
     [Fact]
     public async Task Issue_ReaderEndedAfterTheClaim_CreatesNoTicket()
     {
-        var reader = Grains.GetReaderAdminGrain(Guid.Parse(_desk));
+        var reader = Grains.GetReaderGrain(Guid.Parse(_desk));
         api.Interrupt(_id, nameof(IReaderGrain.GetAsync), reader.EndAsync, skip: 1);
 
         Assert.Equal("unconfirmed", await IssueAsync(CreateItem(_id)));

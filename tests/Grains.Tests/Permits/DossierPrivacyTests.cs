@@ -30,7 +30,7 @@ public sealed class DossierPrivacyTests
             await world.SaveDossierAsync(dossier);
         }
 
-        await world.Cluster.Grains.GetCampaignGrain("permits").SaveAsync("Permis");
+        await world.Cluster.Grains.GetCampaignGrain("permits").ApplyAsync(new CampaignChange("Permis"));
         var issued = await world.GetDossierGrain(erased).IssueCertificateAsync("permits");
         await ComputeReportAsync(world);
 
@@ -94,7 +94,7 @@ public sealed class DossierPrivacyTests
         await using var world = await PermitWorld.StartAsync(filter: silo);
         var dossier = CreateAccepted(100_001, ends: s_december.AddDays(300));
         await world.SaveDossierAsync(dossier);
-        await world.Cluster.Grains.GetCampaignGrain("permits").SaveAsync("Permis");
+        await world.Cluster.Grains.GetCampaignGrain("permits").ApplyAsync(new CampaignChange("Permis"));
         var issued = await world.GetDossierGrain(dossier).IssueCertificateAsync("permits");
         var certificate = world.Cluster.Grains.GetCertificateGrain(issued.Certificate!.Id);
 
@@ -124,7 +124,7 @@ public sealed class DossierPrivacyTests
         public bool IsUpgraded { get; set; }
 
         public Task Invoke(IIncomingGrainCallContext context) =>
-            !IsUpgraded && context.InterfaceMethod?.DeclaringType == typeof(ICertificateAdminGrain)
+            !IsUpgraded && context.InterfaceMethod?.DeclaringType == typeof(ICertificateGrain)
                 ? Task.FromException(new NotSupportedException("The silo does not know this interface."))
                 : context.Invoke();
     }

@@ -100,7 +100,7 @@ public sealed class DossierTests
             IssueStatus.UnknownCampaign,
             (await world.GetDossierGrain(dossier).IssueCertificateAsync("permits")).Status
         );
-        await world.Cluster.Grains.GetCampaignGrain("permits").SaveAsync("Permis");
+        await world.Cluster.Grains.GetCampaignGrain("permits").ApplyAsync(new CampaignChange("Permis"));
 
         var issued = await world.GetDossierGrain(dossier).IssueCertificateAsync("permits");
         var again = await world.GetDossierGrain(dossier).IssueCertificateAsync("permits");
@@ -128,7 +128,7 @@ public sealed class DossierTests
             .WithDates(s_firstOfJanuary, s_firstOfJanuary.AddDays(300));
         await world.SaveDossierAsync(dossier);
         var grains = world.Cluster.Grains;
-        await grains.GetCampaignGrain("permits").SaveAsync("Permis");
+        await grains.GetCampaignGrain("permits").ApplyAsync(new CampaignChange("Permis"));
         var issued = (await world.GetDossierGrain(dossier).IssueCertificateAsync("permits")).Certificate!;
         var replacement = await grains.GetAttendeeGrain(issued.Id).ReplaceAsync("permits");
 
@@ -152,7 +152,7 @@ public sealed class DossierTests
             .WithState("closed", world.Now)
             .WithDates(s_firstOfJanuary, s_firstOfJanuary.AddDays(300));
         await world.SaveDossierAsync(dossier);
-        await world.Cluster.Grains.GetCampaignGrain("permits").SaveAsync("Permis");
+        await world.Cluster.Grains.GetCampaignGrain("permits").ApplyAsync(new CampaignChange("Permis"));
 
         var issued = await world.GetDossierGrain(dossier).IssueCertificateAsync("permits");
 
@@ -168,7 +168,7 @@ public sealed class DossierTests
             .WithState("closed", world.Now)
             .WithDates(s_firstOfJanuary, s_firstOfJanuary.AddDays(300));
         await world.SaveDossierAsync(dossier);
-        await world.Cluster.Grains.GetCampaignGrain("permits").SaveAsync("Permis");
+        await world.Cluster.Grains.GetCampaignGrain("permits").ApplyAsync(new CampaignChange("Permis"));
         var grain = world.GetDossierGrain(dossier);
         var issued = (await grain.IssueCertificateAsync("permits")).Certificate!;
 

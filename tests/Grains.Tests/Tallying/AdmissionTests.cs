@@ -17,7 +17,7 @@ public sealed class AdmissionTests
         // The clock has not moved, so no cache has expired.
         await AssertCachedRevisionAsync(1);
         Assert.Equal(ScanAnswer.WrongType, await AskAsync(world, door, certificate));
-        var admin = world.Cluster.Grains.GetCertificateAdminGrain(certificate);
+        var admin = world.Cluster.Grains.GetCertificateGrain(certificate);
         await admin.ChangeAsync(TallyWorld.CampaignSlug, new TicketChange("vip", Blocked: true));
         Assert.Equal(ScanAnswer.Blocked, await AskAsync(world, door, certificate));
         await admin.ChangeAsync(TallyWorld.CampaignSlug, new TicketChange(Blocked: false));

@@ -54,7 +54,7 @@ public sealed class AdmissionUpgradeTests : IAsyncLifetime
         Assert.Equal(ScanOutcome.First, await ScanAsync());
         await _world.Cluster.DeactivateAllAsync();
         Assert.Equal(ScanOutcome.Duplicate, await ScanAsync());
-        await _world.Cluster.Grains.GetCertificateAdminGrain(_certificate).MigrateScansAsync();
+        await _world.Cluster.Grains.GetCertificateGrain(_certificate).MigrateScansAsync();
 
         Assert.Equal((2L, 1L, 1L), await _world.GetCountsAsync());
         Assert.Equal(1, await CountCorrectionsAsync());
@@ -71,7 +71,7 @@ public sealed class AdmissionUpgradeTests : IAsyncLifetime
             Cancellation
         );
         await _world.Cluster.DeactivateAllAsync();
-        await _world.Cluster.Grains.GetCertificateAdminGrain(_certificate).MigrateScansAsync();
+        await _world.Cluster.Grains.GetCertificateGrain(_certificate).MigrateScansAsync();
 
         Assert.Equal((1L, 1L, 0L), await _world.GetCountsAsync());
         Assert.Equal(1, await CountCorrectionsAsync());

@@ -17,7 +17,7 @@ public sealed class AttendanceIndexerTests
             parameters: null,
             Cancellation
         );
-        await world.Cluster.Grains.GetCampaignGrain("broken").SaveAsync("Broken");
+        await world.Cluster.Grains.GetCampaignGrain("broken").ApplyAsync(new CampaignChange("Broken"));
         await world.CreateCertificateAsync(campaign: "broken");
 
         var certificate = await world.CreateCertificateAsync();

@@ -13,18 +13,18 @@ public sealed class CampaignLifecycleTests
         var grains = world.Cluster.Grains;
         var ticket = await world.CreateCertificateAsync();
         var reader = await world.CreateReaderAsync("Marie");
-        await grains.GetReaderAdminGrain(reader).UpdateAsync("Marie", "North", ReaderDirection.Both);
+        await grains.GetReaderGrain(reader).UpdateAsync("Marie", "North", ReaderDirection.Both);
         await world.ScanAsync(reader, world.CreateScan(ticket));
         await grains.GetCheckOutGrain(Slug, zone: null).StartAsync(BulkScanCommand.CreateCheckOut(Slug, zone: null));
         var key = Assert.Single((await world.CampaignGrain.GetAsync())!.Keys);
 
-        await grains.GetCampaignLifecycleGrain(Slug).RequestErasureAsync(CampaignErasure.Anonymisation);
+        await grains.GetCampaignGrain(Slug).RequestErasureAsync(CampaignErasure.Anonymisation);
         var late = await world.GetCertificateGrain(Guid.NewGuid()).SaveAsync(new(Slug, [], [], null, null));
         Assert.Equal(SaveCertificateStatus.CampaignClosed, late.Status);
         await EraseAsync(world, CampaignErasure.Anonymisation);
 
         Assert.True(await world.GetCertificateGrain(ticket).GetAsync() is { Erased: true, Data.IsEmpty: true });
-        Assert.Null(await grains.GetReaderAdminGrain(reader).ReopenAsync());
+        Assert.Null(await grains.GetReaderGrain(reader).ReopenAsync());
         var ended = await world.GetReaderGrain(reader).GetAsync();
         Assert.True(ended is { Name: AnonymousReaders.Name, Gate: null, ValidityEnd: not null });
         Assert.All(await world.ReadScanLogAsync(), scan => Assert.DoesNotMatch("Marie|North", scan.ToString()));
@@ -43,7 +43,7 @@ public sealed class CampaignLifecycleTests
         Assert.False(await world.Cluster.HasStoredStateAsync(world.CampaignGrain, "campaign-zone-counts"));
         Assert.Null(await grains.GetCheckOutGrain(Slug, zone: null).GetProgressAsync());
         await world.Cluster.DeactivateAllAsync();
-        Assert.Null(await grains.GetCampaignAdminGrain(Slug).CreateAsync(Guid.NewGuid(), new CampaignChange("Again")));
+        Assert.Null(await grains.GetCampaignGrain(Slug).CreateAsync(Guid.NewGuid(), new CampaignChange("Again")));
     }
 
     [Fact]
@@ -89,7 +89,7 @@ public sealed class CampaignLifecycleTests
         // The campaign is overdue, but staff still get their 14 days, and can postpone.
         var warned = await ApplyRetentionAsync(world, afterDays: 400);
         Assert.Equal(world.Now.AddDays(14), warned.AnonymiseAt);
-        await world.Cluster.Grains.GetCampaignLifecycleGrain(Slug).PostponeAsync(world.Now.AddDays(60));
+        await world.Cluster.Grains.GetCampaignGrain(Slug).PostponeAsync(world.Now.AddDays(60));
         Assert.Null((await ApplyRetentionAsync(world, afterDays: 20)).AnonymiseAt);
         Assert.NotNull((await ApplyRetentionAsync(world, afterDays: 50)).AnonymiseAt);
         Assert.Equal([expired], await ListErasedAsync(world, card, expired, valid));
@@ -140,7 +140,7 @@ public sealed class CampaignLifecycleTests
         var reader = await world.CreateReaderAsync(tally: false);
 
         world.Advance(TimeSpan.FromDays(300));
-        await world.Cluster.Grains.GetReaderAdminGrain(reader).RecordUseAsync();
+        await world.Cluster.Grains.GetReaderGrain(reader).RecordUseAsync();
         Assert.Null((await ApplyRetentionAsync(world, afterDays: 100)).AnonymiseAt);
 
         // The card is renewed after retention has read it.

@@ -77,7 +77,7 @@ public sealed class CertificateTests
     public async Task Save_InvalidCommand_IsRejected()
     {
         await using var world = await TallyWorld.StartAsync();
-        await world.Cluster.Grains.GetCampaignGrain("other").SaveAsync("Other");
+        await world.Cluster.Grains.GetCampaignGrain("other").ApplyAsync(new CampaignChange("Other"));
         var certificate = world.GetCertificateGrain(await world.CreateCertificateAsync());
         var many = Enumerable.Range(0, 65).Select(i => new TextPair($"k{i}", "")).ToImmutableArray();
 

@@ -168,7 +168,7 @@ public sealed class FaultTests
         var secret = new CertificateSecret((await world.CampaignGrain.GetSecretAsync())!.Value);
         BarcodeHash[] barcodes = [secret.HashBarcode("4006381333931")];
         var ticket = new TicketChange(Barcodes: barcodes);
-        await world.Cluster.Grains.GetCertificateAdminGrain(former).ChangeAsync(TallyWorld.CampaignSlug, ticket);
+        await world.Cluster.Grains.GetCertificateGrain(former).ChangeAsync(TallyWorld.CampaignSlug, ticket);
         var newHolder = new SaveCertificate(TallyWorld.CampaignSlug, [new("name", "Bo")], [], null, null, null, ticket);
         var attendee = world.Cluster.Grains.GetAttendeeGrain(former);
         _faults.ShouldFailLogAppend = true;
@@ -190,7 +190,7 @@ public sealed class FaultTests
     public async Task CreateCampaign_WriteResponseLost_CanBeRetriedOnlyWithTheSameRequestId()
     {
         await using var world = await StartAsync();
-        var campaign = world.Cluster.Grains.GetCampaignAdminGrain("gala");
+        var campaign = world.Cluster.Grains.GetCampaignGrain("gala");
         var request = Guid.NewGuid();
         var change = new CampaignChange("Gala", Capacity: 5);
         _faults.StateNameToFailAfterWrite = "campaign";
@@ -207,7 +207,7 @@ public sealed class FaultTests
         await using var world = await StartAsync();
         var reader = await world.CreateReaderAsync();
         _faults.StateNameToFailAfterWrite = "reader";
-        await Assert.ThrowsAnyAsync<Exception>(() => world.Cluster.Grains.GetReaderAdminGrain(reader).EndAsync());
+        await Assert.ThrowsAnyAsync<Exception>(() => world.Cluster.Grains.GetReaderGrain(reader).EndAsync());
         _faults.StateNameToFailAfterWrite = null;
         await world.Cluster.DeactivateAllAsync();
 

@@ -25,7 +25,7 @@ public sealed class ReaderTests
     public async Task Save_OtherOrUnknownCampaign_IsRefused()
     {
         await using var world = await TallyWorld.StartAsync();
-        await world.Cluster.Grains.GetCampaignGrain("other").SaveAsync("Other");
+        await world.Cluster.Grains.GetCampaignGrain("other").ApplyAsync(new CampaignChange("Other"));
         var reader = await world.CreateReaderAsync();
         var command = new ReaderInfo("other", "Mine now", [], Tally: true, OfflineRoster: true, null, null);
 

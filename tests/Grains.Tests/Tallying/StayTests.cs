@@ -201,7 +201,7 @@ public sealed class StayTests
     public async Task Sync_RejectedScans_AreLoggedWithTheirOutcome()
     {
         await using var world = await TallyWorld.StartAsync();
-        await world.Cluster.Grains.GetCampaignGrain("other").SaveAsync("Other");
+        await world.Cluster.Grains.GetCampaignGrain("other").ApplyAsync(new CampaignChange("Other"));
         var reader = await world.CreateReaderAsync();
         var revoked = await world.CreateCertificateAsync();
         await world.GetCertificateGrain(revoked).RevokeAsync(TallyWorld.CampaignSlug);

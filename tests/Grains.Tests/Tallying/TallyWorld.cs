@@ -18,7 +18,7 @@ public sealed class TallyWorld : IAsyncDisposable
     public static async Task<TallyWorld> StartAsync(Action<GrainClusterOptions>? configure = null)
     {
         var world = new TallyWorld(await GrainCluster.StartAsync(configure));
-        await world.CampaignGrain.SaveAsync("The fair");
+        await world.CampaignGrain.ApplyAsync(new CampaignChange("The fair"));
         return world;
     }
 

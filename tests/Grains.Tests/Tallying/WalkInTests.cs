@@ -53,7 +53,7 @@ public sealed class WalkInTests
         Assert.False(await IsRevokedAsync(interrupted));
 
         Task<IssueWalkInStatus> IssueAsync(Guid reader, Guid certificate) =>
-            world.Cluster.Grains.GetCertificateAdminGrain(certificate).IssueWalkInAsync(new(Slug, reader, "Ada"));
+            world.Cluster.Grains.GetCertificateGrain(certificate).IssueWalkInAsync(new(Slug, reader, "Ada"));
 
         IBulkScanGrain GetVoidGrain() => world.Cluster.Grains.GetVoidGrain(Slug, ReaderRules.GetPublicId(rogue));
 
@@ -68,7 +68,7 @@ public sealed class WalkInTests
     {
         var reader = await world.CreateReaderAsync();
         await world
-            .Cluster.Grains.GetReaderAdminGrain(reader)
+            .Cluster.Grains.GetReaderGrain(reader)
             .UpdateAsync("Desk", gate: null, ReaderDirection.Entry, walkIns: true);
         return reader;
     }
