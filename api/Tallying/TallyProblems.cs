@@ -153,11 +153,6 @@ internal static class TallyProblems
         409,
         Translatable("Another ticket has this barcode. Remove it from that ticket first. A revoked ticket keeps it.")
     );
-    public static readonly Problem UpgradeInProgress = new(
-        "upgrade_in_progress",
-        503,
-        Translatable("Actors is being upgraded, and part of this change was not saved. Try again in a few minutes.")
-    );
     public static readonly Problem TooManySigningKeys = new(
         "too_many_keys",
         409,
@@ -190,23 +185,6 @@ internal static class TallyProblems
     /// <summary>Returns why a certificate was rejected, or null if it was saved.</summary>
     public static Problem? FromOutcome(SaveCertificateOutcome outcome) =>
         outcome.IsErased ? CertificateErased : FromStatus(outcome.Status);
-
-    /// <summary>Returns why a certificate was not saved as requested, or null if it was.</summary>
-    public static Problem? FromOutcome(SaveCertificate command, SaveCertificateOutcome outcome)
-    {
-        if (command.Ticket is not { } change || outcome.Certificate is not { } saved)
-        {
-            return FromOutcome(outcome);
-        }
-
-        // A silo of version 0.1.0 ignores the ticket type, the note, the block and the barcodes.
-        var wasApplied =
-            (change.Type is null || change.Type == (saved.Type ?? ""))
-            && (change.Note is null || change.Note == (saved.Note ?? ""))
-            && (change.Blocked is null || change.Blocked == saved.Blocked)
-            && (change.Barcodes is null || Barcodes.AreSame(change.Barcodes, saved.Barcodes));
-        return wasApplied ? null : UpgradeInProgress;
-    }
 
     public static Problem? FromStatus(SaveReaderStatus status) =>
         status switch

@@ -185,7 +185,7 @@ internal sealed class TallyService(
             var command = await certificate.ToCommandAsync(campaign, secrets, expected);
             var outcome = await grains.GetCertificateGrain(id).SaveAsync(command);
             cache.Invalidate(caller);
-            if (TallyProblems.FromOutcome(command, outcome) is { } problem)
+            if (TallyProblems.FromOutcome(outcome) is { } problem)
             {
                 throw new ProblemException(problem);
             }
@@ -311,13 +311,6 @@ internal sealed class TallyService(
             if (TallyProblems.FromStatus(status) is { } problem)
             {
                 throw new ProblemException(problem);
-            }
-
-            // A silo of version 0.1.0 ignores these settings, which leaves an ordinary reader in the main zone.
-            var needsNewSilo = zone is not (null or Zone.MainId) || reader.Supervisor is true || reader.WalkIns is true;
-            if (needsNewSilo && await grain.GetAsync() is { Zone: null, Supervisor: null, WalkIns: null })
-            {
-                throw new ProblemException(TallyProblems.UpgradeInProgress);
             }
 
             return id;

@@ -83,12 +83,6 @@ internal sealed class ScaleOutCluster : IAsyncDisposable
         }
 
         _api = await ApiProcess.StartAsync(CancellationToken.None, "--ConnectionStrings:Actors", _database);
-
-        // A new cluster needs a few seconds until it orders the log per campaign.
-        await Poll.UntilAsync(
-            () => QueryAsync<bool>("SELECT final_place IS NOT NULL FROM log_head WHERE name = 'log'"),
-            CancellationToken.None
-        );
     }
 
     private async Task<T> QueryAsync<T>(string sql)

@@ -3,8 +3,8 @@ using Actors.Bench.Tallying;
 namespace Actors.Bench.Gossip;
 
 /// <summary>
-/// The baseline for <see cref="DoubleEntry"/>: measures how quickly readers that poll learn of a conflict. Like the
-/// legacy clients, each reader sends its new scans and fetches the other readers' scans every 10 s.
+/// The baseline for <see cref="DoubleEntry"/>: measures how quickly readers that poll learn of a conflict. Like
+/// Passerelle's page, each reader sends its new scans and fetches the other readers' scans every 10 s.
 /// </summary>
 internal static class DoubleEntryPollingBaseline
 {

@@ -4,7 +4,7 @@ namespace Actors.Bench.Gossip;
 
 /// <summary>
 /// Measures how soon a scan reaches the other reader pages after the API has acknowledged it. Uses 200 readers and
-/// 10,000 certificates on two silos. The baseline is the legacy protocol, which polls every 10 s.
+/// 10,000 certificates on two silos. The baseline is Passerelle's protocol, which polls every 10 s.
 /// </summary>
 internal static class GossipBench
 {
@@ -150,7 +150,7 @@ internal static class GossipBench
         }
     }
 
-    /// <summary>Measures the legacy protocol: every 10 s, each reader requests all events since its cursor.</summary>
+    /// <summary>Measures Passerelle's protocol: every 10 s, each reader requests all events since its cursor.</summary>
     private static async Task MeasurePollingAsync(
         HttpClient client,
         Uri server,

@@ -74,7 +74,7 @@ internal static class LogAppends
             Terms: new EntryTerms(EntryPolicy.AfterExit, Max: null, now.AddHours(1), Until: null, Objection: null)
         );
         var visit = new ZoneVisit(Zone.MainId).Append(scan);
-        var decision = new ScanDecision(ScanOutcome.First, visit.GetFirstScan(), Displaced: null);
+        var decision = new ScanDecision(ScanEffect.CheckedIn, visit.GetFirstScan());
         return new TallyRow(Guid.NewGuid(), SequenceNumber: 1, scan, decision, new AdmissionState([visit]))
         {
             Counts = CountChanges.Of(visit),

@@ -8,7 +8,7 @@ namespace Actors.Tallying;
 /// <param name="Exits">The number of check-outs from the main zone, excluding those that were undone.</param>
 /// <param name="Capacity">The capacity of the main zone, or null for no limit.</param>
 /// <param name="Gates">The counts per gate, for at most 256 gates.</param>
-/// <param name="Zones">The counts per zone, starting with the main zone. Null if a silo of version 0.1.0 counted.</param>
+/// <param name="Zones">The counts per zone, starting with the main zone.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.campaign-counters")]
 public sealed record CampaignCounters(
     long Cursor,
@@ -17,11 +17,11 @@ public sealed record CampaignCounters(
     long Exits,
     int? Capacity,
     ImmutableArray<GateCount> Gates,
-    ZoneCount[]? Zones = null
+    ZoneCount[] Zones
 )
 {
     /// <summary>The number of attendees in the main zone at <see cref="CountedAt"/>.</summary>
-    public long Inside => Zones is [var main, ..] ? main.GetInsideAt(CountedAt) : Entries - Exits;
+    public long Inside => Zones[0].GetInsideAt(CountedAt);
 
     /// <summary>Whether the campaign has a capacity and has reached it.</summary>
     public bool IsFull => Inside >= Capacity;
@@ -33,13 +33,13 @@ public sealed record CampaignCounters(
         && Exits == other.Exits
         && Capacity == other.Capacity
         && Gates.SequenceEqual(other.Gates)
-        && Zones?.Length == other.Zones?.Length
-        && (Zones ?? []).Zip(other.Zones ?? []).All(pair => pair.First.HasSameValues(pair.Second));
+        && Zones.Length == other.Zones.Length
+        && Zones.Zip(other.Zones).All(pair => pair.First.HasSameValues(pair.Second));
 
     /// <summary>Returns these counters with the automatic check-outs up to a later time applied.</summary>
     public CampaignCounters WithCheckOutsUntil(DateTimeOffset now)
     {
-        var hasCheckOuts = Zones?.Any(zone => zone.Stays.Any(stay => stay.Until <= now)) is true;
+        var hasCheckOuts = Zones.Any(zone => zone.Stays.Any(stay => stay.Until <= now));
         return hasCheckOuts && now > CountedAt ? this with { CountedAt = now } : this;
     }
 }

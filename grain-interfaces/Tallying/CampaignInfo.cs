@@ -4,7 +4,7 @@ namespace Actors.Tallying;
 /// <param name="Keys">The public signing keys, oldest first. There are at most 16.</param>
 /// <param name="Capacity">The maximum number of attendees inside, or null for no limit.</param>
 /// <param name="Doors">The settings that all of the campaign's readers share, or null if none were set.</param>
-/// <param name="Lifecycle">Set by <see cref="ICampaignGrain.GetAsync"/>, except on a silo of version 0.1.0.</param>
+/// <param name="Lifecycle">Set only by <see cref="ICampaignGrain.GetAsync"/>.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.campaign-info")]
 public sealed record CampaignInfo(
     string Slug,

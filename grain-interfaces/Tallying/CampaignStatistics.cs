@@ -4,7 +4,7 @@ namespace Actors.Tallying;
 /// <param name="Cursor">The position of the last scan log row that these counts include.</param>
 /// <param name="Seen">The number of all entry scans, including duplicates and rejected ones.</param>
 /// <param name="Reordered">How many times a late upload changed which scan counts as an attendee's check-in.</param>
-/// <param name="Outcomes">The number of scans per outcome.</param>
+/// <param name="Scans">The number of scans and undos by answer and effect, in no particular order.</param>
 /// <param name="Readers">The counts per reader, for at most 1,000 readers.</param>
 /// <param name="Hours">The hourly counts, by upload time. Only the last 168 hours that had a scan are kept.</param>
 /// <param name="Quarters">
@@ -15,7 +15,7 @@ public sealed record CampaignStatistics(
     long Cursor,
     long Seen,
     long Reordered,
-    ImmutableArray<OutcomeCount> Outcomes,
+    ImmutableArray<ScanCount> Scans,
     ImmutableArray<ReaderCount> Readers,
     ImmutableArray<HourCount> Hours,
     CampaignCounters Counters,

@@ -5,7 +5,6 @@ namespace Actors.Tallying;
 /// <param name="Type">The ID of the ticket type, or null.</param>
 /// <param name="Note">The text that the door must confirm, or null.</param>
 /// <param name="Barcodes">All barcodes, including the guessable ones that a reader may not hold, or null.</param>
-/// <param name="LookupTexts">Always null. It remains because a parameter's position is its serialization ID.</param>
 /// <param name="Erased">Whether readers must delete the personal data that they hold about it.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.certificate-change")]
 public sealed record CertificateChange(
@@ -20,6 +19,5 @@ public sealed record CertificateChange(
     bool Blocked = false,
     string? Note = null,
     BarcodeHash[]? Barcodes = null,
-    string[]? LookupTexts = null,
     bool Erased = false
 );

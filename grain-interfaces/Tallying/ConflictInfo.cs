@@ -7,13 +7,13 @@ namespace Actors.Tallying;
 /// <param name="Later">The entry that should have been refused. Its event ID identifies the conflict.</param>
 /// <param name="ResolvedAt">When the conflict was marked as resolved, or null if it is open.</param>
 /// <param name="Reason">The refusal that the entry should have received.</param>
-/// <param name="Zone">The ID of the zone. Null means the main zone.</param>
+/// <param name="Zone">The ID of the zone.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.conflict-info")]
 public sealed record ConflictInfo(
     Guid CertificateId,
     FirstScan First,
     FirstScan Later,
     DateTimeOffset? ResolvedAt,
-    ScanAnswer? Reason = null,
-    string? Zone = null
+    ScanAnswer Reason,
+    string Zone
 );

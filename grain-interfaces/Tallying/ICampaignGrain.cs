@@ -88,7 +88,7 @@ public interface ICampaignGrain : IGrainWithStringKey
     [Alias("code"), Idempotent, AlwaysInterleave]
     Task<ImmutableArray<Guid>> FindByCodeAsync(string code);
 
-    /// <summary>Returns up-to-date scan counts by outcome, reader and time interval.</summary>
+    /// <summary>Returns up-to-date scan counts by answer, effect, reader and time interval.</summary>
     [Alias("statistics"), Idempotent, AlwaysInterleave]
     Task<CampaignStatistics?> GetStatisticsAsync();
 

@@ -26,7 +26,7 @@ public interface ICertificateGrain : IGrainWithStringKey
     Task<ImmutableArray<TextPair>?> ReadMetadataAsync(string campaign, ImmutableArray<string> keys);
 
     /// <summary>
-    /// Decides the outcome of a scan and stores it durably before returning. A retry with the same event ID returns
+    /// Decides a scan and stores it durably before returning. A retry with the same event ID returns
     /// the original decision.
     /// </summary>
     [Alias("scan"), Idempotent]
@@ -53,8 +53,4 @@ public interface ICertificateGrain : IGrainWithStringKey
     /// </summary>
     [Alias("erase"), Idempotent]
     Task EraseAsync(string campaign, bool revoke);
-
-    /// <summary>Migrates the scans that version 0.1.0 stored for this certificate, and corrects their counts.</summary>
-    [Alias("migrate"), Idempotent]
-    Task MigrateScansAsync();
 }

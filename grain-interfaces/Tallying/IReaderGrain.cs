@@ -5,8 +5,8 @@ namespace Actors.Tallying;
 /// this grain. Connected pages are notified of the scans of the campaign's other readers.
 /// </summary>
 /// <remarks>
-/// Staff commands change individual settings instead of saving the whole reader, so concurrent commands do not overwrite
-/// each other. They return null if the reader does not exist or its campaign is closed.
+/// Staff commands change individual settings instead of saving the whole reader, so concurrent commands do not
+/// overwrite each other. They return null if the reader does not exist or its campaign is closed.
 /// </remarks>
 [Alias("actors.tallying.reader")]
 public interface IReaderGrain : IWatchedGrain
@@ -21,7 +21,7 @@ public interface IReaderGrain : IWatchedGrain
 
     /// <summary>
     /// Processes a batch of scans and returns once the decisions are durable. A scan that could not be decided in time
-    /// has the outcome <see cref="ScanOutcome.Unconfirmed"/>.
+    /// has no <see cref="ScanResult.Summary"/>.
     /// </summary>
     /// <exception cref="ArgumentException">The batch has more than 1,000 scans.</exception>
     [Alias("sync"), Idempotent]

@@ -6,7 +6,7 @@ namespace Actors.Tallying;
 /// <param name="Entries">The number of check-ins in the main zone, excluding those that were undone.</param>
 /// <param name="Exits">The number of check-outs from the main zone, excluding those that were undone.</param>
 /// <param name="Refused">The number of rejected scans.</param>
-/// <param name="Inside">The number of attendees in the main zone at the end of the interval, or null if unknown.</param>
+/// <param name="Inside">The number of attendees in the main zone at the end of the interval. It is not stored.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.quarter-count")]
 public sealed record QuarterCount(
     DateTimeOffset Start,

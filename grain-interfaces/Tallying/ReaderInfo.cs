@@ -15,13 +15,9 @@ namespace Actors.Tallying;
 /// <param name="FollowsCampaign">
 /// Whether the reader inherits its permissions from the campaign's <see cref="DoorSettings"/> instead of using its own.
 /// </param>
-/// <param name="PastDirections">
-/// The reader's former direction settings, oldest first. Set by the grain. Null for a reader that was last saved by an
-/// older release, which did not enforce directions.
-/// </param>
+/// <param name="PastDirections">The reader's former direction settings, oldest first. Set by the grain.</param>
 /// <param name="CreatedAt">
-/// When the reader was created. Its scans cannot be backdated to before this time. Set by the grain. Null for a reader
-/// that was created by an older release.
+/// When the reader was created. Its scans cannot be backdated to before this time. Set by the grain.
 /// </param>
 /// <param name="Zone">
 /// The ID of the reader's zone. Null means the main zone for a new reader, and no change when a reader is saved again.

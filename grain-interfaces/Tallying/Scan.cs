@@ -24,7 +24,7 @@ namespace Actors.Tallying;
 /// </param>
 /// <param name="Zone">The ID of the reader's zone at the time of the scan. Null means the main zone.</param>
 /// <param name="Answer">
-/// What the door said. It is null for an undo or resolution, and for a scan of an older client until it is decided.
+/// What the door said. It is null for an undo or resolution, and for a scan that came without one until it is decided.
 /// </param>
 /// <param name="Override">The refusals that a supervisor waived for this entry, or null.</param>
 /// <param name="Terms">

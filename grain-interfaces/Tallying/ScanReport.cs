@@ -11,8 +11,10 @@ namespace Actors.Tallying;
 /// For an undo, the ID of the scan to cancel, which must be from the same reader. For a conflict resolution, the ID of
 /// the conflicting scan.
 /// </param>
-/// <param name="Problem">For a refused scan, the reason why the reader page rejected the QR code.</param>
-/// <param name="Answer">What the door said or <see cref="ScanAnswer.Ask"/>. Null if the client does not report it.</param>
+/// <param name="Answer">
+/// What the door said or <see cref="ScanAnswer.Ask"/>. Null if the client does not report it. A refused scan must have
+/// one.
+/// </param>
 /// <param name="Zone">The zone for which the page decided the scan, or null if the client does not report it.</param>
 /// <param name="Override">The refusals to waive, or null. They are ignored unless the reader is a supervisor.</param>
 /// <param name="Resent">
@@ -27,7 +29,6 @@ public sealed record ScanReport(
     bool Offline = false,
     TallyEventType Type = TallyEventType.Seen,
     Guid? RelatedEventId = null,
-    ScanOutcome Problem = ScanOutcome.Unconfirmed,
     ScanAnswer? Answer = null,
     string? Zone = null,
     ScanAnswer[]? Override = null,

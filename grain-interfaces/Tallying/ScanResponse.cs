@@ -5,12 +5,8 @@ namespace Actors.Tallying;
 /// The scan's position in the scan log, or null if an earlier call had already stored the scan.
 /// </param>
 /// <param name="Returning">Whether the scan admits an attendee who had entered the zone before.</param>
-/// <param name="WrongDirection">
-/// Whether the scan was rejected as an entry at an exit-only reader, or an exit at an entry-only reader.
-/// </param>
 /// <param name="Stored">
-/// The scan as it was stored, with its answer, zone, time and terms. Null if a silo of version
-/// 0.1.0 decided it.
+/// The scan as it was stored, with its answer, zone, time and terms. Null if its ID belongs to another certificate.
 /// </param>
 /// <param name="Certificate">
 /// The certificate's current state without its data, or null if it was not looked up or is not in this campaign.
@@ -21,7 +17,6 @@ public sealed record ScanResponse(
     ScanDecision Decision,
     long? Place,
     bool Returning = false,
-    bool WrongDirection = false,
     Scan? Stored = null,
     CertificateChange? Certificate = null,
     EntryConflict[]? Opened = null

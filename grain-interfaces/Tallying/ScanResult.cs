@@ -1,17 +1,15 @@
 namespace Actors.Tallying;
 
 /// <summary>The result of one uploaded scan.</summary>
-/// <param name="Outcome">
-/// The outcome. If it is <see cref="ScanOutcome.Unconfirmed"/>, the client must keep the scan and retry.
+/// <param name="Summary">
+/// The scan's answer and effect. Null if the certificate grain failed or timed out: the client must then keep the scan
+/// and retry.
 /// </param>
 /// <param name="First">The scan that counts as the attendee's check-in, or null if there is none.</param>
 /// <param name="Returning">Whether the scan admits an attendee who had entered the zone before.</param>
-/// <param name="WrongDirection">
-/// Whether the scan was rejected as an entry at an exit-only reader, or an exit at an entry-only reader.
-/// </param>
 /// <param name="Stored">
-/// The scan as it was stored, with its answer, zone, time and terms. Null if it is unconfirmed, or if a silo of version
-/// 0.1.0 decided it.
+/// The scan as it was stored, with its answer, zone, time and terms. Null if it is unconfirmed, if its ID belongs to
+/// another certificate, or if it was sent again after a recovery and needed no write.
 /// </param>
 /// <param name="Certificate">
 /// The certificate's current state without its data, or null if it was not looked up or is not in this campaign.
@@ -21,12 +19,14 @@ namespace Actors.Tallying;
 [GenerateSerializer, Immutable, Alias("actors.tallying.scan-result")]
 public sealed record ScanResult(
     Guid EventId,
-    ScanOutcome Outcome,
+    ScanSummary? Summary,
     FirstScan? First,
     bool Returning = false,
-    bool WrongDirection = false,
     Scan? Stored = null,
     CertificateChange? Certificate = null,
     Guid? BarcodeOwner = null,
     bool IsQrText = false
-);
+)
+{
+    public bool IsConfirmed => Summary is not null;
+}

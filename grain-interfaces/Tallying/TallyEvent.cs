@@ -17,7 +17,7 @@ namespace Actors.Tallying;
 /// <param name="Offline">Whether the reader page decided the scan locally, without a response from the API.</param>
 /// <param name="Gate">The reader's gate when the scan was received, or null if it had none.</param>
 /// <param name="Zone">The ID of the zone. Null means the main zone.</param>
-/// <param name="Answer">What the door said. Null for other events than scans, and if an older silo listed the event.</param>
+/// <param name="Answer">What the door said. Null for other events than scans.</param>
 /// <param name="Override">The refusals that a supervisor waived, or null.</param>
 /// <param name="Terms">See <see cref="Scan.Terms"/>.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.event")]
@@ -28,7 +28,7 @@ public sealed record TallyEvent(
     Guid ReaderId,
     string ReaderName,
     TallyEventType Type,
-    ScanOutcome Outcome,
+    ScanEffect Effect,
     DateTimeOffset Time,
     DateTimeOffset ReaderTime,
     DateTimeOffset ReceivedAt,
@@ -44,6 +44,8 @@ public sealed record TallyEvent(
 )
 {
     public string ZoneId => Zone ?? Tallying.Zone.MainId;
+
+    public ScanSummary Summary => ScanSummary.Create(Type, Answer, Effect, Terms);
 
     /// <summary>
     /// What the event adds to its zone's counts, or null. It is set only by a read of the scan log, and is not sent to

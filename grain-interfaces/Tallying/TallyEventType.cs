@@ -25,13 +25,9 @@ public enum TallyEventType
     Refused = 5,
 
     /// <summary>
-    /// The certificate was revoked. Lists of scan events omit this type, because readers get revocations from
-    /// <see cref="CertificateChanges"/>.
+    /// The certificate was revoked or blocked. Lists of scan events omit this type, because readers get both
+    /// from <see cref="CertificateChanges"/>.
     /// </summary>
-    /// <remarks>
-    /// With the outcome <see cref="ScanOutcome.Unchanged"/>, the row instead marks a block, or corrects the counts of
-    /// scans that version 0.1.0 stored. It has this type because silos of that version already omit it from their lists.
-    /// </remarks>
     Revoked = 6,
 
     /// <summary>

@@ -5,13 +5,18 @@ namespace Actors.Tallying;
 /// <summary>The metrics for tallying.</summary>
 public sealed class TallyingInstruments
 {
+    private const string UnconfirmedLabel = "Unconfirmed";
+
+    private readonly Counter<long> _scans;
+
     public TallyingInstruments(IMeterFactory meters)
     {
         var meter = meters.Create("Actors.Tallying");
-        Scans = meter.CreateCounterAtZero(
+        var refusals = Enum.GetValues<ScanAnswer>().Where(answer => answer.IsRefusal());
+        _scans = meter.CreateCounterAtZero(
             "actors.tallying.scans",
-            "Scans processed, by outcome.",
-            Enum.GetNames<ScanOutcome>()
+            "Scans processed, by refusal or else by effect.",
+            [UnconfirmedLabel, .. refusals.Select(refusal => refusal.ToString()), .. Enum.GetNames<ScanEffect>()]
         );
         Conflicts = meter.CreateCounterAtZero("actors.tallying.conflicts", "Offline scan conflicts sent to readers.");
         Pushes = meter.CreateCounterAtZero("actors.tallying.pushes", "Batches of events pushed to readers.");
@@ -22,8 +27,6 @@ public sealed class TallyingInstruments
         ScansPerBatch = meter.CreateHistogram<int>("actors.tallying.sync.size", "{scan}", "Scans per uploaded batch.");
     }
 
-    public Counter<long> Scans { get; }
-
     public Counter<long> Conflicts { get; }
 
     public Counter<long> Pushes { get; }
@@ -31,4 +34,15 @@ public sealed class TallyingInstruments
     public Counter<long> CapacityReached { get; }
 
     public Histogram<int> ScansPerBatch { get; }
+
+    /// <param name="summary">See <see cref="ScanResult.Summary"/>.</param>
+    public void CountScan(ScanSummary? summary) =>
+        _scans.Increment(
+            summary switch
+            {
+                null => UnconfirmedLabel,
+                { Answer: { } answer } when answer.IsRefusal() => answer.ToString(),
+                { Effect: var effect } => effect.ToString(),
+            }
+        );
 }

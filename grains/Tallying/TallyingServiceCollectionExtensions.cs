@@ -20,8 +20,6 @@ internal static class TallyingServiceCollectionExtensions
         services.AddSingleton<GossipService>();
         services.AddHostedService(provider => provider.GetRequiredService<GossipService>());
         services.AddHostedService<AttendanceIndexer>();
-        services.AddHostedService<LegacyScanMigrator>();
-        services.AddHostedService<ScanLogSplitter>();
         return services.AddHostedService<LogRetention>();
     }
 
@@ -39,8 +37,6 @@ internal static class TallyingServiceCollectionExtensions
             .AddSingleton<BarcodeStore>()
             .AddSingleton<CampaignStore>()
             .AddSingleton<CampaignOverviewStore>()
-            .AddSingleton<ListMigration>()
-            .AddHostedService(provider => provider.GetRequiredService<ListMigration>())
             .AddSingleton<AttendanceStore>()
             .AddSingleton<ConflictStore>()
             .AddSingleton<AttendanceBacklog>()

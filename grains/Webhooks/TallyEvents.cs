@@ -7,42 +7,28 @@ namespace Actors.Webhooks;
 internal sealed class TallyEvents(Tables tables, SkippedItemTracker skipped)
 {
     /// <summary>
-    /// The SQL condition that the attendee checked in before the row <c>e</c> with another of their certificates. The
-    /// test for a check-out finds the visits of version 0.1.0 that are not in the passage index yet.
+    /// The SQL condition that the attendee checked in before the row <c>e</c> with another of their certificates.
     /// </summary>
     private static readonly string s_hasEarlierVisitSql = $"""
         EXISTS (SELECT 1 FROM tally_replacement r CROSS JOIN tally_event earlier
           WHERE r.replacement = coalesce(
               (SELECT replacement FROM tally_replacement own WHERE own.certificate = e.certificate), e.certificate)
             AND earlier.certificate IN (r.certificate, r.replacement) AND earlier.certificate <> e.certificate
-            AND earlier.id < e.id
-            AND (earlier.passage = {PassageSql.Entry}
-              OR (earlier.zone IS NULL AND earlier.outcome = {(int)ScanOutcome.Left})))
+            AND earlier.id < e.id AND earlier.passage = {PassageSql.Entry})
         """;
 
     /// <summary>Returns a text that changes with every commit to the scan log.</summary>
     public ValueTask<string?> GetLogVersionAsync(CancellationToken cancellationToken) =>
         tables.FindAsync<string>(ScanLogCounters.SelectVersionSql, parameters: null, cancellationToken);
 
-    /// <summary>
-    /// Lists the campaigns that have scans after a webhook's cursor. The query jumps from campaign to campaign in the
-    /// index (a skip scan), instead of reading every row.
-    /// </summary>
+    /// <summary>Lists the campaigns that have scans after a webhook's cursor.</summary>
     public ValueTask<ImmutableArray<UnreadScans>> ListUnreadAsync(string hook, CancellationToken cancellationToken) =>
         tables.ListAsync<UnreadScans>(
-            """
-            WITH RECURSIVE found (campaign) AS (
-              SELECT min(campaign) FROM tally_event
-              UNION ALL SELECT (SELECT min(campaign) FROM tally_event e WHERE e.campaign > found.campaign)
-              FROM found WHERE found.campaign IS NOT NULL)
-            SELECT * FROM (
-              SELECT found.campaign,
-                coalesce((SELECT place FROM webhook_cursor c
-                  WHERE c.hook = w.id AND c.campaign = found.campaign AND c.place > w.tally_cursor),
-                  w.tally_cursor) AS after,
-                (SELECT max(id) FROM tally_event e WHERE e.campaign = found.campaign) AS up_to
-              FROM webhook w CROSS JOIN found WHERE w.id = @hook) AS part
-            WHERE part.up_to > part.after
+            $"""
+            SELECT ends.campaign, coalesce(c.place, 0) AS after, ends.place AS up_to
+            FROM webhook w CROSS JOIN ({TallyLog.SelectCampaignEndsSql}) AS ends
+            LEFT JOIN webhook_cursor c ON c.hook = w.id AND c.campaign = ends.campaign
+            WHERE w.id = @hook AND ends.place > coalesce(c.place, 0)
             """,
             new { hook },
             cancellationToken
@@ -96,8 +82,7 @@ internal sealed class TallyEvents(Tables tables, SkippedItemTracker skipped)
               (SELECT data FROM tally_certificate c WHERE c.certificate = e.certificate) AS data
             FROM tally_event e WHERE campaign = @Campaign AND id > @After AND id <= @UpTo
               AND (related_event IS NULL OR type = {PassageSql.Undo})
-              AND (conflicts IS NOT NULL OR outcome = {(int)ScanOutcome.First}
-                OR (type = {PassageSql.Entry} AND counts IS NOT NULL) OR {OpenedConflicts.LegacyCandidateSql})
+              AND (conflicts IS NOT NULL OR (type = {PassageSql.Entry} AND counts IS NOT NULL))
             ORDER BY id LIMIT @limit
             """,
             new
@@ -151,7 +136,7 @@ internal sealed class TallyEvents(Tables tables, SkippedItemTracker skipped)
             events.Add(WebhookEvent.Create(WebhookEventTypes.FirstEntry, $"{scan.EventId}", recorded, payload));
         }
 
-        foreach (var conflict in OpenedConflicts.GetAll(row))
+        foreach (var conflict in row.OpenedConflicts)
         {
             var payload = new
             {
@@ -172,10 +157,8 @@ internal sealed class TallyEvents(Tables tables, SkippedItemTracker skipped)
 
     /// <summary>Returns whether the row added an entry, and the certificate had none in any zone.</summary>
     private static bool IsFirstEntryOfCertificate(TallyRow row) =>
-        row.State is null
-            ? row.Decision.Outcome == ScanOutcome.First && !row.IsReturn
-            : row is { Scan.Type: TallyEventType.Seen, Counts.Entries: > 0 }
-                && row.State.Zones.Sum(visit => visit.Entries) == 1;
+        row is { Scan.Type: TallyEventType.Seen, Counts.Entries: > 0 }
+        && row.State!.Zones.Sum(visit => visit.Entries) == 1;
 
     /// <summary>
     /// A scan in a webhook payload. The reader is identified by name, because its UUID is a credential.

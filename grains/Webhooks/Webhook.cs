@@ -3,15 +3,11 @@ namespace Actors.Webhooks;
 /// <summary>A registered webhook: a row of the <c>webhook</c> table.</summary>
 /// <param name="Events">
 /// The subscribed event types, separated by spaces. A type that is limited to a campaign has the form
-/// <c>tally.conflict@gala</c>, so that a silo of version 0.1.0 sends nothing instead of every campaign's events.
+/// <c>tally.conflict@gala</c>.
 /// </param>
 /// <param name="Email">The email address that is notified if the webhook is disabled after repeated failures.</param>
 /// <param name="Site">
 /// The base URL of this Actors installation. The failure email uses it to link to the console.
-/// </param>
-/// <param name="TallyCursor">
-/// The position up to which the scan log of every campaign needs no processing. Only version 0.1.0 advances it. The
-/// table <c>webhook_cursor</c> holds the progress beyond it.
 /// </param>
 /// <param name="Version">The concurrency token, incremented on every change by staff and by erasures.</param>
 /// <param name="Failures">The number of consecutive failed attempts.</param>
@@ -24,7 +20,6 @@ public sealed record Webhook(
     string Email,
     string Secret,
     string Site,
-    long TallyCursor = 0,
     bool Enabled = true,
     int Version = 0,
     int Failures = 0,

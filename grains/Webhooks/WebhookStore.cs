@@ -1,3 +1,5 @@
+using Actors.Tallying;
+
 namespace Actors.Webhooks;
 
 /// <summary>Stores the registered webhooks. Update methods return false if the webhook does not exist.</summary>
@@ -19,7 +21,7 @@ public sealed class WebhookStore(Tables tables, SecretCipher cipher)
 
     private const int AdvisoryLockId = 16;
     private const string SelectWebhooksSql = """
-        SELECT id, name, url, events, email, secret, site, tally_cursor, enabled, version, failures, retry_at,
+        SELECT id, name, url, events, email, secret, site, enabled, version, failures, retry_at,
           previous_secret, previous_secret_expires_at
         FROM webhook
         """;
@@ -50,9 +52,8 @@ public sealed class WebhookStore(Tables tables, SecretCipher cipher)
             $"""
             {tables.AdvisoryLockSql(AdvisoryLockId)}
             {BuildSkipScansSql(canAddSql)}
-            INSERT INTO webhook (id, name, url, events, email, secret, site, tally_cursor)
-            SELECT @Id, @Name, @Url, @Events, @Email, @Secret, @Site, ({LogPositionCounter.ScanLog.SelectSql})
-            WHERE {canAddSql}
+            INSERT INTO webhook (id, name, url, events, email, secret, site)
+            SELECT @Id, @Name, @Url, @Events, @Email, @Secret, @Site WHERE {canAddSql}
             """,
             Protect(hook),
             cancellationToken
@@ -68,9 +69,7 @@ public sealed class WebhookStore(Tables tables, SecretCipher cipher)
         await tables.WriteAsync(
             $"""
             {BuildSkipScansSql("EXISTS (SELECT 1 FROM webhook WHERE id = @Id AND events NOT LIKE '%tally.%')")}
-            UPDATE webhook SET name = @Name, url = @Url, events = @Events, email = @Email, {ResetBackoffSql},
-              tally_cursor = CASE WHEN events LIKE '%tally.%' THEN tally_cursor
-                ELSE ({LogPositionCounter.ScanLog.SelectSql}) END
+            UPDATE webhook SET name = @Name, url = @Url, events = @Events, email = @Email, {ResetBackoffSql}
             WHERE id = @Id
             """,
             Protect(hook),
@@ -159,13 +158,13 @@ public sealed class WebhookStore(Tables tables, SecretCipher cipher)
     }
 
     /// <summary>
-    /// Returns a statement that moves the cursors of the webhook <c>@Id</c> to the end of each campaign that has its own
-    /// counter. The column <c>tally_cursor</c> does that for the shared counter.
+    /// Returns a statement that moves the cursors of the webhook <c>@Id</c> to the end of each campaign's log. A
+    /// campaign without scans needs no cursor, because it is read from its start.
     /// </summary>
     private static string BuildSkipScansSql(string condition) =>
         $"""
             INSERT INTO webhook_cursor (hook, campaign, place)
-            SELECT @Id, campaign, place FROM ({ScanLogCounters.SelectCampaignsSql}) AS counter WHERE {condition}
+            SELECT @Id, campaign, place FROM ({TallyLog.SelectCampaignEndsSql}) AS ends WHERE {condition}
             ON CONFLICT (hook, campaign) DO UPDATE SET place = excluded.place;
             """;
 

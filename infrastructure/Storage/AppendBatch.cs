@@ -28,8 +28,8 @@ public sealed record AppendBatch(
 )
 {
     /// <summary>
-    /// The campaign of all the rows, in a batch for the scan log. On PostgreSQL, the campaign's own counter then replaces
-    /// <see cref="Counter"/> once that is split (see <see cref="ScanLogCounters"/>).
+    /// The campaign of all the rows, in a batch for the scan log. On PostgreSQL, the campaign's own counter replaces
+    /// <see cref="Counter"/> (see <see cref="ScanLogCounters"/>).
     /// </summary>
     public string? Campaign { get; init; }
 

@@ -64,7 +64,7 @@ public static class SqliteWriter
             "North",
             Answer: ScanAnswer.Left
         );
-        var decision = new ScanDecision(ScanOutcome.Left, first, Displaced: null);
+        var decision = new ScanDecision(ScanEffect.CheckedOut, first, Displaced: null);
         return new TallyRow(Guid.NewGuid(), 1, scan, decision, AdmissionFold.Create([scan]).State);
     }
 }

@@ -367,13 +367,13 @@ internal sealed class AttendanceService(
         });
 
     /// <summary>
-    /// Returns whether a row only corrects counts, or removes a passage that was moved to a replacement.
+    /// Returns whether a row only records a block, or removes a passage that was moved to a replacement.
     /// </summary>
     private static bool IsBookkeeping(TallyRow row, AttendeeHistory history) =>
         row.Scan switch
         {
             { Type: TallyEventType.Undo, RelatedEventId: { } target } => history.IsMoved(target),
-            { Type: TallyEventType.Revoked } => row.Decision.Outcome == ScanOutcome.Unchanged,
+            { Type: TallyEventType.Revoked } => !row.IsRevocation,
             _ => false,
         };
 
@@ -387,7 +387,7 @@ internal sealed class AttendanceService(
             scan.Time,
             scan.ReceivedAt,
             isCopy ? "moved" : WireNames.Format(scan.Type),
-            WireNames.Format(row.Decision.Outcome),
+            ScanOutcomes.Format(row.Summary),
             isCopy ? "" : scan.ReaderName,
             scan.Gate,
             scan.Offline,
@@ -396,7 +396,10 @@ internal sealed class AttendanceService(
             scan.ZoneId,
             scan.Answer is { } answer ? WireNames.Format(answer) : null,
             scan.Override?.Select(refusal => WireNames.Format(refusal)).ToList()
-        );
+        )
+        {
+            Effect = row.Decision.Effect,
+        };
     }
 
     /// <remarks>The certificate grain rejects the undo of a scan that retention may already have affected.</remarks>

@@ -28,4 +28,8 @@ public sealed record ScanLine(
     string Zone,
     string? Answer,
     IReadOnlyList<string>? Override
-);
+)
+{
+    /// <summary>What the event changed when it was received. Only the console reads it.</summary>
+    internal ScanEffect Effect { get; init; }
+}

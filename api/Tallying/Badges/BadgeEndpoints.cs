@@ -54,7 +54,7 @@ internal static class BadgeEndpoints
         return Results.File(pdf, "application/pdf", parts > 1 ? $"{slug}-codes-{part}.pdf" : $"{slug}-codes.pdf");
     }
 
-    /// <summary>Returns null if no certificate is selected. An empty value selects none, as in 0.1.0.</summary>
+    /// <summary>Returns null if no certificate is selected. An empty value selects none.</summary>
     private static Guid[]? ParseCertificates(string[] values)
     {
         Guid[] certificates = [.. values.Where(value => !string.IsNullOrEmpty(value)).Select(ParseCertificate)];

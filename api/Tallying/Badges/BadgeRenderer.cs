@@ -6,7 +6,7 @@ namespace Actors.Api.Tallying;
 internal sealed class BadgeRenderer(
     IGrainFactory grains,
     HolderStore holders,
-    EntryRulesService entryRules,
+    EntryRulesLookup entryRules,
     FontLibrary fonts,
     OrganisationProvider organisation
 )
@@ -51,7 +51,7 @@ internal sealed class BadgeRenderer(
             return null;
         }
 
-        var rules = await entryRules.FindRulesAsync(slug);
+        var rules = await entryRules.GetCurrentAsync(slug);
         return new EventBadges(campaign.Name, rules, organisation, organisation.Current.DefaultLanguage);
     }
 

@@ -4,7 +4,7 @@ namespace Actors.Api.Tallying;
 internal sealed class BadgeService(
     BadgeRenderer renderer,
     HolderStore holders,
-    EntryRulesService entryRules,
+    EntryRulesLookup entryRules,
     BulkLimiter limiter,
     ActionLimiter actions,
     PollCache cache,
@@ -26,7 +26,7 @@ internal sealed class BadgeService(
     )
     {
         await AuthorizeAndGetEventAsync(caller, slug);
-        var rules = await entryRules.FindRulesAsync(slug);
+        var rules = await entryRules.GetCurrentAsync(slug);
         var printable = await cache.ReadAsync<int>(
             caller,
             (nameof(BadgeService), slug),
@@ -34,7 +34,7 @@ internal sealed class BadgeService(
             cancel => holders.CountAsync(slug, since: null, cancel).AsTask(),
             cancellationToken
         );
-        return (printable, rules?.Types ?? []);
+        return (printable, rules.Types);
     }
 
     /// <summary>Draws the first badges of a print run, and checks all of them for missing fonts and cut text.</summary>

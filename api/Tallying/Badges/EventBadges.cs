@@ -1,10 +1,9 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>Decides what the badges of one event show, and in which order they are printed.</summary>
-/// <param name="rules">The event's entry rules, or null if they are not available.</param>
 internal sealed class EventBadges(
     string eventName,
-    EntryRules? rules,
+    EntryRules rules,
     OrganisationProvider organisation,
     Language language
 )
@@ -32,7 +31,7 @@ internal sealed class EventBadges(
         // A name that begins with the surname, or is written without a space, stays in one piece.
         var (given, surname, full) = holder.PersonName;
         var isSplit = given.Length > 0 && full.StartsWith($"{given} ", StringComparison.Ordinal);
-        var type = rules?.FindType(holder.Type);
+        var type = rules.FindType(holder.Type);
         return new BadgeContent(
             isSplit ? given : full,
             isSplit ? surname : "",
@@ -52,7 +51,7 @@ internal sealed class EventBadges(
     /// </summary>
     private string GetCategory(Holder holder, TicketType? type)
     {
-        if (rules is null || type is null)
+        if (type is null)
         {
             return holder.Category.Length > 0 ? holder.Category : holder.Type ?? "";
         }
@@ -66,7 +65,7 @@ internal sealed class EventBadges(
         var key = type?.Id ?? "";
         if (!_datesByType.TryGetValue(key, out var dates))
         {
-            dates = rules is null ? "" : BadgeDates.Format(rules, type, language);
+            dates = BadgeDates.Format(rules, type, language);
             _datesByType[key] = dates;
         }
 

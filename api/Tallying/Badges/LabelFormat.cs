@@ -18,7 +18,7 @@ internal sealed record LabelFormat(
 {
     public const double PointsPerMillimetre = 72 / 25.4;
 
-    /// <summary>The format of API requests that name none. It stays as in 0.1.0, because clients have that paper.</summary>
+    /// <summary>The format of API requests that name none. Clients have that paper, so it is fixed.</summary>
     public const string ApiDefault = "badge";
 
     private const int MaxLabelsPerFile = 2_000;

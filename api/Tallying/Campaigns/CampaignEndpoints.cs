@@ -105,7 +105,7 @@ internal static class CampaignEndpoints
     private static async Task<IResult> CreateAsync(
         Caller caller,
         TallyService tally,
-        EntryRulesService rules,
+        EntryRulesLookup rules,
         SaveCampaign body
     )
     {
@@ -116,7 +116,7 @@ internal static class CampaignEndpoints
     private static async Task<CampaignResponse> SaveAsync(
         Caller caller,
         TallyService tally,
-        EntryRulesService rules,
+        EntryRulesLookup rules,
         string slug,
         SaveCampaign body
     ) => await ToResponseAsync(await tally.SaveCampaignAsync(caller, slug, body), rules);
@@ -124,7 +124,7 @@ internal static class CampaignEndpoints
     private static async Task<CampaignResponse> GetAsync(
         Caller caller,
         TallyService tally,
-        EntryRulesService rules,
+        EntryRulesLookup rules,
         string slug
     ) => await ToResponseAsync(await tally.GetCampaignAsync(caller, slug), rules);
 
@@ -138,7 +138,7 @@ internal static class CampaignEndpoints
     private static async Task<IResult> RotateKeyAsync(
         Caller caller,
         TallyService tally,
-        EntryRulesService rules,
+        EntryRulesLookup rules,
         string slug
     )
     {
@@ -220,21 +220,21 @@ internal static class CampaignEndpoints
             ? static reader => reader
             : static reader => ReaderRules.GetPublicId(reader);
 
-    private static async Task<CampaignResponse> ToResponseAsync(CampaignInfo campaign, EntryRulesService service)
+    private static async Task<CampaignResponse> ToResponseAsync(CampaignInfo campaign, EntryRulesLookup lookup)
     {
-        var rules = await service.FindRulesAsync(campaign.Slug);
+        var rules = await lookup.GetCurrentAsync(campaign.Slug);
         return new CampaignResponse(
             campaign.Slug,
             campaign.Name,
             [.. campaign.Keys.Select(key => key.KeyId)],
-            rules?.Zones[0].Capacity ?? campaign.Capacity,
+            rules.Zones[0].Capacity ?? campaign.Capacity,
             campaign.Doors?.Gates ?? [],
             campaign.Doors?.ReadableMetadata,
             campaign.Doors?.OfflineRoster,
-            rules?.Event.TimeZone,
-            rules?.Event.StartDate,
-            rules?.Event.EndDate,
-            rules?.Event.Place,
+            rules.Event.TimeZone,
+            rules.Event.StartDate,
+            rules.Event.EndDate,
+            rules.Event.Place,
             campaign.Doors?.OfflineGuessableBarcodes is true
         );
     }
@@ -249,7 +249,7 @@ internal static class CampaignEndpoints
             tallied.ReaderTime,
             tallied.ReceivedAt,
             WireNames.Format(tallied.Type),
-            WireNames.Format(tallied.Outcome),
+            ScanOutcomes.Format(tallied.Summary),
             tallied.Offset.TotalSeconds,
             tallied.RelatedEventId,
             tallied.WinnerEventId,
@@ -270,8 +270,8 @@ internal static class CampaignEndpoints
             conflict.First.ReaderName,
             conflict.First.Time,
             conflict.ResolvedAt,
-            WireNames.Format(conflict.Reason ?? ScanAnswer.Duplicate),
-            conflict.Zone ?? Zone.MainId
+            WireNames.Format(conflict.Reason),
+            conflict.Zone
         );
 
     public static CertificateView ToResponse((CertificateInfo Certificate, CertificateLink? Link) found) =>
@@ -296,10 +296,7 @@ internal static class CampaignEndpoints
 /// <summary>A campaign and its settings.</summary>
 /// <param name="Keys">The IDs of its signing keys, oldest first.</param>
 /// <param name="Capacity">The capacity of the zone <c>main</c>, or null if none is set.</param>
-/// <param name="TimeZone">
-/// The IANA time zone. If no silo can provide the entry rules, such as during an upgrade from version 0.1.0, the time
-/// zone, the dates and the place are null.
-/// </param>
+/// <param name="TimeZone">The IANA time zone.</param>
 /// <param name="OfflineGuessableBarcodes">Whether readers may check short barcodes offline.</param>
 public sealed record CampaignResponse(
     string Slug,
@@ -309,7 +306,7 @@ public sealed record CampaignResponse(
     IReadOnlyList<string> Gates,
     IReadOnlyList<string>? ReadableMetadata,
     bool? OfflineRoster,
-    string? TimeZone,
+    string TimeZone,
     DateOnly? StartDate,
     DateOnly? EndDate,
     string? Place,

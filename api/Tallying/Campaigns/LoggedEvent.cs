@@ -15,7 +15,7 @@ namespace Actors.Api.Tallying;
 /// door refused by itself) or <c>reorder</c> (an entry that was uploaded late turned a later one into a conflict).
 /// </param>
 /// <param name="Outcome">
-/// The effect of the event when it was received, in the words of version 0.1.0. It never changes.
+/// The effect of the event when it was received, in the words of <c>/pointage/</c>. It never changes.
 /// </param>
 /// <param name="Offset">
 /// How many seconds the reader's clock was behind the server's when the event was uploaded.

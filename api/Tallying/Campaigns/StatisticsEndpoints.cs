@@ -45,16 +45,12 @@ internal static class StatisticsEndpoints
     private static string FormatCsv(CampaignStatistics counts)
     {
         var csv = new StringBuilder("start,seen,entries,exits,refused,inside\r\n");
-
-        // A silo of version 0.1.0 does not report the occupancy of an interval. Calculate it from the current one.
-        var inside = counts.Counters.Inside - counts.Quarters.Sum(quarter => quarter.Entries - quarter.Exits);
         foreach (var quarter in counts.Quarters)
         {
-            inside = quarter.Inside ?? inside + quarter.Entries - quarter.Exits;
             var start = $"{quarter.Start:yyyy-MM-ddTHH:mm:ssZ}";
             csv.Append(
                 CultureInfo.InvariantCulture,
-                $"{start},{quarter.Seen},{quarter.Entries},{quarter.Exits},{quarter.Refused},{inside}\r\n"
+                $"{start},{quarter.Seen},{quarter.Entries},{quarter.Exits},{quarter.Refused},{quarter.Inside}\r\n"
             );
         }
 
@@ -65,9 +61,9 @@ internal static class StatisticsEndpoints
         new(
             Cursors.Format(counts.Cursor),
             counts.Seen,
-            counts.Outcomes.Where(o => o.Outcome == ScanOutcome.First).Sum(o => o.Count),
+            counts.Scans.Where(count => count.Summary.Effect == ScanEffect.CheckedIn).Sum(count => count.Count),
             counts.Reordered,
-            counts.Outcomes.ToDictionary(o => WireNames.Format(o.Outcome), o => o.Count, StringComparer.Ordinal),
+            CountByOutcome(counts.Scans),
             [
                 .. counts.Readers.Select(r => new ReaderStatistics(
                     readerId(r.ReaderId),
@@ -87,19 +83,17 @@ internal static class StatisticsEndpoints
             GetZoneStatistics(counts.Counters)
         );
 
-    private static Dictionary<string, ZoneStatistics> GetZoneStatistics(CampaignCounters counters)
-    {
-        if (counters.Zones is not { } zones)
-        {
-            // A silo of version 0.1.0 counts only the main zone.
-            return new() { [Zone.MainId] = new(counters.Inside, counters.Entries, counters.Exits, counters.Capacity) };
-        }
-
-        return zones.ToDictionary(
+    private static Dictionary<string, ZoneStatistics> GetZoneStatistics(CampaignCounters counters) =>
+        counters.Zones.ToDictionary(
             zone => zone.Zone,
             zone => new ZoneStatistics(zone.GetInsideAt(counters.CountedAt), zone.Entries, zone.Exits, zone.Capacity)
         );
-    }
+
+    private static Dictionary<string, long> CountByOutcome(IEnumerable<ScanCount> counts) =>
+        counts
+            .GroupBy(count => ScanOutcomes.From(count.Summary), count => count.Count)
+            .OrderBy(outcome => outcome.Key)
+            .ToDictionary(outcome => WireNames.Format(outcome.Key), outcome => outcome.Sum(), StringComparer.Ordinal);
 }
 
 /// <summary>The scan statistics of a campaign.</summary>

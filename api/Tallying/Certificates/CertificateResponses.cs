@@ -22,7 +22,7 @@ internal static class CertificateResponses
             change.Blocked,
             change.Note,
             change.Revision,
-            // Empty data makes a page of version 0.1.0 drop the name that it has read from the QR code.
+            // Empty data makes a reader drop the name that it has read from the QR code.
             content.HasNames || change.Erased
                 ? ToDictionary(change.Data)
                 : null,

@@ -31,13 +31,6 @@ internal sealed class CodeMailer(
         var contexts = new Dictionary<string, TicketContext>();
         foreach (var mail in requested)
         {
-            // An earlier version saved templates without checking them.
-            if (HasUnknownPlaceholder(mail.Template))
-            {
-                await mails.MarkFailedAsync(mail, CodeMail.InvalidTemplateError, cancellationToken);
-                continue;
-            }
-
             try
             {
                 await EnqueueAsync(mail, await GetContextAsync(mail.Template.Campaign, contexts), cancellationToken);
@@ -58,9 +51,6 @@ internal sealed class CodeMailer(
         await mails.SyncWithQueueAsync(requested.Select(mail => mail.Holder.Id), cancellationToken);
     }
 
-    private static bool HasUnknownPlaceholder(CodeMailTemplate template) =>
-        (TicketPlaceholders.FindUnknown(template.Subject) ?? TicketPlaceholders.FindUnknown(template.Text)) is not null;
-
     private async Task<TicketContext> GetContextAsync(string campaign, Dictionary<string, TicketContext> loaded)
     {
         if (!loaded.TryGetValue(campaign, out var context))
@@ -78,12 +68,6 @@ internal sealed class CodeMailer(
         var (holder, queueId, address, template) = requested;
         var recipient = MailAddresses.Parse(address);
         var id = queueId.Split('>')[0];
-        if (queueId != $"{id}>{recipient.Address.ToLowerInvariant()}")
-        {
-            // The mail queue appends the address to the email's ID. The result must equal the stored queueId.
-            // Otherwise, the email could not be found in the queue and would appear pending forever.
-            throw new FormatException("An earlier version encoded this address differently. Send the email again.");
-        }
 
         // The template's site came from a request's Host header, so the configured address wins.
         var site = publicOptions.Url?.GetLeftPart(UriPartial.Authority) ?? template.Site;

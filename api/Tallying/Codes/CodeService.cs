@@ -186,7 +186,7 @@ internal sealed class CodeService(
         return await tickets.FindContextAsync(slug) ?? throw new ProblemException(TallyProblems.CampaignUnknown);
     }
 
-    /// <summary>Checks the saved message, which an earlier version or a changed event may make invalid.</summary>
+    /// <summary>Checks the saved message, which a changed event may make invalid.</summary>
     private async Task EnsureSavedMessageIsValidAsync(TicketContext context)
     {
         var saved = await mails.FindTemplateAsync(context.Campaign.Slug, CancellationToken.None)

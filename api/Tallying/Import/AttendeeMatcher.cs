@@ -136,8 +136,8 @@ internal sealed class AttendeeMatcher
             .SelectMany(candidate => candidate.Holder.Barcodes ?? [], (candidate, barcode) => (candidate, barcode))
             .ToLookup(pair => pair.barcode.Value, pair => pair.candidate);
 
-        // Earlier versions stored the barcode as the ticket number. Prefer a certificate that was replaced: it is
-        // revoked and so keeps that clear copy, which must not become a valid barcode of its replacement.
+        // An earlier import may have used the barcode as the ticket number. Prefer a certificate that was replaced: it
+        // is revoked and so keeps that clear copy, which must not become a valid barcode of its replacement.
         var byNumber = _known
             .Where(candidate => candidate.Key.TicketNumber.Length > 0 && !HasBarcode(candidate.Holder))
             .OrderBy(candidate => FindReplacement(candidate.Holder) is null)

@@ -104,7 +104,7 @@ internal sealed class BatchImport(
         var (campaign, body, expected) = row.Request!;
         var command = await body.ToCommandAsync(campaign, secrets, expected);
         var outcome = await grains.GetCertificateGrain(row.Id).SaveAsync(command with { IsImport = true });
-        if (TallyProblems.FromOutcome(command, outcome) is { } problem)
+        if (TallyProblems.FromOutcome(outcome) is { } problem)
         {
             Reject(new RefusedLine(row.Line, problem.Code, language.Translate(problem.Title)), isComplete: true);
             return;

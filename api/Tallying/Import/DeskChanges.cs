@@ -31,10 +31,7 @@ internal sealed class DeskChanges(ImportBaselines baselines, QuestionList questi
             [.. differences[ChangeOrigin.Unknown]],
             "differences",
             Translatable("Different, with no record of an earlier import"),
-            Translatable(
-                "These values were entered by hand or imported by an earlier version, so they may be corrections. "
-                    + "Which version applies?"
-            )
+            Translatable("These values were not imported, so they may be corrections. Which version applies?")
         );
         Resolve(
             [.. differences[ChangeOrigin.Desk]],

@@ -84,7 +84,7 @@ internal sealed class JsonBatchReader(string campaign, TimeZoneInfo zone, Charse
 
     /// <summary>
     /// Returns an error if a row's data seems to be misspelt or misplaced, because saving the row would empty the
-    /// certificate. Unknown properties beside <c>data</c> are ignored, as they were in version 0.1.0.
+    /// certificate. Unknown properties beside <c>data</c> are ignored.
     /// </summary>
     private static LocalizableText? GetMisplacedDataError(JsonElement item)
     {

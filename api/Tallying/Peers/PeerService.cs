@@ -122,7 +122,7 @@ internal sealed class PeerService(
                 ? await sync.RunAsync(reader, request, cancellationToken)
                 : new SyncOutcome(ReaderStatus.Unknown, []);
             var confirmed = outcome
-                .Results.Where(result => result.Outcome != ScanOutcome.Unconfirmed)
+                .Results.Where(result => result.IsConfirmed)
                 .DistinctBy(result => result.EventId)
                 .ToDictionary(result => result.EventId);
             foreach (var scan in batch)
@@ -133,7 +133,7 @@ internal sealed class PeerService(
                 }
                 else if (confirmed.TryGetValue(scan.EventId, out var scanResult))
                 {
-                    outcomes[scan.EventId] = WireNames.Format(scanResult.Outcome);
+                    outcomes[scan.EventId] = ScanOutcomes.Format(scanResult.Summary);
                 }
                 else
                 {

@@ -64,6 +64,6 @@ internal sealed class AdmissionCheckService(
     private async Task<long> CountInsideAsync(string slug, string zoneId, DateTimeOffset at)
     {
         var counters = await grains.GetCampaignGrain(slug).GetCountersAsync();
-        return counters?.Zones?.FirstOrDefault(count => count.Zone == zoneId)?.GetInsideAt(at) ?? 0;
+        return counters?.Zones.FirstOrDefault(count => count.Zone == zoneId)?.GetInsideAt(at) ?? 0;
     }
 }

@@ -10,22 +10,6 @@ internal sealed class EntryRulesService(IGrainFactory grains, AuditTrail audit)
         return await ReadAsync(slug);
     }
 
-    /// <summary>
-    /// Returns the rules of an existing campaign, or null if no silo can provide them. Silos of version 0.1.0 have no
-    /// rules, and features that worked with those silos must keep working. The caller checks the scope.
-    /// </summary>
-    public async Task<EntryRules?> FindRulesAsync(string slug)
-    {
-        try
-        {
-            return (await grains.GetEntryRulesGrain(slug).GetAsync()).GetCurrent();
-        }
-        catch (OrleansException)
-        {
-            return null;
-        }
-    }
-
     /// <summary>Creates or replaces a zone. The main zone keeps its capacity if the body has none.</summary>
     /// <returns>The rules after the change.</returns>
     public Task<EntryRules> SaveZoneAsync(Caller caller, string slug, string id, ZoneBody body) =>
@@ -35,7 +19,7 @@ internal sealed class EntryRulesService(IGrainFactory grains, AuditTrail audit)
             var saved = await ChangeAsync(slug, new EntryRulesChange(Zones: [zone]));
             if (zone.Id == Zone.MainId)
             {
-                // Clients and silos of version 0.1.0 know only the campaign's capacity.
+                // The campaign's capacity applies if the main zone has none, so it must not keep a former value.
                 await grains.GetCampaignGrain(slug).SetCapacityAsync(zone.Capacity);
             }
 
@@ -119,7 +103,7 @@ internal sealed class EntryRulesService(IGrainFactory grains, AuditTrail audit)
             throw new ProblemException(TallyProblems.CampaignUnknown);
         }
 
-        // Version 0.1.0 stored the capacity only in the campaign.
+        // The campaign's capacity applies if the main zone has none.
         var rules = (await grains.GetEntryRulesGrain(slug).GetAsync()).GetCurrent();
         var main = rules.Zones[0];
         return rules with

@@ -82,6 +82,6 @@ internal sealed class SampleEventContent(
             Ticket: new TicketChange(GetTicketType(index))
         );
         var outcome = await grains.GetCertificateGrain(sample.GetTicket(index)).SaveAsync(command);
-        return TallyProblems.FromOutcome(command, outcome) is { } problem ? throw new ProblemException(problem) : true;
+        return TallyProblems.FromOutcome(outcome) is { } problem ? throw new ProblemException(problem) : true;
     }
 }

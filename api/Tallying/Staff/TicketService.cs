@@ -159,10 +159,7 @@ internal sealed class TicketService(
         var response = await grains.GetCertificateGrain(certificate.Id).ScanAsync(scan);
         cache.Invalidate(caller);
 
-        // A silo of version 0.1.0 returns only the outcome.
-        var isFromOlderSilo = response.Stored is null && response.Decision.Outcome != ScanOutcome.Unknown;
-        var stored = isFromOlderSilo ? scan with { Answer = response.Decision.Outcome.ToAnswer() } : response.Stored;
-        if (stored is not { Answer: { } answer } || !IsSameAction(stored, scan))
+        if (response.Stored is not { Answer: { } answer } stored || !IsSameAction(stored, scan))
         {
             throw new ProblemException(TallyProblems.EventIdInUse);
         }

@@ -49,11 +49,12 @@ internal sealed class BarcodeScans(SyncRequest request, Dictionary<string, Guid?
             else if (owners.TryGetValue(barcode, out var owner))
             {
                 var result = remaining.Dequeue() with { IsQrText = QrTextHint.AppliesTo(barcode) };
-                merged.Add(result.Outcome == ScanOutcome.Unknown ? result : result with { BarcodeOwner = owner });
+                var isUnknown = result.Summary is { } summary && ScanOutcomes.From(summary) == ScanOutcome.Unknown;
+                merged.Add(isUnknown ? result : result with { BarcodeOwner = owner });
             }
             else
             {
-                merged.Add(new ScanResult(scan.EventId, ScanOutcome.Unconfirmed, First: null));
+                merged.Add(new ScanResult(scan.EventId, Summary: null, First: null));
             }
         }
 
@@ -67,7 +68,6 @@ internal sealed class BarcodeScans(SyncRequest request, Dictionary<string, Guid?
         {
             Type = TallyEventType.Refused,
             RelatedEventId = null,
-            Problem = ScanOutcome.Unknown,
             Answer = ScanAnswer.Unknown,
             Override = null,
         };

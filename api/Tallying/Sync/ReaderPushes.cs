@@ -25,7 +25,7 @@ internal sealed class ReaderPushes(
 
     /// <summary>
     /// The SignalR messages for each push. All readers of a campaign receive the same push, so it is serialised once
-    /// for protocol 2, and once for each zone that has older pages.
+    /// for protocol 2, and once for each zone that has clients of protocol 1.
     /// </summary>
     private static readonly ConditionalWeakTable<
         EventsPush,

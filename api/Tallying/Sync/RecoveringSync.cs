@@ -112,7 +112,7 @@ internal sealed partial class RecoveringSync(
         var epoch = await epochs.RefreshAsync(cancellationToken);
         var oldest = await store.GetOldestRecoverableTimeAsync(cancellationToken);
         var ids = request.Scans.Select(scan => scan.EventId);
-        var logged = await store.FindOutcomesAsync(readerId, ids, cancellationToken);
+        var logged = await store.FindSummariesAsync(readerId, ids, cancellationToken);
         var scans = request.Scans.ToLookup(scan => !logged.ContainsKey(scan.EventId) && scan.ReaderTime > oldest);
         var missing = scans[true].Select(scan => scan with { Resent = true });
 
@@ -133,7 +133,7 @@ internal sealed partial class RecoveringSync(
             return outcome;
         }
 
-        var recovered = outcome.Results.Count(result => result.Outcome != ScanOutcome.Unconfirmed);
+        var recovered = outcome.Results.Count(result => result.IsConfirmed);
         var isComplete = !request.HasMoreScans && recovered == outcome.Results.Length;
         if (recovered > 0 || isComplete)
         {
@@ -143,7 +143,7 @@ internal sealed partial class RecoveringSync(
         var skipped = scans[false]
             .Select(scan => new ScanResult(
                 scan.EventId,
-                logged.GetValueOrDefault(scan.EventId, ScanOutcome.Unknown),
+                logged.GetValueOrDefault(scan.EventId, ScanSummary.CreateRejected(scan.Type)),
                 First: null
             ));
         return outcome with { Results = [.. outcome.Results, .. skipped] };

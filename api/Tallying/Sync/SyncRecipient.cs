@@ -37,7 +37,7 @@ internal readonly record struct SyncRecipient(Guid Reader, string? OnlyZone, boo
         return isHidden ? null : logged.Type;
     }
 
-    /// <summary>Returns whether the API refused an entry for a reason that version 0.1.0 did not have.</summary>
+    /// <summary>Returns whether the API refused an entry for a reason that protocol 1 does not have.</summary>
     private static bool IsRefusalByEntryRules(TallyEvent logged) =>
         logged.Type == TallyEventType.Seen
         && logged.Answer switch
@@ -50,9 +50,9 @@ internal readonly record struct SyncRecipient(Guid Reader, string? OnlyZone, boo
         };
 
     /// <remarks>
-    /// If a page of version 0.1.0 finds its own scan listed with another type, it uploads the scan again under a new
-    /// ID. That late copy would count as admitted. A reader's own scans therefore keep their type, and a shared push
-    /// omits these refusals.
+    /// A client that finds its own scan listed with another type may upload the scan again under a new ID. That late
+    /// copy would count as admitted. A reader's own scans therefore keep their type, and a shared push omits these
+    /// refusals.
     /// </remarks>
     private TallyEventType? GetTypeOfRefusal(TallyEvent logged)
     {

@@ -2,7 +2,7 @@ namespace Actors.Api.Tallying;
 
 /// <summary>A validated sync request from a reader page.</summary>
 /// <param name="AfterPosition">The log position after which to list events, or 0 if the client has no cursor.</param>
-/// <param name="UsesNumericCursor">Whether the sender is a legacy client, which uses a numeric cursor.</param>
+/// <param name="UsesNumericCursor">Whether the sender uses a numeric cursor, as Passerelle's reader page does.</param>
 /// <param name="ReaderNow">The reader's clock when it sent the request, if provided.</param>
 /// <param name="PageSize">The maximum number of events to return, or 0 for none.</param>
 /// <param name="HasMoreScans">Whether the reader's upload continues in another request.</param>

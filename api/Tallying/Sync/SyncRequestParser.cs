@@ -3,7 +3,7 @@ using System.Diagnostics.CodeAnalysis;
 
 namespace Actors.Api.Tallying;
 
-/// <summary>Parses the body of a sync request, accepting both legacy and current property names.</summary>
+/// <summary>Parses the body of a sync request, accepting Passerelle's property names too.</summary>
 /// <remarks>The error messages are not translated: <see cref="Envelope"/> and hub errors are always English.</remarks>
 internal static class SyncRequestParser
 {
@@ -254,7 +254,7 @@ internal static class SyncRequestParser
         var answer = ReadAnswer(item, type);
         if (type == TallyEventType.Seen && answer is not (null or ScanAnswer.Ask or ScanAnswer.Admitted))
         {
-            // A silo of version 0.1.0 ignores the answer, and would count this refusal as an entry.
+            // The door's refusal is stored as it is, even without a certificate or against the reader's direction.
             type = TallyEventType.Refused;
         }
 
@@ -281,7 +281,6 @@ internal static class SyncRequestParser
             IsTrue(item, "offline"),
             type,
             related,
-            type == TallyEventType.Refused ? answer!.Value.ToOutcome() : ScanOutcome.Unconfirmed,
             answer,
             ReadZone(item),
             type == TallyEventType.Seen ? ReadOverride(item) : null
@@ -363,7 +362,7 @@ internal static class SyncRequestParser
         };
     }
 
-    /// <summary>Reads the property in which pages of version 0.1.0 report a refusal.</summary>
+    /// <summary>Reads <c>reason</c>, which a refused scan may have in place of <c>answer</c>.</summary>
     private static ScanAnswer ReadReason(JsonElement item)
     {
         var reason = GetOptionalProperty(item, "reason") is { } value ? WireNames.ReadAnswer(value) : null;
@@ -437,9 +436,9 @@ internal static class SyncRequestParser
         return Times.FromUnixSeconds(seconds);
     }
 
-    private static Guid? ReadUuid(JsonElement item, string name, string legacyName)
+    private static Guid? ReadUuid(JsonElement item, string name, string passerelleName)
     {
-        var exists = item.TryGetProperty(name, out var value) || item.TryGetProperty(legacyName, out value);
+        var exists = item.TryGetProperty(name, out var value) || item.TryGetProperty(passerelleName, out value);
         if (!exists || value.ValueKind != JsonValueKind.String)
         {
             return null;

@@ -64,7 +64,7 @@ internal static class SyncResponseWriter
     /// <param name="supportsZones">See <see cref="SyncRequest.SupportsZones"/>.</param>
     public static void WriteOutcome(Utf8JsonWriter json, ScanResult result, bool supportsZones)
     {
-        json.WriteString("outcome", WireNames.Format(result.Outcome));
+        json.WriteString("outcome", ScanOutcomes.Format(result.Summary));
         WriteAnswer(json, result.Stored?.Answer);
         if (result.BarcodeOwner is { } owner)
         {
@@ -81,7 +81,7 @@ internal static class SyncResponseWriter
             json.WriteBoolean("returning", true);
         }
 
-        if (result.WrongDirection)
+        if (result.Stored?.Answer == ScanAnswer.Direction)
         {
             json.WriteString("reason", WrongDirectionReason);
         }
@@ -160,10 +160,10 @@ internal static class SyncResponseWriter
         }
 
         json.WriteEndArray();
-        if (supportsZones && counters.Zones is { } zones)
+        if (supportsZones)
         {
             json.WriteStartObject("zones");
-            foreach (var zone in zones)
+            foreach (var zone in counters.Zones)
             {
                 WriteZoneCount(json, zone, counters.CountedAt);
             }
@@ -182,14 +182,14 @@ internal static class SyncResponseWriter
         json.WriteNumber("timestamp", Times.ToUnixSeconds(logged.Time));
         json.WriteNumber("received", Times.ToUnixSeconds(logged.ReceivedAt));
         json.WriteString("type", WireNames.Format(type));
-        json.WriteString("outcome", WireNames.Format(logged.Outcome));
+        json.WriteString("outcome", ScanOutcomes.Format(logged.Summary));
         WriteAnswer(json, logged.Answer);
         if (logged.Zone is { } zone)
         {
             json.WriteString("zone", zone);
         }
 
-        if (DirectionRules.IsWrongDirection(logged.Type, logged.Outcome))
+        if (logged.Answer == ScanAnswer.Direction)
         {
             json.WriteString("reason", WrongDirectionReason);
         }

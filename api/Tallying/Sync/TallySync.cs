@@ -89,7 +89,7 @@ internal sealed class TallySync(IGrainFactory grains, BarcodeResolver barcodeRes
                 continue;
             }
 
-            ThrowIfUnconfirmedForLegacyClient(request, results);
+            ThrowIfUnconfirmedForNumericCursor(request, results);
             return outcome with { Results = results.DrainToImmutable() };
         }
     }
@@ -144,7 +144,7 @@ internal sealed class TallySync(IGrainFactory grains, BarcodeResolver barcodeRes
         }
 
         var results = scans.ToOriginalResults(outcome.Results);
-        ThrowIfUnconfirmedForLegacyClient(request, results);
+        ThrowIfUnconfirmedForNumericCursor(request, results);
         return outcome with { Results = results };
     }
 
@@ -154,10 +154,10 @@ internal sealed class TallySync(IGrainFactory grains, BarcodeResolver barcodeRes
         return await Retry.ExecuteAsync(_ => grain.GetAsync(), s_syncTimeout, time, cancellationToken);
     }
 
-    /// <remarks>Legacy clients treat any successful response as confirmation that every scan was stored.</remarks>
-    private static void ThrowIfUnconfirmedForLegacyClient(SyncRequest request, IEnumerable<ScanResult> results)
+    /// <remarks>Passerelle's page treats any successful response as confirmation that every scan was stored.</remarks>
+    private static void ThrowIfUnconfirmedForNumericCursor(SyncRequest request, IEnumerable<ScanResult> results)
     {
-        if (request.UsesNumericCursor && results.Any(static result => result.Outcome == ScanOutcome.Unconfirmed))
+        if (request.UsesNumericCursor && results.Any(static result => !result.IsConfirmed))
         {
             throw new DependencyUnavailableException("Not every scan could be stored.");
         }
@@ -175,7 +175,7 @@ internal sealed class TallySync(IGrainFactory grains, BarcodeResolver barcodeRes
     {
         var started = time.GetTimestamp();
         var outcome = await SendAsync();
-        var hasUnconfirmed = outcome.Results.Any(static result => result.Outcome == ScanOutcome.Unconfirmed);
+        var hasUnconfirmed = outcome.Results.Any(static result => !result.IsConfirmed);
         if (hasUnconfirmed && time.GetElapsedTime(started) < s_syncTimeout / 2)
         {
             return await SendAsync();

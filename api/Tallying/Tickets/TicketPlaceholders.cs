@@ -17,8 +17,8 @@ internal static partial class TicketPlaceholders
     private const string Company = "{company}";
     private const string Organisation = "{organisation}";
 
-    /// <summary>The French form of <see cref="Name"/> in version 0.1.0. It still works, but is not offered.</summary>
-    private const string LegacyName = "{nom}";
+    /// <summary>The French form of <see cref="Name"/>. It works, but is not offered.</summary>
+    private const string FrenchName = "{nom}";
 
     /// <summary>
     /// The field names that other mailing tools put between brackets or symbols, without case and separators. Other
@@ -96,7 +96,7 @@ internal static partial class TicketPlaceholders
         return BracesRegex()
             .Replace(template, match => match.Value switch
                 {
-                    Name or LegacyName => name,
+                    Name or FrenchName => name,
                     FirstName => ticket.Name.Given.Length > 0 ? ticket.Name.Given : name,
                     LastName => ticket.Name.Surname.Length > 0 ? ticket.Name.Surname : name,
                     Company => ticket.Company,
@@ -109,7 +109,7 @@ internal static partial class TicketPlaceholders
                 });
     }
 
-    private static bool IsKnown(string text) => text == LegacyName || All.Any(entry => entry.Placeholder == text);
+    private static bool IsKnown(string text) => text == FrenchName || All.Any(entry => entry.Placeholder == text);
 
     private static bool IsFieldName(string text)
     {

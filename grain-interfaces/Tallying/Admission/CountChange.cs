@@ -2,10 +2,7 @@ namespace Actors.Tallying;
 
 /// <summary>What one log row adds to a zone's counts. The counts are the sum of these changes, in any order.</summary>
 /// <param name="Inside">The changes to the number of attendees inside.</param>
-/// <param name="PassageTime">
-/// For an undo, the time of the entry or exit that it cancels. For a correction of older counts, the time of the last
-/// scan that it concerns. Otherwise null.
-/// </param>
+/// <param name="PassageTime">For an undo, the time of the entry or exit that it cancels. Otherwise null.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.count-change")]
 public sealed record CountChange(
     string Zone,

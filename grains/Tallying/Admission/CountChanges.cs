@@ -4,7 +4,7 @@ namespace Actors.Tallying;
 internal static class CountChanges
 {
     /// <summary>Returns what must be added to a zone's counts when a certificate's state there changes.</summary>
-    public static CountChange Between(ZoneVisit from, ZoneVisit to) => Subtract(Of(to), Of(from));
+    public static CountChange Between(ZoneVisit from, ZoneVisit to) => Add(Of(to), Negate(Of(from)));
 
     /// <summary>Returns what a certificate contributes to a zone's counts.</summary>
     public static CountChange Of(ZoneVisit visit) =>
@@ -35,9 +35,7 @@ internal static class CountChanges
         return sums;
     }
 
-    public static CountChange Subtract(CountChange first, CountChange second) => Add(first, Negate(second));
-
-    public static CountChange Negate(CountChange change) =>
+    private static CountChange Negate(CountChange change) =>
         change with
         {
             Entries = -change.Entries,

@@ -6,7 +6,7 @@ public static class DayEnds
     /// <summary>Returns the next time after <paramref name="time"/> at which the local clock shows a given time.</summary>
     public static DateTimeOffset GetNext(DateTimeOffset time, TimeZoneInfo timeZone, TimeOnly dayEnds)
     {
-        // A reader of version 0.1.0 can backdate a scan to the year 1, for which there is no previous day.
+        // The year 1 has no previous day.
         if (time < DateTimeOffset.UnixEpoch)
         {
             time = DateTimeOffset.UnixEpoch;

@@ -7,8 +7,8 @@ public static class DoorAnswers
     private static readonly TimeSpan s_lateAfter = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// Returns the answer that an entry or exit was uploaded with. If an older client did not wait for the API, it let
-    /// the visitor through. Otherwise the scan is a question.
+    /// Returns the answer that an entry or exit was uploaded with. If a client gave none and did not wait for the API,
+    /// it let the visitor through. Otherwise the scan is a question.
     /// </summary>
     public static ScanAnswer GetReported(Scan scan)
     {

@@ -1,12 +1,9 @@
 namespace Actors.Tallying;
 
-/// <summary>
-/// Derives a scan's <see cref="ScanDecision"/>, which describes its effect at the time of upload. Clients of version
-/// 0.1.0 know only this description.
-/// </summary>
+/// <summary>Derives a scan's <see cref="ScanDecision"/>, which describes its effect at the time of upload.</summary>
 internal static class ScanDecisions
 {
-    public static ScanDecision FromOutcome(ScanOutcome outcome) => new(outcome, First: null, Displaced: null);
+    public static ScanDecision None { get; } = new(ScanEffect.None);
 
     /// <param name="before">The state before the scan was applied.</param>
     public static ScanDecision ForEntry(Scan entry, AdmissionState before, AdmissionChange change)
@@ -15,45 +12,43 @@ internal static class ScanDecisions
         if (answer == ScanAnswer.Duplicate)
         {
             var first = before.GetVisit(entry.ZoneId).GetFirstScan(entry.Terms?.Policy ?? EntryPolicy.AfterExit);
-            return new ScanDecision(ScanOutcome.Duplicate, first, Displaced: null);
+            return new ScanDecision(ScanEffect.None, first);
         }
 
         if (answer != ScanAnswer.Admitted)
         {
-            return FromOutcome(answer.ToOutcome());
+            return None;
         }
 
         var opened = change.Conflicts?.Opened ?? [];
         if (opened.FirstOrDefault(conflict => conflict.Entry.EventId == entry.EventId) is { } own)
         {
-            return new ScanDecision(own.Reason.ToOutcome(), own.Earlier, Displaced: null);
+            return new ScanDecision(ScanEffect.Conflict, own.Earlier);
         }
 
         var self = Passage.From(entry).ToFirstScan();
         return opened is [var later, ..]
-            ? new ScanDecision(ScanOutcome.Duplicate, self, later.Entry)
-            : new ScanDecision(ScanOutcome.First, self, Displaced: null);
+            ? new ScanDecision(ScanEffect.Conflict, self, later.Entry)
+            : new ScanDecision(ScanEffect.CheckedIn, self);
     }
 
     /// <param name="before">The state before the scan was applied.</param>
     public static ScanDecision ForExit(Scan exit, AdmissionState before, AdmissionChange change)
     {
         var visit = change.Preceding ?? before.GetVisit(exit.ZoneId);
-        return visit.IsInsideAt(exit.Time)
-            ? new ScanDecision(ScanOutcome.Left, visit.GetFirstScan(), Displaced: null)
-            : FromOutcome(ScanOutcome.Absent);
+        return visit.IsInsideAt(exit.Time) ? new ScanDecision(ScanEffect.CheckedOut, visit.GetFirstScan()) : None;
     }
 
     /// <param name="before">The state before the undo was applied.</param>
     public static ScanDecision ForUndo(Scan target, AdmissionState before, AdmissionChange change)
     {
         var visit = change.State.GetVisit(target.ZoneId);
-        var outcome = (before.GetVisit(target.ZoneId).EndsWithEntry, visit.EndsWithEntry) switch
+        var effect = (before.GetVisit(target.ZoneId).EndsWithEntry, visit.EndsWithEntry) switch
         {
-            (true, false) => ScanOutcome.Undone,
-            (false, true) => ScanOutcome.Reinstated,
-            _ => ScanOutcome.Unchanged,
+            (true, false) => ScanEffect.CheckInUndone,
+            (false, true) => ScanEffect.CheckOutUndone,
+            _ => ScanEffect.None,
         };
-        return new ScanDecision(outcome, visit.EndsWithEntry ? visit.GetFirstScan() : null, Displaced: null);
+        return new ScanDecision(effect, visit.EndsWithEntry ? visit.GetFirstScan() : null);
     }
 }

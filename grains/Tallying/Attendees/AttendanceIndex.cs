@@ -41,8 +41,7 @@ public sealed class AttendanceIndex(
     /// </summary>
     /// <remarks>
     /// A large backlog is left to the background job as long as the cursor moves between calls, because two writers
-    /// would discard each other's batches. The cursor stands still while the job is paused, and during an upgrade in
-    /// which no silo runs the job yet.
+    /// would discard each other's batches. The cursor stands still while the job is paused.
     /// </remarks>
     /// <param name="campaign">The slug of an existing campaign.</param>
     /// <returns>

@@ -91,7 +91,7 @@ internal sealed class AttendanceWriter(Tables tables)
             SELECT @campaign, item.* FROM {database.JsonRowsSql("@conflicts", ConflictColumns)}
             WHERE {IsCurrent} AND NOT EXISTS (SELECT 1 FROM tally_event e
               WHERE e.related_event = item.event_id AND e.certificate = item.certificate
-                AND e.outcome = {(int)ScanOutcome.Resolved})
+                AND e.effect = {(int)ScanEffect.ConflictResolved})
             ON CONFLICT DO NOTHING;
 
             DELETE FROM tally_attendee WHERE certificate IN ({replaced}) AND {IsCurrent};
@@ -177,7 +177,7 @@ internal sealed class AttendanceWriter(Tables tables)
             conflict.Later.EventId,
             Certificate = GetCertificateId(change),
             conflict.Zone,
-            Reason = (int?)conflict.Reason,
+            Reason = (int)conflict.Reason,
             FirstReaderName = conflict.First.ReaderName,
             FirstTime = ColumnTypes.ToTicks(conflict.First.Time),
         };

@@ -65,7 +65,7 @@ internal sealed record AttendeeChange(Attendee Attendee, AdmissionState State, b
 
     private void ApplyConflicts(TallyRow row)
     {
-        if (row is { Decision.Outcome: ScanOutcome.Resolved, Scan.RelatedEventId: { } resolved })
+        if (row is { Decision.Effect: ScanEffect.ConflictResolved, Scan.RelatedEventId: { } resolved })
         {
             CloseConflict(resolved);
         }

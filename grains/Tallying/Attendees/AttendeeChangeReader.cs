@@ -3,14 +3,12 @@ namespace Actors.Tallying;
 /// <summary>Finds out what a batch of changed certificates and new scans means for the attendee list.</summary>
 /// <remarks>
 /// A new scan is applied by itself, so a long history does not make it more expensive. The whole history is read only
-/// if the certificate was edited, version 0.1.0 wrote the scan, or the scan concerns a replaced certificate.
+/// if the certificate was edited, or the scan concerns a replaced certificate.
 /// </remarks>
 internal sealed class AttendeeChangeReader(Tables tables, AttendanceStore store, SkippedItemTracker skipped)
 {
     /// <summary>The condition that a row of <c>tally_event</c> can change the lists. A refusal cannot.</summary>
-    public static readonly string HasEffectSql = $"""
-        (counts IS NOT NULL OR outcome = {(int)ScanOutcome.Resolved} OR (state IS NULL AND number IS NOT NULL))
-        """;
+    public static readonly string HasEffectSql = $"(counts IS NOT NULL OR effect = {(int)ScanEffect.ConflictResolved})";
 
     /// <summary>Returns the rows in a range of log positions that can change the lists, in log order.</summary>
     public ValueTask<ImmutableArray<TallyEventRow>> ReadScansAsync(
@@ -79,9 +77,7 @@ internal sealed class AttendeeChangeReader(Tables tables, AttendanceStore store,
 
             // On a replacement, the conflict of a copied entry may have been resolved under the ID of the original.
             var needsHistory = rows.Exists(row =>
-                row.State is null
-                || AttendeeHistory.IsCopy(row.Scan)
-                || (stored.IsReplacement && OpensConflictOfOtherEntry(row))
+                AttendeeHistory.IsCopy(row.Scan) || (stored.IsReplacement && OpensConflictOfOtherEntry(row))
             );
             var state = ColumnTypes.FromJson<AdmissionState>(stored.State);
             return needsHistory ? null : AttendeeChange.FromNewRows(stored.ToCertificate(), state, rows);

@@ -60,14 +60,9 @@ public sealed class AttendeeHistory
     }
 
     /// <summary>Returns the check-in state of one of the certificates.</summary>
-    internal AdmissionState GetState(Guid certificate)
-    {
-        var rows = _rows
-            .Where(row => row.Certificate == certificate && row.SequenceNumber is not null)
-            .OrderBy(row => row.SequenceNumber)
-            .ToList();
-        return rows is [.., var newest] ? newest.State ?? LegacyMigration.Create(rows).State : AdmissionState.Empty;
-    }
+    internal AdmissionState GetState(Guid certificate) =>
+        _rows.Where(row => row.Certificate == certificate).MaxBy(row => row.SequenceNumber)?.State
+        ?? AdmissionState.Empty;
 
     /// <summary>
     /// Returns the entries that count for the attendee. An entry with a certificate that had already been revoked and
@@ -78,14 +73,13 @@ public sealed class AttendeeHistory
         _rows
             .Where(row => row.Scan.Type == TallyEventType.Seen && IsLive(row.Scan))
             .Where(row => row.Certificate == current || row.Scan.Terms?.Objection != ScanAnswer.Revoked)
-            .Select(row => AttendeeEntry.From(row.Scan))
-            .Concat(GetDeletedEntries());
+            .Select(row => AttendeeEntry.From(row.Scan));
 
     /// <summary>Returns the open and the resolved conflicts of all the certificates.</summary>
     internal IEnumerable<ConflictInfo> GetConflicts()
     {
         var resolutions = _rows
-            .Where(row => row.Decision.Outcome == ScanOutcome.Resolved)
+            .Where(row => row.Decision.Effect == ScanEffect.ConflictResolved)
             .ToLookup(row => row.Scan.RelatedEventId, row => (DateTimeOffset?)row.Scan.Time);
         foreach (var scans in _rows.GroupBy(row => row.Certificate, row => row.Scan))
         {
@@ -117,17 +111,4 @@ public sealed class AttendeeHistory
             eventId = original;
         }
     }
-
-    /// <summary>
-    /// Returns the entries whose rows the retention of version 0.1.0 has deleted. That version kept only the newest row
-    /// of a certificate, whose state names the recent entries.
-    /// </summary>
-    private IEnumerable<AttendeeEntry> GetDeletedEntries() =>
-        _rows
-            .Where(row => row.LegacyVisit is not null)
-            .GroupBy(row => row.Certificate, (_, rows) => rows.Last().LegacyVisit!)
-            .SelectMany(visit => (visit.Closed ?? []).Select(closed => (FirstScan?)closed.First).Append(visit.First))
-            .OfType<FirstScan>()
-            .Where(entry => !_rowsById.ContainsKey(entry.EventId))
-            .Select(entry => new AttendeeEntry(entry, Zone.MainId, Gate: null));
 }

@@ -27,7 +27,7 @@ internal sealed class ConflictStore(Tables tables, AttendanceStore attendance)
         var candidates = await tables.ListAsync<CandidateRow>(
             $"""
             SELECT id, {HolderSql} AS holder FROM tally_event e
-            WHERE campaign = @campaign AND id > @after AND (conflicts IS NOT NULL OR {OpenedConflicts.LegacyCandidateSql})
+            WHERE campaign = @campaign AND id > @after AND conflicts IS NOT NULL
             ORDER BY id LIMIT @limit
             """,
             new
@@ -103,17 +103,15 @@ internal sealed class ConflictStore(Tables tables, AttendanceStore attendance)
         var openedAt = new Dictionary<Guid, long>();
         foreach (var row in rows)
         {
-            foreach (var opened in OpenedConflicts.GetAll(row))
+            foreach (var opened in row.OpenedConflicts)
             {
                 openedAt[opened.Entry.EventId] = row.Position;
             }
         }
 
-        // Version 0.1.0 applied scans in order of arrival, so no row of it may name the entry that is the conflict.
-        var fallback = rows.FindLast(OpenedConflicts.IsLegacyCandidate)?.Position ?? 0;
         return new AttendeeHistory(rows)
             .GetConflicts()
-            .Select(conflict => (openedAt.GetValueOrDefault(conflict.Later.EventId, fallback), conflict));
+            .Select(conflict => (openedAt.GetValueOrDefault(conflict.Later.EventId), conflict));
     }
 
     private sealed record CandidateRow(long Id, Guid Holder);

@@ -7,7 +7,7 @@ namespace Actors.Tallying;
 /// </remarks>
 internal sealed class EarlierEntryReader(Tables tables)
 {
-    /// <summary>Returns the earlier entries by the duplicate's ID. Unmigrated scans of 0.1.0 are omitted.</summary>
+    /// <summary>Returns the earlier entries by the duplicate's ID.</summary>
     public async Task<Dictionary<Guid, FirstScan>> ReadAsync(
         IEnumerable<Guid> duplicates,
         CancellationToken cancellationToken

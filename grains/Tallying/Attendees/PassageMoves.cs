@@ -24,9 +24,7 @@ internal static class PassageMoves
             .Where(row => AttendeeHistory.IsCopy(row.Scan))
             .Select(row => row.Scan.RelatedEventId)
             .ToHashSet();
-        var revocation = replacedRows.FirstOrDefault(row =>
-            row is { Scan.Type: TallyEventType.Revoked, Decision.Outcome: ScanOutcome.Revoked }
-        );
+        var revocation = replacedRows.FirstOrDefault(row => row.IsRevocation);
         var passages = AdmissionFold
             .GetPassages([.. replacedRows.Select(row => row.Scan)])
             .Select(passage => rowsById[passage.EventId])

@@ -11,7 +11,6 @@ namespace Actors.Tallying;
 internal sealed partial class BulkScanGrain(
     [PersistentState("bulk-scan-intent")] IPersistentState<BulkScanIntent> state,
     BulkScanStore store,
-    PassageStore passages,
     WalkInStore walkIns,
     ITallyLog tallyLog,
     EntryRulesCache rules,
@@ -259,7 +258,7 @@ internal sealed partial class BulkScanGrain(
             var row = rows[index];
             try
             {
-                if (await CreateEventAsync(intent, row) is { } staffEvent)
+                if (CreateEvent(intent, row.Scan) is { } staffEvent)
                 {
                     await WriteAsync(row.Certificate, staffEvent);
                     written++;
@@ -276,10 +275,9 @@ internal sealed partial class BulkScanGrain(
     }
 
     /// <summary>Returns the undo or exit for a passage, or null if it needs none.</summary>
-    private async Task<Scan?> CreateEventAsync(BulkScanIntent intent, TallyRow row)
+    private Scan? CreateEvent(BulkScanIntent intent, Scan passage)
     {
         var command = intent.Command;
-        var passage = row.Scan;
         var id = HashedUuid.Create(Encoding.UTF8.GetBytes($"{command.Id}:{passage.EventId}"));
         if (command.Reader is not null)
         {
@@ -288,7 +286,7 @@ internal sealed partial class BulkScanGrain(
         }
 
         var requestedAt = intent.Progress.RequestedAt;
-        if (passage.Terms?.Until <= requestedAt || !await IsLatestPassageAsync(row))
+        if (passage.Terms?.Until <= requestedAt)
         {
             return null;
         }
@@ -303,28 +301,20 @@ internal sealed partial class BulkScanGrain(
         };
     }
 
-    /// <summary>Completes the query's check for an entry of version 0.1.0 that is not indexed yet.</summary>
-    private async Task<bool> IsLatestPassageAsync(TallyRow entry)
-    {
-        if (entry.Scan.Zone is not null)
-        {
-            return true;
-        }
-
-        var history = await passages.ReadHistoryAsync(entry.Certificate, CancellationToken.None);
-        var visit = AdmissionFold.Create([.. history.Select(row => row.Scan)]).State.GetVisit(Zone.MainId);
-        return visit.Last?.Id == entry.Scan.EventId;
-    }
-
     private async Task WriteAsync(Guid certificate, Scan staffEvent)
     {
         var response = await GrainFactory
             .GetCertificateGrain(certificate)
             .ScanAsync(staffEvent)
             .WaitAsync(s_callTimeout, TimeProvider.System);
-        if (response.Decision.Outcome is ScanOutcome.Unknown or ScanOutcome.Foreign)
+        var effect = response.Decision.Effect;
+        var answer = response.Stored?.Answer;
+        if (
+            effect is ScanEffect.Rejected or ScanEffect.WrongCampaign or ScanEffect.AwaitingTarget
+            || answer is ScanAnswer.Unknown or ScanAnswer.Foreign
+        )
         {
-            throw new InvalidOperationException($"The staff event was rejected: {response.Decision.Outcome}.");
+            throw new InvalidOperationException($"The staff event was rejected: effect {effect}, answer {answer}.");
         }
     }
 

@@ -12,7 +12,7 @@ internal sealed class BulkScanStore(Tables tables)
 
     /// <summary>
     /// Returns the next passages that have not been undone: those of the reader, or the entries that no other passage
-    /// follows. For rows of version 0.1.0 that are not migrated yet, the caller must check the latter itself.
+    /// follows.
     /// </summary>
     /// <remarks>
     /// A row that was written after the request is included if its scan time is earlier. That covers a passage that is
@@ -34,7 +34,7 @@ internal sealed class BulkScanStore(Tables tables)
             SELECT {TallyLog.Columns}, id FROM tally_event e
             WHERE campaign = @campaign AND id > @after AND id <= @upTo
               AND (id <= @requestPosition OR time < @requestedAt)
-              AND (passage IS NOT NULL OR zone IS NULL)
+              AND passage IS NOT NULL
               AND {GetCondition(command)} AND {PassageSql.IsNotUndone("e")}
             ORDER BY id LIMIT {MaxPassagesPerPage}
             """,
@@ -54,7 +54,7 @@ internal sealed class BulkScanStore(Tables tables)
             cancellationToken
         );
         var nextCursor = rows is [.., var last] ? last.Position : rangeEnd;
-        return new PassagePage(rows.RemoveAll(row => !row.Scan.IsPassage || intent.IsInGap(row.Scan.Time)), nextCursor);
+        return new PassagePage(rows.RemoveAll(row => intent.IsInGap(row.Scan.Time)), nextCursor);
     }
 
     private static string GetCondition(BulkScanCommand command)
@@ -69,7 +69,7 @@ internal sealed class BulkScanStore(Tables tables)
                 """;
         }
 
-        var isInZone = command.Zone is null ? "" : $"AND coalesce(zone, '{Zone.MainId}') = @zone";
+        var isInZone = command.Zone is null ? "" : "AND zone = @zone";
         return $"""
             type = {PassageSql.Entry} {isInZone} AND NOT EXISTS (SELECT 1 FROM tally_event later
               WHERE later.certificate = e.certificate AND later.zone = e.zone

@@ -84,7 +84,6 @@ internal sealed partial class CampaignGrain
         }
 
         secrets.Forget(Slug);
-        await this.ClearIfStoredAsync(legacyCounts);
         await AdvanceStageAsync(GetFinalStage(erasure));
         return true;
     }

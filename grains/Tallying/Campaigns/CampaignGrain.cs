@@ -6,7 +6,6 @@ namespace Actors.Tallying;
 internal sealed partial class CampaignGrain(
     [PersistentState("campaign")] IPersistentState<CampaignState> state,
     [PersistentState("campaign-zone-counts")] IPersistentState<CampaignCounts> counts,
-    [PersistentState("campaign-counts")] IPersistentState<CampaignCounts> legacyCounts,
     EntryRulesCache rules,
     ConflictStore conflicts,
     ITallyLog tallyLog,
@@ -45,14 +44,10 @@ internal sealed partial class CampaignGrain(
     {
         _lifecycle = await lifecycles.GetAsync(Slug, cancellationToken);
         ApplyState(state.RecordExists ? state.State : null);
-
-        // The counts have their own state name, because a silo of version 0.1.0 would drop the zones from a shared one.
-        var snapshot = counts.RecordExists ? counts : legacyCounts;
-        _scanCounter = new CampaignScanCounter(snapshot.RecordExists ? snapshot.State : null);
+        _scanCounter = new CampaignScanCounter(counts.RecordExists ? counts.State : null);
         try
         {
-            // The campaign's row in the campaign list may be stale: its last write may have failed, or an older silo
-            // may have changed the campaign during an upgrade.
+            // The campaign's row in the campaign list may be stale, because its last write may have failed.
             await UpdateCampaignListAsync();
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)

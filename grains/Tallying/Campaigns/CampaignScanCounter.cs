@@ -13,7 +13,7 @@ internal sealed class CampaignScanCounter
 
     private static readonly TimeSpan s_quarterHour = TimeSpan.FromMinutes(15);
 
-    private readonly Dictionary<ScanOutcome, long> _outcomes = [];
+    private readonly Dictionary<ScanSummary, long> _scans = [];
     private readonly Dictionary<Guid, ReaderCount> _readers = [];
     private readonly SortedDictionary<DateTimeOffset, HourCount> _hours = [];
     private readonly SortedDictionary<DateTimeOffset, QuarterCount> _quarters = [];
@@ -23,9 +23,6 @@ internal sealed class CampaignScanCounter
     private readonly PlaceReservations _reservations = new();
     private long _entryScanCount;
     private long _reorderCount;
-
-    /// <summary>Whether the counts come from version 0.1.0, and may include newer rows that it counted by its own rules.</summary>
-    private bool _needsCorrection;
 
     public CampaignScanCounter(CampaignCounts? stored)
     {
@@ -38,16 +35,9 @@ internal sealed class CampaignScanCounter
         Cursor = stored.Cursor;
         _entryScanCount = stored.Seen;
         _reorderCount = stored.Reordered;
-        _needsCorrection = stored.Zones is null;
-        ImmutableArray<InsideCount> legacyInside = [new InsideCount(Until: null, stored.Entries - stored.Exits)];
-        _zones = new ZoneCounter(
-            stored.Zones ?? [new ZoneCount(Zone.MainId, stored.Entries, stored.Exits, Capacity: null, legacyInside)]
-        );
-        _insideChanges = new(
-            stored.InsideChanges
-                ?? stored.Quarters.ToDictionary(count => count.Start, count => count.Entries - count.Exits)
-        );
-        stored.Outcomes.ForEach(count => _outcomes[count.Outcome] = count.Count);
+        _zones = new ZoneCounter(stored.Zones);
+        _insideChanges = new(stored.InsideChanges);
+        stored.Scans.ForEach(count => _scans[count.Summary] = count.Count);
         stored.Readers.ForEach(count => _readers[count.ReaderId] = count);
         stored.Hours.ForEach(count => _hours[count.Start] = count);
         stored.Quarters.ForEach(count => _quarters[count.Start] = count);
@@ -58,12 +48,6 @@ internal sealed class CampaignScanCounter
 
     public async Task CatchUpAsync(ITallyLog tallyLog, string campaign)
     {
-        if (_needsCorrection)
-        {
-            await CorrectLegacyCountsAsync(tallyLog, campaign);
-            _needsCorrection = false;
-        }
-
         EventPage page;
         do
         {
@@ -86,11 +70,7 @@ internal sealed class CampaignScanCounter
     {
         var zones = _zones.GetCurrent(rules, capacity, now);
         var main = zones[0];
-
-        // Version 0.1.0 did not count offline duplicates by gate, so undoing them can take a gate below zero.
-        var gates = _gates
-            .Values.Select(gate => gate with { Entries = Math.Max(0, gate.Entries), Exits = Math.Max(0, gate.Exits) })
-            .Where(gate => gate is not { Entries: 0, Exits: 0 });
+        var gates = _gates.Values.Where(gate => gate is not { Entries: 0, Exits: 0 });
         return new CampaignCounters(Cursor, now, main.Entries, main.Exits, main.Capacity, [.. gates], zones);
     }
 
@@ -99,7 +79,7 @@ internal sealed class CampaignScanCounter
             Cursor,
             _entryScanCount,
             _reorderCount,
-            [.. GetOutcomeCounts().OrderBy(count => count.Outcome)],
+            [.. GetScanCounts()],
             [.. _readers.Values.OrderByDescending(count => count.Seen).ThenBy(count => count.ReaderId)],
             [.. _hours.Values],
             GetCounters(rules, capacity, now),
@@ -125,9 +105,7 @@ internal sealed class CampaignScanCounter
             Cursor,
             _entryScanCount,
             _reorderCount,
-            _zones.Get(Zone.MainId).Entries,
-            _zones.Get(Zone.MainId).Exits,
-            [.. GetOutcomeCounts()],
+            [.. GetScanCounts()],
             [.. _readers.Values],
             [.. _hours.Values],
             [.. _gates.Values],
@@ -135,40 +113,6 @@ internal sealed class CampaignScanCounter
             [.. _zones.All],
             new(_insideChanges)
         );
-
-    /// <summary>
-    /// Recounts the rows that newer silos wrote while a silo of version 0.1.0 kept the counts. This happens only in a
-    /// rolling upgrade.
-    /// </summary>
-    private async Task CorrectLegacyCountsAsync(ITallyLog tallyLog, string campaign)
-    {
-        if (await tallyLog.FindFirstStatePositionAsync(campaign, Cursor) is not { } first)
-        {
-            return;
-        }
-
-        // Read everything before changing the counts, so that a failed read can be retried.
-        var events = new List<TallyEvent>();
-        var page = new EventPage(first - 1, More: true, []);
-        while (page.More && page.Cursor < Cursor)
-        {
-            page = await tallyLog.ReadAsync(campaign, page.Cursor, PageSize, CancellationToken.None);
-            events.AddRange(page.Events.Where(tallyEvent => tallyEvent.Position <= Cursor));
-        }
-
-        foreach (var tallyEvent in events)
-        {
-            if (LegacyScans.GetCounts(tallyEvent.Outcome) is { } counted)
-            {
-                CountPassage(tallyEvent, CountChanges.Negate(counted));
-            }
-
-            if (tallyEvent.Counts is { } change)
-            {
-                CountPassage(tallyEvent, change);
-            }
-        }
-    }
 
     private void CountEvent(TallyEvent tallyEvent)
     {
@@ -225,11 +169,11 @@ internal sealed class CampaignScanCounter
 
     private void CountScan(TallyEvent tallyEvent)
     {
-        CollectionsMarshal.GetValueRefOrAddDefault(_outcomes, tallyEvent.Outcome, out _)++;
+        CollectionsMarshal.GetValueRefOrAddDefault(_scans, tallyEvent.Summary, out _)++;
         var isEntryScan = tallyEvent.Type == TallyEventType.Seen;
         if (isEntryScan)
         {
-            var checkIns = tallyEvent.Outcome == ScanOutcome.First ? 1 : 0;
+            var checkIns = tallyEvent.Effect == ScanEffect.CheckedIn ? 1 : 0;
             _entryScanCount++;
             CountReader(tallyEvent, checkIns);
             CountHour(tallyEvent, checkIns);
@@ -265,8 +209,7 @@ internal sealed class CampaignScanCounter
         }
     }
 
-    private IEnumerable<OutcomeCount> GetOutcomeCounts() =>
-        _outcomes.Select(count => new OutcomeCount(count.Key, count.Value));
+    private IEnumerable<ScanCount> GetScanCounts() => _scans.Select(count => new ScanCount(count.Key, count.Value));
 
     private void CountReader(TallyEvent tallyEvent, int checkIns)
     {

@@ -23,16 +23,13 @@ public sealed class CampaignStore(Tables tables)
             cancellationToken
         );
 
-    public async Task<IEnumerable<ReaderInfo>> ListReadersAsync(string campaign, CancellationToken cancellationToken)
-    {
-        var readers = await tables.ListAsync(
+    public async Task<IEnumerable<ReaderInfo>> ListReadersAsync(string campaign, CancellationToken cancellationToken) =>
+        await tables.ListAsync(
             "SELECT reader, settings FROM tally_reader_list WHERE campaign = @campaign",
             new { campaign },
             (ReaderRow row) => row.ToReader(),
             cancellationToken
         );
-        return await UpgradeLegacyReadersAsync(campaign, [.. readers], cancellationToken);
-    }
 
     /// <summary>
     /// Adds or updates a campaign's row in the campaign list, unless the row has this version or a newer one.
@@ -110,37 +107,6 @@ public sealed class CampaignStore(Tables tables)
                 settings = s_serializer.Serialize(reader).ToString(),
             },
             cancellationToken
-        );
-    }
-
-    /// <summary>
-    /// Changes the direction of a legacy entry reader to <see cref="ReaderDirection.Both"/> if it has recorded exits.
-    /// Older releases let entry readers record exits, and such readers must keep working. The change is not stored.
-    /// </summary>
-    /// <param name="readers">The campaign's stored readers, with their IDs set.</param>
-    internal async Task<List<ReaderInfo>> UpgradeLegacyReadersAsync(
-        string campaign,
-        List<ReaderInfo> readers,
-        CancellationToken cancellationToken
-    )
-    {
-        if (!readers.Exists(DirectionRules.IsLegacyEntryReader))
-        {
-            return readers;
-        }
-
-        var withExits = await tables.ListAsync<Guid>(
-            "SELECT reader FROM tally_exit_reader WHERE campaign = @campaign",
-            new { campaign },
-            cancellationToken
-        );
-        return readers.ConvertAll(reader =>
-            DirectionRules.IsLegacyEntryReader(reader) && withExits.Contains(reader.Id)
-                ? reader with
-                {
-                    Direction = ReaderDirection.Both,
-                }
-                : reader
         );
     }
 

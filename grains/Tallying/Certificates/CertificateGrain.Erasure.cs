@@ -17,7 +17,7 @@ internal sealed partial class CertificateGrain
             // A ticket that merely lapsed releases its barcodes, so that its holder can renew with the same card.
             var isRevoked = certificate.Revoked || revoke;
 
-            // With a new version, a reader page of version 0.1.0 prefers the empty data to that of the old QR code.
+            // With a new version, a reader prefers the empty data to that of the old QR code.
             await StoreIfChangedAsync(
                 certificate with
                 {

@@ -24,7 +24,7 @@ internal sealed partial class CertificateGrain
             if (await AppendAsync(row) is { } position)
             {
                 _passages.Apply(row);
-                LogDecided(new MaskedUuid(Id), scan.EventId, row.Decision.Outcome);
+                LogDecided(new MaskedUuid(Id), scan.EventId, row.Scan.Answer, row.Decision.Effect);
                 StartFollowUps(row);
                 return CreateResponse(row, position);
             }
@@ -35,7 +35,7 @@ internal sealed partial class CertificateGrain
                 // Otherwise a reused ID could admit a second ticket.
                 if (stored.Certificate != Id)
                 {
-                    return new ScanResponse(ScanDecisions.FromOutcome(ScanOutcome.Unknown), Place: null);
+                    return new ScanResponse(new ScanDecision(ScanEffect.Rejected), Place: null);
                 }
 
                 // The first attempt may have ended with a crash before it started the follow-ups.
@@ -47,22 +47,6 @@ internal sealed partial class CertificateGrain
         }
 
         throw CreateWriteConflictException();
-    }
-
-    public async Task MigrateScansAsync()
-    {
-        _cached = await store.FindAsync(Id);
-        if (_cached.State is null)
-        {
-            await EnsureStateAsync();
-        }
-        else
-        {
-            await services.Passages.MigrateAsync(await services.Passages.ReadHistoryAsync(Id, CancellationToken.None));
-        }
-
-        // Version 0.1.0 moved only the current check-in to a replacement certificate.
-        MovePassagesIfRevoked();
     }
 
     /// <remarks>
@@ -81,11 +65,10 @@ internal sealed partial class CertificateGrain
         return await BuildRowFromCacheAsync(scan, rules);
     }
 
-    private async ValueTask<TallyRow> BuildRowFromCacheAsync(Scan scan, EntryRulesHistory rules)
+    private ValueTask<TallyRow> BuildRowFromCacheAsync(Scan scan, EntryRulesHistory rules)
     {
-        await EnsureStateAsync();
         _passages.Validate(_cached);
-        return await new ScanRowBuilder(Id, _cached, rules, _passages, services).BuildAsync(scan);
+        return new ScanRowBuilder(Id, _cached, rules, _passages, services).BuildAsync(scan);
     }
 
     private static bool DependsOnContent(ScanAnswer? answer) =>
@@ -103,7 +86,7 @@ internal sealed partial class CertificateGrain
         var position = await services.Log.AppendAsync(row);
         if (position is not null)
         {
-            _cached = _cached with { LastSequenceNumber = row.SequenceNumber!.Value, State = row.State };
+            _cached = _cached with { LastSequenceNumber = row.SequenceNumber!.Value, State = row.State! };
         }
 
         return position;
@@ -122,15 +105,7 @@ internal sealed partial class CertificateGrain
             row.Scan.Type == TallyEventType.Undo
                 ? row.Scan.ReaderId != Guid.Empty && row.Scan.RelatedEventId is not null
                 : row.Counts is not null;
-        if (concernsReplacement)
-        {
-            MovePassagesIfRevoked();
-        }
-    }
-
-    private void MovePassagesIfRevoked()
-    {
-        if (_cached.Content is { Revoked: true } revoked)
+        if (concernsReplacement && _cached.Content is { Revoked: true } revoked)
         {
             GrainFactory.GetAttendeeGrain(Id).MovePassagesAsync(revoked.Campaign).Ignore();
         }
@@ -143,7 +118,6 @@ internal sealed partial class CertificateGrain
             row.Decision,
             position,
             row.IsReturn,
-            DirectionRules.IsWrongDirection(row.Scan.Type, row.Decision.Outcome),
             row.Scan,
             certificate,
             row.Conflicts?.Opened.ToArray()
@@ -158,14 +132,21 @@ internal sealed partial class CertificateGrain
     {
         for (var attempt = 0; attempt < MaxAttempts; attempt++)
         {
-            await EnsureStateAsync();
-            if (_cached.State!.Revoked)
+            if (_cached.State.Revoked)
             {
                 return;
             }
 
-            var outcome = isRevocation ? ScanOutcome.Revoked : ScanOutcome.Unchanged;
-            var row = CreateUnlistedRow(campaign, outcome, _cached.State with { Revoked = isRevocation });
+            var row = new TallyRow(
+                Id,
+                _cached.LastSequenceNumber + 1,
+                Scan.CreateForStaff(Guid.NewGuid(), campaign, TallyEventType.Revoked, GetNow()),
+                ScanDecisions.None,
+                _cached.State with
+                {
+                    Revoked = isRevocation,
+                }
+            );
             if (await AppendAsync(row) is not null)
             {
                 return;
@@ -176,55 +157,6 @@ internal sealed partial class CertificateGrain
 
         throw CreateWriteConflictException();
     }
-
-    /// <summary>Derives the check-in state if the newest row was written by version 0.1.0, which did not store it.</summary>
-    private async ValueTask EnsureStateAsync()
-    {
-        for (var attempt = 0; _cached.State is null; attempt++)
-        {
-            if (attempt == MaxAttempts)
-            {
-                throw CreateWriteConflictException();
-            }
-
-            if (!await TryMigrateAsync())
-            {
-                _cached = await store.FindAsync(Id);
-            }
-        }
-    }
-
-    /// <returns>False if another activation has appended a row in the meantime.</returns>
-    private async Task<bool> TryMigrateAsync()
-    {
-        var history = await services.Passages.ReadHistoryAsync(Id, CancellationToken.None);
-        if (history[^1].SequenceNumber != _cached.LastSequenceNumber)
-        {
-            return false;
-        }
-
-        // Index the passages first. Once a row has the state, late scans rely on the index being complete.
-        await services.Passages.MigrateAsync(history);
-        var migration = LegacyMigration.Create(history);
-        if (migration.Correction is null || _cached.Content is not { } certificate)
-        {
-            _cached = _cached with { State = migration.State };
-            return true;
-        }
-
-        var row = CreateUnlistedRow(certificate.Campaign, ScanOutcome.Unchanged, migration.State);
-        var counts = migration.Correction with { PassageTime = history[^1].Scan.Time };
-        return await AppendAsync(row with { Counts = counts }) is not null;
-    }
-
-    private TallyRow CreateUnlistedRow(string campaign, ScanOutcome outcome, AdmissionState state) =>
-        new(
-            Id,
-            _cached.LastSequenceNumber + 1,
-            Scan.CreateForStaff(Guid.NewGuid(), campaign, TallyEventType.Revoked, GetNow()),
-            ScanDecisions.FromOutcome(outcome),
-            state
-        );
 
     private static InconsistentStateException CreateWriteConflictException() =>
         new($"Write conflict after {MaxAttempts} attempts.");

@@ -269,6 +269,9 @@ internal sealed partial class CertificateGrain(
     [LoggerMessage(Level = LogLevel.Information, Message = "Certificate {Certificate} was revoked.")]
     private partial void LogRevoked(MaskedUuid certificate);
 
-    [LoggerMessage(Level = LogLevel.Debug, Message = "Certificate {Certificate}: event {EventId} is {Outcome}.")]
-    private partial void LogDecided(MaskedUuid certificate, Guid eventId, ScanOutcome outcome);
+    [LoggerMessage(
+        Level = LogLevel.Debug,
+        Message = "Certificate {Certificate}: event {EventId} has the answer {Answer} and the effect {Effect}."
+    )]
+    private partial void LogDecided(MaskedUuid certificate, Guid eventId, ScanAnswer? answer, ScanEffect effect);
 }

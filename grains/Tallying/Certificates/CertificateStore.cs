@@ -205,7 +205,7 @@ public class CertificateStore : IDisposable
                 Blocked,
                 Note,
                 ColumnTypes.FromJsonOrNull<BarcodeHash[]>(Barcodes),
-                Erased: Erased
+                Erased
             );
     }
 
@@ -223,7 +223,7 @@ public class CertificateStore : IDisposable
             new(
                 Campaign.Length == 0 ? null : ToCertificate(),
                 Number ?? 0,
-                Number is null ? AdmissionState.Empty : ColumnTypes.FromJsonOrNull<AdmissionState>(State)
+                ColumnTypes.FromJsonOrNull<AdmissionState>(State) ?? AdmissionState.Empty
             );
     }
 }

@@ -23,7 +23,7 @@ internal sealed class PassageCache(PassageStore store) : IPassageReader
         }
 
         _sequenceNumber = stored.LastSequenceNumber;
-        _state = stored.State!;
+        _state = stored.State;
     }
 
     /// <summary>Applies the row of the scan that was decided after <see cref="Validate"/>, once it is stored.</summary>

@@ -1,7 +1,7 @@
 namespace Actors.Tallying;
 
 /// <summary>Decides one event of a certificate and builds its log row.</summary>
-/// <param name="stored">The certificate as its grain has cached it. Its state must have been migrated.</param>
+/// <param name="stored">The certificate as its grain has cached it.</param>
 internal sealed class ScanRowBuilder(
     Guid certificateId,
     StoredCertificate stored,
@@ -18,7 +18,7 @@ internal sealed class ScanRowBuilder(
 
     private static readonly TimeSpan s_entryReaderUndoPeriod = TimeSpan.FromHours(24);
 
-    private AdmissionState State => stored.State!;
+    private AdmissionState State => stored.State;
 
     private AdmissionLedger Ledger => new(passages, certificateId, rules.HighestLimit);
 
@@ -123,7 +123,7 @@ internal sealed class ScanRowBuilder(
 
         if (target is null)
         {
-            return CreateRow(undo, ScanDecisions.FromOutcome(ScanOutcome.Unknown), change);
+            return CreateRow(undo, new ScanDecision(ScanEffect.AwaitingTarget), change);
         }
 
         // Log the undo with its target's zone and gate, so that it decrements the counts that the target incremented.
@@ -140,7 +140,7 @@ internal sealed class ScanRowBuilder(
         }
 
         var located = resolution with { Zone = target.Scan.ZoneId };
-        return CreateRow(located, ScanDecisions.FromOutcome(ScanOutcome.Resolved), new AdmissionChange(State));
+        return CreateRow(located, new ScanDecision(ScanEffect.ConflictResolved), new AdmissionChange(State));
     }
 
     /// <summary>
@@ -159,9 +159,14 @@ internal sealed class ScanRowBuilder(
     /// </summary>
     private TallyRow Reject(Scan scan, ScanAnswer reason)
     {
-        var isScan = scan.Type is TallyEventType.Seen or TallyEventType.Exit;
-        var rejected = scan with { RelatedEventId = null, Answer = isScan ? reason : null, Terms = null };
-        return CreateRow(rejected, ScanDecisions.FromOutcome(reason.ToOutcome()), new AdmissionChange(State));
+        var rejected = scan with { RelatedEventId = null, Terms = null };
+        if (scan.Type is TallyEventType.Seen or TallyEventType.Exit)
+        {
+            return CreateRow(rejected with { Answer = reason }, ScanDecisions.None, new AdmissionChange(State));
+        }
+
+        var effect = reason == ScanAnswer.Foreign ? ScanEffect.WrongCampaign : ScanEffect.Rejected;
+        return CreateRow(rejected with { Answer = null }, new ScanDecision(effect), new AdmissionChange(State));
     }
 
     private TallyRow CreateRow(Scan scan, ScanDecision decision, AdmissionChange change) =>

@@ -3,5 +3,5 @@ namespace Actors.Tallying;
 /// <summary>A certificate's stored content and check-in state.</summary>
 /// <param name="Content">The content, or null if the certificate does not exist.</param>
 /// <param name="LastSequenceNumber">The sequence number of the certificate's newest log row, or 0 if it has none.</param>
-/// <param name="State">The check-in state, or null if the newest log row was written by version 0.1.0.</param>
-public sealed record StoredCertificate(CertificateInfo? Content, int LastSequenceNumber, AdmissionState? State);
+/// <param name="State">The check-in state in that row.</param>
+public sealed record StoredCertificate(CertificateInfo? Content, int LastSequenceNumber, AdmissionState State);

@@ -20,15 +20,12 @@ public sealed record CodeMail(Guid Uuid, string Name, string Email, MailState St
     /// The <see cref="Error"/> of an email whose template has an unknown placeholder. It is stored, so it must not be
     /// reworded.
     /// </summary>
-    public const string InvalidTemplateError = "The message has an unknown placeholder.";
-
     /// <summary>Returns the error for display, or null. Errors from the mail server cannot be translated.</summary>
     public LocalizableText? DescribeError() =>
         Error switch
         {
             null => null,
             InvalidAddressError => Translatable("The email address is missing or not valid."),
-            InvalidTemplateError => Translatable("The message has an unknown placeholder. Correct it and send again."),
             _ when Error.StartsWith(NotQueuedErrorPrefix, StringComparison.Ordinal) => Translatable(
                 "The email could not be queued. Send it again, and check the log if it still fails."
             ),

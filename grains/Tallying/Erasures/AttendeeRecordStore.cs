@@ -89,17 +89,18 @@ internal sealed class AttendeeRecordStore(Tables tables)
         ];
     }
 
-    /// <summary>Removes the personal fields from the attendee list, and from the list of version 0.1.0.</summary>
+    /// <summary>Removes the personal fields from the attendee list.</summary>
     public async Task EraseFromListsAsync(string campaign, Guid certificate, CancellationToken cancellationToken)
     {
-        const string Blank = """
-            name = @name, email = NULL, reference = NULL, name_key = @nameKey, search_key = @nameKey
-            WHERE certificate = @certificate AND campaign = @campaign
-            """;
         var name = Attendee.GetDisplayName(certificate, data: []);
         await tables.WriteAsync(
-            $"{tables.AdvisoryLockSql(AttendanceWriter.AdvisoryLockId)} "
-                + $"UPDATE tally_attendee SET surname_key = @nameKey, {Blank}; UPDATE tally_person SET {Blank}",
+            $"""
+            {tables.AdvisoryLockSql(AttendanceWriter.AdvisoryLockId)}
+            UPDATE tally_attendee
+            SET name = @name, email = NULL, reference = NULL, name_key = @nameKey, surname_key = @nameKey,
+              search_key = @nameKey
+            WHERE certificate = @certificate AND campaign = @campaign
+            """,
             new
             {
                 campaign,

@@ -265,7 +265,7 @@ internal sealed partial class CampaignGossip
             {
                 first = cached switch
                 {
-                    { Type: TallyEventType.Seen, Outcome: ScanOutcome.First } => new FirstScan(
+                    { Type: TallyEventType.Seen, Effect: ScanEffect.CheckedIn } => new FirstScan(
                         cached.EventId,
                         cached.ReaderId,
                         cached.ReaderName,
@@ -277,7 +277,7 @@ internal sealed partial class CampaignGossip
                         cached.ReaderName,
                         cached.Time
                     ),
-                    { Outcome: ScanOutcome.Left or ScanOutcome.Undone } => null,
+                    { Effect: ScanEffect.CheckedOut or ScanEffect.CheckInUndone } => null,
                     _ => first,
                 };
             }
@@ -417,7 +417,7 @@ internal sealed partial class CampaignGossip
 
     private static bool CanChangeFirstScan(TallyEvent tallyEvent) =>
         tallyEvent.Type == TallyEventType.Reorder
-        || tallyEvent.Outcome is ScanOutcome.First or ScanOutcome.Left or ScanOutcome.Undone;
+        || tallyEvent.Effect is ScanEffect.CheckedIn or ScanEffect.CheckedOut or ScanEffect.CheckInUndone;
 
     /// <summary>Frees the collections' arrays, which keep their size when emptied. The caller must hold the lock.</summary>
     private void TrimCache()

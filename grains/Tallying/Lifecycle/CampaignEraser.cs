@@ -21,8 +21,8 @@ internal sealed class CampaignEraser(
     /// <returns>True if the erasure is complete, or false if this method must be called again.</returns>
     public async Task<bool> EraseAsync(string campaign, CampaignErasure requested, CancellationToken cancellationToken)
     {
-        var lifecycle = grains.GetCampaignGrain(campaign);
-        var run = new Run(campaign, await lifecycle.CloseAsync(requested), time.GetTimestamp());
+        var grain = grains.GetCampaignGrain(campaign);
+        var run = new Run(campaign, await grain.CloseAsync(requested), time.GetTimestamp());
         await ClearCheckOutsAsync(campaign);
         await EraseKnownReadersAsync(run, cancellationToken);
         if (run.IsDeletion)
@@ -52,7 +52,7 @@ internal sealed class CampaignEraser(
 
         // A reader may have been created just as the campaign was closed.
         await EraseKnownReadersAsync(run, cancellationToken);
-        return await lifecycle.CompleteErasureAsync(run.Erasure);
+        return await grain.CompleteErasureAsync(run.Erasure);
     }
 
     private async Task<bool> EraseLogAndCertificatesAsync(Run run, CancellationToken cancellationToken)
@@ -97,7 +97,7 @@ internal sealed class CampaignEraser(
             return false;
         }
 
-        // A reader that a silo of version 0.1.0 created may be known only from its scans.
+        // A reader whose row in the reader list could not be written is known only from its scans.
         await EraseReadersAsync(run, rows.Select(row => row.Reader), cancellationToken);
         if (run.IsDeletion)
         {

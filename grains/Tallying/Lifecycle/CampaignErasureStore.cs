@@ -9,12 +9,12 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
     public const int BatchSize = 250;
 
     private const string LogColumns =
-        "id, event_id, reader, reader_name, gate, first, displaced, visit, state, conflicts, "
+        "id, event_id, reader, reader_name, gate, first, displaced, state, conflicts, "
         + "EXISTS (SELECT 1 FROM tally_certificate c "
         + "WHERE c.certificate = tally_event.certificate AND c.campaign <> tally_event.campaign) AS is_foreign";
 
     private const string NewLogColumns =
-        "wanted uuid, new_name text, new_gate text, new_first text, new_displaced text, new_visit text, "
+        "wanted uuid, new_name text, new_gate text, new_first text, new_displaced text, "
         + "new_state text, new_conflicts text";
 
     /// <summary>The tables that both erasures empty.</summary>
@@ -22,9 +22,6 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
     [
         new("tally_barcode", "hash"),
         new("tally_speed_warning", "reader_id"),
-        new("tally_person", "certificate", IsKeyUnique: true),
-        new("tally_conflict", "certificate"),
-        new("tally_person_cursor", "campaign"),
     ];
 
     /// <summary>The tables that only a deletion empties.</summary>
@@ -35,7 +32,6 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
         new("tally_open_conflict", "certificate"),
         new("tally_walk_in", "certificate", IsKeyUnique: true),
         new("tally_contact", "reader"),
-        new("tally_exit_reader", "reader"),
         new("tally_letter", "campaign"),
         new("tally_import", "campaign"),
         new("tally_data_generation", "campaign"),
@@ -352,7 +348,6 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
                 NewGate = row.Gate,
                 NewFirst = row.First,
                 NewDisplaced = row.Displaced,
-                NewVisit = row.Visit,
                 NewState = row.State,
                 NewConflicts = row.Conflicts,
             });
@@ -360,8 +355,7 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
                 $"""
                 UPDATE tally_event
                 SET reader_name = item.new_name, gate = item.new_gate, first = item.new_first,
-                  displaced = item.new_displaced, visit = item.new_visit, state = item.new_state,
-                  conflicts = item.new_conflicts
+                  displaced = item.new_displaced, state = item.new_state, conflicts = item.new_conflicts
                 FROM {tables.JsonRowsSql("@rows", NewLogColumns)} WHERE event_id = item.wanted
                 """,
                 new { rows = ColumnTypes.ToJson(values) },

@@ -45,8 +45,7 @@ internal sealed class CampaignRetention(
     }
 
     /// <summary>
-    /// Repeats the erasure of campaigns that have new rows. A write can be under way when a campaign is closed, and a
-    /// silo of version 0.1.0 does not know that it is closed.
+    /// Repeats the erasure of campaigns that have new rows. A write can be under way when a campaign is closed.
     /// </summary>
     public async Task RepeatErasuresAsync(CancellationToken cancellationToken)
     {

@@ -11,7 +11,6 @@ internal sealed record NamedLogRow(
     string? Gate,
     string? First,
     string? Displaced,
-    string? Visit,
     string? State,
     string? Conflicts,
     bool IsForeign
@@ -25,7 +24,6 @@ internal sealed record NamedLogRow(
         {
             First = AnonymousReaders.ReplaceInJson(First),
             Displaced = AnonymousReaders.ReplaceInJson(Displaced),
-            Visit = AnonymousReaders.ReplaceInJson(Visit),
             State = AnonymousReaders.ReplaceInJson(State),
             Conflicts = AnonymousReaders.ReplaceInJson(Conflicts),
         };

@@ -68,12 +68,6 @@ internal interface ITallyLog
         return page.WithoutRevocations();
     }
 
-    /// <summary>
-    /// Returns the position of a campaign's first row that has an <see cref="AdmissionState"/>, or null if there is none
-    /// up to the given position. It reads all of those rows, and is meant only for a migration.
-    /// </summary>
-    Task<long?> FindFirstStatePositionAsync(string campaign, long upTo);
-
     /// <summary>Returns the cursor from which to read only a campaign's most recent rows.</summary>
     /// <param name="campaign">The campaign's slug.</param>
     /// <param name="after">The lowest cursor to return.</param>

@@ -4,12 +4,12 @@ namespace Actors.Tallying;
 internal sealed class PassageStore : IPassageReader, IDisposable
 {
     private readonly Tables _tables;
-    private readonly Batcher<PassageMark[], bool> _markBatcher;
+    private readonly Batcher<Guid, bool> _removalBatcher;
 
     public PassageStore(Tables tables)
     {
         _tables = tables;
-        _markBatcher = new(WriteMarksAsync);
+        _removalBatcher = new(WriteRemovalsAsync);
     }
 
     /// <summary>The query of <see cref="ReadAroundAsync"/>.</summary>
@@ -84,56 +84,23 @@ internal sealed class PassageStore : IPassageReader, IDisposable
             cancellationToken
         );
 
-    /// <summary>Returns a page of the certificates with scans of version 0.1.0 that have not been migrated.</summary>
-    public ValueTask<ImmutableArray<Guid>> ListUnmigratedCertificatesAsync(
-        Guid after,
-        int limit,
-        CancellationToken cancellationToken
-    ) =>
-        _tables.ListAsync<Guid>(
-            $"""
-            SELECT DISTINCT certificate FROM tally_event {(
-                _tables.IsPostgres ? "" : "INDEXED BY tally_event_unmigrated"
-            )}
-            WHERE zone IS NULL AND number IS NOT NULL AND certificate > @after ORDER BY certificate LIMIT @limit
-            """,
-            new { after, limit },
-            cancellationToken
-        );
-
-    /// <summary>Assigns the rows of version 0.1.0 to the main zone, and adds their passages to the index.</summary>
-    /// <param name="history">The result of <see cref="ReadHistoryAsync"/>.</param>
-    public Task MigrateAsync(IReadOnlyList<TallyRow> history)
-    {
-        var passages = AdmissionFold
-            .GetPassages([.. history.Select(row => row.Scan)])
-            .ToDictionary(passage => passage.EventId, passage => (int?)passage.Type);
-        PassageMark[] marks =
-        [
-            .. history
-                .Where(row => row.Scan.Zone is null)
-                .Select(row => new PassageMark(row.Scan.EventId, passages.GetValueOrDefault(row.Scan.EventId))),
-        ];
-        return marks.Length == 0 ? Task.CompletedTask : _markBatcher.AddAsync(marks);
-    }
-
     /// <summary>Removes an undone passage from the index, so that later queries do not have to skip it.</summary>
-    public Task RemoveFromIndexAsync(Guid eventId) => _markBatcher.AddAsync([new PassageMark(eventId, Kind: null)]);
+    public Task RemoveFromIndexAsync(Guid eventId) => _removalBatcher.AddAsync(eventId);
 
     /// <summary>Flushes the pending writes.</summary>
-    public void Dispose() => _markBatcher.Dispose();
+    public void Dispose() => _removalBatcher.Dispose();
 
-    private async Task<bool[]> WriteMarksAsync(List<PassageMark[]> marks)
+    private async Task<bool[]> WriteRemovalsAsync(List<Guid> eventIds)
     {
         await _tables.WriteAsync(
             $"""
-            UPDATE tally_event SET zone = coalesce(zone, '{Zone.MainId}'), passage = item.kind
-            FROM {_tables.JsonRowsSql("@marks", "marked uuid, kind int")} WHERE event_id = item.marked
+            UPDATE tally_event SET passage = NULL
+            WHERE event_id IN (SELECT wanted FROM {_tables.JsonRowsSql("@ids", "wanted uuid")})
             """,
-            new { marks = ColumnTypes.ToJson(marks.SelectMany(batch => batch)) },
+            new { ids = ColumnTypes.ToJson(eventIds.Select(wanted => new { wanted })) },
             CancellationToken.None
         );
-        return new bool[marks.Count];
+        return new bool[eventIds.Count];
     }
 
     /// <summary>Creates the query of <see cref="ReadAroundAsync"/>. Each part is one seek in the passage index.</summary>
@@ -165,7 +132,4 @@ internal sealed class PassageStore : IPassageReader, IDisposable
                   AND {PassageSql.IsNotUndone("e")} {rest}
                 """;
     }
-
-    /// <param name="Kind">The new value of the column <c>passage</c>.</param>
-    private sealed record PassageMark(Guid Marked, int? Kind);
 }

@@ -12,15 +12,13 @@ internal static class RetentionSql
     /// <list type="bullet">
     /// <item>the certificate's newest row, which holds its state;</item>
     /// <item>in each zone, the last entry and the last exit before the cutoff, and the first entries up to the limit;</item>
-    /// <item>an undo or resolution whose target remains;</item>
-    /// <item>rows of version 0.1.0 that have not been migrated yet.</item>
+    /// <item>an undo or resolution whose target remains.</item>
     /// </list>
     /// </remarks>
     public static string CanDelete { get; } =
         $"""
             (number IS NULL OR (
-              zone IS NOT NULL
-              AND number < (SELECT max(number) FROM tally_event newer WHERE newer.certificate = tally_event.certificate)
+              number < (SELECT max(number) FROM tally_event newer WHERE newer.certificate = tally_event.certificate)
               AND (type NOT IN ({PassageSql.Undo}, {(int)TallyEventType.Resolve})
                 OR NOT EXISTS (SELECT 1 FROM tally_event target WHERE target.event_id = tally_event.related_event))
               AND (passage IS NULL OR NOT {PassageSql.IsNotUndone("tally_event")} OR (

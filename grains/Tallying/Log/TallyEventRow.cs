@@ -35,15 +35,13 @@ internal record TallyEventRow
 
     public required DateTimeOffset Time { get; init; }
 
-    public required ScanOutcome Outcome { get; init; }
+    public required ScanEffect Effect { get; init; }
 
     public required string? First { get; init; }
 
     public required string? Displaced { get; init; }
 
-    public required string? Visit { get; init; }
-
-    public required string? Zone { get; init; }
+    public required string Zone { get; init; }
 
     public required ScanAnswer? Answer { get; init; }
 
@@ -57,10 +55,8 @@ internal record TallyEventRow
 
     public required string? Conflicts { get; init; }
 
-    /// <summary>Returns the row's scan. A scan of version 0.1.0 gets the answer and the terms that it implies.</summary>
-    public Scan ToScan()
-    {
-        var scan = new Scan(
+    public Scan ToScan() =>
+        new(
             EventId,
             Reader,
             ReaderName,
@@ -80,33 +76,20 @@ internal record TallyEventRow
             ColumnTypes.FromJsonOrNull<ScanAnswer[]>(Waived),
             ColumnTypes.FromJsonOrNull<EntryTerms>(Terms)
         );
-        return Answer is null ? LegacyScans.Complete(scan, ToDecision()) : scan;
-    }
 
-    public TallyRow ToTallyRow()
-    {
-        var state = ColumnTypes.FromJsonOrNull<AdmissionState>(State);
-        var row = new TallyRow(Certificate, Number, ToScan(), ToDecision(), state, Id) { Counts = ToCounts() };
-        if (IsLegacy())
+    public TallyRow ToTallyRow() =>
+        new(Certificate, Number, ToScan(), ToDecision(), ColumnTypes.FromJsonOrNull<AdmissionState>(State), Id)
         {
-            return row with { LegacyVisit = ColumnTypes.FromJsonOrNull<LegacyVisitState>(Visit) };
-        }
-
-        return row with
-        {
+            Counts = ToCounts(),
             Conflicts = ColumnTypes.FromJsonOrNull<ConflictChange>(Conflicts),
         };
-    }
 
     /// <summary>Returns the row's events, without parsing the columns that they do not need.</summary>
     public IEnumerable<TallyEvent> ToEvents() =>
         new TallyRow(Certificate, Number, ToScan(), ToDecision(), State: null, Id) { Counts = ToCounts() }.ToEvents();
 
-    private bool IsLegacy() => State is null && Number is not null;
-
-    private CountChange? ToCounts() =>
-        IsLegacy() ? LegacyScans.GetCounts(Outcome) : ColumnTypes.FromJsonOrNull<CountChange>(Counts);
+    private CountChange? ToCounts() => ColumnTypes.FromJsonOrNull<CountChange>(Counts);
 
     private ScanDecision ToDecision() =>
-        new(Outcome, ColumnTypes.FromJsonOrNull<FirstScan>(First), ColumnTypes.FromJsonOrNull<FirstScan>(Displaced));
+        new(Effect, ColumnTypes.FromJsonOrNull<FirstScan>(First), ColumnTypes.FromJsonOrNull<FirstScan>(Displaced));
 }

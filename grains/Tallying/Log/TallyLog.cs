@@ -12,7 +12,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     private const string RowColumnDefinitions =
         "certificate uuid, number int, event_id uuid, campaign text, type int, related_event uuid, reader uuid, "
         + "reader_name text, gate text, offline boolean, reader_time bigint, clock_offset bigint, not_before bigint, "
-        + "received_at bigint, time bigint, outcome int, first text, displaced text, visit text, "
+        + "received_at bigint, time bigint, effect int, first text, displaced text, "
         + "zone text, answer int, terms text, waived text, state text, counts text, conflicts text";
 
     public const string ColumnDefinitions = RowColumnDefinitions + ", passage int";
@@ -23,10 +23,23 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     /// </summary>
     public static readonly TimeSpan RecentWindow = TimeSpan.FromHours(24);
 
+    /// <summary>
+    /// Selects the <c>campaign</c> and last <c>place</c> of each campaign in the log. The query jumps from campaign to
+    /// campaign in the index (a skip scan), instead of reading every row.
+    /// </summary>
+    public const string SelectCampaignEndsSql = """
+        WITH RECURSIVE found (campaign) AS (
+          SELECT min(campaign) FROM tally_event
+          UNION ALL SELECT (SELECT min(campaign) FROM tally_event e WHERE e.campaign > found.campaign)
+          FROM found WHERE found.campaign IS NOT NULL)
+        SELECT campaign, (SELECT max(id) FROM tally_event e WHERE e.campaign = found.campaign) AS place
+        FROM found WHERE campaign IS NOT NULL
+        """;
+
     public static readonly string Columns = Tables.GetColumnNames(RowColumnDefinitions);
 
     /// <summary>The JSON of the states that grains have cached. A refusal stores the same state again.</summary>
-    private static readonly ConditionalWeakTable<AdmissionState, StateJson> s_stateJson = [];
+    private static readonly ConditionalWeakTable<AdmissionState, string> s_stateJson = [];
 
     private readonly Tables _tables;
     private readonly TimeProvider _time;
@@ -85,16 +98,6 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     public async Task<bool> IsBeyondEndAsync(string campaign, long position) =>
         position > _tails.GetKnownEnd(campaign)
         && position > await GetLastPositionAsync(campaign, CancellationToken.None);
-
-    public async Task<long?> FindFirstStatePositionAsync(string campaign, long upTo) =>
-        await _tables.FindAsync<long?>(
-            """
-            SELECT id FROM tally_event
-            WHERE campaign = @campaign AND id <= @upTo AND state IS NOT NULL ORDER BY id LIMIT 1
-            """,
-            new { campaign, upTo },
-            CancellationToken.None
-        );
 
     public async Task<long> FindCursorBeforeNewestAsync(string campaign, long after, int newest) =>
         await _tables.FindAsync<long?>(
@@ -239,7 +242,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     private static object?[] ToColumnValues(TallyRow row)
     {
         var scan = row.Scan;
-        var state = row.State is null ? null : s_stateJson.GetValue(row.State, StateJson.From);
+        var state = row.State is null ? null : s_stateJson.GetValue(row.State, ColumnTypes.ToJson);
         var isIndexedPassage = scan.IsPassage && row.Counts is not null;
         return
         [
@@ -258,15 +261,14 @@ internal sealed class TallyLog : ITallyLog, IDisposable
             ColumnTypes.ToTicks(scan.NotBefore),
             ColumnTypes.ToTicks(scan.ReceivedAt),
             ColumnTypes.ToTicks(scan.Time),
-            (int)row.Decision.Outcome,
+            (int)row.Decision.Effect,
             Json(row.Decision.First),
             Json(row.Decision.Displaced),
-            state?.Legacy,
             scan.ZoneId,
             (int?)scan.Answer,
             Json(scan.Terms),
             Json(scan.Override),
-            state?.Current,
+            state,
             Json(row.Counts),
             Json(row.Conflicts),
             isIndexedPassage ? (int)scan.Type : null,
@@ -275,19 +277,9 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         static string? Json<T>(T? value) => value is null ? null : ColumnTypes.ToJson(value);
     }
 
-    /// <summary>
-    /// Lists the campaigns that appear in the log. The query jumps from campaign to campaign in the index (a skip
-    /// scan), instead of reading every row.
-    /// </summary>
     private ValueTask<ImmutableArray<string>> ListCampaignsAsync(CancellationToken cancellationToken) =>
         _tables.ListAsync<string>(
-            """
-            WITH RECURSIVE found (campaign) AS (
-              SELECT min(campaign) FROM tally_event
-              UNION ALL SELECT (SELECT min(campaign) FROM tally_event WHERE tally_event.campaign > found.campaign)
-              FROM found WHERE found.campaign IS NOT NULL)
-            SELECT campaign FROM found WHERE campaign IS NOT NULL
-            """,
+            $"SELECT campaign FROM ({SelectCampaignEndsSql}) AS ends",
             parameters: null,
             cancellationToken
         );
@@ -333,11 +325,4 @@ internal sealed class TallyLog : ITallyLog, IDisposable
             },
             cancellationToken
         );
-
-    /// <summary>The values of the columns <c>state</c> and <c>visit</c>.</summary>
-    private sealed record StateJson(string Current, string Legacy)
-    {
-        public static StateJson From(AdmissionState state) =>
-            new(ColumnTypes.ToJson(state), ColumnTypes.ToJson(LegacyVisitState.From(state)));
-    }
 }

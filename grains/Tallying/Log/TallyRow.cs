@@ -7,9 +7,7 @@ namespace Actors.Tallying;
 /// The row's sequence number among the rows of its certificate, starting at 1. Null for a refused scan, which is
 /// written without calling the certificate grain.
 /// </param>
-/// <param name="State">
-/// The check-in state after this scan. Null if the row has no sequence number, or was written by version 0.1.0.
-/// </param>
+/// <param name="State">The check-in state after this scan. Null if the row has no sequence number.</param>
 /// <param name="Position">The row's position in the log, assigned when it is stored.</param>
 public sealed record TallyRow(
     Guid Certificate,
@@ -23,16 +21,19 @@ public sealed record TallyRow(
     /// <summary>What the row adds to its zone's counts, or null if it adds nothing.</summary>
     public CountChange? Counts { get; init; }
 
-    /// <summary>The conflicts that the row opens and closes. Null if there are none, or if version 0.1.0 wrote it.</summary>
+    /// <summary>The conflicts that the row opens and closes, or null if there are none.</summary>
     public ConflictChange? Conflicts { get; init; }
 
-    /// <summary>The check-in state in a row of version 0.1.0. Null in other rows.</summary>
-    internal LegacyVisitState? LegacyVisit { get; init; }
+    public ScanSummary Summary => ScanSummary.Create(Scan.Type, Scan.Answer, Decision.Effect, Scan.Terms);
+
+    /// <summary>Whether the row records a revocation. The other rows of its type record a block.</summary>
+    public bool IsRevocation => Scan.Type == TallyEventType.Revoked && State is { Revoked: true };
+
+    /// <summary>The conflicts that the row opened when it was stored. Later rows may have closed them.</summary>
+    internal ImmutableArray<EntryConflict> OpenedConflicts => Conflicts?.Opened ?? [];
 
     /// <summary>Whether the row admits an attendee who had entered the zone before.</summary>
-    internal bool IsReturn =>
-        Decision.Outcome == ScanOutcome.First
-        && (State is null ? LegacyVisit?.Closed?.Count > 0 : State.GetVisit(Scan.ZoneId).Entries > 1);
+    internal bool IsReturn => Decision.Effect == ScanEffect.CheckedIn && State?.GetVisit(Scan.ZoneId).Entries > 1;
 
     /// <summary>
     /// Converts the row to its scan event. If the scan displaced the visit's first scan, also returns a
@@ -47,7 +48,7 @@ public sealed record TallyRow(
             Scan.ReaderId,
             Scan.ReaderName,
             Scan.Type,
-            Decision.Outcome,
+            Decision.Effect,
             Scan.Time,
             Scan.ReaderTime,
             Scan.ReceivedAt,

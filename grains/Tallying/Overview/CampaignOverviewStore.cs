@@ -104,11 +104,11 @@ public sealed class CampaignOverviewStore(Tables tables)
         // A scan with a related event is only a copy, made when a lost certificate was replaced.
         await tables.ListAsync(
             $"""
-            SELECT e.event_id, e.certificate, e.answer, e.outcome, e.reader_name, e.time, c.data,
+            SELECT e.event_id, e.certificate, e.answer, e.reader_name, e.time, c.data,
               coalesce(c.erased, FALSE) AS erased
             FROM (
               SELECT * FROM (
-                SELECT id, event_id, certificate, type, related_event, answer, outcome, reader_name, time
+                SELECT id, event_id, certificate, type, related_event, answer, reader_name, time
                 FROM tally_event WHERE campaign = @campaign {(refusedOnly ? "AND " + s_isRefusalSql : "")}
                 ORDER BY id DESC LIMIT {FeedWindow}) AS recent
               WHERE {s_isScanSql} AND related_event IS NULL ORDER BY id DESC LIMIT @limit) AS e
@@ -171,8 +171,7 @@ public sealed class CampaignOverviewStore(Tables tables)
     private sealed record ScanRow(
         Guid EventId,
         Guid Certificate,
-        ScanAnswer? Answer,
-        ScanOutcome Outcome,
+        ScanAnswer Answer,
         string ReaderName,
         DateTimeOffset Time,
         string? Data,
@@ -181,13 +180,12 @@ public sealed class CampaignOverviewStore(Tables tables)
     {
         public LatestScan ToScan()
         {
-            // Version 0.1.0 stored no answer. A forged code can contain the UUID of any attendee.
-            var answer = Answer ?? Outcome.ToAnswer();
+            // A forged code can contain the UUID of any attendee.
             var name =
-                Data is null || answer == ScanAnswer.Forged
+                Data is null || Answer == ScanAnswer.Forged
                     ? null
                     : Attendee.GetDisplayName(Certificate, ColumnTypes.FromJson<ImmutableArray<TextPair>>(Data));
-            return new LatestScan(EventId, Certificate, name, Erased, answer, ReaderName, Time);
+            return new LatestScan(EventId, Certificate, name, Erased, Answer, ReaderName, Time);
         }
     }
 }

@@ -128,8 +128,8 @@ internal sealed partial class ReaderGrain
     }
 
     /// <summary>
-    /// Rewrites this reader's row in the reader list if it is stale. That happens after a failed write, or if an older
-    /// silo changed the reader during an upgrade. Errors are only logged, because they must not prevent scans.
+    /// Rewrites this reader's row in the reader list if it is stale. That happens after a failed write. Errors
+    /// are only logged, because they must not prevent scans.
     /// </summary>
     private async Task RepairReaderListAsync()
     {

@@ -52,7 +52,7 @@ internal sealed partial class ReaderGrain
             }
         }
 
-        // Older clients do not say whether their backlog continues. Assume that it does after a batch with old scans.
+        // A client need not say whether its backlog continues. Assume that it does after a batch with old scans.
         var isLastBatch = command is { Relayed: false, More: false, Unsent: null or 0 };
         if (isLastBatch && !hasOldScans && responses.Count == scans.Count)
         {
@@ -70,7 +70,9 @@ internal sealed partial class ReaderGrain
 
     /// <summary>Undos count too, because undoing genuine entries makes their tickets usable again.</summary>
     private static bool ChangesPresence(ScanResponse response) =>
-        response is { Stored.IsPassage: true } or { Decision.Outcome: ScanOutcome.Undone or ScanOutcome.Reinstated };
+        response
+            is { Stored.IsPassage: true }
+                or { Decision.Effect: ScanEffect.CheckInUndone or ScanEffect.CheckOutUndone };
 
     private async Task SaveSpeedWarningAsync(SpeedWarning warning)
     {

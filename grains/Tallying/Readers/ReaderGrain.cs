@@ -55,9 +55,7 @@ internal sealed partial class ReaderGrain(
     {
         if (state.RecordExists)
         {
-            var stored = state.State with { Id = Id };
-            var upgraded = await campaigns.UpgradeLegacyReadersAsync(stored.Campaign, [stored], cancellationToken);
-            ApplyState(upgraded[0]);
+            ApplyState(state.State);
             await RepairReaderListAsync();
         }
     }
@@ -278,7 +276,7 @@ internal sealed partial class ReaderGrain(
             .Select(scan => new TallyRow(
                 scan.Certificate,
                 SequenceNumber: null,
-                responses[scan.Key].Stored ?? scan.Scan,
+                responses[scan.Key].Stored!,
                 responses[scan.Key].Decision,
                 State: null,
                 responses[scan.Key].Place!.Value
@@ -310,28 +308,27 @@ internal sealed partial class ReaderGrain(
     }
 
     /// <summary>
-    /// Builds the result of a scan. If the certificate grain did not respond, the outcome is unconfirmed. The result
+    /// Builds the result of a scan. If the certificate grain did not respond, the scan is unconfirmed. The result
     /// then includes any check-in found in this silo's event cache, as a hint for the reader page.
     /// </summary>
     private ScanResult CreateResult(ScanReport report, ScanResponse? response)
     {
-        var outcome = response?.Decision.Outcome ?? ScanOutcome.Unconfirmed;
-        instruments.Scans.Increment(outcome.ToString());
         if (response is null)
         {
-            return new ScanResult(
-                report.EventId,
-                outcome,
-                _gossip!.FindFirstScan(report.CertificateId, _reader!.ZoneId)
-            );
+            instruments.CountScan(summary: null);
+            var known = _gossip!.FindFirstScan(report.CertificateId, _reader!.ZoneId);
+            return new ScanResult(report.EventId, Summary: null, known);
         }
 
+        var summary = response.Stored is { } stored
+            ? ScanSummary.Create(stored.Type, stored.Answer, response.Decision.Effect, stored.Terms)
+            : ScanSummary.CreateRejected(report.Type);
+        instruments.CountScan(summary);
         return new ScanResult(
             report.EventId,
-            outcome,
+            summary,
             response.Decision.First,
             response.Returning,
-            response.WrongDirection,
             response.Stored,
             response.Certificate
         );

@@ -64,8 +64,7 @@ internal sealed record ReceivedScan(Guid Certificate, Scan Scan, PossibleLoss? L
     private static ScanAnswer? GetAnswer(ScanReport report) =>
         report.Type switch
         {
-            TallyEventType.Seen or TallyEventType.Exit => report.Answer,
-            TallyEventType.Refused => report.Answer ?? report.Problem.ToAnswer(),
+            TallyEventType.Seen or TallyEventType.Exit or TallyEventType.Refused => report.Answer,
             _ => null,
         };
 }

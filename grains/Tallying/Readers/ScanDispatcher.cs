@@ -94,7 +94,7 @@ internal sealed partial class ScanDispatcher(
             }
             catch (Exception exception) when (exception is not OutOfMemoryException)
             {
-                // The outcome is unknown. The reader page keeps the scan and uploads it again.
+                // The scan may or may not be stored. The reader page keeps the scan and uploads it again.
                 LogUnconfirmed(exception, new MaskedUuid(received.Certificate), received.Scan.EventId);
                 return null;
             }
@@ -107,8 +107,13 @@ internal sealed partial class ScanDispatcher(
     /// </summary>
     private async Task<ScanResponse> AppendRefusedAsync(ReceivedScan received)
     {
-        var decision = ScanDecisions.FromOutcome(received.Scan.Answer!.Value.ToOutcome());
-        var row = new TallyRow(received.Certificate, SequenceNumber: null, received.Scan, decision, State: null);
+        var row = new TallyRow(
+            received.Certificate,
+            SequenceNumber: null,
+            received.Scan,
+            ScanDecisions.None,
+            State: null
+        );
         var position = await tallyLog.AppendAsync(row);
         if (position is null)
         {
@@ -118,8 +123,7 @@ internal sealed partial class ScanDispatcher(
             row = original is not null && original.Certificate == received.Certificate ? original : row;
         }
 
-        var wrongDirection = DirectionRules.IsWrongDirection(row.Scan.Type, row.Decision.Outcome);
-        return new ScanResponse(row.Decision, position, row.IsReturn, wrongDirection, row.Scan);
+        return new ScanResponse(row.Decision, position, row.IsReturn, row.Scan);
     }
 
     [LoggerMessage(

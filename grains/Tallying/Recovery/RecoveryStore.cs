@@ -28,22 +28,22 @@ public sealed class RecoveryStore(
             cancellationToken
         );
 
-    /// <summary>Returns the outcomes of those of a reader's events that are in the log, by event ID.</summary>
-    public async Task<Dictionary<Guid, ScanOutcome>> FindOutcomesAsync(
+    /// <summary>Returns the summaries of those of a reader's events that are in the log, by event ID.</summary>
+    public async Task<Dictionary<Guid, ScanSummary>> FindSummariesAsync(
         Guid reader,
         IEnumerable<Guid> eventIds,
         CancellationToken cancellationToken
     )
     {
-        var rows = await tables.ListAsync<OutcomeRow>(
+        var rows = await tables.ListAsync<SummaryRow>(
             $"""
-            SELECT event_id, reader, outcome FROM tally_event
+            SELECT event_id, reader, type, answer, effect, terms FROM tally_event
             WHERE event_id IN (SELECT wanted FROM {tables.JsonRowsSql("@ids", "wanted uuid")})
             """,
             new { ids = ColumnTypes.ToJson(eventIds.Select(wanted => new { wanted })) },
             cancellationToken
         );
-        return rows.Where(row => row.Reader == reader).ToDictionary(row => row.EventId, row => row.Outcome);
+        return rows.Where(row => row.Reader == reader).ToDictionary(row => row.EventId, row => row.ToSummary());
     }
 
     /// <summary>Adds one request to a reader's progress in an epoch.</summary>
@@ -144,10 +144,21 @@ public sealed class RecoveryStore(
     }
 
     private bool CanRecover(ReaderInfo reader, DatabaseEpoch epoch) =>
-        (reader.CreatedAt is null || reader.CreatedAt <= epoch.StartedAt)
+        reader.CreatedAt <= epoch.StartedAt
         && ReaderRules.CheckCanRecordScans(reader, time.GetUtcNow()) == ReaderStatus.Usable;
 
-    private sealed record OutcomeRow(Guid EventId, Guid Reader, ScanOutcome Outcome);
+    private sealed record SummaryRow(
+        Guid EventId,
+        Guid Reader,
+        TallyEventType Type,
+        ScanAnswer? Answer,
+        ScanEffect Effect,
+        string? Terms
+    )
+    {
+        public ScanSummary ToSummary() =>
+            ScanSummary.Create(Type, Answer, Effect, ColumnTypes.FromJsonOrNull<EntryTerms>(Terms));
+    }
 
     private sealed record CandidateRow(string Campaign, Guid Reader, DateTimeOffset? SeenAt);
 }

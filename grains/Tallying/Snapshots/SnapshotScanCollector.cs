@@ -20,7 +20,7 @@ internal sealed class SnapshotScanCollector
             row.Time,
             row.Type,
             row.RelatedEvent,
-            Zone: Intern(row.Zone ?? Zone.MainId),
+            Zone: Intern(row.Zone),
             Answer: row.Answer,
             Override: ColumnTypes.FromJsonOrNull<ScanAnswer[]>(row.Waived),
             Terms: row.Terms is null ? null : ParseTerms(row.Terms)
@@ -29,20 +29,6 @@ internal sealed class SnapshotScanCollector
         if (ColumnTypes.FromJsonOrNull<ConflictChange>(row.Conflicts) is { Opened.IsEmpty: false })
         {
             AddConflict(row.Certificate, row.Id);
-        }
-    }
-
-    /// <summary>Adds an entry or exit of version 0.1.0.</summary>
-    public void AddLegacy(TallyRow row)
-    {
-        if (row.Scan.IsPassage)
-        {
-            AddScan(row.Certificate, row.Scan);
-        }
-
-        if (!OpenedConflicts.GetAll(row).IsEmpty)
-        {
-            AddConflict(row.Certificate, row.Position);
         }
     }
 

@@ -10,7 +10,7 @@ internal sealed record SnapshotScanRow(
     Guid Reader,
     string ReaderName,
     DateTimeOffset Time,
-    string? Zone,
+    string Zone,
     ScanAnswer? Answer,
     string? Terms,
     string? Waived,
@@ -20,7 +20,4 @@ internal sealed record SnapshotScanRow(
     public const string Columns =
         "id, certificate, event_id, type, related_event, reader, reader_name, time, zone, answer, terms, waived, "
         + "conflicts";
-
-    /// <summary>Returns whether this is an entry or exit that version 0.1.0 stored without an answer.</summary>
-    public bool IsLegacyScan() => this is { Answer: null, Type: TallyEventType.Seen or TallyEventType.Exit };
 }

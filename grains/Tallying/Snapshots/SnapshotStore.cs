@@ -99,10 +99,7 @@ public sealed class SnapshotStore(Tables tables, CertificateStore certificates)
     }
 
     /// <summary>Returns the events that affect admission, up to and including a log position.</summary>
-    /// <remarks>
-    /// The column <c>passage</c> is not used. It is cleared by undos after that position too, and it is not set in
-    /// rows of version 0.1.0 that have not been migrated.
-    /// </remarks>
+    /// <remarks>The column <c>passage</c> is not used, because undos after that position clear it too.</remarks>
     public async Task<SnapshotScans> ReadScansAsync(string campaign, long upTo, CancellationToken cancellationToken)
     {
         var collector = new SnapshotScanCollector();
@@ -137,36 +134,16 @@ public sealed class SnapshotStore(Tables tables, CertificateStore certificates)
             $"""
             SELECT {SnapshotScanRow.Columns} FROM tally_event
             WHERE {LogRangeSql} AND number IS NOT NULL AND (
-              (type = {PassageSql.Entry} AND (answer = {(int)ScanAnswer.Admitted} OR answer IS NULL))
+              (type = {PassageSql.Entry} AND answer = {(int)ScanAnswer.Admitted})
               OR type = {PassageSql.Exit}
               OR (type IN ({PassageSql.Undo}, {(int)TallyEventType.Resolve}) AND related_event IS NOT NULL))
             """,
             range.ToParameters(),
             cancellationToken
         );
-        foreach (var row in rows.Where(row => !row.IsLegacyScan()))
+        foreach (var row in rows)
         {
             collector.Add(range.Campaign, row);
-        }
-
-        if (!rows.Any(row => row.IsLegacyScan()))
-        {
-            return;
-        }
-
-        // The answer to a scan of version 0.1.0 follows from columns that other rows do not need.
-        var legacyRows = await tables.ListAsync<TallyEventRow>(
-            $"""
-            SELECT {TallyLog.Columns}, id FROM tally_event
-            WHERE {LogRangeSql} AND number IS NOT NULL AND answer IS NULL
-              AND type IN ({PassageSql.Entry}, {PassageSql.Exit})
-            """,
-            range.ToParameters(),
-            cancellationToken
-        );
-        foreach (var row in legacyRows)
-        {
-            collector.AddLegacy(row.ToTallyRow());
         }
     }
 

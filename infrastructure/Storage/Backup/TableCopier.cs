@@ -147,7 +147,7 @@ internal sealed class TableCopier(SqliteConnection sqlite, NpgsqlConnection post
             }
         }
 
-        // The embedded database uses only the shared counter. A cluster splits it again after a restore.
+        // The embedded database has one counter for all campaigns.
         sqlite.Execute(ScanLogCounters.JoinSql);
         transaction.Commit();
     }

@@ -1,7 +1,26 @@
 -- Converts the grain state of version 1.0.0. It runs on SQLite and on PostgreSQL. It must not use the application
 -- tables, which SQLite keeps in another file, nor read a SecretGrainState, which may be encrypted.
 
--- Version 1.0.0 read these counts only for a campaign without newer ones.
-DELETE FROM grain_state
-WHERE grain_type = 'campaign-counts'
-  AND key IN (SELECT key FROM grain_state WHERE grain_type = 'campaign-zone-counts');
+-- The statistics count scans by answer and effect. The former counts know only the outcome, so each becomes the count
+-- of one answer and effect that has this outcome. Quotes in names are escaped, so the patterns cannot match a name.
+UPDATE grain_state SET payload =
+  replace(replace(replace(replace(replace(replace(replace(
+  replace(replace(replace(replace(replace(replace(replace(payload,
+  '"Outcomes":[', '"Scans":['),
+  '{"Outcome":"First"', '{"Summary":{"Type":"Seen","Answer":"Admitted","Effect":"CheckedIn"}'),
+  '{"Outcome":"Duplicate"', '{"Summary":{"Type":"Seen","Answer":"Duplicate"}'),
+  '{"Outcome":"Unknown"', '{"Summary":{"Type":"Seen","Answer":"Unknown"}'),
+  '{"Outcome":"Foreign"', '{"Summary":{"Type":"Seen","Answer":"Foreign"}'),
+  '{"Outcome":"Expired"', '{"Summary":{"Type":"Seen","Answer":"Expired"}'),
+  '{"Outcome":"Early"', '{"Summary":{"Type":"Seen","Answer":"Early"}'),
+  '{"Outcome":"Revoked"', '{"Summary":{"Type":"Seen","Answer":"Revoked"}'),
+  '{"Outcome":"Left"', '{"Summary":{"Type":"Exit","Answer":"Left","Effect":"CheckedOut"}'),
+  '{"Outcome":"Absent"', '{"Summary":{"Type":"Exit","Answer":"Absent"}'),
+  '{"Outcome":"Undone"', '{"Summary":{"Type":"Undo","Effect":"CheckInUndone"}'),
+  '{"Outcome":"Reinstated"', '{"Summary":{"Type":"Undo","Effect":"CheckOutUndone"}'),
+  '{"Outcome":"Unchanged"', '{"Summary":{"Type":"Undo"}'),
+  '{"Outcome":"Forged"', '{"Summary":{"Type":"Refused","Answer":"Forged"}')
+WHERE grain_type = 'campaign-zone-counts';
+
+-- The counts of version 0.1.0. A campaign that has no newer ones is refused by UnconvertedData.
+DELETE FROM grain_state WHERE grain_type = 'campaign-counts';

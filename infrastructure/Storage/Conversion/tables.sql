@@ -32,6 +32,40 @@ ALTER TABLE tally_reader ADD COLUMN synced_before_epoch bigint;
 DELETE FROM mail
 WHERE state = 4 OR (state <> 1 AND (id LIKE 'ticket-test-%' OR id LIKE 'print-unknown-%'));
 
+-- The scan log stores what an event changed (ScanEffect) instead of an outcome, which mostly repeated the answer.
+-- Types: 1 entry, 3 exit, 4 undo, 7 resolution. The answer 1 is "admitted".
+DROP INDEX tally_event_unmigrated;
+ALTER TABLE tally_event DROP COLUMN visit;
+ALTER TABLE tally_event RENAME COLUMN outcome TO effect;
+UPDATE tally_event SET effect = CASE
+    WHEN type = 1 AND answer = 1 THEN 2                   -- admitted, but not "first": Conflict
+    WHEN type = 3 AND effect = 8 THEN 3                   -- left: CheckedOut
+    WHEN type NOT IN (4, 7) THEN 0                        -- the answer says it all: None
+    WHEN effect = 10 THEN 4                               -- undone: CheckInUndone
+    WHEN effect = 11 THEN 5                               -- reinstated: CheckOutUndone
+    WHEN effect = 14 THEN 6                               -- resolved: ConflictResolved
+    WHEN effect = 3 AND related_event IS NOT NULL THEN 7  -- unknown, with a target: AwaitingTarget
+    WHEN effect = 3 THEN 8                                -- unknown: Rejected
+    WHEN effect = 4 THEN 9                                -- foreign: WrongCampaign
+    ELSE 0 END                                            -- unchanged: None
+WHERE effect <> 1;                                        -- first: CheckedIn has the same number
+
+-- On PostgreSQL, every campaign has its own counter from its first scan on.
+ALTER TABLE log_head DROP COLUMN final_place;
+
+-- A webhook has only its cursors per campaign.
+INSERT INTO webhook_cursor (hook, campaign, place)
+SELECT w.id, c.campaign, w.tally_cursor FROM webhook w CROSS JOIN (SELECT DISTINCT campaign FROM tally_event) AS c
+WHERE true
+ON CONFLICT (hook, campaign) DO UPDATE SET place = excluded.place WHERE webhook_cursor.place < excluded.place;
+ALTER TABLE webhook DROP COLUMN tally_cursor;
+
+DROP TABLE tally_person;
+DROP TABLE tally_person_cursor;
+DROP TABLE tally_conflict;
+DROP TABLE tally_exit_reader;
+DELETE FROM setting WHERE name = 'tally-lists-migrated';
+
 -- Record the baseline as applied. Version 1.0.0 refuses a database whose journal lists scripts that it does not know.
 DELETE FROM schemaversions;
 INSERT INTO schemaversions (scriptname, applied) VALUES

@@ -75,7 +75,7 @@ internal sealed class PostgresTables : Tables, IDisposable
             arrays.Add($"CAST(@{name} AS {type}[])");
         }
 
-        var advanceSql = $"head AS ({rows.Counter.AdvanceSql} RETURNING place, previous)";
+        var advanceSql = rows.Counter.AdvanceSql;
         if (rows.Campaign is not null)
         {
             advanceSql = ScanLogCounters.AdvanceSql;
@@ -84,7 +84,7 @@ internal sealed class PostgresTables : Tables, IDisposable
 
         var arrayList = string.Join(", ", arrays);
         var sql = $"""
-            WITH {advanceSql},
+            WITH head AS ({advanceSql} RETURNING place, previous),
             stored AS (
               INSERT INTO {rows.Table} ({rows.ColumnNames}) SELECT {names}, head.place - @count + ordinal
               FROM head CROSS JOIN unnest({arrayList}) WITH ORDINALITY AS item ({names}, ordinal)
@@ -93,11 +93,6 @@ internal sealed class PostgresTables : Tables, IDisposable
             {rows.FollowUp?.Sql}
             """;
         var results = await WriteAsync<LogPositionRow>(sql, parameters, CancellationToken.None);
-        if (results.IsEmpty)
-        {
-            // The counter was split while the statement waited for it, so nothing was written. That happens only once.
-            results = await WriteAsync<LogPositionRow>(sql, parameters, CancellationToken.None);
-        }
 
         // The query returns one row with the log position of each inserted row. Another row holds the position
         // counter's new and previous values.

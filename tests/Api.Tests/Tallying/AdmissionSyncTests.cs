@@ -33,7 +33,7 @@ public sealed class AdmissionSyncTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task Sync_OlderClientsNextToZones_GetOnlyEventsThatTheyReadCorrectly()
+    public async Task Sync_ClientsOfProtocol1NextToZones_GetOnlyEventsThatTheyReadCorrectly()
     {
         using var campaign = await api.NewCampaignAsync();
         await campaign.PutAsync("/zones/lounge", new { policy = "once", types = new[] { "vip" } });
@@ -64,7 +64,7 @@ public sealed class AdmissionSyncTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task Sync_ScanOfAnOlderClient_IsAQuestionUnlessTheCursorIsNumeric()
+    public async Task Sync_ScanWithoutAnAnswer_IsAQuestionUnlessTheCursorIsNumeric()
     {
         using var campaign = await api.NewCampaignAsync();
         await campaign.PutAsync("/zones/lounge", new { types = new[] { "vip" } });
@@ -83,7 +83,7 @@ public sealed class AdmissionSyncTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task Push_ToPagesOfBothProtocols_FollowsTheReadersZoneOnlyForTheOlderPage()
+    public async Task Push_ToPagesOfBothProtocols_FollowsTheReadersZoneOnlyForProtocol1()
     {
         using var campaign = await api.NewCampaignAsync();
         await campaign.PutAsync("/zones/lounge", new { });

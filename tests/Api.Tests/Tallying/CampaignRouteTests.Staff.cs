@@ -271,7 +271,7 @@ public sealed partial class CampaignRouteTests
     {
         using var campaign = await api.NewCampaignAsync();
         var lost = await campaign.NewCertificateAsync();
-        var reader = await campaign.NewLegacyReaderAsync();
+        var reader = await campaign.NewOldReaderAsync();
         var entry = Guid.NewGuid().ToString();
         var inside = $"/api/campaigns/{campaign.Slug}/certificates?status=inside";
         await PostAsync(campaign, $"certificates/{lost}/replace");

@@ -65,17 +65,6 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
     }
 
     [Fact]
-    public void FromOutcome_WhenAnOlderSiloIgnoredTheType_AsksForARetry()
-    {
-        var command = new SaveCertificate("fair", [], [], null, null, Ticket: new TicketChange("vip"));
-        var saved = new CertificateInfo(Guid.NewGuid(), "fair", [], [], null, null, 1, Revoked: false, "AC1:");
-
-        var problem = Api.Tallying.TallyProblems.FromOutcome(command, new(SaveCertificateStatus.Saved, saved));
-
-        Assert.Equal(503, problem?.Status);
-    }
-
-    [Fact]
     public async Task SaveCertificate_ValidForOneDate_IncludesThatDayInTheCampaignsTimeZone()
     {
         using var campaign = await api.NewCampaignAsync();

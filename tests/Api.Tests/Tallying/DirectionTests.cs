@@ -1,6 +1,3 @@
-using Dapper;
-using Microsoft.Data.Sqlite;
-
 namespace Actors.Api.Tests.Tallying;
 
 /// <summary>
@@ -171,97 +168,6 @@ public sealed class DirectionTests(SharedApiFactory api)
 
         Assert.Equal(["undone", "undone", undo], outcomes);
         Assert.Equal(next, await SyncScanAndGetOutcomeAsync(campaign, reader, CreateScanEvent(ticket)));
-    }
-
-    [Fact]
-    public async Task Migration_ChangesEntryReadersWithPastExitsToBothDirections_AndRunsOnlyOnce()
-    {
-        await using var server = await ApiServer.StartAsync();
-        using var staff = server.CreateClient();
-        using var created = await staff.PutAsJsonAsync("/api/campaigns/fair", new { name = "Fair" }, Cancellation);
-        var withExits = await SaveAsync(
-            "save-reader",
-            new
-            {
-                name = "A",
-                enable_tallying = true,
-                direction = "both",
-            }
-        );
-        var withoutExits = await SaveAsync(
-            "save-reader",
-            new
-            {
-                name = "B",
-                enable_tallying = true,
-                direction = "entry",
-            }
-        );
-        var ticket = await SaveAsync("save-certificate", new { data = new { name = "Ada" } });
-        await ScanAsync(withExits, "exit");
-        await ScanAsync(withoutExits, "seen");
-        await server.StopAsync();
-        await DowngradeDatabaseAsync(server.DataPath);
-
-        await server.RestartAsync();
-
-        Assert.Equal(["both", "entry"], await ListDirectionsAsync());
-        Assert.Equal("absent", await ScanAsync(withoutExits, "exit"));
-        Assert.Equal("left", await ScanAsync(withExits, "exit"));
-
-        using var saved = await staff.PutAsJsonAsync(
-            $"/api/campaigns/fair/readers/{withExits}",
-            new { name = "A", direction = "entry" },
-            Cancellation
-        );
-        await server.RestartAsync();
-
-        Assert.Equal(["entry", "entry"], await ListDirectionsAsync());
-        Assert.Equal("first", await ScanAsync(withExits, "seen"));
-        Assert.Equal("absent", await ScanAsync(withExits, "exit"));
-
-        async Task<JsonNode> PostAsync(string route, object body) =>
-            await TallyCampaign.ReadDataAsync(await staff.PostAsJsonAsync($"/qrcode/fair/{route}", body, Cancellation));
-
-        async Task<string> SaveAsync(string route, object body) => (string)(await PostAsync(route, body))["uuid"]!;
-
-        async Task<string?> ScanAsync(string reader, string type)
-        {
-            var scan = CreateScanEvent(ticket, type);
-            return GetOutcome(await PostAsync($"tally/{reader}", new { events = new[] { scan } }), scan);
-        }
-
-        async Task<IEnumerable<string?>> ListDirectionsAsync()
-        {
-            var list = await staff.GetFromJsonAsync<JsonNode>("/api/campaigns/fair/readers", Cancellation);
-            return list!["items"]!.AsArray().Select(reader => (string?)reader!["direction"]);
-        }
-    }
-
-    /// <summary>
-    /// Simulates a database of version 0.1.0, in which every reader is an entry reader. It also undoes the schema
-    /// scripts that migrate readers, so that they run again at the next start.
-    /// </summary>
-    private static async Task DowngradeDatabaseAsync(string dataPath)
-    {
-        await using var tables = new SqliteConnection($"Data Source={dataPath}/actors.db;Pooling=false");
-        await tables.ExecuteAsync(
-            """
-            DROP TABLE IF EXISTS tally_exit_reader;
-            DROP TABLE tally_campaign_list;
-            DROP TABLE tally_reader_list;
-            DELETE FROM setting WHERE name = 'tally-lists-migrated';
-            DELETE FROM schemaversions WHERE scriptname LIKE 'tables/017-%' OR scriptname LIKE 'tables/021-%'
-            """
-        );
-        await using var states = new SqliteConnection($"Data Source={dataPath}/state.db;Pooling=false");
-        await states.ExecuteAsync(
-            """
-            UPDATE grain_state
-            SET payload = json_set(json_remove(payload, '$.PastDirections', '$.CreatedAt'), '$.Direction', 'Entry')
-            WHERE grain_type = 'reader'
-            """
-        );
     }
 
     private static Task<string> NewReaderAsync(TallyCampaign campaign, string direction) =>

@@ -107,7 +107,7 @@ public sealed class ExitRouteTests(SharedApiFactory api)
         Assert.Equal(wrong, (string)log[1]!["related"]!);
         Assert.All(log, row => Assert.Equal("Nord", (string)row!["gate"]!));
 
-        // A request with a numeric cursor comes from a legacy client, so its response omits undos, exits and refusals.
+        // A request with a numeric cursor comes from Passerelle's page, so its response omits undos, exits and refusals.
         Assert.Equal(
             ["seen", "seen"],
             (await campaign.SyncAsync(door, new { since = 1 }))["events"]!
@@ -194,7 +194,7 @@ public sealed class ExitRouteTests(SharedApiFactory api)
         await SyncScanAndGetOutcomeAsync(campaign, door, TallyCampaign.CreateScan(certificate, later));
         await SyncScanAndGetOutcomeAsync(
             campaign,
-            await campaign.NewLegacyReaderAsync(),
+            await campaign.NewOldReaderAsync(),
             TallyCampaign.CreateScan(certificate, earlier, TallyCampaign.UnixSecondsNow - 600)
         );
 

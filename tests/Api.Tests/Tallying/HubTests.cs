@@ -296,7 +296,7 @@ public sealed class HubTests(SharedApiFactory api)
     public async Task Scan_FlaggedAsHavingMoreToFollow_LetsOlderScansKeepTheirTimestamps(bool more, int expected)
     {
         using var campaign = await api.NewCampaignAsync();
-        var (certificate, reader) = (await campaign.NewCertificateAsync(), await campaign.NewLegacyReaderAsync());
+        var (certificate, reader) = (await campaign.NewCertificateAsync(), await campaign.NewOldReaderAsync());
         await using var page = await ReaderPage.ConnectAsync(api, reader);
         var now = TallyCampaign.UnixSecondsNow;
         var older = Guid.NewGuid().ToString();

@@ -146,8 +146,8 @@ public sealed class PeerTests(SharedApiFactory api)
     public async Task RelayedScans_AreAppliedOnceInTimeOrder_AndAttributedToTheirOriginalReaders()
     {
         using var campaign = await api.NewCampaignAsync();
-        using var north = await SimulatedPhone.CreateWithLegacyReaderAsync(campaign, "Nord", ReaderDirection.Entry);
-        using var south = await SimulatedPhone.CreateWithLegacyReaderAsync(campaign, "Sud", ReaderDirection.Exit);
+        using var north = await SimulatedPhone.CreateWithOldReaderAsync(campaign, "Nord", ReaderDirection.Entry);
+        using var south = await SimulatedPhone.CreateWithOldReaderAsync(campaign, "Sud", ReaderDirection.Exit);
         using var carrier = await SimulatedPhone.CreateAsync(campaign, "Est");
         var ada = await campaign.NewCertificateAsync();
         var now = TallyCampaign.UnixSecondsNow;
@@ -397,17 +397,14 @@ public sealed class PeerTests(SharedApiFactory api)
             return peer;
         }
 
-        /// <summary>
-        /// Creates a phone whose reader has no creation time. Use it to backdate scans: a normal reader's scans cannot
-        /// be dated before its creation, but this reader has no such limit.
-        /// </summary>
-        public static async Task<SimulatedPhone> CreateWithLegacyReaderAsync(
+        /// <summary>Creates a phone whose reader is old enough for backdated scans.</summary>
+        public static async Task<SimulatedPhone> CreateWithOldReaderAsync(
             TallyCampaign campaign,
             string name,
             ReaderDirection direction
         )
         {
-            var peer = new SimulatedPhone(campaign, await campaign.NewLegacyReaderAsync(name, direction));
+            var peer = new SimulatedPhone(campaign, await campaign.NewOldReaderAsync(name, direction));
             peer.PeerPass = (await peer.SendHeartbeatAsync())["pass"]!;
             return peer;
         }

@@ -43,21 +43,10 @@ public sealed class ReaderCreationTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task LegacyReader_AfterBeingSavedAgain_CanStillBackdateScans()
-    {
-        using var campaign = await api.NewCampaignAsync();
-        var reader = await campaign.NewLegacyReaderAsync();
-
-        await SaveReaderAgainAsync(campaign, reader);
-
-        Assert.Equal(UnixTimeIn2001, await BackdateScanAndGetLoggedTimeAsync(campaign, reader));
-    }
-
-    [Fact]
     public async Task ReplaceReader_NewReader_HasItsOwnCreationTime()
     {
         using var campaign = await api.NewCampaignAsync();
-        var lost = await campaign.NewLegacyReaderAsync();
+        var lost = await campaign.NewOldReaderAsync();
         var before = TallyCampaign.UnixSecondsNow;
 
         using var replaced = await campaign.StaffClient.PostAsync(

@@ -52,7 +52,7 @@ public sealed class ReaderRouteTests(TallyApi api) : IClassFixture<TallyApi>
     }
 
     [Fact]
-    public async Task Sync_LegacyClient_CanUseOldFieldNamesAndNumericCursors()
+    public async Task Sync_PasserellePage_CanUseItsFieldNamesAndNumericCursors()
     {
         using var campaign = await api.NewCampaignAsync();
         var (certificate, reader) = (await campaign.NewCertificateAsync(), await campaign.NewReaderAsync());

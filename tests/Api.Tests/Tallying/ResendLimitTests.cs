@@ -23,7 +23,7 @@ public sealed class ResendLimitTests(ResendLimitTests.Fixture api) : IClassFixtu
     {
         using var campaign = await api.NewCampaignAsync();
         var ticket = await campaign.NewCertificateAsync();
-        var reader = await campaign.NewLegacyReaderAsync();
+        var reader = await campaign.NewOldReaderAsync();
         var beforeSync = TallyCampaign.UnixSecondsNow;
         await campaign.SyncAsync(reader, new { events = new[] { TallyCampaign.CreateScan(ticket) } });
         await StartEpochAsync();

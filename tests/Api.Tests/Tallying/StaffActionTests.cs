@@ -38,7 +38,7 @@ public sealed class StaffActionTests(SharedApiFactory api)
     public async Task Void_WithSince_KeepsEarlierScans_AndARepeatCatchesLaterUploads()
     {
         using var campaign = await api.NewCampaignAsync();
-        var reader = await campaign.NewLegacyReaderAsync(direction: ReaderDirection.Both);
+        var reader = await campaign.NewOldReaderAsync(direction: ReaderDirection.Both);
         var ticket = await campaign.NewCertificateAsync();
         var since = DateTimeOffset.FromUnixTimeSeconds((long)TallyCampaign.UnixSecondsNow - 600);
         var earlier = TallyCampaign.CreateScan(ticket, at: since.ToUnixTimeSeconds() - 60);

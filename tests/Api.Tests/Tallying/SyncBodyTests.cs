@@ -17,7 +17,7 @@ public sealed class SyncBodyTests
         """;
 
     [Fact]
-    public void TryParse_CurrentAndLegacyFieldNames_AreRead()
+    public void TryParse_OurAndPasserellesFieldNames_AreRead()
     {
         Assert.True(SyncRequestParser.TryParse(ToSequence(Encoding.UTF8.GetBytes(ValidBody)), out var request, out _));
         Assert.Equal(
@@ -48,7 +48,6 @@ public sealed class SyncBodyTests
 
         var scan = Assert.Single(request.Scans);
         Assert.Equal((type, answer), (scan.Type, scan.Answer));
-        Assert.Equal(type == TallyEventType.Refused, scan.Problem != ScanOutcome.Unconfirmed);
     }
 
     [Theory]
@@ -109,7 +108,7 @@ public sealed class SyncBodyTests
     [InlineData("1e300", long.MaxValue)]
     [InlineData("p0", 0)]
     [InlineData("pZ", 35)]
-    public void TryParse_CurrentAndLegacyCursorFormats_AreRead(string text, long position)
+    public void TryParse_OpaqueAndNumericCursors_AreRead(string text, long position)
     {
         Assert.True(Cursors.TryParse(text, out var read));
         Assert.Equal(position, read);

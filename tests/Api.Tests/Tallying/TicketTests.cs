@@ -46,10 +46,10 @@ public sealed class TicketTests(SharedApiFactory api)
             );
         }
 
-        // Short codes used to be a hash of the UUID. Such a code must no longer work.
+        // Readers know the UUIDs, so a plain hash of the UUID must not work as a short code.
         await TallyCampaign.AssertErrorAsync(
             await campaign.AnonymousClient.GetAsync(
-                $"/pointage/code/{ComputeLegacyShortCode(Guid.Parse(uuid))}?uuid={reader}".ToUri(),
+                $"/pointage/code/{ComputeUnkeyedShortCode(Guid.Parse(uuid))}?uuid={reader}".ToUri(),
                 Cancellation
             ),
             HttpStatusCode.NotFound,
@@ -168,7 +168,7 @@ public sealed class TicketTests(SharedApiFactory api)
                 )
             );
 
-    private static string ComputeLegacyShortCode(Guid certificate)
+    private static string ComputeUnkeyedShortCode(Guid certificate)
     {
         const string Alphabet = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
         var bits =

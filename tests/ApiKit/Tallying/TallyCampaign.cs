@@ -44,18 +44,18 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
         return (string)data["uuid"]!;
     }
 
-    /// <summary>
-    /// Stores a reader without a creation time, as version 0.1.0 did. Use it to backdate scans: a normal reader's scans
-    /// cannot be dated before its creation, but this reader has no such limit.
-    /// </summary>
-    public async Task<string> NewLegacyReaderAsync(string name = "Gate", ReaderDirection direction = default)
+    /// <summary>Stores a reader that was created in 1970. A new reader's scans could not be backdated.</summary>
+    public async Task<string> NewOldReaderAsync(string name = "Gate", ReaderDirection direction = default)
     {
         var id = Guid.NewGuid();
         var grain = api.Services.GetRequiredService<IGrainFactory>().GetReaderGrain(id);
         var storage = api.Services.GetRequiredKeyedService<IGrainStorage>(
             ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME
         );
-        var reader = new ReaderInfo(Slug, name, [], Tally: true, OfflineRoster: false, null, null, null, direction);
+        var reader = new ReaderInfo(Slug, name, [], Tally: true, OfflineRoster: false, null, null, null, direction)
+        {
+            CreatedAt = DateTimeOffset.UnixEpoch,
+        };
         await storage.WriteStateAsync("reader", grain.GetGrainId(), new GrainState<ReaderInfo>(reader));
         // Activate the grain, so that it adds itself to the campaign's list of readers.
         await grain.GetAsync();

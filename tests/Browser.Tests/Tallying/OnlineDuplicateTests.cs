@@ -19,7 +19,7 @@ public sealed class OnlineDuplicateTests
         var southReader = await door.AddReaderAsync("Porte sud", Cancellation);
         await northPage.ScanAsync(code, "admitted");
 
-        // Post a duplicate scan from a second reader directly to the API, as a legacy client would.
+        // Post a duplicate scan from a second reader directly to the API, as Passerelle's page would.
         using var client = api.CreateClient(admin: false);
         var body = new
         {

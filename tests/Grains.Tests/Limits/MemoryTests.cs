@@ -34,11 +34,11 @@ public sealed class MemoryTests
             certificates.Add(await world.CreateCertificateAsync());
         }
 
-        foreach (var expected in (ScanOutcome[])[ScanOutcome.First, ScanOutcome.Duplicate])
+        foreach (var expected in (ScanAnswer[])[ScanAnswer.Admitted, ScanAnswer.Duplicate])
         {
             foreach (var certificate in certificates)
             {
-                Assert.Equal(expected, (await world.ScanAsync(reader, world.CreateScan(certificate))).Outcome);
+                Assert.Equal(expected, (await world.ScanAsync(reader, world.CreateScan(certificate))).GetAnswer());
             }
 
             world.AdvanceSeconds(60);
@@ -65,7 +65,7 @@ public sealed class MemoryTests
         await world.GetCertificateGrain(ticket).SaveAsync(command);
 
         await Poll.UntilAsync(() => Task.FromResult(tracker.CountActive<CertificateGrain>() == 0), Cancellation);
-        Assert.Equal(ScanOutcome.First, (await world.ScanAsync(reader, world.CreateScan(ticket))).Outcome);
+        Assert.Equal(ScanEffect.CheckedIn, (await world.ScanAsync(reader, world.CreateScan(ticket))).GetEffect());
     }
 
     [Fact]

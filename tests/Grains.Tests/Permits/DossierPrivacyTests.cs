@@ -87,24 +87,6 @@ public sealed class DossierPrivacyTests
         Assert.Equal(SaveDossierStatus.Saved, await world.SaveDossierAsync(extended));
     }
 
-    [Fact]
-    public async Task Delete_WhileAnOldSiloHostsTheCertificate_RevokesItAtOnceAndErasesItLater()
-    {
-        var silo = new OldSiloFilter();
-        await using var world = await PermitWorld.StartAsync(filter: silo);
-        var dossier = CreateAccepted(100_001, ends: s_december.AddDays(300));
-        await world.SaveDossierAsync(dossier);
-        await world.Cluster.Grains.GetCampaignGrain("permits").ApplyAsync(new CampaignChange("Permis"));
-        var issued = await world.GetDossierGrain(dossier).IssueCertificateAsync("permits");
-        var certificate = world.Cluster.Grains.GetCertificateGrain(issued.Certificate!.Id);
-
-        Assert.True(await world.GetDossierGrain(dossier).DeleteAsync());
-
-        Assert.True(await certificate.GetAsync() is { Revoked: true, Data.IsEmpty: false });
-        silo.IsUpgraded = true;
-        await world.AdvanceUntilAsync(async () => await certificate.GetAsync() is { Data.IsEmpty: true });
-    }
-
     private static SampleDossier CreateAccepted(long number, DateOnly ends) =>
         new SampleDossier().WithNumber(number).WithState("closed", s_decisionTime).WithDates(s_december, ends);
 
@@ -116,16 +98,5 @@ public sealed class DossierPrivacyTests
         var reports = world.Cluster.Services.GetRequiredService<ReportStore>();
         var stored = await reports.ReadAsync("75", s_december, Cancellation);
         return [.. stored!.Report.AcceptedLong.Keys];
-    }
-
-    /// <summary>Rejects the certificate calls that version 0.1.0 does not know.</summary>
-    private sealed class OldSiloFilter : IIncomingGrainCallFilter
-    {
-        public bool IsUpgraded { get; set; }
-
-        public Task Invoke(IIncomingGrainCallContext context) =>
-            !IsUpgraded && context.InterfaceMethod?.DeclaringType == typeof(ICertificateGrain)
-                ? Task.FromException(new NotSupportedException("The silo does not know this interface."))
-                : context.Invoke();
     }
 }

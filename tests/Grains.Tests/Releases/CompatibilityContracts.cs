@@ -54,7 +54,6 @@ internal static class CompatibilityContracts
         )
     )
     {
-        ["stored row visit"] = (typeof(LegacyVisitState), GetSerializerOptions(typeof(ColumnTypes))),
         ["stored row admission-state"] = (typeof(AdmissionState), GetSerializerOptions(typeof(ColumnTypes))),
         ["stored row entry-terms"] = (typeof(EntryTerms), GetSerializerOptions(typeof(ColumnTypes))),
         ["stored row counts"] = (typeof(CountChange), GetSerializerOptions(typeof(ColumnTypes))),

@@ -30,7 +30,7 @@ public sealed class LastReleaseTests
     [InlineData("member actors.printing.reserve #1", "Source: String!", "is 'Name: String!'")]
     [InlineData("member actors.printing.reserve #4", null, "make it nullable")]
     [InlineData("stored campaign", """{"Title":"Fair","Keys":[]}""", "loses $.Title")]
-    [InlineData("enum Actors.Tallying.ScanOutcome First", "99", "was '99'")]
+    [InlineData("enum Actors.Tallying.TallyEventType Seen", "99", "was '99'")]
     [InlineData("script schema/postgres/001-orleans.sql", "0", "was '0'")]
     public void FindBreakingChanges_IncompatibleRelease_ReportsTheChange(string key, string? old, string expected)
     {

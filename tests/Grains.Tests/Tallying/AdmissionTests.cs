@@ -58,7 +58,7 @@ public sealed class AdmissionTests
         Assert.Equal(ScanAnswer.Admitted, await AskAsync(world, door, certificate));
 
         // A late scan does read, which shows that the faults are in effect.
-        Assert.Equal(ScanOutcome.Unconfirmed, (await world.ScanAsync(offlineDoor, late)).Outcome);
+        Assert.False((await world.ScanAsync(offlineDoor, late)).IsConfirmed);
     }
 
     [Fact]
@@ -70,14 +70,14 @@ public sealed class AdmissionTests
         var south = await world.CreateReaderAsync("South");
         var cancelled = world.CreateScan(certificate);
         var attacked = world.CreateScan(certificate);
-        Assert.Equal(ScanOutcome.Unknown, await UndoAsync(world, north, cancelled));
-        Assert.Equal(ScanOutcome.Unknown, await UndoAsync(world, south, attacked));
+        Assert.Equal(ScanEffect.AwaitingTarget, await UndoAsync(world, north, cancelled));
+        Assert.Equal(ScanEffect.AwaitingTarget, await UndoAsync(world, south, attacked));
         await world.Cluster.DeactivateAllAsync();
 
         await world.ScanAsync(north, cancelled);
         Assert.Equal((0L, 0L, 0L), await world.GetCountsAsync());
 
-        Assert.Equal(ScanOutcome.First, (await world.ScanAsync(north, attacked)).Outcome);
+        Assert.Equal(ScanEffect.CheckedIn, (await world.ScanAsync(north, attacked)).GetEffect());
         Assert.Equal((1L, 0L, 1L), await world.GetCountsAsync());
         Assert.Equal(ScanAnswer.Duplicate, await AskAsync(world, north, certificate));
     }
@@ -123,23 +123,23 @@ public sealed class AdmissionTests
         var door = await world.CreateReaderAsync(direction: ReaderDirection.Entry);
         var first = world.CreateScan(certificate);
         await world.ScanAsync(door, first);
-        Assert.Equal(ScanOutcome.Undone, await UndoAsync(world, door, first));
+        Assert.Equal(ScanEffect.CheckInUndone, await UndoAsync(world, door, first));
 
         // Withdrawing a question that never arrived does not use the allowance.
         await UndoAsync(world, door, world.CreateScan(certificate));
         var second = world.CreateScan(certificate);
         await world.ScanAsync(door, second);
-        Assert.Equal(ScanOutcome.Undone, await UndoAsync(world, door, second));
+        Assert.Equal(ScanEffect.CheckInUndone, await UndoAsync(world, door, second));
         var third = world.CreateScan(certificate);
-        Assert.Equal(ScanOutcome.First, (await world.ScanAsync(door, third)).Outcome);
+        Assert.Equal(ScanEffect.CheckedIn, (await world.ScanAsync(door, third)).GetEffect());
         await world.Cluster.DeactivateAllAsync();
 
-        Assert.Equal(ScanOutcome.Unknown, await UndoAsync(world, door, third));
+        Assert.Equal(ScanEffect.Rejected, await UndoAsync(world, door, third));
         Assert.DoesNotContain(await world.ReadScanLogAsync(), logged => logged.RelatedEventId == third.EventId);
         Assert.Equal(ScanAnswer.Duplicate, await AskAsync(world, door, certificate));
 
         world.Advance(TimeSpan.FromHours(24));
-        Assert.Equal(ScanOutcome.Undone, await UndoAsync(world, door, third));
+        Assert.Equal(ScanEffect.CheckInUndone, await UndoAsync(world, door, third));
     }
 
     [Fact]
@@ -193,7 +193,8 @@ public sealed class AdmissionTests
 
         var results = await world.SyncAsync(door, before, after);
 
-        Assert.Equal([ScanOutcome.First, ScanOutcome.Revoked], results.Select(result => result.Outcome));
+        Assert.Equal([ScanEffect.CheckedIn, ScanEffect.Conflict], results.Select(result => result.GetEffect()));
+        Assert.Equal(ScanAnswer.Revoked, results[1].Summary?.ConflictReason);
         Assert.All(results, result => Assert.Equal(ScanAnswer.Admitted, result.Stored!.Answer));
     }
 
@@ -208,13 +209,13 @@ public sealed class AdmissionTests
         return (await world.ScanAsync(reader, question)).Stored?.Answer;
     }
 
-    private static async Task<ScanOutcome> UndoAsync(TallyWorld world, Guid reader, ScanReport target)
+    private static async Task<ScanEffect> UndoAsync(TallyWorld world, Guid reader, ScanReport target)
     {
         var undo = world.CreateScan(target.CertificateId) with
         {
             Type = TallyEventType.Undo,
             RelatedEventId = target.EventId,
         };
-        return (await world.ScanAsync(reader, undo)).Outcome;
+        return (await world.ScanAsync(reader, undo)).GetEffect();
     }
 }

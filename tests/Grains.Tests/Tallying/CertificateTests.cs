@@ -224,8 +224,12 @@ public sealed class CertificateTests
 
         Assert.Equal((3, 0), (counts.Seen, counts.Reordered));
         Assert.Equal(
-            [new(ScanOutcome.First, 1), new(ScanOutcome.Duplicate, 1), new(ScanOutcome.Unknown, 1)],
-            counts.Outcomes
+            [
+                new(new(TallyEventType.Seen, ScanAnswer.Admitted, ScanEffect.CheckedIn), 1),
+                new(new(TallyEventType.Seen, ScanAnswer.Duplicate, ScanEffect.None), 1),
+                new(new(TallyEventType.Seen, ScanAnswer.Unknown, ScanEffect.None), 1),
+            ],
+            counts.Scans.OrderBy(count => count.Summary.Answer)
         );
         Assert.Equal(
             [("North", 2, 1), ("South", 1, 0)],

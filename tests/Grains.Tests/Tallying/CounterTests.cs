@@ -43,7 +43,7 @@ public sealed class CounterTests
             world.CreateScan(Guid.Empty) with
             {
                 Type = TallyEventType.Refused,
-                Problem = ScanOutcome.Forged,
+                Answer = ScanAnswer.Forged,
             }
         );
 

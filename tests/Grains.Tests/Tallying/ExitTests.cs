@@ -9,23 +9,23 @@ public sealed class ExitTests
         await using var world = await TallyWorld.StartAsync();
         var (certificate, door) = (await world.CreateCertificateAsync(), await world.CreateReaderAsync());
 
-        Assert.Equal(ScanOutcome.First, await SubmitScanAsync(world, door, world.CreateScan(certificate)));
+        Assert.Equal(ScanEffect.CheckedIn, await SubmitScanAsync(world, door, world.CreateScan(certificate)));
         world.AdvanceSeconds(60);
         Assert.Equal(
-            ScanOutcome.Left,
+            ScanEffect.CheckedOut,
             await SubmitScanAsync(world, door, world.CreateScan(certificate) with { Type = TallyEventType.Exit })
         );
         world.AdvanceSeconds(60);
         await world.Cluster.DeactivateAllAsync();
-        Assert.Equal(ScanOutcome.First, await SubmitScanAsync(world, door, world.CreateScan(certificate)));
+        Assert.Equal(ScanEffect.CheckedIn, await SubmitScanAsync(world, door, world.CreateScan(certificate)));
 
         Assert.Equal(
             [
-                (TallyEventType.Seen, ScanOutcome.First),
-                (TallyEventType.Exit, ScanOutcome.Left),
-                (TallyEventType.Seen, ScanOutcome.First),
+                (TallyEventType.Seen, ScanEffect.CheckedIn),
+                (TallyEventType.Exit, ScanEffect.CheckedOut),
+                (TallyEventType.Seen, ScanEffect.CheckedIn),
             ],
-            (await world.ReadScanLogAsync()).Select(row => (row.Type, row.Outcome))
+            (await world.ReadScanLogAsync()).Select(row => (row.Type, row.Effect))
         );
     }
 
@@ -39,14 +39,14 @@ public sealed class ExitTests
 
         var results = await world.SyncAsync(door, undo, wrong);
 
-        Assert.Equal([ScanOutcome.Undone, ScanOutcome.First], results.Select(result => result.Outcome));
+        Assert.Equal([ScanEffect.CheckInUndone, ScanEffect.CheckedIn], results.Select(result => result.GetEffect()));
         Assert.Equal(
             wrong.EventId,
             (await world.ReadScanLogAsync()).Single(row => row.Type == TallyEventType.Undo).RelatedEventId
         );
-        Assert.Equal(ScanOutcome.Undone, await SubmitScanAsync(world, door, undo));
+        Assert.Equal(ScanEffect.CheckInUndone, await SubmitScanAsync(world, door, undo));
         world.AdvanceSeconds(1);
-        Assert.Equal(ScanOutcome.First, await SubmitScanAsync(world, door, world.CreateScan(certificate)));
+        Assert.Equal(ScanEffect.CheckedIn, await SubmitScanAsync(world, door, world.CreateScan(certificate)));
     }
 
     [Fact]
@@ -63,15 +63,15 @@ public sealed class ExitTests
         world.AdvanceSeconds(1);
 
         Assert.Equal(
-            ScanOutcome.Unknown,
+            ScanEffect.Rejected,
             await SubmitScanAsync(world, south, CreateUndo(world, certificate, scan.EventId))
         );
         Assert.Equal(
-            ScanOutcome.Unknown,
+            ScanEffect.Rejected,
             await SubmitScanAsync(world, north, CreateUndo(world, await world.CreateCertificateAsync(), scan.EventId))
         );
         Assert.Equal(
-            ScanOutcome.Undone,
+            ScanEffect.CheckInUndone,
             await SubmitScanAsync(world, north, CreateUndo(world, certificate, scan.EventId))
         );
     }
@@ -81,13 +81,13 @@ public sealed class ExitTests
     {
         await using var world = await TallyWorld.StartAsync();
         var door = await world.CreateReaderAsync();
-        var refused = world.CreateScan(Guid.Empty) with { Type = TallyEventType.Refused, Problem = ScanOutcome.Forged };
+        var refused = world.CreateScan(Guid.Empty) with { Type = TallyEventType.Refused, Answer = ScanAnswer.Forged };
 
-        Assert.Equal(ScanOutcome.Forged, await SubmitScanAsync(world, door, refused));
-        Assert.Equal(ScanOutcome.Forged, await SubmitScanAsync(world, door, refused));
+        Assert.Equal(ScanAnswer.Forged, (await world.ScanAsync(door, refused)).GetAnswer());
+        Assert.Equal(ScanAnswer.Forged, (await world.ScanAsync(door, refused)).GetAnswer());
 
         var row = Assert.Single(await world.ReadScanLogAsync());
-        Assert.Equal((TallyEventType.Refused, ScanOutcome.Forged), (row.Type, row.Outcome));
+        Assert.Equal((TallyEventType.Refused, ScanAnswer.Forged), (row.Type, row.Answer));
     }
 
     private static ScanReport CreateUndo(TallyWorld world, Guid certificate, Guid target) =>
@@ -97,6 +97,6 @@ public sealed class ExitTests
             RelatedEventId = target,
         };
 
-    private static async Task<ScanOutcome> SubmitScanAsync(TallyWorld world, Guid reader, ScanReport scan) =>
-        (await world.ScanAsync(reader, scan)).Outcome;
+    private static async Task<ScanEffect> SubmitScanAsync(TallyWorld world, Guid reader, ScanReport scan) =>
+        (await world.ScanAsync(reader, scan)).GetEffect();
 }

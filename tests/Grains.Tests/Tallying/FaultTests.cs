@@ -17,11 +17,15 @@ public sealed class FaultTests
 
         _faults.ShouldFailLogAppend = true;
         var answer = await world.ScanAsync(reader, scan);
-        Assert.Equal((ScanOutcome.Unconfirmed, null), GetOutcomeAndFirstScanId(answer));
+        Assert.False(answer.IsConfirmed);
+        Assert.Null(answer.First);
         _faults.ShouldFailLogAppend = false;
 
         Assert.Empty(await world.ReadScanLogAsync());
-        Assert.Equal((ScanOutcome.First, scan.EventId), GetOutcomeAndFirstScanId(await world.ScanAsync(reader, scan)));
+        Assert.Equal(
+            (ScanEffect.CheckedIn, scan.EventId),
+            GetEffectAndFirstScanId(await world.ScanAsync(reader, scan))
+        );
     }
 
     [Fact]
@@ -35,15 +39,15 @@ public sealed class FaultTests
         );
         var scan = world.CreateScan(certificate);
         _faults.ShouldFailAfterLogAppend = true;
-        Assert.Equal(ScanOutcome.Unconfirmed, (await world.ScanAsync(north, scan)).Outcome);
+        Assert.False((await world.ScanAsync(north, scan)).IsConfirmed);
         _faults.ShouldFailAfterLogAppend = false;
         world.AdvanceSeconds(1);
 
         Assert.Equal(
-            (ScanOutcome.Duplicate, scan.EventId),
-            GetOutcomeAndFirstScanId(await world.ScanAsync(south, world.CreateScan(certificate)))
+            (ScanEffect.None, scan.EventId),
+            GetEffectAndFirstScanId(await world.ScanAsync(south, world.CreateScan(certificate)))
         );
-        Assert.Equal((ScanOutcome.First, scan.EventId), GetOutcomeAndFirstScanId(await world.ScanAsync(north, scan)));
+        Assert.Equal((ScanEffect.CheckedIn, scan.EventId), GetEffectAndFirstScanId(await world.ScanAsync(north, scan)));
         Assert.Equal(2, (await world.ReadScanLogAsync()).Count);
     }
 
@@ -66,8 +70,8 @@ public sealed class FaultTests
         await world.Cluster.RestartAsync(graceful: false);
 
         Assert.Equal(
-            (ScanOutcome.Duplicate, early.EventId),
-            GetOutcomeAndFirstScanId(await world.ScanAsync(offline, early))
+            (ScanEffect.Conflict, early.EventId),
+            GetEffectAndFirstScanId(await world.ScanAsync(offline, early))
         );
 
         var reorder = Assert.Single(await world.ReadScanLogAsync(), e => e.Type == TallyEventType.Reorder);
@@ -89,10 +93,7 @@ public sealed class FaultTests
             world.CreateScan(Guid.NewGuid())
         );
 
-        Assert.Equal(
-            [ScanOutcome.First, ScanOutcome.Unconfirmed, ScanOutcome.Unknown],
-            answers.Select(answer => answer.Outcome)
-        );
+        Assert.Equal([ScanAnswer.Admitted, null, ScanAnswer.Unknown], answers.Select(answer => answer.Summary?.Answer));
     }
 
     [Fact]
@@ -230,9 +231,9 @@ public sealed class FaultTests
         var undo = world.CreateScan(certificate) with { Type = TallyEventType.Undo, RelatedEventId = scan.EventId };
 
         _faults.ShouldFailLogLookup = true;
-        Assert.Equal(ScanOutcome.Unconfirmed, (await world.ScanAsync(door, undo)).Outcome);
+        Assert.False((await world.ScanAsync(door, undo)).IsConfirmed);
         _faults.ShouldFailLogLookup = false;
-        Assert.Equal(ScanOutcome.Undone, (await world.ScanAsync(door, undo)).Outcome);
+        Assert.Equal(ScanEffect.CheckInUndone, (await world.ScanAsync(door, undo)).GetEffect());
     }
 
     /// <summary>
@@ -311,8 +312,8 @@ public sealed class FaultTests
         static bool CanBeUndone(Scan scan) => scan.Type is TallyEventType.Seen or TallyEventType.Exit;
     }
 
-    private static (ScanOutcome Outcome, Guid? First) GetOutcomeAndFirstScanId(ScanResult result) =>
-        (result.Outcome, result.First?.EventId);
+    private static (ScanEffect Effect, Guid? First) GetEffectAndFirstScanId(ScanResult result) =>
+        (result.GetEffect(), result.First?.EventId);
 
     private Task<TallyWorld> StartAsync() =>
         TallyWorld.StartAsync(configure: options => options.ConfigureServices = _faults.Install);

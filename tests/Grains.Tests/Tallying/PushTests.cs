@@ -18,7 +18,7 @@ public sealed class PushTests
         await world.ScanAsync(north, scan);
 
         var tallied = Assert.Single((await page.WaitForPushAsync<EventsPush>()).Events);
-        Assert.Equal((scan.EventId, north, ScanOutcome.First), (tallied.EventId, tallied.ReaderId, tallied.Outcome));
+        Assert.Equal((scan.EventId, north, ScanEffect.CheckedIn), (tallied.EventId, tallied.ReaderId, tallied.Effect));
     }
 
     [Fact]

@@ -84,7 +84,7 @@ public sealed class ReaderTests
 
         var answer = await world.ScanAsync(liar, world.CreateScan(certificate, world.Now.AddYears(-10)));
 
-        Assert.Equal((ScanOutcome.Duplicate, first.EventId), (answer.Outcome, answer.First!.EventId));
+        Assert.Equal((ScanEffect.Conflict, first.EventId), (answer.GetEffect(), answer.First!.EventId));
         Assert.Equal(lastSync, (await world.ReadScanLogAsync())[^1].Time);
     }
 
@@ -131,7 +131,7 @@ public sealed class ReaderTests
 
         var answers = await world.SyncAsync(reader, scan, scan);
 
-        Assert.All(answers, answer => Assert.Equal(ScanOutcome.First, answer.Outcome));
+        Assert.All(answers, answer => Assert.Equal(ScanEffect.CheckedIn, answer.GetEffect()));
         Assert.Single(await world.ReadScanLogAsync());
     }
 
@@ -145,7 +145,7 @@ public sealed class ReaderTests
 
         var answers = await world.SyncAsync(reader, later, earlier);
 
-        Assert.Equal([ScanOutcome.Duplicate, ScanOutcome.First], answers.Select(answer => answer.Outcome));
+        Assert.Equal([ScanAnswer.Duplicate, ScanAnswer.Admitted], answers.Select(answer => answer.GetAnswer()));
     }
 
     [Fact]

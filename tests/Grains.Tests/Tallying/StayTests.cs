@@ -16,12 +16,12 @@ public sealed class StayTests
         );
         var first = world.CreateScan(certificate);
 
-        Assert.Equal(ScanOutcome.First, (await world.ScanAsync(north, first)).Outcome);
+        Assert.Equal(ScanEffect.CheckedIn, (await world.ScanAsync(north, first)).GetEffect());
         var seenAt = world.Now;
         world.AdvanceSeconds(60);
         var second = await world.ScanAsync(south, world.CreateScan(certificate));
 
-        Assert.Equal(ScanOutcome.Duplicate, second.Outcome);
+        Assert.Equal(ScanAnswer.Duplicate, second.GetAnswer());
         Assert.Equal(new FirstScan(first.EventId, north, "North", seenAt), second.First);
     }
 
@@ -49,7 +49,7 @@ public sealed class StayTests
         {
             world.AdvanceSeconds(5);
             var again = await world.ScanAsync(north, first);
-            Assert.True(again.Outcome == results.North.Outcome, when);
+            Assert.True(again.Summary == results.North.Summary, when);
             Assert.Equal(Summarize(results.South), Summarize(await world.ScanAsync(south, second)));
         }
     }
@@ -66,7 +66,7 @@ public sealed class StayTests
         var scan = world.CreateScan(certificate);
         await world.ScanAsync(north, scan);
 
-        Assert.Equal(ScanOutcome.First, (await world.ScanAsync(south, scan)).Outcome);
+        Assert.Equal(ScanEffect.CheckedIn, (await world.ScanAsync(south, scan)).GetEffect());
         Assert.Equal(north, Assert.Single(await world.ReadScanLogAsync()).ReaderId);
     }
 
@@ -89,7 +89,7 @@ public sealed class StayTests
 
         var result = await world.ScanAsync(offline, early);
 
-        Assert.Equal(ScanOutcome.Duplicate, result.Outcome);
+        Assert.Equal(ScanEffect.Conflict, result.GetEffect());
         Assert.Equal(early.EventId, result.First!.EventId);
         var conflict = new ScanConflict(
             late.EventId,
@@ -107,14 +107,14 @@ public sealed class StayTests
 
         var log = await world.ReadScanLogAsync();
         Assert.Equal([late.EventId, early.EventId, log[2].EventId], log.Select(e => e.EventId));
-        Assert.Equal([ScanOutcome.First, ScanOutcome.Duplicate], log.Take(2).Select(e => e.Outcome));
+        Assert.Equal([ScanEffect.CheckedIn, ScanEffect.Conflict], log.Take(2).Select(e => e.Effect));
         Assert.Equal(
             (TallyEventType.Reorder, late.EventId, early.EventId),
             (log[2].Type, log[2].RelatedEventId, log[2].WinnerEventId)
         );
 
         // Resending a scan returns its original outcome, but new scans report the offline scan as the first.
-        Assert.Equal(ScanOutcome.First, (await world.ScanAsync(online, late)).Outcome);
+        Assert.Equal(ScanEffect.CheckedIn, (await world.ScanAsync(online, late)).GetEffect());
         Assert.Equal(Summarize(result), Summarize(await world.ScanAsync(offline, early)));
         Assert.Equal(early.EventId, (await world.ScanAsync(online, world.CreateScan(certificate))).First!.EventId);
         Assert.Equal(4, (await world.ReadScanLogAsync()).Count);
@@ -144,7 +144,7 @@ public sealed class StayTests
 
         var result = await world.ScanAsync(offline, later);
 
-        Assert.Equal((ScanOutcome.Duplicate, first.EventId), (result.Outcome, result.First!.EventId));
+        Assert.Equal((ScanEffect.Conflict, first.EventId), (result.GetEffect(), result.First!.EventId));
         Assert.Equal((first.EventId, first.EventId), Ids((await pageOnline.WaitForPushAsync<ConflictPush>()).Conflict));
         Assert.Equal(
             (later.EventId, first.EventId),
@@ -173,7 +173,7 @@ public sealed class StayTests
         await world.ScanAsync(north, offline with { EventId = newcomerIsSmaller ? large : small });
         var newcomer = await world.ScanAsync(south, offline with { EventId = newcomerIsSmaller ? small : large });
 
-        Assert.Equal((ScanOutcome.Duplicate, small), (newcomer.Outcome, newcomer.First!.EventId));
+        Assert.Equal((ScanEffect.Conflict, small), (newcomer.GetEffect(), newcomer.First!.EventId));
         Assert.Equal(newcomerIsSmaller ? 3 : 2, (await world.ReadScanLogAsync()).Count);
     }
 
@@ -192,9 +192,9 @@ public sealed class StayTests
             readers.Select(reader => world.ScanAsync(reader, world.CreateScan(certificate)))
         );
 
-        Assert.Single(results, result => result.Outcome == ScanOutcome.First);
-        Assert.Equal(19, results.Count(result => result.Outcome == ScanOutcome.Duplicate));
-        Assert.Single(await world.ReadScanLogAsync(), e => e.Outcome == ScanOutcome.First);
+        Assert.Single(results, result => result.GetEffect() == ScanEffect.CheckedIn);
+        Assert.Equal(19, results.Count(result => result.GetAnswer() == ScanAnswer.Duplicate));
+        Assert.Single(await world.ReadScanLogAsync(), e => e.Effect == ScanEffect.CheckedIn);
     }
 
     [Fact]
@@ -205,24 +205,24 @@ public sealed class StayTests
         var reader = await world.CreateReaderAsync();
         var revoked = await world.CreateCertificateAsync();
         await world.GetCertificateGrain(revoked).RevokeAsync(TallyWorld.CampaignSlug);
-        var scans = new (Guid Certificate, ScanOutcome Outcome)[]
+        var scans = new (Guid Certificate, ScanAnswer? Answer)[]
         {
-            (Guid.NewGuid(), ScanOutcome.Unknown),
-            (await world.CreateCertificateAsync(campaign: "other"), ScanOutcome.Foreign),
-            (await world.CreateCertificateAsync(end: world.Now), ScanOutcome.Expired),
-            (await world.CreateCertificateAsync(start: world.Now.AddSeconds(1)), ScanOutcome.Early),
-            (revoked, ScanOutcome.Revoked),
+            (Guid.NewGuid(), ScanAnswer.Unknown),
+            (await world.CreateCertificateAsync(campaign: "other"), ScanAnswer.Foreign),
+            (await world.CreateCertificateAsync(end: world.Now), ScanAnswer.Expired),
+            (await world.CreateCertificateAsync(start: world.Now.AddSeconds(1)), ScanAnswer.Early),
+            (revoked, ScanAnswer.Revoked),
         };
         var reports = scans.Select(scan => world.CreateScan(scan.Certificate)).ToArray();
 
         var results = await world.SyncAsync(reader, reports);
 
-        Assert.Equal(scans.Select(scan => scan.Outcome), results.Select(result => result.Outcome));
+        Assert.Equal(scans.Select(scan => scan.Answer), results.Select(result => result.GetAnswer()));
         Assert.Equal(results.Select(Summarize), (await world.SyncAsync(reader, reports)).Select(Summarize));
         var log = await world.ReadScanLogAsync();
         Assert.Equal(
-            scans.OrderBy(scan => scan.Certificate).Select(scan => scan.Outcome),
-            log.OrderBy(e => e.CertificateId).Select(e => e.Outcome)
+            scans.OrderBy(scan => scan.Certificate).Select(scan => scan.Answer),
+            log.OrderBy(e => e.CertificateId).Select(e => e.Answer)
         );
     }
 
@@ -240,9 +240,9 @@ public sealed class StayTests
         var together = await world.SyncAsync(reader, scan, scan with { CertificateId = second });
         var later = await world.ScanAsync(reader, scan with { CertificateId = await world.CreateCertificateAsync() });
 
-        Assert.Single(together, result => result.Outcome == ScanOutcome.First);
-        Assert.Single(together, result => result.Outcome == ScanOutcome.Unknown);
-        Assert.Equal(ScanOutcome.Unknown, later.Outcome);
+        Assert.Single(together, result => result.GetEffect() == ScanEffect.CheckedIn);
+        Assert.Single(together, result => result.GetEffect() == ScanEffect.Rejected);
+        Assert.Equal(ScanEffect.Rejected, later.GetEffect());
         Assert.Single(await world.ReadScanLogAsync());
     }
 
@@ -252,12 +252,12 @@ public sealed class StayTests
         await using var world = await TallyWorld.StartAsync();
         var (reader, id) = (await world.CreateReaderAsync(), Guid.NewGuid());
         var early = world.CreateScan(id);
-        Assert.Equal(ScanOutcome.Unknown, (await world.ScanAsync(reader, early)).Outcome);
+        Assert.Equal(ScanAnswer.Unknown, (await world.ScanAsync(reader, early)).GetAnswer());
 
         await world.GetCertificateGrain(id).SaveAsync(new SaveCertificate(TallyWorld.CampaignSlug, [], [], null, null));
 
-        Assert.Equal(ScanOutcome.Unknown, (await world.ScanAsync(reader, early)).Outcome);
-        Assert.Equal(ScanOutcome.First, (await world.ScanAsync(reader, world.CreateScan(id))).Outcome);
+        Assert.Equal(ScanAnswer.Unknown, (await world.ScanAsync(reader, early)).GetAnswer());
+        Assert.Equal(ScanEffect.CheckedIn, (await world.ScanAsync(reader, world.CreateScan(id))).GetEffect());
     }
 
     [Fact]
@@ -275,8 +275,8 @@ public sealed class StayTests
         await world.ScanAsync(north, first);
         Assert.True((await world.GetCertificateGrain(certificate).RevokeAsync(TallyWorld.CampaignSlug))!.Revoked);
 
-        Assert.Equal(ScanOutcome.Revoked, (await world.ScanAsync(south, before)).Outcome);
-        Assert.Equal(ScanOutcome.First, (await world.ScanAsync(north, first)).Outcome);
+        Assert.Equal(ScanAnswer.Revoked, (await world.ScanAsync(south, before)).GetAnswer());
+        Assert.Equal(ScanEffect.CheckedIn, (await world.ScanAsync(north, first)).GetEffect());
     }
 
     [Fact]
@@ -292,7 +292,7 @@ public sealed class StayTests
         foreach (var part in scans.Chunk(1_000))
         {
             var results = await world.SyncAsync(reader, part);
-            Assert.DoesNotContain(results, result => result.Outcome == ScanOutcome.Unconfirmed);
+            Assert.DoesNotContain(results, result => !result.IsConfirmed);
         }
 
         var log = await world.ReadScanLogAsync();
@@ -302,9 +302,9 @@ public sealed class StayTests
         );
         var positions = log.Where(e => e.Type == TallyEventType.Seen).Select(e => e.Position).ToList();
         Assert.Equal(positions.Order().Distinct(), positions);
-        Assert.Single(log, e => e.Outcome == ScanOutcome.First);
+        Assert.Single(log, e => e.Effect == ScanEffect.CheckedIn);
     }
 
-    private static (ScanOutcome, FirstScan?, ScanAnswer?, DateTimeOffset?) Summarize(ScanResult result) =>
-        (result.Outcome, result.First, result.Stored?.Answer, result.Stored?.Time);
+    private static (ScanSummary?, FirstScan?, ScanAnswer?, DateTimeOffset?) Summarize(ScanResult result) =>
+        (result.Summary, result.First, result.Stored?.Answer, result.Stored?.Time);
 }

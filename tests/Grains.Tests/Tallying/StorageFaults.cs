@@ -88,9 +88,6 @@ internal sealed class StorageFaults : StorageInterceptor
 
         public Task<bool> IsBeyondEndAsync(string campaign, long position) => log.IsBeyondEndAsync(campaign, position);
 
-        public Task<long?> FindFirstStatePositionAsync(string campaign, long upTo) =>
-            log.FindFirstStatePositionAsync(campaign, upTo);
-
         public Task<long> FindCursorBeforeNewestAsync(string campaign, long after, int newest) =>
             log.FindCursorBeforeNewestAsync(campaign, after, newest);
 

@@ -84,7 +84,7 @@ public sealed class TallyWorld : IAsyncDisposable
 
     public async Task<(long Entries, long Exits, long Inside)> GetCountsAsync(string zone = Zone.MainId)
     {
-        var count = (await CampaignGrain.GetCountersAsync())!.Zones!.Single(candidate => candidate.Zone == zone);
+        var count = (await CampaignGrain.GetCountersAsync())!.Zones.Single(candidate => candidate.Zone == zone);
         return (count.Entries, count.Exits, count.GetInsideAt(Now));
     }
 

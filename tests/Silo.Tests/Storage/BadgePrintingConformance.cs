@@ -185,10 +185,10 @@ public abstract class BadgePrintingConformance<THarness> : StorageConformance<TH
     private async Task AppendAsync(Guid ticket, Scan entry)
     {
         _scanCount++;
-        var decision = ScanDecisions.FromOutcome(ScanOutcome.First);
+        var decision = new ScanDecision(ScanEffect.CheckedIn);
         var row = new TallyRow(ticket, _scanCount, entry, decision, AdmissionState.Empty)
         {
-            Counts = LegacyScans.GetCounts(decision.Outcome),
+            Counts = new CountChange(Zone.MainId, Entries: 1, Exits: 0, []),
         };
         Assert.NotNull(await Log.AppendAsync(row));
     }

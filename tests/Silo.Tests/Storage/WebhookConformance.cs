@@ -161,18 +161,6 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
     }
 
     [Fact]
-    public async Task ScanEvents_RowsOfVersion010_AreRaised()
-    {
-        var scans = new SampleScans(Storage);
-        var certificate = Guid.NewGuid();
-
-        var first = await scans.AddLegacyEntryAsync(certificate);
-        await scans.AddLegacyEntryAsync(certificate, duplicateOf: first);
-
-        Assert.Equal(["tally.first_entry main", "tally.conflict main duplicate"], await ReadScanEventsAsync());
-    }
-
-    [Fact]
     public async Task Deliveries_CanBeRecordedSkippedResentAndDeleted()
     {
         var failing = await AddWebhookAsync("crm", WebhookEventTypes.Printed) with { Failures = 1, RetryAt = Now };

@@ -185,20 +185,6 @@ public abstract partial class AttendanceConformance<THarness>
         Assert.Equal(resolution.Scan.Time, conflict.ResolvedAt);
     }
 
-    [Fact]
-    public async Task Lists_WithRowsOfVersion010_IncludeTheirEntriesAndConflicts()
-    {
-        var ada = await SaveCertificateAsync(Guid.NewGuid(), new TextPair("name", "Ada"));
-        await UpdateIndexAsync(Index);
-
-        var first = await Scans.AddLegacyEntryAsync(ada);
-        var second = await Scans.AddLegacyEntryAsync(ada, duplicateOf: first);
-
-        Assert.Equal("Ada inside", await ListAsync(Everybody with { ZoneId = Zone.MainId }));
-        Assert.Equal(first.Scan.Time, Assert.Single(await ListOpenConflictsAsync()).FirstTime);
-        Assert.Equal(second.Scan.EventId, Assert.Single(await ReadAllConflictsAsync()).Later.EventId);
-    }
-
     private static DateTimeOffset AtParis(DateOnly day, int hour) => new(day, new(hour, 0), TimeSpan.FromHours(1));
 
     /// <summary>

@@ -234,48 +234,29 @@ public abstract partial class AttendanceConformance<THarness> : StorageConforman
     }
 
     [Fact]
-    public async Task Readers_AreMigratedFromGrainState_WithTheirLastContactTime()
+    public async Task Readers_AreListedByCampaign_WithTheirLastContactTime()
     {
         var (campaigns, contact) = (
             Storage.GetService<CampaignStore>(),
             new ReaderContact(Guid.NewGuid(), "", Storage.Clock.GetUtcNow(), Unsent: 3)
         );
-        await using var connection = await Storage
-            .GetService<OrleansDatabase>()
-            .Source.OpenConnectionAsync(Cancellation);
-        await using var insert = connection.CreateCommand();
-        insert.CommandText = $$"""
-            INSERT INTO grain_state VALUES ('actors', 'reader', 0, 0, 'reader:{{contact.Reader:N}}',
-                '{"Campaign":"expo","Name":"gala","ReadableMetadata":[]}', 1)
-            """;
-        await insert.ExecuteNonQueryAsync(Cancellation);
-        await Storage.GetService<ListMigration>().StartingAsync(Cancellation);
+        var reader = new ReaderInfo(
+            "expo",
+            "gala",
+            [],
+            Tally: true,
+            OfflineRoster: false,
+            null,
+            null,
+            Id: contact.Reader
+        );
+        await campaigns.PutReaderAsync(reader, version: 1, Cancellation);
         await campaigns.SaveContactsAsync("expo", [contact]);
         await campaigns.SaveContactsAsync("expo", [contact with { At = contact.At.AddSeconds(-1), Unsent = null }]);
 
         Assert.Equal(contact.Reader, Assert.Single(await campaigns.ListReadersAsync("expo", Cancellation)).Id);
         Assert.Empty(await campaigns.ListReadersAsync("gala", Cancellation));
         Assert.Equal(contact, Assert.Single(await campaigns.ListContactsAsync("expo", Cancellation)));
-    }
-
-    [Fact]
-    public async Task Migration_OneStateIsUnreadable_ListsTheOtherCampaigns()
-    {
-        await using var connection = await Storage
-            .GetService<OrleansDatabase>()
-            .Source.OpenConnectionAsync(Cancellation);
-        await using var insert = connection.CreateCommand();
-        insert.CommandText = """
-            INSERT INTO grain_state VALUES ('actors', 'campaign', 0, 0, 'campaign:damaged', 'damaged', 1),
-                ('actors', 'campaign', 0, 0, 'campaign:expo',
-                    '{"Name":"Expo","Capacity":5,"Keys":[{"CreatedAt":"1970-01-01T00:00:00Z"}]}', 1)
-            """;
-        await insert.ExecuteNonQueryAsync(Cancellation);
-
-        await Storage.GetService<ListMigration>().StartingAsync(Cancellation);
-
-        var listed = Assert.Single(await Storage.GetService<CampaignStore>().ListAsync(Cancellation));
-        Assert.Equal(new CampaignLine("expo", "Expo", 5, DateTimeOffset.UnixEpoch), listed);
     }
 
     [Fact]

@@ -36,19 +36,6 @@ public abstract partial class CertificateStoreConformance<THarness> : StorageCon
     }
 
     [Fact]
-    public async Task Find_NewestRowIsFromTheLastRelease_ReturnsNoState()
-    {
-        await Storage.GetService<ITallyLog>().AppendAsync(SampleScanLogRows.Create(_certificateId, number: 1));
-        var old = SampleScanLogRows.Create().Scan;
-        await LegacyScanLog.AppendAsync(Storage.GetService<Tables>(), _certificateId, 2, old, ScanOutcome.Absent, null);
-
-        var found = await Store.FindAsync(_certificateId);
-
-        Assert.Equal(2, found.LastSequenceNumber);
-        Assert.Null(found.State);
-    }
-
-    [Fact]
     public async Task Save_NewRevisionWithTheSameQrCode_IsStoredOnceAndListed()
     {
         var original = CreateCertificate(_certificateId, 10);

@@ -18,7 +18,7 @@ internal sealed class LoggedCertificate(ITallyLog log, PassageStore passages, bo
         foreach (var scan in events)
         {
             var change = await ApplyAsync(scan);
-            var decision = ScanDecisions.FromOutcome(ScanOutcome.Unchanged);
+            var decision = new ScanDecision(ScanEffect.None);
             var row = new TallyRow(Id, Appended.Events.Count + 1, scan, decision, change.State)
             {
                 Counts = change.Counts,

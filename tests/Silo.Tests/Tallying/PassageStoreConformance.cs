@@ -129,61 +129,6 @@ public abstract class PassageStoreConformance<THarness> : StorageConformance<THa
         Assert.True(await Store.IsUndoneAsync(certificate.Id, target));
     }
 
-    [Fact]
-    public async Task Migrate_RowsOfTheLastRelease_IndexesTheirPassagesAndReleasesThemForRetention()
-    {
-        var certificate = Guid.NewGuid();
-        var undone = CreateScan(TallyEventType.Seen, seconds: 0);
-        var undo = CreateScan(TallyEventType.Undo, 1) with
-        {
-            ReaderId = undone.ReaderId,
-            RelatedEventId = undone.EventId,
-        };
-        var entry = CreateScan(TallyEventType.Seen, seconds: 2);
-        var refused = CreateScan(TallyEventType.Seen, seconds: 3);
-        var exit = CreateScan(TallyEventType.Exit, seconds: 4);
-        await LegacyScanLog.AppendAsync(Tables, certificate, 1, undone, ScanOutcome.First, undone);
-        await LegacyScanLog.AppendAsync(Tables, certificate, 2, undo, ScanOutcome.Undone, first: null);
-        await LegacyScanLog.AppendAsync(Tables, certificate, 3, entry, ScanOutcome.First, entry);
-        await LegacyScanLog.AppendAsync(Tables, certificate, 4, refused, ScanOutcome.Duplicate, entry);
-        await LegacyScanLog.AppendAsync(Tables, certificate, 5, exit, ScanOutcome.Left, entry);
-        Storage.Clock.Advance(TimeSpan.FromDays(1));
-        Assert.Equal(0, await DeleteBeforeNowAsync());
-
-        var history = await Store.ReadHistoryAsync(certificate, Cancellation);
-        await Store.MigrateAsync(history);
-
-        Assert.Equal([1, 2, 3, 4, 5], history.Select(row => row.SequenceNumber!.Value));
-        Assert.Equal(entry.EventId, history[3].LegacyVisit!.First!.EventId);
-        Assert.Equal(exit.EventId, Assert.Single(history[4].LegacyVisit!.Closed!).ClosedBy);
-        var passages = await Store.ReadAroundAsync(certificate, refused, limit: 5);
-        Assert.Equal([entry.EventId, exit.EventId], passages.OrderBy(scan => scan.Time).Select(scan => scan.EventId));
-        Assert.Empty(await Store.ListUnmigratedCertificatesAsync(Guid.Empty, 10, Cancellation));
-        Assert.Equal(2, await DeleteBeforeNowAsync());
-    }
-
-    [Fact]
-    public async Task ListUnmigratedCertificates_InPages_ListsEachOnceAndOmitsNewRows()
-    {
-        var certificates = Enumerable.Range(0, 3).Select(_ => Guid.NewGuid()).Order().ToList();
-        foreach (var certificate in certificates)
-        {
-            for (var number = 1; number <= 2; number++)
-            {
-                var exit = CreateScan(TallyEventType.Exit, number);
-                await LegacyScanLog.AppendAsync(Tables, certificate, number, exit, ScanOutcome.Absent, first: null);
-            }
-        }
-
-        await Log.AppendAsync(CreatePassageRow(Guid.NewGuid(), 1));
-
-        var first = await Store.ListUnmigratedCertificatesAsync(Guid.Empty, 2, Cancellation);
-        var second = await Store.ListUnmigratedCertificatesAsync(first[^1], 2, Cancellation);
-
-        Assert.Equal(certificates[..2], first.ToList());
-        Assert.Equal(certificates[2], Assert.Single(second));
-    }
-
     private void AssertTotals(AdmissionFold fold, LoggedCertificate certificate)
     {
         Assert.Equal(AdmissionTotals.GetConflicts(fold), certificate.Totals.Conflicts);
@@ -242,14 +187,18 @@ public abstract class PassageStoreConformance<THarness> : StorageConformance<THa
     private TallyRow CreatePassageRow(Guid certificate, int number)
     {
         var isEntry = number % 2 == 1;
-        var decision = ScanDecisions.FromOutcome(isEntry ? ScanOutcome.First : ScanOutcome.Left);
-        var scan = LegacyScans.Complete(
-            CreateScan(isEntry ? TallyEventType.Seen : TallyEventType.Exit, number),
-            decision
-        );
+        var type = isEntry ? TallyEventType.Seen : TallyEventType.Exit;
+        var scan = CreateScan(type, number) with
+        {
+            Answer = DoorAnswers.GetAccepting(type),
+            Terms = isEntry
+                ? new EntryTerms(EntryPolicy.AfterExit, Max: null, Now.AddDays(1), Until: null, Objection: null)
+                : null,
+        };
+        var decision = new ScanDecision(isEntry ? ScanEffect.CheckedIn : ScanEffect.CheckedOut);
         return new TallyRow(certificate, number, scan, decision, AdmissionState.Empty)
         {
-            Counts = LegacyScans.GetCounts(decision.Outcome),
+            Counts = new CountChange(Zone.MainId, Entries: isEntry ? 1 : 0, Exits: isEntry ? 0 : 1, []),
         };
     }
 

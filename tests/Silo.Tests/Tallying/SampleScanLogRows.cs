@@ -42,7 +42,7 @@ internal static class SampleScanLogRows
             certificate ?? Guid.NewGuid(),
             number,
             scan,
-            new ScanDecision(ScanOutcome.Left, first, Displaced: null),
+            new ScanDecision(ScanEffect.CheckedOut, first, Displaced: null),
             new AdmissionState([new ZoneVisit(Zone.MainId, Entries: 1, LastEntry: entry)])
         );
     }

@@ -62,31 +62,6 @@ internal sealed class SampleScans(IStorageHarness storage)
         } while (steps.Count > 0);
     }
 
-    /// <summary>Appends an entry as version 0.1.0 stored it: without a zone, an answer or a state.</summary>
-    public async Task<TallyRow> AddLegacyEntryAsync(Guid certificate, TallyRow? duplicateOf = null)
-    {
-        var stored = await storage.GetService<CertificateStore>().FindAsync(certificate);
-        var scan = CreateScan(TallyEventType.Seen);
-        var first = Passage.From(duplicateOf?.Scan ?? scan).ToFirstScan();
-        var outcome = duplicateOf is null ? ScanOutcome.First : ScanOutcome.Duplicate;
-        var row = new TallyRow(
-            certificate,
-            stored.LastSequenceNumber + 1,
-            scan,
-            new(outcome, first, null),
-            State: null
-        );
-        await storage.GetService<ITallyLog>().AppendAsync(row);
-        await storage
-            .GetService<Tables>()
-            .WriteAsync(
-                "UPDATE tally_event SET zone = NULL, visit = @visit WHERE event_id = @EventId",
-                new { scan.EventId, visit = ColumnTypes.ToJson(new LegacyVisitState(first, Revoked: false)) },
-                CancellationToken.None
-            );
-        return row;
-    }
-
     private Scan CreateScan(TallyEventType type, DateTimeOffset? at = null)
     {
         var time = at ?? _start.AddSeconds(Interlocked.Increment(ref _count));
@@ -98,9 +73,9 @@ internal sealed class SampleScans(IStorageHarness storage)
         var log = storage.GetService<ITallyLog>();
         var stored = await storage.GetService<CertificateStore>().FindAsync(certificate);
         var ledger = new AdmissionLedger(storage.GetService<PassageStore>(), certificate, highestLimit: 1);
-        var state = stored.State!;
+        var state = stored.State;
         var change = new AdmissionChange(state);
-        var decision = ScanDecisions.FromOutcome(ScanOutcome.Resolved);
+        var decision = new ScanDecision(ScanEffect.ConflictResolved);
         switch (scan.Type)
         {
             case TallyEventType.Seen:

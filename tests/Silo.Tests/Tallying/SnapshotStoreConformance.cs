@@ -60,24 +60,6 @@ public abstract class SnapshotStoreConformance<THarness> : StorageConformance<TH
     }
 
     [Fact]
-    public async Task ReadScans_RowsOfTheLastRelease_HaveTheirImpliedAnswersAndConflicts()
-    {
-        var scans = new SampleScans(Storage);
-        var first = await scans.AddLegacyEntryAsync(_ticket);
-        await scans.AddLegacyEntryAsync(_ticket, duplicateOf: first);
-
-        var read = await Store.ReadScansAsync(Campaign, long.MaxValue, Cancellation);
-
-        Assert.Equal(2, read.ByCertificate[_ticket].Count);
-        Assert.All(read.ByCertificate[_ticket], scan =>
-        {
-            Assert.Equal(ScanAnswer.Admitted, scan.Answer);
-            Assert.Equal(EntryPolicy.AfterExit, scan.Terms!.Policy);
-        });
-        Assert.Equal(_ticket, Assert.Single(read.Conflicts));
-    }
-
-    [Fact]
     public async Task ReadCertificates_OneChangesBetweenPages_ReturnsItWithItsNewContent()
     {
         await Task.WhenAll(Enumerable.Range(0, SnapshotStore.RowsPerRead).Select(_ => SaveAsync(Guid.NewGuid())));

@@ -130,7 +130,7 @@ public abstract class StaffActionStoresConformance<THarness> : StorageConformanc
 
     private async Task<Guid> AppendAsync(Guid certificate, Scan scan)
     {
-        var decision = ScanDecisions.FromOutcome(ScanOutcome.First);
+        var decision = new ScanDecision(ScanEffect.CheckedIn);
         var row = new TallyRow(certificate, ++_sequenceNumber, scan, decision, AdmissionState.Empty)
         {
             Counts = new CountChange(scan.ZoneId, 0, 0, []),

@@ -59,21 +59,6 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
     }
 
     [Fact]
-    public async Task FindFirstStatePosition_SkipsRowsWithoutAStateAndOtherCampaigns()
-    {
-        var old = SampleScanLogRows.Create();
-        var tables = Storage.GetService<Tables>();
-        await LegacyScanLog.AppendAsync(tables, old.Certificate, 1, old.Scan, ScanOutcome.Absent, first: null);
-        await Log.AppendAsync(SampleScanLogRows.Create(number: null) with { State = null });
-        await Log.AppendAsync(SampleScanLogRows.Create(campaign: "gala"));
-        var first = await Log.AppendAsync(SampleScanLogRows.Create());
-        var second = await Log.AppendAsync(SampleScanLogRows.Create());
-
-        Assert.Equal(first, await Log.FindFirstStatePositionAsync("expo", second!.Value));
-        Assert.Null(await Log.FindFirstStatePositionAsync("expo", first!.Value - 1));
-    }
-
-    [Fact]
     public async Task FindPossibleLoss_AfterSyncsInTheNewEpoch_StillStartsAtTheLastSyncBeforeIt()
     {
         var now = Storage.Clock.GetUtcNow();
@@ -166,7 +151,7 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
     {
         var displaced = SampleScanLogRows.Create().Decision.First!;
         var row = SampleScanLogRows.Create();
-        row = row with { Decision = row.Decision with { Outcome = ScanOutcome.Duplicate, Displaced = displaced } };
+        row = row with { Decision = row.Decision with { Effect = ScanEffect.Conflict, Displaced = displaced } };
         await Log.AppendAsync(row);
 
         var events = (await Log.ReadAsync("expo", 0, 1, Cancellation)).Events;

@@ -6,7 +6,7 @@ using Npgsql;
 
 namespace Actors.SystemTests.Storage;
 
-/// <summary>Tests the scan log's counter per campaign, and the change to it from the shared counter (ADR 69).</summary>
+/// <summary>Tests the scan log's counter per campaign (ADR 69).</summary>
 public sealed class LogOrderTests : IDisposable
 {
     private const string Hook = "crm";
@@ -24,7 +24,6 @@ public sealed class LogOrderTests : IDisposable
     [Fact]
     public async Task Append_WhileACommitOfAnotherCampaignIsSlow_DoesNotWaitForIt()
     {
-        await SplitAsync();
         await EnterAsync("slow");
         await using var other = await BeginTransactionAsync(
             "UPDATE log_head SET place = place WHERE name = 'log:slow'"
@@ -49,92 +48,22 @@ public sealed class LogOrderTests : IDisposable
     }
 
     [Fact]
-    public async Task Append_WhileTheCounterIsBeingSplit_UsesTheCampaignsCounter()
+    public async Task Append_AfterARestoreFromSqlite_ContinuesAboveItsCounterEvenIfTheClockIsBehind()
     {
-        var before = await EnterAsync("expo");
-        await using var other = await BeginTransactionAsync(ScanLogCounters.SplitSql);
-        var waiting = AppendUntilUnblockedAsync();
-        await WaitUntilBlockedAsync(waiting);
-
-        await other.ExecuteAsync("COMMIT");
-
-        Assert.Equal(before.Position + 1, await waiting);
-        Assert.Equal(before.Position, await Log.GetLastPositionAsync("gala", Cancellation));
-
-        async Task<long?> AppendUntilUnblockedAsync()
-        {
-            while (true)
-            {
-                try
-                {
-                    return await Log.AppendAsync(SampleScanLogRows.Create());
-                }
-                catch (DependencyUnavailableException exception)
-                    when (exception.InnerException
-                            is PostgresException { SqlState: PostgresErrorCodes.LockNotAvailable }
-                    )
-                {
-                    // The machine is so busy that the lock timed out before the test could commit.
-                }
-            }
-        }
-    }
-
-    [Fact]
-    public async Task Read_WhileVersion010WritesToo_SharesItsCounterAndSeesItsRows()
-    {
-        var first = await EnterAsync("expo");
-        var legacy = await AppendAsVersion010Async("expo");
-        var last = await EnterAsync("expo");
-
-        var page = await Log.ReadAsync("expo", first.Position, 10, Cancellation);
-
-        Assert.Equal([legacy, last.Certificate], page.Events.Select(logged => logged.CertificateId));
-        Assert.Equal(
-            last.Position,
-            await Tables.FindAsync<long>(LogPositionCounter.ScanLog.SelectSql, null, Cancellation)
+        var restoredEnd = LogPositionCounter.GetPositionAt(_storage.Clock.GetUtcNow().AddDays(1));
+        await Tables.WriteAsync(
+            "UPDATE log_head SET place = @restoredEnd WHERE name = 'log'",
+            new { restoredEnd },
+            Cancellation
         );
-    }
 
-    [Fact]
-    public async Task Append_ByVersion010AfterTheSplit_IsRejected()
-    {
-        await SplitAsync();
-
-        var exception = await Assert.ThrowsAsync<RowRefusedException>(() => AppendAsVersion010Async("expo"));
-
-        Assert.Contains("upgrade_this_silo", exception.Message, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task Cursors_FromBeforeTheSplit_MissNoScanEvenIfTheClockGoesBack()
-    {
-        await AddWebhookAsync();
-        var delivered = await EnterAsync("a");
-        var phoneCursor = (await EnterAsync("b")).Position;
-
-        // This is how version 0.1.0 records that it has queued the scans so far.
-        await Tables.WriteAsync("UPDATE webhook SET tally_cursor = @phoneCursor", new { phoneCursor }, Cancellation);
-        Guid[] expected = [await AppendAsVersion010Async("a"), (await EnterAsync("c")).Certificate];
-        await SplitAsync();
-        _storage.Clock.AdjustTime(_storage.Clock.GetUtcNow() - TimeSpan.FromDays(1));
-        foreach (var campaign in (string[])["a", "b", "new"])
-        {
-            expected = [.. expected, (await EnterAsync(campaign)).Certificate];
-        }
-
-        var queued = await QueueScansAsync();
-        var page = await Log.ReadSinceAsync("b", phoneCursor, 10, DateTimeOffset.UnixEpoch, LogSource.Cache);
-
-        Assert.Equal(expected.Order(), queued.Order());
-        Assert.DoesNotContain(delivered.Certificate, queued);
-        Assert.Equal(expected[3], Assert.Single(page.Events).CertificateId);
+        Assert.Equal(restoredEnd + 1, (await EnterAsync("expo")).Position);
+        Assert.Equal(restoredEnd + 1, (await EnterAsync("gala")).Position);
     }
 
     [Fact]
     public async Task WebhookAndIndexer_WhenACampaignCommitsBelowAnothersPosition_NoticeTheScan()
     {
-        await SplitAsync();
         await AddWebhookAsync();
         var now = _storage.Clock.GetUtcNow();
         _storage.Clock.Advance(TimeSpan.FromHours(1));
@@ -156,9 +85,6 @@ public sealed class LogOrderTests : IDisposable
     private Task<TallyRow> EnterAsync(string campaign) =>
         new SampleScans(_storage) { Campaign = campaign }.EnterAsync(Guid.NewGuid());
 
-    private async Task SplitAsync() =>
-        await Tables.WriteAsync(ScanLogCounters.SplitSql, parameters: null, Cancellation);
-
     private async Task AddWebhookAsync()
     {
         var hook = new Webhook(Hook, Hook, "https://example.org", WebhookEventTypes.FirstEntry, "", "secret", "");
@@ -167,32 +93,6 @@ public sealed class LogOrderTests : IDisposable
 
     private async Task<List<Guid>> QueueScansAsync() =>
         (await WebhookScans.QueueAsync(_storage, Hook, limit: 2, field: "certificate")).ConvertAll(Guid.Parse);
-
-    /// <summary>Stores a first entry with the statements of version 0.1.0, and returns its certificate.</summary>
-    private async Task<Guid> AppendAsVersion010Async(string campaign)
-    {
-        var certificate = Guid.NewGuid();
-        await Tables.WriteAsync(
-            $"""
-            {LogPositionCounter.ScanLog.AdvanceSql};
-            INSERT INTO tally_event (campaign, id, certificate, number, event_id, type, reader, reader_name, offline,
-              reader_time, clock_offset, received_at, time, outcome)
-            VALUES (@campaign, ({LogPositionCounter.ScanLog.SelectSql}), @certificate, 1, gen_random_uuid(),
-              {(int)TallyEventType.Seen}, gen_random_uuid(), 'Door', false, @time, 0, @time, @time,
-              {(int)ScanOutcome.First})
-            """,
-            new
-            {
-                campaign,
-                certificate,
-                now = LogPositionCounter.GetPositionAt(_storage.Clock.GetUtcNow()),
-                count = 1L,
-                time = _storage.Clock.GetUtcNow(),
-            },
-            Cancellation
-        );
-        return certificate;
-    }
 
     private async Task<NpgsqlConnection> BeginTransactionAsync(string sql)
     {

@@ -39,7 +39,6 @@ public sealed class PostgresBackupTests : BackupConformance
         var target = toPostgres ? await CreateInstallationAsync() : CreateSqliteInstallation();
         await using var serving = source.OpenStorageServices();
         var tables = serving.GetRequiredService<Tables>();
-        await tables.WriteAsync(ScanLogCounters.SplitSql, parameters: null, Cancellation);
         var log = serving.GetRequiredService<ITallyLog>();
         await log.AppendAsync(SampleScanLogRows.Create());
 

@@ -73,6 +73,7 @@ public sealed class PostgresFailureTests : IDisposable
         var database = await CreateDatabaseAsync();
         await using var storage = OpenStorage(database);
         var log = storage.GetRequiredService<ITallyLog>();
+        await log.AppendAsync(SampleScanLogRows.Create());
         await using var other = new NpgsqlConnection(database);
         await other.OpenAsync(Cancellation);
         await using var transaction = await other.BeginTransactionAsync(Cancellation);

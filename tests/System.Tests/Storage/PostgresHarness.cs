@@ -21,7 +21,7 @@ public sealed class PostgresHarness : IStorageHarness
             EXECUTE 'DELETE FROM ' || t;
           END LOOP;
           DELETE FROM log_head WHERE name LIKE 'log:%';
-          UPDATE log_head SET place = 0, previous = 0, final_place = NULL;
+          UPDATE log_head SET place = 0, previous = 0;
           PERFORM setval(seqrelid, seqstart, false) FROM pg_sequence
           WHERE seqrelid::regclass::text NOT LIKE 'schemaversions%';
         END $$

@@ -20,8 +20,8 @@ internal static class StoredScanLog
         await using var source = NpgsqlDataSource.Create(connectionString);
         await using var connection = await source.OpenConnectionAsync(cancellationToken);
         var rows = await connection.QueryRowsAsync<ScanRow>(
-            "SELECT certificate, event_id, outcome, answer, time FROM tally_event WHERE campaign = @campaign "
-                + "ORDER BY id",
+            "SELECT certificate, event_id, type, answer, effect, terms, time FROM tally_event "
+                + "WHERE campaign = @campaign ORDER BY id",
             new { campaign },
             cancellationToken
         );
@@ -30,7 +30,7 @@ internal static class StoredScanLog
             .. rows.Select(row => new StoredScan(
                 row.Certificate,
                 row.EventId,
-                WireNames.Format(row.Outcome),
+                ScanOutcomes.Format(row.ToSummary()),
                 row.Answer is { } answer ? WireNames.Format(answer) : null,
                 row.Time
             )),
@@ -40,8 +40,14 @@ internal static class StoredScanLog
     private sealed record ScanRow(
         Guid Certificate,
         Guid EventId,
-        ScanOutcome Outcome,
+        TallyEventType Type,
         ScanAnswer? Answer,
+        ScanEffect Effect,
+        string? Terms,
         DateTimeOffset Time
-    );
+    )
+    {
+        public ScanSummary ToSummary() =>
+            ScanSummary.Create(Type, Answer, Effect, ColumnTypes.FromJsonOrNull<EntryTerms>(Terms));
+    }
 }

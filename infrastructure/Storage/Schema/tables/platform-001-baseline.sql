@@ -9,12 +9,11 @@
 -- The counters that assign log positions, in microseconds since the Unix epoch. A writer locks the row until it
 -- commits, so positions follow commit order. See LogPositionCounter and ScanLogCounters.
 -- place: the last assigned position. previous: its value before the last write.
--- final_place: set in the row 'log' once each campaign has its own counter. The shared counter then stops.
+-- The row 'log' orders all scans on SQLite. On PostgreSQL, it is the floor of each campaign's row, 'log:' and its slug.
 CREATE TABLE log_head (
-  name        $key$  NOT NULL PRIMARY KEY,
-  place       bigint NOT NULL,
-  previous    bigint NOT NULL,
-  final_place bigint CONSTRAINT upgrade_this_silo_to_store_scans CHECK (final_place IS NULL OR place = final_place)
+  name     $key$  NOT NULL PRIMARY KEY,
+  place    bigint NOT NULL,
+  previous bigint NOT NULL
 );
 
 INSERT INTO log_head (name, place, previous) VALUES ('log', 0, 0), ('certificates', 0, 0), ('audit', 0, 0);
@@ -226,7 +225,6 @@ CREATE INDEX mail_done ON mail (next_attempt_at) WHERE state <> 1;
 
 -- events: the event types, separated by spaces. site: the installation's address, for the link in the failure email.
 -- previous_secret: also signs events for a while after the secret was replaced.
--- tally_cursor: a lower bound for the webhook's positions in webhook_cursor, and the position of campaigns without one.
 -- version: counts the changes made by staff. failures: the number of consecutive failed attempts.
 CREATE TABLE webhook (
   id                         $key$   NOT NULL PRIMARY KEY,
@@ -238,7 +236,6 @@ CREATE TABLE webhook (
   secret                     text    NOT NULL,
   previous_secret            text,
   previous_secret_expires_at bigint,
-  tally_cursor               bigint  NOT NULL,
   enabled                    boolean NOT NULL DEFAULT TRUE,
   version                    integer NOT NULL DEFAULT 0,
   failures                   integer NOT NULL DEFAULT 0,

@@ -216,7 +216,7 @@ CREATE TABLE tally_speed_warning (
 -- number: the row's sequence number within its certificate, from 1. NULL for a code that the page refused by itself.
 -- reader_time: the page's clock. clock_offset: how far that clock was behind.
 -- not_before: the reader's last complete synchronisation before the scan. time: the corrected time, which orders scans.
--- outcome: the effect of the scan when it was received. answer: what the door said (ScanAnswer).
+-- effect: what the scan changed when it was received (ScanEffect). answer: what the door said (ScanAnswer).
 -- first, displaced: JSON. The scan that counts as the first, and the one whose place this scan took.
 -- passage: the row's type if it is an admitted entry or an exit that has not been undone.
 -- terms, waived: JSON. What the rules said about an entry, and the refusals that a supervisor overrode.
@@ -239,10 +239,9 @@ CREATE TABLE tally_event (
   not_before    bigint,
   received_at   bigint   NOT NULL,
   time          bigint   NOT NULL,
-  outcome       smallint NOT NULL,
+  effect        smallint NOT NULL,
   first         text,
   displaced     text,
-  visit         text,
   zone          $key$,
   answer        smallint,
   passage       smallint,
@@ -351,47 +350,4 @@ CREATE TABLE tally_attendee_cursor (
   campaign $key$  NOT NULL PRIMARY KEY,
   change   bigint NOT NULL,
   place    bigint NOT NULL
-);
-
--- Tables that only erasure and the reader list still read -------------------------------------------------------------
-
-CREATE INDEX tally_event_unmigrated ON tally_event (certificate) WHERE zone IS NULL AND number IS NOT NULL;
-
-CREATE TABLE tally_person (
-  certificate $uuid$ NOT NULL PRIMARY KEY,
-  campaign    $key$  NOT NULL,
-  name        text   NOT NULL,
-  email       text,
-  reference   text,
-  name_key    $key$  NOT NULL,
-  search_key  $key$  NOT NULL,
-  status      $key$  NOT NULL,
-  first_entry bigint,
-  gate        text
-);
-
-CREATE INDEX tally_person_name ON tally_person (campaign, name_key, certificate, status, first_entry, search_key);
-CREATE INDEX tally_person_entry ON tally_person (campaign, first_entry) WHERE first_entry IS NOT NULL;
-
-CREATE TABLE tally_conflict (
-  campaign    $key$  NOT NULL,
-  certificate $uuid$ NOT NULL,
-  event_id    $uuid$ NOT NULL,
-  first_event $uuid$ NOT NULL,
-  PRIMARY KEY (campaign, certificate, event_id)
-);
-
-CREATE TABLE tally_person_cursor (
-  campaign $key$  NOT NULL PRIMARY KEY,
-  change   bigint NOT NULL,
-  place    bigint NOT NULL
-);
-
-CREATE INDEX tally_person_export ON tally_person (campaign, name_key, certificate, status, first_entry, gate)
-WHERE first_entry IS NOT NULL;
-
-CREATE TABLE tally_exit_reader (
-  campaign $key$  NOT NULL,
-  reader   $uuid$ NOT NULL,
-  PRIMARY KEY (campaign, reader)
 );

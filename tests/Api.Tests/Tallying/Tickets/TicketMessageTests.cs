@@ -84,25 +84,6 @@ public sealed class TicketMessageTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Mailer_WithAnUnknownPlaceholderSavedByAnEarlierVersion_FailsTheEmail()
-    {
-        var ticket = await TestTicket.IssueAsync(_campaign, "Ada", "ada@example.org");
-        var store = _api.Services.GetRequiredService<CodeMailStore>();
-        var holders = await _api
-            .Services.GetRequiredService<HolderStore>()
-            .ListAsync(_campaign.Slug, null, Cancellation);
-        await store.SaveTemplateAsync(new(_campaign.Slug, "Ticket", "Hello {prenom}", Site: ""), Cancellation);
-
-        await store.RequestEmailsAsync(_campaign.Slug, holders, [], Cancellation);
-
-        var failed = await _campaign.StaffClient.GetUntilAsync(GetPath("mails?state=failed"), page =>
-            (int)page["total"]! == 1
-        );
-        Assert.Equal(CodeMail.InvalidTemplateError, (string?)failed["items"]![0]!["error"]);
-        Assert.Equal(HttpStatusCode.Conflict, (await PostAsync($"mails/{ticket.Uuid}", new ResendCode())).Status);
-    }
-
-    [Fact]
     public async Task Preview_ShowsASampleWithItsImages_AndSavesNothing()
     {
         var (_, preview) = await PostAsync("mailing/preview", new TicketMessage("For {first_name}", "Hello"));

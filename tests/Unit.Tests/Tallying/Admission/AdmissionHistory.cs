@@ -57,8 +57,8 @@ internal enum StepKind
     /// <summary>The phone asks, gets no response, undoes its question and answers by itself.</summary>
     Timeout,
 
-    /// <summary>A client of version 0.1.0 admits the visitor without reporting an answer.</summary>
-    OldClient,
+    /// <summary>A client of protocol 1 admits the visitor without reporting an answer.</summary>
+    Protocol1Client,
 
     Undo,
     Sync,

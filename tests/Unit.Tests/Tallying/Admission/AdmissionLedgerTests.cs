@@ -45,7 +45,7 @@ public sealed class AdmissionLedgerTests
 
         var decision = await UndoAsync(exit);
 
-        Assert.Equal((ScanOutcome.Reinstated, entry.EventId), (decision.Outcome, decision.First!.EventId));
+        Assert.Equal((ScanEffect.CheckOutUndone, entry.EventId), (decision.Effect, decision.First!.EventId));
     }
 
     [Theory]
@@ -62,9 +62,9 @@ public sealed class AdmissionLedgerTests
 
         var decision = await UndoAsync(entries[undoneFirst]);
 
-        Assert.Equal((ScanOutcome.Unchanged, other.EventId), (decision.Outcome, decision.First!.EventId));
+        Assert.Equal((ScanEffect.None, other.EventId), (decision.Effect, decision.First!.EventId));
         Assert.Empty(_certificate.Totals.Conflicts);
-        Assert.Equal(ScanOutcome.Undone, (await UndoAsync(other)).Outcome);
+        Assert.Equal(ScanEffect.CheckInUndone, (await UndoAsync(other)).Effect);
         Assert.Empty(_certificate.State.Zones);
     }
 
@@ -75,7 +75,7 @@ public sealed class AdmissionLedgerTests
         var refused = await _certificate.ReceiveAsync(CreateScan(1, TallyEventType.Seen), s_noon.AddMinutes(1));
 
         Assert.Equal(ScanAnswer.Duplicate, refused.Answer);
-        Assert.Equal(ScanOutcome.Unchanged, (await UndoAsync(refused)).Outcome);
+        Assert.Equal(ScanEffect.None, (await UndoAsync(refused)).Effect);
     }
 
     private Task<Scan> UploadOfflineAsync(double minutes, TallyEventType type) =>

@@ -64,7 +64,7 @@ internal sealed class HistoryPlayer
                 Queue(step, phone, CreateUndo(step, phone.Id, question));
                 Queue(step, phone, DecideOffline(phone, CreateQuestion(step, phone)));
                 break;
-            case StepKind.OldClient:
+            case StepKind.Protocol1Client:
                 var old = question.Scan with
                 {
                     Type = TallyEventType.Seen,

@@ -1,15 +1,12 @@
-namespace Actors.Tallying;
+namespace Actors.Api.Tallying;
 
 /// <summary>
-/// The outcome of a scan, decided when the scan is uploaded. The values are stored, so do not renumber them.
+/// The values of <c>outcome</c> in the protocol of <c>/pointage/</c>. They exist only at the edge:
+/// <see cref="ScanOutcomes"/> derives them from a scan's answer and effect.
 /// </summary>
-[GenerateSerializer, Alias("actors.tallying.scan-outcome")]
-public enum ScanOutcome
+internal enum ScanOutcome
 {
-    /// <summary>
-    /// No decision is known, because the certificate grain failed or timed out. The client must retry. This outcome is
-    /// never stored.
-    /// </summary>
+    /// <summary>The scan was not confirmed as stored. The client must retry.</summary>
     Unconfirmed = 0,
 
     /// <summary>The scan checked the attendee in.</summary>

@@ -1,5 +1,0 @@
-using Actors.Silo.Tests.Storage;
-
-namespace Actors.SystemTests.Storage;
-
-public sealed class SplitLogBadgePrintingTests : BadgePrintingConformance<SplitLogHarness>;

@@ -1,5 +1,0 @@
-using Actors.Silo.Tests.Tallying;
-
-namespace Actors.SystemTests.Storage;
-
-public sealed class SplitLogTallyLogTests : TallyLogConformance<SplitLogHarness>;
