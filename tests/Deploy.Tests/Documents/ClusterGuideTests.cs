@@ -1,10 +1,8 @@
-using Actors.Deploy.Tests.Upgrades;
-
 namespace Actors.Deploy.Tests.Documents;
 
 /// <summary>
-/// Runs the commands in docs/operate/cluster.md. They upgrade a cluster from the last release, inject faults under scan
-/// load, scale the cluster and restore it.
+/// Runs the commands in docs/operate/cluster.md. They replace a cluster's processes and inject faults under scan load,
+/// scale the cluster and restore it.
 /// </summary>
 public sealed class ClusterGuideTests
 {
@@ -53,7 +51,6 @@ public sealed class ClusterGuideTests
             Prerequisite.Converter,
             Prerequisite.Shell
         );
-        var release = await EarlierVersions.BuildAsync(EarlierVersions.ReadLastRelease(), Cancellation);
         Directory.CreateDirectory(Repository.PathOf("artifacts/test-results"));
         var folder = Directory.CreateTempSubdirectory("actors-cluster-").FullName;
         await using var guide = new Document(GuidePath, Repository.Root)
@@ -65,8 +62,8 @@ public sealed class ClusterGuideTests
             },
             Variables =
             {
-                ["CLUSTER_API"] = Programs.GetAssemblyPath(Programs.Api, release),
-                ["CLUSTER_SILO"] = Programs.GetAssemblyPath(Programs.Silo, release),
+                ["CLUSTER_API"] = Programs.GetAssemblyPath(Programs.Api),
+                ["CLUSTER_SILO"] = Programs.GetAssemblyPath(Programs.Silo),
             },
         };
         try
@@ -78,12 +75,8 @@ public sealed class ClusterGuideTests
                 await guide.RunSectionAsync("On one machine", Cancellation),
                 StringComparison.Ordinal
             );
-            var old = Assert.Single(await GetRunningVersionsAsync(guide));
 
-            guide.Variables["CLUSTER_API"] = Programs.GetAssemblyPath(Programs.Api);
-            guide.Variables["CLUSTER_SILO"] = Programs.GetAssemblyPath(Programs.Silo);
             await RunSectionAndSaveReportAsync(guide, "Upgrade", "upgrade");
-            Assert.NotEqual(old, Assert.Single(await GetRunningVersionsAsync(guide)));
 
             await RunSectionAndSaveReportAsync(guide, "Test fault tolerance", "chaos");
 
@@ -114,14 +107,6 @@ public sealed class ClusterGuideTests
             );
         }
     }
-
-    private static async Task<string[]> GetRunningVersionsAsync(Document guide) =>
-        (
-            await guide.RunCommandsAsync(
-                """curl -H "Authorization: Bearer $ACTORS_TOKEN" $URL/api/status | jq -r '.processes[].version' | sort -u""",
-                Cancellation
-            )
-        ).Split('\n');
 
     private static async Task<string> RunSectionAndSaveReportAsync(Document guide, string section, string name)
     {

@@ -1,4 +1,4 @@
-namespace Actors.Deploy.Tests.Upgrades;
+namespace Actors.SystemTests.Upgrades;
 
 /// <summary>Calls the API without the types of any one version. An error response fails the test.</summary>
 internal sealed class JsonClient(Uri address, string token) : IDisposable
@@ -10,9 +10,11 @@ internal sealed class JsonClient(Uri address, string token) : IDisposable
 
     public Uri Address => address;
 
+    public string Token => token;
+
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    /// <summary>Creates a client whose key exists only in the database, unlike the configured admin token.</summary>
+    /// <summary>Creates an API key in version 1.0.0. Unlike the admin token, it exists only in the database.</summary>
     public static async Task<JsonClient> CreateWithNewApiKeyAsync(ApiProcess api)
     {
         using var admin = new JsonClient(api.BaseAddress, ApiProcess.AdminToken);
@@ -26,6 +28,8 @@ internal sealed class JsonClient(Uri address, string token) : IDisposable
     public Task<JsonNode> PostAsync(string path, object? body = null) => SendAsync(HttpMethod.Post, path, body);
 
     public Task<JsonNode> PutAsync(string path, object body) => SendAsync(HttpMethod.Put, path, body);
+
+    public Task<JsonNode> PatchAsync(string path, object body) => SendAsync(HttpMethod.Patch, path, body);
 
     public Task WaitUntilAvailableAsync(string path) =>
         Poll.UntilAsync(

@@ -1,0 +1,36 @@
+using System.Data.Common;
+using Actors.Silo.Tests.Storage;
+using Dapper;
+using Npgsql;
+
+namespace Actors.SystemTests.Upgrades;
+
+/// <summary>Runs SQL directly on an installation's database. On SQLite, a statement can use both files.</summary>
+internal static class InstallationSql
+{
+    public static DbConnection Connect(this Installation installation) =>
+        installation.Database is null
+            ? installation.ConnectToSqlite()
+            : new NpgsqlConnection($"{installation.Database};Pooling=false");
+
+    /// <summary>Returns the texts that a query selects, sorted.</summary>
+    public static List<string> Query(this Installation installation, string sql)
+    {
+        using var connection = installation.Connect();
+        return [.. connection.Query<string>(sql).Order(StringComparer.Ordinal)];
+    }
+
+    public static void Execute(this Installation installation, string sql, object? parameters = null)
+    {
+        using var connection = installation.Connect();
+        connection.Execute(sql, parameters);
+    }
+
+    /// <param name="rows">A table and a condition, such as <c>mail WHERE state = 1</c>.</param>
+    public static Task WaitForRowAsync(this Installation installation, string rows) =>
+        Poll.UntilAsync(
+            () => installation.Query($"SELECT 'found' FROM {rows}").Count > 0,
+            TestContext.Current.CancellationToken,
+            $"there is a row in {rows}"
+        );
+}
