@@ -12,7 +12,7 @@ internal static class PostgresConverter
 {
     /// <summary>Converts the database if version 1.0.0 wrote it. Does nothing to a new or later one.</summary>
     /// <exception cref="InvalidDataException">The database cannot be converted. It was not modified.</exception>
-    /// <exception cref="DependencyUnavailableException">A table was locked, so the conversion was rolled back.</exception>
+    /// <exception cref="DependencyUnavailableException">A table was locked. Nothing was changed.</exception>
     public static void Convert(PostgresOptions options, ILogger logger)
     {
         // Use a plain connection, which leaves no settings behind if it leads to an unsupported connection pooler.

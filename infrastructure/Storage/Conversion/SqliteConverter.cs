@@ -15,7 +15,7 @@ internal static class SqliteConverter
     private const string BaselineStateScript = "sqlite-orleans/orleans-001-baseline.sql";
 
     /// <summary>Converts the folder if version 1.0.0 wrote it. Does nothing to a new or later one.</summary>
-    /// <param name="canConvert">Whether the caller has locked the folder, which proves that version 1.0.0 has stopped.</param>
+    /// <param name="canConvert">Whether the caller has locked the folder, so that 1.0.0 cannot be running.</param>
     /// <exception cref="InvalidDataException">The folder cannot be converted. It was not modified.</exception>
     public static void Convert(string folder, bool canConvert, ILogger logger)
     {

@@ -29,7 +29,8 @@ internal static class UnconvertedData
         {
             throw new InvalidDataException(
                 "The database still holds unconverted data from version 0.1.0, and was not modified. "
-                    + $"Start version 1.0.0 again and do the following, then repeat the upgrade. {string.Join(' ', findings)}"
+                    + "Start version 1.0.0 again and do the following, then repeat the upgrade. "
+                    + string.Join(' ', findings)
             );
         }
     }

@@ -12,7 +12,7 @@ internal static class Version1Journal
 
     /// <summary>Returns true for a database of version 1.0.0, and false for a later one.</summary>
     /// <param name="connection">A connection to a database that has the table <c>schemaversions</c>.</param>
-    /// <exception cref="InvalidDataException">The database is older, or was written by an unreleased version.</exception>
+    /// <exception cref="InvalidDataException">The database belongs to an older or unreleased version.</exception>
     public static bool IsVersion1(DbConnection connection)
     {
         var scripts = connection

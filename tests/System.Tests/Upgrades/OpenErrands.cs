@@ -186,7 +186,7 @@ internal sealed class OpenErrands(JsonClient admin, Installation installation, O
     private async Task<string> AddLinkAsync(object link) =>
         (string)(await admin.PostAsync($"/bbb/visio/meeting/{_meeting["guid"]}/links/", link))["data"]!["url"]!;
 
-    /// <summary>Returns the recipient of the next invitation. Other emails, such as security notices, are skipped.</summary>
+    /// <summary>Returns the recipient of the next invitation. Security notices are skipped.</summary>
     private async Task<string> ReceiveMailAsync()
     {
         while (true)

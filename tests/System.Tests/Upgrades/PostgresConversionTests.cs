@@ -8,7 +8,8 @@ namespace Actors.SystemTests.Upgrades;
 public sealed class PostgresConversionTests : ConversionTests
 {
     private const string SchemaSql = """
-        SELECT concat_ws(' ', table_name, column_name, data_type, collation_name, is_nullable, column_default, is_identity)
+        SELECT concat_ws(
+          ' ', table_name, column_name, data_type, collation_name, is_nullable, column_default, is_identity)
         FROM information_schema.columns WHERE table_schema = 'public'
         UNION ALL
         SELECT indexdef FROM pg_indexes WHERE schemaname = 'public'

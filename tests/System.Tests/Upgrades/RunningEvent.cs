@@ -289,7 +289,7 @@ internal sealed class RunningEvent(JsonClient admin, Installation installation, 
     private async Task<JsonNode> PostAsync(Guid reader, object body) =>
         (await admin.PostAsync($"/pointage/?uuid={reader}", body))["data"]!;
 
-    /// <summary>Returns the keys, a ticket, the log in each protocol, and the results of repeating every upload.</summary>
+    /// <summary>Returns the keys, a ticket, the log in each protocol, and the results of repeated uploads.</summary>
     private async Task<JsonNode> ReadDoorResponsesAsync()
     {
         var configuration = await admin.GetAsync($"/pointage/configuration?uuid={_lounge}");

@@ -49,7 +49,8 @@ public sealed class UpgradeTests : IDisposable
         var program = Programs.GetAssemblyPath(Programs.Api, programs);
         var database = string.Join(' ', GetDatabaseSettings(installation.Database).Select(word => $"'{word}'"));
         return new Shell(Path.GetTempPath()).TryRunAsync(
-            $"timeout {Poll.Timeout.TotalSeconds} dotnet '{program}' {command} --Data:Path '{installation.Folder}' {database}",
+            $"timeout {Poll.Timeout.TotalSeconds} dotnet '{program}' {command} "
+                + $"--Data:Path '{installation.Folder}' {database}",
             Cancellation
         );
     }

@@ -16,11 +16,11 @@ internal static class Version1
     private static readonly Lazy<Task<string>> s_programs = new(BuildAsync);
     private static readonly Lazy<Task<SqlScript[]>> s_scripts = new(ReadScriptsAsync);
 
-    /// <summary>Returns a folder for <see cref="Programs.GetAssemblyPath"/>. The first call in a clone builds it.</summary>
+    /// <summary>Returns a folder for <see cref="Programs.GetAssemblyPath"/>. It is built once per clone.</summary>
     public static Task<string> GetProgramsAsync() => s_programs.Value;
 
     /// <summary>Creates an empty database as version 1.0.0 does.</summary>
-    /// <param name="lastScript">The start of the last script's name. An earlier one gives an older version's schema.</param>
+    /// <param name="lastScript">The start of the last script's name. An earlier one gives an older schema.</param>
     public static async Task CreateDatabaseAsync(Installation installation, string lastScript = LastScript)
     {
         var all = await s_scripts.Value;
