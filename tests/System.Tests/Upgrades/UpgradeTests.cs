@@ -66,7 +66,7 @@ public sealed class UpgradeTests : IDisposable
 
     private async Task UpgradeAsync(string? database)
     {
-        var version1 = await Version1.GetProgramsAsync();
+        var version1 = await Version1.BuildAsync();
         await using var servers = await OtherServers.StartAsync();
         string[] apiSettings = [.. servers.Settings, .. GetDatabaseSettings(database)];
         await using var oldSilo = database is null

@@ -13,17 +13,34 @@ internal static class Version1
 
     private const string Commit = "fa4ba7b5a06e4300f181188ba6494243628e264a";
 
-    private static readonly Lazy<Task<string>> s_programs = new(BuildAsync);
-    private static readonly Lazy<Task<SqlScript[]>> s_scripts = new(ReadScriptsAsync);
-
-    /// <summary>Returns a folder for <see cref="Programs.GetAssemblyPath"/>. It is built once per clone.</summary>
-    public static Task<string> GetProgramsAsync() => s_programs.Value;
+    /// <summary>Builds the API and the silo without web pages and analyzers, once per clone.</summary>
+    /// <returns>A folder for <see cref="Programs.GetAssemblyPath"/>.</returns>
+    public static async Task<string> BuildAsync()
+    {
+        var programs = Repository.PathOf($"artifacts/releases/{Commit}");
+        await new Shell().RunAsync(
+            $$"""
+            [ ! -e '{{programs}}/Actors.Silo/release' ] || exit 0
+            source=$(mktemp -d)
+            trap 'rm -rf "$source"' EXIT
+            git archive {{Commit}} | tar -xC "$source"
+            dotnet build "$source/api" -v q --disable-build-servers -p:BuildWeb=false -p:NuGetAudit=false \
+                -p:RunAnalyzers=false -p:EnforceCodeStyleInBuild=false
+            rm -rf '{{programs}}'
+            mkdir -p "$source/artifacts/bin/Actors.Api/debug/wwwroot" '{{programs}}/Actors.Api'
+            mv "$source/artifacts/bin/Actors.Api/debug" '{{programs}}/Actors.Api/release'
+            ln -s Actors.Api '{{programs}}/Actors.Silo'
+            """,
+            CancellationToken.None
+        );
+        return programs;
+    }
 
     /// <summary>Creates an empty database as version 1.0.0 does.</summary>
     /// <param name="lastScript">The start of the last script's name. An earlier one gives an older schema.</param>
     public static async Task CreateDatabaseAsync(Installation installation, string lastScript = LastScript)
     {
-        var all = await s_scripts.Value;
+        var all = await ReadScriptsAsync();
         var count = Array.FindIndex(all, script => script.Name.StartsWith(lastScript, StringComparison.Ordinal)) + 1;
         var scripts = all[..count].ToLookup(script => script.Name.Split('/')[0], StringComparer.Ordinal);
         if (installation.Database is { } database)
@@ -73,27 +90,5 @@ internal static class Version1
                 .Order(StringComparer.Ordinal)
                 .Select(file => new SqlScript(Path.GetRelativePath(folder.Path, file), File.ReadAllText(file))),
         ];
-    }
-
-    /// <summary>Builds the API and the silo, without web pages and analyzers. They share one output folder.</summary>
-    private static async Task<string> BuildAsync()
-    {
-        var programs = Repository.PathOf($"artifacts/releases/{Commit}");
-        await new Shell().RunAsync(
-            $$"""
-            [ ! -e '{{programs}}/Actors.Silo/release' ] || exit 0
-            source=$(mktemp -d)
-            trap 'rm -rf "$source"' EXIT
-            git archive {{Commit}} | tar -xC "$source"
-            dotnet build "$source/api" -v q --disable-build-servers -p:BuildWeb=false -p:NuGetAudit=false \
-                -p:RunAnalyzers=false -p:EnforceCodeStyleInBuild=false
-            rm -rf '{{programs}}'
-            mkdir -p "$source/artifacts/bin/Actors.Api/debug/wwwroot" '{{programs}}/Actors.Api'
-            mv "$source/artifacts/bin/Actors.Api/debug" '{{programs}}/Actors.Api/release'
-            ln -s Actors.Api '{{programs}}/Actors.Silo'
-            """,
-            CancellationToken.None
-        );
-        return programs;
     }
 }
