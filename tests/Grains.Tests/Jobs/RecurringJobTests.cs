@@ -39,5 +39,9 @@ public sealed class RecurringJobTests
     }
 
     private Task<GrainCluster> StartAsync() =>
-        GrainCluster.StartAsync(options => options.ConfigureServices = _scanLogSpy.Install);
+        GrainCluster.StartAsync(options =>
+        {
+            options.SiloCount = 2;
+            options.ConfigureServices = _scanLogSpy.Install;
+        });
 }

@@ -79,7 +79,7 @@ public sealed class DeliveryTimeTests
     [Fact]
     public async Task RetryAfter_PausesAllDeliveriesToThatPushService_ButNotToOthers()
     {
-        await using var world = await NotificationWorld.StartAsync();
+        await using var world = await NotificationWorld.StartAsync(siloCount: 2);
         var isBusy = true;
         world.Sender.Respond = message =>
             isBusy && message.Endpoint.Host == "push.example.org"
@@ -118,7 +118,7 @@ public sealed class DeliveryTimeTests
     [Fact]
     public async Task PushService_Recovers_AllQueuePartitionsResumeImmediately()
     {
-        await using var world = await NotificationWorld.StartAsync();
+        await using var world = await NotificationWorld.StartAsync(siloCount: 2);
         world.Sender.Respond = _ => ScriptedPushSender.NoResponse;
         var users = Enumerable.Range(0, 200).Select(i => $"user-{i}").ToList();
         await Task.WhenAll(users.Select(user => world.SubscribeNewDeviceAsync(user)));

@@ -20,17 +20,19 @@ internal sealed class NotificationWorld : IAsyncDisposable
 
     public DateTimeOffset Now => Cluster.Clock.GetUtcNow();
 
-    public static async Task<NotificationWorld> StartAsync()
+    public static async Task<NotificationWorld> StartAsync(short siloCount = 1)
     {
         var sender = new ScriptedPushSender();
         var cluster = await GrainCluster.StartAsync(options =>
+        {
+            options.SiloCount = siloCount;
             options.ConfigureServices = services =>
                 services.AddSingleton<IPushSender>(provider =>
                 {
                     sender.Time = provider.GetRequiredService<TimeProvider>();
                     return sender;
-                })
-        );
+                });
+        });
         return new NotificationWorld(cluster, sender);
     }
 

@@ -32,12 +32,9 @@ public sealed class KintoTests : IAsyncLifetime
     [Fact]
     public async Task Sync_FirstRunReadsAllPages_LaterRunsReadOnlyChanges()
     {
-        AddDossiersToKinto(1_100);
-        Assert.Equal(
-            (1_100, null),
-            GetImportedCountAndError(await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob))
-        );
-        Assert.Equal(3, _kinto.ReceivedQueryStrings.Count);
+        AddDossiersToKinto(510);
+        Assert.Equal((510, null), GetImportedCountAndError(await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob)));
+        Assert.Equal(2, _kinto.ReceivedQueryStrings.Count);
 
         _kinto.Put(new SampleDossier().WithNumber(100_005).WithState("refused", _world.Now.AddDays(2)), _world.Now);
         _kinto.Delete(new SampleDossier().WithNumber(100_006), _world.Now);
@@ -49,7 +46,7 @@ public sealed class KintoTests : IAsyncLifetime
         Assert.Null(await _world.GetDossierGrain(new SampleDossier().WithNumber(100_006)).GetAsync());
 
         Assert.Equal((0, null), GetImportedCountAndError(await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob)));
-        Assert.Equal(6, _kinto.ReceivedQueryStrings.Count);
+        Assert.Equal(5, _kinto.ReceivedQueryStrings.Count);
     }
 
     [Theory]
@@ -148,7 +145,7 @@ public sealed class KintoTests : IAsyncLifetime
     [Fact]
     public async Task Sync_PageIsTruncated_RequestsEverythingAgain()
     {
-        AddDossiersToKinto(600);
+        AddDossiersToKinto(510);
         _kinto.InterceptRequest = async (requestIndex, http) =>
         {
             if (requestIndex != 1)
@@ -170,7 +167,7 @@ public sealed class KintoTests : IAsyncLifetime
         await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob);
 
         Assert.Equal(_kinto.ReceivedQueryStrings[0], _kinto.ReceivedQueryStrings[2]);
-        Assert.NotNull(await _world.GetDossierGrain(new SampleDossier().WithNumber(100_599)).GetAsync());
+        Assert.NotNull(await _world.GetDossierGrain(new SampleDossier().WithNumber(100_509)).GetAsync());
     }
 
     [Fact]

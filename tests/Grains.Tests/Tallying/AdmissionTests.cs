@@ -6,7 +6,7 @@ public sealed class AdmissionTests
     [Fact]
     public async Task ChangeRules_TakesEffectAtOnceOnEverySilo()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await TallyWorld.StartOnTwoSilosAsync();
         var certificate = await world.CreateCertificateAsync();
         var door = await world.CreateReaderAsync();
         var caches = world.Cluster.SiloServices.Select(silo => silo.GetRequiredService<EntryRulesCache>()).ToList();
@@ -164,7 +164,7 @@ public sealed class AdmissionTests
     [Fact]
     public async Task Sync_ConcurrentEntriesToASmallZone_AdmitNoMoreThanItsCapacity()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await TallyWorld.StartOnTwoSilosAsync();
         await world.SaveZoneAsync(new Zone("workshop", Capacity: 3, RefuseWhenFull: true));
         var door = await world.CreateReaderAsync(zone: "workshop");
         var certificates = await Task.WhenAll(Enumerable.Range(0, 10).Select(_ => world.CreateCertificateAsync()));

@@ -8,7 +8,7 @@ public sealed class ContactTests
     [Fact]
     public async Task LastContactTimes_OfConnectedOrSyncingReaders_AreListed()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await TallyWorld.StartOnTwoSilosAsync();
         var (north, south, east) = (
             await world.CreateReaderAsync("North"),
             await world.CreateReaderAsync("South"),

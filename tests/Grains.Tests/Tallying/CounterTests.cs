@@ -6,7 +6,7 @@ public sealed class CounterTests
     [Fact]
     public async Task Counters_AfterManyScans_AreExactAndSurviveARestart()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await TallyWorld.StartOnTwoSilosAsync();
         await world.CampaignGrain.SetCapacityAsync(3);
         var (north, south) = (
             await CreateReaderAtGateAsync(world, "Nord"),
@@ -73,7 +73,7 @@ public sealed class CounterTests
     [Fact]
     public async Task Counters_WhenTheyChange_ArePushedToReaderPages()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await TallyWorld.StartOnTwoSilosAsync();
         var (door, other) = (await CreateReaderAtGateAsync(world, "Nord"), await CreateReaderAtGateAsync(world, "Sud"));
         var (page, _) = await ConnectedReaderPage.OpenAsync(world, other);
 

@@ -6,7 +6,7 @@ public sealed class PushTests
     [Fact]
     public async Task Push_ScanByAnotherReader_IsDelivered()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await TallyWorld.StartOnTwoSilosAsync();
         var (certificate, north, south) = (
             await world.CreateCertificateAsync(),
             await world.CreateReaderAsync("North"),
@@ -26,7 +26,9 @@ public sealed class PushTests
     {
         const int Readers = 8;
         const int Rounds = 25;
-        await using var world = await TallyWorld.StartAsync(configure: options => options.UseSystemClock = true);
+        await using var world = await TallyWorld.StartOnTwoSilosAsync(configure: options =>
+            options.UseSystemClock = true
+        );
         var readers = new List<Guid>();
         for (var i = 0; i < Readers; i++)
         {
@@ -90,7 +92,7 @@ public sealed class PushTests
     [Fact]
     public async Task Configuration_AfterChangesToReadersKeysOrCertificates_IsPushed()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await TallyWorld.StartOnTwoSilosAsync();
         var (certificate, reader) = (await world.CreateCertificateAsync(), await world.CreateReaderAsync());
         var (page, observer) = await ConnectedReaderPage.OpenAsync(world, reader);
         // Each silo reports its connected readers on a timer. Advance the clock until this reader is reported.
@@ -128,7 +130,7 @@ public sealed class PushTests
     public async Task ReadEvents_ScanLogUnavailable_ReturnsCachedEventsOfAllReaders()
     {
         var faults = new StorageFaults();
-        await using var world = await TallyWorld.StartAsync(configure: options =>
+        await using var world = await TallyWorld.StartOnTwoSilosAsync(configure: options =>
             options.ConfigureServices = faults.Install
         );
         var readers = new List<Guid>();
@@ -182,7 +184,7 @@ public sealed class PushTests
     public async Task ReadEvents_LogUnavailable_PagesThroughAllEvents()
     {
         var faults = new StorageFaults();
-        await using var world = await TallyWorld.StartAsync(configure: options =>
+        await using var world = await TallyWorld.StartOnTwoSilosAsync(configure: options =>
             options.ConfigureServices = faults.Install
         );
         var reader = await world.CreateReaderAsync();

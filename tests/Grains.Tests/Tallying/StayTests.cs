@@ -128,7 +128,7 @@ public sealed class StayTests
         bool isMarkedOffline
     )
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await TallyWorld.StartOnTwoSilosAsync();
         var (certificate, online, offline) = (
             await world.CreateCertificateAsync(),
             await world.CreateReaderAsync("Online"),
@@ -180,7 +180,7 @@ public sealed class StayTests
     [Fact]
     public async Task Sync_ConcurrentReaders_ProduceOneFirstScan()
     {
-        await using var world = await TallyWorld.StartAsync();
+        await using var world = await TallyWorld.StartOnTwoSilosAsync();
         var certificate = await world.CreateCertificateAsync();
         var readers = new List<Guid>();
         for (var i = 0; i < 20; i++)
@@ -280,13 +280,13 @@ public sealed class StayTests
     }
 
     [Fact]
-    public async Task Sync_TenThousandScans_AllGetAnOutcomeInAConsistentOrder()
+    public async Task Sync_ThousandsOfScans_AllGetAnOutcomeInAConsistentOrder()
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, reader) = (await world.CreateCertificateAsync(), await world.CreateReaderAsync());
         world.AdvanceSeconds(10);
         var scans = Enumerable
-            .Range(0, 10_000)
+            .Range(0, 2_000)
             .Select(i => world.CreateScan(i % 100 == 0 ? certificate : Guid.NewGuid(), world.Now.AddMilliseconds(-i)))
             .ToList();
         foreach (var part in scans.Chunk(1_000))

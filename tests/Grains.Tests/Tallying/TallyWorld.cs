@@ -22,6 +22,14 @@ public sealed class TallyWorld : IAsyncDisposable
         return world;
     }
 
+    /// <summary>Starts a world for a test of what silos cache, or send to each other.</summary>
+    public static Task<TallyWorld> StartOnTwoSilosAsync(Action<GrainClusterOptions>? configure = null) =>
+        StartAsync(options =>
+        {
+            options.SiloCount = 2;
+            configure?.Invoke(options);
+        });
+
     public ICertificateGrain GetCertificateGrain(Guid id) => Cluster.Grains.GetCertificateGrain(id);
 
     public IReaderGrain GetReaderGrain(Guid id) => Cluster.Grains.GetReaderGrain(id);

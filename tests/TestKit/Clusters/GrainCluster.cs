@@ -13,11 +13,10 @@ using Orleans.TestingHost;
 namespace Actors.TestKit;
 
 /// <summary>
-/// An in-process Orleans test cluster on SQLite. It has two silos, so that tests cover calls between silos.
+/// An in-process Orleans test cluster on SQLite. Tests call it through a client, so their messages are serialized.
 /// </summary>
 public sealed class GrainCluster : IAsyncDisposable
 {
-    private const short SiloCount = 2;
     private const int DirectoryCacheSize = 1_000;
 
     private readonly GrainClusterOptions _options;
@@ -187,7 +186,7 @@ public sealed class GrainCluster : IAsyncDisposable
 
     /// <summary>
     /// Saves memory by unsubscribing Orleans' <c>SiloConnectionMaintainer</c> from silo status changes. When a silo
-    /// stops, that class starts a ten-second timer, which keeps both silos in memory. If Orleans renames the class,
+    /// stops, that class starts a ten-second timer, which keeps the silos in memory. If Orleans renames the class,
     /// this method does nothing and the tests still pass.
     /// </summary>
     private void DisableConnectionMaintainer()
@@ -225,7 +224,7 @@ public sealed class GrainCluster : IAsyncDisposable
 
     private InProcessTestCluster Build()
     {
-        var builder = new InProcessTestClusterBuilder(SiloCount);
+        var builder = new InProcessTestClusterBuilder(_options.SiloCount);
         builder.Options.ConfigureFileLogging = false;
         builder.Options.UseRealEnvironmentStatistics = _options.KeepEnvironmentStatistics;
         builder.Options.ServiceId = OrleansDatabase.ServiceId;

@@ -10,6 +10,9 @@ public sealed class GrainClusterOptions
     /// </summary>
     public Action<IServiceCollection> ConfigureServices { get; set; } = _ => { };
 
+    /// <summary>The number of silos. Starting a silo takes longer than most tests, so the default is one.</summary>
+    public short SiloCount { get; set; } = 1;
+
     /// <summary>Whether grains use the system clock instead of <see cref="GrainCluster.Clock"/>.</summary>
     public bool UseSystemClock { get; set; }
 

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
 using Orleans.Serialization.Configuration;
 using Orleans.Serialization.TypeSystem;
 
@@ -13,6 +14,7 @@ internal sealed class SharedSerialization
     private static readonly CachedTypeResolver s_resolver = new();
 
     private TypeConverter? _converter;
+    private IOptions<TypeManifestOptions>? _manifest;
     private int _hostCount;
 
     public static SharedSerialization ForSilos { get; } = new();
@@ -24,6 +26,13 @@ internal sealed class SharedSerialization
         // Only the first host needs to check that every type in a grain interface has a serializer.
         var isFirstHost = Interlocked.Increment(ref _hostCount) == 1;
         services.Configure<TypeManifestOptions>(manifest => manifest.EnableConfigurationAnalysis = isFirstHost);
+        if (!isFirstHost)
+        {
+            services.AddSingleton(provider =>
+                LazyInitializer.EnsureInitialized(ref _manifest, () => CreateManifest(provider))
+            );
+        }
+
         services.AddSingleton<TypeResolver>(s_resolver);
         services.AddSingleton(provider =>
             LazyInitializer.EnsureInitialized(ref _converter, () =>
@@ -31,4 +40,7 @@ internal sealed class SharedSerialization
             )
         );
     }
+
+    private static IOptions<TypeManifestOptions> CreateManifest(IServiceProvider provider) =>
+        Options.Create(provider.GetRequiredService<IOptionsFactory<TypeManifestOptions>>().Create(Options.DefaultName));
 }
