@@ -39,7 +39,7 @@ internal sealed class DataKeyManager(
             return SecretCipher.None;
         }
 
-        stored ??= await CreateDataKeyAsync(passphrase, cancellationToken);
+        stored ??= await CreateDataKeyAsync(passphrase, options.Iterations, cancellationToken);
         var wrapped = WrappedDataKey.Parse(stored);
         var (dataKey, usedPreviousKey) = wrapped.Unwrap(options, Source);
         var cipher = new SecretCipher(dataKey);
@@ -61,7 +61,7 @@ internal sealed class DataKeyManager(
             cancellationToken
         );
         var next = usedPreviousKey
-            ? WrappedDataKey.Wrap(dataKey, passphrase, isComplete: true)
+            ? WrappedDataKey.Wrap(dataKey, passphrase, options.Iterations, isComplete: true)
             : wrapped with
             {
                 IsComplete = true,
@@ -76,10 +76,14 @@ internal sealed class DataKeyManager(
         return cipher;
     }
 
-    private async Task<byte[]> CreateDataKeyAsync(string passphrase, CancellationToken cancellationToken)
+    private async Task<byte[]> CreateDataKeyAsync(
+        string passphrase,
+        int iterations,
+        CancellationToken cancellationToken
+    )
     {
         var dataKey = RandomNumberGenerator.GetBytes(SecretCipher.KeyBytes);
-        var created = WrappedDataKey.Wrap(dataKey, passphrase, isComplete: false);
+        var created = WrappedDataKey.Wrap(dataKey, passphrase, iterations, isComplete: false);
         await ThrowIfOthersDifferAsync(hasKey: true, cancellationToken);
         return await settings.GetOrCreateAsync(WrappedDataKey.SettingName, created.Serialize, cancellationToken);
     }

@@ -11,15 +11,13 @@ internal sealed record WrappedDataKey(byte[] Salt, int Iterations, byte[] Cipher
     /// <summary>The name of its row in the <c>setting</c> table.</summary>
     public const string SettingName = "secrets-key";
 
-    /// <summary>The minimum that the OWASP Password Storage Cheat Sheet recommends.</summary>
-    private const int DefaultIterations = 600_000;
     private const int SaltBytes = 16;
 
-    public static WrappedDataKey Wrap(byte[] dataKey, string passphrase, bool isComplete)
+    public static WrappedDataKey Wrap(byte[] dataKey, string passphrase, int iterations, bool isComplete)
     {
         var salt = RandomNumberGenerator.GetBytes(SaltBytes);
-        var ciphertext = DeriveCipher(passphrase, salt, DefaultIterations).Protect(SettingName, dataKey);
-        return new(salt, DefaultIterations, ciphertext, isComplete);
+        var ciphertext = DeriveCipher(passphrase, salt, iterations).Protect(SettingName, dataKey);
+        return new(salt, iterations, ciphertext, isComplete);
     }
 
     public static WrappedDataKey Parse(byte[] stored) => ColumnTypes.FromJson<WrappedDataKey>(stored.AsSpan());

@@ -97,7 +97,12 @@ public abstract class SecretsConformance : IDisposable
     protected static Installation WithKeys(Installation installation, string? key, string? previous = null) =>
         installation with
         {
-            Secrets = new SecretsOptions { Key = key, PreviousKey = previous },
+            Secrets = new SecretsOptions
+            {
+                Key = key,
+                PreviousKey = previous,
+                Iterations = 1,
+            },
         };
 
     /// <summary>Stores the marker in every place that holds a secret.</summary>

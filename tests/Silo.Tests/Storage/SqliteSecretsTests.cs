@@ -27,5 +27,20 @@ public sealed class SqliteSecretsTests : SecretsConformance
         Assert.Equal(Marker, await sessions.DeleteAndGetIdTokenAsync("session", Cancellation));
     }
 
+    [Fact]
+    public async Task Start_WithANewKey_StretchesItAsOwaspRecommends()
+    {
+        var options = new SecretsOptions { Key = "six words that nobody will guess" };
+        var installation = CreateSqliteInstallation() with { Secrets = options };
+        await using var services = installation.OpenStorageServices();
+        Assert.True(services.GetRequiredService<SecretCipher>().IsEncrypting);
+
+        var stored = await services
+            .GetRequiredService<SettingStore>()
+            .ReadAsync(WrappedDataKey.SettingName, Cancellation);
+
+        Assert.Equal(600_000, WrappedDataKey.Parse(stored!).Iterations);
+    }
+
     protected override Task<Installation> CreateInstallationAsync() => Task.FromResult(CreateSqliteInstallation());
 }
