@@ -27,19 +27,30 @@ public static class AlertWorkbook
         Language language,
         Stream output,
         CancellationToken cancellationToken
+    ) => WriteAsync(alerts, links, language, Workbook.MaxRows, output, cancellationToken);
+
+    /// <param name="maxRows">The number of rows in a full sheet, including its header.</param>
+    internal static Task WriteAsync(
+        IAsyncEnumerable<PermitAlert> alerts,
+        DossierLinks links,
+        Language language,
+        int maxRows,
+        Stream output,
+        CancellationToken cancellationToken
     ) =>
         Workbook.WriteAsync(
             output,
-            book => WriteAsync(book, alerts, links, language, cancellationToken),
+            book => WriteSheetsAsync(book, alerts, links, language, maxRows, cancellationToken),
             complete: null,
             cancellationToken
         );
 
-    private static async Task WriteAsync(
+    private static async Task WriteSheetsAsync(
         Spreadsheet book,
         IAsyncEnumerable<PermitAlert> alerts,
         DossierLinks links,
         Language language,
+        int maxRows,
         CancellationToken cancellationToken
     )
     {
@@ -52,7 +63,7 @@ public static class AlertWorkbook
         await StartSheetAsync();
         await foreach (var alert in alerts.WithCancellation(cancellationToken))
         {
-            if (book.NextRowNumber > Workbook.MaxRows)
+            if (book.NextRowNumber > maxRows)
             {
                 await StartSheetAsync();
             }

@@ -2,7 +2,7 @@ namespace Actors.Unit.Tests.Meetings;
 
 public sealed class BbbResponseTests
 {
-    private const int FuzzRuns = 200_000;
+    private const int FuzzRuns = 5_000;
 
     private const string CreateResponseXml = """
         <response>

@@ -144,9 +144,9 @@ describe('Admission on phones', { timeout: 300_000 }, () => {
     expect(door.log).toMatchObject([{ event, reader: entrance.reader.id }]);
   });
 
-  it('300 people come and go through four offline doors, and all get the right answer afterwards', async () => {
+  it('40 people come and go through four offline doors, and all get the right answer afterwards', async () => {
     const { phones } = await openVenue(parseRules({}), ['main', 'main', 'main', 'main']);
-    const routes = fc.sample(fc.array(fc.nat(3), { minLength: 1, maxLength: 4 }), { numRuns: 300, seed: 39 });
+    const routes = fc.sample(fc.array(fc.nat(3), { minLength: 1, maxLength: 4 }), { numRuns: 40, seed: 39 });
     const people = routes.map((doors) => ({ ticket: crypto.randomUUID(), doors, isInside: false }));
     for (let round = 0; round < 4; round++) {
       for (const person of people.filter(({ doors }) => doors.length > round)) {

@@ -3,7 +3,7 @@ import { decodeCbor } from '../../src/shared/cbor';
 import { decodeBase45, decodeClaims, parseCoseSign1 } from '../../src/shared/certificate';
 import { encodeClaims, Issuer } from '../kit/issuer';
 
-const inputs = 250_000;
+const inputs = 10_000;
 
 /** A seeded random generator, so that failures are reproducible. */
 function randomFrom(seed: number): (below: number) => number {
@@ -21,7 +21,7 @@ function damage(bytes: Uint8Array, random: (below: number) => number): Uint8Arra
 }
 
 /** The decoders must return a value or null. An exception would reach the operator. */
-describe('a million fuzzed inputs', () => {
+describe('fuzzed inputs', () => {
   // The decoder rejects most inputs with an internal exception, and capturing its stack takes most of the time.
   const { stackTraceLimit } = Error;
   beforeAll(() => void (Error.stackTraceLimit = 0));

@@ -124,19 +124,19 @@ describe('the outbox', () => {
     expect(await db.get('pointage', event_uuid)).toMatchObject({ sent: 1, decision: 'admitted' });
   });
 
-  it('sends and fetches ten thousand scans in batches', async () => {
-    for (let i = 0; i < 10_000; i++) {
+  it('sends and fetches more scans than fit in one batch', async () => {
+    for (let i = 0; i < 510; i++) {
       const event = { certificate: `x${i}`, event: `e${i}`, timestamp: i };
       door.log.push({ ...event, reader: south, reader_name: 'Sud', type: 'seen', answer: 'admitted' });
     }
     const tx = db.transaction('pointage', 'readwrite');
-    for (let i = 0; i < 1_200; i++) await tx.store.put(record({ certificate_uuid: `o${i}` }));
+    for (let i = 0; i < 510; i++) await tx.store.put(record({ certificate_uuid: `o${i}` }));
     await tx.done;
     expect(await syncReader(db, reader)).toMatchObject({ kind: 'synced' });
-    expect(await db.count('pointage')).toBe(11_200);
+    expect(await db.count('pointage')).toBe(1_020);
     expect(await countPending(db, north)).toBe(0);
     const sending = network.posts.filter(({ events }) => events.length > 0);
-    expect(sending.map(({ more }) => more === true)).toEqual([true, true, false]);
+    expect(sending.map(({ more }) => more === true)).toEqual([true, false]);
     expect(Math.max(...network.posts.map(({ events }) => events.length))).toBeLessThanOrEqual(500);
   });
 

@@ -64,7 +64,7 @@ public sealed class AlertSheetTests
     [Fact]
     public async Task Write_MoreAlertsThanTheRowLimit_StartsAnotherSheet()
     {
-        const int MaxAlertsPerSheet = 1_048_575;
+        const int MaxAlertsPerSheet = 9;
         using var file = new MemoryStream();
         await AlertWorkbook.WriteAsync(
             Enumerable
@@ -73,6 +73,7 @@ public sealed class AlertSheetTests
                 .ToAsyncEnumerable(),
             DossierLinks.Default,
             s_french,
+            maxRows: MaxAlertsPerSheet + 1,
             file,
             Cancellation
         );
@@ -84,7 +85,7 @@ public sealed class AlertSheetTests
         Assert.Equal([SheetName, SheetName + " (2)"], sheets.Select(sheet => sheet.Name!.Value));
         var second = ((WorksheetPart)book.GetPartById(sheets[1].Id!.Value!)).Worksheet!;
         Assert.Equal(
-            ["Identifiant", "1-1048576", "1-1048577"],
+            ["Identifiant", "1-10", "1-11"],
             second.Descendants<Row>().Select(row => row.GetFirstChild<Cell>()!.InnerText)
         );
     }
