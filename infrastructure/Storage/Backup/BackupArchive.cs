@@ -22,12 +22,6 @@ internal static partial class BackupArchive
     private const int GzipFirstByte = 0x1f;
     private const int BufferBytes = 1 << 16;
 
-    /// <summary>
-    /// The cost of deriving the key from the passphrase, in the one-byte encoding of RFC 4880, 3.7.1.3. The value is
-    /// the maximum. An attacker must hash 62 MiB for each guessed passphrase.
-    /// </summary>
-    private const int KeyDerivationCost = 0xff;
-
     private static readonly JsonSerializerOptions s_json = new(JsonSerializerDefaults.Web)
     {
         WriteIndented = true,
@@ -54,6 +48,7 @@ internal static partial class BackupArchive
         DateTimeOffset createdAt,
         Stream output,
         string? passphrase,
+        int keyDerivationCost,
         CancellationToken cancellationToken
     )
     {
@@ -73,7 +68,7 @@ internal static partial class BackupArchive
         );
         OwnerOnlyFile.Write(Path.Combine(folder, ManifestName), JsonSerializer.SerializeToUtf8Bytes(manifest, s_json));
 
-        using var encrypted = passphrase is null ? null : Encrypt(output, passphrase);
+        using var encrypted = passphrase is null ? null : Encrypt(output, passphrase, keyDerivationCost);
         using var literal = encrypted is null
             ? null
             : new PgpLiteralDataGenerator().Open(
@@ -210,14 +205,14 @@ internal static partial class BackupArchive
         return manifest;
     }
 
-    private static Stream Encrypt(Stream output, string passphrase)
+    private static Stream Encrypt(Stream output, string passphrase, int keyDerivationCost)
     {
         var generator = new PgpEncryptedDataGenerator(
             SymmetricKeyAlgorithmTag.Aes256,
             withIntegrityPacket: true,
             new SecureRandom()
         );
-        generator.AddMethodUtf8(passphrase.ToCharArray(), HashAlgorithmTag.Sha256, KeyDerivationCost);
+        generator.AddMethodUtf8(passphrase.ToCharArray(), HashAlgorithmTag.Sha256, keyDerivationCost);
         return generator.Open(output, new byte[BufferBytes]);
     }
 

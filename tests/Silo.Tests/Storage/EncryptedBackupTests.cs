@@ -26,6 +26,23 @@ public sealed class EncryptedBackupTests(EncryptedBackupTests.Fixture backup)
     }
 
     [Fact]
+    public void Backup_WithAPassphrase_DerivesItsKeyAtTheHighestCostByDefault()
+    {
+        // The count in the first packet (RFC 4880, 5.3): after the header, four one-byte fields and the salt.
+        const int CostOffset = 2 + 4 + 8;
+        var service = new BackupService(
+            _folder.Path,
+            connectionString: null,
+            uploadFolder: null,
+            BackupSample.Passphrase,
+            TimeProvider.System
+        );
+
+        Assert.Equal(0xff, service.KeyDerivationCost);
+        Assert.Equal(Installation.KeyDerivationCost, backup.Bytes[CostOffset]);
+    }
+
+    [Fact]
     public Task Restore_DamagedOrInvalidFile_FailsAndLeavesTheFolderEmpty() =>
         BackupSample.AssertDamagedBackupsAreRejectedAsync(backup.Bytes, RestoreTarget, BackupSample.Passphrase);
 
@@ -56,7 +73,7 @@ public sealed class EncryptedBackupTests(EncryptedBackupTests.Fixture backup)
         RestoreTarget.AssertFolderIsEmpty();
     }
 
-    /// <summary>One encrypted backup for all tests, because deriving its key is slow by design.</summary>
+    /// <summary>One encrypted backup for all tests.</summary>
     public sealed class Fixture : IAsyncLifetime
     {
         internal byte[] Bytes { get; private set; } = [];

@@ -7,6 +7,9 @@ namespace Actors.Silo.Tests.Storage;
 /// <param name="Database">The PostgreSQL connection string, or null for SQLite.</param>
 public sealed record Installation(string Folder, string? Database)
 {
+    /// <summary>A low cost for the key of an encrypted backup. The real one takes half a second each time.</summary>
+    public const int KeyDerivationCost = 0x10;
+
     public SecretsOptions Secrets { get; init; } = new();
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -59,5 +62,9 @@ public sealed record Installation(string Folder, string? Database)
         CreateBackupService(passphrase).RestoreAsync(new MemoryStream(backup), replace, Cancellation);
 
     private BackupService CreateBackupService(string? passphrase) =>
-        new(Folder, Database, uploadFolder: null, passphrase, TimeProvider.System) { Secrets = Secrets };
+        new(Folder, Database, uploadFolder: null, passphrase, TimeProvider.System)
+        {
+            Secrets = Secrets,
+            KeyDerivationCost = KeyDerivationCost,
+        };
 }
