@@ -24,7 +24,8 @@ internal sealed class SqliteDatabase : IDisposable
     private readonly string _pidFile;
     private readonly FileStream? _lock;
 
-    private SqliteDatabase(string folder, bool exclusive)
+    /// <summary>Uses the files as they are. <see cref="Open"/> also checks and migrates them.</summary>
+    internal SqliteDatabase(string folder, bool exclusive)
     {
         _tablesFile = Path.Combine(folder, TablesFileName);
         _pidFile = Path.Combine(folder, PidFileName);

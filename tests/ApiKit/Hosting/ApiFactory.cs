@@ -62,6 +62,7 @@ public class ApiFactory : WebApplicationFactory<CreateTokenRequest>
         builder.UseSetting("Logging:Console:LogLevel:Default", "Error");
         builder.UseSetting("Logging:Console:LogLevel:Microsoft.AspNetCore.SignalR", "Critical");
         builder.UseEnvironment("Production");
+        builder.ConfigureServices(QuickCatalog.AddTo);
         // TestServer does not support body size limits, and routing would log a warning for every request.
         builder.UseSetting("Logging:LogLevel:Microsoft.AspNetCore.Routing", "Error");
         builder.ConfigureServices(services => services.AddSingleton<DisposalSignal>());

@@ -5,11 +5,7 @@ public sealed class SqliteHarness : IStorageHarness
     private readonly TemporaryFolder _folder = new();
     private ServiceProvider _services;
 
-    public SqliteHarness()
-    {
-        TestStorage.CopyEmptyDatabase(_folder.Path);
-        _services = Open();
-    }
+    public SqliteHarness() => _services = CreateServices().UseEmptyDatabase(_folder.Path).BuildServiceProvider();
 
     public FakeTimeProvider Clock { get; } = new(new DateTimeOffset(2026, 11, 22, 10, 0, 0, TimeSpan.Zero));
 
@@ -22,7 +18,7 @@ public sealed class SqliteHarness : IStorageHarness
     public void Restart()
     {
         _services.Dispose();
-        _services = Open();
+        _services = CreateServices().BuildServiceProvider();
     }
 
     public void Dispose()
@@ -31,10 +27,6 @@ public sealed class SqliteHarness : IStorageHarness
         _folder.Dispose();
     }
 
-    private ServiceProvider Open() =>
-        new ServiceCollection()
-            .AddSingleton<TimeProvider>(Clock)
-            .AddSqliteStorage(_folder.Path)
-            .AddCapabilityStores()
-            .BuildServiceProvider();
+    private IServiceCollection CreateServices() =>
+        new ServiceCollection().AddSingleton<TimeProvider>(Clock).AddSqliteStorage(_folder.Path).AddCapabilityStores();
 }

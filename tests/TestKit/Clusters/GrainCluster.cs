@@ -3,7 +3,9 @@ using Actors.Privacy;
 using Actors.Silo.Hosting;
 using Actors.Storage;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
 using Orleans.Configuration;
 using Orleans.Providers;
 using Orleans.Reminders;
@@ -38,11 +40,11 @@ public sealed class GrainCluster : IAsyncDisposable
             return;
         }
 
-        TestStorage.CopyEmptyDatabase(_folder.FullName);
         var storage = new ServiceCollection()
             .AddSingleton(Time)
             .AddLogging()
-            .AddActorsStorage(_folder.FullName, connectionString: null, exclusive: true);
+            .AddActorsStorage(_folder.FullName, connectionString: null, exclusive: true)
+            .UseEmptyDatabase(_folder.FullName);
         _stores =
         [
             .. storage.Where(service => service.ServiceType.Namespace!.StartsWith("Actors.", StringComparison.Ordinal)),
@@ -151,8 +153,8 @@ public sealed class GrainCluster : IAsyncDisposable
             }
         }
 
-        // StopAllSilosAsync unregisters the cluster from the AppDomain, which lets it be garbage collected. A leaked
-        // cluster would slow down later tests, because every silo start forces a full garbage collection.
+        // StopAllSilosAsync unregisters the cluster from the AppDomain, which lets it be garbage collected. Leaked
+        // clusters would slow down every later garbage collection.
         await _cluster.StopAllSilosAsync();
         await _cluster.DisposeAsync();
         _systemClock.CancelTimers();
@@ -175,6 +177,7 @@ public sealed class GrainCluster : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         DisableConnectionMaintainer();
+        ShortenShutdown();
         await StopAsync();
         if (_options.ShareStorageWith is null)
         {
@@ -182,6 +185,18 @@ public sealed class GrainCluster : IAsyncDisposable
         }
 
         _folder.Delete(recursive: true);
+    }
+
+    /// <summary>
+    /// Limits the wait for work that the test has left behind. If a grain calls an inactive grain while the last silo
+    /// stops, Orleans looks for another silo until the call times out.
+    /// </summary>
+    private void ShortenShutdown()
+    {
+        foreach (var services in SiloServices)
+        {
+            services.GetRequiredService<IOptions<HostOptions>>().Value.ShutdownTimeout = TimeSpan.FromSeconds(3);
+        }
     }
 
     /// <summary>
@@ -241,6 +256,7 @@ public sealed class GrainCluster : IAsyncDisposable
                 silo.Services.AddSingleton(new MailOptions()).AddMail(sendsMail: false);
                 silo.AddActorsGrains();
                 SharedSerialization.ForSilos.AddTo(silo.Services);
+                QuickCatalog.AddTo(silo.Services);
                 // Shrink the grain directory cache. The default has room for a million grains, and is scanned at each
                 // membership change.
                 silo.Configure<GrainDirectoryOptions>(directory => directory.CacheSize = DirectoryCacheSize);

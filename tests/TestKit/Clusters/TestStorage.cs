@@ -18,14 +18,28 @@ public static class TestStorage
         where T : notnull
     {
         var folder = Path.Combine(s_rootFolder.Value, Guid.NewGuid().ToString());
-        CopyEmptyDatabase(folder);
         var services = new ServiceCollection()
             .AddLogging()
             .AddSqliteStorage(folder, exclusive: false)
+            .UseEmptyDatabase(folder, exclusive: false)
             .AddCapabilityStores()
             .BuildServiceProvider();
         s_openServiceProviders.Add(services);
         return services.GetRequiredService<T>();
+    }
+
+    /// <summary>
+    /// Makes the SQLite storage that is already registered use new, empty databases. It skips the search for pending
+    /// migrations, which takes longer than most tests.
+    /// </summary>
+    public static IServiceCollection UseEmptyDatabase(
+        this IServiceCollection services,
+        string folder,
+        bool exclusive = true
+    )
+    {
+        CopyEmptyDatabase(folder);
+        return services.AddSingleton(_ => new SqliteDatabase(folder, exclusive));
     }
 
     /// <summary>Puts empty databases with the current schema into a data folder.</summary>
