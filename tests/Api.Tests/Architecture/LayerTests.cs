@@ -1,8 +1,6 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using ArchUnitNET.Loader;
-using ArchUnitNET.xUnitV3;
-using static ArchUnitNET.Fluent.ArchRuleDefinition;
+using System.Text.RegularExpressions;
 
 namespace Actors.Api.Tests.Architecture;
 
@@ -36,9 +34,7 @@ public sealed class LayerTests
         s_apiAssembly,
     ];
 
-    private static readonly ArchUnitNET.Domain.Architecture s_architecture = new ArchLoader()
-        .LoadAssemblies(s_productAssemblies)
-        .Build();
+    private static readonly TypeDependency[] s_dependencies = [.. s_productAssemblies.SelectMany(TypeDependencies.Read)];
 
     public static TheoryData<string> CapabilitiesExceptTheLast => [.. s_capabilities.SkipLast(1)];
 
@@ -46,15 +42,13 @@ public sealed class LayerTests
     [MemberData(nameof(CapabilitiesExceptTheLast))]
     public void Capability_InAnyLayer_DependsOnlyOnEarlierCapabilities(string capability)
     {
-        var later = s_capabilities.SkipWhile(name => name != capability).Skip(1);
+        var own = GetNamespacePattern([capability]);
+        var later = GetNamespacePattern(s_capabilities.SkipWhile(name => name != capability).Skip(1));
 
-        Types()
-            .That()
-            .ResideInNamespaceMatching(GetNamespacePattern([capability]))
-            .Should()
-            .NotDependOnAny(Types().That().ResideInNamespaceMatching(GetNamespacePattern(later)))
-            .Because("capabilities must not form a cycle")
-            .Check(s_architecture);
+        var dependencies = s_dependencies.Where(dependency => own.IsMatch(dependency.Type)).ToList();
+
+        Assert.NotEmpty(dependencies);
+        Assert.DoesNotContain(dependencies, dependency => later.IsMatch(dependency.Uses));
     }
 
     [Fact]
@@ -63,30 +57,23 @@ public sealed class LayerTests
         Assert.DoesNotContain(s_infrastructureAssembly.GetReferencedAssemblies(), reference =>
             IsProductAssembly(reference.Name)
         );
-        Types()
-            .That()
-            .ResideInAssembly(s_infrastructureAssembly)
-            .Should()
-            .NotResideInNamespaceMatching(GetNamespacePattern(s_capabilities))
-            .Check(s_architecture);
+        var capabilities = GetNamespacePattern(s_capabilities);
+        Assert.DoesNotContain(s_dependencies, dependency =>
+            dependency.Assembly == s_infrastructureAssembly && capabilities.IsMatch(dependency.Type)
+        );
     }
 
     [Fact]
     public void Api_RunsNoSql()
     {
-        var databaseAccess = Types(includeReferenced: true)
-            .That()
-            .HaveFullNameMatching(
-                @"^(Actors\.Storage\.\w*Tables$|Dapper\.|(System\.Data|Npgsql|Microsoft\.Data)\.[\w.]*(Connection|Command|DataSource)$)"
-            );
+        var databaseAccess = CreatePattern(
+            @"^(Actors\.Storage\.\w*Tables$|Dapper\.|(System\.Data|Npgsql|Microsoft\.Data)\.[\w.]*(Connection|Command|DataSource)$)"
+        );
 
-        Types()
-            .That()
-            .ResideInAssembly(s_apiAssembly)
-            .Should()
-            .NotDependOnAny(databaseAccess)
-            .Because("tables are accessed through the queries and commands of their capability")
-            .Check(s_architecture);
+        var accesses = s_dependencies.Where(dependency => databaseAccess.IsMatch(dependency.Uses)).ToList();
+
+        Assert.NotEmpty(accesses);
+        Assert.DoesNotContain(accesses, access => access.Assembly == s_apiAssembly);
     }
 
     [Fact]
@@ -118,8 +105,10 @@ public sealed class LayerTests
         );
     }
 
-    private static string GetNamespacePattern(IEnumerable<string> capabilities) =>
-        $@"^Actors\.(Api\.)?({string.Join('|', capabilities)})($|\.)";
+    private static Regex GetNamespacePattern(IEnumerable<string> capabilities) =>
+        CreatePattern($@"^Actors\.(Api\.)?({string.Join('|', capabilities)})\.");
+
+    private static Regex CreatePattern(string pattern) => new(pattern, RegexOptions.ExplicitCapture, Poll.Timeout);
 
     private static bool IsProductAssembly(string? name) =>
         s_productAssemblies.Any(assembly => assembly.GetName().Name == name);
