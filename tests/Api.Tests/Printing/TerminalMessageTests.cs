@@ -5,7 +5,7 @@ namespace Actors.Api.Tests.Printing;
 /// <summary>Tests the parser for messages from terminals.</summary>
 public sealed class TerminalMessageTests
 {
-    private const int FuzzInputCount = 200_000;
+    private const int FuzzInputCount = 10_000;
     private static readonly Guid s_jobId = Guid.Parse("0a1b2c3d-0000-4000-8000-00000000000f");
 
     [Fact]

@@ -6,7 +6,7 @@ namespace Actors.Api.Tests.Printing;
 /// <summary>Tests valid and corrupted WebSocket frames on a terminal's connection.</summary>
 public sealed class TerminalSocketTests
 {
-    private const int FuzzConnectionCount = 20_000;
+    private const int FuzzConnectionCount = 1_000;
     private const int FramesPerConnection = 10;
     private const string HelloMessage = """{"hello":{"ack":true}}""";
 

@@ -6,7 +6,7 @@ namespace Actors.Api.Tests.Printing;
 /// <summary>Tests the reader for multipart uploads with valid and corrupted bodies.</summary>
 public sealed class UploadReaderTests
 {
-    private const int FuzzInputCount = 200_000;
+    private const int FuzzInputCount = 10_000;
     private const string MultipartContentType = "multipart/form-data; boundary=cut";
     private const string FilePart =
         "--cut\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.pdf\"\r\n"

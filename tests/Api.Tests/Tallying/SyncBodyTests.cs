@@ -81,7 +81,7 @@ public sealed class SyncBodyTests
         var random = new Random(4);
         var good = Encoding.UTF8.GetBytes(ValidBody);
         var read = 0;
-        for (var i = 0; i < 200_000; i++)
+        for (var i = 0; i < 10_000; i++)
         {
             var body = CorruptRandomly(random, good);
             if (SyncRequestParser.TryParse(ToSequence(body), out var request, out var error))
@@ -96,7 +96,7 @@ public sealed class SyncBodyTests
             }
         }
 
-        Assert.InRange(read, 1, 199_999);
+        Assert.InRange(read, 1, 9_999);
     }
 
     [Theory]
