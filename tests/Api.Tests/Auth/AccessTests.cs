@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Microsoft.AspNetCore.Http.Connections;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.AspNetCore.SignalR;
@@ -451,29 +452,37 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         var routes = Routes.GetAll(api);
         AssertTableMatches([.. routes.Select(route => route.ToString())], [.. rules.Keys]);
 
-        var violations = new List<string>();
+        var violations = new ConcurrentQueue<string>();
         var certificate = await campaign.NewCertificateAsync();
         var (code, _) = await campaign.GetShortCodeAndQrUrlAsync(certificate);
         using var client = api.CreateClient(new() { AllowAutoRedirect = false, HandleCookies = false });
         foreach (var route in routes)
         {
             var rule = rules[route.ToString()];
-            foreach (var caller in callers)
+            var byAccess = callers.ToLookup(caller => caller.IsAllowedBy(rule, NamesCampaign(route)));
+
+            // Each denial waits for its audit record. Concurrent denials share one commit.
+            await Task.WhenAll(byAccess[false].Select(caller => CheckAsync(route, rule, caller, isAllowed: false)));
+            foreach (var caller in byAccess[true])
             {
-                var status = await GetResponseStatusAsync(client, route, caller, (campaign.Slug, certificate, code));
-                // Reader routes deny access with 404, so that the response does not reveal which reader UUIDs exist.
-                var isRefused =
-                    s_deniedStatuses.Contains(status)
-                    || (rule.EndsWith("reader", StringComparison.Ordinal) && status == HttpStatusCode.NotFound);
-                var isAllowed = caller.IsAllowedBy(rule, NamesCampaign(route));
-                if (isRefused == isAllowed || status >= HttpStatusCode.InternalServerError)
-                {
-                    violations.Add($"{route} ({rule}) returned {(int)status} to {caller.Name}");
-                }
+                await CheckAsync(route, rule, caller, isAllowed: true);
             }
         }
 
-        Assert.True(violations.Count == 0, string.Join('\n', violations));
+        Assert.True(violations.IsEmpty, string.Join('\n', violations));
+
+        async Task CheckAsync(Route route, string rule, Caller caller, bool isAllowed)
+        {
+            var status = await GetResponseStatusAsync(client, route, caller, (campaign.Slug, certificate, code));
+            // Reader routes deny access with 404, so that the response does not reveal which reader UUIDs exist.
+            var isRefused =
+                s_deniedStatuses.Contains(status)
+                || (rule.EndsWith("reader", StringComparison.Ordinal) && status == HttpStatusCode.NotFound);
+            if (isRefused == isAllowed || status >= HttpStatusCode.InternalServerError)
+            {
+                violations.Enqueue($"{route} ({rule}) returned {(int)status} to {caller.Name}");
+            }
+        }
     }
 
     [Fact]
