@@ -101,7 +101,11 @@ public sealed class RecordingTests(MeetingApi api)
 
         await WaitForHistoryAsync(meeting, history => history.Count == 0);
         Assert.True((bool)(await PostPrivacyAsync("erasures/status", selection))["recordingsPending"]!);
-        await Eventually.TrueAsync(() => api.StandaloneBbb.Recordings.GetStates(guid) is ["deleted"]);
+        await Eventually.TrueAsync(async () =>
+        {
+            await api.Server.Services.RunJobAsync<RecordingDeletionJob>();
+            return api.StandaloneBbb.Recordings.GetStates(guid) is ["deleted"];
+        });
     }
 
     private Task<JsonNode> CreateRecordedMeetingAsync(string slug) =>

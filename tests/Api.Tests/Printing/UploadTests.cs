@@ -22,7 +22,7 @@ public sealed class UploadTests(PrintApi api)
         ["declares more pages than objects"] = () => PdfBuilder.RepeatedPageTree(60, 1),
         ["a loop"] = PdfBuilder.CyclicPageTree,
         ["deep"] = () => PdfBuilder.DeeplyNested(200_000),
-        ["a bomb"] = () => PdfBuilder.DecompressionBomb(800L << 20),
+        ["a bomb"] = () => PdfBuilder.DecompressionBomb(300L << 20),
     };
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

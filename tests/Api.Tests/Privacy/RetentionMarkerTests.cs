@@ -1,4 +1,3 @@
-using System.Reflection;
 using Actors.Jobs;
 using Actors.Privacy;
 using Microsoft.Extensions.Hosting;
@@ -81,11 +80,10 @@ public sealed class RetentionMarkerTests
     /// <summary>Runs every job once, because their timers are on real time. Erasures run often enough anyway.</summary>
     private static async Task RunJobsAsync(ApiServer server)
     {
-        var run = typeof(PeriodicService).GetMethod("RunOnceAsync", BindingFlags.Instance | BindingFlags.NonPublic)!;
         var jobs = server.Services.GetServices<IHostedService>().OfType<ClusterJob>();
         foreach (var job in jobs.Where(candidate => candidate is not ErasureJob))
         {
-            await (Task)run.Invoke(job, [Cancellation])!;
+            await job.RunNowAsync();
         }
     }
 

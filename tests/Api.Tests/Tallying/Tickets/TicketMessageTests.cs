@@ -3,39 +3,24 @@ using Actors.Api.Tallying;
 namespace Actors.Api.Tests.Tallying;
 
 /// <summary>Tests the content of ticket emails, and how staff preview and test them.</summary>
-public sealed class TicketMessageTests : IAsyncLifetime
+public sealed class TicketMessageTests(TicketMessageTests.Fixture shared)
+    : IClassFixture<TicketMessageTests.Fixture>,
+        IAsyncLifetime
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("actors-ticket-").FullName;
-    private MailServer _smtp = null!;
-    private TallyApi _api = null!;
+    private readonly MailServer _smtp = shared.Smtp;
+    private readonly TallyApi _api = shared.Api;
     private TallyCampaign _campaign = null!;
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    public async ValueTask InitializeAsync()
-    {
-        _smtp = await MailServer.StartAsync();
-        _api = new TallyApi
-        {
-            Settings =
-            {
-                ["Mail:Host"] = "127.0.0.1",
-                ["Mail:Port"] = $"{_smtp.Port}",
-                ["Mail:Security"] = "none",
-                ["Mail:From"] = "desk@example.org",
-                ["Organisation:Name"] = "Montclair",
-                ["Organisation:ContactEmail"] = "hello@example.org",
-            },
-        };
-        _campaign = await _api.NewCampaignAsync();
-    }
+    public async ValueTask InitializeAsync() => _campaign = await _api.NewCampaignAsync();
 
-    public async ValueTask DisposeAsync()
+    public ValueTask DisposeAsync()
     {
         _campaign.Dispose();
-        await _api.DisposeAsync();
-        await _smtp.DisposeAsync();
         Directory.Delete(_folder, recursive: true);
+        return ValueTask.CompletedTask;
     }
 
     [Fact]
@@ -105,7 +90,10 @@ public sealed class TicketMessageTests : IAsyncLifetime
         }
 
         Assert.Equal([HttpStatusCode.OK, HttpStatusCode.TooManyRequests], statuses.Distinct());
-        var mail = await _smtp.WaitForNextMailAsync();
+        var mails = await Task.WhenAll(
+            statuses.Where(status => status is HttpStatusCode.OK).Select(_ => _smtp.WaitForNextMailAsync())
+        );
+        var mail = mails[0];
         Assert.NotEqual(0, await VerifyQrCodeAsync(mail));
         var sampleUrl = (string)(await _campaign.GetAsync("/mailing"))["sampleUrl"]!;
         Assert.Contains(sampleUrl, (string)mail["text"]!, StringComparison.Ordinal);
@@ -132,5 +120,33 @@ public sealed class TicketMessageTests : IAsyncLifetime
         await File.WriteAllBytesAsync(picturePath, picture, Cancellation);
         await File.WriteAllTextAsync(keysPath, keys, Cancellation);
         return (await Node.RunAsync("web/tests/independent/verify.mjs", [picturePath, keysPath], Cancellation)).Code;
+    }
+
+    /// <summary>
+    /// The API and SMTP server that these tests share. Each test must read all the emails that it sends, or the next
+    /// test would receive them.
+    /// </summary>
+    public sealed class Fixture : IAsyncLifetime
+    {
+        public MailServer Smtp { get; private set; } = null!;
+
+        public TallyApi Api { get; } = new();
+
+        public async ValueTask InitializeAsync()
+        {
+            Smtp = await MailServer.StartAsync();
+            Api.Settings["Mail:Host"] = "127.0.0.1";
+            Api.Settings["Mail:Port"] = $"{Smtp.Port}";
+            Api.Settings["Mail:Security"] = "none";
+            Api.Settings["Mail:From"] = "desk@example.org";
+            Api.Settings["Organisation:Name"] = "Montclair";
+            Api.Settings["Organisation:ContactEmail"] = "hello@example.org";
+        }
+
+        public async ValueTask DisposeAsync()
+        {
+            await Api.DisposeAsync();
+            await Smtp.DisposeAsync();
+        }
     }
 }
