@@ -34,7 +34,10 @@ public sealed class LayerTests
         s_apiAssembly,
     ];
 
-    private static readonly TypeDependency[] s_dependencies = [.. s_productAssemblies.SelectMany(TypeDependencies.Read)];
+    private static readonly TypeDependency[] s_dependencies =
+    [
+        .. s_productAssemblies.SelectMany(TypeDependencies.Read),
+    ];
 
     public static TheoryData<string> CapabilitiesExceptTheLast => [.. s_capabilities.SkipLast(1)];
 

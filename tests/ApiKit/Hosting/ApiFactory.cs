@@ -66,11 +66,11 @@ public class ApiFactory : WebApplicationFactory<CreateTokenRequest>
         // TestServer does not support body size limits, and routing would log a warning for every request.
         builder.UseSetting("Logging:LogLevel:Microsoft.AspNetCore.Routing", "Error");
         builder.ConfigureServices(services => services.AddSingleton<DisposalSignal>());
-        // Shrink Orleans' grain directory cache from its default of 18 MB. Each silo runs a full garbage collection at
-        // startup, which is slow if the large caches of other tests' silos are still in memory.
+        // Shrink Orleans' grain directory cache from its default of 18 MB.
         builder.ConfigureServices(services =>
             services.Configure<GrainDirectoryOptions>(directory => directory.CacheSize = 1_000)
         );
+        builder.ConfigureTestServices(ProcessWideServices.AddTo);
         builder.ConfigureTestServices(ConfigureServices);
         foreach (var (name, value) in Settings)
         {
@@ -80,6 +80,11 @@ public class ApiFactory : WebApplicationFactory<CreateTokenRequest>
 
     protected override IHost CreateHost(IHostBuilder builder)
     {
+        if (!Settings.ContainsKey("ConnectionStrings:Actors") && !SqliteDataFolder.HasDatabase(DataPath))
+        {
+            TestStorage.CopyEmptyDatabase(DataPath);
+        }
+
         var host = builder.Build();
         // Resolve DisposalSignal before the host starts and opens the database. Services are disposed in reverse order
         // of creation, so the signal fires only after the database has closed.

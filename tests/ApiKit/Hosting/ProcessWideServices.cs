@@ -1,0 +1,36 @@
+using System.Collections.Concurrent;
+using Actors.Api.Printing;
+using Microsoft.AspNetCore.Http.Json;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace Actors.ApiKit;
+
+/// <summary>
+/// Shares services between the APIs of a test process. They are expensive to create, and hold no data of an
+/// installation.
+/// </summary>
+internal static class ProcessWideServices
+{
+    private static readonly ConcurrentDictionary<string, IOptions<JsonOptions>> s_jsonOptionsByZone = new(
+        StringComparer.Ordinal
+    );
+
+    // The workers exit with this process, which closes their standard input.
+    private static readonly PdfCheckerPool s_pdfCheckers = new(
+        TimeProvider.System,
+        NullLogger<PdfCheckerPool>.Instance
+    );
+
+    public static void AddTo(IServiceCollection services)
+    {
+        services.AddSingleton(s_pdfCheckers);
+        SharedSerialization.ForSilos.AddTo(services);
+
+        // The options cache the code that is generated for each type. Their only setting is the time zone.
+        services.AddSingleton(provider =>
+            s_jsonOptionsByZone.GetOrAdd(provider.GetRequiredService<PublicOptions>().TimeZone, _ =>
+                Options.Create(provider.GetRequiredService<IOptionsFactory<JsonOptions>>().Create(Options.DefaultName))
+            )
+        );
+    }
+}
