@@ -19,7 +19,7 @@ public sealed class SecretsOptions : ISettings
     /// The cost of PBKDF2 when the data key is wrapped: the minimum that the OWASP Password Storage Cheat Sheet
     /// recommends. It is not a setting. Only tests lower it.
     /// </summary>
-    internal int Iterations { get; init; } = 600_000;
+    internal int Iterations { get; set; } = 600_000;
 
     public IEnumerable<string> Validate() =>
         Key is { Length: < MinLength } ? [$"Secrets:Key must have {MinLength} characters or more."] : [];

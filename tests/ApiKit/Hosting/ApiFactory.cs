@@ -1,5 +1,6 @@
 using Actors.Api.Auth;
 using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Identity;
 using Microsoft.AspNetCore.Mvc.Testing;
 using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.Hosting;
@@ -71,6 +72,7 @@ public class ApiFactory : WebApplicationFactory<CreateTokenRequest>
             services.Configure<GrainDirectoryOptions>(directory => directory.CacheSize = 1_000)
         );
         builder.ConfigureTestServices(ProcessWideServices.AddTo);
+        builder.ConfigureTestServices(SkipKeyStretching);
         builder.ConfigureTestServices(ConfigureServices);
         foreach (var (name, value) in Settings)
         {
@@ -106,6 +108,12 @@ public class ApiFactory : WebApplicationFactory<CreateTokenRequest>
         }
 
         GC.SuppressFinalize(this);
+    }
+
+    private static void SkipKeyStretching(IServiceCollection services)
+    {
+        services.Configure<PasswordHasherOptions>(hasher => hasher.IterationCount = 1);
+        services.GetSettings<SecretsOptions>().Iterations = 1;
     }
 
     private sealed class DisposalSignal : IDisposable
