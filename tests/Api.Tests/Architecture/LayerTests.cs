@@ -34,10 +34,10 @@ public sealed class LayerTests
         s_apiAssembly,
     ];
 
-    private static readonly TypeDependency[] s_dependencies =
-    [
-        .. s_productAssemblies.SelectMany(TypeDependencies.Read),
-    ];
+    // Lazy, because test discovery also runs the static initializers.
+    private static readonly Lazy<TypeDependency[]> s_dependencies = new(() =>
+        [.. s_productAssemblies.SelectMany(TypeDependencies.Read)]
+    );
 
     public static TheoryData<string> CapabilitiesExceptTheLast => [.. s_capabilities.SkipLast(1)];
 
@@ -48,7 +48,7 @@ public sealed class LayerTests
         var own = GetNamespacePattern([capability]);
         var later = GetNamespacePattern(s_capabilities.SkipWhile(name => name != capability).Skip(1));
 
-        var dependencies = s_dependencies.Where(dependency => own.IsMatch(dependency.Type)).ToList();
+        var dependencies = s_dependencies.Value.Where(dependency => own.IsMatch(dependency.Type)).ToList();
 
         Assert.NotEmpty(dependencies);
         Assert.DoesNotContain(dependencies, dependency => later.IsMatch(dependency.Uses));
@@ -61,7 +61,7 @@ public sealed class LayerTests
             IsProductAssembly(reference.Name)
         );
         var capabilities = GetNamespacePattern(s_capabilities);
-        Assert.DoesNotContain(s_dependencies, dependency =>
+        Assert.DoesNotContain(s_dependencies.Value, dependency =>
             dependency.Assembly == s_infrastructureAssembly && capabilities.IsMatch(dependency.Type)
         );
     }
@@ -73,7 +73,7 @@ public sealed class LayerTests
             @"^(Actors\.Storage\.\w*Tables$|Dapper\.|(System\.Data|Npgsql|Microsoft\.Data)\.[\w.]*(Connection|Command|DataSource)$)"
         );
 
-        var accesses = s_dependencies.Where(dependency => databaseAccess.IsMatch(dependency.Uses)).ToList();
+        var accesses = s_dependencies.Value.Where(dependency => databaseAccess.IsMatch(dependency.Uses)).ToList();
 
         Assert.NotEmpty(accesses);
         Assert.DoesNotContain(accesses, access => access.Assembly == s_apiAssembly);

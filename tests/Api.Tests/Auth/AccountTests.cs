@@ -1,5 +1,4 @@
 using Actors.Api.Auth;
-using Microsoft.AspNetCore.Identity;
 
 namespace Actors.Api.Tests.Auth;
 
@@ -494,7 +493,7 @@ public sealed class AccountTests(AccountTests.AccountApi api) : IClassFixture<Ac
         return text is "" ? null : JsonNode.Parse(text);
     }
 
-    /// <summary>An API with a public URL, fast password hashes, and emails that stay in the queue.</summary>
+    /// <summary>An API with a public URL and emails that stay in the queue.</summary>
     public sealed class AccountApi : AdjustableClockApi
     {
         public AccountApi()
@@ -504,8 +503,6 @@ public sealed class AccountTests(AccountTests.AccountApi api) : IClassFixture<Ac
             Settings["Mail:Host"] = "127.0.0.1";
             Settings["Mail:Port"] = "1";
             Settings["Mail:From"] = "desk@example.org";
-            ConfigureServices = services =>
-                services.Configure<PasswordHasherOptions>(hasher => hasher.IterationCount = 1);
         }
     }
 }

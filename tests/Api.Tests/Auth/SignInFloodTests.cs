@@ -75,12 +75,10 @@ public sealed class SignInFloodTests
 
         public void AddTo(IServiceCollection services) =>
             services.Configure<PasswordHasherOptions>(hasher =>
-            {
-                hasher.IterationCount = 1;
                 typeof(PasswordHasherOptions)
                     .GetProperty("Rng", BindingFlags.Instance | BindingFlags.NonPublic)!
-                    .SetValue(hasher, this);
-            });
+                    .SetValue(hasher, this)
+            );
 
         public override void GetBytes(byte[] data)
         {

@@ -156,12 +156,12 @@ public sealed class ReaderRouteTests(TallyApi api) : IClassFixture<TallyApi>
     }
 
     [Fact]
-    public async Task Sync_TenThousandEvents_ComeBackInPages()
+    public async Task Sync_MoreEventsThanOneBatch_ComeBackInPages()
     {
         using var campaign = await api.NewCampaignAsync();
         var (reader, other) = (await campaign.NewReaderAsync(), await campaign.NewReaderAsync());
         var certificates = await Task.WhenAll(Enumerable.Range(0, 50).Select(_ => campaign.NewCertificateAsync()));
-        var ids = Enumerable.Range(0, 10_000).Select(_ => Guid.NewGuid().ToString()).ToList();
+        var ids = Enumerable.Range(0, 1_500).Select(_ => Guid.NewGuid().ToString()).ToList();
         // The first 250 scans are of one ticket, as if its QR code had been left in front of the camera.
         var events = ids.Select(
                 (id, i) => TallyCampaign.CreateScan(certificates[i < 250 ? 0 : i % certificates.Length], id, at: 1_000)
@@ -169,7 +169,7 @@ public sealed class ReaderRouteTests(TallyApi api) : IClassFixture<TallyApi>
             .ToArray();
 
         var response = await campaign.SyncAsync(reader, new { events, limit = 1 });
-        Assert.Equal(10_000, response["outcomes"]!.AsObject().Count);
+        Assert.Equal(ids.Count, response["outcomes"]!.AsObject().Count);
         Assert.True((bool)response["more"]!);
         Assert.Single(response["events"]!.AsArray());
 

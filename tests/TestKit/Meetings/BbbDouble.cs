@@ -208,9 +208,10 @@ public sealed class BbbDouble : IAsyncDisposable
                 return true;
             case BbbFault.EndlessResponse:
                 await http.Response.WriteAsync("<response><returncode>SUCCESS</returncode><meetings>");
+                var chunk = Encoding.ASCII.GetBytes(new StringBuilder().Insert(0, "<x>", 100_000).ToString());
                 while (!http.RequestAborted.IsCancellationRequested)
                 {
-                    await http.Response.WriteAsync(string.Concat(Enumerable.Repeat("<x>", 10_000)));
+                    await http.Response.Body.WriteAsync(chunk);
                 }
 
                 return true;
