@@ -172,7 +172,14 @@ public abstract class ConversionTests : IDisposable
         var older = new Installation(CreateFolderPath(), Database: null);
         await Version1.CreateDatabaseAsync(older, "tables/016");
         using var backup = new MemoryStream();
-        BackupArchive.Write(older.Folder, DateTimeOffset.UnixEpoch, backup, passphrase: null, Cancellation);
+        BackupArchive.Write(
+            older.Folder,
+            DateTimeOffset.UnixEpoch,
+            backup,
+            passphrase: null,
+            Installation.KeyDerivationCost,
+            Cancellation
+        );
         backup.Position = 0;
         var target = await CreateVersion1Async();
         var before = DescribeContents(target);
