@@ -1,4 +1,10 @@
 import 'fake-indexeddb/auto';
+import { IDBFactory } from 'fake-indexeddb';
+import { afterAll, vi } from 'vitest';
+
+// This module runs before each test file. Files share a worker, so each gets new modules, databases and locks.
+vi.resetModules();
+globalThis.indexedDB = new IDBFactory();
 
 const held = new Set<string>();
 
@@ -16,3 +22,26 @@ const locks = {
 };
 
 Object.defineProperty(globalThis, 'navigator', { value: { onLine: true, locks }, configurable: true });
+
+const realTimers = { setTimeout, setInterval };
+const timers: NodeJS.Timeout[] = [];
+
+function recordTimers<T extends typeof setTimeout | typeof setInterval>(start: T): T {
+  return new Proxy(start, {
+    apply(target, _, parameters: unknown[]) {
+      const timer = Reflect.apply(target, globalThis, parameters) as NodeJS.Timeout;
+      timers.push(timer);
+      return timer;
+    },
+  });
+}
+
+Object.assign(globalThis, { setTimeout: recordTimers(setTimeout), setInterval: recordTimers(setInterval) });
+
+// A timer that outlived its file would use the next file's stubs.
+afterAll(() => {
+  vi.useRealTimers();
+  vi.unstubAllGlobals();
+  Object.assign(globalThis, realTimers);
+  for (const timer of timers) clearTimeout(timer);
+});
