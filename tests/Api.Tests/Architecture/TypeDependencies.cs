@@ -8,14 +8,17 @@ namespace Actors.Api.Tests.Architecture;
 /// <summary>Reads from compiled code which types each type uses.</summary>
 internal static class TypeDependencies
 {
-    /// <summary>Nested types, including those of lambdas and async methods, count as their outermost type.</summary>
+    /// <summary>
+    /// Nested types, including those of lambdas and async methods, count as their outermost type. The namespaces of
+    /// source generators are skipped.
+    /// </summary>
     public static IReadOnlyList<TypeDependency> Read(Assembly assembly)
     {
         using var module = ModuleDefinition.ReadModule(assembly.Location);
         return
         [
             .. from type in module.Types
-            where !type.Namespace.StartsWith("OrleansCodeGen", StringComparison.Ordinal)
+            where type.Namespace is "" || type.Namespace.StartsWith("Actors", StringComparison.Ordinal)
             from used in GetReferences(type).Distinct().SelectMany(GetTypes).Distinct()
             select new TypeDependency(assembly, type.FullName, used.FullName),
         ];

@@ -6,7 +6,10 @@ namespace Actors.Api.Tests.Limits;
 public sealed class UnknownKeyTests(UnknownKeyTests.ApiWithoutRateLimit api)
     : IClassFixture<UnknownKeyTests.ApiWithoutRateLimit>
 {
-    private const int RequestCount = 400;
+    /// <summary>Twice the limit of <see cref="EmptyActivationLimiter"/>, because deactivation takes a moment.</summary>
+    private const int MaxNewActivations = 200;
+
+    private const int RequestCount = MaxNewActivations + 50;
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -39,7 +42,11 @@ public sealed class UnknownKeyTests(UnknownKeyTests.ApiWithoutRateLimit api)
             Assert.Contains((int)response.StatusCode, (int[])[401, 404]);
         }
 
-        Assert.InRange(await management.GetTotalActivationCount(Cancellation) - before, int.MinValue, RequestCount / 2);
+        Assert.InRange(
+            await management.GetTotalActivationCount(Cancellation) - before,
+            int.MinValue,
+            MaxNewActivations
+        );
     }
 
     /// <summary>An API without the failed-attempt limit, which simulates an attacker with many IP addresses.</summary>

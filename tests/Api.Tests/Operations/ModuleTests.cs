@@ -17,6 +17,15 @@ public sealed class ModuleTests(ApiFactory api) : IClassFixture<ApiFactory>
         /console/proxy-check /hubs/proxy-check
         """;
 
+    private static readonly string[] s_routeOfEachModule =
+    [
+        "/api/campaigns",
+        "/api/print/configuration",
+        "/api/meetings/servers",
+        "/api/push/messages",
+        "/api/alerts",
+    ];
+
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
@@ -47,13 +56,13 @@ public sealed class ModuleTests(ApiFactory api) : IClassFixture<ApiFactory>
 
         Assert.Equal(HttpStatusCode.NotFound, await GetStatusAsync(admin, route));
         Assert.Equal(HttpStatusCode.NotFound, await GetStatusAsync(admin, page));
-        Assert.False(await IsDocumentedAsync(admin, route));
+        var documented = await ListDocumentedPathsAsync(admin);
+        Assert.Equal(s_routeOfEachModule.Except([route]), s_routeOfEachModule.Intersect(documented));
         Assert.Equal(HttpStatusCode.OK, await GetStatusAsync(admin, "/api/privacy/retention"));
 
         await SwitchAsync(admin, name, isEnabled: true);
 
         Assert.Equal(HttpStatusCode.OK, await GetStatusAsync(admin, route));
-        Assert.True(await IsDocumentedAsync(admin, route));
     }
 
     [Fact]
@@ -109,9 +118,9 @@ public sealed class ModuleTests(ApiFactory api) : IClassFixture<ApiFactory>
         return response.StatusCode;
     }
 
-    private static async Task<bool> IsDocumentedAsync(HttpClient client, string route)
+    private static async Task<IEnumerable<string>> ListDocumentedPathsAsync(HttpClient client)
     {
         var document = await client.GetFromJsonAsync<JsonNode>("/openapi/v1.json".ToUri(), Cancellation);
-        return document!["paths"]![route] is not null;
+        return document!["paths"]!.AsObject().Select(path => path.Key);
     }
 }

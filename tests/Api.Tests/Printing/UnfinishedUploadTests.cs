@@ -7,8 +7,8 @@ namespace Actors.Api.Tests.Printing;
 public sealed class UnfinishedUploadTests(UnfinishedUploadTests.MemberQuotaApi api)
     : IClassFixture<UnfinishedUploadTests.MemberQuotaApi>
 {
-    private const int QuotaBytes = 3_000_000;
-    private const int SentBytes = 2_000_000;
+    private const int QuotaBytes = 912_000;
+    private const int SentBytes = 608_000;
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
