@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Actors.Api.Printing;
 using Microsoft.AspNetCore.Http.Json;
 using Microsoft.Extensions.Logging.Abstractions;
+using Orleans.Statistics;
 
 namespace Actors.ApiKit;
 
@@ -21,6 +22,8 @@ internal static class ProcessWideServices
         NullLogger<PdfCheckerPool>.Instance
     );
 
+    private static IEnvironmentStatisticsProvider? s_statistics;
+
     public static void AddTo(IServiceCollection services)
     {
         services.AddSingleton(s_pdfCheckers);
@@ -32,5 +35,22 @@ internal static class ProcessWideServices
                 Options.Create(provider.GetRequiredService<IOptionsFactory<JsonOptions>>().Create(Options.DefaultName))
             )
         );
+
+        // The constructor of Orleans' provider forces a garbage collection, which promotes the objects of every API.
+        var statistics = services.Last(service => service.ServiceType == typeof(IEnvironmentStatisticsProvider));
+        services.AddSingleton<IEnvironmentStatisticsProvider>(provider =>
+            LazyInitializer.EnsureInitialized(ref s_statistics, () =>
+                new UndisposedStatistics(
+                    (IEnvironmentStatisticsProvider)
+                        ActivatorUtilities.CreateInstance(provider, statistics.ImplementationType!)
+                )
+            )
+        );
+    }
+
+    /// <summary>Keeps a host from disposing the shared provider.</summary>
+    private sealed class UndisposedStatistics(IEnvironmentStatisticsProvider inner) : IEnvironmentStatisticsProvider
+    {
+        public EnvironmentStatistics GetEnvironmentStatistics() => inner.GetEnvironmentStatistics();
     }
 }
