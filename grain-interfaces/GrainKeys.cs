@@ -13,11 +13,6 @@ namespace Actors;
 /// <remarks>
 /// Keys have the form <c>kind:id</c>. Without the prefix, a storage provider could read a key as a hexadecimal number,
 /// and two keys could collide. The prefix also lets the log formatter recognize and mask PINs and codes.
-/// <para>
-/// When you add a grain interface, get it with a <see cref="GrainId"/> that names the grain type (<c>foo</c> for
-/// <c>FooGrain</c>). Otherwise the API process looks the type up in a list that it refreshes only once a minute. Calls
-/// could then fail for that long after a rolling upgrade.
-/// </para>
 /// </remarks>
 public static class GrainKeys
 {
@@ -72,21 +67,11 @@ public static class GrainKeys
     public static IPrintFileGrain GetPrintFileGrain(this IGrainFactory grains, string pin) =>
         grains.GetGrainCached<IPrintFileGrain>("print-file:" + pin.ToUpperInvariant());
 
-    public static IPrintFileAdminGrain GetPrintFileAdminGrain(this IGrainFactory grains, string pin) =>
-        grains.GetGrain<IPrintFileAdminGrain>(GrainId.Create("printfile", "print-file:" + pin.ToUpperInvariant()));
-
     /// <summary>
     /// Gets a terminal's grain. A terminal's id is the id of the API token that it authenticates with.
     /// </summary>
     public static ITerminalGrain GetTerminalGrain(this IGrainFactory grains, string id) =>
         grains.GetGrainCached<ITerminalGrain>("terminal:" + id);
-
-    public static ITerminalAdminGrain GetTerminalAdminGrain(this IGrainFactory grains, string id) =>
-        grains.GetGrain<ITerminalAdminGrain>(GrainId.Create("terminal", "terminal:" + id));
-
-    /// <summary>Gets the grain of a terminal, for the state of its printer.</summary>
-    public static ITerminalPrinterGrain GetTerminalPrinterGrain(this IGrainFactory grains, string id) =>
-        grains.GetGrain<ITerminalPrinterGrain>(GrainId.Create("terminal", "terminal:" + id));
 
     /// <summary>Gets the singleton grain that queues the badges of check-ins at their terminals.</summary>
     public static IBadgeDispatcherGrain GetBadgeDispatcherGrain(this IGrainFactory grains) =>
@@ -105,11 +90,6 @@ public static class GrainKeys
     public static IPrintQuotaGrain GetPrintQuotaGrain(this IGrainFactory grains, long member) =>
         grains.GetGrainCached<IPrintQuotaGrain>(string.Create(CultureInfo.InvariantCulture, $"print-quota:{member}"));
 
-    public static IPrintQuotaAdminGrain GetPrintQuotaAdminGrain(this IGrainFactory grains, long member) =>
-        grains.GetGrain<IPrintQuotaAdminGrain>(
-            GrainId.Create("printquota", string.Create(CultureInfo.InvariantCulture, $"print-quota:{member}"))
-        );
-
     /// <summary>
     /// Gets the grain for a pairing code, which a new print terminal displays. Pass the code without dashes.
     /// </summary>
@@ -119,12 +99,6 @@ public static class GrainKeys
     public static IMeetingGrain GetMeetingGrain(this IGrainFactory grains, Guid id) =>
         grains.GetGrainCached<IMeetingGrain>($"meeting:{id:D}");
 
-    public static IMeetingAdminGrain GetMeetingAdminGrain(this IGrainFactory grains, Guid id) =>
-        grains.GetGrain<IMeetingAdminGrain>(GrainId.Create("meeting", $"meeting:{id:D}"));
-
-    public static IMeetingPrivacyGrain GetMeetingPrivacyGrain(this IGrainFactory grains, Guid id) =>
-        grains.GetGrain<IMeetingPrivacyGrain>(GrainId.Create("meeting", $"meeting:{id:D}"));
-
     /// <summary>Gets a BigBlueButton server by its configured name.</summary>
     public static IBbbServerGrain GetBbbServerGrain(this IGrainFactory grains, string name) =>
         grains.GetGrainCached<IBbbServerGrain>("bbb-server:" + name);
@@ -132,12 +106,6 @@ public static class GrainKeys
     /// <summary>Gets a notification recipient by the id that the API client assigned (1 to 128 characters).</summary>
     public static IUserGrain GetUserGrain(this IGrainFactory grains, string id) =>
         grains.GetGrainCached<IUserGrain>("user:" + EncodePortalId(id));
-
-    public static IUserAdminGrain GetUserAdminGrain(this IGrainFactory grains, string id) =>
-        grains.GetGrain<IUserAdminGrain>(GrainId.Create("user", "user:" + EncodePortalId(id)));
-
-    public static IUserReplacementGrain GetUserReplacementGrain(this IGrainFactory grains, string id) =>
-        grains.GetGrain<IUserReplacementGrain>(GrainId.Create("user", "user:" + EncodePortalId(id)));
 
     /// <summary>Gets a group of recipients by the id that the API client assigned (1 to 128 characters).</summary>
     public static IGroupGrain GetGroupGrain(this IGrainFactory grains, string id) =>
@@ -149,9 +117,6 @@ public static class GrainKeys
     public static IPushQueueGrain GetPushQueueGrain(this IGrainFactory grains, PushQueueKey key) =>
         grains.GetGrainCached<IPushQueueGrain>(key.ToString());
 
-    public static IPushQueueAdminGrain GetPushQueueAdminGrain(this IGrainFactory grains, PushQueueKey key) =>
-        grains.GetGrain<IPushQueueAdminGrain>(GrainId.Create("pushqueue", key.ToString()));
-
     /// <summary>Gets the singleton grain that holds the statistics of Web Push deliveries.</summary>
     public static IPushStatisticsGrain GetPushStatisticsGrain(this IGrainFactory grains) =>
         grains.GetGrainCached<IPushStatisticsGrain>("push-statistics");
@@ -160,17 +125,11 @@ public static class GrainKeys
     public static IDossierGrain GetDossierGrain(this IGrainFactory grains, string key) =>
         grains.GetGrainCached<IDossierGrain>("dossier:" + key);
 
-    public static IDossierAdminGrain GetDossierAdminGrain(this IGrainFactory grains, string key) =>
-        grains.GetGrain<IDossierAdminGrain>(GrainId.Create("dossier", "dossier:" + key));
-
     public static IScheduleGrain GetScheduleGrain(this IGrainFactory grains, string name) =>
         grains.GetGrainCached<IScheduleGrain>("schedule:" + name);
 
     public static IReportGrain GetReportGrain(this IGrainFactory grains, ReportKey key) =>
         grains.GetGrainCached<IReportGrain>(key.ToString());
-
-    public static IReportAdminGrain GetReportAdminGrain(this IGrainFactory grains, ReportKey key) =>
-        grains.GetGrain<IReportAdminGrain>(GrainId.Create("report", key.ToString()));
 
     /// <summary>Gets the grain that counts a caller's failed attempts.</summary>
     /// <param name="kind">The kind of secret that is being guessed.</param>

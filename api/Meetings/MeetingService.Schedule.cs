@@ -9,7 +9,7 @@ internal sealed partial class MeetingService
         {
             ProblemException.ThrowIfInvalid(request);
             var meeting = await GetAsync(slug, guid);
-            var status = await grains.GetMeetingAdminGrain(meeting.Id).RescheduleAsync(request.ToCommand());
+            var status = await grains.GetMeetingGrain(meeting.Id).RescheduleAsync(request.ToCommand());
             return status switch
             {
                 RescheduleStatus.Done => await GetAsync(slug, guid),
@@ -35,7 +35,7 @@ internal sealed partial class MeetingService
         audit.DoAsync(caller, Scopes.MeetingsWrite, "", async () =>
         {
             var meeting = await GetAsync(slug, guid);
-            var status = await grains.GetMeetingAdminGrain(meeting.Id).CancelAsync();
+            var status = await grains.GetMeetingGrain(meeting.Id).CancelAsync();
             return status switch
             {
                 MeetingStatus.Done => true,

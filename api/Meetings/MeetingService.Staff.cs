@@ -67,7 +67,7 @@ internal sealed partial class MeetingService
             (await server.GetStatusAsync()).Answers,
             await server.GetAttendeesAsync(meeting.Id),
             await list.ListInvitationStatusesAsync(meeting.Id, cancellationToken),
-            await grains.GetMeetingAdminGrain(meeting.Id).GetAttendanceAsync()
+            await grains.GetMeetingGrain(meeting.Id).GetAttendanceAsync()
         );
     }
 

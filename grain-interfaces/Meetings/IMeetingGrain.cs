@@ -76,4 +76,45 @@ public interface IMeetingGrain : IWatchedGrain
     /// <summary>Handles BigBlueButton's end-of-conference callback. Returns false if the token is invalid.</summary>
     [Alias("ended"), Idempotent, AlwaysInterleave]
     Task<bool> HandleEndedCallbackAsync(string token);
+
+    /// <summary>
+    /// Moves the meeting and emails an updated invitation to each invitee. All links keep their URLs. A request that
+    /// changes nothing sends nothing.
+    /// </summary>
+    [Alias("reschedule"), Idempotent]
+    Task<RescheduleStatus> RescheduleAsync(RescheduleMeeting command);
+
+    /// <summary>Closes the meeting and emails a cancellation to each invitee, even if its start has passed.</summary>
+    /// <returns>
+    /// <c>TooLate</c> if the meeting was already closed without being cancelled. <c>Unavailable</c> if it is now
+    /// cancelled, but its running conference could not be ended.
+    /// </returns>
+    [Alias("cancel"), Idempotent]
+    Task<MeetingStatus> CancelAsync();
+
+    /// <summary>Returns the people who have attended, in the order of their first arrival.</summary>
+    [Alias("attendance"), Idempotent, AlwaysInterleave]
+    Task<ImmutableArray<AttendanceEntry>> GetAttendanceAsync();
+
+    /// <summary>
+    /// Deletes a person's link and attendance without sending a cancellation. A request that creates the link again is
+    /// rejected.
+    /// </summary>
+    /// <param name="recordId">
+    /// Names a personal link or an attendee. It includes the creation time, so it never matches a later meeting with
+    /// the same GUID.
+    /// </param>
+    [Alias("erase-link"), Idempotent]
+    Task EraseLinkAsync(Guid recordId);
+
+    /// <summary>
+    /// Ends the conference if its server responds, and deletes the meeting with its links. Its idempotency key cannot
+    /// be used again until the retention period of meetings has passed, because it would make the old links work.
+    /// </summary>
+    [Alias("erase"), Idempotent]
+    Task EraseAsync(Guid recordId);
+
+    /// <summary>Deletes the meeting if its retention period has ended. Returns whether it no longer exists.</summary>
+    [Alias("delete-if-expired"), Idempotent]
+    Task<bool> DeleteIfExpiredAsync();
 }

@@ -24,4 +24,9 @@ public interface IPushQueueGrain : IGrainWithStringKey
     /// </summary>
     [Alias("recover"), Idempotent, AlwaysInterleave]
     Task ResumeAfterOutageAsync();
+
+    /// <summary>Drops a user's deliveries from the queue's memory. Cancel them in the database first.</summary>
+    /// <returns>False if the method must be called again, because the queue may still be sending one of them.</returns>
+    [Alias("drop-deliveries"), Idempotent, AlwaysInterleave]
+    Task<bool> TryDropDeliveriesAsync(string user);
 }

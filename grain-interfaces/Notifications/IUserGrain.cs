@@ -95,4 +95,25 @@ public interface IUserGrain : IWatchedGrain
     /// <summary>Records that a device has displayed a notification. Repeated calls keep the first timestamp.</summary>
     [Alias("shown"), Idempotent]
     Task<NotificationStatus> MarkShownAsync(string notification, string device);
+
+    /// <summary>
+    /// Adds an unread notification, pushes it, and withdraws the user's earlier notification with the same key. Does
+    /// nothing if that notification has the same content, even if the user has read or dismissed it.
+    /// </summary>
+    /// <param name="key">What the notification is about, in at most 64 characters.</param>
+    /// <returns>False if nothing changed.</returns>
+    [Alias("replace"), Idempotent]
+    Task<bool> ReplaceNotificationAsync(string key, NotificationContent content);
+
+    /// <summary>
+    /// Deletes the user's devices and preferences, and a batch of their notifications and deliveries. Remove the user
+    /// from groups and messages first.
+    /// </summary>
+    /// <returns>True if nothing is left, or false if the method must be called again.</returns>
+    [Alias("erase"), Idempotent]
+    Task<bool> EraseAsync();
+
+    /// <summary>Deletes the user's devices and preferences, unless the user has been active since the cutoff.</summary>
+    [Alias("expire"), Idempotent]
+    Task ExpireAsync(DateTimeOffset cutoff);
 }

@@ -17,4 +17,8 @@ public interface IReportGrain : IGrainWithStringKey
     /// <returns>The report's status, or null if it has not been computed yet.</returns>
     [Alias("mail"), Idempotent]
     Task<ReportInfo?> MailAsync();
+
+    /// <summary>Removes the keys of dossiers that no longer exist. The counts and the revision do not change.</summary>
+    [Alias("remove-missing-keys"), Idempotent]
+    Task RemoveMissingKeysAsync();
 }

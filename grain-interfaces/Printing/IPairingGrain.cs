@@ -4,7 +4,7 @@ namespace Actors.Printing;
 /// Pairs a kiosk that has no API token yet. The kiosk displays a pairing code, and staff enter that code together with
 /// a name for the terminal. The grain's key is the pairing code.
 /// </summary>
-[Alias("actors.printing.pairing"), Orleans.CodeGeneration.Version(1)]
+[Alias("actors.printing.pairing")]
 public interface IPairingGrain : IGrainWithStringKey
 {
     /// <summary>Reserves the pairing code for a kiosk. Returns false if another kiosk holds it.</summary>

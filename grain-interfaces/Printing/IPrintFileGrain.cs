@@ -54,4 +54,8 @@ public interface IPrintFileGrain : IGrainWithStringKey
     /// <summary>Deletes the file if it has expired. Returns whether a file was deleted.</summary>
     [Alias("expire"), Idempotent]
     Task<bool> DeleteIfExpiredAsync();
+
+    /// <summary>Deletes the file, even an expired one, unless the PIN now belongs to another owner's file.</summary>
+    [Alias("delete-if-owned-by"), Idempotent]
+    Task DeleteIfOwnedByAsync(long member);
 }

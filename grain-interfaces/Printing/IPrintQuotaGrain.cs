@@ -33,4 +33,8 @@ public interface IPrintQuotaGrain : IGrainWithStringKey
     /// <returns>False if a deduction exceeds the remaining sheets.</returns>
     [Alias("grant"), Idempotent]
     Task<bool> GrantSheetsAsync(Guid id, int sheets);
+
+    /// <summary>Deletes the member's limit, grants and reservations.</summary>
+    [Alias("erase"), Idempotent]
+    Task EraseAsync();
 }

@@ -92,8 +92,11 @@ public interface ITerminalGrain : IGrainWithStringKey
     /// Records that the terminal downloaded a file. If the job was sent in the legacy format, the file then counts as
     /// printed.
     /// </summary>
+    /// <returns>
+    /// False if the file has been withdrawn. The download must not complete, or the file would print without a charge.
+    /// </returns>
     [Alias("fetched"), Idempotent]
-    Task MarkFileDownloadedAsync(string storedName);
+    Task<bool> TryMarkFileDownloadedAsync(string storedName);
 
     /// <summary>Records that the terminal received a job or command.</summary>
     /// <returns>False if the terminal must discard the job or command, for example because it was cancelled.</returns>
@@ -109,4 +112,23 @@ public interface ITerminalGrain : IGrainWithStringKey
     /// <summary>Returns the terminal's connection status and recent jobs.</summary>
     [Alias("get"), Idempotent, ReadOnly]
     Task<TerminalInfo> GetAsync();
+
+    /// <summary>Records the printer's abilities and fault, unless the terminal has another connection.</summary>
+    [Alias("report-printer"), Idempotent]
+    Task ReportPrinterAsync(Guid connection, PrinterReport report);
+
+    /// <summary>Cancels every job that has a file of these members, even if the terminal has received it.</summary>
+    /// <remarks>An unfinished job holds the names and PINs of its files. A finished or cancelled job does not.</remarks>
+    [Alias("cancel-jobs-of"), Idempotent]
+    Task CancelJobsOfAsync(ImmutableArray<long> members);
+
+    /// <summary>
+    /// Makes sure that a deleted file is not delivered, and releases its sheets. An acknowledged job is not changed.
+    /// </summary>
+    [Alias("withdraw-file"), Idempotent]
+    Task WithdrawFileAsync(Guid file);
+
+    /// <summary>Cancels old jobs, and frees the expired QR tokens of a terminal that is not connected.</summary>
+    [Alias("clean-up"), Idempotent]
+    Task CleanUpAsync(DateTimeOffset queuedBefore);
 }

@@ -22,7 +22,7 @@ internal sealed partial class MeetingGrain(
     IOptions<PublicOptions> organisation,
     TimeProvider time,
     ILogger<MeetingGrain> logger
-) : Grain, IMeetingGrain, IMeetingAdminGrain, IMeetingPrivacyGrain, IRemindable, IMayBeEmpty
+) : Grain, IMeetingGrain, IRemindable, IMayBeEmpty
 {
     private const string UserKeyPurpose = "join-user";
     private const string AgentKeyPurpose = "join-agent";

@@ -79,7 +79,7 @@ internal sealed class NotificationCleanUp(
             FanOut.DefaultLimit,
             async user =>
             {
-                await grains.GetUserAdminGrain(user.UserId).ExpireAsync(cutoff).WaitAsync(cancellationToken);
+                await grains.GetUserGrain(user.UserId).ExpireAsync(cutoff).WaitAsync(cancellationToken);
                 return true;
             },
             cancellationToken

@@ -25,7 +25,7 @@ internal sealed class PublikNotificationService(IGrainFactory grains, TokenStore
             await FanOut.RunAndCountAsync(
                 notification.NameIds.ToHashSet(StringComparer.Ordinal),
                 MaxConcurrentRecipients,
-                user => grains.GetUserReplacementGrain(user).ReplaceNotificationAsync(key, content),
+                user => grains.GetUserGrain(user).ReplaceNotificationAsync(key, content),
                 cancellationToken
             );
             return id;

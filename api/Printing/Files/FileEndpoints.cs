@@ -254,7 +254,7 @@ internal static class FileEndpoints
                 // receives completely. In the other order, a failure to record would resend the job and print it twice.
                 // In this order, a lost last chunk prints nothing, and the user can try again with the same PIN.
                 var mayComplete = await Retry.ExecuteAsync(
-                    _ => grains.GetTerminalAdminGrain(terminal).TryMarkFileDownloadedAsync(filename),
+                    _ => grains.GetTerminalGrain(terminal).TryMarkFileDownloadedAsync(filename),
                     PrintService.RetryTimeout,
                     time,
                     CancellationToken.None

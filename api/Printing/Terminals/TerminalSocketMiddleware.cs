@@ -162,7 +162,7 @@ internal sealed partial class TerminalSocketMiddleware(
         }
         else if (message.Printer is { } printer)
         {
-            await grain.AsReference<ITerminalPrinterGrain>().ReportPrinterAsync(socket.Id, printer.ToReport());
+            await grain.ReportPrinterAsync(socket.Id, printer.ToReport());
         }
     }
 

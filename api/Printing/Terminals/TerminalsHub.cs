@@ -73,7 +73,7 @@ internal sealed class TerminalsHub(
     /// <summary>Reports what the printer can do, and its fault if it has one.</summary>
     public Task Printer(PrinterMessage? report) =>
         report is not null
-            ? grains.GetTerminalPrinterGrain(Session.TerminalId).ReportPrinterAsync(Session.Id, report.ToReport())
+            ? grains.GetTerminalGrain(Session.TerminalId).ReportPrinterAsync(Session.Id, report.ToReport())
             : throw HubProblems.CreateException(Problem.Invalid);
 
     /// <summary>

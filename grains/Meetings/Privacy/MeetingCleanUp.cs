@@ -33,7 +33,7 @@ internal sealed class MeetingCleanUp(
         {
             await calls.RunAsync(
                 page,
-                meeting => grains.GetMeetingPrivacyGrain(meeting.Guid).DeleteIfExpiredAsync(),
+                meeting => grains.GetMeetingGrain(meeting.Guid).DeleteIfExpiredAsync(),
                 cancellationToken
             );
             page = await list.ListOldAsync(cutoff, createdCutoff, page[^1].Number, cancellationToken);

@@ -93,7 +93,7 @@ internal sealed class MeetingDataHandler(
     {
         if (await records.FindAsync(id, cancellationToken) is { } record)
         {
-            await grains.GetMeetingPrivacyGrain(record.Meeting).EraseAsync(record.Id);
+            await grains.GetMeetingGrain(record.Meeting).EraseAsync(record.Id);
         }
 
         return true;

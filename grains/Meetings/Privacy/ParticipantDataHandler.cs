@@ -72,7 +72,7 @@ internal sealed class ParticipantDataHandler(MeetingRecordIndex records, IGrainF
     {
         if (await records.FindAsync(id, cancellationToken) is { } record)
         {
-            await grains.GetMeetingPrivacyGrain(record.Meeting).EraseLinkAsync(record.Id);
+            await grains.GetMeetingGrain(record.Meeting).EraseLinkAsync(record.Id);
         }
 
         return true;
@@ -125,7 +125,7 @@ internal sealed class ParticipantDataHandler(MeetingRecordIndex records, IGrainF
             candidate.Key.StartsWith($"{record.Link}-", StringComparison.Ordinal)
             && MeetingRecord.GetId(record.Meeting, record.Link, candidate.Created) == record.Id
         );
-        var attendance = await grains.GetMeetingAdminGrain(record.Meeting).GetAttendanceAsync();
+        var attendance = await grains.GetMeetingGrain(record.Meeting).GetAttendanceAsync();
         var entry = attendance.FirstOrDefault(candidate => candidate.Id == record.Id);
         return link is null && entry is null ? null : new Participant(meeting.Content, link, entry);
     }

@@ -13,7 +13,7 @@ internal sealed partial class PushQueueGrain(
     IOptions<PushOptions> options,
     TimeProvider time,
     ILogger<PushQueueGrain> logger
-) : Grain, IPushQueueGrain, IPushQueueAdminGrain
+) : Grain, IPushQueueGrain
 {
     /// <summary>
     /// The number of concurrent requests from one queue. A push service has eight queues, and may throttle a sender

@@ -122,7 +122,7 @@ internal sealed class NotificationUserHandler(IGrainFactory grains, UserDataStor
 
         // Start with the messages. Otherwise they could create new notifications for the erased user.
         return await data.RemoveRecipientAsync(id, cancellationToken)
-            && await grains.GetUserAdminGrain(id).EraseAsync().WaitAsync(cancellationToken);
+            && await grains.GetUserGrain(id).EraseAsync().WaitAsync(cancellationToken);
     }
 
     public async IAsyncEnumerable<string> ListIdsAsync([EnumeratorCancellation] CancellationToken cancellationToken)

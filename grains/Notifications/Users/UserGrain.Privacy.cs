@@ -24,7 +24,7 @@ internal sealed partial class UserGrain
         await userData.CancelDeliveriesAsync(UserId, CancellationToken.None);
         var queues = await userData.ListQueuesAsync(UserId, CancellationToken.None);
         var dropped = await Task.WhenAll(
-            queues.Select(queue => GrainFactory.GetPushQueueAdminGrain(queue).TryDropDeliveriesAsync(UserId))
+            queues.Select(queue => GrainFactory.GetPushQueueGrain(queue).TryDropDeliveriesAsync(UserId))
         );
         if (!Array.TrueForAll(dropped, isDropped => isDropped))
         {

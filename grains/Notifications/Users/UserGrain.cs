@@ -11,7 +11,7 @@ internal sealed partial class UserGrain(
     ActivationLimiter activations,
     TimeProvider time,
     ILogger<UserGrain> logger
-) : Grain, IUserGrain, IUserAdminGrain, IUserReplacementGrain
+) : Grain, IUserGrain
 {
     private const int MaxUnreadCount = 1_000;
 

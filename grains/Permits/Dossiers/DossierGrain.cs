@@ -22,7 +22,7 @@ internal sealed partial class DossierGrain(
     ActivationLimiter activations,
     TimeProvider time,
     ILogger<DossierGrain> logger
-) : Grain, IDossierGrain, IDossierAdminGrain, IMayBeEmpty
+) : Grain, IDossierGrain, IMayBeEmpty
 {
     /// <summary>The metadata key under which a permit's certificate names its dossier.</summary>
     public const string CertificateMetadataKey = "dossier";

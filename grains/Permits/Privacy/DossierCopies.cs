@@ -31,7 +31,7 @@ internal sealed class DossierCopies(IGrainFactory grains, ReportStore reports, S
         {
             if (report.GetKnownKeys().Contains(key))
             {
-                var grain = grains.GetReportAdminGrain(new ReportKey(report.Group.Id, report.Month));
+                var grain = grains.GetReportGrain(new ReportKey(report.Group.Id, report.Month));
                 await grain.RemoveMissingKeysAsync().WaitAsync(cancellationToken);
             }
         }

@@ -67,7 +67,7 @@ internal sealed class DossierHandler(
         }
 
         await EraseCertificatesAsync(id, cancellationToken);
-        await grains.GetDossierAdminGrain(id).EraseAsync().WaitAsync(cancellationToken);
+        await grains.GetDossierGrain(id).EraseAsync().WaitAsync(cancellationToken);
         await copies.RemoveAsync(id, cancellationToken);
         return true;
     }

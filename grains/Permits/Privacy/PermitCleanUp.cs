@@ -61,7 +61,7 @@ internal sealed class PermitCleanUp(
             FanOut.DefaultLimit,
             async dossier =>
             {
-                var grain = grains.GetDossierAdminGrain(dossier.Key);
+                var grain = grains.GetDossierGrain(dossier.Key);
                 await grain.ExpireAsync(dossier.Version).WaitAsync(cancellationToken);
                 return true;
             },
@@ -89,7 +89,7 @@ internal sealed class PermitCleanUp(
 
         await FanOut.ForEachSequentiallyAsync(
             outdated,
-            report => grains.GetReportAdminGrain(report).RemoveMissingKeysAsync().WaitAsync(cancellationToken),
+            report => grains.GetReportGrain(report).RemoveMissingKeysAsync().WaitAsync(cancellationToken),
             cancellationToken
         );
     }

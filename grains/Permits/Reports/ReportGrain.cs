@@ -12,7 +12,7 @@ internal sealed class ReportGrain(
     IPermitMailer mails,
     WorkCalendar calendar,
     TimeProvider time
-) : Grain, IReportGrain, IReportAdminGrain
+) : Grain, IReportGrain
 {
     private ReportKey Key => ReportKey.Parse(this.GetId());
 

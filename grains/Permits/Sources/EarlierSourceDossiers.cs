@@ -46,7 +46,7 @@ public sealed class EarlierSourceDossiers(
 
             await calls.RunAsync(
                 page,
-                dossier => grains.GetDossierAdminGrain(dossier.Key).DeleteVersionAsync(dossier.Version),
+                dossier => grains.GetDossierGrain(dossier.Key).DeleteVersionAsync(dossier.Version),
                 cancellationToken
             );
             after = page[^1].Key;

@@ -83,7 +83,7 @@ internal sealed partial class FileCleanUp(
             cancellationToken
         );
 
-        Task CleanUpTerminalAsync(string terminal) => grains.GetTerminalAdminGrain(terminal).CleanUpAsync(jobsBefore);
+        Task CleanUpTerminalAsync(string terminal) => grains.GetTerminalGrain(terminal).CleanUpAsync(jobsBefore);
 
         async Task DeleteOrphanedContentAsync()
         {

@@ -11,7 +11,7 @@ internal sealed class PrintFileGrain(
     PrintingInstruments instruments,
     IOptions<PrintingOptions> options,
     TimeProvider time
-) : Grain, IPrintFileGrain, IPrintFileAdminGrain, IMayBeEmpty
+) : Grain, IPrintFileGrain, IMayBeEmpty
 {
     /// <summary>If a terminal fetches the file by PIN again within this time, no second print is counted.</summary>
     private static readonly TimeSpan s_deduplicationWindow = TimeSpan.FromMinutes(1);
@@ -276,7 +276,7 @@ internal sealed class PrintFileGrain(
 
         foreach (var terminal in file.GetJobTerminals())
         {
-            await GrainFactory.GetTerminalAdminGrain(terminal).WithdrawFileAsync(file.Id);
+            await GrainFactory.GetTerminalGrain(terminal).WithdrawFileAsync(file.Id);
         }
 
         if (file.StoredName is { } name)

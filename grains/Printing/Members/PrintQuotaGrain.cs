@@ -9,7 +9,7 @@ internal sealed class PrintQuotaGrain(
     IOptions<PrintingOptions> options,
     IOptions<PublicOptions> organisation,
     TimeProvider time
-) : Grain, IPrintQuotaGrain, IPrintQuotaAdminGrain
+) : Grain, IPrintQuotaGrain
 {
     private const int MaxReservations = 1_000;
 

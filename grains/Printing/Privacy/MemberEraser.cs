@@ -26,7 +26,7 @@ internal sealed class MemberEraser(
             async terminal =>
             {
                 await grains.GetPrintSubmissionGrain(terminal).ForgetMembersAsync(members);
-                await grains.GetTerminalAdminGrain(terminal).CancelJobsOfAsync(members);
+                await grains.GetTerminalGrain(terminal).CancelJobsOfAsync(members);
             },
             cancellationToken
         );
@@ -36,7 +36,7 @@ internal sealed class MemberEraser(
             MaxConcurrency,
             async member =>
             {
-                await grains.GetPrintQuotaAdminGrain(member).EraseAsync();
+                await grains.GetPrintQuotaGrain(member).EraseAsync();
                 return true;
             },
             cancellationToken

@@ -17,7 +17,7 @@ public sealed class MemberFiles(FileExpiryStore expiries, IGrainFactory grains)
             MaxConcurrency,
             async owned =>
             {
-                await grains.GetPrintFileAdminGrain(owned.Pin).DeleteIfOwnedByAsync(owned.Member);
+                await grains.GetPrintFileGrain(owned.Pin).DeleteIfOwnedByAsync(owned.Member);
                 return true;
             },
             cancellationToken

@@ -37,7 +37,7 @@ public sealed class PrinterEraser
         var user = printer.NotificationUserId;
         var isErased =
             await _notifications.DeleteDirectMessagesAsync(user, cancellationToken)
-            && await _grains.GetUserAdminGrain(user).EraseAsync();
+            && await _grains.GetUserGrain(user).EraseAsync();
         if (!isErased)
         {
             await _erasures.RequestAsync("notification-user", user, cancellationToken);

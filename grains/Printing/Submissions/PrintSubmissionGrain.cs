@@ -205,7 +205,7 @@ internal sealed partial class PrintSubmissionGrain(
         {
             // The file was deleted in the meantime. Deleting a file normally cancels its job, but the file did not know
             // this job yet. Cancel it now.
-            await GrainFactory.GetTerminalAdminGrain(TerminalId).WithdrawFileAsync(file.File);
+            await GrainFactory.GetTerminalGrain(TerminalId).WithdrawFileAsync(file.File);
         }
     }
 

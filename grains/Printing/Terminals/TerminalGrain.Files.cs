@@ -7,12 +7,18 @@ internal sealed partial class TerminalGrain
 
     public async Task<bool> TryMarkFileDownloadedAsync(string storedName)
     {
-        if (_state.IsWithdrawn(storedName) && _state.FindJobAwaitingDownload(storedName) is null)
+        if (_state.FindJobAwaitingDownload(storedName) is not var (item, file))
         {
-            return false;
+            return !_state.IsWithdrawn(storedName);
         }
 
-        await MarkFileDownloadedAsync(storedName);
+        var isAcknowledging = _connection?.Abilities.Acknowledges == true;
+        if (!isAcknowledging || item.IsPlain)
+        {
+            await AddToPrintLogAsync(file);
+            await SaveStateAndPropagateAsync(_state.MarkFileDownloaded(item, file));
+        }
+
         return true;
     }
 

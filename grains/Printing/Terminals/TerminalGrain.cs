@@ -11,7 +11,7 @@ internal sealed partial class TerminalGrain(
     IOptions<PrintingOptions> options,
     TimeProvider time,
     ILogger<TerminalGrain> logger
-) : Grain, ITerminalGrain, ITerminalAdminGrain, ITerminalPrinterGrain
+) : Grain, ITerminalGrain
 {
     private readonly PrintingOptions _options = options.Value;
 
@@ -132,18 +132,6 @@ internal sealed partial class TerminalGrain(
             // Save the state now. Otherwise, a reboot command could be sent again when the terminal reconnects.
             await SaveStateAndPropagateAsync(_state.MarkSentInLegacyFormat(items));
         }
-    }
-
-    public async Task MarkFileDownloadedAsync(string storedName)
-    {
-        var isAcknowledging = _connection?.Abilities.Acknowledges == true;
-        if (_state.FindJobAwaitingDownload(storedName) is not var (item, file) || (isAcknowledging && !item.IsPlain))
-        {
-            return;
-        }
-
-        await AddToPrintLogAsync(file);
-        await SaveStateAndPropagateAsync(_state.MarkFileDownloaded(item, file));
     }
 
     public async Task<bool> AcknowledgeAsync(Guid connection, Guid item)

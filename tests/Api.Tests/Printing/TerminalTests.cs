@@ -107,7 +107,7 @@ public sealed class TerminalTests(PrintApi api)
         var file = await grains.GetPrintFileGrain(pin).GetAsync();
 
         // This is the first step of a deletion. The content can still be read, as it can through an open stream.
-        await grains.GetTerminalAdminGrain(id).WithdrawFileAsync(file!.Id);
+        await grains.GetTerminalGrain(id).WithdrawFileAsync(file!.Id);
 
         await Assert.ThrowsAsync<HttpRequestException>(() => terminal.DownloadFilesAsync(job, Cancellation));
     }

@@ -101,17 +101,17 @@ public sealed class InvitationTests
         await world.DequeueInvitationMailsAsync();
         var move = new RescheduleMeeting(world.Now.AddMinutes(1));
 
-        Assert.Equal(RescheduleStatus.Done, await world.Admin.RescheduleAsync(move));
-        Assert.Equal(RescheduleStatus.Done, await world.Admin.RescheduleAsync(move));
+        Assert.Equal(RescheduleStatus.Done, await world.Meeting.RescheduleAsync(move));
+        Assert.Equal(RescheduleStatus.Done, await world.Meeting.RescheduleAsync(move));
         Assert.Equal(["PUBLISH 1", "PUBLISH 1"], await world.DequeueInvitationMailsAsync());
 
         // The meeting is cancelled after its start, while BigBlueButton is down.
         world.Advance(TimeSpan.FromMinutes(2));
         world.Bbb.IsUnavailable = true;
-        Assert.Equal(MeetingStatus.Done, await world.Admin.CancelAsync());
-        Assert.Equal(MeetingStatus.Done, await world.Admin.CancelAsync());
+        Assert.Equal(MeetingStatus.Done, await world.Meeting.CancelAsync());
+        Assert.Equal(MeetingStatus.Done, await world.Meeting.CancelAsync());
         Assert.Equal(["CANCEL 2", "CANCEL 2"], await world.DequeueInvitationMailsAsync());
-        Assert.Equal(RescheduleStatus.Closed, await world.Admin.RescheduleAsync(move));
+        Assert.Equal(RescheduleStatus.Closed, await world.Meeting.RescheduleAsync(move));
     }
 
     [Fact]
@@ -123,7 +123,7 @@ public sealed class InvitationTests
         // Keep the wait for the reminder from matching another one-minute timer.
         world.AdvanceSeconds(1);
         world.MailFaults.ShouldFailEnqueue = true;
-        await Assert.ThrowsAnyAsync<Exception>(() => world.Admin.RescheduleAsync(new(world.Now.AddDays(7))));
+        await Assert.ThrowsAnyAsync<Exception>(() => world.Meeting.RescheduleAsync(new(world.Now.AddDays(7))));
         world.MailFaults.ShouldFailEnqueue = false;
 
         await world.Cluster.WaitForReminderScheduledAsync(world.Meeting, "reschedule");

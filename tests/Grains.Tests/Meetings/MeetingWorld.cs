@@ -41,8 +41,6 @@ internal sealed class MeetingWorld : IAsyncDisposable
 
     public IMeetingGrain Meeting => Cluster.Grains.GetMeetingGrain(MeetingId);
 
-    public IMeetingAdminGrain Admin => Cluster.Grains.GetMeetingAdminGrain(MeetingId);
-
     public static async Task<MeetingWorld> StartAsync(int? keepForDays = null, int maxLinks = 200)
     {
         var (bbb, mails, states) = (new ScriptedBbb(), new MailQueueFaults(), new StorageFaults());

@@ -80,7 +80,7 @@ public sealed class ReminderTests
         await using var world = await StartAsync();
         await world.AddLinkAsync(MeetingWorld.CreateLinkContent() with { User = "marie" });
 
-        await world.Admin.RescheduleAsync(new(s_meetingStart.AddMinutes(-55)));
+        await world.Meeting.RescheduleAsync(new(s_meetingStart.AddMinutes(-55)));
 
         await AdvanceUntilRemindedAsync(world, "marie");
         var reminder = Assert.Single(await ListNotificationsAsync(world, "marie"));

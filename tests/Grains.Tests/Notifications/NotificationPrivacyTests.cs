@@ -55,7 +55,7 @@ public sealed class NotificationPrivacyTests
                 Cancellation
             );
         Assert.Equal(0, await services.GetRequiredService<GroupStore>().DeleteUnusedAsync(cutoff, 10, Cancellation));
-        await world.Cluster.Grains.GetUserAdminGrain("ada").ExpireAsync(cutoff);
+        await world.Cluster.Grains.GetUserGrain("ada").ExpireAsync(cutoff);
         Assert.True(await world.GetUserGrain("ada").HasDeviceAsync(device));
 
         // Reading the list counts as activity, also for a user who has no device.

@@ -193,7 +193,7 @@ public sealed class DemarcheTests : IAsyncLifetime
 
         await grain.SaveAsync(before.Record with { Origin = "new" }, isBulk: false);
 
-        Assert.False(await _world.Cluster.Grains.GetDossierAdminGrain(sample.Key).DeleteVersionAsync(version: 1));
+        Assert.False(await _world.Cluster.Grains.GetDossierGrain(sample.Key).DeleteVersionAsync(version: 1));
         var after = (await grain.GetAsync())!;
         Assert.Equal("new", after.Record.Origin);
         Assert.Equal(before.SavedAt, after.SavedAt);

@@ -100,7 +100,7 @@ public sealed class TerminalCodeTests
 
         Assert.Equal(CancelStatus.Taken, await terminal.CancelJobAsync(job));
         Assert.Equal(PrintState.Queued, (await terminal.GetJobAsync(job))!.Progress.State);
-        await terminal.MarkFileDownloadedAsync("stored.pdf");
+        Assert.True(await terminal.TryMarkFileDownloadedAsync("stored.pdf"));
         Assert.Equal(PrintState.Taken, (await terminal.GetJobAsync(job))!.Progress.State);
         Assert.Equal(0, (await terminal.GetAsync()).Waiting);
     }

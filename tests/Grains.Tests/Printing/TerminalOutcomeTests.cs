@@ -104,7 +104,7 @@ public sealed class TerminalOutcomeTests
 
         await world.Cluster.DeactivateAllAsync();
 
-        var terminal = world.Cluster.Grains.GetTerminalAdminGrain(PrintWorld.TerminalId);
+        var terminal = world.Cluster.Grains.GetTerminalGrain(PrintWorld.TerminalId);
         Assert.False(await terminal.TryMarkFileDownloadedAsync(job.Files[0].StoredName));
     }
 
@@ -138,7 +138,7 @@ public sealed class TerminalOutcomeTests
         await ConnectAsync(world, s_kiosk);
         await world.Terminal.AcknowledgeAsync(_connection, job.Id);
         var report = new PrinterReport(new PrinterAbilities(TwoSided: false, Colour: true, []), "paper-out");
-        var printer = world.Cluster.Grains.GetTerminalPrinterGrain(PrintWorld.TerminalId);
+        var printer = world.Cluster.Grains.GetTerminalGrain(PrintWorld.TerminalId);
         await printer.ReportPrinterAsync(_connection, report);
 
         await world.Terminal.ReportProgressAsync(_connection, job.Id, new(PrintState.Done, 3, 3, Reason: null));
