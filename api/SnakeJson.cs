@@ -3,7 +3,7 @@ using System.Text.Encodings.Web;
 namespace Actors.Api;
 
 /// <summary>
-/// Writes JSON responses for the legacy APIs: snake_case names, minimal escaping and a Content-Length header.
+/// Writes JSON responses for the foreign protocols: snake_case names, minimal escaping and a Content-Length header.
 /// </summary>
 internal static class SnakeJson
 {

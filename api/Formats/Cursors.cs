@@ -2,7 +2,7 @@ namespace Actors.Api.Formats;
 
 /// <summary>
 /// Formats and parses paging cursors. A cursor encodes a position in the scan log or audit log, which is a time in
-/// microseconds since the Unix epoch. Most clients get it as an opaque base-36 string. Clients of the legacy check-in
+/// microseconds since the Unix epoch. Most clients get it as an opaque base-36 string. Clients of the /pointage/
 /// API get it in Unix seconds.
 /// </summary>
 internal static class Cursors
@@ -25,12 +25,12 @@ internal static class Cursors
         return new string(text[at..]);
     }
 
-    /// <summary>Formats a log position as a legacy cursor: Unix seconds with six decimals.</summary>
+    /// <summary>Formats a log position as a numeric cursor: Unix seconds with six decimals.</summary>
     public static string FormatSeconds(long position) =>
         (position / MicrosecondsPerSecond).ToString("0.000000", CultureInfo.InvariantCulture);
 
     /// <summary>
-    /// Parses a cursor, either opaque or in the legacy format (Unix seconds). Empty text means the start of the log.
+    /// Parses a cursor, either opaque or numeric (Unix seconds). Empty text means the start of the log.
     /// </summary>
     /// <param name="kind">The prefix letter of an opaque cursor, such as <c>a</c> for the audit log.</param>
     public static bool TryParse(ReadOnlySpan<char> text, out long position, char kind = 'p')

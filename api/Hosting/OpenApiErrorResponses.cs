@@ -45,7 +45,7 @@ internal static class OpenApiErrorResponses
         var (type, schema) = metadata.OfType<IErrorFormat>().LastOrDefault() switch
         {
             null => ("application/problem+json", ProblemSchema),
-            LegacyErrorFormat => ("application/json", PrintErrorSchema),
+            PrintApiErrorFormat => ("application/json", PrintErrorSchema),
             _ => ("application/json", EnvelopeSchema),
         };
         foreach (var (status, response) in responses)
@@ -83,7 +83,7 @@ internal static class OpenApiErrorResponses
         document.AddComponent(
             EnvelopeSchema,
             CreateObjectSchema(
-                "An error in the legacy envelope format.",
+                "An error in the envelope format of Passerelle.",
                 ("err", JsonSchemaType.Integer),
                 ("err_class", JsonSchemaType.String),
                 ("err_desc", JsonSchemaType.String),

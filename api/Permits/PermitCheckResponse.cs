@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Actors.Api.Permits;
 
-/// <summary>The result of a public permit validity check, in the format of the legacy back office.</summary>
+/// <summary>The result of a public permit validity check, in the format of work-in-france.</summary>
 /// <param name="Status"><c>valid</c> or <c>invalid</c>.</param>
 /// <param name="Data">The permit if it is valid, otherwise an empty list.</param>
 internal sealed record PermitCheckResponse(
@@ -37,7 +37,7 @@ internal sealed record PermitCheckResponse(
         );
 }
 
-/// <summary>A valid permit, in the legacy format.</summary>
+/// <summary>A valid permit, in the format of work-in-france.</summary>
 /// <param name="Type"><c>autorisation</c>, or <c>introduction</c> for a permit without validity dates.</param>
 /// <param name="Siret">The employer's SIRET (French establishment number), or an empty string.</param>
 /// <param name="FirstName">The holder's first name, masked.</param>

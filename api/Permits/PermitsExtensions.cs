@@ -11,7 +11,7 @@ internal static class PermitsExtensions
     }
 
     /// <summary>
-    /// Allows CORS requests to the validity check from any origin, because the legacy public website calls it. This is
+    /// Allows CORS requests to the validity check from any origin, because work-in-france's website calls it. This is
     /// safe, because the check uses no cookies or other credentials.
     /// </summary>
     public static void UsePermitCheckCors(this WebApplication app) =>
@@ -34,7 +34,7 @@ internal static class PermitsExtensions
         routes.MapAlerts();
         routes.MapReports();
         routes.MapSchedules();
-        routes.MapLegacyPermitRoutes(app.ServiceProvider.GetRequiredService<IOptions<PermitOptions>>().Value.Prefix);
+        routes.MapWorkInFranceRoutes(app.ServiceProvider.GetRequiredService<IOptions<PermitOptions>>().Value.Prefix);
         routes.MapMailPreview();
     }
 }

@@ -2,7 +2,7 @@ namespace Actors.Api.Permits;
 
 /// <summary>
 /// The public validity check: an anonymous endpoint that checks a permit by its dossier number and its holder's birth
-/// date. It is compatible with the legacy back office.
+/// date. It is compatible with work-in-france.
 /// </summary>
 internal static class ValidityCheckEndpoint
 {

@@ -101,7 +101,7 @@ internal static class JobEndpoints
         var terminal = file.Job?.Terminal;
         if (file.TakenAt is { } takenAt && (job is null || job.QueuedAt < takenAt))
         {
-            // A legacy terminal fetched the file by PIN, which creates no job. Report that print as a job that the
+            // A print-api terminal fetched the file by PIN, which creates no job. Report that print as a job that the
             // terminal has received.
             var progress = new PrintProgress(PrintState.Taken, Sheet: null, Of: null, Reason: null);
             terminal = file.TakenBy;
@@ -160,7 +160,7 @@ internal static class JobEndpoints
 }
 
 /// <summary>The settings that a client of the print service needs.</summary>
-/// <param name="Prefix">The path prefix of the legacy API routes.</param>
+/// <param name="Prefix">The path prefix of the print-api routes.</param>
 /// <param name="MaxSize">The maximum file size in bytes.</param>
 /// <param name="MaxSheets">The maximum number of sheets per file.</param>
 /// <param name="StorageHours">The number of hours for which a file is kept.</param>

@@ -1,6 +1,6 @@
 namespace Actors.Api.Printing;
 
-/// <summary>Example requests and responses of the legacy API routes, for the OpenAPI document.</summary>
+/// <summary>Example requests and responses of the print-api routes, for the OpenAPI document.</summary>
 internal static class PrintExamples
 {
     public const string MembersRequest =

@@ -1,12 +1,12 @@
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// The errors of the print service. Errors from the legacy API keep their exact English and Russian wording, including
+/// The errors of the print service. Errors from print-api keep their exact English and Russian wording, including
 /// spelling mistakes.
 /// </summary>
 /// <remarks>
-/// Legacy routes return no error code, so the print page recognises some errors by a phrase of their English message,
-/// such as "too many files". Check web/src/print/problems.ts before you reword one.
+/// print-api routes return no error code, so the print page recognises some errors by a phrase of their English
+/// message, such as "too many files". Check web/src/print/problems.ts before you reword one.
 /// </remarks>
 internal static class PrintProblems
 {
@@ -248,7 +248,7 @@ internal static class PrintProblems
     public static PrintResult CreateFileTooLargeResult(PrintingOptions options) =>
         new(FileTooLarge, Translatable("Content too large, {max} bytes allowed", options.MaxSize));
 
-    /// <summary>Creates the error for a legacy upload with a content type that is not allowed.</summary>
+    /// <summary>Creates the error for a print-api upload with a content type that is not allowed.</summary>
     public static IResult CreateUnsupportedTypeResult(PrintingOptions options, string? type)
     {
         var allowed = string.Join(", ", options.ContentTypes);
@@ -257,8 +257,11 @@ internal static class PrintProblems
             : Translatable("Only {allowed} files allowed, but {type} was recieved", allowed, type);
         var details = UnsupportedType.ToDetails(detail);
 
-        // In the legacy API, the Russian message differs from the English one: it omits the received content type.
-        LegacyErrorFormat.SetRussianSource(details, Translatable("Unsupported file type. Allowed: {allowed}", allowed));
+        // In print-api, the Russian message differs from the English one: it omits the received content type.
+        PrintApiErrorFormat.SetRussianSource(
+            details,
+            Translatable("Unsupported file type. Allowed: {allowed}", allowed)
+        );
         return Results.Problem(details);
     }
 

@@ -11,7 +11,7 @@ internal static class PrintingExtensions
     {
         foreach (var path in (string[])[services.GetSettings<PrintingOptions>().Prefix, "/qr", "/admin", "/auth"])
         {
-            services.AddSingleton(new ErrorFormatPath(path, LegacyErrorFormat.Instance));
+            services.AddSingleton(new ErrorFormatPath(path, PrintApiErrorFormat.Instance));
         }
 
         services.AddSingleton<PdfCheckerPool>();
@@ -52,8 +52,8 @@ internal static class PrintingExtensions
     public static void UseTerminalSockets(this WebApplication app) => app.UseMiddleware<TerminalSocketMiddleware>();
 
     /// <summary>
-    /// Enables CORS on the legacy API routes, because the legacy web app runs on another origin. Allowing any origin is
-    /// safe, because these routes use no cookies or other credentials that a browser sends automatically.
+    /// Enables CORS on the print-api routes, because the print-api web app runs on another origin. Allowing any origin
+    /// is safe, because these routes use no cookies or other credentials that a browser sends automatically.
     /// </summary>
     public static void UsePrintingCors(this WebApplication app)
     {
@@ -72,16 +72,16 @@ internal static class PrintingExtensions
 
     public static void MapPrintingEndpoints(this IEndpointRouteBuilder app)
     {
-        var print = app.MapPrinting(GetPrefix(app)).WithMetadata(LegacyErrorFormat.Instance);
-        print.MapLegacyMemberRoutes();
+        var print = app.MapPrinting(GetPrefix(app)).WithMetadata(PrintApiErrorFormat.Instance);
+        print.MapPrintApiMemberRoutes();
         print.MapFiles();
         print.MapPrintByQrToken();
-        print.MapLegacyTerminalCommands();
-        // Legacy clients also call these routes without the /print prefix.
-        var unprefixed = app.MapPrinting("").WithMetadata(LegacyErrorFormat.Instance).ExcludeFromDescription();
+        print.MapPrintApiTerminalCommands();
+        // print-api clients also call these routes without the /print prefix.
+        var unprefixed = app.MapPrinting("").WithMetadata(PrintApiErrorFormat.Instance).ExcludeFromDescription();
         unprefixed.MapPrintByQrToken();
-        unprefixed.MapLegacyTerminalCommands();
-        // The routes under /api/print are not part of the legacy API.
+        unprefixed.MapPrintApiTerminalCommands();
+        // The routes under /api/print are not part of print-api.
         var api = app.MapPrinting("/api/print");
         api.MapMemberImport();
         api.MapMemberManagement();
@@ -106,7 +106,7 @@ internal static class PrintingExtensions
         app.MapGroup(prefix).WithTags("Printing");
 
     /// <summary>
-    /// Maps /auth/me, which legacy terminals call at startup. Those terminals accept only a JSON object whose values
+    /// Maps /auth/me, which print-api terminals call at startup. Those terminals accept only a JSON object whose values
     /// are all strings.
     /// </summary>
     private static void MapAuthMe(this IEndpointRouteBuilder app) =>
@@ -114,7 +114,7 @@ internal static class PrintingExtensions
                 SnakeJson.ToResult(new { Id = Caller.GetId(http.User), http.User.Identity?.Name })
             )
             .RequireAuthorization(new AuthorizationPolicyBuilder().RequireAuthenticatedUser().Build())
-            .WithMetadata(LegacyErrorFormat.Instance)
+            .WithMetadata(PrintApiErrorFormat.Instance)
             .WithTags("Printing")
             .WithExample(response: PrintExamples.MeResponse)
             .WithName("me")

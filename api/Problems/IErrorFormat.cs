@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Actors.Api.Problems;
 
-/// <summary>Endpoint metadata: the route uses a legacy error format, for compatibility with its clients.</summary>
+/// <summary>Endpoint metadata: the route uses the error format of a foreign protocol.</summary>
 internal interface IErrorFormat
 {
     /// <summary>Writes the error body. The status code is already set.</summary>

@@ -8,7 +8,7 @@ using Microsoft.Net.Http.Headers;
 namespace Actors.Api.Problems;
 
 /// <summary>
-/// Writes every error response. Browsers get an HTML page. API clients get problem details, or the route's legacy error
+/// Writes every error response. Browsers get an HTML page. API clients get problem details, or the route's own error
 /// format if it has one.
 /// </summary>
 /// <remarks>It replaces ASP.NET Core's writer, which leaves the body empty for <c>Accept: text/html</c>.</remarks>

@@ -34,7 +34,7 @@ internal sealed class BenchTerminal(Uri server, string token) : IAsyncDisposable
     }
 
     /// <summary>
-    /// Reconnects after a lost connection, retrying until it succeeds. A real legacy terminal waits five seconds
+    /// Reconnects after a lost connection, retrying until it succeeds. A real print-api terminal waits five seconds
     /// between attempts. The benchmarks pass a shorter <paramref name="retryDelay"/>.
     /// </summary>
     public async Task ReconnectAsync(TimeSpan retryDelay)

@@ -1,7 +1,7 @@
 namespace Actors.Permits;
 
 /// <summary>
-/// The reason why a dossier needs attention. The numbers come from the legacy back office, the system that Actors
+/// The reason why a dossier needs attention. The numbers come from work-in-france, the system that Actors
 /// replaces. They are stored: never renumber them.
 /// </summary>
 [GenerateSerializer, Alias("actors.permits.alert-code")]

@@ -5,7 +5,7 @@ namespace Actors.Printing;
 /// stores its queue of jobs and commands.
 /// </summary>
 /// <remarks>
-/// A legacy terminal uses the original print-api protocol: it receives jobs and commands without IDs, and sends no
+/// A print-api terminal receives jobs and commands without IDs, and sends no
 /// acknowledgements or progress reports.
 /// </remarks>
 [Alias("actors.printing.terminal")]
@@ -79,18 +79,18 @@ public interface ITerminalGrain : IGrainWithStringKey
     Task<QueueStatus> QueueCommandAsync(Guid id, TerminalCommand command);
 
     /// <summary>
-    /// Records that jobs or commands were sent in the legacy format, which the terminal cannot acknowledge.
+    /// Records that jobs or commands were sent in the print-api format, which the terminal cannot acknowledge.
     /// </summary>
     /// <remarks>
-    /// A command sent in the legacy format is complete at once. A job counts as received when its files are downloaded.
-    /// This stays true even if the terminal later announces that it supports acknowledgements.
+    /// A command sent in the print-api format is complete at once. A job counts as received when its files are
+    /// downloaded. This stays true even if the terminal later announces that it supports acknowledgements.
     /// </remarks>
     [Alias("sent"), Idempotent]
-    Task MarkSentInLegacyFormatAsync(Guid connection, ImmutableArray<Guid> items);
+    Task MarkSentInPrintApiFormatAsync(Guid connection, ImmutableArray<Guid> items);
 
     /// <summary>
-    /// Records that the terminal downloaded a file. If the job was sent in the legacy format, the file then counts as
-    /// printed.
+    /// Records that the terminal downloaded a file. If the job was sent in the print-api format, the file then counts
+    /// as printed.
     /// </summary>
     /// <returns>
     /// False if the file has been withdrawn. The download must not complete, or the file would print without a charge.
@@ -118,7 +118,9 @@ public interface ITerminalGrain : IGrainWithStringKey
     Task ReportPrinterAsync(Guid connection, PrinterReport report);
 
     /// <summary>Cancels every job that has a file of these members, even if the terminal has received it.</summary>
-    /// <remarks>An unfinished job holds the names and PINs of its files. A finished or cancelled job does not.</remarks>
+    /// <remarks>
+    /// An unfinished job holds the names and PINs of its files. A finished or cancelled job does not.
+    /// </remarks>
     [Alias("cancel-jobs-of"), Idempotent]
     Task CancelJobsOfAsync(ImmutableArray<long> members);
 

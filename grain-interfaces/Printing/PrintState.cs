@@ -8,7 +8,7 @@ public enum PrintState
     Queued = 0,
 
     /// <summary>
-    /// The terminal has received the job. Legacy terminals report no progress, so this is their final state.
+    /// The terminal has received the job. print-api terminals report no progress, so this is their final state.
     /// </summary>
     Taken = 1,
 

@@ -1,7 +1,7 @@
 namespace Actors.Printing;
 
 /// <summary>The last reported status of the printer attached to a terminal.</summary>
-/// <remarks>Some terminals report the status only while printing. Legacy terminals never report it.</remarks>
+/// <remarks>Some terminals report the status only while printing. print-api terminals never report it.</remarks>
 /// <param name="Problem">A reason such as <c>paper-out</c>, or null if the printer was working.</param>
 /// <param name="At">When the terminal reported this status.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.printer-status")]

@@ -1,6 +1,6 @@
 namespace Actors.Printing;
 
-/// <summary>The optional protocol features that a terminal supports. A legacy terminal supports none.</summary>
+/// <summary>The optional protocol features that a terminal supports. A print-api terminal supports none.</summary>
 /// <param name="Acknowledges">Whether the terminal acknowledges each job or command before processing it.</param>
 /// <param name="Reports">Whether the terminal reports the progress of its jobs.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.abilities")]

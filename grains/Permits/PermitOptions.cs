@@ -4,7 +4,7 @@ using Microsoft.Extensions.Configuration;
 namespace Actors.Permits;
 
 /// <summary>
-/// The settings for permits. The upper-case setting names are those of the legacy back office, the system that
+/// The settings for permits. The upper-case setting names are those of work-in-france, the system that
 /// Actors replaces.
 /// </summary>
 public sealed class PermitOptions : ISettings
@@ -26,7 +26,7 @@ public sealed class PermitOptions : ISettings
     [ConfigurationKeyName("DS_API_PASSWORD")]
     public string? SourcePassword { get; set; }
 
-    /// <summary>The path segment after <c>/api/</c> in the legacy staff routes. Default: 20190501.</summary>
+    /// <summary>The path segment after <c>/api/</c> in work-in-france's staff routes. Default: 20190501.</summary>
     [ConfigurationKeyName("API_PREFIX")]
     [
         RegularExpression("[A-Za-z0-9_-]{1,64}", ErrorMessage = "{0} must be 1 to 64 of A-Z, a-z, 0-9, - and _"),

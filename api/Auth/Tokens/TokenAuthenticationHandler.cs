@@ -4,7 +4,9 @@ using Microsoft.AspNetCore.Authentication;
 
 namespace Actors.Api.Auth;
 
-/// <summary>Authenticates a request by its token, by its signed URL or, for the console, by its session cookie.</summary>
+/// <summary>
+/// Authenticates a request by its token, by its signed URL or, for the console, by its session cookie.
+/// </summary>
 /// <remarks>
 /// The <c>Authorization</c> header may hold <c>Bearer …</c>, <c>token …</c>, the bare token, or the token as a
 /// <c>Basic</c> password. Hubs also accept <c>?access_token=…</c>, because their browser clients cannot set headers.
@@ -23,7 +25,7 @@ internal sealed class TokenAuthenticationHandler(
     public const string SchemeName = "Bearer";
     public const string HubPrefix = "/hubs";
 
-    // Clients written for the legacy print-api service send the scheme "token", or no scheme at all.
+    // Clients written for print-api send the scheme "token", or no scheme at all.
     private static readonly string[] s_schemes = ["Bearer ", "token "];
 
     private LocalizableText? _signedUrlRefusal;

@@ -626,7 +626,7 @@ internal static class SettingTexts
                     Unit: SettingUnit.Schedule
                 ),
                 new("Permits:KeepLookups", Translatable("Keep records of permit checks for"), s_retention),
-                new("Permits:API_PREFIX", Translatable("Path of the older permits API"), s_apiPath),
+                new("Permits:API_PREFIX", Translatable("Path of the work-in-france API"), s_apiPath),
             ]
         ),
         new(

@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Actors.Api.Printing;
 
-/// <summary>The legacy API routes that register, upload, download and print files.</summary>
+/// <summary>The print-api routes that register, upload, download and print files.</summary>
 internal static class FileEndpoints
 {
     private const int MaxBodyBytes = 64 << 10;
@@ -23,15 +23,15 @@ internal static class FileEndpoints
         print
             .MapGet("/static/{filename}", DownloadAsync)
             .WithName("getContent")
-            .WithSummary("Downloads a PDF. If a legacy terminal downloads it for a job, it counts as printed.")
+            .WithSummary("Downloads a PDF. If a print-api terminal downloads it for a job, it counts as printed.")
             .Produces(StatusCodes.Status200OK, contentType: "application/pdf");
         var pins = print
             .MapGroup("/file/{pin}")
             .AddEndpointFilter<PinGuessFilter>()
             .ProducesProblem(StatusCodes.Status404NotFound)
             .ProducesProblem(StatusCodes.Status429TooManyRequests);
-        // The handler enforces the size limit itself, so that the error response has the legacy API's format.
-        pins.MapPost("", UploadEndpoint.UploadLegacyPdfAsync)
+        // The handler enforces the size limit itself, so that the error response has print-api's format.
+        pins.MapPost("", UploadEndpoint.UploadPrintApiPdfAsync)
             .WithName("uploadFile")
             .WithSummary("Uploads the file's content. The content cannot be replaced afterwards.")
             .WithStreamedBody()
@@ -73,7 +73,7 @@ internal static class FileEndpoints
         print.MapGet("/qr", TerminalSocketMiddleware.RejectNonWebSocketRequest).ExcludeFromDescription();
     }
 
-    /// <summary>Returns the legacy API's success response, <c>{"status":"ok"}</c>.</summary>
+    /// <summary>Returns print-api's success response, <c>{"status":"ok"}</c>.</summary>
     public static IResult CreateOkResponse() => SnakeJson.ToResult(new { Status = "ok" });
 
     public static IResult CreateFileResponse(PrintFileInfo file) => SnakeJson.ToResult(new { file.Pin, file.Options });
@@ -85,7 +85,7 @@ internal static class FileEndpoints
         FileIntake intake
     )
     {
-        var body = await LegacyRequestBodies.ReadAsync<RegisterFileRequest>(http, MaxBodyBytes);
+        var body = await PrintApiRequestBodies.ReadAsync<RegisterFileRequest>(http, MaxBodyBytes);
         var hasOwner = body.Surname is not null && body.Number is not null;
         var (wait, owner, _) = hasOwner ? await members.FindAsync(http, body.Surname!, body.Number!) : default;
         if (wait is { } retryAfter)
@@ -167,7 +167,7 @@ internal static class FileEndpoints
         string pin
     )
     {
-        var change = await LegacyRequestBodies.ReadAsync<PrintOptionsRequest>(http, MaxBodyBytes);
+        var change = await PrintApiRequestBodies.ReadAsync<PrintOptionsRequest>(http, MaxBodyBytes);
         var outcome = await grains.GetPrintFileGrain(pin).ChangeAsync(change.ToChange());
         return outcome.Status is PrintFileStatus.Done
             ? CreateFileResponse(outcome.File!)
@@ -282,7 +282,7 @@ internal static class FileEndpoints
         PinLimiter pins
     )
     {
-        var body = await LegacyRequestBodies.ReadAsync<PrintByQrTokenRequest>(http, MaxBodyBytes);
+        var body = await PrintApiRequestBodies.ReadAsync<PrintByQrTokenRequest>(http, MaxBodyBytes);
         return await codes.FindTerminalAndRespondAsync(http, body.QrToken!, async (terminal, token) =>
         {
             if (await guests.AreAllOwnAsync(http, body.Pins))
@@ -309,9 +309,9 @@ internal static class FileEndpoints
     }
 
     private sealed record PrintByQrTokenRequest(
-        [property: Required(AllowEmptyStrings = true, ErrorMessage = LegacyRequestBodies.MissingFieldMessage)]
+        [property: Required(AllowEmptyStrings = true, ErrorMessage = PrintApiRequestBodies.MissingFieldMessage)]
             string? QrToken = null,
-        [property: Required(ErrorMessage = LegacyRequestBodies.MissingFieldMessage)]
+        [property: Required(ErrorMessage = PrintApiRequestBodies.MissingFieldMessage)]
             ImmutableArray<string>? Files = null,
         string? Surname = null
     ) : IValidatableObject

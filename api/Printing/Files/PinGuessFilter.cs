@@ -35,7 +35,7 @@ internal sealed class PinGuessFilter(PinLimiter limiter, RecentPins recent, Gues
             { RetryAfter: { } wait } => http.CreateTooManyAttemptsResult(wait, guess.Problem),
             { Value.IsGuest: true } when !MayAccessAnyGuestFile(http) => PrintProblems.NotTheGuest.ToResult(),
             { Value: not null } => await next(context),
-            // The legacy API words this error differently for GET: "1 file(s) not found".
+            // print-api words this error differently for GET: "1 file(s) not found".
             _ when HttpMethods.IsGet(http.Request.Method) => PrintProblems.CreateFilesNotFoundResult(1).ToResult(),
             _ => PrintProblems.CreateUnknownPinResult(PinLimiter.IsWellFormed(pin) ? pin : "").ToResult(),
         };

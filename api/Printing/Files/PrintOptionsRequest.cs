@@ -50,7 +50,7 @@ internal class PrintOptionsRequest : IValidatableObject
 
     /// <summary>The print options as sent, before validation.</summary>
     /// <param name="Copies">
-    /// The number of copies. It is a decimal because the legacy API also accepts 2.0 and "2".
+    /// The number of copies. It is a decimal because print-api also accepts 2.0 and "2".
     /// </param>
     internal sealed record RawOptions(
         string? Pages = null,

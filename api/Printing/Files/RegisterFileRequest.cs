@@ -14,7 +14,7 @@ internal sealed class RegisterFileRequest : PrintOptionsRequest
 
     public string? Number { get; init; }
 
-    [Required(AllowEmptyStrings = true, ErrorMessage = LegacyRequestBodies.MissingFieldMessage)]
+    [Required(AllowEmptyStrings = true, ErrorMessage = PrintApiRequestBodies.MissingFieldMessage)]
     public string? Filename
     {
         get;

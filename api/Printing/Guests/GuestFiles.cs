@@ -2,8 +2,8 @@ namespace Actors.Api.Printing;
 
 /// <summary>Registers guests' files, and recognises the device that sent one.</summary>
 /// <remarks>
-/// A guest's client makes up a random key and sends it in a header. It is not a cookie, because the legacy routes allow
-/// any origin and must not rely on credentials that a browser sends by itself.
+/// A guest's client makes up a random key and sends it in a header. It is not a cookie, because the print-api routes
+/// allow any origin and must not rely on credentials that a browser sends by itself.
 /// </remarks>
 internal sealed class GuestFiles(GuestStore store, FileIntake intake, IGrainFactory grains, PublicOptions organisation)
 {

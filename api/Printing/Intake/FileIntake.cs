@@ -61,7 +61,7 @@ internal sealed class FileIntake(
     }
 
     /// <summary>Validates and stores the uploaded content of a file that already has a PIN.</summary>
-    /// <param name="conversion">How to convert the content, or null to accept only PDF, as the legacy API does.</param>
+    /// <param name="conversion">How to convert the content, or null to accept only PDF, as print-api does.</param>
     public async Task<IntakeResult> StoreUploadAsync(
         PrintFileInfo file,
         SpoolFile spool,

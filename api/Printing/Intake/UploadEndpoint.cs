@@ -5,8 +5,8 @@ namespace Actors.Api.Printing;
 /// </summary>
 internal static class UploadEndpoint
 {
-    /// <summary>Handles the legacy API's upload route, which receives a PDF in a multipart body.</summary>
-    public static Task<IResult> UploadLegacyPdfAsync(
+    /// <summary>Handles print-api's upload route, which receives a PDF in a multipart body.</summary>
+    public static Task<IResult> UploadPrintApiPdfAsync(
         HttpContext http,
         IGrainFactory grains,
         FileIntake intake,

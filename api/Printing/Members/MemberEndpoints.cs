@@ -12,7 +12,7 @@ internal static class MemberEndpoints
     private const int DefaultPageSize = 100;
     private const int MaxPageSize = 1_000;
 
-    public static void MapLegacyMemberRoutes(this IEndpointRouteBuilder print)
+    public static void MapPrintApiMemberRoutes(this IEndpointRouteBuilder print)
     {
         print
             .MapPost("/is_union_member", AddOrReplaceAsync)
@@ -96,7 +96,7 @@ internal static class MemberEndpoints
 
     private static async Task<IResult> AddOrReplaceAsync(HttpContext http, Caller caller, PrintService print)
     {
-        var body = await LegacyRequestBodies.ReadAsync<PutMembersRequest>(http, MaxMemberListBytes);
+        var body = await PrintApiRequestBodies.ReadAsync<PutMembersRequest>(http, MaxMemberListBytes);
         var count = await print.PutMembersAsync(
             caller,
             [
@@ -121,10 +121,10 @@ internal static class MemberEndpoints
     {
         if (string.IsNullOrWhiteSpace(surname) || string.IsNullOrWhiteSpace(number))
         {
-            throw LegacyRequestBodies.CreateValidationException(
+            throw PrintApiRequestBodies.CreateValidationException(
                 new PrintValidationError(
                     ["query", string.IsNullOrWhiteSpace(surname) ? "surname" : "number"],
-                    LegacyRequestBodies.MissingFieldMessage,
+                    PrintApiRequestBodies.MissingFieldMessage,
                     "missing"
                 )
             );
@@ -134,7 +134,7 @@ internal static class MemberEndpoints
         var found = guess.Value;
         if (v == "1")
         {
-            // With ?v=1, always respond with a bare true or false, even if the caller is rate limited. The legacy
+            // With ?v=1, always respond with a bare true or false, even if the caller is rate limited. print-api's
             // Telegram bot ignores the status code, and would read a JSON error object as true.
             http.SetRetryAfter(guess.RetryAfter);
             return SnakeJson.ToResult(
@@ -274,8 +274,8 @@ internal static class MemberEndpoints
     }
 
     private sealed record PutMembersRequest(
-        [property: Required(ErrorMessage = LegacyRequestBodies.MissingFieldMessage)]
-            List<LegacyMemberEntry?>? Users = null
+        [property: Required(ErrorMessage = PrintApiRequestBodies.MissingFieldMessage)]
+            List<PrintApiMemberEntry?>? Users = null
     ) : IValidatableObject
     {
         public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
@@ -293,11 +293,14 @@ internal static class MemberEndpoints
                 .Take(1);
         }
 
-        private static IEnumerable<ValidationResult> ValidateUser(string[] path, LegacyMemberEntry? user)
+        private static IEnumerable<ValidationResult> ValidateUser(string[] path, PrintApiMemberEntry? user)
         {
             if (user?.Username is null)
             {
-                yield return new(LegacyRequestBodies.MissingFieldMessage, user is null ? path : [.. path, "username"]);
+                yield return new(
+                    PrintApiRequestBodies.MissingFieldMessage,
+                    user is null ? path : [.. path, "username"]
+                );
                 yield break;
             }
 
@@ -317,7 +320,7 @@ internal static class MemberEndpoints
         }
     }
 
-    private sealed record LegacyMemberEntry(
+    private sealed record PrintApiMemberEntry(
         string? Username = null,
         string? UnionNumber = null,
         string? StudentNumber = null

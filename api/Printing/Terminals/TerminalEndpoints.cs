@@ -55,8 +55,8 @@ internal static class TerminalEndpoints
             .ProducesValidationProblem();
     }
 
-    /// <summary>Maps the legacy API's update and reboot routes, which identify a terminal by its API token.</summary>
-    public static void MapLegacyTerminalCommands(this IEndpointRouteBuilder print)
+    /// <summary>Maps print-api's update and reboot routes, which identify a terminal by its API token.</summary>
+    public static void MapPrintApiTerminalCommands(this IEndpointRouteBuilder print)
     {
         Map("update", TerminalCommand.Update, "Tells a terminal to check for software updates.");
         Map("reboot", TerminalCommand.Reboot, "Tells a terminal to reboot.");
@@ -146,7 +146,7 @@ internal static class TerminalEndpoints
         TerminalCommand command
     )
     {
-        var body = await LegacyRequestBodies.ReadAsync<LegacyCommandRequest>(http, MaxBodyBytes);
+        var body = await PrintApiRequestBodies.ReadAsync<PrintApiCommandRequest>(http, MaxBodyBytes);
         var terminal = await tokens.FindCallerAsync(body.TerminalToken!, http.RequestAborted);
         if (terminal?.Scopes.Contains(Scopes.PrintQrTaskGet) is not true)
         {
@@ -157,8 +157,8 @@ internal static class TerminalEndpoints
         return FileEndpoints.CreateOkResponse();
     }
 
-    private sealed record LegacyCommandRequest(
-        [property: Required(AllowEmptyStrings = true, ErrorMessage = LegacyRequestBodies.MissingFieldMessage)]
+    private sealed record PrintApiCommandRequest(
+        [property: Required(AllowEmptyStrings = true, ErrorMessage = PrintApiRequestBodies.MissingFieldMessage)]
             string? TerminalToken = null
     );
 }

@@ -53,8 +53,8 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
 
     /// <summary>Records the capabilities that the terminal announced in its first message (the hello).</summary>
     /// <returns>
-    /// The IDs of the jobs that were already sent in the legacy format, before the hello arrived. The caller must tell
-    /// the grain that these jobs will never be acknowledged.
+    /// The IDs of the jobs that were already sent in the print-api format, before the hello arrived. The caller must
+    /// tell the grain that these jobs will never be acknowledged.
     /// </returns>
     public ImmutableArray<Guid> ApplyHello(TerminalAbilities abilities)
     {

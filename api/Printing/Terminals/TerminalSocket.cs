@@ -4,7 +4,7 @@ using System.Net.WebSockets;
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// A terminal session over the legacy WebSocket protocol, with one JSON message per frame (protocols/print.md).
+/// A terminal session over the print-api WebSocket protocol, with one JSON message per frame (protocols/print.md).
 /// </summary>
 internal sealed class TerminalSocket : TerminalSession, IDisposable
 {
@@ -63,7 +63,7 @@ internal sealed class TerminalSocket : TerminalSession, IDisposable
     }
 
     /// <summary>
-    /// Sends an error message and closes the connection. On such an error, a legacy terminal exits instead of
+    /// Sends an error message and closes the connection. On such an error, a print-api terminal exits instead of
     /// reconnecting.
     /// </summary>
     public async Task SendErrorAndCloseAsync(string error)
@@ -151,9 +151,9 @@ internal sealed class TerminalSocket : TerminalSession, IDisposable
             frame["id"] = item.Id.ToString("N");
         }
 
-        // A legacy terminal does not acknowledge commands, so a command sent on a dead connection would be lost. Ping
-        // the terminal first.
-        var isLegacyCommand = item is { Command: not null } && !withId;
+        // A print-api terminal does not acknowledge commands, so a command sent on a dead connection would be lost.
+        // Ping the terminal first.
+        var isPrintApiCommand = item is { Command: not null } && !withId;
         if (item is { Command: { } command })
         {
             frame[command is TerminalCommand.Reboot ? "reboot" : "manual_update"] = true;
@@ -163,15 +163,15 @@ internal sealed class TerminalSocket : TerminalSession, IDisposable
             frame["files"] = item.Files.Select(static file => new { Filename = file.StoredName, file.Options });
         }
 
-        if (isLegacyCommand)
+        if (isPrintApiCommand)
         {
             await PingAndWaitAsync();
         }
 
         await SendAsync(frame);
-        if (isLegacyCommand)
+        if (isPrintApiCommand)
         {
-            await Grain.MarkSentInLegacyFormatAsync(Id, [item!.Id]);
+            await Grain.MarkSentInPrintApiFormatAsync(Id, [item!.Id]);
         }
     }
 

@@ -147,7 +147,7 @@ internal sealed partial class TerminalSocketMiddleware(
         {
             if (socket.ApplyHello(abilities) is { IsEmpty: false } sentWithoutId)
             {
-                await grain.MarkSentInLegacyFormatAsync(socket.Id, sentWithoutId);
+                await grain.MarkSentInPrintApiFormatAsync(socket.Id, sentWithoutId);
             }
 
             await grain.SetAbilitiesAsync(socket.Id, abilities);

@@ -1,7 +1,7 @@
 namespace Actors.Permits;
 
 /// <summary>
-/// Determines which alerts apply to a dossier. The rules come from the legacy back office and depend only on the
+/// Determines which alerts apply to a dossier. The rules come from work-in-france and depend only on the
 /// dossier and the current time.
 /// </summary>
 internal sealed class AlertRules(WorkCalendar calendar, IOptions<PermitOptions> options)

@@ -3,7 +3,7 @@ namespace Actors.Permits;
 /// <summary>Describes why an alert was opened or closed.</summary>
 public static class AlertTexts
 {
-    /// <summary>Describes an alert's cause. The French translations are those of the legacy back office.</summary>
+    /// <summary>Describes an alert's cause. The French translations are those of work-in-france.</summary>
     public static LocalizableText Describe(AlertCode code) =>
         code switch
         {

@@ -5,7 +5,7 @@ public sealed class DossierLinks(Uri site)
 {
     private readonly string _origin = site.GetLeftPart(UriPartial.Authority);
 
-    /// <summary>Links to the national site, as the legacy back office did.</summary>
+    /// <summary>Links to the national site, as work-in-france did.</summary>
     public static DossierLinks Default { get; } = new(new Uri("https://www.demarches-simplifiees.fr"));
 
     /// <summary>Returns the URL of a dossier. The key is escaped because it comes from an untrusted source.</summary>

@@ -7,7 +7,7 @@ public sealed record DossierMapping
 
     private const string EndsLabel = "Date de fin APT";
 
-    /// <summary>The fields of the work permit procedure that the legacy back office was written for.</summary>
+    /// <summary>The fields of the work permit procedure that work-in-france was written for.</summary>
     public static DossierMapping Default { get; } =
         new()
         {

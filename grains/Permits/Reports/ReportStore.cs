@@ -5,7 +5,7 @@ public sealed class ReportStore(Tables tables, DossierStore dossiers)
 {
     /// <summary>
     /// Whether a row of <c>permit_case</c> is an accepted permit of "over three months". That is 91 days or more,
-    /// counting the first and last day. The value comes from the legacy back office.
+    /// counting the first and last day. The value comes from work-in-france.
     /// </summary>
     internal const string IsLongPermitSql = "coalesce(state = 3 AND ends - starts + 1 >= 91, false)";
 

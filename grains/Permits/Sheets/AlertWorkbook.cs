@@ -8,7 +8,7 @@ namespace Actors.Permits;
 /// <summary>Exports alerts as an Excel workbook.</summary>
 public static class AlertWorkbook
 {
-    /// <summary>The file name that the legacy back office used. Clients rely on it, so it is not translated.</summary>
+    /// <summary>The file name that work-in-france used. Clients rely on it, so it is not translated.</summary>
     public const string FileName = "WIF_dossiers-en-souffrance.xlsx";
 
     private static readonly (LocalizableText Title, int Width)[] s_columns =

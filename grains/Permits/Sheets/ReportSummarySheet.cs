@@ -6,7 +6,7 @@ using SpreadCheetah.Worksheets;
 namespace Actors.Permits;
 
 /// <summary>
-/// The first sheet of a monthly report's workbook. The cells are laid out as in the legacy back office's report, with
+/// The first sheet of a monthly report's workbook. The cells are laid out as in work-in-france's report, with
 /// charts added below them.
 /// </summary>
 internal sealed class ReportSummarySheet(MonthlyReport report, Language language)

@@ -143,8 +143,8 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
         );
 
     /// <summary>
-    /// Maps a job state to waiting, printed or failed. <see cref="PrintState.Taken"/> counts as printed, because legacy
-    /// terminals report no further progress.
+    /// Maps a job state to waiting, printed or failed. <see cref="PrintState.Taken"/> counts as printed, because
+    /// print-api terminals report no further progress.
     /// </summary>
     private static string GetStage(PrintState state) =>
         state switch

@@ -5,7 +5,9 @@ namespace Actors.Printing;
 /// <param name="Fetched">
 /// The files that the terminal has downloaded, identified by <see cref="QueuedFile.Print"/>.
 /// </param>
-/// <param name="IsPlain">Whether the job was sent in the legacy format, which the terminal cannot acknowledge.</param>
+/// <param name="IsPlain">
+/// Whether the job was sent in the print-api format, which the terminal cannot acknowledge.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.printing.stored-item")]
 internal sealed record StoredQueueItem(
     TerminalQueueItem Item,
@@ -50,7 +52,7 @@ internal sealed record StoredQueueItem(
     }
 
     /// <summary>Returns the files of an ended job, each with only the sheets that came out.</summary>
-    /// <remarks>Files are printed in order. Those that a legacy terminal downloaded are already charged.</remarks>
+    /// <remarks>Files are printed in order. Those that a print-api terminal downloaded are already charged.</remarks>
     public IEnumerable<QueuedFile> GetPrintedFiles()
     {
         var left = Progress.State is PrintState.Done ? int.MaxValue : (Progress.Printed ?? 0) - CountFetchedSheets();

@@ -66,7 +66,7 @@ internal sealed partial class TerminalGrain
         var next = await WithNextQrTokenAsync(_state.Disconnect(time.GetUtcNow()));
         if (!command.Abilities.Reports)
         {
-            // A legacy terminal may have taken over the API token of a kiosk, and would never correct its reports.
+            // A print-api terminal may have taken over the API token of a kiosk, and would never correct its reports.
             next = next.WithoutPrinterReport();
         }
 

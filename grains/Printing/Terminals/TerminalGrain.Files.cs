@@ -41,8 +41,8 @@ internal sealed partial class TerminalGrain
     }
 
     /// <summary>
-    /// Cancels the waiting jobs that have one of these files. If a legacy terminal may already be printing a job, only
-    /// these files are removed from it, so that the others are still charged when they are downloaded.
+    /// Cancels the waiting jobs that have one of these files. If a print-api terminal may already be printing a job,
+    /// only these files are removed from it, so that the others are still charged when they are downloaded.
     /// </summary>
     private async Task WithdrawFilesAsync(List<Guid> files)
     {
@@ -54,13 +54,13 @@ internal sealed partial class TerminalGrain
                 continue;
             }
 
-            if (MayBeAtLegacyTerminal(job))
+            if (MayBeAtPrintApiTerminal(job))
             {
                 // The write below saves this together with the change to the job.
                 _state = _state.AddWithdrawn(withdrawn, time.GetUtcNow());
             }
 
-            if (MayBeAtLegacyTerminal(job) && withdrawn.Length < job.Item.Files.Length)
+            if (MayBeAtPrintApiTerminal(job) && withdrawn.Length < job.Item.Files.Length)
             {
                 await SaveStateAndPropagateAsync(_state.RemoveFiles(job, withdrawn));
             }
@@ -71,7 +71,7 @@ internal sealed partial class TerminalGrain
         }
     }
 
-    /// <remarks>A legacy terminal never acknowledges a job, so assume that a connected one already has it.</remarks>
-    private bool MayBeAtLegacyTerminal(StoredQueueItem job) =>
+    /// <remarks>A print-api terminal never acknowledges a job, so assume that a connected one already has it.</remarks>
+    private bool MayBeAtPrintApiTerminal(StoredQueueItem job) =>
         job.IsPlain || !job.Fetched.IsEmpty || (IsConnected && !_connection!.Abilities.Acknowledges);
 }

@@ -56,7 +56,7 @@ internal sealed partial class TerminalGrain(
         }
 
         // It is too late to cancel once the terminal has the job.
-        if (found.IsTaken || MayBeAtLegacyTerminal(found))
+        if (found.IsTaken || MayBeAtPrintApiTerminal(found))
         {
             return CancelStatus.Taken;
         }
@@ -125,12 +125,12 @@ internal sealed partial class TerminalGrain(
         }
     }
 
-    public async Task MarkSentInLegacyFormatAsync(Guid connection, ImmutableArray<Guid> items)
+    public async Task MarkSentInPrintApiFormatAsync(Guid connection, ImmutableArray<Guid> items)
     {
         if (_connection?.Id == connection && _state.Items.Any(item => items.Contains(item.Item.Id)))
         {
             // Save the state now. Otherwise, a reboot command could be sent again when the terminal reconnects.
-            await SaveStateAndPropagateAsync(_state.MarkSentInLegacyFormat(items));
+            await SaveStateAndPropagateAsync(_state.MarkSentInPrintApiFormat(items));
         }
     }
 

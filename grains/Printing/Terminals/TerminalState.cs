@@ -238,10 +238,10 @@ internal sealed record TerminalState
         };
 
     /// <summary>
-    /// Marks jobs as sent in the legacy format, so that no acknowledgement is expected. Commands sent in that format
+    /// Marks jobs as sent in the print-api format, so that no acknowledgement is expected. Commands sent in that format
     /// are removed from the queue.
     /// </summary>
-    public TerminalState MarkSentInLegacyFormat(ImmutableArray<Guid> items) =>
+    public TerminalState MarkSentInPrintApiFormat(ImmutableArray<Guid> items) =>
         Items
             .Where(item => items.Contains(item.Item.Id))
             .Aggregate(this, (next, item) =>

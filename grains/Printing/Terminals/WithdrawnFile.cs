@@ -1,6 +1,6 @@
 namespace Actors.Printing;
 
-/// <summary>A file that was removed from a job while a legacy terminal may have been downloading it.</summary>
+/// <summary>A file that was removed from a job while a print-api terminal may have been downloading it.</summary>
 /// <param name="NameHash">A hash of the stored name. The name itself is long, and allows a download.</param>
 /// <param name="Until">When every such download must have ended.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.withdrawn-file")]

@@ -40,8 +40,8 @@ public sealed class BruteForceTests : IClassFixture<BruteForceTests.Fixture>, ID
         await AssertRateLimitedAsync(right);
         using var file = await RegisterFileAsync(stranger);
         await AssertRateLimitedAsync(file);
-        // Legacy chat bots call this route with v=1, and treat any JSON object as "is a member", even an error. So the
-        // body of a rate-limited response must be "false".
+        // print-api's chat bots call this route with v=1, and treat any JSON object as "is a member", even an error. So
+        // the body of a rate-limited response must be "false".
         using var bot = await stranger.GetAsync(
             $"/print/is_union_member?surname={Surname}&number={UnionNumber}&v=1".ToUri(),
             Cancellation

@@ -84,12 +84,12 @@ public sealed class SharedIpAddressTests : IClassFixture<SharedIpAddressTests.Fi
         await TallyCampaign.ReadDataAsync(await campaign.LookUpBarcodeAsync(other, barcode));
 
         // A client with a numeric cursor would take any successful response for a confirmation.
-        using var legacy = await campaign.AnonymousClient.PostAsJsonAsync(
+        using var overHttp = await campaign.AnonymousClient.PostAsJsonAsync(
             $"/pointage/?uuid={attacker}".ToUri(),
             new { events = events[100..101], since = 0 },
             Cancellation
         );
-        Assert.Equal(HttpStatusCode.ServiceUnavailable, legacy.StatusCode);
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, overHttp.StatusCode);
     }
 
     [Fact]

@@ -182,7 +182,7 @@ public sealed class PermitStaffTests(PermitApi api)
     {
         using var browser = api.CreateClient();
         using var challenged = await browser.GetAsync(
-            $"{PermitApi.LegacyRoutePrefix}/alerts/download".ToUri(),
+            $"{PermitApi.WorkInFrancePrefix}/alerts/download".ToUri(),
             TestContext.Current.CancellationToken
         );
         Assert.Equal(HttpStatusCode.Unauthorized, challenged.StatusCode);
@@ -193,7 +193,7 @@ public sealed class PermitStaffTests(PermitApi api)
             Convert.ToBase64String(Encoding.UTF8.GetBytes($"anybody:{ApiFactory.AdminToken}"))
         );
         using var workbook = await browser.GetAsync(
-            $"{PermitApi.LegacyRoutePrefix}/alerts/download".ToUri(),
+            $"{PermitApi.WorkInFrancePrefix}/alerts/download".ToUri(),
             TestContext.Current.CancellationToken
         );
 
@@ -219,7 +219,7 @@ public sealed class PermitStaffTests(PermitApi api)
         browser.DefaultRequestHeaders.AcceptLanguage.ParseAdd("en");
 
         var file = await browser.GetByteArrayAsync(
-            $"{PermitApi.LegacyRoutePrefix}/alerts/download{query}".ToUri(),
+            $"{PermitApi.WorkInFrancePrefix}/alerts/download{query}".ToUri(),
             cancellation
         );
 
@@ -236,7 +236,7 @@ public sealed class PermitStaffTests(PermitApi api)
 
         using var empty = await api.SendAsync(
             HttpMethod.Get,
-            $"{PermitApi.LegacyRoutePrefix}/monthly-reports/2020/2/75/download"
+            $"{PermitApi.WorkInFrancePrefix}/monthly-reports/2020/2/75/download"
         );
         Assert.Equal("WIF_2020-02_ud75.xlsx", empty.Content.Headers.ContentDisposition?.FileNameStar);
         foreach (
@@ -245,7 +245,7 @@ public sealed class PermitStaffTests(PermitApi api)
         {
             using var none = await api.SendAsync(
                 HttpMethod.Get,
-                $"{PermitApi.LegacyRoutePrefix}/monthly-reports/{path}/download"
+                $"{PermitApi.WorkInFrancePrefix}/monthly-reports/{path}/download"
             );
             Assert.Equal(HttpStatusCode.NotFound, none.StatusCode);
         }

@@ -225,7 +225,7 @@ public sealed partial class FileRouteTests(PrintApi api)
     }
 
     [Fact]
-    public async Task LegacyRouteError_IsInEnglishAndRussian_EvenIfFrenchIsRequested()
+    public async Task PrintApiRouteError_IsInEnglishAndRussian_EvenIfFrenchIsRequested()
     {
         var pin = await api.NewFileAsync();
         var owner = $"surname={PrintFixture.Surname}&number={PrintFixture.UnionNumber}";

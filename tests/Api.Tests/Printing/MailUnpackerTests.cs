@@ -65,7 +65,7 @@ public sealed class MailUnpackerTests
     }
 
     [Fact]
-    public void Unpack_FileNameInALegacyCodePage_IsDecoded() =>
+    public void Unpack_FileNameInAnEightBitCodePage_IsDecoded() =>
         Assert.Equal("Отчёт.pdf", Describe(Attach("application/pdf", "=?windows-1251?B?zvL3uPIucGRm?=", s_pdf)));
 
     [Fact]

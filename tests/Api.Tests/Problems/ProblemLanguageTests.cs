@@ -84,7 +84,7 @@ public sealed class ProblemLanguageTests(SharedApiFactory api)
     [Fact]
     public void EveryValidationAttribute_OfARequestBody_HasAFrenchMessage()
     {
-        // Skip settings and the legacy print routes, whose validation messages are always in English.
+        // Skip settings and the print-api routes, whose validation messages are always in English.
         var messages = typeof(Problem)
             .Assembly.GetTypes()
             .Where(type => !type.IsAssignableTo(typeof(ISettings)) && type.Namespace != "Actors.Api.Printing")

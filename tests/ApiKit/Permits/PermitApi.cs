@@ -3,7 +3,7 @@ namespace Actors.ApiKit;
 /// <summary>The API fixture for tests of the permit back office.</summary>
 public sealed class PermitApi : AdjustableClockApi
 {
-    public const string LegacyRoutePrefix = "/api/20190501";
+    public const string WorkInFrancePrefix = "/api/20190501";
     private HttpClient? _staffClient;
 
     /// <summary>

@@ -41,7 +41,7 @@ public class PrintApi : PrintFixture, IAsyncLifetime
         return api;
     }
 
-    /// <summary>Asserts that the response is an error in the format of the legacy print API.</summary>
+    /// <summary>Asserts that the response is an error in the format of print-api.</summary>
     public static async Task AssertErrorAsync(
         HttpResponseMessage response,
         HttpStatusCode status,
@@ -59,7 +59,7 @@ public class PrintApi : PrintFixture, IAsyncLifetime
     }
 
     /// <summary>
-    /// Asserts that the response is a validation error in the format of the legacy print API. The error must refer to
+    /// Asserts that the response is a validation error in the format of print-api. The error must refer to
     /// the given field, such as <c>body.files</c>.
     /// </summary>
     public static async Task AssertValidationErrorAsync(HttpResponseMessage response, string at)

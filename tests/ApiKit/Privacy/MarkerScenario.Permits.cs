@@ -9,7 +9,9 @@ internal sealed partial class MarkerScenario
         var decidedAt = midMonth.AddMonths(-2);
         await PlantDossierAsync(Ada, 700_001, decidedAt);
         await PlantDossierAsync(Grace, 700_002, decidedAt);
-        await GetAsync($"{PermitApi.LegacyRoutePrefix}/monthly-reports/{decidedAt.Year}/{decidedAt.Month}/75/download");
+        await GetAsync(
+            $"{PermitApi.WorkInFrancePrefix}/monthly-reports/{decidedAt.Year}/{decidedAt.Month}/75/download"
+        );
     }
 
     /// <summary>Adds a dossier whose permit is valid, but so long that it causes an alert.</summary>

@@ -169,9 +169,12 @@ internal sealed partial class MarkerScenario : IAsyncDisposable
         var isJson = response.Content.Headers.ContentType?.MediaType == "application/json";
         var json = isJson ? JsonNode.Parse(text)! : new JsonObject();
 
-        // The legacy routes report some errors with status 200.
-        var hasLegacyError = json is JsonObject envelope && (int?)envelope["err"] > 0;
-        Assert.True(response.IsSuccessStatusCode && !hasLegacyError, $"{method} {path}: {response.StatusCode} {text}");
+        // Routes with Passerelle's envelope report some errors with status 200.
+        var hasEnvelopeError = json is JsonObject envelope && (int?)envelope["err"] > 0;
+        Assert.True(
+            response.IsSuccessStatusCode && !hasEnvelopeError,
+            $"{method} {path}: {response.StatusCode} {text}"
+        );
         return json;
     }
 

@@ -45,7 +45,7 @@ public sealed partial class KioskPageTests
         await Expect(kiosk.Page.Locator("#keys")).ToHaveTextAsync("23456789ABCDEFGHJKLMNPQRSTUVWXYZ");
 
         // Type on Russian, Greek, AZERTY and QWERTZ keyboard layouts. Also type "0": new PINs never contain it, but
-        // legacy PINs can.
+        // print-api PINs can.
         (string, string)[] keys =
         [
             ("ф", "KeyA"),

@@ -96,7 +96,7 @@ public sealed class TerminalCodeTests
         await terminal.QueueCommandAsync(command, TerminalCommand.Reboot);
 
         await terminal.SetAbilitiesAsync(connection, new TerminalAbilities(Acknowledges: true, Reports: true));
-        await terminal.MarkSentInLegacyFormatAsync(connection, [job, command]);
+        await terminal.MarkSentInPrintApiFormatAsync(connection, [job, command]);
 
         Assert.Equal(CancelStatus.Taken, await terminal.CancelJobAsync(job));
         Assert.Equal(PrintState.Queued, (await terminal.GetJobAsync(job))!.Progress.State);

@@ -130,7 +130,7 @@ public sealed class TerminalOutcomeTests
     }
 
     [Fact]
-    public async Task ReportedFault_WhenTheLastJobFinishes_StaysUntilALegacyTerminalTakesOver()
+    public async Task ReportedFault_WhenTheLastJobFinishes_StaysUntilAPrintApiTerminalTakesOver()
     {
         await using var world = await PrintWorld.StartAsync();
         var job = world.CreatePrintRequest();

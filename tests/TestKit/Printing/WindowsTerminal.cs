@@ -3,7 +3,7 @@ using System.Net.WebSockets;
 namespace Actors.TestKit;
 
 /// <summary>
-/// Simulates a legacy terminal (the Windows program print-winapp). It sends its token in the Authorization header
+/// Simulates a print-api terminal (the Windows program print-winapp). It sends its token in the Authorization header
 /// without a scheme. It reads one WebSocket message at a time into a 128 KiB buffer, and downloads files sequentially
 /// between reads.
 /// </summary>
@@ -79,7 +79,7 @@ public sealed class WindowsTerminal : IAsyncDisposable
         }
     }
 
-    /// <summary>Sends a WebSocket message. The real legacy terminal never sends any.</summary>
+    /// <summary>Sends a WebSocket message. The real print-api terminal never sends any.</summary>
     public Task SendAsync(string text, CancellationToken cancellationToken) =>
         _socket.SendAsync(
             Encoding.UTF8.GetBytes(text),

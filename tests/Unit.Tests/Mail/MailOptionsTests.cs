@@ -87,7 +87,7 @@ public sealed class MailOptionsTests
         );
 
     [Fact]
-    public void Read_LegacyNames_SetTheOptions()
+    public void Read_WorkInFranceNames_SetTheOptions()
     {
         var services = new ServiceCollection();
         var arguments = new[]

@@ -15,7 +15,7 @@ public sealed class AlertRulesTests
     // Exactly twelve months, and one day more.
     [InlineData("2026-01-15", "2027-01-15", "")]
     [InlineData("2026-01-15", "2027-01-16", "103")]
-    // A permit of almost 13 months is too long. The legacy application missed this, as it counted whole months.
+    // A permit of almost 13 months is too long. work-in-france missed this, as it counted whole months.
     [InlineData("2026-01-15", "2027-02-14", "103")]
     // Leap years: twelve months from either 28 or 29 February ends on 28 February.
     [InlineData("2024-02-29", "2025-02-28", "")]

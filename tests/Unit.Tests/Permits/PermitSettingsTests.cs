@@ -40,7 +40,7 @@ public sealed class PermitSettingsTests
     [Theory]
     [InlineData("MONTHLY_REPORT_EMAIL_RECEPIENT")]
     [InlineData("Permits:MONTHLY_REPORT_EMAIL_RECEPIENT")]
-    public void ReportRecipient_UnderTheMisspelledLegacySettingName_IsRead(string name)
+    public void ReportRecipient_UnderTheMisspelledWorkInFranceName_IsRead(string name)
     {
         var services = new ServiceCollection();
         var configuration = new ConfigurationBuilder().AddCommandLine([$"--{name}=ada@example.org"]).Build();

@@ -28,7 +28,7 @@ public sealed class StoredTextsTests
     }
 
     [Fact]
-    public void DescribeAlert_InFrench_UsesAStraightApostropheLikeTheLegacyApplication() =>
+    public void DescribeAlert_InFrench_UsesAStraightApostropheLikeWorkInFrance() =>
         Assert.Equal(
             "durée d'instruction de dossier dépassée",
             Languages.Find("fr")!.Translate(AlertTexts.Describe(AlertCode.ReceivedTooLong))

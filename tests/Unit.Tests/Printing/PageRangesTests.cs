@@ -37,7 +37,7 @@ public sealed class PageRangesTests
     [InlineData(10, "1-5,3,2", 1, true, 4)]
     [InlineData(10, "1", 3, false, 3)]
     [InlineData(10, "1-2147483647", 10_000, false, 21_474_836_470_000)]
-    public void SheetCount_MatchesTheLegacyApi(int pages, string text, int copies, bool twoSided, long sheets) =>
+    public void SheetCount_MatchesPrintApi(int pages, string text, int copies, bool twoSided, long sheets) =>
         Assert.Equal(sheets, PageRanges.CountSheets(pages, new PrintOptions(text, copies, twoSided)));
 
     [Fact]

@@ -2,11 +2,11 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Actors.Api.Printing;
 
-/// <summary>Writes errors in the legacy API's format: <c>{"status":"Error","message":…,"ru":…}</c>.</summary>
+/// <summary>Writes errors in print-api's format: <c>{"status":"Error","message":…,"ru":…}</c>.</summary>
 /// <remarks><c>message</c> is always English and <c>ru</c> always Russian, whatever the request's language.</remarks>
-internal sealed class LegacyErrorFormat : IErrorFormat
+internal sealed class PrintApiErrorFormat : IErrorFormat
 {
-    public static readonly LegacyErrorFormat Instance = new();
+    public static readonly PrintApiErrorFormat Instance = new();
 
     private const string RussianSourceExtension = "russianSource";
 
@@ -18,7 +18,7 @@ internal sealed class LegacyErrorFormat : IErrorFormat
 
     public async ValueTask WriteAsync(HttpContext context, ProblemDetails problem, LocalizableText text)
     {
-        if (problem.Extensions.TryGetValue(LegacyRequestBodies.ErrorsExtension, out var faults))
+        if (problem.Extensions.TryGetValue(PrintApiRequestBodies.ErrorsExtension, out var faults))
         {
             await SnakeJson.WriteAsync(context, new { Detail = faults });
             return;

@@ -7,7 +7,7 @@ namespace Actors.Api.Hosting;
 /// ExcelDataReader and MimeKit look them up by number or name. MimeKit remembers a failed lookup until the process
 /// ends, so they must be registered before any other code runs.
 /// </remarks>
-internal static class LegacyCodePages
+internal static class CodePageEncodings
 {
     [ModuleInitializer]
     internal static void Register() => Encoding.RegisterProvider(CodePagesEncodingProvider.Instance);

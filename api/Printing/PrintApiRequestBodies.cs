@@ -3,10 +3,10 @@ using System.Text.Json.Serialization;
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// Reads the snake_case JSON bodies of the legacy API routes. Unknown properties are ignored. Validation errors have
+/// Reads the snake_case JSON bodies of the print-api routes. Unknown properties are ignored. Validation errors have
 /// status 422 and the body <c>{"detail":[{"loc":[…],"msg":…,"type":…}]}</c>.
 /// </summary>
-internal static class LegacyRequestBodies
+internal static class PrintApiRequestBodies
 {
     /// <summary>The validation message for a missing property.</summary>
     public const string MissingFieldMessage = "Field required";

@@ -3,30 +3,30 @@ using Actors.Spreadsheets;
 namespace Actors.Api.Permits;
 
 /// <summary>
-/// The staff routes under <c>/api/{prefix}</c> that are compatible with the legacy back office. They require an API
+/// The staff routes under <c>/api/{prefix}</c> that are compatible with work-in-france. They require an API
 /// token. Download routes also accept the token as the HTTP Basic password, so that they work in a browser.
 /// </summary>
-internal static class LegacyPermitEndpoints
+internal static class WorkInFranceEndpoints
 {
-    public static void MapLegacyPermitRoutes(this IEndpointRouteBuilder app, string prefix)
+    public static void MapWorkInFranceRoutes(this IEndpointRouteBuilder app, string prefix)
     {
-        var legacy = app.MapGroup("/api/" + prefix);
-        legacy
+        var routes = app.MapGroup("/api/" + prefix);
+        routes
             .MapGet("alerts/download", DownloadAlertsAsync)
             .RequireScope(Scopes.PermitsRead)
             .WithBasicChallenge()
             .WithName("downloadAlerts")
             .WithSummary("Downloads the open alerts as an Excel workbook.")
             .Produces(StatusCodes.Status200OK, contentType: Workbook.ContentType);
-        legacy
+        routes
             .MapPost("alerts/sync-all", (Caller caller, PermitService permits) =>
                 StartJobAsync(caller, permits, PermitJobs.EvaluateAlertsJob, "[Alerts] Global synchronisation launched")
             )
             .RequireScope(Scopes.PermitsAdmin)
             .WithName("syncAlerts")
             .WithSummary("Re-evaluates alerts for all dossiers.")
-            .Produces<LegacyConfirmationResponse>();
-        legacy
+            .Produces<WorkInFranceConfirmation>();
+        routes
             .MapDelete("alerts", DeleteAlertsAsync)
             .RequireScope(Scopes.PermitsAdmin)
             .WithName("deleteAlerts")
@@ -34,8 +34,8 @@ internal static class LegacyPermitEndpoints
                 "Deletes all alerts and their comments. "
                     + "An alert whose cause still exists is raised again when its dossier is next evaluated."
             )
-            .Produces<LegacyConfirmationResponse>();
-        legacy
+            .Produces<WorkInFranceConfirmation>();
+        routes
             .MapPost("monthly-reports/sync-all", (Caller caller, PermitService permits) =>
                 StartJobAsync(
                     caller,
@@ -47,8 +47,8 @@ internal static class LegacyPermitEndpoints
             .RequireScope(Scopes.PermitsAdmin)
             .WithName("syncReports")
             .WithSummary("Recomputes all monthly reports.")
-            .Produces<LegacyConfirmationResponse>();
-        legacy
+            .Produces<WorkInFranceConfirmation>();
+        routes
             .MapGet("monthly-reports/{year}/{month}/{group}/download", DownloadReportAsync)
             .RequireScope(Scopes.PermitsRead)
             .WithBasicChallenge()
@@ -76,7 +76,7 @@ internal static class LegacyPermitEndpoints
         );
     }
 
-    private static async Task<LegacyConfirmationResponse> StartJobAsync(
+    private static async Task<WorkInFranceConfirmation> StartJobAsync(
         Caller caller,
         PermitService permits,
         string schedule,
@@ -84,10 +84,10 @@ internal static class LegacyPermitEndpoints
     )
     {
         await permits.RunScheduleAsync(caller, schedule);
-        return new LegacyConfirmationResponse(message);
+        return new WorkInFranceConfirmation(message);
     }
 
-    private static async Task<LegacyConfirmationResponse> DeleteAlertsAsync(
+    private static async Task<WorkInFranceConfirmation> DeleteAlertsAsync(
         Caller caller,
         PermitService permits,
         CancellationToken cancellationToken
