@@ -157,10 +157,8 @@ public static class GrainKeys
     /// <summary>
     /// Returns the id that the portal gave to a notification user or group. The grain's key holds it in Base64url.
     /// </summary>
-    public static string GetPortalId(this IAddressable grain) => DecodePortalId(grain.GetId());
-
-    /// <summary>Decodes the part of a notification user's or group's key that follows the prefix.</summary>
-    public static string DecodePortalId(string id) => Encoding.UTF8.GetString(Base64Url.DecodeFromChars(id));
+    public static string GetPortalId(this IAddressable grain) =>
+        Encoding.UTF8.GetString(Base64Url.DecodeFromChars(grain.GetId()));
 
     private static string EncodePortalId(string id) => Base64Url.EncodeToString(Encoding.UTF8.GetBytes(id));
 }

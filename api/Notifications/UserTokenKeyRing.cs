@@ -14,7 +14,7 @@ internal sealed record UserTokenKeyRing(
     private const int KeyBytes = 32;
     private const int MaxRetiredKeys = 10;
 
-    /// <summary>Creates the first stored value. It is a bare key, which version 0.1.0 can use too.</summary>
+    /// <summary>Creates a key. Until the first rotation, the stored value is this bare key.</summary>
     public static byte[] CreateKey() => RandomNumberGenerator.GetBytes(KeyBytes);
 
     public static UserTokenKeyRing Parse(byte[] stored) =>

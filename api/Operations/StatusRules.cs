@@ -365,16 +365,6 @@ internal static class StatusRules
 
     private static IEnumerable<Finding> CheckPersonalData(StatusReport status)
     {
-        if (status.Stored is { RetentionAwaitsConfirmation: true })
-        {
-            yield return Findings.Create(
-                PersonalData,
-                Warning,
-                Translatable("The retention periods are not confirmed, so some personal data is kept indefinitely."),
-                Translatable("Ask an administrator to review and confirm them on the Retention page.")
-            );
-        }
-
         if (status.Stored is { FailingErasures: > 0 and var count })
         {
             yield return Findings.Create(

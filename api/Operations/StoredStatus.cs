@@ -17,9 +17,6 @@ internal sealed record StoredStatus(
     /// <summary>The readers that scanned faster than people can walk in the last 24 hours, newest first.</summary>
     public IReadOnlyList<SpeedWarning> SpeedWarnings { get; init; } = [];
 
-    /// <summary>Whether an upgraded installation waits for an administrator to confirm the retention periods.</summary>
-    public bool RetentionAwaitsConfirmation { get; init; }
-
     /// <summary>Whether secrets are stored in clear, because Secrets:Key is not set.</summary>
     public bool SecretsAreUnencrypted { get; init; }
 

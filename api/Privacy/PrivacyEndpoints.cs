@@ -62,10 +62,6 @@ internal static class PrivacyEndpoints
             .WithExample("""{"days":{"meetings":180}}""")
             .ProducesValidationProblem()
             .ProducesProblem(StatusCodes.Status409Conflict);
-        retention
-            .MapPost("retention/confirm", ConfirmRetentionAsync)
-            .WithName("confirmRetention")
-            .WithSummary("Confirms the periods after an upgrade, which starts the deletion of older data.");
     }
 
     private static Task<PersonSearchResult> SearchAsync(
@@ -132,16 +128,6 @@ internal static class PrivacyEndpoints
     )
     {
         await retention.ChangeRetentionAsync(caller, body.Days, http.RequestAborted);
-        return await GetRetentionAsync(caller, retention, http);
-    }
-
-    private static async Task<RetentionOverview> ConfirmRetentionAsync(
-        Caller caller,
-        RetentionService retention,
-        HttpContext http
-    )
-    {
-        await retention.ConfirmRetentionAsync(caller, http.RequestAborted);
         return await GetRetentionAsync(caller, retention, http);
     }
 }

@@ -1,9 +1,8 @@
 namespace Actors.Api.Privacy;
 
 /// <summary>How long each kind of personal data is kept.</summary>
-/// <param name="Confirmed">False after an upgrade, until an administrator confirms the periods.</param>
 /// <param name="Rules">All rules.</param>
-public sealed record RetentionOverview(bool Confirmed, IReadOnlyList<RetentionRuleInfo> Rules);
+public sealed record RetentionOverview(IReadOnlyList<RetentionRuleInfo> Rules);
 
 /// <summary>A retention rule and its period.</summary>
 /// <param name="Name">The name by which the period is changed.</param>
@@ -13,7 +12,6 @@ public sealed record RetentionOverview(bool Confirmed, IReadOnlyList<RetentionRu
 /// <param name="DefaultDays">The period that applies if none is chosen.</param>
 /// <param name="MinimumDays">The shortest period that can be chosen.</param>
 /// <param name="LockedBy">The configured setting that determines the period, or null if it can be changed.</param>
-/// <param name="AwaitsConfirmation">Whether nothing is deleted until the periods are confirmed.</param>
 /// <param name="AwaitsProcesses">
 /// Whether nothing is deleted until both an API process and a silo of this version have started.
 /// </param>
@@ -25,6 +23,5 @@ public sealed record RetentionRuleInfo(
     double DefaultDays,
     int MinimumDays,
     string? LockedBy,
-    bool AwaitsConfirmation,
     bool AwaitsProcesses
 );

@@ -2,15 +2,14 @@ using Actors.Privacy;
 
 namespace Actors.Api.Privacy;
 
-/// <summary>Lets administrators see, change and confirm the retention periods.</summary>
+/// <summary>Lets administrators see and change the retention periods.</summary>
 internal sealed class RetentionService(RetentionPeriods periods, RetentionStore store, AuditTrail audit)
 {
     public async Task<RetentionOverview> GetAsync(Caller caller, Language language, CancellationToken cancellationToken)
     {
         caller.EnsureScope(Scopes.Admin);
-        var confirmedAt = await periods.GetConfirmedAtAsync(cancellationToken);
         var rules = await periods.ListAsync(cancellationToken);
-        return new(confirmedAt is not null, [.. rules.Select(status => ToInfo(status, language))]);
+        return new([.. rules.Select(status => ToInfo(status, language))]);
     }
 
     /// <summary>Changes the given periods, all or none.</summary>
@@ -38,13 +37,6 @@ internal sealed class RetentionService(RetentionPeriods periods, RetentionStore 
         });
     }
 
-    public Task ConfirmRetentionAsync(Caller caller, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, Scopes.Admin, "", async () =>
-        {
-            await store.ConfirmAsync(cancellationToken);
-            return true;
-        });
-
     private static int GetMinimumDays(RetentionRule rule) => Math.Max(1, (int)Math.Ceiling(rule.Minimum.TotalDays));
 
     private static RetentionRuleInfo ToInfo(RetentionStatus status, Language language) =>
@@ -56,7 +48,6 @@ internal sealed class RetentionService(RetentionPeriods periods, RetentionStore 
             status.Rule.Default.TotalDays,
             GetMinimumDays(status.Rule),
             status.IsConfigured ? status.Rule.Setting : null,
-            status.AwaitsConfirmation,
             status.AwaitsProcesses
         );
 

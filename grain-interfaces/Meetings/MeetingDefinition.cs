@@ -53,21 +53,8 @@ public sealed record MeetingDefinition(
         var left = this with { CreateParameters = [], UserParameters = [], AgentParameters = [] };
         var right = other with { CreateParameters = [], UserParameters = [], AgentParameters = [] };
         return left == right
-            && Normalise(CreateParameters).SequenceEqual(Normalise(other.CreateParameters))
-            && Normalise(UserParameters).SequenceEqual(Normalise(other.UserParameters))
-            && Normalise(AgentParameters).SequenceEqual(Normalise(other.AgentParameters));
+            && CreateParameters.SequenceEqual(other.CreateParameters)
+            && UserParameters.SequenceEqual(other.UserParameters)
+            && AgentParameters.SequenceEqual(other.AgentParameters);
     }
-
-    /// <summary>Version 0.1.0 stored empty values and Publik's booleans as they were sent.</summary>
-    private static IEnumerable<MeetingParameter> Normalise(ImmutableArray<MeetingParameter> parameters) =>
-        parameters
-            .Where(static parameter => parameter.Value.Length > 0)
-            .Select(static parameter =>
-                parameter.Value is "True" or "False"
-                    ? parameter with
-                    {
-                        Value = parameter.Value.ToLowerInvariant(),
-                    }
-                    : parameter
-            );
 }

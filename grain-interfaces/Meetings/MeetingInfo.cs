@@ -13,9 +13,7 @@ namespace Actors.Meetings;
 /// <param name="Closed">When the meeting was permanently closed, or null if it is open.</param>
 /// <param name="IsCancelled">Whether the meeting was closed by cancelling it.</param>
 /// <param name="Revision">How many times the meeting has been rescheduled.</param>
-/// <param name="UsedServers">
-/// The BigBlueButton servers that have hosted the meeting, or null if an earlier version did not track them.
-/// </param>
+/// <param name="UsedServers">The BigBlueButton servers that have hosted the meeting.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.info")]
 public sealed record MeetingInfo(
     Guid Id,
@@ -30,9 +28,9 @@ public sealed record MeetingInfo(
     ImmutableArray<MeetingParameter> CreateAnswer,
     string Server,
     DateTimeOffset? Closed,
-    bool IsCancelled = false,
-    int Revision = 0,
-    ImmutableArray<string>? UsedServers = null
+    bool IsCancelled,
+    int Revision,
+    ImmutableArray<string> UsedServers
 )
 {
     /// <summary>Returns the meeting's URL under a base URL, with a trailing slash.</summary>

@@ -8,11 +8,10 @@ namespace Actors.Operations;
 /// </summary>
 /// <param name="En">The text in English.</param>
 /// <param name="Fr">The text in French.</param>
-/// <remarks>HTTP clients and processes of version 0.1.0 read only <c>En</c> and <c>Fr</c>.</remarks>
-[GenerateSerializer, Immutable, Alias("actors.operations.bilingual")]
-public sealed record TranslatedText(string En, string Fr)
-{
-    /// <summary>The text in each language, or null if it comes from a silo of version 0.1.0.</summary>
-    [Id(0), JsonIgnore]
-    public ImmutableArray<TextTranslation>? Translations { get; init; }
-}
+/// <param name="Translations">The text in each language. HTTP responses contain only English and French.</param>
+[GenerateSerializer, Immutable, Alias("actors.operations.translated-text")]
+public sealed record TranslatedText(
+    string En,
+    string Fr,
+    [property: JsonIgnore] ImmutableArray<TextTranslation> Translations
+);

@@ -24,12 +24,9 @@ public sealed record PermitAlert
     [Id(4)]
     public DateTimeOffset? ClosedAt { get; init; }
 
-    /// <summary>
-    /// Why the alert was closed, as a French sentence. Only version 0.1.0 wrote it. Later versions write
-    /// <see cref="CloseReason"/>.
-    /// </summary>
+    /// <summary>Why the alert was closed, or null while it is open.</summary>
     [Id(5)]
-    public string? ClosedBecause { get; init; }
+    public AlertCloseReason? CloseReason { get; init; }
 
     /// <summary>When a staff member marked the alert as handled, or null.</summary>
     [Id(6)]
@@ -67,8 +64,4 @@ public sealed record PermitAlert
     /// </summary>
     [Id(14)]
     public string Instructors { get; init; } = "";
-
-    /// <summary>Why the alert was closed. Null while it is open, or if version 0.1.0 closed it.</summary>
-    [Id(15)]
-    public AlertCloseReason? CloseReason { get; init; }
 }

@@ -2,10 +2,8 @@ namespace Actors.Printing;
 
 /// <summary>A snapshot of a print job.</summary>
 /// <param name="Files">The number of files in the job.</param>
-/// <param name="FileIds">
-/// The IDs of the job's files. Null for a finished job that was stored by an older version.
-/// </param>
-/// <param name="FileSheets">The sheets of each of these files. Null if the job was stored by version 0.1.0.</param>
+/// <param name="FileIds">The IDs of the job's files, or null in a snapshot of a single file.</param>
+/// <param name="FileSheets">The sheets of each of these files, or null in a snapshot of a single file.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.job-info")]
 public sealed record PrintJobInfo(
     Guid Id,

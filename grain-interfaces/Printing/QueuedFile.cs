@@ -6,7 +6,7 @@ namespace Actors.Printing;
 /// <param name="Print">
 /// The ID of this print. Printing the same file again uses a new ID. The sheets are charged once per ID.
 /// </param>
-/// <param name="ExpiresAt">When the file expires. Null for a badge, and in jobs queued by version 0.1.0.</param>
+/// <param name="ExpiresAt">When the file expires. Null for a badge.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.queued-file")]
 public sealed record QueuedFile(
     Guid File,
@@ -17,5 +17,5 @@ public sealed record QueuedFile(
     long? Owner,
     Guid Print,
     string Name,
-    DateTimeOffset? ExpiresAt = null
+    DateTimeOffset? ExpiresAt
 );

@@ -122,7 +122,7 @@ internal sealed partial class MeetingGrain
         var attendance = await ObserveAttendanceAsync(meeting, presence);
         if (LastTimeRunning != meeting.LastTimeRunning || !attendance.SequenceEqual(_attendance))
         {
-            var seen = meeting.MarkRunning(LastTimeRunning);
+            var seen = meeting with { LastTimeRunning = LastTimeRunning };
             await StoreAsync(state.State with { Meeting = seen, Attendance = [.. attendance] });
         }
     }

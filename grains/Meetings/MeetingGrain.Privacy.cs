@@ -13,7 +13,7 @@ internal sealed partial class MeetingGrain
         var attendee = _attendance.FirstOrDefault(entry => entry.Id == recordId);
         if (_meeting is { } meeting && (link is not null || attendee is not null))
         {
-            if (attendee is not null && IsOnlyGuest(meeting, attendee))
+            if (attendee is not null && IsOnlyGuest(attendee))
             {
                 await QueueRecordingDeletionAsync(meeting, time.GetUtcNow(), isErasure: true);
             }
@@ -125,8 +125,8 @@ internal sealed partial class MeetingGrain
             return;
         }
 
-        var cutoff = await retention.GetCutoffAsync(MeetingRetention.Recordings, CancellationToken.None);
-        if (cutoff is not { } until || until <= meeting.Created)
+        var until = await retention.GetCutoffAsync(MeetingRetention.Recordings, CancellationToken.None);
+        if (until <= meeting.Created)
         {
             return;
         }
@@ -146,13 +146,10 @@ internal sealed partial class MeetingGrain
     }
 
     /// <summary>
-    /// Returns whether only this person and agents have attended, so that the recordings are about this person. That is
-    /// unknown if a conference ran before attendance and servers were tracked.
+    /// Returns whether only this person and agents have attended, so that the recordings are about this person.
     /// </summary>
-    private bool IsOnlyGuest(StoredMeeting meeting, AttendanceEntry attendee) =>
-        meeting.UsedServers is not null
-        && !attendee.IsModerator
-        && _attendance.All(other => other.IsModerator || other.Id == attendee.Id);
+    private bool IsOnlyGuest(AttendanceEntry attendee) =>
+        !attendee.IsModerator && _attendance.All(other => other.IsModerator || other.Id == attendee.Id);
 
     /// <remarks>Call it before the write that removes the reason, so that a crash cannot lose the deletion.</remarks>
     private async Task QueueRecordingDeletionAsync(StoredMeeting meeting, DateTimeOffset startedBefore, bool isErasure)
@@ -160,8 +157,9 @@ internal sealed partial class MeetingGrain
         var pool = await servers.ReadOrUseCacheAsync();
 
         // A deletion for a removed server needs an administrator's attention, so queue it only if there is a reason.
-        var hosts = pool.GetPastHosts(meeting.Content.Slug, meeting.Server, meeting.UsedServers)
-            .Where(server => pool.All.ContainsKey(server) || AllowsRecording(meeting.Content));
+        var hosts = meeting.UsedServers.Where(server =>
+            pool.All.ContainsKey(server) || AllowsRecording(meeting.Content)
+        );
         var lastUsed = LastTimeRunning is { } seen && seen > meeting.Updated ? seen : meeting.Updated;
         var lastCovered = lastUsed < startedBefore ? lastUsed : startedBefore;
         var watchUntil = lastCovered + RecordingDeletion.MaxProcessingTime;

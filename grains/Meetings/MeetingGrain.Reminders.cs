@@ -34,7 +34,7 @@ internal sealed partial class MeetingGrain
             await UpdateMeetingListAsync();
             await ExpireRecordingsAndAttendanceAsync(_meeting!);
 
-            // Add the links that a silo of version 0.1.0 created during an upgrade, and remove rows left by a crash.
+            // Remove the rows that a crash left.
             await UpdateRecordIndexAsync();
         }
     }

@@ -73,9 +73,9 @@ internal sealed partial class MeetingGrain(
             now,
             now,
             Server: "",
+            UsedServers: [],
             CreateAnswer: [],
-            LastTimeRunning: null,
-            UsedServers: ImmutableArray<string>.Empty
+            LastTimeRunning: null
         );
         var outcome = await EnsureConferenceAsync(next);
         if (outcome is not { Status: MeetingStatus.Done, Conference: { } conference })
@@ -261,7 +261,7 @@ internal sealed partial class MeetingGrain(
     /// If a crash prevents this update, the row is updated by the caller's retry or by the daily expiry check.
     /// </remarks>
     private Task UpdateMeetingListAsync() =>
-        list.SaveAsync([(Id, _meeting!)], organisation.Value.Zone, CancellationToken.None);
+        list.SaveAsync(Id, _meeting!, organisation.Value.Zone, CancellationToken.None);
 
     private async Task StoreAsync(MeetingState next)
     {

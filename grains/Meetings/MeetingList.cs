@@ -4,41 +4,38 @@ namespace Actors.Meetings;
 public sealed class MeetingList(Tables tables)
 {
     private const string Columns = "number, id, slug, name, created, starts, closed, cancelled";
-    private const string InsertColumns =
-        "id text, slug text, name text, search_key text, created bigint, starts bigint, closed bigint, "
-        + "cancelled boolean";
 
-    /// <summary>Inserts meetings. In an existing row, only the start and the closing are updated.</summary>
+    /// <summary>Inserts a meeting. In an existing row, only the start and the closing are updated.</summary>
     internal async Task SaveAsync(
-        IEnumerable<(Guid Id, StoredMeeting Meeting)> meetings,
+        Guid id,
+        StoredMeeting meeting,
         TimeZoneInfo zone,
         CancellationToken cancellationToken
     )
     {
-        var rows = meetings.Select(row => new
+        var content = meeting.Content;
+        var row = new
         {
-            row.Id,
-            row.Meeting.Content.Slug,
-            row.Meeting.Content.Name,
-            SearchKey = $"{NameKey.From(row.Meeting.Content.Name)} {NameKey.From(row.Meeting.Content.IdempotentId)}",
-            Created = ColumnTypes.ToTicks(row.Meeting.Created),
-            Starts = ColumnTypes.ToTicks(
-                MeetingPlan.Parse(row.Meeting.Content.Metadata, zone).Start ?? row.Meeting.Content.NotBefore
-            ),
-            Closed = ColumnTypes.ToTicks(row.Meeting.Closed),
-            Cancelled = row.Meeting.IsCancelled,
-        });
+            id = $"{id:D}",
+            content.Slug,
+            content.Name,
+            searchKey = $"{NameKey.From(content.Name)} {NameKey.From(content.IdempotentId)}",
+            meeting.Created,
+            starts = ColumnTypes.ToTicks(MeetingPlan.Parse(content.Metadata, zone).Start ?? content.NotBefore),
+            closed = ColumnTypes.ToTicks(meeting.Closed),
+            meeting.IsCancelled,
+        };
         await tables.WriteAsync(
-            $"""
-            INSERT INTO meeting ({Tables.GetColumnNames(InsertColumns)})
-            SELECT * FROM {tables.JsonRowsSql("@rows", InsertColumns)} WHERE true
+            """
+            INSERT INTO meeting (id, slug, name, search_key, created, starts, closed, cancelled)
+            VALUES (@id, @Slug, @Name, @searchKey, @Created, @starts, @closed, @IsCancelled)
             ON CONFLICT (id) DO UPDATE
             SET closed = coalesce(meeting.closed, excluded.closed), starts = excluded.starts,
                 cancelled = (meeting.cancelled OR excluded.cancelled)
             WHERE (meeting.closed IS NULL AND excluded.closed IS NOT NULL)
                OR coalesce(meeting.starts, -1) <> coalesce(excluded.starts, -1)
             """,
-            new { rows = ColumnTypes.ToJson(rows) },
+            row,
             cancellationToken
         );
     }

@@ -5,16 +5,13 @@ namespace Actors.Meetings;
 /// <summary>Registers the services for meetings.</summary>
 public static class MeetingServiceCollectionExtensions
 {
-    /// <summary>Adds metrics, the migrations, the cleanup and BigBlueButton monitoring to a silo.</summary>
+    /// <summary>Adds metrics, the cleanup and BigBlueButton monitoring to a silo.</summary>
     /// <remarks>The host must register the options, the storage and <see cref="IBbbApi"/>.</remarks>
     internal static IServiceCollection AddMeetings(this IServiceCollection services)
     {
         services.TryAddSingleton<BbbServerProvider>();
         return services
             .AddSingleton<MeetingInstruments>()
-            .AddSingleton<MeetingListMigration>()
-            .AddHostedService(provider => provider.GetRequiredService<MeetingListMigration>())
-            .AddHostedService<MeetingRecordMigration>()
             .AddHostedService<MeetingCleanUp>()
             .AddHostedService<RecordingDeletionJob>()
             .AddHostedService<ServerWatch>()

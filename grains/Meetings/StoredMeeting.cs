@@ -14,13 +14,13 @@ internal sealed record StoredMeeting(
     DateTimeOffset Created,
     DateTimeOffset Updated,
     string Server,
+    ImmutableArray<string> UsedServers,
     ImmutableArray<MeetingParameter> CreateAnswer,
     DateTimeOffset? LastTimeRunning,
     DateTimeOffset? Closed = null,
     bool IsCancelled = false,
     int Revision = 0,
     MeetingDefinition? Original = null,
-    ImmutableArray<string>? UsedServers = null,
     DateTimeOffset? RecordingsExpiredUntil = null
 )
 {
@@ -29,17 +29,6 @@ internal sealed record StoredMeeting(
         this with
         {
             Server = server,
-            UsedServers = UsedServers is { } used && !used.Contains(server) ? used.Add(server) : UsedServers,
+            UsedServers = UsedServers.Contains(server) ? UsedServers : UsedServers.Add(server),
         };
-
-    /// <summary>Returns a copy whose conference was last seen running at the given time.</summary>
-    /// <remarks>
-    /// Version 0.1.0 tracked neither servers nor attendance. If its meeting has not run before, nothing was missed, so
-    /// the tracking starts here.
-    /// </remarks>
-    public StoredMeeting MarkRunning(DateTimeOffset? at)
-    {
-        var seen = this with { LastTimeRunning = at };
-        return UsedServers is null && LastTimeRunning is null ? seen with { UsedServers = [Server] } : seen;
-    }
 }

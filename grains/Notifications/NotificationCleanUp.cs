@@ -13,7 +13,6 @@ internal sealed class NotificationCleanUp(
     DeliveryStore deliveries,
     GroupStore groups,
     PushUserStore users,
-    PushUserMigration migration,
     RetentionPeriods periods,
     JobScheduler scheduler,
     TimeProvider time,
@@ -48,32 +47,20 @@ internal sealed class NotificationCleanUp(
     private async Task DeleteOldMessagesAsync(CancellationToken cancellationToken)
     {
         // Delete deliveries first, then notifications, and last the messages that hold their content.
-        if (await periods.GetCutoffAsync(NotificationRetention.Deliveries, cancellationToken) is { } queued)
-        {
-            await Tables.DeleteInBatchesAsync(limit => deliveries.DeleteOldAsync(queued, limit, cancellationToken));
-        }
+        var queued = await periods.GetCutoffAsync(NotificationRetention.Deliveries, cancellationToken);
+        await Tables.DeleteInBatchesAsync(limit => deliveries.DeleteOldAsync(queued, limit, cancellationToken));
 
-        if (await periods.GetCutoffAsync(NotificationRetention.Notifications, cancellationToken) is { } sent)
-        {
-            await Tables.DeleteInBatchesAsync(limit => notifications.DeleteOldAsync(sent, limit, cancellationToken));
-            await Tables.DeleteInBatchesAsync(limit => messages.DeleteOldAsync(sent, limit, cancellationToken));
-        }
+        var sent = await periods.GetCutoffAsync(NotificationRetention.Notifications, cancellationToken);
+        await Tables.DeleteInBatchesAsync(limit => notifications.DeleteOldAsync(sent, limit, cancellationToken));
+        await Tables.DeleteInBatchesAsync(limit => messages.DeleteOldAsync(sent, limit, cancellationToken));
     }
 
     private async Task DeleteInactiveUsersAndMembersAsync(CancellationToken cancellationToken)
     {
-        // Both rules need the list of users. Without it, the users of version 0.1.0 would lose their memberships.
-        await migration.RunAsync(cancellationToken);
-        if (await periods.GetCutoffAsync(NotificationRetention.GroupMembers, cancellationToken) is { } added)
-        {
-            await Tables.DeleteInBatchesAsync(limit => groups.DeleteUnusedAsync(added, limit, cancellationToken));
-        }
+        var added = await periods.GetCutoffAsync(NotificationRetention.GroupMembers, cancellationToken);
+        await Tables.DeleteInBatchesAsync(limit => groups.DeleteUnusedAsync(added, limit, cancellationToken));
 
-        if (await periods.GetCutoffAsync(NotificationRetention.Users, cancellationToken) is not { } cutoff)
-        {
-            return;
-        }
-
+        var cutoff = await periods.GetCutoffAsync(NotificationRetention.Users, cancellationToken);
         await KeysetPaging.FanOutAsync(
             KeysetPaging.ReadAsync<UserActivity>(last => users.ListInactiveAsync(cutoff, last, cancellationToken)),
             FanOut.DefaultLimit,

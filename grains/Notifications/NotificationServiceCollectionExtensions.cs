@@ -38,7 +38,6 @@ public static class NotificationServiceCollectionExtensions
             .AddSingleton<DeliveryStore>()
             .AddSingleton<GroupStore>()
             .AddSingleton<PushUserStore>()
-            .AddSingleton<PushUserMigration>()
             .AddSingleton<UserDataStore>()
             .AddSingleton<IPersonalDataHandler, NotificationUserHandler>()
             .AddSingleton(NotificationRetention.Notifications)

@@ -5,11 +5,6 @@ namespace Actors.Operations;
 /// </summary>
 public static class Findings
 {
-    /// <summary>
-    /// The language code of <see cref="TranslatedText.Fr"/>. Version 0.1.0 sends only English and French.
-    /// </summary>
-    private const string LegacyLanguage = "fr";
-
     /// <summary>Creates a finding. <see cref="Finding"/> describes the parameters.</summary>
     public static Finding Create(
         string subject,
@@ -20,24 +15,14 @@ public static class Findings
     ) => new(subject, level, TranslateAll(message), remedy is null ? null : TranslateAll(remedy), detail);
 
     /// <summary>Returns the text in the given language, or in English if it has no such translation.</summary>
-    public static string GetText(this TranslatedText text, Language language)
-    {
-        if (text.Translations is not { } translations)
-        {
-            return language.Code == LegacyLanguage ? text.Fr : text.En;
-        }
-
-        return translations.FirstOrDefault(translation => translation.Language == language.Code)?.Text ?? text.En;
-    }
+    public static string GetText(this TranslatedText text, Language language) =>
+        text.Translations.FirstOrDefault(translation => translation.Language == language.Code)?.Text ?? text.En;
 
     private static TranslatedText TranslateAll(LocalizableText text)
     {
         var translations = Languages
             .All.Select(language => new TextTranslation(language.Code, language.Translate(text)))
             .ToImmutableArray();
-        return new(Language.English.Translate(text), Languages.Choose([LegacyLanguage]).Translate(text))
-        {
-            Translations = translations,
-        };
+        return new(Language.English.Translate(text), Languages.Choose(["fr"]).Translate(text), translations);
     }
 }

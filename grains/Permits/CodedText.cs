@@ -2,8 +2,7 @@ namespace Actors.Permits;
 
 /// <summary>
 /// Encodes an error as a code and its arguments, so that it can be stored now and translated when it is shown. The
-/// format is a JSON array of strings, such as <c>["NotAList","champs"]</c>. The columns that hold it can also hold
-/// French sentences from version 0.1.0 (see <see cref="LegacyTexts"/>).
+/// format is a JSON array of strings, such as <c>["NotAList","champs"]</c>.
 /// </summary>
 internal static class CodedText
 {

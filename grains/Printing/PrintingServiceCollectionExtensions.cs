@@ -13,7 +13,7 @@ internal static class PrintingServiceCollectionExtensions
             .AddSingleton<MemberCleanUp>()
             .AddHostedService<FileCleanUp>()
             .AddHostedService<BadgeDispatcherActivator>()
-            .AddHostedService<PrintBackfill>();
+            .AddHostedService<PrintFileListRepair>();
 
     /// <summary>
     /// Adds the printing stores, which both silos and API processes need. Call it after registering the database.
@@ -25,7 +25,6 @@ internal static class PrintingServiceCollectionExtensions
             .AddSingleton<PrintLog>()
             .AddSingleton<StorageUsageStore>()
             .AddSingleton<FileExpiryStore>()
-            .AddSingleton<FileExpiryMigration>()
             .AddSingleton<PrintFileList>()
             .AddSingleton<QuotaStore>()
             .AddSingleton<GuestStore>()

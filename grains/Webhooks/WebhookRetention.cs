@@ -13,9 +13,7 @@ internal sealed class WebhookRetention(
 {
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
-        if (await periods.GetCutoffAsync(WebhookRetentionRules.Deliveries, cancellationToken) is { } cutoff)
-        {
-            await Tables.DeleteInBatchesAsync(limit => queue.DeleteExpiredAsync(cutoff, limit, cancellationToken));
-        }
+        var cutoff = await periods.GetCutoffAsync(WebhookRetentionRules.Deliveries, cancellationToken);
+        await Tables.DeleteInBatchesAsync(limit => queue.DeleteExpiredAsync(cutoff, limit, cancellationToken));
     }
 }

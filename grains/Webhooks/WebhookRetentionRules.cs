@@ -16,13 +16,12 @@ public static class WebhookRetentionRules
             // Retries take a little more than a day.
             Minimum = TimeSpan.FromDays(2),
             Setting = "Webhooks:Retention",
-            WasAlwaysApplied = true,
         };
 
     /// <summary>Returns for how many whole days deliveries are kept.</summary>
     public static async Task<int> GetDaysAsync(RetentionPeriods periods, CancellationToken cancellationToken)
     {
         var period = await periods.GetAsync(Deliveries, cancellationToken);
-        return (period ?? Deliveries.Default).Days;
+        return period.Days;
     }
 }

@@ -77,8 +77,7 @@ internal static partial class ClusterHosting
         });
         silo.AddStartupTask(CheckClockAsync, ServiceLifecycleStage.RuntimeInitialize + 1);
         silo.AddStartupTask(ConnectToMembersAsync, ServiceLifecycleStage.RuntimeGrainServices + 1);
-        silo.AddIncomingGrainCallFilter<OutageCallFilter>();
-        silo.AddOutgoingGrainCallFilter<OutageCallFilter>();
+        silo.AddOutgoingGrainCallFilter<ExpiredCallFilter>();
         silo.AddGrainService<DatabaseWitness>();
         silo.Services.AddSingleton<DatabaseWitnessClient>();
         silo.Services.AddSingleton<DatabaseIsolationMonitor>();
@@ -123,7 +122,7 @@ internal static partial class ClusterHosting
         client.Services.AddSingleton<ILifecycleParticipant<IClusterClientLifecycle>>(services =>
             services.GetRequiredService<ClientStartupFilter>()
         );
-        client.AddOutgoingGrainCallFilter<OutageCallFilter>();
+        client.AddOutgoingGrainCallFilter<ExpiredCallFilter>();
         client.AddOutgoingGrainCallFilter<CallRetryFilter>();
         client.Services.AddSingleton<IOutgoingGrainCallFilter>(services =>
             services.GetRequiredService<SiloLossMonitor>()

@@ -65,8 +65,6 @@ internal sealed class OutageAwareGrainStorage(IGrainStorage storage, OrleansData
             (database.Source as NpgsqlDataSource)?.Clear();
         }
 
-        // Throw a plain IOException. Orleans wraps it and may send it to a process of an older version, which cannot
-        // deserialize newer exception types.
-        return OutageCallFilter.ToPlainIOException(PostgresFailure.ToIOException(exception));
+        return PostgresFailure.ToIOException(exception);
     }
 }

@@ -17,9 +17,7 @@ internal sealed class AuditRetention(
 {
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
-        if (await periods.GetCutoffAsync(SharedRetention.AuditLog, cancellationToken) is { } cutoff)
-        {
-            await store.DeleteBeforeAsync(cutoff, cancellationToken);
-        }
+        var cutoff = await periods.GetCutoffAsync(SharedRetention.AuditLog, cancellationToken);
+        await store.DeleteBeforeAsync(cutoff, cancellationToken);
     }
 }

@@ -2,7 +2,7 @@ namespace Actors.Api.Auth;
 
 /// <summary>
 /// Formats and parses scopes that are limited to a campaign, such as <c>tally.read@gala</c>. Code that ignores the
-/// limit, including version 0.1.0, does not recognise such a scope and therefore denies access.
+/// limit does not recognise such a scope and therefore denies access.
 /// </summary>
 internal static class CampaignScopes
 {

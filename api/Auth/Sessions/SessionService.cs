@@ -203,9 +203,15 @@ internal sealed partial class SessionService(
         session.Roles is { } roles ? RoleAssignments.GetScopes(roles, time.GetUtcNow()) : [.. session.Scopes];
 
     private StaffSession CreateSession(HttpContext http, Caller caller) =>
-        new(TokenSecret.CreateId(), caller.Id, caller.Name, caller.Scopes, time.GetUtcNow() + s_maxSessionLifetime)
+        new(
+            TokenSecret.CreateId(),
+            caller.Id,
+            caller.Name,
+            caller.Scopes,
+            time.GetUtcNow() + s_maxSessionLifetime,
+            IdleExpiresAt: time.GetUtcNow() + options.IdleTimeout
+        )
         {
-            IdleExpiresAt = time.GetUtcNow() + options.IdleTimeout,
             Address = http.Connection.RemoteIpAddress?.ToString(),
             Browser = BrowserNames.Describe(http.Request.Headers.UserAgent.ToString()),
         };

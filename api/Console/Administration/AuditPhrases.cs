@@ -105,7 +105,6 @@ internal static class AuditPhrases
         ),
         new(Translatable("Checked an erasure"), "GetErasureStatus", "POST /api/privacy/erasures/status"),
         new(Translatable("Changed retention periods"), "ChangeRetention", "PUT /api/privacy/retention"),
-        new(Translatable("Confirmed retention periods"), "ConfirmRetention", "POST /api/privacy/retention/confirm"),
         // Events.
         new(Translatable("Created an event"), "CreateCampaign", "POST /api/campaigns"),
         new(

@@ -124,10 +124,7 @@ internal sealed partial class PrintMailbox(
     /// <summary>Deletes the emails whose retention period has ended, except those that await processing.</summary>
     private async Task DeleteOldMailsAsync(IMailFolder inbox, CancellationToken cancellationToken)
     {
-        if (await retention.GetCutoffAsync(PrintRetention.Mailbox, cancellationToken) is not { } cutoff)
-        {
-            return;
-        }
+        var cutoff = await retention.GetCutoffAsync(PrintRetention.Mailbox, cancellationToken);
 
         // Use the arrival date, because a sender chooses the Date header. IMAP compares whole days.
         var query = SearchQuery.DeliveredBefore(cutoff.UtcDateTime).And(SearchQuery.Seen.Or(SearchQuery.Deleted));

@@ -35,14 +35,6 @@ public sealed class BbbServerSet
                 .Select(server => server.Name),
         ];
 
-    /// <summary>Returns the names of the servers that can have recordings of a meeting, even if removed.</summary>
-    /// <param name="used">The servers that have hosted the meeting, or null to assume its whole pool.</param>
-    public IReadOnlyList<string> GetPastHosts(string slug, string current, ImmutableArray<string>? used)
-    {
-        var others = used is { } known ? known.AsEnumerable() : GetServerNames(slug);
-        return [.. others.Prepend(current).Distinct()];
-    }
-
     /// <summary>Returns the pools that contain a server, or the server's own name if it is in no pool.</summary>
     public IReadOnlyList<string> GetSlugs(string name)
     {

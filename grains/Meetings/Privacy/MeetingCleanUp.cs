@@ -20,15 +20,10 @@ internal sealed class MeetingCleanUp(
 
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
-        if (await retention.GetCutoffAsync(MeetingRetention.Meetings, cancellationToken) is not { } cutoff)
-        {
-            return;
-        }
-
+        var cutoff = await retention.GetCutoffAsync(MeetingRetention.Meetings, cancellationToken);
         var unusedCutoff = await retention.GetCutoffAsync(MeetingRetention.UnusedMeetings, cancellationToken);
-        var createdCutoff = unusedCutoff ?? DateTimeOffset.UnixEpoch;
         var calls = new FanOut(MaxConcurrency);
-        var page = await list.ListOldAsync(cutoff, createdCutoff, after: 0, cancellationToken);
+        var page = await list.ListOldAsync(cutoff, unusedCutoff, after: 0, cancellationToken);
         while (!page.IsEmpty)
         {
             await calls.RunAsync(
@@ -36,7 +31,7 @@ internal sealed class MeetingCleanUp(
                 meeting => grains.GetMeetingGrain(meeting.Guid).DeleteIfExpiredAsync(),
                 cancellationToken
             );
-            page = await list.ListOldAsync(cutoff, createdCutoff, page[^1].Number, cancellationToken);
+            page = await list.ListOldAsync(cutoff, unusedCutoff, page[^1].Number, cancellationToken);
         }
 
         calls.GetCountOrThrow();

@@ -17,7 +17,6 @@ public static class MeetingRetention
         )
         {
             Setting = "Bbb:KeepFor",
-            WasAlwaysApplied = true,
         };
 
     public static RetentionRule UnusedMeetings { get; } =

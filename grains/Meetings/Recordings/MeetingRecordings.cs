@@ -12,8 +12,7 @@ public sealed class MeetingRecordings(IBbbApi bbb, BbbServerProvider servers)
     )
     {
         var pool = await servers.ReadAsync(cancellationToken);
-        var hosts = pool.GetPastHosts(meeting.Content.Slug, meeting.Server, meeting.UsedServers)
-            .Where(pool.All.ContainsKey);
+        var hosts = meeting.UsedServers.Where(pool.All.ContainsKey);
         var lists = await Task.WhenAll(
             hosts.Select(server =>
                 server == downServer

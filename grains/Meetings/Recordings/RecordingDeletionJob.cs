@@ -1,5 +1,3 @@
-using Actors.Privacy;
-
 namespace Actors.Meetings;
 
 /// <summary>Deletes the recordings of erased and expired meetings, and retries until each server has done so.</summary>
@@ -7,7 +5,6 @@ namespace Actors.Meetings;
 internal sealed class RecordingDeletionJob(
     RecordingDeletionQueue queue,
     BbbServerProvider servers,
-    RetentionPeriods retention,
     SkippedItemTracker skipped,
     JobScheduler scheduler,
     TimeProvider time,
@@ -28,8 +25,6 @@ internal sealed class RecordingDeletionJob(
             return;
         }
 
-        // Version 0.1.0 deleted expired meetings but kept their recordings, so an upgrade must not delete them unasked.
-        var onlyErasures = await retention.GetConfirmedAtAsync(cancellationToken) is null;
         var pool = await servers.ReadAsync(cancellationToken);
         await FanOut.RunAndCountAsync(names, MaxConcurrentServers, ProcessServerAsync, cancellationToken);
 
@@ -37,7 +32,7 @@ internal sealed class RecordingDeletionJob(
         {
             // The deletions of a removed server wait until it is added again. Only erasures warrant a warning.
             var isRemoved = !pool.All.ContainsKey(server);
-            var due = await queue.ListDueAsync(server, Time.GetUtcNow(), onlyErasures || isRemoved, cancellationToken);
+            var due = await queue.ListDueAsync(server, Time.GetUtcNow(), onlyErasures: isRemoved, cancellationToken);
             foreach (var deletion in due)
             {
                 if (isRemoved)

@@ -41,7 +41,7 @@ public sealed class RecordingDeletionQueue(Tables tables) : IErasedRecordings
         );
 
     /// <summary>Adds deletions. One that is already queued for the same meeting and server is widened.</summary>
-    /// <param name="isErasure">Whether the deletions run even while the retention periods await confirmation.</param>
+    /// <param name="isErasure">Whether an erasure waits for the deletions. They then run first.</param>
     internal async Task AddAsync(
         IEnumerable<RecordingDeletion> deletions,
         bool isErasure,

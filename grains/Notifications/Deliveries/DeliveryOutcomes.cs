@@ -7,20 +7,16 @@ internal static class DeliveryOutcomes
     /// Returns the outcome of a notification on each device. If the user had no devices, returns a single entry whose
     /// device is null.
     /// </summary>
-    /// <param name="devices">
-    /// The devices that the user had when notified. Null if the notification was stored by an older version of Actors.
-    /// </param>
+    /// <param name="devices">The devices that the user had when notified.</param>
     /// <param name="readAt">When the user acknowledged or dismissed the notification, or null.</param>
     public static IReadOnlyList<DevicePushOutcome> GetDeviceOutcomes(
-        IReadOnlyList<NotifiedDevice>? devices,
+        IReadOnlyList<NotifiedDevice> devices,
         IEnumerable<DeliveryDetails> deliveries,
         DateTimeOffset? readAt
     )
     {
-        var knownDevices = devices
-            ?? deliveries.Select(delivery => new NotifiedDevice(delivery.Info.Device, delivery.PushServiceOrigin));
         var outcomes = new List<DevicePushOutcome>();
-        foreach (var device in knownDevices)
+        foreach (var device in devices)
         {
             var delivery = deliveries.FirstOrDefault(candidate => candidate.Info.Device == device.Id);
             outcomes.Add(
@@ -30,7 +26,7 @@ internal static class DeliveryOutcomes
 
         if (outcomes.Count == 0)
         {
-            outcomes.Add(new(Device: null, devices is null ? PushFate.Unknown : PushFate.NoDevice));
+            outcomes.Add(new(Device: null, PushFate.NoDevice));
         }
 
         return outcomes;

@@ -270,8 +270,8 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
         );
 
     /// <summary>
-    /// Returns up to 1,000 devices whose push endpoint is registered to more than one user. Such duplicates were
-    /// created by earlier versions of Actors.
+    /// Returns up to 1,000 devices whose push endpoint is registered to more than one user. A crash during a
+    /// subscription can leave the former owner's device.
     /// </summary>
     internal ValueTask<ImmutableArray<(string User, string Device, string Endpoint)>> ListSharedDevicesAsync(
         CancellationToken cancellationToken

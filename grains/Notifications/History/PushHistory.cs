@@ -20,7 +20,6 @@ public sealed class PushHistory(Tables tables)
 
     public async Task<ListPage<ListedMessage>> ListMessagesAsync(ListQuery query, CancellationToken cancellationToken)
     {
-        await BackfillSearchColumnsAsync(cancellationToken);
         var list = new ListSql(MessageColumns, "push_message m", "m.created DESC, m.id DESC")
         {
             NameSearchSql = "m.search_key",
@@ -38,7 +37,6 @@ public sealed class PushHistory(Tables tables)
 
     public async Task<MessageReport?> FindMessageAsync(string reference, CancellationToken cancellationToken)
     {
-        await BackfillSearchColumnsAsync(cancellationToken);
         const string Count = "SELECT count(*) FROM push_delivery d WHERE d.message = m.id AND d.kind = 0 AND d.state";
         return await tables.FindAsync(
             $"""
@@ -178,7 +176,6 @@ public sealed class PushHistory(Tables tables)
         CancellationToken cancellationToken
     )
     {
-        await BackfillSearchColumnsAsync(cancellationToken);
         var page = await tables.PageAsync<RecipientOutcomeRow>(list, query, parameters, cancellationToken);
         var deliveries = await tables.ListAsync(
             $"""
@@ -195,53 +192,12 @@ public sealed class PushHistory(Tables tables)
             row.ToMessage(),
             row.MarkedAt,
             DeliveryOutcomes.GetDeviceOutcomes(
-                ColumnTypes.FromJsonOrNull<NotifiedDevice[]>(row.Devices),
+                ColumnTypes.FromJson<NotifiedDevice[]>(row.Devices),
                 byNotification[row.Notification],
                 row.MarkedAt
             )
         ));
     }
-
-    /// <summary>
-    /// Fills in the <c>reference</c> and <c>search_key</c> columns of messages that were stored before those columns
-    /// existed.
-    /// </summary>
-    private async Task BackfillSearchColumnsAsync(CancellationToken cancellationToken)
-    {
-        while (true)
-        {
-            var rows = await tables.ListAsync(
-                "SELECT id, content FROM push_message WHERE reference IS NULL LIMIT 500",
-                parameters: null,
-                (ContentRow row) =>
-                    new
-                    {
-                        message = row.Id,
-                        hash = GetMessageReference(row.Id),
-                        words = GetSearchKey(NotificationContentCodec.Decode(row.Content)),
-                    },
-                cancellationToken
-            );
-            if (rows.IsEmpty)
-            {
-                return;
-            }
-
-            await tables.WriteAsync(
-                $"""
-                UPDATE push_message SET reference = item.hash, search_key = item.words
-                FROM {tables.JsonRowsSql(
-                    "@rows",
-                    "message text, hash text, words text"
-                )} WHERE push_message.id = item.message
-                """,
-                new { rows = ColumnTypes.ToJson(rows) },
-                cancellationToken
-            );
-        }
-    }
-
-    private sealed record ContentRow(string Id, byte[] Content);
 
     private sealed record CountRow(string Id, long Amount);
 
@@ -309,7 +265,7 @@ public sealed class PushHistory(Tables tables)
 
         public required DateTimeOffset? MarkedAt { get; init; }
 
-        public required string? Devices { get; init; }
+        public required string Devices { get; init; }
     }
 
     private sealed record DeliveryRow : DeliveryInfoRow

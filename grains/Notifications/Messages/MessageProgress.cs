@@ -6,6 +6,6 @@ namespace Actors.Notifications;
 /// </param>
 /// <param name="Last">
 /// The ID of the last recipient processed, after which a message to a group resumes. Null for other messages and for
-/// finished ones, unless version 0.1.0 stored it.
+/// finished ones.
 /// </param>
 internal sealed record MessageProgress(int Notified, string? Last, bool IsDone);

@@ -16,7 +16,6 @@ public static class NotificationRetention
         )
         {
             Setting = "Push:KeepNotifications",
-            WasAlwaysApplied = true,
         };
 
     public static RetentionRule Deliveries { get; } =
@@ -30,7 +29,6 @@ public static class NotificationRetention
         )
         {
             Setting = "Push:KeepDeliveries",
-            WasAlwaysApplied = true,
         };
 
     public static RetentionRule Users { get; } =

@@ -1,12 +1,10 @@
-using System.Runtime.CompilerServices;
 using Actors.Privacy;
 using Actors.Webhooks;
 
 namespace Actors.Notifications;
 
 /// <summary>Finds, exports and erases a recipient of notifications, by the ID that the portal chose.</summary>
-internal sealed class NotificationUserHandler(IGrainFactory grains, UserDataStore data, PushUserMigration migration)
-    : IPersonalDataHandler
+internal sealed class NotificationUserHandler(IGrainFactory grains, UserDataStore data) : IPersonalDataHandler
 {
     private const int MaxUserIdLength = 128;
 
@@ -125,15 +123,8 @@ internal sealed class NotificationUserHandler(IGrainFactory grains, UserDataStor
             && await grains.GetUserGrain(id).EraseAsync().WaitAsync(cancellationToken);
     }
 
-    public async IAsyncEnumerable<string> ListIdsAsync([EnumeratorCancellation] CancellationToken cancellationToken)
-    {
-        // The restored backup may come from version 0.1.0.
-        await migration.RunAsync(cancellationToken);
-        await foreach (var user in data.ListUsersAsync(cancellationToken))
-        {
-            yield return user;
-        }
-    }
+    public IAsyncEnumerable<string> ListIdsAsync(CancellationToken cancellationToken) =>
+        data.ListUsersAsync(cancellationToken);
 
     private static bool IsValidId(string id) => id.Length is > 0 and <= MaxUserIdLength && !id.Any(char.IsControl);
 }

@@ -175,7 +175,6 @@ internal sealed class UserDataStore(Tables tables, MessageStore messages)
         var resuming = await tables.WriteAsync<int>(
             """
             DELETE FROM push_group_member WHERE user_id = @user;
-            UPDATE push_message SET last = NULL WHERE last = @user AND (done OR group_id IS NULL);
             SELECT 1 FROM push_message WHERE last = @user LIMIT 1
             """,
             new { user },

@@ -49,7 +49,7 @@ internal sealed class NotificationStore(Tables tables)
                 notification.Created,
                 notification.ValidTo,
                 notification.ReplacementKey,
-                devices = notification.Devices is null ? null : ColumnTypes.ToJson(notification.Devices),
+                devices = ColumnTypes.ToJson(notification.Devices ?? []),
                 deliveries = DeliveryInsertSql.ToJson(deliveries),
             },
             cancellationToken

@@ -18,21 +18,6 @@ internal sealed class PushUserStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Adds the users who are not listed yet.</summary>
-    public async Task AddMissingAsync(
-        IEnumerable<string> users,
-        DateTimeOffset at,
-        CancellationToken cancellationToken
-    ) =>
-        await tables.WriteAsync(
-            $"""
-            INSERT INTO push_user (user_id, active_at)
-            SELECT value, @at FROM {tables.JsonValuesSql("@users")} AS item WHERE true ON CONFLICT DO NOTHING
-            """,
-            new { users = JsonSerializer.Serialize(users), at },
-            cancellationToken
-        );
-
     public async ValueTask<DateTimeOffset?> FindLastActivityAsync(string user, CancellationToken cancellationToken) =>
         await tables.FindAsync<DateTimeOffset?>(
             "SELECT active_at FROM push_user WHERE user_id = @user",

@@ -63,7 +63,7 @@ public sealed class AlertStore(Tables tables)
                     (search.Group is null ? "1 = 1" : "group_id = @group")
                     + (search.Code is null ? "" : " AND code = @Code")
                     + BuildConditionSql(!search.Open, "closed")
-                    + BuildConditionSql(search.Handled, "coalesce(handled, false)")
+                    + BuildConditionSql(search.Handled, "handled")
                     + BuildConditionSql(search.Snoozed, "(NOT closed AND coalesce(snoozed_until, 0) > @now)"),
                 TextSearchSql = "key",
                 Sorts =
@@ -83,45 +83,6 @@ public sealed class AlertStore(Tables tables)
             (byte[] record) => DossierCodec.Decode<PermitAlert>(record),
             cancellationToken
         );
-
-    /// <summary>
-    /// Fills in the <c>handled</c> and <c>snoozed_until</c> columns of alerts that were stored before those columns
-    /// existed.
-    /// </summary>
-    internal async Task BackfillFilterColumnsAsync(CancellationToken cancellationToken)
-    {
-        const string Unfilled = "SELECT record FROM permit_alert WHERE handled IS NULL LIMIT @PageSize";
-        while (true)
-        {
-            var page = await tables.ListAsync(
-                Unfilled,
-                new { PageSize },
-                (byte[] record) => DossierCodec.Decode<PermitAlert>(record),
-                cancellationToken
-            );
-            if (page.IsEmpty)
-            {
-                return;
-            }
-
-            var rows = page.Select(alert => new
-            {
-                alert.Key,
-                alert.Code,
-                Done = alert.HandledAt is not null,
-                Wakes = ColumnTypes.ToTicks(alert.SnoozedUntil),
-            });
-            await tables.WriteAsync(
-                $"""
-                UPDATE permit_alert SET handled = item.done, snoozed_until = item.wakes
-                FROM {tables.JsonRowsSql("@rows", "key text, code smallint, done boolean, wakes bigint")}
-                WHERE permit_alert.key = item.key AND permit_alert.code = item.code AND handled IS NULL
-                """,
-                new { rows = ColumnTypes.ToJson(rows) },
-                cancellationToken
-            );
-        }
-    }
 
     /// <summary>Returns the number of open alerts per department id.</summary>
     internal async ValueTask<IReadOnlyDictionary<string, long>> CountOpenAsync(CancellationToken cancellationToken)

@@ -21,7 +21,7 @@ public static class AlertTexts
 
     /// <summary>Describes why an alert was closed. Returns null while it is open.</summary>
     public static LocalizableText? DescribeCloseReason(PermitAlert alert) =>
-        (alert.CloseReason ?? LegacyTexts.FindCloseReason(alert.ClosedBecause)) switch
+        alert.CloseReason switch
         {
             AlertCloseReason.DatesCorrected => Translatable("the permit dates were corrected"),
             AlertCloseReason.Answered => Translatable("a reply was sent"),
@@ -32,6 +32,6 @@ public static class AlertTexts
             AlertCloseReason.Refused => Translatable("the dossier was refused"),
             AlertCloseReason.Dismissed => Translatable("the dossier was dismissed"),
             AlertCloseReason.StateUnknown => Translatable("the dossier’s state is no longer known"),
-            _ => alert.ClosedBecause is { } text ? Verbatim(text) : null,
+            _ => null,
         };
 }

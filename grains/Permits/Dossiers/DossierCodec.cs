@@ -38,14 +38,5 @@ internal static class DossierCodec
     }
 
     /// <summary>Compares two dossiers by content. Record equality would compare their arrays by reference.</summary>
-    public static bool AreSame(Dossier one, Dossier other) =>
-        Encode(UpgradeFaults(one)).AsSpan().SequenceEqual(Encode(UpgradeFaults(other)));
-
-    // Version 0.1.0 stored faults as French sentences. Convert them to codes before comparing, so that the format alone
-    // does not make a dossier look changed.
-    private static Dossier UpgradeFaults(Dossier dossier) =>
-        dossier with
-        {
-            Faults = [.. dossier.Faults.Select(LegacyTexts.UpgradeFault)],
-        };
+    public static bool AreSame(Dossier one, Dossier other) => Encode(one).AsSpan().SequenceEqual(Encode(other));
 }

@@ -5,7 +5,7 @@ public static class DossierFaultTexts
 {
     /// <summary>Returns the message for an entry of <see cref="Dossier.Faults"/>, or the entry if unknown.</summary>
     public static LocalizableText Describe(string stored) =>
-        CodedText.Decode<DossierFault>(LegacyTexts.UpgradeFault(stored)) switch
+        CodedText.Decode<DossierFault>(stored) switch
         {
             (DossierFault.NotAnObject, [var name]) => Translatable("{property} is not an object", name),
             (DossierFault.NotAList, [var name]) => Translatable("{property} is not a list", name),

@@ -13,7 +13,6 @@ internal sealed partial class DossierGrain(
     PermitStore permits,
     ErasureStore erasures,
     CertificateEraser certificates,
-    AttendeeErasures attendeeErasures,
     AlertRules rules,
     WorkCalendar calendar,
     IPermitMailer mails,
@@ -378,15 +377,7 @@ internal sealed partial class DossierGrain(
     private async Task RevokeCertificateAsync(DossierCertificate certificate)
     {
         await GrainFactory.GetAttendeeGrain(certificate.Id).RevokeAsync(certificate.Campaign);
-        try
-        {
-            await certificates.EraseAsync(certificate.Campaign, certificate.Id, revoke: true, CancellationToken.None);
-        }
-        catch (Exception exception) when (exception is not OutOfMemoryException)
-        {
-            // A silo of version 0.1.0 can revoke a certificate, but not erase it. The erasure job retries until it can.
-            await attendeeErasures.RequestAsync(certificate.Campaign, certificate.Id, CancellationToken.None);
-        }
+        await certificates.EraseAsync(certificate.Campaign, certificate.Id, revoke: true, CancellationToken.None);
     }
 
     /// <summary>Applies the alert rules at the current time. Returns the same instance if nothing changed.</summary>

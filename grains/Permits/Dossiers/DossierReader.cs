@@ -91,7 +91,7 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
         };
         foreach (var fault in FindMissingValues(dossier))
         {
-            // Without an argument, the fault names the default field. Version 0.1.0 stored it that way.
+            // Without an argument, the fault names the default field.
             if (fault is DossierFault.BirthDateMissing && mapping.BirthDate is { Label: not BirthDateLabel } birthDate)
             {
                 faults.Add(fault, birthDate.Label);

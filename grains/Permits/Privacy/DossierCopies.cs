@@ -4,7 +4,7 @@ using Actors.Webhooks;
 namespace Actors.Permits;
 
 /// <summary>Finds the places that mention a dossier by its key, and removes the key from those of permits.</summary>
-internal sealed class DossierCopies(IGrainFactory grains, ReportStore reports, ScheduleRunStore runs)
+internal sealed class DossierCopies(IGrainFactory grains, ReportStore reports)
 {
     /// <summary>Returns the traces in emails and webhooks. Call it before <see cref="RemoveAsync"/>.</summary>
     public async Task<RecordTraces> FindTracesAsync(string key, CancellationToken cancellationToken)
@@ -23,7 +23,7 @@ internal sealed class DossierCopies(IGrainFactory grains, ReportStore reports, S
         };
     }
 
-    /// <summary>Removes the key of a dossier that no longer exists from reports and from the errors of runs.</summary>
+    /// <summary>Removes the key of a dossier that no longer exists from reports.</summary>
     public async Task RemoveAsync(string key, CancellationToken cancellationToken)
     {
         // Search all reports, because an earlier version of the dossier may have had another month or department.
@@ -35,7 +35,5 @@ internal sealed class DossierCopies(IGrainFactory grains, ReportStore reports, S
                 await grain.RemoveMissingKeysAsync().WaitAsync(cancellationToken);
             }
         }
-
-        await runs.RemoveKeyFromErrorsAsync(key, cancellationToken);
     }
 }

@@ -99,7 +99,7 @@ internal sealed class DossierHandler(
 
     /// <summary>
     /// Erases every certificate that names the dossier. The dossier knows only its current one, but staff can replace
-    /// a certificate, and version 0.1.0 revoked certificates without removing their data.
+    /// a certificate.
     /// </summary>
     private async Task EraseCertificatesAsync(string key, CancellationToken cancellationToken)
     {
@@ -112,9 +112,6 @@ internal sealed class DossierHandler(
             var certificate = await grains.GetCertificateGrain(id).GetAsync().WaitAsync(cancellationToken);
             if (certificate is not null && certificate.Metadata.Contains(reference))
             {
-                // Revoke first, because a silo of version 0.1.0 can do that, but cannot erase.
-                await grains.GetCertificateGrain(id).RevokeAsync(certificate.Campaign).WaitAsync(cancellationToken);
-
                 // The attendee's own erasure removes the certificate's copies, such as its webhook deliveries.
                 await attendeeErasures.RequestAsync(certificate.Campaign, id, cancellationToken);
                 await certificates.EraseAsync(certificate.Campaign, id, revoke: true, cancellationToken);

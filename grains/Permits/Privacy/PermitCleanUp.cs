@@ -34,27 +34,20 @@ internal sealed class PermitCleanUp(
 
     private async Task DeleteOldLogsAsync(CancellationToken cancellationToken)
     {
-        if (await periods.GetCutoffAsync(PermitRetention.Lookups, cancellationToken) is { } checkedAt)
-        {
-            await Tables.DeleteInBatchesAsync(limit =>
-                permits.DeleteOldLookupsAsync(checkedAt, limit, cancellationToken)
-            );
-        }
+        var checkedAt = await periods.GetCutoffAsync(PermitRetention.Lookups, cancellationToken);
+        await Tables.DeleteInBatchesAsync(limit => permits.DeleteOldLookupsAsync(checkedAt, limit, cancellationToken));
 
-        if (await periods.GetCutoffAsync(PermitRetention.Runs, cancellationToken) is { } startedAt)
-        {
-            await Tables.DeleteInBatchesAsync(limit => runs.DeleteOldAsync(startedAt, limit, cancellationToken));
-        }
+        var startedAt = await periods.GetCutoffAsync(PermitRetention.Runs, cancellationToken);
+        await Tables.DeleteInBatchesAsync(limit => runs.DeleteOldAsync(startedAt, limit, cancellationToken));
     }
 
     private async Task ExpireDossiersAsync(CancellationToken cancellationToken)
     {
-        var never = DateTimeOffset.MinValue;
         var cutoffs = new DossierCutoffs(
             Time.GetUtcNow() - s_gracePeriod,
-            await periods.GetCutoffAsync(PermitRetention.OpenDossiers, cancellationToken) ?? never,
-            await periods.GetCutoffAsync(PermitRetention.DecidedDossiers, cancellationToken) ?? never,
-            await periods.GetCutoffAsync(PermitRetention.IntroductionPermits, cancellationToken) ?? never
+            await periods.GetCutoffAsync(PermitRetention.OpenDossiers, cancellationToken),
+            await periods.GetCutoffAsync(PermitRetention.DecidedDossiers, cancellationToken),
+            await periods.GetCutoffAsync(PermitRetention.IntroductionPermits, cancellationToken)
         );
         await KeysetPaging.FanOutAsync(
             dossiers.ReadExpiredPagesAsync(cutoffs, cancellationToken),
@@ -72,11 +65,6 @@ internal sealed class PermitCleanUp(
     /// <summary>Removes the keys of expired dossiers, and of those that the source has deleted.</summary>
     private async Task RemoveMissingKeysFromReportsAsync(CancellationToken cancellationToken)
     {
-        if (await periods.GetAsync(PermitRetention.DecidedDossiers, cancellationToken) is null)
-        {
-            return;
-        }
-
         var outdated = new List<ReportKey>();
         await foreach (var report in reports.ReadAllAsync(cancellationToken))
         {

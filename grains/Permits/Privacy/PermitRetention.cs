@@ -53,7 +53,6 @@ public static class PermitRetention
         )
         {
             Setting = "Permits:KeepLookups",
-            WasAlwaysApplied = true,
         };
 
     public static RetentionRule Runs { get; } =
@@ -64,8 +63,5 @@ public static class PermitRetention
                 "The record of a run is deleted with its error message. The period starts when the run begins."
             ),
             TimeSpan.FromDays(365)
-        )
-        {
-            WasAlwaysApplied = true,
-        };
+        );
 }

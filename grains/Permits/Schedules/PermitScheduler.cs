@@ -4,7 +4,6 @@ namespace Actors.Permits;
 internal sealed class PermitScheduler(
     IGrainFactory grains,
     DossierStore dossiers,
-    AlertStore alerts,
     JobScheduler scheduler,
     TimeProvider time,
     ILogger<PermitScheduler> logger
@@ -17,11 +16,7 @@ internal sealed class PermitScheduler(
 
     protected override Task RunOnceAsync(CancellationToken cancellationToken) =>
         FanOut.RunStepsAsync(
-            [
-                () => WakeSchedulesAsync(cancellationToken),
-                () => EvaluateDueDossiersAsync(cancellationToken),
-                () => alerts.BackfillFilterColumnsAsync(cancellationToken),
-            ],
+            [() => WakeSchedulesAsync(cancellationToken), () => EvaluateDueDossiersAsync(cancellationToken)],
             cancellationToken
         );
 

@@ -7,7 +7,7 @@ public static class RunErrorTexts
     /// Returns the message for a <see cref="ScheduleRun.Error"/>. A plain exception message is returned unchanged.
     /// </summary>
     public static LocalizableText Describe(string stored) =>
-        CodedText.Decode<RunError>(LegacyTexts.UpgradeRunError(stored)) switch
+        CodedText.Decode<RunError>(stored) switch
         {
             (RunError.Interrupted, _) => Translatable("The process stopped. The job was restarted."),
             (RunError.Unexpected, [var type]) => Translatable("Unexpected error ({type}). See the server log.", type),

@@ -31,14 +31,6 @@ public sealed class ScheduleRunStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Removes a dossier's key from error messages. Version 0.1.0 stored it if a call timed out.</summary>
-    internal async ValueTask RemoveKeyFromErrorsAsync(string key, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
-            "UPDATE permit_run SET error = replace(error, @key, '') WHERE replace(error, @key, '') <> error",
-            new { key },
-            cancellationToken
-        );
-
     /// <summary>
     /// Deletes up to <paramref name="limit"/> runs that started earlier than <paramref name="before"/>, and returns how
     /// many were deleted.

@@ -52,7 +52,8 @@ public sealed record BadgeJob(
             Sheets: 1,
             Owner: null,
             Print: Id,
-            Name: ""
+            Name: "",
+            ExpiresAt: null
         );
         return new QueuePrintJob(Id, Token: null, [file]);
     }

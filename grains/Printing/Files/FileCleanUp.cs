@@ -11,7 +11,6 @@ namespace Actors.Printing;
 /// </remarks>
 internal sealed partial class FileCleanUp(
     FileExpiryStore expiries,
-    FileExpiryMigration migration,
     IFileStore files,
     PrintFileList fileList,
     StorageUsageStore usage,
@@ -33,7 +32,6 @@ internal sealed partial class FileCleanUp(
     protected override Task RunOnceAsync(CancellationToken cancellationToken) =>
         FanOut.RunStepsAsync(
             [
-                () => migration.RunAsync(cancellationToken),
                 () => DeleteExpiredFilesAsync(cancellationToken),
                 () => fileList.DeleteExpiredAsync(cancellationToken),
                 () => usage.DeleteExpiredAsync(cancellationToken),
@@ -63,10 +61,7 @@ internal sealed partial class FileCleanUp(
     /// <summary>Deletes the jobs and the content that have outlived their files.</summary>
     private async Task DeleteLeftoversAsync(CancellationToken cancellationToken)
     {
-        if (await retention.GetCutoffAsync(PrintRetention.Files, cancellationToken) is not { } cutoff)
-        {
-            return;
-        }
+        var cutoff = await retention.GetCutoffAsync(PrintRetention.Files, cancellationToken);
 
         // A file keeps its expiry time when the period is shortened, so it can be older than the cutoff.
         var oldestFile = await expiries.FindOldestCreationAsync(cancellationToken) ?? DateTimeOffset.MaxValue;

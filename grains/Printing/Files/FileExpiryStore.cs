@@ -8,8 +8,6 @@ namespace Actors.Printing;
 /// </remarks>
 public sealed class FileExpiryStore(Tables tables, TimeProvider time)
 {
-    private const string Columns = "pin text, expires_at bigint, member bigint";
-
     /// <summary>Records a file that is about to be created, and that its owner is active.</summary>
     /// <remarks>The owner's row is updated at most once a day, so that uploads rarely wait for an import.</remarks>
     internal async Task AddNewAsync(
@@ -34,29 +32,6 @@ public sealed class FileExpiryStore(Tables tables, TimeProvider time)
                 now,
                 yesterday = now.AddDays(-1),
             },
-            cancellationToken
-        );
-    }
-
-    /// <summary>Records existing files, unless they are already recorded.</summary>
-    internal async Task AddAsync(
-        IEnumerable<(string Pin, DateTimeOffset ExpiresAt, long? Member)> files,
-        CancellationToken cancellationToken
-    )
-    {
-        var rows = files.Select(file => new
-        {
-            file.Pin,
-            ExpiresAt = ColumnTypes.ToTicks(file.ExpiresAt),
-            file.Member,
-        });
-        await tables.WriteAsync(
-            $"""
-            INSERT INTO print_file_expiry (pin, expires_at, member)
-            SELECT * FROM {tables.JsonRowsSql("@rows", Columns)} WHERE true
-            ON CONFLICT (pin, expires_at) DO NOTHING
-            """,
-            new { rows = ColumnTypes.ToJson(rows) },
             cancellationToken
         );
     }

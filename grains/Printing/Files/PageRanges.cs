@@ -48,16 +48,6 @@ public sealed record PageRanges(string Text, long SelectedPageCount, int Highest
         return clipped.Count > 0 ? PageRangeSyntax.Format(clipped) : null;
     }
 
-    /// <summary>
-    /// Returns stored options with their pages in canonical form. Version 0.1.0 stored leading zeros, which its
-    /// terminals cannot read.
-    /// </summary>
-    internal static PrintOptions Canonicalise(PrintOptions options) =>
-        options with
-        {
-            Pages = Parse(options.Pages)?.Text ?? options.Pages,
-        };
-
     /// <summary>Returns the number of sheets needed to print a document, including all copies.</summary>
     internal static long CountSheets(int pages, PrintOptions options)
     {

@@ -110,7 +110,7 @@ internal sealed class PrintFileGrain(
         var now = time.GetUtcNow();
 
         // A fetch with other options is not a retry. Otherwise one charged sheet would pay for any number of copies.
-        var hasOtherOptions = file.TakenOptions is { } taken && taken != effective.File.Options;
+        var hasOtherOptions = file.TakenOptions != effective.File.Options;
         if (hasOtherOptions || file.Terminal != terminal || now - file.TakenAt >= s_deduplicationWindow)
         {
             var print = new PrintLogEntry(

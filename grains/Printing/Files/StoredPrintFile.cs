@@ -25,7 +25,7 @@ internal sealed record StoredPrintFile(
     [Id(0)]
     public ImmutableArray<string>? EarlierTerminals { get; init; }
 
-    /// <summary>The options with which a terminal last fetched the file by PIN. Null in version 0.1.0.</summary>
+    /// <summary>The options with which a terminal last fetched the file by PIN, or null if none has.</summary>
     [Id(1)]
     public PrintOptions? TakenOptions { get; init; }
 
@@ -49,7 +49,7 @@ internal sealed record StoredPrintFile(
             pin,
             Name,
             Owner,
-            PageRanges.Canonicalise(Options),
+            Options,
             StoredName,
             Pages,
             StoredName is null ? 0 : (int)PageRanges.CountSheets(Pages, Options),

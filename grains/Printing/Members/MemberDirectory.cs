@@ -219,45 +219,6 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
         );
 
     /// <summary>
-    /// Fills in the <c>search_key</c> column, in batches, for members created before that column existed.
-    /// </summary>
-    internal async Task FillSearchKeysAsync(CancellationToken cancellationToken)
-    {
-        while (true)
-        {
-            var members = await tables.ListAsync<PrintOwner>(
-                $"{SelectSql} WHERE search_key = '' LIMIT 1000",
-                parameters: null,
-                cancellationToken
-            );
-            if (members.IsEmpty)
-            {
-                return;
-            }
-
-            var rows = members.Select(member => new
-            {
-                member.Id,
-                Filled = GetSearchKey(new(member.Surname, member.UnionNumber, member.StudentNumber)),
-            });
-
-            // Keep length(search_key) = 0. With search_key = '', SQLite would scan every row that has an empty key,
-            // instead of looking up the rows by ID.
-            await tables.WriteAsync(
-                $"""
-                UPDATE print_member SET search_key = item.filled FROM {tables.JsonRowsSql(
-                    "@rows",
-                    "id bigint, filled text"
-                )}
-                WHERE print_member.id = item.id AND length(search_key) = 0
-                """,
-                new { rows = ColumnTypes.ToJson(rows) },
-                cancellationToken
-            );
-        }
-    }
-
-    /// <summary>
     /// Removes a member from the list, and returns false if there is none. The caller must request the erasure.
     /// </summary>
     public async ValueTask<bool> DeleteAsync(long id, CancellationToken cancellationToken)
@@ -288,19 +249,6 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
             """,
             new { before, limit },
             cancellationToken
-        );
-
-    /// <summary>Starts the retention period of the members whom version 0.1.0 added.</summary>
-    internal Task FillLastUseAsync(CancellationToken cancellationToken) =>
-        Tables.DeleteInBatchesAsync(limit =>
-            tables.WriteAsync(
-                """
-                UPDATE print_member SET used_at = @now
-                WHERE id IN (SELECT id FROM print_member WHERE used_at IS NULL LIMIT @limit)
-                """,
-                new { now = time.GetUtcNow(), limit },
-                cancellationToken
-            )
         );
 
     /// <summary>Returns members whose surnames have one of these comparison keys.</summary>

@@ -33,8 +33,8 @@ public sealed class PrinterStore(Tables tables, TimeProvider time)
         var added = await tables.WriteAsync<int>(
             $"""
             {tables.AdvisoryLockSql(AddPrinterLockId)}
-            INSERT INTO print_printer (id, member, surname, language, mail_code, created_at)
-            SELECT @Id, @Member, @Surname, @Language, 'unused ' || @Id, @now
+            INSERT INTO print_printer (id, member, surname, language, created_at)
+            SELECT @Id, @Member, @Surname, @Language, @now
             WHERE (SELECT count(*) FROM print_printer WHERE member = @Member AND surname = @Surname) < {MaxPrintersPerMember}
             RETURNING 1
             """,

@@ -2,7 +2,7 @@ namespace Actors.Printing;
 
 /// <summary>
 /// Reads the surnames under which members appear in the audit log, whose events have targets such as
-/// <c>member 7 MARTIN: +5 sheets</c>. They include former surnames, and members whom version 0.1.0 deleted.
+/// <c>member 7 MARTIN: +5 sheets</c>. They include former surnames, and members whom an import or retention removed.
 /// </summary>
 internal sealed class MemberAuditNames(Tables tables)
 {

@@ -24,7 +24,6 @@ internal sealed class MemberCleanUp(
         return FanOut.RunStepsAsync(
             [
                 () => RequestMissedErasuresAsync(cancellationToken),
-                () => members.FillLastUseAsync(cancellationToken),
                 () => ApplyAsync(PrintRetention.History, printLog.AnonymiseOldAsync),
                 () => ApplyAsync(PrintRetention.History, quotas.DeleteOldGrantsAsync),
                 () => ApplyAsync(PrintRetention.MailCodes, codes.DeleteOldAsync),
@@ -38,10 +37,8 @@ internal sealed class MemberCleanUp(
 
         async Task ApplyAsync(RetentionRule rule, Func<DateTimeOffset, CancellationToken, Task> delete)
         {
-            if (await retention.GetCutoffAsync(rule, cancellationToken) is { } cutoff)
-            {
-                await delete(cutoff, cancellationToken);
-            }
+            var cutoff = await retention.GetCutoffAsync(rule, cancellationToken);
+            await delete(cutoff, cancellationToken);
         }
     }
 
@@ -72,8 +69,8 @@ internal sealed class MemberCleanUp(
     }
 
     /// <summary>
-    /// Erases the limits and printers that have no member, which an import, version 0.1.0 or an interrupted run left
-    /// behind. It waits until the files have expired, because their PINs still work.
+    /// Erases the limits and printers that have no member, which an import or an interrupted run left behind. It waits
+    /// until the files have expired, because their PINs still work.
     /// </summary>
     private async Task EraseFormerMembersAsync(CancellationToken cancellationToken)
     {
@@ -87,7 +84,7 @@ internal sealed class MemberCleanUp(
         }
     }
 
-    /// <summary>Needs no confirmed period, because version 0.1.0 deleted these printers too.</summary>
+    /// <summary>Erases the printers that have no member, even while the member's files still exist.</summary>
     private async Task ErasePrintersOfFormerMembersAsync(CancellationToken cancellationToken)
     {
         var ids = await data.ListFormerIdsAsync(cancellationToken);

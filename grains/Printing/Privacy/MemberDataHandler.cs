@@ -11,8 +11,7 @@ internal sealed class MemberDataHandler(
     MemberAuditNames auditNames,
     MemberFiles files,
     MemberExporter exporter,
-    MemberEraser eraser,
-    FileExpiryMigration migration
+    MemberEraser eraser
 ) : IPersonalDataHandler
 {
     public const string KindName = "print-member";
@@ -66,7 +65,6 @@ internal sealed class MemberDataHandler(
             return RecordTraces.None;
         }
 
-        await migration.RunAsync(cancellationToken);
         var ownFiles = await files.ListAsync(member, cancellationToken);
         var identities = await ListIdentitiesAsync(member, ownFiles, cancellationToken);
 
@@ -97,9 +95,6 @@ internal sealed class MemberDataHandler(
 
         await members.DeleteAsync(member, cancellationToken);
         await data.RetireIdAsync(member, cancellationToken);
-
-        // Soon after an upgrade, the files and terminals of version 0.1.0 may not be indexed yet.
-        await migration.RunAsync(cancellationToken);
         return await eraser.EraseAsync([member], cancellationToken);
     }
 

@@ -18,7 +18,6 @@ public static class PrintRetention
         {
             Setting = "Print:STORAGE_TIME",
             SettingUnit = TimeSpan.FromHours(1),
-            WasAlwaysApplied = true,
         };
 
     /// <remarks>The minimum keeps the current month, from which quotas are computed.</remarks>
@@ -70,7 +69,6 @@ public static class PrintRetention
         )
         {
             Minimum = MailCodeStore.RateLimitWindow,
-            WasAlwaysApplied = true,
         };
 
     public static RetentionRule Mailbox { get; } =

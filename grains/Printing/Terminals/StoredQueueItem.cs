@@ -25,14 +25,6 @@ internal sealed record StoredQueueItem(
     public TerminalQueueItem WithoutFetchedFiles =>
         Fetched.IsEmpty ? Item : Item with { Files = Item.Files.RemoveAll(file => Fetched.Contains(file.Print)) };
 
-    /// <summary>Returns what the terminal is sent: the remaining files, with canonical page ranges.</summary>
-    public TerminalQueueItem ToDeliveredItem()
-    {
-        var item = WithoutFetchedFiles;
-        var files = item.Files.Select(file => file with { Options = PageRanges.Canonicalise(file.Options) });
-        return item with { Files = [.. files] };
-    }
-
     /// <summary>Returns whether this is a badge that has waited too long to be of use.</summary>
     public bool IsOverdueBadge(DateTimeOffset now) => BadgeJob.IsBadge(Item) && now - QueuedAt > BadgeJob.MaxWait;
 

@@ -314,7 +314,7 @@ internal sealed partial class TerminalGrain
             _connection!.ItemsSentAt = time.GetUtcNow();
             await _connection.Observer.OnPushAsync(
                 new PendingItemsPush(
-                    [.. _state.Items.Where(NeedsDelivery).Select(item => item.ToDeliveredItem())],
+                    [.. _state.Items.Where(NeedsDelivery).Select(item => item.WithoutFetchedFiles)],
                     token
                 )
             );

@@ -26,18 +26,9 @@ internal sealed partial class TerminalGrain
     private async Task WithdrawExpiredFilesAsync()
     {
         var waiting = _state.Items.Where(job => !job.IsTaken).SelectMany(job => job.WithoutFetchedFiles.Files);
-        var expired = new List<Guid>();
-        foreach (var file in waiting.Where(queued => !BadgeJob.IsBadge(queued)))
-        {
-            // A job from version 0.1.0 has no expiry time. Its file is listed until it expires or is deleted.
-            var expiresAt = file.ExpiresAt ?? (await fileList.FindAsync(file.File, CancellationToken.None))?.ExpiresAt;
-            if (expiresAt is null || expiresAt <= time.GetUtcNow())
-            {
-                expired.Add(file.File);
-            }
-        }
-
-        await WithdrawFilesAsync(expired);
+        var now = time.GetUtcNow();
+        var expired = waiting.Where(queued => queued.ExpiresAt <= now).Select(queued => queued.File);
+        await WithdrawFilesAsync([.. expired]);
     }
 
     /// <summary>

@@ -308,7 +308,7 @@ internal sealed partial class TerminalGrain(
     {
         if (!state.RecordExists)
         {
-            await index.AddAsync([Id], CancellationToken.None);
+            await index.AddAsync(Id, CancellationToken.None);
         }
 
         next = next.RemoveOldWithdrawn(time.GetUtcNow());

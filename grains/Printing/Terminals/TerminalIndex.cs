@@ -5,13 +5,10 @@ internal sealed class TerminalIndex(Tables tables)
 {
     private const int MaxConcurrency = 16;
 
-    public async Task AddAsync(IEnumerable<string> terminals, CancellationToken cancellationToken) =>
+    public async Task AddAsync(string terminal, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
-            $"""
-            INSERT INTO print_terminal (id) SELECT value FROM {tables.JsonValuesSql("@ids")} AS terminal WHERE true
-            ON CONFLICT (id) DO NOTHING
-            """,
-            new { ids = JsonSerializer.Serialize(terminals) },
+            "INSERT INTO print_terminal (id) VALUES (@terminal) ON CONFLICT (id) DO NOTHING",
+            new { terminal },
             cancellationToken
         );
 

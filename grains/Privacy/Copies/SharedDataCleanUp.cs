@@ -24,10 +24,8 @@ internal sealed class SharedDataCleanUp(
 
         async Task ApplyAsync(RetentionRule rule, Func<DateTimeOffset, CancellationToken, Task> apply)
         {
-            if (await periods.GetCutoffAsync(rule, cancellationToken) is { } cutoff)
-            {
-                await apply(cutoff, cancellationToken);
-            }
+            var cutoff = await periods.GetCutoffAsync(rule, cancellationToken);
+            await apply(cutoff, cancellationToken);
         }
     }
 

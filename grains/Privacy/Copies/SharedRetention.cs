@@ -16,7 +16,6 @@ public static class SharedRetention
         )
         {
             Minimum = TimeSpan.FromDays(7),
-            WasAlwaysApplied = true,
         };
 
     public static RetentionRule UnsentMail { get; } =
@@ -36,7 +35,6 @@ public static class SharedRetention
         )
         {
             Setting = "Audit:Retention",
-            WasAlwaysApplied = true,
         };
 
     public static RetentionRule InactiveTokens { get; } =

@@ -25,33 +25,20 @@ public sealed class RetentionPeriods(
     private bool IsCluster => connections?.Actors is not null;
 
     /// <summary>Returns the period to apply now.</summary>
-    /// <returns>Null if nothing may be deleted, because the rule awaits an administrator's confirmation.</returns>
-    public async Task<TimeSpan?> GetAsync(RetentionRule rule, CancellationToken cancellationToken)
+    public async Task<TimeSpan> GetAsync(RetentionRule rule, CancellationToken cancellationToken)
     {
         var status = GetStatus(rule, await ReadSourcesAsync(cancellationToken));
-        if (status.AwaitsConfirmation)
-        {
-            return null;
-        }
 
         // A process that has not started yet may configure any period, so assume the longest.
         return status.AwaitsProcesses ? TimeSpan.FromDays(MaxDays) : status.Period;
     }
 
     /// <summary>Returns the time before which data has expired. It is never before the Unix epoch.</summary>
-    /// <returns>Null if nothing may be deleted, because the rule awaits an administrator's confirmation.</returns>
-    public async Task<DateTimeOffset?> GetCutoffAsync(RetentionRule rule, CancellationToken cancellationToken)
+    public async Task<DateTimeOffset> GetCutoffAsync(RetentionRule rule, CancellationToken cancellationToken)
     {
         var cutoff = time.GetUtcNow() - await GetAsync(rule, cancellationToken);
         return cutoff < DateTimeOffset.UnixEpoch ? DateTimeOffset.UnixEpoch : cutoff;
     }
-
-    /// <summary>Returns when an administrator confirmed the periods.</summary>
-    /// <returns>
-    /// Null while an upgraded installation awaits confirmation. The Unix epoch if none was ever needed.
-    /// </returns>
-    public Task<DateTimeOffset?> GetConfirmedAtAsync(CancellationToken cancellationToken) =>
-        store.ReadConfirmedAtAsync(cancellationToken);
 
     /// <summary>Lists all registered rules with their periods.</summary>
     public async Task<IReadOnlyList<RetentionStatus>> ListAsync(CancellationToken cancellationToken)
@@ -85,12 +72,9 @@ public sealed class RetentionPeriods(
 
     private async Task<Sources> ReadSourcesAsync(CancellationToken cancellationToken)
     {
-        // Read the confirmation first. An administrator chooses the periods and then confirms, so the other order could
-        // combine the confirmation with the periods from before.
-        var isConfirmed = await store.ReadConfirmedAtAsync(cancellationToken) is not null;
         var chosen = await store.ReadPeriodsAsync(cancellationToken);
         ImmutableArray<RetentionReport> reports = IsCluster ? await store.ListReportsAsync(cancellationToken) : [];
-        return new Sources(isConfirmed, chosen, reports);
+        return new Sources(chosen, reports);
     }
 
     private RetentionStatus GetStatus(RetentionRule rule, Sources sources)
@@ -107,14 +91,9 @@ public sealed class RetentionPeriods(
             rule,
             configured ?? sources.Chosen.GetValueOrDefault(rule.Name, rule.Default),
             IsConfigured: configured is not null,
-            AwaitsConfirmation: !sources.IsConfirmed && !rule.WasAlwaysApplied,
             AwaitsProcesses: IsCluster && rule.Setting is not null && !haveBothRolesReported
         );
     }
 
-    private sealed record Sources(
-        bool IsConfirmed,
-        Dictionary<string, TimeSpan> Chosen,
-        ImmutableArray<RetentionReport> Reports
-    );
+    private sealed record Sources(Dictionary<string, TimeSpan> Chosen, ImmutableArray<RetentionReport> Reports);
 }

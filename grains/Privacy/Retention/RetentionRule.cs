@@ -1,6 +1,8 @@
 namespace Actors.Privacy;
 
-/// <summary>A kind of personal data with a retention period. Capabilities register their rules with their stores.</summary>
+/// <summary>
+/// A kind of personal data with a retention period. Capabilities register their rules with their stores.
+/// </summary>
 /// <param name="Name">The rule's name in the API, in kebab case. Never changes.</param>
 /// <param name="Description">What happens at the end of the period, and when the period starts.</param>
 public sealed record RetentionRule(string Name, LocalizableText Title, LocalizableText Description, TimeSpan Default)
@@ -8,15 +10,9 @@ public sealed record RetentionRule(string Name, LocalizableText Title, Localizab
     /// <summary>The shortest period that an administrator can choose.</summary>
     public TimeSpan Minimum { get; init; } = TimeSpan.FromDays(1);
 
-    /// <summary>The setting of version 0.1.0 for this period, if any. If it is configured, it wins over the console.</summary>
+    /// <summary>The setting for this period, if any. If it is configured, it wins over the console.</summary>
     public string? Setting { get; init; }
 
     /// <summary>The unit of <see cref="Setting"/> if its value is a number, or null if it is a time span.</summary>
     public TimeSpan? SettingUnit { get; init; }
-
-    /// <summary>
-    /// Whether version 0.1.0 already deleted this data. Otherwise an upgraded installation keeps it until an
-    /// administrator has confirmed the periods.
-    /// </summary>
-    public bool WasAlwaysApplied { get; init; }
 }

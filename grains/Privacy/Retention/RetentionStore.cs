@@ -2,7 +2,7 @@ using Actors.Operations;
 
 namespace Actors.Privacy;
 
-/// <summary>Stores the chosen retention periods, their confirmation, and the configured periods.</summary>
+/// <summary>Stores the chosen retention periods and the configured periods.</summary>
 public sealed class RetentionStore(Tables tables, TimeProvider time)
 {
     /// <summary>Saves periods atomically.</summary>
@@ -20,24 +20,6 @@ public sealed class RetentionStore(Tables tables, TimeProvider time)
             new { items = ColumnTypes.ToJson(days.Select(period => new { Rule = period.Key, Days = period.Value })) },
             cancellationToken
         );
-    }
-
-    /// <summary>Lets an upgraded installation start applying all rules. Repeating it changes nothing.</summary>
-    public async Task ConfirmAsync(CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
-            "UPDATE retention_confirmation SET confirmed_at = @now WHERE confirmed_at IS NULL",
-            new { now = time.GetUtcNow() },
-            cancellationToken
-        );
-
-    internal async Task<DateTimeOffset?> ReadConfirmedAtAsync(CancellationToken cancellationToken)
-    {
-        var row = await tables.FindAsync<ConfirmationRow>(
-            "SELECT confirmed_at FROM retention_confirmation",
-            parameters: null,
-            cancellationToken
-        );
-        return row is null ? DateTimeOffset.UnixEpoch : row.ConfirmedAt;
     }
 
     internal async Task<Dictionary<string, TimeSpan>> ReadPeriodsAsync(CancellationToken cancellationToken)
@@ -86,8 +68,6 @@ public sealed class RetentionStore(Tables tables, TimeProvider time)
                 new RetentionReport(row.Role, ColumnTypes.FromJson<Dictionary<string, TimeSpan>>(row.Periods)),
             cancellationToken
         );
-
-    private sealed record ConfirmationRow(DateTimeOffset? ConfirmedAt);
 
     private sealed record PeriodRow(string Rule, int Days);
 

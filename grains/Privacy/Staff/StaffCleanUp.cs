@@ -30,9 +30,7 @@ internal sealed class StaffCleanUp(
         CancellationToken cancellationToken
     )
     {
-        if (await periods.GetCutoffAsync(rule, cancellationToken) is { } cutoff)
-        {
-            await deleteBefore(cutoff, cancellationToken);
-        }
+        var cutoff = await periods.GetCutoffAsync(rule, cancellationToken);
+        await deleteBefore(cutoff, cancellationToken);
     }
 }

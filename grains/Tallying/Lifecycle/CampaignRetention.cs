@@ -31,11 +31,7 @@ internal sealed class CampaignRetention(
 
     public async Task ApplyAsync(CancellationToken cancellationToken)
     {
-        if (await periods.GetAsync(TallyingRetention.Campaigns, cancellationToken) is not { } period)
-        {
-            return;
-        }
-
+        var period = await periods.GetAsync(TallyingRetention.Campaigns, cancellationToken);
         var lines = await campaigns.ListAsync(cancellationToken);
         await FanOut.ForEachSequentiallyAsync(
             lines.Where(line => line.Stage == CampaignStage.Open).ToList(),
@@ -130,12 +126,6 @@ internal sealed class CampaignRetention(
     {
         var now = time.GetUtcNow();
         if (cutoff <= line.CreatedAt || GetEndOfLastDay(rules) <= now)
-        {
-            return;
-        }
-
-        var confirmedAt = await periods.GetConfirmedAtAsync(cancellationToken) ?? now;
-        if (now < confirmedAt + s_warningPeriod)
         {
             return;
         }

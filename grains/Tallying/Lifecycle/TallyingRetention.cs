@@ -29,16 +29,17 @@ public static class TallyingRetention
         )
         {
             Setting = "Tally:LogRetention",
-            WasAlwaysApplied = true,
         };
 
     /// <summary>Returns how long scans are kept. An older scan cannot be undone.</summary>
     public static async Task<TimeSpan> GetScanLogPeriodAsync(
         this RetentionPeriods periods,
         CancellationToken cancellationToken
-    ) => await periods.GetAsync(ScanLog, cancellationToken) ?? ScanLog.Default;
+    ) => await periods.GetAsync(ScanLog, cancellationToken);
 
-    /// <summary>Returns whether a scan of this age is kept. A recent scan, as undone at a door, needs no query.</summary>
+    /// <summary>
+    /// Returns whether a scan of this age is kept. A recent scan, as undone at a door, needs no query.
+    /// </summary>
     internal static async Task<bool> IsScanKeptAsync(this RetentionPeriods periods, TimeSpan age) =>
         age < ScanLog.Minimum || age < await periods.GetScanLogPeriodAsync(CancellationToken.None);
 }

@@ -66,6 +66,18 @@ DROP TABLE tally_conflict;
 DROP TABLE tally_exit_reader;
 DELETE FROM setting WHERE name = 'tally-lists-migrated';
 
+-- The bookkeeping of the upgrade from version 0.1.0.
+DROP TABLE retention_confirmation;
+DROP INDEX permit_alert_unfilled;
+DELETE FROM setting WHERE name IN (
+  'meetings-listed', 'meeting-records-indexed', 'push-users-migration-started', 'push-users-migrated',
+  'print-expiry-migration-started', 'print-expiry-migrated');
+DELETE FROM job_run WHERE job = 'PrintBackfill';
+DELETE FROM console_session WHERE idle_expires_at IS NULL;
+
+-- Only an unfinished message to a group needs the ID of its last recipient.
+UPDATE push_message SET last = NULL WHERE last IS NOT NULL AND (done OR group_id IS NULL);
+
 -- Record the baseline as applied. Version 1.0.0 refuses a database whose journal lists scripts that it does not know.
 DELETE FROM schemaversions;
 INSERT INTO schemaversions (scriptname, applied) VALUES

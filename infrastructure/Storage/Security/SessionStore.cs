@@ -13,7 +13,7 @@ public sealed class SessionStore(Tables tables, SecretCipher cipher, TimeProvide
         """;
     private const string IsValidSql = """
         expires_at > @now
-        AND (idle_expires_at IS NULL OR idle_expires_at > @now)
+        AND idle_expires_at > @now
         AND NOT EXISTS (
             SELECT 1 FROM api_token t WHERE t.id = subject AND (t.revoked_at IS NOT NULL OR t.expires_at <= @now))
         AND (account_stamp IS NULL OR account_stamp = (SELECT a.stamp FROM staff_account a WHERE a.id = subject))
@@ -30,7 +30,7 @@ public sealed class SessionStore(Tables tables, SecretCipher cipher, TimeProvide
             $"""
             DELETE FROM console_session WHERE expires_at <= @now;
             INSERT INTO console_session ({Columns}, hash, id_token, provider_sid, auth_time, account_stamp)
-            VALUES (@Id, @Subject, @Name, @scopes, @ExpiresAt, @idleExpiresAt, @now, @Address, @Browser,
+            VALUES (@Id, @Subject, @Name, @scopes, @ExpiresAt, @IdleExpiresAt, @now, @Address, @Browser,
               @hash, @idToken, @Sid, @AuthTime, @AccountStamp)
             """,
             new
@@ -40,7 +40,7 @@ public sealed class SessionStore(Tables tables, SecretCipher cipher, TimeProvide
                 session.Name,
                 scopes = string.Join(' ', session.Scopes),
                 session.ExpiresAt,
-                idleExpiresAt = ColumnTypes.ToTicks(session.IdleExpiresAt),
+                session.IdleExpiresAt,
                 session.Address,
                 session.Browser,
                 session.AccountStamp,
@@ -210,7 +210,7 @@ public sealed class SessionStore(Tables tables, SecretCipher cipher, TimeProvide
         string Name,
         string Scopes,
         DateTimeOffset ExpiresAt,
-        DateTimeOffset? IdleExpiresAt,
+        DateTimeOffset IdleExpiresAt,
         DateTimeOffset? StartedAt,
         string? Address,
         string? Browser,

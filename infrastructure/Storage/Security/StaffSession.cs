@@ -11,19 +11,17 @@ namespace Actors.Storage;
 /// <param name="Name">The name of the token or user.</param>
 /// <param name="Scopes">The granted scopes.</param>
 /// <param name="ExpiresAt">When the session expires, regardless of activity.</param>
-/// <param name="IdleExpiresAt">
-/// When the session expires if the user stays inactive. Null if it has no idle timeout.
-/// </param>
+/// <param name="IdleExpiresAt">When the session expires if the user stays inactive.</param>
 public sealed record StaffSession(
     string Id,
     string Subject,
     string Name,
     IReadOnlyList<string> Scopes,
     DateTimeOffset ExpiresAt,
-    DateTimeOffset? IdleExpiresAt = null
+    DateTimeOffset IdleExpiresAt
 )
 {
-    /// <summary>When the user signed in, or null if unknown.</summary>
+    /// <summary>When the user signed in, or null until the session is stored.</summary>
     public DateTimeOffset? StartedAt { get; init; }
 
     /// <summary>The IP address from which the user signed in, or null if unknown.</summary>

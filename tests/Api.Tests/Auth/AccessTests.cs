@@ -189,7 +189,6 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         privacy.manage            POST   /api/privacy/export
         admin                     GET    /api/privacy/retention
         admin                     PUT    /api/privacy/retention
-        admin                     POST   /api/privacy/retention/confirm
         privacy.manage            POST   /api/privacy/search
         push.manage               GET    /api/push/groups
         push.manage               GET    /api/push/groups/{id}

@@ -40,7 +40,6 @@ public sealed class TemporaryAdministratorTests(AdjustableClockApi api)
         "PUT /api/organisation/modules/{name}",
         "POST /api/print/members/import",
         "PUT /api/privacy/retention",
-        "POST /api/privacy/retention/confirm",
         "DELETE /api/sessions/{id}",
         "POST /api/settings/secrets/user-token-key",
         "POST /api/settings/tests/bbb",

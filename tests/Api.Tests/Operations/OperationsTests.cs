@@ -120,7 +120,6 @@ public sealed class OperationsTests
                     Stored = stored with { FailedSchedules = [PermitJobs.FetchDossiersJob] },
                 }
             ),
-            ("not confirmed", healthy with { Stored = stored with { RetentionAwaitsConfirmation = true } }),
             ("2 erasures keep failing", healthy with { Stored = stored with { FailingErasures = 2 } }),
             ("not encrypted", healthy with { Stored = stored with { SecretsAreUnencrypted = true } }),
             ("No backup", healthy with { Stored = stored with { LastBackup = new(s_now.AddDays(-3), "ada") } }),
@@ -148,13 +147,6 @@ public sealed class OperationsTests
             JsonSerializer.Serialize(message, JsonSerializerOptions.Web)
         );
     }
-
-    [Theory]
-    [InlineData("en", "English")]
-    [InlineData("fr", "French")]
-    [InlineData("de", "English")]
-    public void StatusFinding_FromAnOlderSilo_IsShownInEnglishOrFrench(string language, string expected) =>
-        Assert.Equal(expected, new TranslatedText("English", "French").GetText(Languages.Find(language)!));
 
     [Fact]
     public void IsRestartOf_IsTrueOnlyForAnEarlierProcessWithTheSameDataFolder()

@@ -71,7 +71,7 @@ public sealed class PrivacyEndpointsTests(SharedApiFactory api)
     public async Task ChangeRetention_WithOneInvalidPeriod_ChangesNothing()
     {
         using var admin = api.CreateClientWithToken();
-        var before = await PostAsync(admin, "/api/privacy/retention/confirm", new { });
+        var before = (await admin.GetFromJsonAsync<JsonNode>("/api/privacy/retention", Cancellation))!;
         var names = before["rules"]!.AsArray().Select(rule => (string)rule!["name"]!).ToList();
         Assert.Distinct(names);
 

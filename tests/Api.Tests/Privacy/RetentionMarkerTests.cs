@@ -7,22 +7,10 @@ namespace Actors.Api.Tests.Privacy;
 /// <summary>Plants a marker in every personal field, moves the clock three years ahead, and searches.</summary>
 public sealed class RetentionMarkerTests
 {
-    /// <summary>Tables with a personal field that version 0.1.0 kept for ever.</summary>
-    private static readonly string[] s_tablesWithNewRules =
-    [
-        "tally_certificate",
-        "print_member",
-        "print_printer",
-        "push_user",
-        "push_group_member",
-        "permit_case",
-        "staff_account",
-    ];
-
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Retention_ThreeYearsLaterOnceConfirmed_LeavesOnlyTheValidTicket()
+    public async Task Retention_ThreeYearsLater_LeavesOnlyTheValidTicket()
     {
         var clock = new OffsetClock();
         await using var scenario = await MarkerScenario.StartAsync();
@@ -33,14 +21,9 @@ public sealed class RetentionMarkerTests
 
         // Stopping writes the audit log's pending summaries, which the jump in time would otherwise date too late.
         await server.RestartAsync(scenario.ApiSettings);
-        await MarkAsUpgradedAsync(server);
         clock.Offset = TimeSpan.FromDays(3 * 366);
-        await RunJobsAsync(server);
-        var unconfirmed = await ReadAsync();
-        Assert.Empty(s_tablesWithNewRules.Except(unconfirmed.Find(scenario.Ada.Prefix).Select(hit => hit.Place)));
 
         // Staff are warned before an event is anonymised, however overdue it is.
-        await scenario.PostAsync("/api/privacy/retention/confirm");
         await RunJobsAsync(server);
         var warned = await ReadAsync();
         Assert.Contains("tally_certificate", warned.Find(scenario.Ada.Mark("ticketname")).Select(hit => hit.Place));
@@ -68,13 +51,6 @@ public sealed class RetentionMarkerTests
         Assert.Equal(counts, await scenario.ReadCountsAsync());
 
         Task<StoredData> ReadAsync() => StoredData.ReadDataFolderAsync(server.DataPath);
-    }
-
-    /// <summary>Adds the row that the migration leaves in a database that already holds data.</summary>
-    private static async Task MarkAsUpgradedAsync(ApiServer server)
-    {
-        var tables = server.Services.GetRequiredService<Tables>();
-        await tables.WriteAsync("INSERT INTO retention_confirmation (id) VALUES (1)", parameters: null, Cancellation);
     }
 
     /// <summary>Runs every job once, because their timers are on real time. Erasures run often enough anyway.</summary>

@@ -67,8 +67,6 @@ public sealed class MeetingTimeTests
 
         Assert.Equal(MeetingStatus.Unavailable, await world.Meeting.EndConferenceAsync(close: true));
 
-        await list.RemoveAsync(world.MeetingId, cancel);
-        await world.Cluster.Services.GetRequiredService<MeetingListMigration>().MigrateAsync(cancel);
         Assert.Equal(
             world.Now,
             Assert.Single((await list.ListAsync(new(), [world.MeetingId], from: null, cancel)).Items).Closed

@@ -83,7 +83,7 @@ public sealed class KintoTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Sync_FirstRunAfterAnUpgrade_AppliesADeletionThatWasMissed()
+    public async Task Sync_FirstRun_AppliesADeletionThatWasMissed()
     {
         await _world.SaveDossierAsync(new SampleDossier());
         _kinto.Delete(new SampleDossier(), _world.Now.AddDays(-30));

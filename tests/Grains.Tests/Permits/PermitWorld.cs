@@ -30,8 +30,7 @@ internal sealed class PermitWorld : IAsyncDisposable
         Action<PermitOptions>? configure = null,
         bool usesRealSource = false,
         StorageInterceptor? storage = null,
-        string? language = null,
-        IIncomingGrainCallFilter? filter = null
+        string? language = null
     )
     {
         var (mails, source) = (new RecordedMails(), new ScriptedDossierSource());
@@ -48,11 +47,6 @@ internal sealed class PermitWorld : IAsyncDisposable
                 {
                     var profile = new OrganisationProfile { DefaultLanguage = Languages.Choose([language]) };
                     services.AddSingleton(OrganisationProvider.Fixed(profile));
-                }
-
-                if (filter is not null)
-                {
-                    services.AddSingleton(filter);
                 }
 
                 if (!usesRealSource)

@@ -10,7 +10,7 @@ public sealed class MemberErasureTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Erase_MemberDeletedByAnEarlierVersion_IsFoundAndLeavesNoFileOrJob()
+    public async Task Erase_MemberWhoLeftTheList_IsFoundAndLeavesNoFileOrJob()
     {
         await using var world = await PrintWorld.StartAsync();
         var handler = GetHandler(world);
@@ -21,8 +21,7 @@ public sealed class MemberErasureTests
         await world.Cluster.Grains.GetPrintSubmissionGrain("library").SubmitAsync(world.CreatePrintRequest());
         await world
             .Cluster.Services.GetRequiredService<Tables>()
-            .WriteAsync("DELETE FROM print_member; DELETE FROM print_file_expiry", parameters: null, Cancellation);
-        await world.Cluster.Services.GetRequiredService<FileExpiryMigration>().RunAsync(Cancellation);
+            .WriteAsync("DELETE FROM print_member", parameters: null, Cancellation);
 
         Assert.Equal(s_memberId, Assert.Single(await handler.FindAsync(new("Ada Lovelace"), Cancellation)).Id);
         Assert.Single(await handler.FindAsync(new("01815"), Cancellation));

@@ -41,7 +41,7 @@ public sealed class PrintFileTimeTests
         Assert.Equal("AB12CD", Assert.Single(await expiries.ListPinsMissingFromFileListAsync(Cancellation)));
 
         // Simulate a crash during a reservation: the expiry row was written, but the grain state was not.
-        await expiries.AddAsync([("CRASH1", file.ExpiresAt, null)], Cancellation);
+        await expiries.AddNewAsync("CRASH1", file.ExpiresAt, member: null, Cancellation);
 
         cluster.Clock.Advance(TimeSpan.FromHours(169));
 
@@ -63,7 +63,19 @@ public sealed class PrintFileTimeTests
         var job = new QueuePrintJob(
             Guid.NewGuid(),
             Token: null,
-            [new(queued.Id, queued.Pin, StoredFileName, queued.Options, 1, null, Guid.NewGuid(), queued.Name)]
+            [
+                new(
+                    queued.Id,
+                    queued.Pin,
+                    StoredFileName,
+                    queued.Options,
+                    1,
+                    null,
+                    Guid.NewGuid(),
+                    queued.Name,
+                    queued.ExpiresAt
+                ),
+            ]
         );
         await cluster.Grains.GetPrintFileGrain(queued.Pin).RecordJobAsync(queued.Id, new(job.Id, "hall"));
         await cluster.Grains.GetTerminalGrain("hall").QueueJobAsync(job);

@@ -15,6 +15,8 @@ internal sealed class PrintWorld(GrainCluster cluster, GrainFaults faults) : IAs
 
     private readonly Guid _fileId = Guid.NewGuid();
 
+    private DateTimeOffset _fileExpiresAt;
+
     public GrainCluster Cluster => cluster;
 
     public GrainFaults Faults => faults;
@@ -37,7 +39,8 @@ internal sealed class PrintWorld(GrainCluster cluster, GrainFaults faults) : IAs
             .Services.GetRequiredService<MemberDirectory>()
             .AddAsync(new(owner.Surname, owner.UnionNumber, StudentNumber: null), CancellationToken.None);
         await world.Quota.SetLimitAsync(MonthlySheetQuota);
-        await world.File.ReserveAsync(new(world._fileId, "a.pdf", Source: "", owner, PrintOptions.Default));
+        var file = await world.File.ReserveAsync(new(world._fileId, "a.pdf", Source: "", owner, PrintOptions.Default));
+        world._fileExpiresAt = file!.ExpiresAt;
         await world.File.AttachContentAsync(new(StoredFileName, Pages: SheetsInFile, Bytes: 3));
         return world;
     }
@@ -56,7 +59,8 @@ internal sealed class PrintWorld(GrainCluster cluster, GrainFaults faults) : IAs
                     SheetsInFile,
                     MemberId,
                     Guid.NewGuid(),
-                    "a.pdf"
+                    "a.pdf",
+                    _fileExpiresAt
                 ),
             ]
         );

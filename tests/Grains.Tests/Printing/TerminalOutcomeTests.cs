@@ -80,20 +80,6 @@ public sealed class TerminalOutcomeTests
     }
 
     [Fact]
-    public async Task Connect_JobWithoutExpiryTimeWhoseFileIsGone_CancelsIt()
-    {
-        await using var world = await PrintWorld.StartAsync();
-        var job = world.CreatePrintRequest();
-        await world.Terminal.QueueJobAsync(job);
-
-        // The file does not know this job, as version 0.1.0 remembered only the latest one.
-        await world.File.DeleteAsync();
-        await ConnectAsync(world, s_kiosk);
-
-        Assert.Equal(PrintState.Cancelled, await GetStateAsync(world.Terminal, job));
-    }
-
-    [Fact]
     public async Task TryMarkFileDownloaded_FileDeletedBeforeARestart_IsRefused()
     {
         await using var world = await PrintWorld.StartAsync();

@@ -9,52 +9,39 @@ namespace Actors.Silo.Tests.Privacy;
 public abstract class RetentionConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
 {
-    private readonly RetentionRule _newRule = new("new", Verbatim("New"), Verbatim(""), TimeSpan.FromDays(90));
+    private readonly RetentionRule _plainRule = new("plain", Verbatim("Plain"), Verbatim(""), TimeSpan.FromDays(90));
 
-    private readonly RetentionRule _oldRule = new("old", Verbatim("Old"), Verbatim(""), TimeSpan.FromDays(30))
+    private readonly RetentionRule _ruleWithSetting = new(
+        "with-setting",
+        Verbatim("With setting"),
+        Verbatim(""),
+        TimeSpan.FromDays(30)
+    )
     {
         Setting = "Webhooks:Retention",
-        WasAlwaysApplied = true,
     };
 
     private RetentionStore Store => Storage.GetService<RetentionStore>();
 
     [Fact]
-    public async Task Get_InANewInstallation_PrefersTheSettingThenTheChosenPeriodThenTheDefault()
+    public async Task Get_PrefersTheSettingThenTheChosenPeriodThenTheDefault()
     {
         var periods = CreatePeriods(setting: "400.00:00:00");
-        Assert.NotNull(await periods.GetConfirmedAtAsync(Cancellation));
 
-        await Store.SavePeriodsAsync(new Dictionary<string, int?> { ["new"] = 7, ["old"] = 8 }, Cancellation);
-        Assert.Equal(Storage.Clock.GetUtcNow().AddDays(-7), await periods.GetCutoffAsync(_newRule, Cancellation));
-        Assert.Equal(TimeSpan.FromDays(400), await periods.GetAsync(_oldRule, Cancellation));
-        Assert.Equal(TimeSpan.FromDays(8), await CreatePeriods().GetAsync(_oldRule, Cancellation));
+        await Store.SavePeriodsAsync(
+            new Dictionary<string, int?> { ["plain"] = 7, ["with-setting"] = 8 },
+            Cancellation
+        );
+        Assert.Equal(Storage.Clock.GetUtcNow().AddDays(-7), await periods.GetCutoffAsync(_plainRule, Cancellation));
+        Assert.Equal(TimeSpan.FromDays(400), await periods.GetAsync(_ruleWithSetting, Cancellation));
+        Assert.Equal(TimeSpan.FromDays(8), await CreatePeriods().GetAsync(_ruleWithSetting, Cancellation));
 
-        await Store.SavePeriodsAsync(new Dictionary<string, int?> { ["new"] = null, ["old"] = 9 }, Cancellation);
-        Assert.Equal(_newRule.Default, await periods.GetAsync(_newRule, Cancellation));
-        Assert.Equal(TimeSpan.FromDays(9), await CreatePeriods().GetAsync(_oldRule, Cancellation));
-    }
-
-    [Fact]
-    public async Task Get_AfterAnUpgrade_AppliesOnlyOldRulesUntilConfirmed()
-    {
-        await Storage
-            .GetService<Tables>()
-            .WriteAsync("INSERT INTO retention_confirmation (id) VALUES (1)", parameters: null, Cancellation);
-        Storage.Restart();
-        var periods = CreatePeriods();
-
-        Assert.Null(await periods.GetConfirmedAtAsync(Cancellation));
-        Assert.Null(await periods.GetCutoffAsync(_newRule, Cancellation));
-        Assert.Equal(_oldRule.Default, await periods.GetAsync(_oldRule, Cancellation));
-
-        var confirmedAt = Storage.Clock.GetUtcNow();
-        await Store.ConfirmAsync(Cancellation);
-        Storage.Clock.Advance(TimeSpan.FromDays(1));
-        await Store.ConfirmAsync(Cancellation);
-
-        Assert.Equal(confirmedAt, await periods.GetConfirmedAtAsync(Cancellation));
-        Assert.Equal(_newRule.Default, await periods.GetAsync(_newRule, Cancellation));
+        await Store.SavePeriodsAsync(
+            new Dictionary<string, int?> { ["plain"] = null, ["with-setting"] = 9 },
+            Cancellation
+        );
+        Assert.Equal(_plainRule.Default, await periods.GetAsync(_plainRule, Cancellation));
+        Assert.Equal(TimeSpan.FromDays(9), await CreatePeriods().GetAsync(_ruleWithSetting, Cancellation));
     }
 
     [Fact]
@@ -63,16 +50,16 @@ public abstract class RetentionConformance<THarness> : StorageConformance<THarne
         var silo = CreatePeriods(isCluster: true);
         var api = CreatePeriods(setting: "400.00:00:00", isCluster: true);
         await Store.SaveReportAsync("silo", new RetentionReport(ProcessRole.Silo, silo.Configured), Cancellation);
-        Assert.Equal(DateTimeOffset.UnixEpoch, await silo.GetCutoffAsync(_oldRule, Cancellation));
-        Assert.Equal(_newRule.Default, await silo.GetAsync(_newRule, Cancellation));
+        Assert.Equal(DateTimeOffset.UnixEpoch, await silo.GetCutoffAsync(_ruleWithSetting, Cancellation));
+        Assert.Equal(_plainRule.Default, await silo.GetAsync(_plainRule, Cancellation));
 
         await Store.SaveReportAsync("api-1", new RetentionReport(ProcessRole.Api, api.Configured), Cancellation);
         Storage.Clock.Advance(TimeSpan.FromHours(1));
         await Store.SaveReportAsync("api-2", new RetentionReport(ProcessRole.Api, silo.Configured), Cancellation);
-        Assert.Equal(TimeSpan.FromDays(400), await silo.GetAsync(_oldRule, Cancellation));
+        Assert.Equal(TimeSpan.FromDays(400), await silo.GetAsync(_ruleWithSetting, Cancellation));
 
         await Store.DeleteReportsAsync(ProcessRole.Api, Storage.Clock.GetUtcNow(), Cancellation);
-        Assert.Equal(_oldRule.Default, await silo.GetAsync(_oldRule, Cancellation));
+        Assert.Equal(_ruleWithSetting.Default, await silo.GetAsync(_ruleWithSetting, Cancellation));
     }
 
     private RetentionPeriods CreatePeriods(string? setting = null, bool isCluster = false)
@@ -84,7 +71,7 @@ public abstract class RetentionConformance<THarness> : StorageConformance<THarne
         Assert.Empty(new SettingsCatalog().Add<WebhookOptions>().BindAndValidate(configuration, services));
         return new RetentionPeriods(
             Store,
-            [_newRule, _oldRule],
+            [_plainRule, _ruleWithSetting],
             Storage.Clock,
             services.GetSettings<EffectiveSettings>(),
             new ConnectionStringsOptions { Actors = isCluster ? "Host=db" : null }

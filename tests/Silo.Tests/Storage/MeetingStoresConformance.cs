@@ -1,12 +1,10 @@
-using Dapper;
-
 namespace Actors.Silo.Tests.Storage;
 
 public abstract class MeetingStoresConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
 {
     [Fact]
-    public async Task Meeting_FromAnEarlierVersion_CanBeListedClosedAndRemoved()
+    public async Task Meeting_CanBeListedClosedAndRemoved()
     {
         var (list, id, now) = (Storage.GetService<MeetingList>(), Guid.NewGuid(), Storage.Clock.GetUtcNow());
         var content = new MeetingDefinition(
@@ -22,25 +20,18 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
             null,
             null
         );
-        var meeting = new StoredMeeting(content, "https://example.org", now, now, "visio", [], LastTimeRunning: null);
-        await using var states = await Storage.GetService<OrleansDatabase>().Source.OpenConnectionAsync(Cancellation);
-        await states.ExecuteAsync(
-            "INSERT INTO grain_state VALUES ('actors', 'meeting', 0, 0, @key, @state, 1), "
-                + "('actors', 'meeting', 0, 0, 'meeting:damaged', '{', 1)",
-            new
-            {
-                key = $"meeting:{id}",
-                state = new JsonStateSerializer().Serialize(new MeetingState { Meeting = meeting }).ToString(),
-            }
+        var meeting = new StoredMeeting(
+            content,
+            "https://example.org",
+            now,
+            now,
+            "visio",
+            ["visio"],
+            [],
+            LastTimeRunning: null
         );
 
-        var migration = new MeetingListMigration(
-            Storage.GetService<GrainStateReader>(),
-            list,
-            Storage.GetService<SettingStore>(),
-            new OptionsWrapper<PublicOptions>(new PublicOptions())
-        );
-        await migration.StartingAsync(Cancellation);
+        await list.SaveAsync(id, meeting, TimeZoneInfo.Utc, Cancellation);
 
         var listed = Assert.Single(
             (await list.ListAsync(new("mediation form-7", "start"), [id], now, Cancellation)).Items
@@ -49,10 +40,10 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
         Assert.Empty(await list.ListOldAsync(now, now.AddDays(-1), after: 0, Cancellation));
         Assert.Single(await list.ListOldAsync(now, now, after: 0, Cancellation));
         var moved = meeting with { Content = content with { Metadata = """{"start":"2098-01-07T09:00:00Z"}""" } };
-        await list.SaveAsync([(id, moved)], TimeZoneInfo.Utc, Cancellation);
+        await list.SaveAsync(id, moved, TimeZoneInfo.Utc, Cancellation);
         Assert.Equal(2098, (await list.FindAsync(listed.Number, Cancellation))!.Start!.Value.Year);
-        await list.SaveAsync([(id, meeting with { Closed = now, IsCancelled = true })], TimeZoneInfo.Utc, Cancellation);
-        await list.SaveAsync([(id, meeting)], TimeZoneInfo.Utc, Cancellation);
+        await list.SaveAsync(id, meeting with { Closed = now, IsCancelled = true }, TimeZoneInfo.Utc, Cancellation);
+        await list.SaveAsync(id, meeting, TimeZoneInfo.Utc, Cancellation);
         Assert.Equal(listed with { Closed = now, Cancelled = true }, await list.FindAsync(listed.Number, Cancellation));
         Assert.Empty((await list.ListAsync(new(), only: null, now, Cancellation)).Items);
         await Storage
@@ -73,27 +64,25 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
     }
 
     [Fact]
-    public async Task Records_OfAnEarlierVersion_AreFoundByNameOrIdentifierUntilTheyAreReplaced()
+    public async Task Records_AreFoundByNameOrIdentifierUntilTheyAreReplaced()
     {
         var (records, id, now) = (Storage.GetService<MeetingRecordIndex>(), Guid.NewGuid(), Storage.Clock.GetUtcNow());
         const string metadata = """{"form":{"contact":"Zoë Martin"},"start":"2026-01-17"}""";
         var content = new MeetingDefinition("visio", "form-7", "RDV", [], [], [], null, null, metadata, null, null);
         var person = new LinkDefinition("a", MeetingRole.User, "Zoë Martin", "Z@x.org", "u-1", false, null, null, "fr");
-        var state = new MeetingState
-        {
-            Meeting = new StoredMeeting(content, "https://example.org", now, now, "visio", [], LastTimeRunning: null),
-            Links = [new StoredLink(1, person, now, null, null, null, null, 0, null, 0, 0, IsReminded: false)],
-        };
-        await using var states = await Storage.GetService<OrleansDatabase>().Source.OpenConnectionAsync(Cancellation);
-        await states.ExecuteAsync(
-            "INSERT INTO grain_state VALUES ('actors', 'meeting', 0, 0, @key, @state, 1)",
-            new { key = $"meeting:{id}", state = new JsonStateSerializer().Serialize(state).ToString() }
+        var stored = new StoredMeeting(
+            content,
+            "https://example.org",
+            now,
+            now,
+            "visio",
+            ["visio"],
+            [],
+            LastTimeRunning: null
         );
+        var link = new StoredLink(1, person, now, null, null, null, null, 0, null, 0, 0, IsReminded: false);
 
-        var reader = Storage.GetService<GrainStateReader>();
-        await new MeetingRecordMigration(reader, records, Storage.GetService<SettingStore>()).MigrateAsync(
-            Cancellation
-        );
+        await records.AddAsync([MeetingRecord.ForMeeting(id, stored), MeetingRecord.ForLink(id, link)], Cancellation);
 
         foreach (var text in (string[])["martin zoe", "z@X.org", "u-1"])
         {

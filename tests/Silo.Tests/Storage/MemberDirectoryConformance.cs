@@ -6,20 +6,13 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
     private MemberDirectory Members => Storage.GetService<MemberDirectory>();
 
     [Fact]
-    public async Task Search_FindsAddedAndImportedMembers_AndThoseOfAnEarlierVersion()
+    public async Task Search_FindsAddedAndImportedMembers()
     {
-        await Storage
-            .GetService<Tables>()
-            .WriteAsync(
-                "INSERT INTO print_member (surname, union_number) VALUES ('LEFÈVRE', '10 150')",
-                parameters: null,
-                Cancellation
-            );
+        await Members.AddAsync(new("LEFÈVRE", "10 150", null), Cancellation);
         await Members.AddOrReplaceAsync([new("LE FEVRE", "2", null)], Cancellation);
         Assert.NotNull(await Members.AddAsync(new("ALEFEVRE", "3", "S-3"), Cancellation));
         Assert.Null(await Members.AddAsync(new("OTHER", null, "S-3"), Cancellation));
         Assert.Null(await Members.AddAsync(new("LEFEVRE", "010150", null), Cancellation));
-        await Members.FillSearchKeysAsync(Cancellation);
 
         Assert.Equal(
             ["3", "10 150", "2"],

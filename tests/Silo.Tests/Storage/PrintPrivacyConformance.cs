@@ -62,23 +62,19 @@ public abstract class PrintPrivacyConformance<THarness> : StorageConformance<THa
     }
 
     [Fact]
-    public async Task DeleteInactive_SparesMembersWhoWereImportedOrSentAFileOrComeFromAnUpgrade()
+    public async Task DeleteInactive_SparesMembersWhoWereImportedOrSentAFile()
     {
         await Members.AddOrReplaceAsync([new("IDLE", "1", null), new("LISTED", "2", null)], Cancellation);
         var sender = await Members.AddAsync(new("SENDER", "3", null), Cancellation);
-        await Storage
-            .GetService<Tables>()
-            .WriteAsync("INSERT INTO print_member (surname) VALUES ('UPGRADED')", parameters: null, Cancellation);
         Storage.Clock.Advance(TimeSpan.FromDays(800));
         await Members.AddOrReplaceAsync([new("LISTED", "2", null)], Cancellation);
         await Expiries.AddNewAsync("AB12CD", Now.AddDays(7), sender, Cancellation);
-        await Members.FillLastUseAsync(Cancellation);
 
         Assert.Single(await Members.DeleteInactiveAsync(Now.AddDays(-730), 10, Cancellation));
 
         var left = await Members.ListAsync(0, 10, Cancellation);
-        Assert.Equal(["LISTED", "SENDER", "UPGRADED"], left.Select(member => member.Surname));
-        Assert.Equal(3, (await Members.DeleteInactiveAsync(Now.AddDays(1), 10, Cancellation)).Length);
+        Assert.Equal(["LISTED", "SENDER"], left.Select(member => member.Surname));
+        Assert.Equal(2, (await Members.DeleteInactiveAsync(Now.AddDays(1), 10, Cancellation)).Length);
     }
 
     [Fact]
@@ -123,8 +119,8 @@ public abstract class PrintPrivacyConformance<THarness> : StorageConformance<THa
     public async Task TerminalIndex_SameTerminalAddedTwice_ListsItOnce()
     {
         var index = Storage.GetService<TerminalIndex>();
-        await index.AddAsync(["hall"], Cancellation);
-        await index.AddAsync(["hall"], Cancellation);
+        await index.AddAsync("hall", Cancellation);
+        await index.AddAsync("hall", Cancellation);
         var seen = new List<string>();
 
         await index.ForEachAsync(

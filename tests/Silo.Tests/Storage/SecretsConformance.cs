@@ -79,7 +79,7 @@ public abstract class SecretsConformance : IDisposable
         await using (var running = plain.OpenStorageServices())
         {
             var now = BackupSample.Now;
-            var old = new ProcessInfo("old", ProcessRole.Silo, "", "", "0.1.0", now, now, 0, null, SendsMail: false);
+            var old = new ProcessInfo("old", ProcessRole.Silo, "", "", "2.0.0", now, now, 0, null, SendsMail: false);
             await running.GetRequiredService<ProcessStore>().WriteAsync(old, [], Cancellation);
         }
 
@@ -122,7 +122,7 @@ public abstract class SecretsConformance : IDisposable
         await services
             .GetRequiredService<SessionStore>()
             .InsertAsync(
-                new("session", "oidc:ada", "Ada", [], BackupSample.Now.AddHours(1)),
+                new("session", "oidc:ada", "Ada", [], BackupSample.Now.AddHours(1), BackupSample.Now.AddHours(1)),
                 hash: [1],
                 new ProviderLogin(Marker, Sid: null, AuthTime: 1),
                 Cancellation
@@ -166,22 +166,20 @@ public abstract class SecretsConformance : IDisposable
         Assert.Equal(Marker, Assert.Single(await servers.ListAsync(Cancellation)).Settings.Secret);
         Assert.True(await servers.AddAsync(new("one", Pool: null, s_bbb), Cancellation));
 
-        var states = new List<string>();
+        var cipher = services.GetRequiredService<SecretCipher>();
+        await using var states = await services
+            .GetRequiredService<OrleansDatabase>()
+            .Source.OpenConnectionAsync(Cancellation);
         foreach (var name in (string[])["campaign", "meeting"])
         {
-            await services
-                .GetRequiredService<GrainStateReader>()
-                .CopyAsync<JsonObject>("test", name, AddStatesAsync, Cancellation);
+            var payload = await states.QuerySingleAsync<string>(
+                "SELECT payload FROM grain_state WHERE grain_type = @name",
+                new { name }
+            );
+            Assert.Equal(StateJson, cipher.Unprotect(SecretGrainState.GetPurpose(name), payload));
         }
 
-        Assert.Equal([StateJson, StateJson], states);
         Assert.Equal(Marker, await File.ReadAllTextAsync(GetAuthorityKeyPath(installation), Cancellation));
-
-        Task AddStatesAsync(IReadOnlyList<StoredGrainState<JsonObject>> batch)
-        {
-            states.AddRange(batch.Select(stored => stored.State.ToJsonString()));
-            return Task.CompletedTask;
-        }
     }
 
     private static async Task AssertRefusedAsync(Installation installation, string message)

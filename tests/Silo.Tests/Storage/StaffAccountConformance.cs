@@ -252,7 +252,10 @@ public abstract class StaffAccountConformance<THarness> : StorageConformance<THa
 
     private Task SignInAsync(StaffAccount account, string id) =>
         Sessions.InsertAsync(
-            new StaffSession(id, account.Id, account.Name, [], Now.AddHours(1)) { AccountStamp = account.Stamp },
+            new StaffSession(id, account.Id, account.Name, [], Now.AddHours(1), Now.AddHours(1))
+            {
+                AccountStamp = account.Stamp,
+            },
             Encoding.UTF8.GetBytes(id),
             login: null,
             Cancellation

@@ -148,9 +148,14 @@ public abstract class TokenStoreConformance<THarness> : StorageConformance<THarn
     {
         var sessions = Storage.GetService<SessionStore>();
         await Store.InsertAsync(CreateToken("a"), Cancellation);
-        await sessions.InsertAsync(new("1", "a", "Ada", ["admin"], Now.AddHours(1)), [1], login: null, Cancellation);
         await sessions.InsertAsync(
-            new("2", "oidc:b", "100% Bob", ["admin"], Now.AddHours(1)),
+            new("1", "a", "Ada", ["admin"], Now.AddHours(1), Now.AddHours(1)),
+            [1],
+            login: null,
+            Cancellation
+        );
+        await sessions.InsertAsync(
+            new("2", "oidc:b", "100% Bob", ["admin"], Now.AddHours(1), Now.AddHours(1)),
             [2],
             login: null,
             Cancellation
@@ -194,7 +199,7 @@ public abstract class TokenStoreConformance<THarness> : StorageConformance<THarn
         Assert.False(await sessions.TryUseLoginAsync("oidc:a", 100, Cancellation));
         foreach (var number in (byte[])[1, 2, 3])
         {
-            var session = new StaffSession($"{number}", "oidc:a", "Ada", ["admin"], Now.AddHours(1));
+            var session = new StaffSession($"{number}", "oidc:a", "Ada", ["admin"], Now.AddHours(1), Now.AddHours(1));
             await sessions.InsertAsync(session, [number], new("token", $"sid-{number}", number * 100), Cancellation);
             await sessions.ExtendIdleTimeoutAsync(session.Id, Now.AddMinutes(30), Cancellation);
         }

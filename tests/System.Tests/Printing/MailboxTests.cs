@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using Actors.Privacy;
 using MailKit.Search;
 
 namespace Actors.SystemTests.Printing;
@@ -175,18 +173,15 @@ public sealed class MailboxTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Message_WithAnotherPrintersCodeInTheSubject_StillGoesToTheSendersPrinter()
+    public async Task Message_WithAnotherPrintersSecretInTheSubject_StillGoesToTheSendersPrinter()
     {
         await _server.StartAsync();
         var own = await _server.CreatePrinterAsync();
         await _server.BindEmailAddressAsync(own, "ann@example.org");
         var strangers = await _server.CreatePrinterAsync();
-        // In an earlier version, each printer had a code derived from its secret. An email with that code in its
-        // subject bound the sender's address to the printer. Compute the code of the stranger's printer.
-        var hash = SHA256.HashData(Encoding.UTF8.GetBytes($"mail {strangers.Split('/')[^1]}"));
-        var code = string.Concat(hash.Take(20).Select(value => "abcdefghijkmnpqrstuvwxyz23456789"[value % 32]));
+        var secret = strangers.Split('/')[^1];
 
-        await _server.DeliverEmailAsync(DmarcPassHeaders + FromAnnHeader, $"Re: Print {code}", PdfAttachment);
+        await _server.DeliverEmailAsync(DmarcPassHeaders + FromAnnHeader, $"Re: Print {secret}", PdfAttachment);
         await _server.WaitForNextMailAsync();
 
         Assert.Null(await _server.GetBoundEmailAddressAsync(strangers));
@@ -208,22 +203,13 @@ public sealed class MailboxTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Message_FromAStranger_IsDeletedAfterThirtyDays_OnceAnUpgradeIsConfirmed()
+    public async Task Message_FromAStranger_IsDeletedAfterThirtyDays()
     {
-        var cancellationToken = TestContext.Current.CancellationToken;
         await _server.StartAsync();
-        await _server
-            .Services.GetRequiredService<Tables>()
-            .WriteAsync("INSERT INTO retention_confirmation (id) VALUES (1)", parameters: null, cancellationToken);
+
+        await _server.DeliverOldEmailAsync(daysAgo: 27);
         await _server.DeliverOldEmailAsync(daysAgo: 33);
         await _server.WaitUntilAllMailIsReadAsync();
-
-        // Another poll reads this email, so the poll that read the first one has finished.
-        await _server.DeliverOldEmailAsync(daysAgo: 27);
-        await _server.WaitUntilAllMailIsReadAsync();
-        Assert.Equal(2, await _server.CountMessagesAsync(SearchQuery.All));
-
-        await _server.Services.GetRequiredService<RetentionStore>().ConfirmAsync(cancellationToken);
 
         await Eventually.TrueAsync(async () => await _server.CountMessagesAsync(SearchQuery.All) == 1);
         Assert.Equal(1, await _server.CountMessagesAsync(SearchQuery.SubjectContains("27 days")));

@@ -51,20 +51,6 @@ public sealed class MailLayoutTests
         Assert.Contains(image, mail.Html, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public void Apply_EmailQueuedByAnEarlierVersion_KeepsItsAttachment()
-    {
-        const string Json = """
-            {"Id":"1","To":[{"Address":"ada@example.org"}],"Subject":"Code","Text":"Hello","Cc":[],
-            "Attachments":[{"FileName":"code.png","ContentType":"image/png","Content":"AQID"}]}
-            """;
-        var mail = CreateLayout().Apply(JsonSerializer.Deserialize<OutgoingMail>(Json)!);
-
-        using var message = MailMessages.Create(mail, new("desk@example.org"), DateTimeOffset.UnixEpoch);
-
-        Assert.Equal("code.png", Assert.IsType<MimePart>(Assert.Single(message.Attachments)).FileName);
-    }
-
     [Theory]
     [InlineData("https://example.org/a?b=1", true)]
     [InlineData("Hello https://evil.example,", false)]

@@ -213,25 +213,6 @@ public sealed class DossierReaderTests
         }
     }
 
-    [Theory]
-    [InlineData("/ds_data/champs", "[7]", "champs a un élément qui n'est pas un objet")]
-    [InlineData("/ds_data/id", "\"abc\"", "id n'est pas un nombre entier")]
-    [InlineData("/metadata/state", "\"accepte\"", "metadata.state est « accepte », un état inconnu")]
-    [InlineData("/ds_data/champs_private/0/value", "\"x\"", "« Date de début APT » est « x », qui n'est pas une date")]
-    public void DataError_StoredAsFrenchTextByTheFirstRelease_EqualsItsNewErrorCode(
-        string path,
-        string value,
-        string sentence
-    )
-    {
-        var record = ReadModifiedSample(dossier => ReplaceWithPlaceholder(dossier, path, value));
-        var stored = record with { Faults = record.Faults.SetItem(0, sentence) };
-
-        Assert.True(DossierCodec.AreSame(stored, record));
-        Assert.Equal(DescribeFaults(record), DescribeFaults(stored));
-        Assert.False(DossierCodec.AreSame(stored with { Faults = ["metadata.state manque"] }, record));
-    }
-
     private static string[] DescribeFaults(Dossier dossier) =>
         [.. DossierFaultTexts.Translate(dossier.Faults, Language.English)];
 

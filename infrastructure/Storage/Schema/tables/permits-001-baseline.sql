@@ -64,7 +64,6 @@ CREATE TABLE permit_alert (
 CREATE INDEX permit_alert_open ON permit_alert (opened_at, key, code, group_id, mail, handled, snoozed_until, closed)
   WHERE NOT closed;
 CREATE INDEX permit_alert_closed ON permit_alert (opened_at, key, code, group_id, mail) WHERE closed;
-CREATE INDEX permit_alert_unfilled ON permit_alert (key) WHERE handled IS NULL;
 
 -- The dossier source --------------------------------------------------------------------------------------------------
 

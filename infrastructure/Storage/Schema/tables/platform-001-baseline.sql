@@ -307,9 +307,3 @@ CREATE TABLE retention_setting (
   periods     text     NOT NULL,
   reported_at bigint   NOT NULL
 );
-
--- Has one row if the installation is older than its retention periods, and none if it started with them.
-CREATE TABLE retention_confirmation (
-  id           smallint NOT NULL PRIMARY KEY,
-  confirmed_at bigint
-);

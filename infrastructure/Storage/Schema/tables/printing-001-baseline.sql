@@ -170,7 +170,6 @@ CREATE TABLE print_printer (
   member     bigint NOT NULL,
   surname    text   NOT NULL,
   language   text   NOT NULL,
-  mail_code  $key$  NOT NULL UNIQUE,
   mail       $key$  UNIQUE,
   created_at bigint NOT NULL,
   used_at    bigint

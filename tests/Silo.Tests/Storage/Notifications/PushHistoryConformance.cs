@@ -4,7 +4,7 @@ public abstract class PushHistoryConformance<THarness> : StorageConformance<THar
     where THarness : IStorageHarness, new()
 {
     [Fact]
-    public async Task Message_FromAnEarlierVersion_IsListedWithOutcomesAndRecipients()
+    public async Task Message_IsListedWithOutcomesAndRecipients()
     {
         var (history, notifications, deliveries) = (
             Storage.GetService<PushHistory>(),
@@ -12,13 +12,19 @@ public abstract class PushHistoryConformance<THarness> : StorageConformance<THar
             Storage.GetService<DeliveryStore>()
         );
         var content = """{"origin":"school","summary":"École fermée","body":""}"""u8.ToArray();
+        var searchKey = PushHistory.GetSearchKey(NotificationContentCodec.Decode(content));
         await Storage.GetService<GroupStore>().AddAsync("parents", ["ada", "lin"], Sample.Noon, Cancellation);
         await Storage
             .GetService<MessageStore>()
-            .AddAsync(Sample.CreateMessage("m", group: "parents") with { Content = content }, [], Cancellation);
-        await Storage
-            .GetService<Tables>()
-            .WriteAsync("UPDATE push_message SET reference = NULL, search_key = NULL", parameters: null, Cancellation);
+            .AddAsync(
+                Sample.CreateMessage("m", group: "parents") with
+                {
+                    Content = content,
+                    SearchKey = searchKey,
+                },
+                [],
+                Cancellation
+            );
         (DeliveryState State, int Status, PushFate Fate)[] cases =
         [
             (DeliveryState.Sent, 201, PushFate.Shown),
@@ -29,7 +35,15 @@ public abstract class PushHistoryConformance<THarness> : StorageConformance<THar
             (DeliveryState.Expired, 0, PushFate.Expired),
         ];
         var sent = cases.Select(testCase => Sample.CreateDelivery("m", $"{testCase.Fate}")).ToImmutableArray();
-        await notifications.AddAsync(Sample.CreateNotification("ada", "m"), sent, Cancellation);
+        var devices = cases.Select(testCase => new NotifiedDevice($"{testCase.Fate}", "Phone")).ToList();
+        await notifications.AddAsync(
+            Sample.CreateNotification("ada", "m") with
+            {
+                Devices = devices,
+            },
+            sent,
+            Cancellation
+        );
         await notifications.AddAsync(
             new("lin", "m.lin", "m", Sample.Noon, ValidTo: null, [new("d", "Phone", PushFate.DeviceOff)]),
             [],

@@ -40,7 +40,7 @@ public abstract class UserDataStoreConformance<THarness> : StorageConformance<TH
 
         // The message to the group needs the user's ID until it has moved on.
         Assert.False(await Data.RemoveRecipientAsync("zoé", Cancellation));
-        await Messages.SaveProgressAsync("group", new(2, "zoé", IsDone: true), Cancellation);
+        await Messages.SaveProgressAsync("group", new(2, Last: null, IsDone: true), Cancellation);
         Assert.True(await Data.RemoveRecipientAsync("zoé", Cancellation));
         await Data.CancelDeliveriesAsync("zoé", Cancellation);
         Assert.Equal(Sample.DefaultQueueKey, Assert.Single(await Data.ListQueuesAsync("zoé", Cancellation)));
@@ -52,7 +52,6 @@ public abstract class UserDataStoreConformance<THarness> : StorageConformance<TH
         Assert.Equal(["a", "", ","], await Messages.ListRecipientsAsync("shared", 0, 10, Cancellation));
         Assert.Null(await Messages.ReadAsync("direct", Cancellation));
         Assert.Null(await Messages.ReadAsync("alone", Cancellation));
-        Assert.Null((await Messages.ReadAsync("group", Cancellation))!.Progress.Last);
     }
 
     [Fact]
@@ -73,7 +72,8 @@ public abstract class UserDataStoreConformance<THarness> : StorageConformance<TH
     {
         var cutoff = Sample.Noon.AddDays(10);
         var later = Sample.Noon.AddDays(20);
-        await Users.AddMissingAsync(["idle", "active"], Sample.Noon, Cancellation);
+        await Users.RecordActivityAsync("idle", Sample.Noon, Cancellation);
+        await Users.RecordActivityAsync("active", Sample.Noon, Cancellation);
         await Users.RecordActivityAsync("active", later, Cancellation);
         await Groups.AddAsync("g", ["idle", "active", "renewed", "stranger"], Sample.Noon, Cancellation);
         await Groups.AddAsync("g", ["renewed"], later, Cancellation);

@@ -84,10 +84,8 @@ public abstract class AlertStoreConformance<THarness> : StorageConformance<THarn
         );
     }
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Search_FiltersByHandledAndSnoozed(bool isOfEarlierVersion)
+    [Fact]
+    public async Task Search_FiltersByHandledAndSnoozed()
     {
         await AddAsync(
             "a",
@@ -102,18 +100,6 @@ public abstract class AlertStoreConformance<THarness> : StorageConformance<THarn
                 SnoozedUntil = null,
             }
         );
-        if (isOfEarlierVersion)
-        {
-            await Storage
-                .GetService<Tables>()
-                .WriteAsync(
-                    "UPDATE permit_alert SET handled = NULL, snoozed_until = NULL",
-                    parameters: null,
-                    Cancellation
-                );
-            Assert.Equal(["a 100", "b 103"], await SearchAsync(new(Open: true, Handled: false, Snoozed: false)));
-            await Alerts.BackfillFilterColumnsAsync(Cancellation);
-        }
 
         Assert.Equal(["a 100"], await SearchAsync(new(Open: true, Handled: true, Snoozed: true)));
         Assert.Equal(["a 101", "b 103"], await SearchAsync(new(Snoozed: false)));

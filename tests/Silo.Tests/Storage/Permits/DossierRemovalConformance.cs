@@ -74,23 +74,19 @@ public abstract class DossierRemovalConformance<THarness> : StorageConformance<T
     public async Task RemoveMentions_OfOneDossier_KeepsTheRest()
     {
         var permits = Storage.GetService<PermitStore>();
-        var runs = Storage.GetService<ScheduleRunStore>();
         var none = new ReportCategory([], []);
         var report = new MonthlyReport(Sample.ParisDepartment, s_march, none, none, new(["1-1", "1-2"], []), none);
         var stored = new StoredReport(report, Revision: 1, Sample.Noon, MailedAt: null);
         await Reports.WriteAsync(stored, Cancellation);
         await permits.AddLookupAsync(new(Sample.Noon, 1, IsValid: true, "a"), Cancellation);
         await permits.AddLookupAsync(new(Sample.Noon, 2, IsValid: true, "a"), Cancellation);
-        await runs.WriteAsync(new(Guid.NewGuid(), "alerts", Sample.Noon, Sample.Noon, 0, "dossier:1-1"), Cancellation);
 
         var anonymised = stored with { Report = report.WithoutKeys(new HashSet<string> { "1-1" }) };
         Assert.True(await Reports.ReplaceContentAsync(anonymised, Cancellation));
         Assert.Equal(1, await permits.DeleteLookupsAsync(1, 10, Cancellation));
-        await runs.RemoveKeyFromErrorsAsync("1-1", Cancellation);
 
         var read = Assert.Single(await Reports.ReadAllAsync(Cancellation).ToListAsync(Cancellation));
         Assert.Equal(["1-2", ""], read.Refused.Keys);
-        Assert.Equal("dossier:", Assert.Single(await runs.ListAsync("alerts", 10, Cancellation)).Error);
     }
 
     private static StoredDossier CreateDecided(string key, DossierState state) =>

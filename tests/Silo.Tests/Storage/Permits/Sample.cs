@@ -91,7 +91,7 @@ internal static class Sample
             Group = group ?? ParisDepartment,
             OpenedAt = Noon.AddMinutes(opened),
             ClosedAt = closed is { } minutes ? Noon.AddMinutes(minutes) : null,
-            ClosedBecause = closed is null ? null : "The dates were mended.",
+            CloseReason = closed is null ? null : AlertCloseReason.DatesCorrected,
             HandledAt = Noon.AddMinutes(1),
             HandledBy = "ada",
             Comment = "Called.",
