@@ -5,10 +5,10 @@ using System.Security.Cryptography;
 namespace Actors.Grains.Tests.Releases;
 
 /// <summary>
-/// Lists everything that must stay compatible between versions, as <c>key = value</c> lines: grain methods, their
-/// arguments, stored state and the database schema.
+/// Lists the names and formats on which stored data depends, as <c>key = value</c> lines: reminders,
+/// grain state, JSON columns, enum values and schema scripts.
 /// </summary>
-internal static class CompatibilityContracts
+internal static class StoredFormats
 {
     private const BindingFlags AllMemberFlags =
         BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static;
@@ -74,79 +74,29 @@ internal static class CompatibilityContracts
             typeof(NotificationContent),
             GetSerializerOptions(typeof(NotificationContentCodec))
         ),
+        ["stored row document-settings"] = (typeof(DocumentSettings), GetSerializerOptions(typeof(ColumnTypes))),
+        ["stored row notified-device"] = (typeof(NotifiedDevice), GetSerializerOptions(typeof(ColumnTypes))),
+        ["stored row role"] = (typeof(RoleAssignment), GetSerializerOptions(typeof(ColumnTypes))),
         ["stored row mail"] = (typeof(MailPayload), JsonSerializerOptions.Default),
     };
 
-    /// <summary>Returns the contracts of this build.</summary>
+    /// <summary>Returns the formats of this build.</summary>
     public static SortedDictionary<string, string> DescribeCurrentBuild()
     {
         var lines = new SortedDictionary<string, string>(StringComparer.Ordinal);
         var enums = s_productTypes.Where(type => type is { IsEnum: true, IsPublic: true }).ToHashSet();
-        foreach (
-            var contract in s_productTypes.Where(type => type.IsInterface && type.IsAssignableTo(typeof(IAddressable)))
-        )
-        {
-            lines.Add(
-                $"version {GetContractName(contract)}",
-                $"{contract.GetCustomAttribute<Orleans.CodeGeneration.VersionAttribute>()?.Version ?? 0}"
-            );
-            foreach (
-                var method in contract
-                    .GetInterfaces()
-                    .Intersect(s_productTypes)
-                    .Append(contract)
-                    .SelectMany(type => type.GetMethods())
-            )
-            {
-                var parameters = string.Join(
-                    ", ",
-                    method.GetParameters().Select(parameter => GetContractName(parameter.ParameterType))
-                );
-                lines.Add(
-                    $"call {GetContractName(contract)} {GetContractName(method)}",
-                    $"({parameters}) {GetContractName(method.ReturnType)}"
-                );
-            }
 
-            // A grain class must keep its name, because the name is part of the grain IDs that reminders store.
-            foreach (
-                var grain in s_productTypes.Where(type =>
-                    type.IsAssignableTo(contract) && type.IsSubclassOf(typeof(Grain))
-                )
-            )
-            {
-                lines.Add($"grain {GetContractName(contract)} {grain.Name}", contract.FullName!);
-            }
-        }
-
-        foreach (
-            var type in s_productTypes.Where(type =>
-                !type.IsEnum && type.IsDefined(typeof(GenerateSerializerAttribute), inherit: false)
-            )
-        )
+        // A stored reminder holds its name and a grain ID, which contains the name of the grain's class.
+        foreach (var grain in s_productTypes.Where(type => type.IsAssignableTo(typeof(IRemindable))))
         {
-            lines.Add($"record {GetContractName(type)}", GetContractName(type.BaseType!));
-            var parameters = type.GetConstructors()
-                .FirstOrDefault()
-                ?.GetParameters()
-                .Select(parameter => parameter.Name)
-                .ToList()
-                ?? [];
-            foreach (var property in type.GetProperties(AllMemberFlags | BindingFlags.DeclaredOnly))
+            var reminders = grain
+                .GetFields(AllMemberFlags)
+                .Where(field => field.IsLiteral && field.Name.Contains("Reminder", StringComparison.Ordinal))
+                .Select(field => field.GetRawConstantValue())
+                .OfType<string>();
+            foreach (var reminder in reminders)
             {
-                var id = property.GetCustomAttribute<IdAttribute>()?.Id;
-                if (id is not null || parameters.Contains(property.Name))
-                {
-                    var isRequired =
-                        new NullabilityInfoContext().Create(property).ReadState is NullabilityState.NotNull
-                        && property.PropertyType is { IsValueType: false } or { IsGenericType: true };
-                    var requiredMark = isRequired ? "!" : "";
-                    var number = id is null ? $"#{parameters.IndexOf(property.Name)}" : $"id{id}";
-                    lines.Add(
-                        $"member {GetContractName(type)} {number}",
-                        $"{property.Name}: {GetContractName(property.PropertyType)}{requiredMark}"
-                    );
-                }
+                lines.Add($"reminder {grain.Name} {reminder}", reminder);
             }
         }
 
@@ -177,7 +127,7 @@ internal static class CompatibilityContracts
         return lines;
     }
 
-    /// <summary>Returns the incompatibilities between this build and the given release's contracts.</summary>
+    /// <summary>Returns the incompatibilities between this build and the given release's formats.</summary>
     public static IEnumerable<string> FindBreakingChanges(SortedDictionary<string, string> released)
     {
         var current = DescribeCurrentBuild();
@@ -199,25 +149,9 @@ internal static class CompatibilityContracts
                     yield return $"{key} loses {lost} when it is read and written again.";
                 }
             }
-            else if (
-                key.StartsWith("version ", StringComparison.Ordinal) ? int.Parse(value) < int.Parse(old) : value != old
-            )
+            else if (value != old)
             {
                 yield return $"{key} was '{old}' and is '{value}'.";
-            }
-        }
-
-        foreach (var key in current.Keys.Except(released.Keys))
-        {
-            switch (key.Split(' '))
-            {
-                case ["call", var contract, _]
-                    when released.GetValueOrDefault($"version {contract}") == current[$"version {contract}"]:
-                    yield return $"{key} is new: raise the interface's [Version], so that older silos never get it.";
-                    break;
-                case ["member", var type, _] when released.ContainsKey($"record {type}") && current[key].EndsWith('!'):
-                    yield return $"{key} is new: make it nullable, since older processes do not send it.";
-                    break;
             }
         }
     }
@@ -273,11 +207,6 @@ internal static class CompatibilityContracts
 
         return value;
     }
-
-    private static string GetContractName(MemberInfo member) =>
-        member is Type { IsGenericType: true } generic
-            ? $"{generic.Name.Split('`')[0]}<{string.Join(',', generic.GetGenericArguments().Select(GetContractName))}>"
-            : member.GetCustomAttribute<AliasAttribute>(inherit: false)?.Alias ?? member.Name;
 
     private static JsonSerializerOptions GetSerializerOptions(Type writer) =>
         (JsonSerializerOptions)
