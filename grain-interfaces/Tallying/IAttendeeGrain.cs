@@ -7,7 +7,7 @@ namespace Actors.Tallying;
 /// These operations take several steps and can change several certificates. If a crash interrupts an operation, the
 /// grain resumes it automatically.
 /// </remarks>
-[Alias("actors.tallying.attendee"), Orleans.CodeGeneration.Version(1)]
+[Alias("actors.tallying.attendee")]
 public interface IAttendeeGrain : IGrainWithStringKey
 {
     /// <summary>

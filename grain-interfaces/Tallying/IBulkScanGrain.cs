@@ -5,7 +5,7 @@ namespace Actors.Tallying;
 /// one grain for each reader and for each zone, and one for all zones of a campaign.
 /// </summary>
 /// <remarks>The work runs in the background. It is resumed after a crash, and retried until it is complete.</remarks>
-[Alias("actors.tallying.bulk-scan"), Orleans.CodeGeneration.Version(1)]
+[Alias("actors.tallying.bulk-scan")]
 public interface IBulkScanGrain : IGrainWithStringKey
 {
     /// <summary>

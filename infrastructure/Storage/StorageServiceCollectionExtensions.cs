@@ -104,7 +104,6 @@ public static class StorageServiceCollectionExtensions
             .AddOrganisationStore()
             .AddSingleton<ProcessStore>()
             .AddSingleton<SkippedItemTracker>()
-            .AddSingleton<GrainStateReader>()
             .AddSingleton<JobRunStore>()
             .AddSingleton<MailStore>()
             .AddSingleton<LeaseStore>();

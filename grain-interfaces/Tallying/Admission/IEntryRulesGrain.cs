@@ -4,7 +4,7 @@ namespace Actors.Tallying;
 /// A campaign's zones, ticket types, dates and time zone. The key is the campaign's slug. The caller checks that the
 /// campaign exists.
 /// </summary>
-[Alias("actors.tallying.entry-rules-grain"), Orleans.CodeGeneration.Version(1)]
+[Alias("actors.tallying.entry-rules-grain")]
 public interface IEntryRulesGrain : IGrainWithStringKey
 {
     /// <summary>Returns the rules with their recent versions.</summary>

@@ -1,7 +1,7 @@
 namespace Actors.Tallying;
 
 /// <summary>Creates a campaign as a copy of another. The key is the slug of the copy.</summary>
-[Alias("actors.tallying.campaign-copy"), Orleans.CodeGeneration.Version(1)]
+[Alias("actors.tallying.campaign-copy")]
 public interface ICampaignCopyGrain : IGrainWithStringKey
 {
     /// <summary>

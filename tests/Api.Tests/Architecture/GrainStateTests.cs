@@ -1,28 +1,19 @@
 namespace Actors.Api.Tests.Architecture;
 
 /// <summary>
-/// Checks that only migrations and backups query <c>grain_state</c>, the table in which Orleans stores grain state.
+/// Checks that only conversions and backups query <c>grain_state</c>, the table in which Orleans stores grain state.
 /// </summary>
 public sealed class GrainStateTests
 {
     private static readonly string[] s_productFolders = ["infrastructure", "grain-interfaces", "grains", "silo", "api"];
 
     [Fact]
-    public void GrainStateTable_IsReferencedOnlyByMigrationsAndBackups()
+    public void GrainStateTable_IsReferencedOnlyByConversionsAndBackups()
     {
         Assert.Equal(
-            ["GrainStateReader.cs", "SecretConverter.cs", "SqliteSnapshot.cs"],
+            ["SecretConverter.cs", "SqliteSnapshot.cs", "UnconvertedData.cs"],
             FindFilesContaining("grain_state")
         );
-    }
-
-    [Fact]
-    public void GrainStateReader_InProductCode_IsUsedOnlyByMigrations()
-    {
-        var others = FindFilesContaining("GrainStateReader")
-            .Where(file => !file.EndsWith("Migration.cs", StringComparison.Ordinal));
-
-        Assert.Equal(["GrainStateReader.cs", "StorageServiceCollectionExtensions.cs"], others);
     }
 
     private static string[] FindFilesContaining(string text) =>

@@ -167,7 +167,7 @@ public sealed class PostgresSchemaTests
     }
 
     [Fact]
-    public async Task Open_WithALegacySchema_ThrowsAndChangesNothing()
+    public async Task Open_WithAnUnsupportedSchema_ThrowsAndChangesNothing()
     {
         var options = await CreateOptionsAsync();
         await using var before = NpgsqlDataSource.Create(options.ConnectionString);
