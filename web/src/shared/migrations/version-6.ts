@@ -89,11 +89,15 @@ async function removeLookupHashes(tx: UpgradeTransaction): Promise<void> {
     const keys = page.keys.replace(/\t#[^\t\n]*/g, '');
     if (keys !== page.keys) await cursor.update({ ...page, keys });
   }
-  for await (const cursor of tx.objectStore('certificates')) {
-    const certificate = cursor.value as { readonly aliases?: { readonly lookups?: unknown } };
+
+  // There can be many thousands of certificates. A cursor would wait for each read and write in turn.
+  const store = tx.objectStore('certificates');
+  const certificates = (await store.getAll()) as { readonly aliases?: { readonly lookups?: unknown } }[];
+  const writes = certificates.flatMap((certificate) => {
     const { lookups, ...aliases } = certificate.aliases ?? {};
-    if (lookups !== undefined) await cursor.update({ ...certificate, aliases });
-  }
+    return lookups === undefined ? [] : store.put({ ...certificate, aliases });
+  });
+  await Promise.all(writes);
 }
 
 const getPrefixRange = (prefix: string): IDBKeyRange => IDBKeyRange.bound(prefix, `${prefix}\uffff`);
