@@ -391,7 +391,6 @@ public sealed class BackupService(
             new PostgresOptions
             {
                 ConnectionString = settings.ConnectionString,
-                CanConvert = replace,
                 CommandTimeoutSeconds = StatementTimeoutSeconds,
             }
         );

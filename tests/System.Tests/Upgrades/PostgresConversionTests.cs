@@ -79,6 +79,21 @@ public sealed class PostgresConversionTests : ConversionTests
         AssertIsConverted(installation);
     }
 
+    [Fact]
+    public async Task Restore_OverVersion1_IsRefusedWithoutConvertingIt()
+    {
+        var backup = await BackupSample.CreateBackupAsync();
+        var installation = await CreateVersion1Async();
+        var before = DescribeContents(installation);
+
+        var exception = await Assert.ThrowsAsync<InvalidDataException>(() =>
+            installation.RestoreAsync(backup, replace: true)
+        );
+
+        Assert.Contains("start this version once", exception.Message, StringComparison.Ordinal);
+        Assert.Equal(before, DescribeContents(installation));
+    }
+
     protected override async Task<Installation> CreateInstallationAsync() =>
         new(CreateFolderPath(), await (await PostgresServer.GetSharedAsync()).CreateDatabaseAsync());
 
