@@ -57,7 +57,7 @@ public interface ICampaignGrain : IGrainWithStringKey
 
     /// <summary>Returns a page of the campaign's scan events, in the order in which they were stored.</summary>
     /// <param name="after">
-    /// The cursor of the previous page, or 0 to start with recent events (by default, those of the last 24 hours).
+    /// The cursor of the previous page, or 0 to start with the events of the last 24 hours.
     /// </param>
     /// <param name="limit">The page size, 1 to 1,000.</param>
     [Alias("events"), Idempotent, AlwaysInterleave]

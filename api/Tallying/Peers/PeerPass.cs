@@ -24,10 +24,10 @@ internal sealed record PeerPass(
     string Key,
     decimal Issued,
     decimal Expires,
-    string? Direction = null,
-    decimal? NotBefore = null,
-    string? Zone = null,
-    bool? Supervisor = null
+    string Direction,
+    decimal? NotBefore,
+    string Zone,
+    bool Supervisor
 )
 {
     public const string PassKind = "pass";

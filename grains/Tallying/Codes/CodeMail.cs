@@ -16,10 +16,6 @@ public sealed record CodeMail(Guid Uuid, string Name, string Email, MailState St
     /// </summary>
     public const string NotQueuedErrorPrefix = "The email could not be queued";
 
-    /// <summary>
-    /// The <see cref="Error"/> of an email whose template has an unknown placeholder. It is stored, so it must not be
-    /// reworded.
-    /// </summary>
     /// <summary>Returns the error for display, or null. Errors from the mail server cannot be translated.</summary>
     public LocalizableText? DescribeError() =>
         Error switch

@@ -64,19 +64,7 @@ internal sealed class ErasureRestorer(IEnumerable<KnownErasure> given)
         try
         {
             using var connection = SqliteDatabase.Connect(file, SqliteOpenMode.ReadOnly);
-            var tables = connection.Query<string>("SELECT name FROM sqlite_schema WHERE type = 'table'").ToList();
-            if (tables.Contains("erasure"))
-            {
-                AddFromTable(connection);
-            }
-            else
-            {
-                _warnings.Add(
-                    tables.Count == 0
-                        ? UnreadableDatabaseWarning
-                        : "The replaced database is from a version that kept no list of erasures."
-                );
-            }
+            AddFromTable(connection);
         }
         catch (Exception exception)
             when (exception is SqliteException or DataException or InvalidOperationException or ArgumentException)

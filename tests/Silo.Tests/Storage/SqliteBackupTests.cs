@@ -136,7 +136,7 @@ public sealed class SqliteBackupTests : BackupConformance
         var erasures = (await target.RestoreAsync(backup, replace: true)).Erasures!;
 
         Assert.Equal(0, erasures.KnownCount);
-        Assert.Contains("kept no list", Assert.Single(erasures.Warnings), StringComparison.Ordinal);
+        Assert.Contains("damaged", Assert.Single(erasures.Warnings), StringComparison.Ordinal);
     }
 
     protected override Task<Installation> CreateInstallationAsync() => Task.FromResult(CreateSqliteInstallation());
