@@ -1,9 +1,12 @@
+using System.Runtime.InteropServices;
+
 namespace Actors.Tallying;
 
 /// <summary>What happened to an event, without its reader and time. The statistics count by this value.</summary>
 /// <param name="Answer">What the door said, or null if the event is not a scan.</param>
 /// <param name="ConflictReason">For <see cref="ScanEffect.Conflict"/>, the refusal that was due. Otherwise null.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.scan-summary")]
+[StructLayout(LayoutKind.Auto)]
 public readonly record struct ScanSummary(
     TallyEventType Type,
     ScanAnswer? Answer,
