@@ -106,6 +106,30 @@ public abstract class ConversionTests : IDisposable
     [InlineData("DELETE FROM setting WHERE name = 'push-users-migrated'", "background migrations")]
     [InlineData("INSERT INTO print_file_expiry (pin, expires_at) VALUES ('ABC', 1)", "print files")]
     [InlineData($"{InsertStateSql} 'meeting', 'meeting:1', '{{\"Meeting\":{{}}}}')", "Erase the meetings")]
+    [InlineData("INSERT INTO tally_exit_reader (campaign, reader) VALUES ('fair', @id)", "delete the events")]
+    [InlineData(
+        """INSERT INTO tally_reader_list (reader, campaign, version, settings) VALUES (@id, 'fair', 1, '{"CreatedAt":null}')""",
+        "delete the events"
+    )]
+    [InlineData("INSERT INTO print_member (surname) VALUES ('MARTIN')", "background migrations")]
+    [InlineData(
+        """
+            INSERT INTO push_message (id, fingerprint, content, created, due, total, told, done)
+            VALUES ('m', @bytes, @bytes, 0, 0, 0, 0, TRUE)
+            """,
+        "list of sent notifications"
+    )]
+    [InlineData(
+        "INSERT INTO notification (user_id, id, message, created) VALUES ('ada', 'n', 'm', 0)",
+        "delete the notifications"
+    )]
+    [InlineData(
+        """
+            INSERT INTO permit_case (key, version, saved_at, group_id, group_label, state, faults, record)
+            VALUES ('1', 1, 0, '75', 'Paris', 1, '["Date manquante"]', '{}')
+            """,
+        "Erase the dossiers"
+    )]
     public async Task Start_OnVersion1WithUnconvertedData_IsRefused(string sql, string advice)
     {
         var installation = await CreateVersion1Async($"{UpgradedSql}; {sql}");
