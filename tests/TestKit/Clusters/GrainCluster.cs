@@ -98,10 +98,12 @@ public sealed class GrainCluster : IAsyncDisposable
     /// </exception>
     public Task AdvanceUntilAsync(Func<Task<bool>> condition, TimeSpan step, CancellationToken cancellationToken)
     {
+        // Short pauses move the clock quickly. If it stands still, frequent checks only slow down the grains.
+        var maxPause = TimeSpan.FromMilliseconds(step == TimeSpan.Zero ? 25 : 1);
         return Poll.UntilAsync(
             CheckOrAdvanceAsync,
             () => $"the clock has reached {Clock.GetUtcNow():u}",
-            TimeSpan.FromMilliseconds(1),
+            maxPause,
             cancellationToken
         );
 
