@@ -32,8 +32,9 @@ public sealed class KintoTests : IAsyncLifetime
     [Fact]
     public async Task Sync_FirstRunReadsAllPages_LaterRunsReadOnlyChanges()
     {
-        AddDossiersToKinto(510);
-        Assert.Equal((510, null), GetImportedCountAndError(await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob)));
+        _kinto.MaxPageSize = 10;
+        AddDossiersToKinto(12);
+        Assert.Equal((12, null), GetImportedCountAndError(await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob)));
         Assert.Equal(2, _kinto.ReceivedQueryStrings.Count);
 
         _kinto.Put(new SampleDossier().WithNumber(100_005).WithState("refused", _world.Now.AddDays(2)), _world.Now);
@@ -145,7 +146,8 @@ public sealed class KintoTests : IAsyncLifetime
     [Fact]
     public async Task Sync_PageIsTruncated_RequestsEverythingAgain()
     {
-        AddDossiersToKinto(510);
+        _kinto.MaxPageSize = 10;
+        AddDossiersToKinto(12);
         _kinto.InterceptRequest = async (requestIndex, http) =>
         {
             if (requestIndex != 1)
@@ -167,7 +169,7 @@ public sealed class KintoTests : IAsyncLifetime
         await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob);
 
         Assert.Equal(_kinto.ReceivedQueryStrings[0], _kinto.ReceivedQueryStrings[2]);
-        Assert.NotNull(await _world.GetDossierGrain(new SampleDossier().WithNumber(100_509)).GetAsync());
+        Assert.NotNull(await _world.GetDossierGrain(new SampleDossier().WithNumber(100_011)).GetAsync());
     }
 
     [Fact]
@@ -259,7 +261,7 @@ public sealed class KintoTests : IAsyncLifetime
             .AsArray()
             .Add(
                 System.Text.Json.Nodes.JsonNode.Parse(
-                    $$"""{"email":"ada@example.org","created_at":"2026-01-03T10:00:00Z","body":"{{new string('é', 5 << 20)}}"}"""
+                    $$"""{"email":"ada@example.org","created_at":"2026-01-03T10:00:00Z","body":"{{new string('e', 10 << 20)}}"}"""
                 )
             );
         _kinto.Put(large, _world.Now);

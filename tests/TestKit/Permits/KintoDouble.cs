@@ -24,6 +24,9 @@ public sealed class KintoDouble : IAsyncDisposable
     /// </summary>
     public Func<int, HttpContext, Task<bool>> InterceptRequest { get; set; } = (_, _) => Task.FromResult(false);
 
+    /// <summary>The most records on a page, whatever the request asks for, like Kinto's <c>paginate_by</c>.</summary>
+    public int MaxPageSize { get; set; } = int.MaxValue;
+
     /// <summary>The query strings received so far.</summary>
     public IReadOnlyList<string> ReceivedQueryStrings
     {
@@ -101,7 +104,7 @@ public sealed class KintoDouble : IAsyncDisposable
         var query = http.Request.Query;
         var since = ParseNumber(query["_since"].ToString().Trim('"'));
         var from = (int)ParseNumber(query["_token"]);
-        var limit = (int)ParseNumber(query["_limit"]);
+        var limit = Math.Min((int)ParseNumber(query["_limit"]), MaxPageSize);
         List<string> found;
         lock (_lock)
         {
