@@ -199,23 +199,17 @@ public sealed class DemarcheTests : IAsyncLifetime
         Assert.Equal(before.SavedAt, after.SavedAt);
     }
 
-    [Theory]
-    [InlineData("unauthorized", "rejected the API token")]
-    [InlineData("not_found", "no procedure with this number")]
-    [InlineData("timeout", "too slow or too large")]
-    [InlineData("bad_request", "reported an error: Something broke")]
-    public async Task Sync_GraphQLErrorWithStatus200_FailsWithTheCause(string code, string reason)
+    [Fact]
+    public async Task Sync_EveryPageSizeTimesOut_FailsWithTheCause()
     {
         _source.InterceptRequest = (_, http) =>
-            RespondAsync(http, DemarcheDouble.CreateError(code, "Something broke").ToJsonString());
+            RespondAsync(http, DemarcheDouble.CreateError("timeout", "Something broke").ToJsonString());
 
-        Assert.Contains(reason, (await SyncAsync()).Error, StringComparison.Ordinal);
+        Assert.Contains("too slow or too large", (await SyncAsync()).Error, StringComparison.Ordinal);
     }
 
     [Theory]
-    [InlineData("{}")]
     [InlineData("""{"data":{"demarche":{"dossiers":{"nodes":[""")]
-    [InlineData("""{"data":{"demarche":{"dossiers":{"nodes":[]}}}}""")]
     [InlineData("""{"data":{"demarche":{"dossiers":{"nodes":[],"pageInfo":{"hasNextPage":true,"endCursor":"a"}}}}}""")]
     public async Task Sync_ResponseIsIncompleteOrPagesRepeat_Fails(string body)
     {

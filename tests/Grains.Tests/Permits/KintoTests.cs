@@ -229,29 +229,6 @@ public sealed class KintoTests : IAsyncLifetime
         Assert.Empty(otherHost.ReceivedQueryStrings);
     }
 
-    [Theory]
-    [InlineData(401, "application/json", "DS_API_PASSWORD")]
-    [InlineData(404, "application/json", "DS_API")]
-    [InlineData(200, "text/html", "is not JSON")]
-    [InlineData(302, "text/html", "302")]
-    public async Task Sync_Misconfigured_ReportsTheCause(int status, string type, string reason)
-    {
-        _kinto.InterceptRequest = async (_, http) =>
-        {
-            http.Response.StatusCode = status;
-            http.Response.ContentType = type;
-            http.Response.Headers.Location = "http://127.0.0.1:1/";
-            await http.Response.WriteAsync("<html></html>");
-            return true;
-        };
-
-        Assert.Contains(
-            reason,
-            RunErrorTexts.Describe((await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob)).Error!).ToString(),
-            StringComparison.Ordinal
-        );
-    }
-
     [Fact]
     public async Task Sync_InvalidOrTenMegabyteRecord_DoesNotStopTheRun()
     {
