@@ -104,6 +104,8 @@ public sealed class DeliveryTimeTests
         await world.SubscribeNewDeviceAsync("grace", "https://other.example.org");
         await world.SendAsync("grace", "Other");
         await world.AdvanceUntilAcceptedAsync(s_smallClockStep, "Other");
+        // Skip most of the pause. A message that is sent too early still has the last minutes to appear.
+        world.Cluster.Clock.Advance(s_oneMinute * 17);
         await world.AdvanceUntilAsync(
             () => Task.FromResult(world.Sender.AcceptedTitles.Count == users.Count + 2),
             s_oneSecond * 5
@@ -177,6 +179,7 @@ public sealed class DeliveryTimeTests
         await world.SendAsync("ada", "Tomorrow", content => content with { ValidFrom = from });
         await world.SendAsync("ada", "Now");
         await world.AdvanceUntilAcceptedAsync(s_smallClockStep, "Now");
+        world.Cluster.Clock.SetUtcNow(from - s_oneMinute * 10);
         await world.AdvanceUntilAsync(() => Task.FromResult(world.Now >= from - s_oneMinute), s_oneMinute);
         // Advance more slowly now. With one-minute steps, the message could expire before a slow machine sends it.
         await world.AdvanceUntilAcceptedAsync(s_oneSecond, "Now", "Tomorrow");
