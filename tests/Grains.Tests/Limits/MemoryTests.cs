@@ -29,7 +29,7 @@ public sealed class MemoryTests
         );
         var reader = await world.CreateReaderAsync();
         var certificates = new List<Guid>();
-        for (var i = 0; i < GrainCount; i++)
+        for (var i = 0; i < 2 * MaxActivations; i++)
         {
             certificates.Add(await world.CreateCertificateAsync());
         }

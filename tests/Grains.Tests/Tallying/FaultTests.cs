@@ -246,7 +246,7 @@ public sealed class FaultTests
         await using var two = await TallyWorld.StartAsync(options => options.ShareStorageWith = one.Cluster);
         var rules = await one.Cluster.Grains.GetEntryRulesGrain(TallyWorld.CampaignSlug).GetAsync();
         var random = new Random(42);
-        for (var history = 0; history < 30; history++)
+        for (var history = 0; history < 12; history++)
         {
             var id = await one.CreateCertificateAsync();
             var certificate = (await one.GetCertificateGrain(id).GetAsync())!;

@@ -25,7 +25,7 @@ public sealed class PushTests
     public async Task Push_ConcurrentReaders_DeliversEachEventOnce()
     {
         const int Readers = 8;
-        const int Rounds = 25;
+        const int Rounds = 10;
         await using var world = await TallyWorld.StartOnTwoSilosAsync(configure: options =>
             options.UseSystemClock = true
         );

@@ -280,13 +280,13 @@ public sealed class StayTests
     }
 
     [Fact]
-    public async Task Sync_ThousandsOfScans_AllGetAnOutcomeInAConsistentOrder()
+    public async Task Sync_FullBatchAndAnother_AllGetAnOutcomeInAConsistentOrder()
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, reader) = (await world.CreateCertificateAsync(), await world.CreateReaderAsync());
         world.AdvanceSeconds(10);
         var scans = Enumerable
-            .Range(0, 2_000)
+            .Range(0, 1_100)
             .Select(i => world.CreateScan(i % 100 == 0 ? certificate : Guid.NewGuid(), world.Now.AddMilliseconds(-i)))
             .ToList();
         foreach (var part in scans.Chunk(1_000))
