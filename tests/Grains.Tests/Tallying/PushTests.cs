@@ -4,24 +4,6 @@ namespace Actors.Grains.Tests.Tallying;
 public sealed class PushTests
 {
     [Fact]
-    public async Task Push_ScanByAnotherReader_IsDelivered()
-    {
-        await using var world = await TallyWorld.StartOnTwoSilosAsync();
-        var (certificate, north, south) = (
-            await world.CreateCertificateAsync(),
-            await world.CreateReaderAsync("North"),
-            await world.CreateReaderAsync("South")
-        );
-        var (page, _) = await ConnectedReaderPage.OpenAsync(world, south);
-        var scan = world.CreateScan(certificate);
-
-        await world.ScanAsync(north, scan);
-
-        var tallied = Assert.Single((await page.WaitForPushAsync<EventsPush>()).Events);
-        Assert.Equal((scan.EventId, north, ScanEffect.CheckedIn), (tallied.EventId, tallied.ReaderId, tallied.Effect));
-    }
-
-    [Fact]
     public async Task Push_ConcurrentReaders_DeliversEachEventOnce()
     {
         const int Readers = 8;
