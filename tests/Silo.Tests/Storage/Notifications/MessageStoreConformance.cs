@@ -52,7 +52,8 @@ public abstract class MessageStoreConformance<THarness> : StorageConformance<THa
     [Fact]
     public async Task Recipients_OfALargeMessage_AreReadInPages()
     {
-        var users = Sample.CreateUserIds(100_000);
+        // A row holds 1,000 recipients, so pages of 700 start both inside a row and at its beginning.
+        var users = Sample.CreateUserIds(12_000);
         await Messages.AddAsync(Sample.CreateMessage("m1", total: users.Length), users, Cancellation);
 
         var read = new List<string>();

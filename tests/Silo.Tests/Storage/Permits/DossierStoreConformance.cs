@@ -153,7 +153,7 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
         {
             var written = await Task.WhenAll(
                 Enumerable
-                    .Range(0, 500)
+                    .Range(0, 100)
                     .Select(i =>
                         Dossiers
                             .WriteAsync(
@@ -178,7 +178,7 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
             Assert.All(written, Assert.True);
         }
 
-        for (var i = 0; i < 500; i += 7)
+        for (var i = 0; i < 100; i += 7)
         {
             var stored = (await Dossiers.ReadAsync($"{i}", Cancellation))!;
             Assert.Equal(

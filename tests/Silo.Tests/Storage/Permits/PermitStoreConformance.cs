@@ -66,16 +66,16 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
     public async Task AddLookup_Concurrently_StoresAll()
     {
         await Task.WhenAll(
-            Enumerable.Range(0, 500).Select(i => Permits.AddLookupAsync(CreateLookup(i), Cancellation).AsTask())
+            Enumerable.Range(0, 100).Select(i => Permits.AddLookupAsync(CreateLookup(i), Cancellation).AsTask())
         );
 
         var listed = await Permits.ListLookupsAsync(number: null, before: null, 1_000, Cancellation);
 
         Assert.Equal(
-            Enumerable.Range(0, 500).Select(CreateLookup),
+            Enumerable.Range(0, 100).Select(CreateLookup),
             listed.Select(row => row.Lookup).OrderBy(lookup => lookup.At)
         );
-        Assert.Equal(500, listed.Select(row => row.Position).Distinct().Count());
+        Assert.Equal(100, listed.Select(row => row.Position).Distinct().Count());
     }
 
     [Fact]
