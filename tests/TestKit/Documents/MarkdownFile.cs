@@ -19,6 +19,7 @@ public sealed class MarkdownFile
         var text = File.ReadAllText(Repository.PathOf(name)).ReplaceLineEndings("\n");
         Name = name;
         SyntaxTree = Markdown.Parse(text, s_pipeline);
+        var lines = text.Split('\n');
         var headings = ImmutableList<(int Level, string Title)>.Empty;
         foreach (var block in SyntaxTree.Descendants<LeafBlock>())
         {
@@ -26,7 +27,7 @@ public sealed class MarkdownFile
             {
                 headings = headings
                     .RemoveAll(above => above.Level >= heading.Level)
-                    .Add((heading.Level, text.Split('\n')[heading.Line].Trim('#', ' ')));
+                    .Add((heading.Level, lines[heading.Line].Trim('#', ' ')));
             }
             else if (block is FencedCodeBlock { Info: "sh", Parent: { } parent })
             {

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Markdig.Renderers.Html;
 using Markdig.Syntax;
 using Markdig.Syntax.Inlines;
@@ -6,6 +7,8 @@ namespace Actors.Unit.Tests.Documents;
 
 public sealed class GuideTests
 {
+    private static readonly ConcurrentDictionary<string, MarkdownFile> s_linkTargets = new(StringComparer.Ordinal);
+
     /// <summary>
     /// Checks that every code block in the guides declares its language. The tests run only blocks marked <c>sh</c>, so
     /// commands in an unmarked block would go untested.
@@ -31,12 +34,13 @@ public sealed class GuideTests
     private static bool LinkTargetExists(MarkdownFile guide, string[] link)
     {
         var path = link[0].Length == 0 ? guide.Name : Path.Combine(Path.GetDirectoryName(guide.Name)!, link[0]);
-        return Path.Exists(Repository.PathOf(path))
-            && (
-                link.Length == 1
-                || new MarkdownFile(path)
-                    .SyntaxTree.Descendants<HeadingBlock>()
-                    .Any(heading => heading.GetAttributes().Id == link[1])
-            );
+        return Path.Exists(Repository.PathOf(path)) && (link.Length == 1 || HasHeading(path, link[1]));
+    }
+
+    private static bool HasHeading(string path, string id)
+    {
+        var fullPath = Path.GetFullPath(Repository.PathOf(path));
+        var target = s_linkTargets.GetOrAdd(fullPath, static (_, name) => new MarkdownFile(name), path);
+        return target.SyntaxTree.Descendants<HeadingBlock>().Any(heading => heading.GetAttributes().Id == id);
     }
 }

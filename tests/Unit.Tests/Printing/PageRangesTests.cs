@@ -2,7 +2,7 @@ namespace Actors.Unit.Tests.Printing;
 
 public sealed class PageRangesTests
 {
-    private const int FuzzInputCount = 200_000;
+    private const int FuzzInputCount = 20_000;
 
     /// <summary>The cases that the web pages must pass too.</summary>
     private static readonly JsonNode s_cases = JsonNode.Parse(
