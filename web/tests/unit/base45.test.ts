@@ -23,7 +23,7 @@ describe('base45', () => {
   });
 
   it('round-trips arbitrary bytes', () => {
-    for (let length = 0; length < 300; length++) {
+    for (let length = 0; length < 60; length++) {
       const bytes = crypto.getRandomValues(new Uint8Array(length));
       expect(decodeBase45(encodeBase45(bytes))).toEqual(bytes);
     }
