@@ -451,6 +451,12 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         var routes = Routes.GetAll(api);
         AssertTableMatches([.. routes.Select(route => route.ToString())], [.. rules.Keys]);
 
+        var callersByRule = new Dictionary<string, IReadOnlyList<Caller>>(StringComparer.Ordinal);
+        foreach (var rule in rules.Values.Distinct(StringComparer.Ordinal))
+        {
+            callersByRule[rule] = await CombineUnrelatedScopesAsync(callers, rule);
+        }
+
         var violations = new ConcurrentQueue<string>();
         var certificate = await campaign.NewCertificateAsync();
         var (code, _) = await campaign.GetShortCodeAndQrUrlAsync(certificate);
@@ -458,7 +464,7 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         foreach (var route in routes)
         {
             var rule = rules[route.ToString()];
-            var byAccess = callers.ToLookup(caller => caller.IsAllowedBy(rule, NamesCampaign(route)));
+            var byAccess = callersByRule[rule].ToLookup(caller => caller.IsAllowedBy(rule, NamesCampaign(route)));
 
             // Each denial waits for its audit record. Concurrent denials share one commit.
             await Task.WhenAll(byAccess[false].Select(caller => CheckAsync(route, rule, caller, isAllowed: false)));
@@ -667,14 +673,9 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         foreach (var scope in Api.Auth.Scopes.All)
         {
             using var client = await api.CreateClientWithScopesAsync(scope);
-            callers.Add(
-                new Caller(
-                    scope,
-                    client.DefaultRequestHeaders.Authorization!.Parameter,
-                    scope,
-                    Cookie: await SessionTests.SignInAsync(api, client)
-                )
-            );
+            var token = client.DefaultRequestHeaders.Authorization!.Parameter;
+            var session = await SessionTests.SignInAsync(api, client);
+            callers.Add(new Caller(scope, token, Cookie: session) { GlobalScopes = [scope] });
         }
 
         foreach (var role in Api.Auth.Role.All.Where(role => role.CanBeLimited))
@@ -696,6 +697,22 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
             .. callers,
             new Caller("a revoked token", revoked.DefaultRequestHeaders.Authorization!.Parameter, Cookie: cookie),
         ];
+    }
+
+    /// <summary>
+    /// Replaces the callers whose scope the rule does not name with one caller who has all those scopes. A scope only
+    /// adds rights, so a route that refuses this caller refuses each of them.
+    /// </summary>
+    private async Task<IReadOnlyList<Caller>> CombineUnrelatedScopesAsync(IReadOnlyList<Caller> callers, string rule)
+    {
+        // The terminals' scope stays separate, because some routes treat a token that has it as a terminal.
+        string[] separate = [Api.Auth.Scopes.Admin, Api.Auth.Scopes.PrintQrTaskGet, .. rule.Split(' ', '+', '@')];
+        var unrelated = Api.Auth.Scopes.All.Except(separate, StringComparer.Ordinal).ToArray();
+        using var client = await api.CreateClientWithScopesAsync(unrelated);
+        var token = client.DefaultRequestHeaders.Authorization!.Parameter;
+        var cookie = await SessionTests.SignInAsync(api, client);
+        var combined = new Caller("the unrelated scopes", token, Cookie: cookie) { GlobalScopes = unrelated };
+        return [.. callers.Where(caller => !caller.GlobalScopes.Intersect(unrelated).Any()), combined];
     }
 
     private async Task<Caller> CreateLimitedCallerAsync(Api.Auth.Role role, string campaign, bool isFromAnotherCampaign)
@@ -728,13 +745,15 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
     private sealed record Caller(
         string Name,
         string? Token = null,
-        string? Scope = null,
         string? Reader = null,
         bool IsFromAnotherCampaign = false,
         bool HasUserToken = false,
         string? Cookie = null
     )
     {
+        /// <summary>The scopes that the caller has without a limit to a campaign.</summary>
+        public string[] GlobalScopes { get; init; } = [];
+
         /// <summary>The scopes that the caller has for one campaign only.</summary>
         public string[] LimitedScopes { get; init; } = [];
 
@@ -742,12 +761,12 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
             rule switch
             {
                 "anyone" => true,
-                "token" => Scope is not null || LimitedScopes.Length > 0,
+                "token" => GlobalScopes.Length > 0 || LimitedScopes.Length > 0,
                 "account" => false,
                 "user" => HasUserToken,
                 "reader" => Reader is not null,
                 "own reader" => Reader is not null && !IsFromAnotherCampaign,
-                _ => Scope == "admin" || HasScopes(rule, namesCampaign),
+                _ => GlobalScopes.Contains("admin") || HasScopes(rule, namesCampaign),
             };
 
         private bool HasScopes(string rule, bool namesCampaign)
@@ -762,7 +781,8 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
             };
             return parts[0].Split('+').All(needed => needed.Split(' ').Any(IsHeld));
 
-            bool IsHeld(string scope) => scope == Scope || (acceptsLimited && LimitedScopes.Contains(scope));
+            bool IsHeld(string scope) =>
+                GlobalScopes.Contains(scope) || (acceptsLimited && LimitedScopes.Contains(scope));
         }
     }
 }
