@@ -32,9 +32,17 @@ public sealed class SampleEventTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Sample_Removed_LeavesOtherEventsAlone()
+    public async Task Sample_IsManagedOnlyByAdministrators_AndItsRemovalLeavesOtherEventsAlone()
     {
-        await AddSampleAsync();
+        var reader = await _host.SignInWithScopesAsync(Scopes.TallyRead);
+        await using var readersHome = await _host.OpenPageAsync("/console", user: reader);
+        Assert.False(readersHome.ShowsText(AddButton));
+
+        await using var live = await _host.OpenPageAsync(await AddSampleAsync(), user: reader);
+        live.ShouldShow("Sample conference");
+        Assert.False(live.ShowsText("Open the scanner"));
+        Assert.False(live.ShowsText(RemoveButton));
+
         await SampleCampaign.CreateAsync(_host, "sample-123456");
         await using var namesake = await _host.OpenPageAsync("/console/campaigns/sample-123456");
         await using var home = await _host.OpenPageAsync("/console");
@@ -51,19 +59,7 @@ public sealed class SampleEventTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Sample_Removed_CanBeAddedAgain()
-    {
-        var firstPath = await AddSampleAsync();
-        await using var live = await _host.OpenPageAsync(firstPath);
-
-        await live.ClickAsync(RemoveButton);
-
-        Assert.Equal("/console", live.Path);
-        Assert.NotEqual(firstPath, await AddSampleAsync(), StringComparer.Ordinal);
-    }
-
-    [Fact]
-    public async Task Sample_WithAnAddedAttendee_IsRemovedOnlyAfterConfirmation()
+    public async Task Sample_WithAnAddedAttendee_IsRemovedOnlyAfterConfirmationAndCanBeAddedAgain()
     {
         var path = await AddSampleAsync();
         var slug = path.Split('/')[^1];
@@ -74,20 +70,7 @@ public sealed class SampleEventTests : IAsyncLifetime
         await live.ClickAndConfirmAsync(RemoveButton, "This also deletes the attendees that were added");
 
         Assert.Equal("/console", live.Path);
-    }
-
-    [Fact]
-    public async Task Sample_ForAUserWhoMayOnlyRead_ShowsNoScannerLinkAndNoButton()
-    {
-        var reader = await _host.SignInWithScopesAsync(Scopes.TallyRead);
-        await using var home = await _host.OpenPageAsync("/console", user: reader);
-        Assert.False(home.ShowsText(AddButton));
-
-        await using var live = await _host.OpenPageAsync(await AddSampleAsync(), user: reader);
-
-        live.ShouldShow("Sample conference");
-        Assert.False(live.ShowsText("Open the scanner"));
-        Assert.False(live.ShowsText(RemoveButton));
+        Assert.NotEqual(path, await AddSampleAsync(), StringComparer.Ordinal);
     }
 
     /// <summary>Adds the sample, and returns the path of its live page.</summary>
