@@ -2,8 +2,8 @@ using Microsoft.AspNetCore.SignalR;
 
 namespace Actors.Api.Tests.Printing;
 
-/// <summary>Each test has its own API, because all guests share the settings and the limits.</summary>
-public sealed class GuestPrintingTests
+/// <summary>All guests share the limits, so a test that counts their sheets or files has its own API.</summary>
+public sealed class GuestPrintingTests(PrintApi api) : IClassFixture<PrintApi>
 {
     private const string NotAMember = "User is not found in trade union list";
     private const string LimitExceeded = "This print exceeds the daily sheet limit for guests";
@@ -13,15 +13,15 @@ public sealed class GuestPrintingTests
     [Fact]
     public async Task Register_WithoutAMember_IsAcceptedOnlyWhileGuestPrintingIsOn()
     {
-        await using var api = await PrintApi.StartAsync();
-        var (_, token) = await api.NewTerminalAsync();
-        using var guest = new Guest(api.BaseAddress);
+        await using var own = await PrintApi.StartAsync();
+        var (_, token) = await own.NewTerminalAsync();
+        using var guest = new Guest(own.BaseAddress);
         using var byDefault = await guest.RegisterAsync();
         await PrintApi.AssertErrorAsync(byDefault, HttpStatusCode.Forbidden, NotAMember);
 
-        await SetUpGuestsAsync(api, isEnabled: true);
+        await SetUpGuestsAsync(own, isEnabled: true);
         var pin = await guest.NewFileAsync(pages: 1);
-        var (file, _) = await api.DownloadFileAsync(pin);
+        var (file, _) = await own.DownloadFileAsync(pin);
         Assert.True((DateTimeOffset)file["expiresAt"]! <= TimeProvider.System.GetUtcNow().AddHours(25));
         var stranger = new
         {
@@ -32,20 +32,19 @@ public sealed class GuestPrintingTests
         using var wrongMember = await guest.Client.PostAsJsonAsync("/print/file", stranger, Cancellation);
         await PrintApi.AssertErrorAsync(wrongMember, HttpStatusCode.Forbidden, NotAMember);
         var withoutOwner = new { filename = "a.pdf" };
-        using var withoutKey = await api.AnonymousClient.PostAsJsonAsync("/print/file", withoutOwner, Cancellation);
+        using var withoutKey = await own.AnonymousClient.PostAsJsonAsync("/print/file", withoutOwner, Cancellation);
         await PrintApi.AssertErrorAsync(withoutKey, HttpStatusCode.Forbidden);
 
-        await SetUpGuestsAsync(api, isEnabled: false);
+        await SetUpGuestsAsync(own, isEnabled: false);
         using var switchedOff = await guest.RegisterAsync();
         await PrintApi.AssertErrorAsync(switchedOff, HttpStatusCode.Forbidden, NotAMember);
-        using var earlierFile = await api.EnterPinAtTerminalAsync(token, pin);
+        using var earlierFile = await own.EnterPinAtTerminalAsync(token, pin);
         await PrintApi.AssertErrorAsync(earlierFile, HttpStatusCode.Forbidden, LimitExceeded);
     }
 
     [Fact]
     public async Task Print_AtAKioskAfterGuestPrintingWasSwitchedOff_IsRefusedWithoutNamingALimit()
     {
-        await using var api = await PrintApi.StartAsync();
         await SetUpGuestsAsync(api, isEnabled: true);
         var (_, token) = await api.NewTerminalAsync();
         await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, token);
@@ -61,11 +60,11 @@ public sealed class GuestPrintingTests
     [Fact]
     public async Task Print_BeyondTheDailyLimits_IsRefusedEvenWithANewFileOrDevice()
     {
-        await using var api = await PrintApi.StartAsync();
-        await SetUpGuestsAsync(api, isEnabled: true);
-        var (_, token) = await api.NewTerminalAsync();
-        using var first = new Guest(api.BaseAddress);
-        using var second = new Guest(api.BaseAddress);
+        await using var own = await PrintApi.StartAsync();
+        await SetUpGuestsAsync(own, isEnabled: true);
+        var (_, token) = await own.NewTerminalAsync();
+        using var first = new Guest(own.BaseAddress);
+        using var second = new Guest(own.BaseAddress);
         var pin = await first.NewFileAsync(pages: 5);
         Assert.Equal(HttpStatusCode.OK, await PrintAsync(pin));
         Assert.Equal(HttpStatusCode.OK, await first.SendAsync(HttpMethod.Delete, $"/print/file/{pin}"));
@@ -75,13 +74,13 @@ public sealed class GuestPrintingTests
         // The two devices share an address, which has three sheets left.
         Assert.Equal(HttpStatusCode.Forbidden, await PrintAsync(await second.NewFileAsync(pages: 4)));
         Assert.Equal(HttpStatusCode.OK, await PrintAsync(await second.NewFileAsync(pages: 3)));
-        Assert.Equal(HttpStatusCode.OK, await PrintAsync(await api.NewFileAsync(pages: 9)));
-        var status = await GetStatusAsync(api);
+        Assert.Equal(HttpStatusCode.OK, await PrintAsync(await own.NewFileAsync(pages: 9)));
+        var status = await GetStatusAsync(own);
         Assert.Equal((8, 2), ((int)status["printed"]!, (int)status["devices"]!));
 
         async Task<HttpStatusCode> PrintAsync(string typed)
         {
-            using var response = await api.EnterPinAtTerminalAsync(token, typed);
+            using var response = await own.EnterPinAtTerminalAsync(token, typed);
             return response.StatusCode;
         }
     }
@@ -89,7 +88,6 @@ public sealed class GuestPrintingTests
     [Fact]
     public async Task Print_AgainAtOnceWithMoreCopies_CountsAgainstTheDailyLimit()
     {
-        await using var api = await PrintApi.StartAsync();
         await SetUpGuestsAsync(api, isEnabled: true);
         var (_, token) = await api.NewTerminalAsync();
         using var guest = new Guest(api.BaseAddress);
@@ -108,11 +106,11 @@ public sealed class GuestPrintingTests
     [Fact]
     public async Task Sheets_ThatDidNotComeOutOrThatStaffRefund_CanBePrintedAgain()
     {
-        await using var api = await PrintApi.StartAsync();
-        await SetUpGuestsAsync(api, isEnabled: true);
-        var (_, token) = await api.NewTerminalAsync();
-        await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, token);
-        using var guest = new Guest(api.BaseAddress);
+        await using var own = await PrintApi.StartAsync();
+        await SetUpGuestsAsync(own, isEnabled: true);
+        var (_, token) = await own.NewTerminalAsync();
+        await using var kiosk = await KioskPage.OpenAsync(own.BaseAddress, token);
+        using var guest = new Guest(own.BaseAddress);
         var pin = await guest.NewFileAsync(pages: 4);
         var job = (string)(await kiosk.PrintAsync(pin))["id"]!;
         await AssertRefusedAsync(left: 1);
@@ -121,14 +119,14 @@ public sealed class GuestPrintingTests
         await kiosk.ReportFailureAsync(job, "aborted", printed: 2);
         await AssertRefusedAsync(left: 3);
 
-        var files = await api.AdminClient.GetFromJsonAsync<JsonNode>("/api/print/desk/files", Cancellation);
+        var files = await own.AdminClient.GetFromJsonAsync<JsonNode>("/api/print/desk/files", Cancellation);
         var file = files!["items"]![0]!;
         Assert.True((bool)file["isGuest"]!);
         var refund = $"/api/print/desk/files/{file["id"]}/refunds/{file["charges"]![0]!["id"]}";
-        using var refunded = await api.AdminClient.PutAsync(refund.ToUri(), content: null, Cancellation);
+        using var refunded = await own.AdminClient.PutAsync(refund.ToUri(), content: null, Cancellation);
         refunded.EnsureSuccessStatusCode();
         await kiosk.PrintAsync(pin);
-        var status = await GetStatusAsync(api);
+        var status = await GetStatusAsync(own);
         Assert.Equal((0, 4), ((int)status["printed"]!, (int)status["held"]!));
 
         async Task AssertRefusedAsync(int left)
@@ -141,7 +139,6 @@ public sealed class GuestPrintingTests
     [Fact]
     public async Task File_OfAGuest_CanBeChangedOnlyFromItsDevice()
     {
-        await using var api = await PrintApi.StartAsync();
         await SetUpGuestsAsync(api, isEnabled: true);
         using var owner = new Guest(api.BaseAddress);
         using var other = new Guest(api.BaseAddress);
@@ -163,13 +160,13 @@ public sealed class GuestPrintingTests
     [Fact]
     public async Task Guest_WhileStrangersGuessPins_NeedsNoSurname()
     {
-        await using var api = await PrintApi.StartAsync("--Print:TotalPinMisses=1");
-        await SetUpGuestsAsync(api, isEnabled: true);
-        var (_, token) = await api.NewTerminalAsync();
-        await using var terminal = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Cancellation);
+        await using var own = await PrintApi.StartAsync("--Print:TotalPinMisses=1");
+        await SetUpGuestsAsync(own, isEnabled: true);
+        var (_, token) = await own.NewTerminalAsync();
+        await using var terminal = await WindowsTerminal.ConnectAsync(own.BaseAddress, token, Cancellation);
         var code = (string)(await terminal.ReadUntilMessageWithAsync("qr_token", Cancellation))["qr_token"]!;
-        using var guest = new Guest(api.BaseAddress);
-        using var stranger = new Guest(api.BaseAddress);
+        using var guest = new Guest(own.BaseAddress);
+        using var stranger = new Guest(own.BaseAddress);
         await Poll.UntilAsync(
             async () =>
                 await stranger.SendAsync(HttpMethod.Patch, "/print/file/NOSUCH") is HttpStatusCode.TooManyRequests,
@@ -185,11 +182,11 @@ public sealed class GuestPrintingTests
     [Fact]
     public async Task Register_AfterManyDeletedFiles_IsRefusedAndLeavesNoRecordOrPin()
     {
-        await using var api = await PrintApi.StartAsync();
-        await SetUpGuestsAsync(api, isEnabled: true);
-        using var guest = new Guest(api.BaseAddress);
-        var store = api.Server.Services.GetRequiredService<GuestStore>();
-        var file = await RegisterEmptyFileAsync(api, guest);
+        await using var own = await PrintApi.StartAsync();
+        await SetUpGuestsAsync(own, isEnabled: true);
+        using var guest = new Guest(own.BaseAddress);
+        var store = own.Server.Services.GetRequiredService<GuestStore>();
+        var file = await RegisterEmptyFileAsync(own, guest);
         var record = Assert.Single(await store.ListFilesAsync([file.Id], Cancellation));
         for (var count = 1; count < 200; count++)
         {
@@ -200,23 +197,23 @@ public sealed class GuestPrintingTests
 
         await PrintApi.AssertErrorAsync(refused, HttpStatusCode.RequestEntityTooLarge);
         Assert.Equal(200, Assert.Single(await store.CountRecordsAsync(Cancellation)).Amount);
-        var expiries = api.Server.Services.GetRequiredService<FileExpiryStore>();
+        var expiries = own.Server.Services.GetRequiredService<FileExpiryStore>();
         Assert.Equal(file.Pin, Assert.Single(await expiries.ListPinsMissingFromFileListAsync(Cancellation)));
     }
 
     [Fact]
     public async Task Upload_ToAFileThatStoppedCounting_IsRefusedAtTheFileLimit()
     {
-        await using var api = await PrintApi.StartAsync();
-        await SetUpGuestsAsync(api, isEnabled: true);
-        using var guest = new Guest(api.BaseAddress);
-        var early = await RegisterEmptyFileAsync(api, guest);
+        await using var own = await PrintApi.StartAsync();
+        await SetUpGuestsAsync(own, isEnabled: true);
+        using var guest = new Guest(own.BaseAddress);
+        var early = await RegisterEmptyFileAsync(own, guest);
 
         // This has the same effect as leaving the file empty for 15 minutes.
-        await api.Server.Services.GetRequiredService<StorageUsageStore>().RemoveAsync(early.Id, Cancellation);
+        await own.Server.Services.GetRequiredService<StorageUsageStore>().RemoveAsync(early.Id, Cancellation);
         for (var count = 1; count < 20; count++)
         {
-            await RegisterEmptyFileAsync(api, guest);
+            await RegisterEmptyFileAsync(own, guest);
         }
 
         await guest.NewFileAsync(pages: 1);
@@ -227,20 +224,20 @@ public sealed class GuestPrintingTests
         Assert.Equal(HttpStatusCode.RequestEntityTooLarge, late.StatusCode);
     }
 
-    private static async Task<PrintFileInfo> RegisterEmptyFileAsync(PrintApi api, Guest guest)
+    private static async Task<PrintFileInfo> RegisterEmptyFileAsync(PrintApi host, Guest guest)
     {
         using var registered = await guest.RegisterAsync();
         var pin = (string)(await registered.ReadJsonAsync())["pin"]!;
-        return (await api.Server.Services.GetRequiredService<IGrainFactory>().GetPrintFileGrain(pin).GetAsync())!;
+        return (await host.Server.Services.GetRequiredService<IGrainFactory>().GetPrintFileGrain(pin).GetAsync())!;
     }
 
-    private static async Task SetUpGuestsAsync(PrintApi api, bool isEnabled)
+    private static async Task SetUpGuestsAsync(PrintApi host, bool isEnabled)
     {
         var settings = new GuestSettings(isEnabled, SheetsPerDevice: 5, SheetsPerAddress: 8, SheetsInTotal: 100);
-        using var saved = await api.AdminClient.PutAsJsonAsync("/api/print/guests", settings, Cancellation);
+        using var saved = await host.AdminClient.PutAsJsonAsync("/api/print/guests", settings, Cancellation);
         saved.EnsureSuccessStatusCode();
     }
 
-    private static async Task<JsonNode> GetStatusAsync(PrintApi api) =>
-        (await api.AdminClient.GetFromJsonAsync<JsonNode>("/api/print/guests", Cancellation))!;
+    private static async Task<JsonNode> GetStatusAsync(PrintApi host) =>
+        (await host.AdminClient.GetFromJsonAsync<JsonNode>("/api/print/guests", Cancellation))!;
 }
