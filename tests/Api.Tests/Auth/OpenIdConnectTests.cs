@@ -9,6 +9,12 @@ public sealed class OpenIdConnectTests(OidcEnvironments sites) : IClassFixture<O
 {
     private const string LogoutEvent = "http://schemas.openid.net/event/backchannel-logout";
 
+    /// <summary>Two unrelated differences from the default share a provider, which is expensive to start.</summary>
+    private static readonly OidcFeatures s_pushedRequestsAndNoEndSession = new(
+        UsesPushedAuthorizationRequests: true,
+        HasEndSessionEndpoint: false
+    );
+
     /// <summary>A unique user name for each test, because the API remembers each user's earlier logins.</summary>
     private readonly string _userName = $"Ada-{Guid.NewGuid():N}";
 
@@ -67,7 +73,7 @@ public sealed class OpenIdConnectTests(OidcEnvironments sites) : IClassFixture<O
     [InlineData(true, 200)]
     public async Task SignIn_AfterAuthenticatingAgain_SucceedsDespiteClockSkew(bool pushedRequests, int skewSeconds)
     {
-        var site = await sites.GetOrStartAsync(new(UsesPushedAuthorizationRequests: pushedRequests));
+        var site = await sites.GetOrStartAsync(pushedRequests ? s_pushedRequestsAndNoEndSession : new OidcFeatures());
         using var browser = new OidcBrowser(site.Api);
         await site.AdvanceProviderClockAsync(skewSeconds);
         await browser.SignInAsync(_userName);
@@ -114,7 +120,7 @@ public sealed class OpenIdConnectTests(OidcEnvironments sites) : IClassFixture<O
     [Fact]
     public async Task SignOut_ProviderWithoutEndSessionEndpoint_EndsTheLocalSession()
     {
-        var site = await sites.GetOrStartAsync(new(HasEndSessionEndpoint: false));
+        var site = await sites.GetOrStartAsync(s_pushedRequestsAndNoEndSession);
         using var browser = new OidcBrowser(site.Api);
         await browser.SignInAsync(_userName);
 
