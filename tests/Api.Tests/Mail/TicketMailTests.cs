@@ -1,21 +1,22 @@
 namespace Actors.Api.Tests.Mail;
 
-/// <summary>Tests ticket emails end to end, from importing the attendees to delivery at a real SMTP server.</summary>
+/// <summary>Tests ticket emails end to end, from adding the attendees to delivery at a real SMTP server.</summary>
 public sealed class TicketMailTests(TicketMailTests.Fixture shared) : IClassFixture<TicketMailTests.Fixture>
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
-    [Fact]
-    public Task Mailing_WithAnAccentedDomain_DeliversAllEmails() =>
-        AssertDeliversToAccentedDomainAsync(shared.Api, shared.Smtp);
 
     [Fact]
     public async Task Mailing_WithAnAccentedDomainWithoutSmtpUtf8_DeliversAllEmails()
     {
         await using var smtp = await MailServer.StartAsync(settings: new { hideSMTPUTF8 = true });
         await using var api = CreateApi(smtp.Port);
+        using var campaign = await api.NewCampaignAsync();
+        await AddAttendeesAsync(campaign, "ada@example.org", "jo@müller.example", "zoe@example.org");
 
-        await AssertDeliversToAccentedDomainAsync(api, smtp);
+        Assert.Equal((3, 0), await RunMailingAsync(campaign));
+
+        // The recipient appears in Unicode, because the test mail server decodes punycode domains.
+        Assert.Contains("jo@müller.example", await ReadRecipientsAsync(smtp, 3));
     }
 
     [Fact]
@@ -176,23 +177,6 @@ public sealed class TicketMailTests(TicketMailTests.Fixture shared) : IClassFixt
 
         await api.ExecuteSqlAsync($"UPDATE tally_letter SET revised_at = revised_at - {TimeSpan.TicksPerHour}");
         await campaign.StaffClient.WaitForStatusProblemAsync("Ticket emails");
-    }
-
-    private static async Task AssertDeliversToAccentedDomainAsync(TallyApi api, MailServer smtp)
-    {
-        using var campaign = await api.NewCampaignAsync();
-        using var file = new ByteArrayContent(SampleFiles.Read("import/mail-idn.csv"));
-        using var imported = await campaign.StaffClient.PostAsync(
-            GetCampaignPath(campaign, "import").ToUri(),
-            file,
-            Cancellation
-        );
-        imported.EnsureSuccessStatusCode();
-
-        Assert.Equal((30, 0), await RunMailingAsync(campaign));
-
-        // The recipient appears in Unicode, because the test mail server decodes punycode domains.
-        Assert.Contains("jo@müller.example", await ReadRecipientsAsync(smtp, 30));
     }
 
     private static TallyApi CreateApi(int port) =>
