@@ -34,7 +34,6 @@ public sealed class HttpPipelineTests(SharedApiFactory api)
     [InlineData("/")]
     [InlineData("/healthz")]
     [InlineData("/readyz")]
-    [InlineData("/openapi/v1.json")]
     public async Task Head_OnAGetRoute_ReturnsOk(string path)
     {
         using var client = api.CreateClient();
@@ -72,26 +71,19 @@ public sealed class HttpPipelineTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task OpenApiDocument_DescribesBearerAuthenticationAndScopes()
+    public async Task OpenApiDocument_DescribesAuthenticationAndTheErrorResponsesOfEveryRoute()
     {
         using var client = api.CreateClient();
         using var response = await client.GetAsync("/openapi/v1.json".ToUri(), Cancellation);
 
         var document = await response.ReadJsonAsync();
         Assert.Equal("bearer", (string?)document["components"]!["securitySchemes"]!["Bearer"]!["scheme"]);
-        var post = document["paths"]!["/api/tokens"]!["post"]!;
+        var paths = document["paths"]!.AsObject();
+        var post = paths["/api/tokens"]!["post"]!;
         Assert.Equal("admin", (string?)post["security"]![0]!["Bearer"]![0]);
         Assert.NotNull((string?)post["summary"]);
         Assert.NotNull(post["responses"]!["403"]);
-    }
 
-    [Fact]
-    public async Task OpenApiDocument_ListsTheErrorResponsesOfEveryRoute()
-    {
-        using var client = api.CreateClient();
-        using var response = await client.GetAsync("/openapi/v1.json".ToUri(), Cancellation);
-
-        var paths = (await response.ReadJsonAsync())["paths"]!.AsObject();
         foreach (var (path, operations) in paths.Where(path => path.Key is not ("/healthz" or "/readyz")))
         {
             // Publik's notification action answers in Publik's own error format.

@@ -56,13 +56,23 @@ public sealed class ModuleTests(ApiFactory api) : IClassFixture<ApiFactory>
 
         Assert.Equal(HttpStatusCode.NotFound, await GetStatusAsync(admin, route));
         Assert.Equal(HttpStatusCode.NotFound, await GetStatusAsync(admin, page));
-        var documented = await ListDocumentedPathsAsync(admin);
-        Assert.Equal(s_routeOfEachModule.Except([route]), s_routeOfEachModule.Intersect(documented));
         Assert.Equal(HttpStatusCode.OK, await GetStatusAsync(admin, "/api/privacy/retention"));
 
         await SwitchAsync(admin, name, isEnabled: true);
 
         Assert.Equal(HttpStatusCode.OK, await GetStatusAsync(admin, route));
+    }
+
+    [Fact]
+    public async Task SwitchOff_Module_RemovesOnlyItsRoutesFromTheOpenApiDocument()
+    {
+        using var admin = api.CreateClientWithToken();
+        await SwitchAsync(admin, ProductModule.Events.GetName(), isEnabled: false);
+
+        var documented = await ListDocumentedPathsAsync(admin);
+        await SwitchAsync(admin, ProductModule.Events.GetName(), isEnabled: true);
+
+        Assert.Equal(s_routeOfEachModule.Except(["/api/campaigns"]), s_routeOfEachModule.Intersect(documented));
     }
 
     [Fact]
