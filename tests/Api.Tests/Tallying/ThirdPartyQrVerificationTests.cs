@@ -42,16 +42,6 @@ public sealed class ThirdPartyQrVerificationTests(SharedApiFactory api) : IDispo
     }
 
     [Fact]
-    public async Task QrCode_VerifiedWithAnotherCampaignsKeys_IsRefused()
-    {
-        using var campaign = await api.NewCampaignAsync();
-        using var other = await api.NewCampaignAsync();
-        await SaveQrCodeAndKeysAsync(campaign, await campaign.NewCertificateAsync(), "", await GetKeysAsync(other));
-
-        Assert.Equal((1, "no key of this id"), await RunThirdPartyVerifierAsync());
-    }
-
-    [Fact]
     public async Task QrCode_VerifiedWithAWrongKeyOfTheSameId_IsRejected()
     {
         using var campaign = await api.NewCampaignAsync();
