@@ -22,10 +22,9 @@ public sealed class AuditFloodTests(AuditFloodTests.Fixture server) : IClassFixt
 
         using var serious = await client.DeleteAsync("/api/tokens/victim".ToUri(), Cancellation);
 
-        var log = await RestartAndReadAuditLogAsync(api);
-        Assert.Equal("403", Assert.Single(log, line => line.What == "DELETE /api/tokens/victim").Outcome);
-        var flood = log.Where(line => line.What.StartsWith("GET /api/campaigns/", StringComparison.Ordinal)).ToList();
-        Assert.Equal(250, flood.Sum(GetEventCount));
+        var deletions = await WaitForEventsAsync(api, "DELETE /api/tokens/victim", count: 1);
+        Assert.Equal("403", Assert.Single(deletions).Outcome);
+        var flood = await WaitForEventsAsync(api, "GET /api/campaigns/", count: 250);
         Assert.InRange(flood.Count, 2, 210);
     }
 
@@ -40,8 +39,7 @@ public sealed class AuditFloodTests(AuditFloodTests.Fixture server) : IClassFixt
             using var refused = await client.GetAsync("/api/tokens".ToUri(), Cancellation);
         }
 
-        var guesses = (await RestartAndReadAuditLogAsync(api)).Where(line => line.What == "guess tokens").ToList();
-        Assert.Equal(400, guesses.Sum(GetEventCount));
+        var guesses = await WaitForEventsAsync(api, "guess tokens", count: 400);
         Assert.InRange(guesses.Count, 2, 300);
     }
 
@@ -57,7 +55,9 @@ public sealed class AuditFloodTests(AuditFloodTests.Fixture server) : IClassFixt
             using var issued = await client.PostAsJsonAsync("/qrcode/fair/save-certificate/", ticket, Cancellation);
         }
 
-        var log = await RestartAndReadAuditLogAsync(api);
+        await api.RestartAsync();
+
+        var log = await ReadAuditLogAsync(api);
         var records = log.Where(line => line.What.StartsWith("POST /qrcode/", StringComparison.Ordinal)).ToList();
         Assert.Equal(30, records.Sum(GetEventCount));
         Assert.InRange(records.Count, 2, 3);
@@ -101,9 +101,22 @@ public sealed class AuditFloodTests(AuditFloodTests.Fixture server) : IClassFixt
     private static int GetEventCount(AuditEntry line) =>
         line.About.Split(' ') is [var count, "more", ..] ? int.Parse(count, CultureInfo.InvariantCulture) : 1;
 
-    private static async Task<IReadOnlyList<AuditEntry>> RestartAndReadAuditLogAsync(ApiServer api)
+    /// <summary>Writes the pending summaries, and returns an action's rows once they add up to the count.</summary>
+    private static async Task<List<AuditEntry>> WaitForEventsAsync(ApiServer api, string action, int count)
     {
-        await api.RestartAsync();
+        List<AuditEntry> rows = [];
+        await Eventually.TrueAsync(async () =>
+        {
+            await api.Services.GetRequiredService<AuditTrail>().FlushSummariesAsync();
+            var log = await ReadAuditLogAsync(api);
+            rows = [.. log.Where(line => line.What.StartsWith(action, StringComparison.Ordinal))];
+            return rows.Sum(GetEventCount) == count;
+        });
+        return rows;
+    }
+
+    private static async Task<IReadOnlyList<AuditEntry>> ReadAuditLogAsync(ApiServer api)
+    {
         using var admin = api.CreateClient();
         return (await admin.GetFromJsonAsync<AuditResponse>("/api/audit?limit=1000", Cancellation))!.Events;
     }
