@@ -32,29 +32,18 @@ public sealed class SignedUrlTests(SignedUrlApi api) : IClassFixture<SignedUrlAp
     }
 
     [Theory]
-    [InlineData("forms.example.org", null, true)]
-    [InlineData("forms.example.org", "correct horse battery staple", false)]
-    [InlineData(null, null, false)]
-    public async Task CreateToken_SecretStoredInClear_Warns(string? orig, string? passphrase, bool warns)
+    [InlineData("forms.example.org", true)]
+    [InlineData(null, false)]
+    public async Task CreateToken_SecretStoredInClear_Warns(string? orig, bool warns) =>
+        Assert.Equal(warns, await WarnsOnTokenCreationAsync(_admin, orig));
+
+    [Fact]
+    public async Task CreateToken_SecretStoredEncrypted_DoesNotWarn()
     {
-        await using var factory = new ApiFactory();
-        if (passphrase is not null)
-        {
-            factory.Settings["Secrets:Key"] = passphrase;
-        }
+        await using var encrypted = new ApiFactory { Settings = { ["Secrets:Key"] = "correct horse battery staple" } };
+        using var admin = encrypted.CreateClientWithToken();
 
-        using var admin = factory.CreateClientWithToken();
-        var request = new
-        {
-            name = "Publik",
-            scopes = new[] { "push.send" },
-            orig,
-        };
-
-        using var response = await admin.PostAsJsonAsync("/api/tokens", request, Cancellation);
-
-        Assert.Equal(HttpStatusCode.Created, response.StatusCode);
-        Assert.Equal(warns, (await response.ReadJsonAsync())["warning"] is not null);
+        Assert.False(await WarnsOnTokenCreationAsync(admin, "forms.example.org"));
     }
 
     [Fact]
@@ -311,6 +300,19 @@ public sealed class SignedUrlTests(SignedUrlApi api) : IClassFixture<SignedUrlAp
         using var response = await PublikSite.PostAsync(_admin, "/api/tokens", body);
 
         await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
+    }
+
+    private static async Task<bool> WarnsOnTokenCreationAsync(HttpClient admin, string? orig)
+    {
+        var request = new
+        {
+            name = "Publik",
+            scopes = new[] { "push.send" },
+            orig,
+        };
+        using var response = await admin.PostAsJsonAsync("/api/tokens", request, Cancellation);
+        Assert.Equal(HttpStatusCode.Created, response.StatusCode);
+        return (await response.ReadJsonAsync())["warning"] is not null;
     }
 
     private Task<PublikSite> CreateSiteAsync() => PublikSite.CreateAsync(_admin, "push.send");
