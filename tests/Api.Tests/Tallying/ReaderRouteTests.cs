@@ -1,7 +1,7 @@
 namespace Actors.Api.Tests.Tallying;
 
 /// <summary>Tests the HTTP routes that reader pages call.</summary>
-public sealed class ReaderRouteTests(TallyApi api) : IClassFixture<TallyApi>
+public sealed class ReaderRouteTests(SharedApiFactory api)
 {
     [Fact]
     public async Task Sync_TwoReaders_ReceiveEachOthersScans()

@@ -4,7 +4,7 @@ using Actors.Api.Tallying;
 namespace Actors.Api.Tests.Tallying;
 
 /// <summary>Tests the page and the files that an attendee opens with a ticket's link.</summary>
-public sealed class TicketPageTests(TallyApi api) : IClassFixture<TallyApi>
+public sealed class TicketPageTests(SharedApiFactory api)
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
