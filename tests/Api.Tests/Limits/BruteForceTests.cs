@@ -194,7 +194,7 @@ public sealed class BruteForceTests : IClassFixture<BruteForceTests.Fixture>, ID
     [Fact]
     public async Task StaffToken_AfterManyFailedLookups_IsNotRateLimited()
     {
-        for (var i = 0; i < 400; i++)
+        for (var i = 0; i < MaxGuesses; i++)
         {
             using var permit = await _staff.GetAsync(
                 $"/api/v1/apt_validity_check/{700_000 + i}/1990-12-10".ToUri(),

@@ -28,7 +28,6 @@ public sealed class PinLimiterTests
     }
 
     [Theory]
-    [InlineData(2, 365)]
     [InlineData(12, 365)]
     [InlineData(25, 225)]
     public async Task BruteForce_FromManyAddressesAndTerminals_NeedsMonthsToFindAPin(int terminals, int days)

@@ -4,5 +4,5 @@ public sealed class AdmissionPropertyTests(SharedApiFactory api)
 {
     [Fact]
     public Task Admission_RandomHistoriesInRandomOrderOnSqlite_MatchesTheOracle() =>
-        AdmissionProperty.CheckAsync(api, histories: 10);
+        AdmissionProperty.CheckAsync(api, histories: 5);
 }

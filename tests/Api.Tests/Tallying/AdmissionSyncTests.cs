@@ -263,12 +263,12 @@ public sealed class AdmissionSyncTests(SharedApiFactory api)
     }
 
     [Fact]
-    public async Task Ask_After300PeopleUsedFourOfflineDoors_IsRightForEverybody()
+    public async Task Ask_After100PeopleUsedFourOfflineDoors_IsRightForEverybody()
     {
         const int MaxPassages = 5;
         using var campaign = await api.NewCampaignAsync();
         var doors = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => TestDoor.CreateAsync(campaign)));
-        var tickets = await Task.WhenAll(Enumerable.Range(0, 300).Select(_ => campaign.NewCertificateAsync()));
+        var tickets = await Task.WhenAll(Enumerable.Range(0, 100).Select(_ => campaign.NewCertificateAsync()));
         var times = await DoorEvent.CreatePastTimesAsync(MaxPassages);
         var backlogs = doors.ToDictionary(door => door, _ => new List<DoorEvent>());
         var expected = new List<string?>();

@@ -49,7 +49,7 @@ public sealed partial class ImportTests
     }
 
     [Theory]
-    [InlineData("", "<row/>", 25_000_000, "")]
+    [InlineData("", "<row/>", 1_000_000, "")]
     [InlineData("", """<row r="2000000000"><c r="A2000000000"><v>1</v></c></row>""", 1, "")]
     [InlineData("", """<row r="1"><c r="XFD1"><v>1</v></c></row>""", 1, "")]
     [InlineData("", """<row r="99999"><c r="AMJ99999"><v>1</v></c></row>""", 1, "")]

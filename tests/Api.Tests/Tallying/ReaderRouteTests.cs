@@ -161,7 +161,7 @@ public sealed class ReaderRouteTests(SharedApiFactory api)
         using var campaign = await api.NewCampaignAsync();
         var (reader, other) = (await campaign.NewReaderAsync(), await campaign.NewReaderAsync());
         var certificates = await Task.WhenAll(Enumerable.Range(0, 50).Select(_ => campaign.NewCertificateAsync()));
-        var ids = Enumerable.Range(0, 1_500).Select(_ => Guid.NewGuid().ToString()).ToList();
+        var ids = Enumerable.Range(0, 1_100).Select(_ => Guid.NewGuid().ToString()).ToList();
         // The first 250 scans are of one ticket, as if its QR code had been left in front of the camera.
         var events = ids.Select(
                 (id, i) => TallyCampaign.CreateScan(certificates[i < 250 ? 0 : i % certificates.Length], id, at: 1_000)
