@@ -84,9 +84,10 @@ public sealed class ReaderSearchTests(SharedApiFactory api) : IAsyncLifetime
 
         Assert.NotNull(refused.Headers.RetryAfter);
         await TallyCampaign.AssertErrorAsync(refused, HttpStatusCode.TooManyRequests, "too_many_searches");
-        var who = $"Desk (reader {await _campaign.GetPublicIdAsync(_reader)})";
-        var log = await _campaign.StaffClient.GetFromJsonAsync<JsonNode>("/api/audit?limit=1000", Cancellation);
-        var records = log!["events"]!.AsArray().Where(line => (string?)line!["who"] == who).ToList();
+        var id = await _campaign.GetPublicIdAsync(_reader);
+        var url = $"/api/audit/search?search={id}&limit=100";
+        var log = await _campaign.StaffClient.GetFromJsonAsync<JsonNode>(url, Cancellation);
+        var records = log!["items"]!.AsArray().Where(line => (string?)line!["who"] == $"Desk (reader {id})").ToList();
         Assert.Equal(["200", "429"], records.Select(line => $"{line!["outcome"]}").Distinct().Order());
         Assert.DoesNotContain("lovelace", string.Concat(records), StringComparison.OrdinalIgnoreCase);
         Assert.DoesNotContain(_reader, string.Concat(records), StringComparison.OrdinalIgnoreCase);

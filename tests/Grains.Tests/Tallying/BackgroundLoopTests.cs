@@ -10,7 +10,7 @@ public sealed class BackgroundLoopTests
     [Fact]
     public async Task Gossip_AfterAPushFailed_SendsLaterEvents()
     {
-        await using var world = await TallyWorld.StartOnTwoSilosAsync(options => options.UseSystemClock = true);
+        await using var world = await TallyWorld.StartAsync(options => options.UseSystemClock = true);
         await world.ScanAsync(
             await world.CreateReaderAsync(),
             new(Guid.NewGuid(), Guid.NewGuid(), DateTimeOffset.UnixEpoch)
