@@ -82,7 +82,7 @@ public sealed class ConferenceTests
         await workshopB.ExpectTextAsync("link", "Offline");
         Assert.StartsWith("admitted", await workshopA.ScanAsync(anna.QrText), StringComparison.Ordinal);
         await workshopB.ExpectTextAsync("counter", "about 1 of 2");
-        Assert.Matches("(?s)^seen.* by Workshop A ", await workshopB.ScanAsync(anna.QrText, "conference-linked"));
+        Assert.Matches("(?s)^duplicate.* by Workshop A ", await workshopB.ScanAsync(anna.QrText, "conference-linked"));
         Assert.StartsWith("admitted", await workshopB.ScanAsync(dan.QrText), StringComparison.Ordinal);
         await workshopA.ExpectTextAsync("counter", "about 2 of 2");
         Assert.Matches(

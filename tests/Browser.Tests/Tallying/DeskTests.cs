@@ -105,10 +105,12 @@ public sealed class DeskTests : IAsyncLifetime
     private async Task UndoLastScanAsync()
     {
         await Expect(_desk.RecentScans).ToContainTextAsync(["Anna Costa"]);
+        await _desk.ExpectTextAsync("#status", "1 inside");
         await CheckScreenAsync("desk-scanning");
         await Page.GetByRole(AriaRole.Button, new() { Name = "Undo, Anna Costa" }).ClickAsync();
         await Expect(_desk.RecentScans).ToContainTextAsync(["Scan undone"]);
-        await _desk.ExpectTextAsync("#status", "0 inside");
+        // The page hides the count once the API reports that there are no entries.
+        await Expect(Page.Locator("#status")).Not.ToContainTextAsync("inside");
     }
 
     private async Task FillWalkInFormAsync()

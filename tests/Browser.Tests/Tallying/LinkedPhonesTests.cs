@@ -40,7 +40,7 @@ public sealed class LinkedPhonesTests
             foreach (var other in doors.Where(phone => phone != doors[door]))
             {
                 Assert.Matches(
-                    $@"(?s)^seen.* by Door {"ABC"[door]} \(\d\d:\d\d",
+                    $@"(?s)^duplicate.* by Door {"ABC"[door]} \(\d\d:\d\d",
                     await other.ScanAsync(guests[door], "links-3-seen")
                 );
             }

@@ -107,6 +107,6 @@ public abstract class PairedPhonesTests(bool isFirefox)
     private static async Task ExpectAlreadyScannedAsync(DoorPhone phone, string guest, string door, int inside)
     {
         await phone.ExpectTextAsync("counter", $"about {inside} ");
-        Assert.Matches($"(?s)^seen.* by {door} ", await phone.ScanAsync(guest));
+        Assert.Matches($"(?s)^duplicate.* by {door} ", await phone.ScanAsync(guest));
     }
 }
