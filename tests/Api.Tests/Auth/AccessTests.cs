@@ -93,7 +93,7 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         tally.read tally.desk     GET    /api/campaigns/{slug}/badge-printers
         tally.write tally.desk    POST   /api/campaigns/{slug}/certificates/{uuid}/badge
         tally.write               DELETE /api/campaigns/{slug}/readers/{readerId}/badge-printer
-        admin                     PUT    /api/campaigns/{slug}/readers/{readerId}/badge-printer
+        tally.write+print.terminal.service PUT /api/campaigns/{slug}/readers/{readerId}/badge-printer
         tally.read                GET    /api/campaigns/{slug}/presets
         tally.admin               POST   /api/campaigns/{slug}/presets/{preset}
         tally.read                GET    /api/campaigns/{slug}/readers
@@ -160,7 +160,7 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         print.user.update         POST   /api/print/members/by-id/{memberId}/grants
         print.user.update         PUT    /api/print/members/by-id/{memberId}/limit
         print.user.update         DELETE /api/print/members/by-id/{memberId}/printers
-        admin                     POST   /api/print/members/import
+        print.user.create+print.user.update+print.user.delete POST /api/print/members/import
         print.user.update         GET    /api/print/members/search
         print.user.delete         DELETE /api/print/members/{number}
         anyone                    POST   /api/print/pairings
@@ -321,7 +321,7 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         print.file.service        GET    /console/print/files
         print.user.update         GET    /console/print/guests
         print.user.update         GET    /console/print/members
-        admin                     GET    /console/print/members/import
+        print.user.create+print.user.update+print.user.delete GET /console/print/members/import
         print.terminal.service    GET    /console/print/terminals
         print.terminal.service    GET    /console/print/terminals/statistics
         print.terminal.service    GET    /console/print/terminals/{terminalId}/jobs
@@ -386,7 +386,7 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         anyone                    PATCH  /print/file/{pin}/
         anyone                    POST   /print/file/{pin}/
         anyone                    GET    /print/is_union_member
-        admin                     POST   /print/is_union_member
+        print.user.create+print.user.update+print.user.delete POST /print/is_union_member
         anyone                    GET    /print/qr
         anyone                    POST   /print/qr
         anyone                    POST   /print/share
