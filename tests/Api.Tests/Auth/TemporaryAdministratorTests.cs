@@ -33,12 +33,10 @@ public sealed class TemporaryAdministratorTests(AdjustableClockApi api)
     /// <summary>The routes that give no access, or only access that ends with the caller's.</summary>
     private static readonly string[] s_allowed =
     [
-        "PUT /api/campaigns/{slug}/readers/{readerId}/badge-printer",
         "DELETE /api/meetings/servers/{name}/",
         "DELETE /api/organisation/logo",
         "PUT /api/organisation/logo",
         "PUT /api/organisation/modules/{name}",
-        "POST /api/print/members/import",
         "PUT /api/privacy/retention",
         "DELETE /api/sessions/{id}",
         "POST /api/settings/secrets/user-token-key",
@@ -61,7 +59,6 @@ public sealed class TemporaryAdministratorTests(AdjustableClockApi api)
         "POST /api/webhooks/{id}/disable",
         "POST /api/webhooks/{id}/test",
         "POST /console/proxy-check/upload",
-        "POST /print/is_union_member",
     ];
 
     private readonly HttpClient _permanent = api.CreateClientWithToken();
