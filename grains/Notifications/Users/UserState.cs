@@ -4,7 +4,7 @@ namespace Actors.Notifications;
 [GenerateSerializer, Alias("actors.notifications.user-state")]
 internal sealed record UserState
 {
-    /// <summary>More than a person uses. It bounds the state, and the deliveries of one notification.</summary>
+    /// <summary>The limit of devices per user. It bounds the stored state and the deliveries of a notification.</summary>
     public const int MaxDevices = 10;
 
     /// <summary>The name under which the state is stored.</summary>

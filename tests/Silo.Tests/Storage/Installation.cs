@@ -7,7 +7,7 @@ namespace Actors.Silo.Tests.Storage;
 /// <param name="Database">The PostgreSQL connection string, or null for SQLite.</param>
 public sealed record Installation(string Folder, string? Database)
 {
-    /// <summary>A low cost for the key of an encrypted backup. The real one takes half a second each time.</summary>
+    /// <summary>A cheap key derivation for encrypted backups. The production cost takes half a second.</summary>
     public const int KeyDerivationCost = 0x10;
 
     public SecretsOptions Secrets { get; init; } = new();
