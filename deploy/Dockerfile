@@ -46,7 +46,7 @@ WORKDIR /src/web
 COPY web .
 COPY locales ../locales
 # The console's sprite holds only the icons that its pages name.
-COPY api/Console ../api/Console
+COPY api ../api
 RUN npm ci --no-progress --loglevel=error && npm run build --silent && node build/console-icons.mjs \
     && rm -rf node_modules ~/.npm
 

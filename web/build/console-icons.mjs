@@ -1,9 +1,9 @@
-// Writes the console's icon sprite, with only the Lucide icons that api/Console uses. It fails on an unknown name.
+// Writes the console's icon sprite, with only the Lucide icons that the API's code names. It fails on an unknown name.
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { icons as lucide } from '@iconify-json/lucide';
 
-const sourceFolder = join(import.meta.dirname, '../../api/Console');
+const sourceFolder = join(import.meta.dirname, '../../api');
 const outputFolder = join(import.meta.dirname, '../../api/wwwroot/_console');
 const iconUse = /(?:<Icon\s[^>]*?Name="|\sIcon="|Icons\.Named\(")([a-z0-9-]+)"/g;
 
@@ -16,7 +16,7 @@ for (const file of files.filter((name) => /\.(razor|cs)$/.test(name)).sort()) {
     if (icon) {
       symbols.set(name, `<symbol id="${name}" viewBox="0 0 24 24">${icon.body}</symbol>`);
     } else {
-      console.error(`api/Console/${file}: error ICON: Lucide has no icon named "${name}".`);
+      console.error(`api/${file}: error ICON: Lucide has no icon named "${name}".`);
       process.exitCode = 1;
     }
   }

@@ -3,7 +3,7 @@ import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import type { Plugin } from 'vite';
 
-/** The fonts of badges and PDF tickets, by package. `FontLibrary` in api/Pdf lists the same families. */
+/** The fonts of badges and PDF tickets, by package. `FontLibrary` in api/Documents/Pdf lists the same families. */
 const families = new Map([
   ['noto-sans', 'NotoSans'],
   ['noto-sans-arabic', 'NotoSansArabic'],

@@ -3,7 +3,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
 
-/** The API fills in the `{{…}}` placeholders when it serves a page (see api/Pages/PageTemplate.cs). */
+/** The API fills in the `{{…}}` placeholders when it serves a page (see api/Platform/Pages/PageTemplate.cs). */
 const head = `
     <meta charset="utf-8" />
     <meta name="viewport" content="width=device-width, initial-scale=1" />

@@ -1,4 +1,4 @@
-// Posts the forms that handle passwords, passkeys and one-time links (api/Console/Accounts/AccountForm.razor).
+// Posts the forms that handle passwords, passkeys and one-time links (api/Platform/Console/Accounts/AccountForm.razor).
 
 interface Answer {
   /** After a sign-in, the page to open. */

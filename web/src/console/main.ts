@@ -1,4 +1,4 @@
-// The console's Razor components (api/Console) call the functions exported here, for example as
+// The console's Razor components (api/Platform/Console) call the functions exported here, for example as
 // `staffConsole.saveFile`.
 import { reloadInLanguage, removeSavedLanguageFromUrl } from '../i18n/preference';
 import { startAccountForms } from './account-forms';

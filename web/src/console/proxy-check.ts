@@ -1,5 +1,5 @@
 // Tests the route from this browser to the API, and shows what is wrong with a reverse proxy on it. The API
-// evaluates the observations (api/Operations/Proxies) and reports an administrator's on the status page.
+// evaluates the observations (api/Platform/Operations/Proxies) and reports an administrator's on the status page.
 import { request } from '../ui/http';
 import { localData } from '../ui/site-data';
 

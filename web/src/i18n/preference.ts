@@ -1,6 +1,6 @@
 /**
  * The cookie that stores the chosen language. The API and the console also read it
- * (api/Pages/RequestLanguage.cs).
+ * (api/Platform/Pages/RequestLanguage.cs).
  */
 const cookieName = 'actors-language';
 const cookieLifetimeSeconds = 365 * 86_400;
