@@ -1,15 +1,6 @@
+using Actors.Api;
 using Actors.Api.Cli;
-using Actors.Api.Demo;
-using Actors.Api.Https;
-using Actors.Api.Meetings;
-using Actors.Api.Notifications;
-using Actors.Api.Operations;
-using Actors.Api.Permits;
 using Actors.Api.Printing;
-using Actors.Api.Privacy;
-using Actors.Api.StaffConsole;
-using Actors.Api.Tallying;
-using Actors.Api.Webhooks;
 using Actors.Silo.Hosting;
 using Actors.Silo.Telemetry;
 
@@ -41,85 +32,16 @@ var builder = WebApplication.CreateSlimBuilder(
         WebRootPath = StaticPages.WebRootPath,
     }
 );
-if (builder.AddSettings() is { Count: > 0 } problems)
+if (builder.AddSettings(ApiModules.All) is { Count: > 0 } problems)
 {
     return Exit.WithMessage(Exit.InvalidUsage, problems);
 }
 
 builder.AddLogs(arguments.Command == Commands.Demo ? LogLevel.Warning : LogLevel.Information);
-builder.AddKestrel();
-builder.AddApiTelemetry();
-builder.AddOrleansSiloOrClient(arguments.StartsServer());
-builder.Services.AddHttpPipeline();
-builder.Services.AddHealth();
-builder.Services.AddProblems();
-builder.Services.AddPages();
-builder.Services.AddAuthenticationAndScopes();
-builder.Services.AddStaffAccounts();
-builder.Services.AddAudit();
-builder.Services.AddOperationsServices();
-builder.Services.AddOrganisationServices();
-builder.Services.AddAttemptLimits();
-builder.Services.AddStaffConsole();
-builder.Services.AddHubs();
-builder.Services.AddTallyingServices();
-builder.Services.AddPrintingServices();
-builder.Services.AddMeetingsServices();
-builder.Services.AddNotificationsServices();
-builder.Services.AddPermitsServices();
-builder.Services.AddWebhooksServices();
-builder.Services.AddPrivacyServices();
-builder.Services.AddDemo(arguments.StartsServer());
-builder.Services.AddApiDocs();
+builder.AddActors(ApiModules.All, arguments.StartsServer());
 
 return await CommandRunner.RunAsync(arguments, builder, app =>
 {
-    app.UseProxies();
-    app.UseTerminalSockets();
-    app.UseLingeringClose();
-    app.UseRequestLog();
-    app.UseSecurityHeaders();
-    app.UseProblems();
-    app.UseDotSegmentRejection();
-    app.UseHstsUnlessLocalAuthority();
-    app.UseResponseCompression();
-    app.UsePages();
-    app.UseDocsPage();
-    app.UseDemoSwitch();
-    app.UseHeadAsGet();
-    app.UseRouting();
-    app.UseConfiguredCors();
-    app.UsePrintingCors();
-    app.UseMeetingsCors();
-    app.UsePermitCheckCors();
-    app.UseModules();
-    app.UseBodyBudget();
-    app.UseBodyTimeouts();
-    app.UseAuthentication();
-    app.UseAuthorization();
-    app.UseReadLimit();
-    app.UseUserAuthentication();
-    app.UseEncodingValidation();
-
-    app.MapPage("/", "index.html");
-    app.MapModule(ProductModule.Events).MapPage("/scanner-check", "scanner-check.html");
-    app.MapPrivacyNotice();
-    app.MapTrustEndpoints();
-    app.MapHealth();
-    app.MapOperationsEndpoints();
-    app.MapOrganisationEndpoints();
-    app.MapTokenEndpoints();
-    app.MapTeamEndpoints();
-    app.MapAuditEndpoints();
-    app.MapDashboard();
-    app.MapStaffConsole();
-    app.MapModule(ProductModule.Events).MapTallyingEndpoints();
-    app.MapModule(ProductModule.Printing).MapPrintingEndpoints();
-    app.MapModule(ProductModule.Meetings).MapMeetingsEndpoints();
-    app.MapModule(ProductModule.Notifications).MapNotificationsEndpoints();
-    app.MapModule(ProductModule.Permits).MapPermitsEndpoints();
-    app.MapWebhooksEndpoints();
-    app.MapPrivacyEndpoints();
-    app.MapDemo();
-    app.MapOpenApi();
+    app.UseActors();
+    app.MapActors();
 });

@@ -1,14 +1,14 @@
 using System.CommandLine;
+using Actors;
 using Actors.Mail;
-using Actors.Meetings;
-using Actors.Notifications;
 using Actors.Operations;
 using Actors.Organisations;
 using Actors.Privacy;
+using Actors.Silo;
 using Actors.Silo.Hosting;
 using Actors.Silo.Telemetry;
 
-var catalog = SiloSettings.Create();
+var catalog = SiloSettings.Create(SiloModules.All);
 var status = new Command("status", "Lists the silos of the cluster with their state, start time and last heartbeat.");
 var root = new RootCommand(
     $"""
@@ -53,6 +53,7 @@ builder.AddTelemetry(ProcessRole.Silo);
 var cluster = builder.Services.GetSettings<ClusterOptions>();
 var clusterIdentity = $"{cluster.Id} in {(connections.Redis is null ? "PostgreSQL" : "Redis")}";
 builder.Services.AddActorsStorage(
+    SiloModules.All,
     builder.Services.GetSettings<DataOptions>().FullPath,
     database,
     exclusive: arguments.Command != status,
@@ -63,13 +64,14 @@ if (arguments.Command != status)
     builder.Services.ApplySecretsKeyAtStartup().AddOrganisationRefresher().AddEpochMonitor();
 }
 
-builder.AddClusterSilo(cluster, connections.Redis);
+builder.AddClusterSilo(SiloModules.All, cluster, connections.Redis);
 if (connections.Redis is not null && arguments.Command != status)
 {
     builder.Services.AddRedisMembershipMirror();
 }
 
-builder.Services.AddSharedMeetingServices().AddPushSending().AddMail();
+builder.Services.AddModuleServices(SiloModules.All);
+builder.Services.AddMail();
 builder.Services.AddHostedService<MembershipLog>();
 ProcessHeartbeat.Register(builder.Services, ProcessRole.Silo);
 builder.Services.AddMemoryReleaser();

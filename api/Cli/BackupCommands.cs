@@ -143,7 +143,7 @@ internal static class BackupCommands
 
         await using var stores = new ServiceCollection()
             .AddSingleton(backups.Secrets)
-            .AddActorsStorage(data.FullPath, database, exclusive: false)
+            .AddActorsStorage(ApiModules.Grains, data.FullPath, database, exclusive: false)
             .BuildServiceProvider();
         await ToolCommands.RecordBackupAsync(stores, contents.MadeAt);
         if (!isBackup)

@@ -85,7 +85,7 @@ internal static class Commands
 
             Any setting can be given as an argument (--Data:Path x), as an environment variable (Data__Path=x)
             or in appsettings.json:
-            {string.Join("\n", KnownSettings.Catalog.Names.Order(StringComparer.Ordinal))}
+            {string.Join("\n", KnownSettings.Create(ApiModules.All).Names.Order(StringComparer.Ordinal))}
             """
         )
         {

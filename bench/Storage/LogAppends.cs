@@ -1,3 +1,4 @@
+using Actors.Silo;
 using Actors.Storage;
 using Actors.Tallying;
 using Microsoft.Extensions.DependencyInjection;
@@ -18,7 +19,7 @@ internal static class LogAppends
         await using (
             var embedded = new ServiceCollection()
                 .AddSqliteStorage(folder.FullName)
-                .AddCapabilityStores()
+                .AddStores(SiloModules.All)
                 .BuildServiceProvider()
         )
         {
@@ -29,7 +30,7 @@ internal static class LogAppends
         await using (
             var shared = new ServiceCollection()
                 .AddPostgresStorage(await server.CreateDatabaseAsync(), folder.FullName)
-                .AddCapabilityStores()
+                .AddStores(SiloModules.All)
                 .BuildServiceProvider()
         )
         {

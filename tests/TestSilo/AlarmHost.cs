@@ -1,5 +1,6 @@
 using Actors.Mail;
 using Actors.Settings;
+using Actors.Silo;
 using Actors.Silo.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -19,6 +20,7 @@ public static class AlarmHost
             ?? throw new ArgumentException("ConnectionStrings:Actors is missing.", nameof(arguments));
         builder.Services.AddSingleton(TimeProvider.System);
         builder.Services.AddActorsStorage(
+            SiloModules.All,
             builder.Configuration["Data:Path"] ?? Path.GetTempPath(),
             database,
             exclusive: true
@@ -26,8 +28,9 @@ public static class AlarmHost
         var cluster = new ClusterOptions { Endpoint = builder.Configuration["Cluster:Endpoint"] };
         if (isSilo)
         {
-            builder.AddClusterSilo(cluster, redis: null);
+            builder.AddClusterSilo(SiloModules.All, cluster, redis: null);
             builder.Services.AddSingleton(new MailOptions()).AddMail(sendsMail: false);
+            builder.Services.AddModuleServices([new Permits.PermitsGrainModule()]);
             builder.Services.Configure<ReminderOptions>(reminders =>
                 reminders.MinimumReminderPeriod = AlarmGrain.ReminderPeriod
             );

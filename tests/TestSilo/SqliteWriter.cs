@@ -1,3 +1,4 @@
+using Actors.Silo;
 using Actors.Storage;
 using Actors.Tallying;
 using Microsoft.Extensions.DependencyInjection;
@@ -19,7 +20,7 @@ public static class SqliteWriter
     {
         await using var storage = new ServiceCollection()
             .AddSqliteStorage(folder)
-            .AddCapabilityStores()
+            .AddStores(SiloModules.All)
             .BuildServiceProvider();
         var log = storage.GetRequiredService<ITallyLog>();
         var settings = storage.GetRequiredService<SettingStore>();

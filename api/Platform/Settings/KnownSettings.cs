@@ -8,22 +8,21 @@ namespace Actors.Api.Settings;
 /// </summary>
 internal static class KnownSettings
 {
-    public static SettingsCatalog Catalog { get; } =
-        SiloSettings
-            .Create()
+    public static SettingsCatalog Create(IReadOnlyList<IApiModule> modules)
+    {
+        var catalog = SiloSettings
+            .Create([.. modules.Select(module => module.Grains)])
             .Add<AccountOptions>()
             .Add<AdminOptions>()
             .Add<AuditOptions>()
             .Add<BackupOptions>()
             .Add<Pdf.FontOptions>()
-            .Add<Printing.MailboxOptions>()
             .Add<OidcOptions>()
             .Add<ConsoleSessionOptions>()
             .Add<ProxyOptions>()
             .Add<CorsOptions>()
             .Add<HttpsOptions>()
             .Add<LimitsOptions>()
-            .Add<Tallying.WalletOptions>()
             .AddFrameworkSettings(
                 "HostBuilder",
                 "Kestrel",
@@ -42,6 +41,13 @@ internal static class KnownSettings
                 "StaticWebAssets",
                 "ForwardedHeaders_Enabled"
             );
+        foreach (var module in modules)
+        {
+            module.AddSettings(catalog);
+        }
+
+        return catalog;
+    }
 
     /// <summary>Returns the organisation's time zone.</summary>
     public static TimeZoneInfo GetTimeZone(this HttpContext http) =>
@@ -49,7 +55,10 @@ internal static class KnownSettings
 
     /// <summary>Binds and validates all settings. Call it before registering other services.</summary>
     /// <returns>The error messages. If there are any, the host must not start.</returns>
-    public static IReadOnlyList<string> AddSettings(this WebApplicationBuilder builder)
+    public static IReadOnlyList<string> AddSettings(
+        this WebApplicationBuilder builder,
+        IReadOnlyList<IApiModule> modules
+    )
     {
         // The appsettings.json next to the executable holds the installation's defaults. Add it with the lowest
         // priority, so that the file in the working directory overrides it.
@@ -70,7 +79,7 @@ internal static class KnownSettings
         }
 
         builder.Services.AddSingleton(TimeProvider.System);
-        var problems = Catalog.BindAndValidate(builder.Configuration, builder.Services);
+        var problems = Create(modules).BindAndValidate(builder.Configuration, builder.Services);
         return problems.Count > 0 ? problems : builder.AddAddresses(builder.Services.GetSettings<HttpsOptions>());
     }
 }

@@ -27,6 +27,7 @@ public static class SiloHosting
     /// <param name="cluster">See <see cref="PostgresOptions.Cluster"/>.</param>
     public static IServiceCollection AddActorsStorage(
         this IServiceCollection services,
+        IReadOnlyList<IGrainModule> modules,
         string dataPath,
         string? connectionString,
         bool exclusive,
@@ -38,10 +39,10 @@ public static class SiloHosting
         ThreadPool.GetMinThreads(out var workers, out var completions);
         ThreadPool.SetMinThreads(Math.Max(workers, Math.Max(MinThreads, 2 * Environment.ProcessorCount)), completions);
         return string.IsNullOrWhiteSpace(connectionString)
-            ? services.AddSqliteStorage(dataPath, exclusive).AddCapabilityStores()
+            ? services.AddSqliteStorage(dataPath, exclusive).AddStores(modules)
             : services
                 .AddPostgresStorage(connectionString, dataPath, cluster, canConvert: exclusive)
-                .AddCapabilityStores();
+                .AddStores(modules);
     }
 
     /// <summary>
@@ -51,10 +52,15 @@ public static class SiloHosting
     /// <param name="isServing">
     /// True if the process serves requests. False for a CLI command, which must not lock the data folder.
     /// </param>
-    public static void AddOrleansSiloOrClient(this IHostApplicationBuilder builder, bool isServing)
+    public static void AddOrleansSiloOrClient(
+        this IHostApplicationBuilder builder,
+        IReadOnlyList<IGrainModule> modules,
+        bool isServing
+    )
     {
         var connections = builder.Services.GetSettings<ConnectionStringsOptions>();
         builder.Services.AddActorsStorage(
+            modules,
             builder.Services.GetSettings<DataOptions>().FullPath,
             connections.Actors,
             isServing
@@ -67,7 +73,9 @@ public static class SiloHosting
 
         if (connections.Actors is null)
         {
-            builder.UseOrleans(silo => silo.UseSingleNode().AddTracing().AddActorsGrains().AddDashboard(HideLogStream));
+            builder.UseOrleans(silo =>
+                silo.UseSingleNode().AddTracing().AddActorsGrains(modules).AddDashboard(HideLogStream)
+            );
         }
         else
         {
@@ -77,16 +85,18 @@ public static class SiloHosting
         }
 
         builder.Services.AddMail(sendsMail: connections.Actors is null);
+        builder.Services.AddModuleServices(modules);
     }
 
     /// <summary>Adds a silo that joins the cluster. Membership is in Redis if configured, else in PostgreSQL.</summary>
     internal static IHostApplicationBuilder AddClusterSilo(
         this IHostApplicationBuilder builder,
+        IReadOnlyList<IGrainModule> modules,
         Settings.ClusterOptions cluster,
         string? redis
     ) =>
         builder.UseOrleans(silo =>
-            silo.JoinCluster(cluster, redis).AddTracing().AddActorsGrains().AddDashboard(HideLogStream)
+            silo.JoinCluster(cluster, redis).AddTracing().AddActorsGrains(modules).AddDashboard(HideLogStream)
         );
 
     /// <summary>Adds an Orleans client, which calls the cluster's grains but hosts none.</summary>
@@ -104,7 +114,7 @@ public static class SiloHosting
         );
 
     /// <summary>Registers the services that grains depend on, and the storage for grain state and reminders.</summary>
-    internal static ISiloBuilder AddActorsGrains(this ISiloBuilder silo)
+    internal static ISiloBuilder AddActorsGrains(this ISiloBuilder silo, IReadOnlyList<IGrainModule> modules)
     {
         silo.Services.TryAddSingleton(TimeProvider.System);
         silo.Services.TryAddSingleton<SiloLossMonitor>();
@@ -112,7 +122,7 @@ public static class SiloHosting
         silo.AddIncomingGrainCallFilter<EmptyActivationLimiter>();
         silo.AddMemoryLimits();
         silo.Services.AddSingleton<IJobLeader, SiloJobLeader>().AddSingleton<JobScheduler>();
-        silo.Services.AddCapabilities();
+        silo.Services.AddSiloServices(modules);
         silo.Services.AddGrainStorage(ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME, (services, _) =>
             new OutageAwareGrainStorage(
                 services.GetRequiredKeyedService<IGrainStorage>(AdoNetProviderName),

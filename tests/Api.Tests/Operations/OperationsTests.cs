@@ -52,16 +52,18 @@ public sealed class OperationsTests
             "Cors:Origins:0",
         ];
         var services = new ServiceCollection();
-        KnownSettings.Catalog.BindAndValidate(
-            new ConfigurationBuilder()
-                .AddCommandLine([
-                    "--ConnectionStrings:Actors=Host=db;Password=hush",
-                    .. secrets.Select(name => $"--{name}=hush"),
-                    .. addresses.Select(name => $"--{name}=https://hush:hush@example.org/?key=hush"),
-                ])
-                .Build(),
-            services
-        );
+        KnownSettings
+            .Create(ApiModules.All)
+            .BindAndValidate(
+                new ConfigurationBuilder()
+                    .AddCommandLine([
+                        "--ConnectionStrings:Actors=Host=db;Password=hush",
+                        .. secrets.Select(name => $"--{name}=hush"),
+                        .. addresses.Select(name => $"--{name}=https://hush:hush@example.org/?key=hush"),
+                    ])
+                    .Build(),
+                services
+            );
 
         var shown = services.GetSettings<EffectiveSettings>().All.ToList();
 

@@ -19,11 +19,11 @@ public sealed class SettingTextsTests
                 "--Kestrel:Limits:MaxConcurrentConnections=10",
             ])
             .Build();
-        KnownSettings.Catalog.BindAndValidate(configuration, services);
+        KnownSettings.Create(ApiModules.All).BindAndValidate(configuration, services);
         var configured = services.GetSettings<EffectiveSettings>().All.Select(setting => setting.Name);
         var texts = SettingTexts.Topics.SelectMany(topic => topic.Settings).ToList();
 
-        Assert.All(KnownSettings.Catalog.Names.Union(configured), name =>
+        Assert.All(KnownSettings.Create(ApiModules.All).Names.Union(configured), name =>
             Assert.True(texts.Count(text => text.Describes(name)) == 1, $"{name} needs one line in SettingTexts.")
         );
     }

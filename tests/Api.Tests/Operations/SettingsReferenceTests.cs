@@ -9,7 +9,7 @@ public sealed class SettingsReferenceTests
     [Fact]
     public async Task Reference_InTheRepository_MatchesTheOptions()
     {
-        var generated = SettingsReference.Generate(KnownSettings.Catalog);
+        var generated = SettingsReference.Generate(KnownSettings.Create(ApiModules.All));
         var path = Repository.PathOf(Document);
         if (Environment.GetEnvironmentVariable("ACTORS_UPDATE_DOCS") is not null)
         {

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Actors.Operations;
+using Actors.Silo;
 using static Microsoft.Playwright.Assertions;
 
 namespace Actors.Browser.Tests.Administration;
@@ -69,7 +70,7 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Servers site)
         // Insert the database rows that a crashed silo and a rejected email would leave behind.
         await using var storage = new ServiceCollection()
             .AddSqliteStorage(site.Api.DataPath, exclusive: false)
-            .AddCapabilityStores()
+            .AddStores(SiloModules.All)
             .BuildServiceProvider();
         var mails = storage.GetRequiredService<MailStore>();
         var now = TimeProvider.System.GetUtcNow();

@@ -1,3 +1,4 @@
+using Actors.Silo;
 using Actors.Webhooks;
 using static Microsoft.Playwright.Assertions;
 
@@ -83,7 +84,7 @@ public sealed class WebhookConsoleTests
         // once.
         await using var storage = new ServiceCollection()
             .AddSqliteStorage(api.DataPath, exclusive: false)
-            .AddCapabilityStores()
+            .AddStores(SiloModules.All)
             .BuildServiceProvider();
         var hooks = storage.GetRequiredService<WebhookStore>();
         await hooks.SaveRetryStateAsync(

@@ -47,7 +47,7 @@ internal sealed class MeetingWorld : IAsyncDisposable
         var cluster = await GrainCluster.StartAsync(options =>
             options.ConfigureServices = services =>
             {
-                services.AddSharedMeetingServices();
+                new MeetingsGrainModule().AddServices(services);
                 services.AddSingleton(
                     Options.Create(
                         new MeetingOptions

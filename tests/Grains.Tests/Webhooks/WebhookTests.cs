@@ -35,7 +35,7 @@ public sealed class WebhookTests : IAsyncLifetime
         _world = await TallyWorld.StartAsync(options =>
             options.ConfigureServices = services =>
                 services
-                    .AddSharedMeetingServices()
+                    .AddModuleServices([new MeetingsGrainModule()])
                     .AddSingleton(Options.Create(new WebhookOptions { InternalHosts = ["127.0.0.1"] }))
                     .AddSingleton(Options.Create(new MeetingOptions { Servers = servers }))
                     .AddSingleton<IBbbApi>(_bbb)

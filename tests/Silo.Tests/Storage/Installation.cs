@@ -20,7 +20,11 @@ public sealed record Installation(string Folder, string? Database)
         var storage = Database is null
             ? services.AddSqliteStorage(Folder)
             : services.AddPostgresStorage(Database, Folder);
-        return storage.AddCapabilityStores().AddSingleton(Secrets).ApplySecretsKeyAtStartup().BuildServiceProvider();
+        return storage
+            .AddStores(SiloModules.All)
+            .AddSingleton(Secrets)
+            .ApplySecretsKeyAtStartup()
+            .BuildServiceProvider();
     }
 
     /// <summary>

@@ -28,5 +28,8 @@ public sealed class SqliteHarness : IStorageHarness
     }
 
     private IServiceCollection CreateServices() =>
-        new ServiceCollection().AddSingleton<TimeProvider>(Clock).AddSqliteStorage(_folder.Path).AddCapabilityStores();
+        new ServiceCollection()
+            .AddSingleton<TimeProvider>(Clock)
+            .AddSqliteStorage(_folder.Path)
+            .AddStores(SiloModules.All);
 }

@@ -1,3 +1,4 @@
+using Actors.Silo;
 using Actors.Silo.Tests.Storage;
 using Actors.Silo.Tests.Tallying;
 
@@ -75,7 +76,7 @@ public sealed class LogCostTests : IDisposable
         var silo = new ServiceCollection()
             .AddSingleton<TimeProvider>(_clock)
             .AddPostgresStorage(database, _folder.Path)
-            .AddCapabilityStores()
+            .AddStores(SiloModules.All)
             .BuildServiceProvider();
         _silos.Add(silo);
         return silo.GetRequiredService<ITallyLog>();

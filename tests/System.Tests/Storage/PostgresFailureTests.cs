@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Actors.Silo;
 using Actors.Silo.Tests.Storage;
 using Actors.Silo.Tests.Tallying;
 using Npgsql;
@@ -175,5 +176,8 @@ public sealed class PostgresFailureTests : IDisposable
         await (await PostgresServer.GetSharedAsync()).CreateDatabaseAsync();
 
     private ServiceProvider OpenStorage(string database) =>
-        new ServiceCollection().AddPostgresStorage(database, _folder.Path).AddCapabilityStores().BuildServiceProvider();
+        new ServiceCollection()
+            .AddPostgresStorage(database, _folder.Path)
+            .AddStores(SiloModules.All)
+            .BuildServiceProvider();
 }

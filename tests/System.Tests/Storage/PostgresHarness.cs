@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Actors.Silo;
 using Actors.Silo.Tests.Storage;
 
 namespace Actors.SystemTests.Storage;
@@ -68,7 +69,7 @@ public sealed class PostgresHarness : IStorageHarness
         new ServiceCollection()
             .AddSingleton<TimeProvider>(Clock)
             .AddPostgresStorage(ConnectionString, _folder.Path)
-            .AddCapabilityStores()
+            .AddStores(SiloModules.All)
             .BuildServiceProvider();
 
 #pragma warning disable VSTHRD002 // Called during construction, on a thread without a synchronization context.

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Actors.Silo;
 using Actors.Silo.Tests.Storage;
 using Actors.TestSilo;
 
@@ -80,5 +81,5 @@ public sealed class SqliteKillTests
     }
 
     private static ServiceProvider OpenStorage(string folder) =>
-        new ServiceCollection().AddSqliteStorage(folder).AddCapabilityStores().BuildServiceProvider();
+        new ServiceCollection().AddSqliteStorage(folder).AddStores(SiloModules.All).BuildServiceProvider();
 }

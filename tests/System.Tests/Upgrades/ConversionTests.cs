@@ -1,3 +1,4 @@
+using Actors.Silo;
 using Actors.Silo.Hosting;
 using Actors.Silo.Tests.Storage;
 using Dapper;
@@ -227,7 +228,7 @@ public abstract class ConversionTests : IDisposable
     protected static void Start(Installation installation, bool isServer = true)
     {
         using var services = new ServiceCollection()
-            .AddActorsStorage(installation.Folder, installation.Database, exclusive: isServer)
+            .AddActorsStorage(SiloModules.All, installation.Folder, installation.Database, exclusive: isServer)
             .BuildServiceProvider();
         services.GetRequiredService<Tables>();
     }

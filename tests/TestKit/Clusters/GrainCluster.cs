@@ -1,5 +1,6 @@
 using Actors.Mail;
 using Actors.Privacy;
+using Actors.Silo;
 using Actors.Silo.Hosting;
 using Actors.Storage;
 using Microsoft.Extensions.DependencyInjection;
@@ -43,7 +44,7 @@ public sealed class GrainCluster : IAsyncDisposable
         var storage = new ServiceCollection()
             .AddSingleton(Time)
             .AddLogging()
-            .AddActorsStorage(_folder.FullName, connectionString: null, exclusive: true)
+            .AddActorsStorage(SiloModules.All, _folder.FullName, connectionString: null, exclusive: true)
             .UseEmptyDatabase(_folder.FullName);
         _stores =
         [
@@ -256,7 +257,8 @@ public sealed class GrainCluster : IAsyncDisposable
                 }
 
                 silo.Services.AddSingleton(new MailOptions()).AddMail(sendsMail: false);
-                silo.AddActorsGrains();
+                silo.AddActorsGrains(SiloModules.All);
+                new Permits.PermitsGrainModule().AddServices(silo.Services);
                 SharedSerialization.ForSilos.AddTo(silo.Services);
                 QuickCatalog.AddTo(silo.Services);
                 // Shrink the grain directory cache. The default has room for a million grains, and is scanned at each

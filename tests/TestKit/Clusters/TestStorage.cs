@@ -1,3 +1,4 @@
+using Actors.Silo;
 using Actors.Storage;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -22,7 +23,7 @@ public static class TestStorage
             .AddLogging()
             .AddSqliteStorage(folder, exclusive: false)
             .UseEmptyDatabase(folder, exclusive: false)
-            .AddCapabilityStores()
+            .AddStores(SiloModules.All)
             .BuildServiceProvider();
         s_openServiceProviders.Add(services);
         return services.GetRequiredService<T>();

@@ -122,14 +122,15 @@ public sealed class VapidKeysTests
         );
 
     [Fact]
-    public async Task AddPushSending_WithSettings_RegistersAllServices()
+    public async Task AddServices_WithSettings_RegistersAllServices()
     {
         var (services, problems) = ReadPushSettings(
             "--Push:AllowPrivateEndpoints=true",
             "--Push:AllowedHosts=push.apple.com,mozilla.com"
         );
         Assert.Empty(problems);
-        services.AddLogging().AddSingleton(TestStorage.CreateStore<SecretStore>()).AddPushSending();
+        services.AddLogging().AddSingleton(TestStorage.CreateStore<SecretStore>());
+        new NotificationsGrainModule().AddServices(services);
 
         await using var provider = services.BuildServiceProvider(new ServiceProviderOptions { ValidateOnBuild = true });
 

@@ -153,5 +153,5 @@ public sealed class DataFolderTests : IDisposable
         new(id, "from the command line", ["admin"], [(byte)id[0]], DateTimeOffset.UnixEpoch, RevokedAt: null);
 
     private ServiceProvider Open(bool exclusive) =>
-        new ServiceCollection().AddSqliteStorage(DataPath, exclusive).AddCapabilityStores().BuildServiceProvider();
+        new ServiceCollection().AddSqliteStorage(DataPath, exclusive).AddStores(SiloModules.All).BuildServiceProvider();
 }

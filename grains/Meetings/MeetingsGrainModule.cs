@@ -2,15 +2,16 @@ using Actors.Privacy;
 
 namespace Actors.Meetings;
 
-/// <summary>Registers the services for meetings.</summary>
-public static class MeetingServiceCollectionExtensions
+/// <summary>Registers the settings, stores and jobs for meetings.</summary>
+public sealed class MeetingsGrainModule : IGrainModule
 {
-    /// <summary>Adds metrics, the cleanup and BigBlueButton monitoring to a silo.</summary>
-    /// <remarks>The host must register the options, the storage and <see cref="IBbbApi"/>.</remarks>
-    internal static IServiceCollection AddMeetings(this IServiceCollection services)
+    public void AddSettings(SettingsCatalog settings) =>
+        settings.Add<MeetingOptions>().AddRemovedSettings("Bbb:IdlePollInterval", "Bbb:Patience");
+
+    public void AddSiloServices(IServiceCollection services)
     {
         services.TryAddSingleton<BbbServerProvider>();
-        return services
+        services
             .AddSingleton<MeetingInstruments>()
             .AddHostedService<MeetingCleanUp>()
             .AddHostedService<RecordingDeletionJob>()
@@ -18,8 +19,7 @@ public static class MeetingServiceCollectionExtensions
             .AddHostedService<ConferenceEndPoller>();
     }
 
-    /// <summary>Adds the services that silos and API processes share: BigBlueButton access and invitations.</summary>
-    public static IServiceCollection AddSharedMeetingServices(this IServiceCollection services) =>
+    public void AddServices(IServiceCollection services) =>
         services
             .AddSingleton<MeetingSecrets>()
             .AddSingleton<BbbServerProvider>()
@@ -29,8 +29,7 @@ public static class MeetingServiceCollectionExtensions
             .AddSingleton<MeetingRecordings>()
             .AddSingleton<InvitationSender>();
 
-    /// <summary>Adds the stores, which every process needs. Call it after registering the database.</summary>
-    internal static IServiceCollection AddMeetingStores(this IServiceCollection services) =>
+    public void AddStores(IServiceCollection services) =>
         services
             // BigBlueButton's response, which the state keeps, contains the conference's passwords.
             .AddSingleton(new SecretGrainState(MeetingState.Name, typeof(MeetingState)))

@@ -1,11 +1,14 @@
 namespace Actors.Api.Notifications;
 
 /// <summary>Registers the notification services and endpoints in the API process.</summary>
-internal static class NotificationsExtensions
+public sealed class NotificationsApiModule : IApiModule
 {
-    public static void AddNotificationsServices(this IServiceCollection services)
+    public ProductModule Product => ProductModule.Notifications;
+
+    public IGrainModule Grains { get; } = new NotificationsGrainModule();
+
+    public void AddServices(IServiceCollection services)
     {
-        services.AddPushSending();
         services.AddSingleton<UserTokenKeys>();
         services.AddSingleton<UserTokens>();
         services.AddSingleton<NotificationService>();
@@ -13,7 +16,9 @@ internal static class NotificationsExtensions
         services.AddSingleton<PublikNotificationService>();
     }
 
-    public static void MapNotificationsEndpoints(this IEndpointRouteBuilder app)
+    public void UseAuthentication(WebApplication app) => app.UseUserAuthentication();
+
+    public void MapEndpoints(IEndpointRouteBuilder app)
     {
         var routes = app.MapGroup("").WithTags("Notifications");
         routes.MapDevices();

@@ -1,11 +1,14 @@
 namespace Actors.Api.Permits;
 
 /// <summary>Registers the permit services, middleware and endpoints of the API process.</summary>
-internal static class PermitsExtensions
+public sealed class PermitsApiModule : IApiModule
 {
-    public static void AddPermitsServices(this IServiceCollection services)
+    public ProductModule Product => ProductModule.Permits;
+
+    public IGrainModule Grains { get; } = new PermitsGrainModule();
+
+    public void AddServices(IServiceCollection services)
     {
-        services.AddCommonPermitServices();
         services.AddSingleton<PermitService>();
         services.AddSingleton<DossierSourceService>();
     }
@@ -14,7 +17,7 @@ internal static class PermitsExtensions
     /// Allows CORS requests to the validity check from any origin, because work-in-france's website calls it. This is
     /// safe, because the check uses no cookies or other credentials.
     /// </summary>
-    public static void UsePermitCheckCors(this WebApplication app) =>
+    public void UseCors(WebApplication app) =>
         app.UseWhen(
             static context =>
                 context.Request.Path.StartsWithSegments(ValidityCheckEndpoint.Path, StringComparison.OrdinalIgnoreCase),
@@ -24,7 +27,7 @@ internal static class PermitsExtensions
                 )
         );
 
-    public static void MapPermitsEndpoints(this IEndpointRouteBuilder app)
+    public void MapEndpoints(IEndpointRouteBuilder app)
     {
         app.MapPage("/permit", "permit.html");
         app.MapGet("/permits", () => Results.Redirect("/console/permits")).ExcludeFromDescription();

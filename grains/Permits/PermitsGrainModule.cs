@@ -2,13 +2,14 @@ using Actors.Privacy;
 
 namespace Actors.Permits;
 
-/// <summary>Registers the permit services. The host provides options, storage and the mail queue.</summary>
-public static class PermitServiceCollectionExtensions
+/// <summary>Registers the settings, stores and jobs for permits.</summary>
+public sealed class PermitsGrainModule : IGrainModule
 {
-    /// <summary>Adds the services that a silo needs, including the scheduler.</summary>
-    internal static IServiceCollection AddPermits(this IServiceCollection services) =>
+    public void AddSettings(SettingsCatalog settings) =>
+        settings.Add<PermitOptions>().AddRemovedSettings("Permits:FanOut", "Permits:SweepInterval");
+
+    public void AddSiloServices(IServiceCollection services) =>
         services
-            .AddCommonPermitServices()
             .AddSingleton<AlertRules>()
             .AddSingleton<DossierSynchronizer>()
             .AddSingleton<IPermitMailer, PermitMailer>()
@@ -16,8 +17,7 @@ public static class PermitServiceCollectionExtensions
             .AddHostedService<PermitScheduler>()
             .AddHostedService<PermitCleanUp>();
 
-    /// <summary>Adds the services that both silos and API processes need.</summary>
-    public static IServiceCollection AddCommonPermitServices(this IServiceCollection services) =>
+    public void AddServices(IServiceCollection services) =>
         services
             .AddSingleton<WorkCalendar>()
             .AddSingleton<MailTemplates>()
@@ -32,8 +32,7 @@ public static class PermitServiceCollectionExtensions
             .AddSingleton<EarlierSourceDossiers>()
             .AddSingleton<PermitInstruments>();
 
-    /// <summary>Adds the stores, which every process needs. Call it after registering the database.</summary>
-    internal static IServiceCollection AddPermitStores(this IServiceCollection services) =>
+    public void AddStores(IServiceCollection services) =>
         services
             .AddSingleton<DossierStore>()
             .AddSingleton<DossierSourceStore>()

@@ -5,9 +5,15 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 namespace Actors.Api.Tallying;
 
 /// <summary>Registers the services and maps the endpoints of the tallying (check-in) API.</summary>
-internal static class TallyingExtensions
+public sealed class TallyingApiModule : IApiModule
 {
-    public static void AddTallyingServices(this IServiceCollection services)
+    public ProductModule Product => ProductModule.Events;
+
+    public IGrainModule Grains { get; } = new TallyingGrainModule();
+
+    public void AddSettings(SettingsCatalog settings) => settings.Add<WalletOptions>();
+
+    public void AddServices(IServiceCollection services)
     {
         services.AddSingleton(new ErrorFormatPath("/pointage", Envelope.Instance));
         services.AddSingleton(new ErrorFormatPath("/qrcode", Envelope.Instance));
@@ -62,8 +68,9 @@ internal static class TallyingExtensions
         services.AddHostedService(provider => provider.GetRequiredService<SampleDoors>());
     }
 
-    public static void MapTallyingEndpoints(this IEndpointRouteBuilder app)
+    public void MapEndpoints(IEndpointRouteBuilder app)
     {
+        app.MapPage("/scanner-check", "scanner-check.html");
         app.MapPointage();
         app.MapCertificates();
         app.MapPeopleImport();

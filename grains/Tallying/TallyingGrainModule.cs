@@ -2,11 +2,27 @@ using Actors.Privacy;
 
 namespace Actors.Tallying;
 
-/// <summary>Registers the services that the tallying grains need in a silo.</summary>
-internal static class TallyingServiceCollectionExtensions
+/// <summary>Registers the settings, stores and jobs for check-in.</summary>
+public sealed class TallyingGrainModule : IGrainModule
 {
-    /// <summary>Adds gossip, background jobs and metrics. The host must register the options and storage.</summary>
-    public static IServiceCollection AddTallying(this IServiceCollection services)
+    public void AddSettings(SettingsCatalog settings) =>
+        settings
+            .Add<TallyingOptions>()
+            .AddRemovedSettings(
+                "Tally:AttendeeListTimeout",
+                "Tally:BulkScanWait",
+                "Tally:CounterInterval",
+                "Tally:CountsInterval",
+                "Tally:FanOut",
+                "Tally:LateAfter",
+                "Tally:PushInterval",
+                "Tally:PushPageSize",
+                "Tally:RecentEvents",
+                "Tally:RecentWindow",
+                "Tally:SyncSpan"
+            );
+
+    public void AddSiloServices(IServiceCollection services)
     {
         services.AddMetrics();
         services.TryAddSingleton(TimeProvider.System);
@@ -20,11 +36,10 @@ internal static class TallyingServiceCollectionExtensions
         services.AddSingleton<GossipService>();
         services.AddHostedService(provider => provider.GetRequiredService<GossipService>());
         services.AddHostedService<AttendanceIndexer>();
-        return services.AddHostedService<LogRetention>();
+        services.AddHostedService<LogRetention>();
     }
 
-    /// <summary>Adds the stores, which every process needs. Call it after registering the database.</summary>
-    public static IServiceCollection AddTallyingStores(this IServiceCollection services) =>
+    public void AddStores(IServiceCollection services) =>
         services
             .AddSingleton(new SecretGrainState("campaign", typeof(CampaignState)))
             .AddSingleton<ITallyLog, TallyLog>()
@@ -54,15 +69,13 @@ internal static class TallyingServiceCollectionExtensions
             .AddSingleton<CampaignRetentionStore>()
             .AddSingleton<CampaignErasureStore>()
             .AddSingleton<CampaignEraser>()
-            .AddCampaignErasure(CampaignErasure.Anonymisation)
-            .AddCampaignErasure(CampaignErasure.Deletion)
+            .AddSingleton<IPersonalDataHandler>(provider => CreateHandler(provider, CampaignErasure.Anonymisation))
+            .AddSingleton<IPersonalDataHandler>(provider => CreateHandler(provider, CampaignErasure.Deletion))
             .AddSingleton(TallyingRetention.Campaigns)
             .AddSingleton(TallyingRetention.ScanLog)
             .AddSingleton<SnapshotStore>()
             .AddSingleton<CodeMailStore>();
 
-    private static IServiceCollection AddCampaignErasure(this IServiceCollection services, CampaignErasure erasure) =>
-        services.AddSingleton<IPersonalDataHandler>(provider =>
-            ActivatorUtilities.CreateInstance<CampaignErasureHandler>(provider, erasure)
-        );
+    private static CampaignErasureHandler CreateHandler(IServiceProvider provider, CampaignErasure erasure) =>
+        ActivatorUtilities.CreateInstance<CampaignErasureHandler>(provider, erasure);
 }

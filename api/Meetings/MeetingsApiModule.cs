@@ -1,13 +1,16 @@
 namespace Actors.Api.Meetings;
 
 /// <summary>Registers the services, middleware and endpoints for meetings in the API process.</summary>
-internal static class MeetingsExtensions
+public sealed class MeetingsApiModule : IApiModule
 {
     private const string Prefix = "/bbb";
 
-    public static void AddMeetingsServices(this IServiceCollection services) =>
+    public ProductModule Product => ProductModule.Meetings;
+
+    public IGrainModule Grains { get; } = new MeetingsGrainModule();
+
+    public void AddServices(IServiceCollection services) =>
         services
-            .AddSharedMeetingServices()
             .AddSingleton<MeetingService>()
             .AddSingleton<RecordingService>()
             .AddSingleton<BbbServerService>()
@@ -17,7 +20,7 @@ internal static class MeetingsExtensions
     /// Allows any website to call the <c>is-running</c> endpoint (CORS). That endpoint needs no credentials besides the
     /// meeting's GUID.
     /// </summary>
-    public static void UseMeetingsCors(this WebApplication app) =>
+    public void UseCors(WebApplication app) =>
         app.UseWhen(
             static context =>
                 context.Request.Path.StartsWithSegments(Prefix, StringComparison.OrdinalIgnoreCase)
@@ -28,7 +31,7 @@ internal static class MeetingsExtensions
                 )
         );
 
-    public static void MapMeetingsEndpoints(this IEndpointRouteBuilder app)
+    public void MapEndpoints(IEndpointRouteBuilder app)
     {
         var routes = app.MapGroup("").WithTags("Meetings");
         var meetings = routes.MapGroup(Prefix + "/{slug}/meeting").WithMetadata(new BbbEnvelope());

@@ -3,25 +3,33 @@ using Actors.Privacy;
 
 namespace Actors.Notifications;
 
-/// <summary>Registers the notification services.</summary>
-public static class NotificationServiceCollectionExtensions
+/// <summary>Registers the settings, stores and jobs for notifications.</summary>
+public sealed class NotificationsGrainModule : IGrainModule
 {
-    /// <summary>
-    /// Adds the metrics and background jobs to a silo. The host must also register the options, the storage and
-    /// <see cref="IPushSender"/>.
-    /// </summary>
-    internal static IServiceCollection AddNotifications(this IServiceCollection services) =>
+    public void AddSettings(SettingsCatalog settings) =>
+        settings
+            .Add<PushOptions>()
+            .AddRemovedSettings(
+                "Push:FanOut",
+                "Push:GiveUpAfter",
+                "Push:MaxDevices",
+                "Push:MaxRetryDelay",
+                "Push:RetryDelay",
+                "Push:SweepInterval",
+                "Push:Window"
+            );
+
+    public void AddSiloServices(IServiceCollection services) =>
         services
             .AddSingleton<PushInstruments>()
             .AddHostedService<PushMetricsPublisher>()
             .AddHostedService<NotificationSweep>()
             .AddHostedService<NotificationCleanUp>();
 
-    /// <summary>Adds the Web Push services that both silos and API processes need.</summary>
-    public static IServiceCollection AddPushSending(this IServiceCollection services)
+    public void AddServices(IServiceCollection services)
     {
         services.TryAddSingleton(TimeProvider.System);
-        return services
+        services
             .AddSingleton<VapidKeyProvider>()
             .AddSingleton<PushEndpointRules>()
             .AddSingleton<INetwork, SocketNetwork>()
@@ -29,8 +37,7 @@ public static class NotificationServiceCollectionExtensions
             .AddHostedService<VapidSubjectCheck>();
     }
 
-    /// <summary>Adds the stores, which every process needs. Call it after registering the database.</summary>
-    internal static IServiceCollection AddNotificationStores(this IServiceCollection services) =>
+    public void AddStores(IServiceCollection services) =>
         services
             .AddSingleton<MessageStore>()
             .AddSingleton<NotificationStore>()

@@ -5,9 +5,15 @@ using Microsoft.AspNetCore.Authorization;
 namespace Actors.Api.Printing;
 
 /// <summary>Registers the services, middleware and endpoints of the print service.</summary>
-internal static class PrintingExtensions
+public sealed class PrintingApiModule : IApiModule
 {
-    public static void AddPrintingServices(this IServiceCollection services)
+    public ProductModule Product => ProductModule.Printing;
+
+    public IGrainModule Grains { get; } = new PrintingGrainModule();
+
+    public void AddSettings(SettingsCatalog settings) => settings.Add<MailboxOptions>();
+
+    public void AddServices(IServiceCollection services)
     {
         foreach (var path in (string[])[services.GetSettings<PrintingOptions>().Prefix, "/qr", "/admin", "/auth"])
         {
@@ -49,13 +55,13 @@ internal static class PrintingExtensions
         services.AddHostedService(provider => provider.GetRequiredService<TerminalConnections>());
     }
 
-    public static void UseTerminalSockets(this WebApplication app) => app.UseMiddleware<TerminalSocketMiddleware>();
+    public void UseSockets(WebApplication app) => app.UseMiddleware<TerminalSocketMiddleware>();
 
     /// <summary>
     /// Enables CORS on the print-api routes, because the print-api web app runs on another origin. Allowing any origin
     /// is safe, because these routes use no cookies or other credentials that a browser sends automatically.
     /// </summary>
-    public static void UsePrintingCors(this WebApplication app)
+    public void UseCors(WebApplication app)
     {
         PathString[] paths = [GetPrefix(app), "/qr"];
         app.UseWhen(
@@ -70,19 +76,19 @@ internal static class PrintingExtensions
         );
     }
 
-    public static void MapPrintingEndpoints(this IEndpointRouteBuilder app)
+    public void MapEndpoints(IEndpointRouteBuilder app)
     {
-        var print = app.MapPrinting(GetPrefix(app)).WithMetadata(PrintApiErrorFormat.Instance);
+        var print = MapPrinting(app, GetPrefix(app)).WithMetadata(PrintApiErrorFormat.Instance);
         print.MapPrintApiMemberRoutes();
         print.MapFiles();
         print.MapPrintByQrToken();
         print.MapPrintApiTerminalCommands();
         // print-api clients also call these routes without the /print prefix.
-        var unprefixed = app.MapPrinting("").WithMetadata(PrintApiErrorFormat.Instance).ExcludeFromDescription();
+        var unprefixed = MapPrinting(app, "").WithMetadata(PrintApiErrorFormat.Instance).ExcludeFromDescription();
         unprefixed.MapPrintByQrToken();
         unprefixed.MapPrintApiTerminalCommands();
         // The routes under /api/print are not part of print-api.
-        var api = app.MapPrinting("/api/print");
+        var api = MapPrinting(app, "/api/print");
         api.MapMemberImport();
         api.MapMemberManagement();
         api.MapGuestPrinting();
@@ -94,22 +100,22 @@ internal static class PrintingExtensions
         api.MapPrintStatistics();
         app.MapBadgePrinters();
         app.MapIpp();
-        app.MapAuthMe();
-        app.MapPrintPages();
+        MapAuthMe(app);
+        MapPrintPages(app);
         app.MapLimitedHub<TerminalsHub>("/hubs/terminals").RequireScope(Scopes.PrintQrTaskGet);
     }
 
     private static string GetPrefix(IEndpointRouteBuilder app) =>
         app.ServiceProvider.GetRequiredService<IOptions<PrintingOptions>>().Value.Prefix;
 
-    private static RouteGroupBuilder MapPrinting(this IEndpointRouteBuilder app, string prefix) =>
+    private static RouteGroupBuilder MapPrinting(IEndpointRouteBuilder app, string prefix) =>
         app.MapGroup(prefix).WithTags("Printing");
 
     /// <summary>
     /// Maps /auth/me, which print-api terminals call at startup. Those terminals accept only a JSON object whose values
     /// are all strings.
     /// </summary>
-    private static void MapAuthMe(this IEndpointRouteBuilder app) =>
+    private static void MapAuthMe(IEndpointRouteBuilder app) =>
         app.MapGet("/auth/me", (HttpContext http) =>
                 SnakeJson.ToResult(new { Id = Caller.GetId(http.User), http.User.Identity?.Name })
             )
@@ -121,7 +127,7 @@ internal static class PrintingExtensions
             .WithSummary("Returns the id and name of the caller's API token.");
 
     /// <summary>Maps the pages for members, kiosks and staff.</summary>
-    private static void MapPrintPages(this IEndpointRouteBuilder app)
+    private static void MapPrintPages(IEndpointRouteBuilder app)
     {
         app.MapPage("/print", "print.html");
         app.MapPrintManifest();

@@ -3,11 +3,13 @@ using Actors.Privacy;
 
 namespace Actors.Printing;
 
-/// <summary>Registers the services for printing.</summary>
-internal static class PrintingServiceCollectionExtensions
+/// <summary>Registers the settings, stores and jobs for printing.</summary>
+public sealed class PrintingGrainModule : IGrainModule
 {
-    /// <summary>Adds the metrics and background jobs for printing to a silo.</summary>
-    public static void AddPrinting(this IServiceCollection services) =>
+    public void AddSettings(SettingsCatalog settings) =>
+        settings.Add<PrintingOptions>().AddRemovedSettings("Print:MaxWaiting", "Print:PairingTime", "Print:ProbeTime");
+
+    public void AddSiloServices(IServiceCollection services) =>
         services
             .AddSingleton<PrintingInstruments>()
             .AddSingleton<MemberCleanUp>()
@@ -15,12 +17,10 @@ internal static class PrintingServiceCollectionExtensions
             .AddHostedService<BadgeDispatcherActivator>()
             .AddHostedService<PrintFileListRepair>();
 
-    /// <summary>
-    /// Adds the printing stores, which both silos and API processes need. Call it after registering the database.
-    /// </summary>
-    public static IServiceCollection AddPrintingStores(this IServiceCollection services) =>
+    public void AddStores(IServiceCollection services)
+    {
+        UseUploadFolder(services);
         services
-            .UseUploadFolder()
             .AddSingleton<MemberDirectory>()
             .AddSingleton<PrintLog>()
             .AddSingleton<StorageUsageStore>()
@@ -34,10 +34,11 @@ internal static class PrintingServiceCollectionExtensions
             .AddSingleton<TerminalPrinterList>()
             .AddSingleton<BadgePairingStore>()
             .AddSingleton<BadgeJobStore>()
-            .AddSingleton<FileLifetime>()
-            .AddPrintingPrivacy();
+            .AddSingleton<FileLifetime>();
+        AddPrivacy(services);
+    }
 
-    private static IServiceCollection AddPrintingPrivacy(this IServiceCollection services) =>
+    private static void AddPrivacy(IServiceCollection services) =>
         services
             .AddSingleton<MemberDataStore>()
             .AddSingleton<MemberAuditNames>()
@@ -60,12 +61,12 @@ internal static class PrintingServiceCollectionExtensions
             .AddSingleton(PrintRetention.Mailbox);
 
     /// <summary>Replaces the default file store with the configured upload folder, if there is one.</summary>
-    private static IServiceCollection UseUploadFolder(this IServiceCollection services)
+    private static void UseUploadFolder(IServiceCollection services)
     {
         var createDefault = services
             .Single(service => service.ServiceType == typeof(IFileStore))
             .ImplementationFactory!;
-        return services.Replace(
+        services.Replace(
             ServiceDescriptor.Singleton(provider =>
             {
                 var options = provider.GetService<IOptions<PrintingOptions>>()?.Value;

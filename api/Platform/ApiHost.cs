@@ -1,0 +1,112 @@
+using Actors.Api.Demo;
+using Actors.Api.Https;
+using Actors.Api.Operations;
+using Actors.Api.Privacy;
+using Actors.Api.StaffConsole;
+using Actors.Api.Webhooks;
+using Actors.Silo.Hosting;
+
+namespace Actors.Api;
+
+/// <summary>Assembles an API process from the platform and a list of modules.</summary>
+public static class ApiHost
+{
+    /// <summary>Registers all services. Bind the settings first.</summary>
+    /// <param name="isServing">True if the process serves requests, and false if it only runs a command.</param>
+    public static void AddActors(this WebApplicationBuilder builder, IReadOnlyList<IApiModule> modules, bool isServing)
+    {
+        builder.Services.AddSingleton(modules);
+        builder.AddKestrel();
+        builder.AddApiTelemetry();
+        builder.AddOrleansSiloOrClient([.. modules.Select(module => module.Grains)], isServing);
+        builder.Services.AddHttpPipeline();
+        builder.Services.AddHealth();
+        builder.Services.AddProblems();
+        builder.Services.AddPages();
+        builder.Services.AddAuthenticationAndScopes();
+        builder.Services.AddStaffAccounts();
+        builder.Services.AddAudit();
+        builder.Services.AddOperationsServices();
+        builder.Services.AddOrganisationServices();
+        builder.Services.AddAttemptLimits();
+        builder.Services.AddStaffConsole();
+        builder.Services.AddHubs();
+        foreach (var module in modules)
+        {
+            module.AddServices(builder.Services);
+        }
+
+        builder.Services.AddWebhooksServices();
+        builder.Services.AddPrivacyServices();
+        builder.Services.AddDemo(isServing);
+        builder.Services.AddApiDocs();
+    }
+
+    /// <summary>Adds the middleware, in the order in which a request passes through it.</summary>
+    public static void UseActors(this WebApplication app)
+    {
+        var modules = app.Services.GetRequiredService<IReadOnlyList<IApiModule>>();
+        app.UseProxies();
+        foreach (var module in modules)
+        {
+            module.UseSockets(app);
+        }
+
+        app.UseLingeringClose();
+        app.UseRequestLog();
+        app.UseSecurityHeaders();
+        app.UseProblems();
+        app.UseDotSegmentRejection();
+        app.UseHstsUnlessLocalAuthority();
+        app.UseResponseCompression();
+        app.UsePages();
+        app.UseDocsPage();
+        app.UseDemoSwitch();
+        app.UseHeadAsGet();
+        app.UseRouting();
+        app.UseConfiguredCors();
+        foreach (var module in modules)
+        {
+            module.UseCors(app);
+        }
+
+        app.UseModules();
+        app.UseBodyBudget();
+        app.UseBodyTimeouts();
+        app.UseAuthentication();
+        app.UseAuthorization();
+        app.UseReadLimit();
+        foreach (var module in modules)
+        {
+            module.UseAuthentication(app);
+        }
+
+        app.UseEncodingValidation();
+    }
+
+    /// <summary>Maps the pages, routes and hubs.</summary>
+    public static void MapActors(this WebApplication app)
+    {
+        var modules = app.Services.GetRequiredService<IReadOnlyList<IApiModule>>();
+        app.MapPage("/", "index.html");
+        app.MapPrivacyNotice();
+        app.MapTrustEndpoints();
+        app.MapHealth();
+        app.MapOperationsEndpoints();
+        app.MapOrganisationEndpoints();
+        app.MapTokenEndpoints();
+        app.MapTeamEndpoints();
+        app.MapAuditEndpoints();
+        app.MapDashboard();
+        app.MapStaffConsole();
+        foreach (var module in modules)
+        {
+            module.MapEndpoints(app.MapModule(module.Product));
+        }
+
+        app.MapWebhooksEndpoints();
+        app.MapPrivacyEndpoints();
+        app.MapDemo();
+        app.MapOpenApi();
+    }
+}

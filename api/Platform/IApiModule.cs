@@ -1,0 +1,29 @@
+namespace Actors.Api;
+
+/// <summary>A module's entry point in the API. Shared code knows a module only by what it registers here.</summary>
+public interface IApiModule
+{
+    /// <summary>The name under which an organisation can switch the module off.</summary>
+    ProductModule Product { get; }
+
+    /// <summary>The module's entry point in the grains layer.</summary>
+    IGrainModule Grains { get; }
+
+    /// <summary>Declares the configuration sections that only API processes accept.</summary>
+    void AddSettings(SettingsCatalog settings) { }
+
+    /// <summary>Registers the module's services, and its contributions to the platform's pages and routes.</summary>
+    void AddServices(IServiceCollection services);
+
+    /// <summary>Adds middleware that takes over connections. It runs before request logging and routing.</summary>
+    void UseSockets(WebApplication app) { }
+
+    /// <summary>Adds CORS policies. They run after routing, and also while the module is switched off.</summary>
+    void UseCors(WebApplication app) { }
+
+    /// <summary>Adds middleware for the module's own credentials. It runs after the platform's authorization.</summary>
+    void UseAuthentication(WebApplication app) { }
+
+    /// <summary>Maps the routes and hubs. They answer 404 while the module is switched off.</summary>
+    void MapEndpoints(IEndpointRouteBuilder app);
+}

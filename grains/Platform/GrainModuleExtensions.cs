@@ -1,0 +1,48 @@
+using Actors.Operations;
+using Actors.Privacy;
+using Actors.Webhooks;
+
+namespace Actors;
+
+/// <summary>Registers the platform's services in the grains layer, and those of the given modules.</summary>
+public static class GrainModuleExtensions
+{
+    /// <summary>Adds the stores. Call it after registering the database.</summary>
+    public static IServiceCollection AddStores(this IServiceCollection services, IReadOnlyList<IGrainModule> modules)
+    {
+        services.AddPrivacyStores().AddStaffPrivacy();
+        foreach (var module in modules)
+        {
+            module.AddStores(services);
+        }
+
+        return services.AddWebhookStores().AddSharedRetentionRules().AddSingleton<StatusStore>();
+    }
+
+    /// <summary>Adds the services that both silos and API processes use.</summary>
+    public static IServiceCollection AddModuleServices(this IServiceCollection services, IReadOnlyList<IGrainModule> modules)
+    {
+        foreach (var module in modules)
+        {
+            module.AddServices(services);
+        }
+
+        return services;
+    }
+
+    /// <summary>Adds the background jobs, and the services that only grains use.</summary>
+    public static void AddSiloServices(this IServiceCollection services, IReadOnlyList<IGrainModule> modules)
+    {
+        services.AddSingleton(MemoryBudget.ForCurrentProcess());
+        services.AddSingleton<ActivationLimiter>();
+        services.AddPrivacy();
+        services.AddHostedService<StaffCleanUp>();
+        foreach (var module in modules)
+        {
+            module.AddSiloServices(services);
+        }
+
+        services.AddWebhooks();
+        services.AddSharedDataCleanUp();
+    }
+}
