@@ -46,7 +46,7 @@ internal sealed class BbbServerService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.MeetingsManage);
+        caller.EnsureScope(MeetingScopes.Manage);
         var known = await servers.ReadAsync(cancellationToken);
         var listed = await Task.WhenAll(
             known
@@ -127,7 +127,7 @@ internal sealed class BbbServerService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.MeetingsManage);
+        caller.EnsureScope(MeetingScopes.Manage);
         var known = await servers.ReadAsync(cancellationToken);
         var pending = await recordingDeletions.ListServersAsync(cancellationToken);
         return [.. pending.Where(name => !known.All.ContainsKey(name))];
@@ -147,7 +147,7 @@ internal sealed class BbbServerService(
         });
 
     public Task<BbbServerCheckResult> TestAsync(Caller caller, string name, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, Scopes.MeetingsManage, name, async () =>
+        audit.DoAsync(caller, MeetingScopes.Manage, name, async () =>
         {
             var serverSet = await servers.ReadAsync(cancellationToken);
             if (serverSet.All.GetValueOrDefault(name) is not { Url: not null } server)

@@ -168,7 +168,7 @@ internal static class JoinEndpoints
                 return page?.RenderRefused() ?? MeetingProblems.UnknownServer.ToResult();
             default:
                 // Keys are too long to guess, but failed attempts are rate limited anyway.
-                if (await http.CountFailedAttemptAsync(GuessKind.Meetings) is { } wait)
+                if (await http.CountFailedAttemptAsync(MeetingGuesses.Meetings) is { } wait)
                 {
                     return http.CreateTooManyAttemptsResult(wait);
                 }

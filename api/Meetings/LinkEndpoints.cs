@@ -8,7 +8,7 @@ internal static class LinkEndpoints
         var links = meetings.MapGroup("{guid}/links").ProducesProblem(StatusCodes.Status404NotFound);
         links
             .MapPost("", AddAsync)
-            .RequireScope(Scopes.MeetingsWrite)
+            .RequireScope(MeetingScopes.Write)
             .WithExample(MeetingExamples.AddLinkRequest, MeetingExamples.Link)
             .AllowSignedUrls()
             .WithName("addMeetingLink")
@@ -18,21 +18,21 @@ internal static class LinkEndpoints
             );
         links
             .MapGet("", ListAsync)
-            .RequireScope(Scopes.MeetingsRead)
+            .RequireScope(MeetingScopes.Read)
             .WithExample(response: MeetingExamples.Links)
             .AllowSignedUrls()
             .WithName("listMeetingLinks")
             .WithSummary("Lists a meeting's personal links, including recently revoked ones.");
         links
             .MapDelete("{id}", RevokeAsync)
-            .RequireScope(Scopes.MeetingsWrite)
+            .RequireScope(MeetingScopes.Write)
             .WithExample(response: MeetingExamples.Link)
             .AllowSignedUrls()
             .WithName("revokeMeetingLink")
             .WithSummary("Revokes a personal link. If its holder was invited by email, emails them a cancellation.");
         links
             .MapPost("{id}/invitation", InviteAsync)
-            .RequireScope(Scopes.MeetingsWrite)
+            .RequireScope(MeetingScopes.Write)
             .WithExample(response: MeetingExamples.Link)
             .AllowSignedUrls()
             .WithName("inviteToMeeting")

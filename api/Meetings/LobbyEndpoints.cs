@@ -73,7 +73,7 @@ internal static class LobbyEndpoints
 
         if (key.Length > MaxKeyLength || await grains.GetMeetingGrain(id).FindLinkAsync(key) is not { } link)
         {
-            return await http.CountFailedAttemptAsync(GuessKind.Meetings) is { } wait
+            return await http.CountFailedAttemptAsync(MeetingGuesses.Meetings) is { } wait
                 ? http.CreateTooManyAttemptsResult(wait)
                 : s_unknownLink.ToResult();
         }

@@ -11,7 +11,7 @@ internal static class MeetingEndpoints
     {
         meetings
             .MapPost("", CreateAsync)
-            .RequireScope(Scopes.MeetingsWrite)
+            .RequireScope(MeetingScopes.Write)
             .AllowSignedUrls()
             .WithName("createMeeting")
             .WithExample(MeetingExamples.CreateRequest, MeetingExamples.Meeting)
@@ -36,7 +36,7 @@ internal static class MeetingEndpoints
             .WithSummary("Returns whether the meeting's conference is running. The value can be a few seconds old.");
         meetings
             .MapGet("{guid}/attendance", GetAttendanceAsync)
-            .RequireScope(Scopes.MeetingsManage)
+            .RequireScope(MeetingScopes.Manage)
             .WithName("getMeetingAttendance")
             .WithExample(response: MeetingExamples.Attendance)
             .ProducesProblem(StatusCodes.Status404NotFound)
@@ -46,7 +46,7 @@ internal static class MeetingEndpoints
             );
         meetings
             .MapPost("{guid}/reschedule", RescheduleAsync)
-            .RequireScope(Scopes.MeetingsWrite)
+            .RequireScope(MeetingScopes.Write)
             .AllowSignedUrls()
             .WithName("rescheduleMeeting")
             .WithExample(MeetingExamples.RescheduleBody, MeetingExamples.Meeting)
@@ -54,7 +54,7 @@ internal static class MeetingEndpoints
             .WithSummary("Moves a meeting and emails updated invitations. All links keep working.");
         meetings
             .MapPost("{guid}/cancel", CancelAsync)
-            .RequireScope(Scopes.MeetingsWrite)
+            .RequireScope(MeetingScopes.Write)
             .AllowSignedUrls()
             .WithName("cancelMeeting")
             .WithExample(response: MeetingExamples.EndResponse)
@@ -62,7 +62,7 @@ internal static class MeetingEndpoints
             .WithSummary("Disables all links permanently and emails a cancellation to each invitee.");
         meetings
             .MapPost("{guid}/end", EndAsync)
-            .RequireScope(Scopes.MeetingsWrite)
+            .RequireScope(MeetingScopes.Write)
             .AllowSignedUrls()
             .WithName("endMeeting")
             .WithExample(response: MeetingExamples.EndResponse)
@@ -117,7 +117,7 @@ internal static class MeetingEndpoints
     private static async Task<IResult> GetAsync(Caller caller, MeetingService meetings, string slug, string guid)
     {
         var meeting = await meetings.GetAsync(slug, guid);
-        return BbbEnvelope.Success(MeetingResponse.From(meeting, caller.BaseUrl, caller.HasScope(Scopes.MeetingsRead)));
+        return BbbEnvelope.Success(MeetingResponse.From(meeting, caller.BaseUrl, caller.HasScope(MeetingScopes.Read)));
     }
 
     private static async Task<IResult> GetAttendanceAsync(
@@ -169,7 +169,7 @@ internal static class MeetingEndpoints
         {
             var body = await TemplateBodies.BindAsync<RescheduleRequest>(http, RescheduleRequest.MaxBytes);
             var meeting = await meetings.RescheduleAsync(caller, slug, guid, body);
-            var includeSecrets = caller.HasScope(Scopes.MeetingsRead);
+            var includeSecrets = caller.HasScope(MeetingScopes.Read);
             return BbbEnvelope.Success(MeetingResponse.From(meeting, caller.BaseUrl, includeSecrets));
         }
         catch (ProblemException exception) when (exception.Problem.Status == StatusCodes.Status400BadRequest)

@@ -5,7 +5,7 @@ internal sealed partial class MeetingService
 {
     /// <summary>Moves a meeting and emails updated invitations. Repeating the request has no effect.</summary>
     public Task<MeetingInfo> RescheduleAsync(Caller caller, string slug, string guid, RescheduleRequest request) =>
-        audit.DoAsync(caller, Scopes.MeetingsWrite, Times.Format(request.Start) ?? "", async () =>
+        audit.DoAsync(caller, MeetingScopes.Write, Times.Format(request.Start) ?? "", async () =>
         {
             ProblemException.ThrowIfInvalid(request);
             var meeting = await GetAsync(slug, guid);
@@ -32,7 +32,7 @@ internal sealed partial class MeetingService
 
     /// <summary>Disables all links permanently and emails a cancellation to each invitee.</summary>
     public Task CancelMeetingAsync(Caller caller, string slug, string guid) =>
-        audit.DoAsync(caller, Scopes.MeetingsWrite, "", async () =>
+        audit.DoAsync(caller, MeetingScopes.Write, "", async () =>
         {
             var meeting = await GetAsync(slug, guid);
             var status = await grains.GetMeetingGrain(meeting.Id).CancelAsync();

@@ -15,7 +15,7 @@ internal sealed partial class MeetingService
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.MeetingsManage);
+        caller.EnsureScope(MeetingScopes.Manage);
         await audit.AddAccessAsync(caller);
         var zone = organisation.Zone;
         var names = (await servers.ReadAsync(cancellationToken)).All.Keys;
@@ -39,7 +39,7 @@ internal sealed partial class MeetingService
     /// <summary>Returns a meeting by the number that identifies it in console URLs.</summary>
     public async Task<MeetingInfo> FindAsync(Caller caller, long number, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(Scopes.MeetingsManage);
+        caller.EnsureScope(MeetingScopes.Manage);
         var listed = await list.FindAsync(number, cancellationToken)
             ?? throw new ProblemException(MeetingProblems.UnknownMeeting);
         return await GetAsync(listed.Slug, $"{listed.Guid}");
@@ -47,7 +47,7 @@ internal sealed partial class MeetingService
 
     public async Task<long> GetNumberAsync(Caller caller, MeetingInfo meeting, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(Scopes.MeetingsManage);
+        caller.EnsureScope(MeetingScopes.Manage);
         return (await list.ListAsync(new(), [meeting.Id], from: null, cancellationToken)).Items[0].Number;
     }
 
@@ -58,7 +58,7 @@ internal sealed partial class MeetingService
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.MeetingsManage);
+        caller.EnsureScope(MeetingScopes.Manage);
         var meeting = await GetAsync(slug, guid);
         await audit.AddAccessAsync(caller, subject: $"{meeting.Id}");
         var server = grains.GetBbbServerGrain(meeting.Server);
@@ -77,7 +77,7 @@ internal sealed partial class MeetingService
     /// started.
     /// </param>
     public Task EndAsync(Caller caller, string slug, string guid, bool close) =>
-        audit.DoAsync(caller, Scopes.MeetingsWrite, close ? "close" : "", async () =>
+        audit.DoAsync(caller, MeetingScopes.Write, close ? "close" : "", async () =>
         {
             var meeting = await GetAsync(slug, guid);
             var status = await grains.GetMeetingGrain(meeting.Id).EndConferenceAsync(close);

@@ -20,7 +20,7 @@ internal sealed partial class MeetingService(
         Caller caller,
         MeetingDefinition content,
         CancellationToken cancellationToken
-    ) => audit.DoAsync(caller, Scopes.MeetingsWrite, caller.IsConsole ? content.Name : content.IdempotentId, async () =>
+    ) => audit.DoAsync(caller, MeetingScopes.Write, caller.IsConsole ? content.Name : content.IdempotentId, async () =>
         {
             var serverSet = await servers.ReadAsync(cancellationToken);
             if (serverSet.GetServerNames(content.Slug).Count == 0)
@@ -90,7 +90,7 @@ internal sealed partial class MeetingService(
         string guid
     )
     {
-        caller.EnsureScope(Scopes.MeetingsRead);
+        caller.EnsureScope(MeetingScopes.Read);
         var meeting = await GetAsync(slug, guid);
         await audit.AddAccessAsync(caller, subject: $"{meeting.Id}");
         var links = await grains.GetMeetingGrain(meeting.Id).GetLinksAsync()
@@ -104,7 +104,7 @@ internal sealed partial class MeetingService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.MeetingsRead);
+        caller.EnsureScope(MeetingScopes.Read);
         var serverSet = await servers.ReadAsync(cancellationToken);
         return await check.RunAsync(serverSet, cancellationToken);
     }
@@ -119,7 +119,7 @@ internal sealed partial class MeetingService(
     ) =>
         audit.DoAsync(
             caller,
-            Scopes.MeetingsWrite,
+            MeetingScopes.Write,
             link,
             async () =>
             {

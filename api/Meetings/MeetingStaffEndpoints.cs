@@ -10,7 +10,7 @@ internal static class MeetingStaffEndpoints
         var routes = app.MapGroup("/api").ProducesProblem(StatusCodes.Status400BadRequest);
         routes
             .MapGet("meetings", ListAsync)
-            .RequireScope(Scopes.MeetingsManage)
+            .RequireScope(MeetingScopes.Manage)
             .WithName("listMeetings")
             .WithSummary(
                 "Lists meetings, newest first. The search matches `name` and `idempotent_id`. "
@@ -26,7 +26,7 @@ internal static class MeetingStaffEndpoints
                     CancellationToken cancellationToken
                 ) => servers.ListAsync(caller, query, cancellationToken)
             )
-            .RequireScope(Scopes.MeetingsManage)
+            .RequireScope(MeetingScopes.Manage)
             .WithName("listMeetingServers")
             .WithSummary("Lists the BigBlueButton servers with their last known status.");
 
@@ -37,7 +37,7 @@ internal static class MeetingStaffEndpoints
                 (Caller caller, BbbServerService servers, string name, CancellationToken cancellationToken) =>
                     servers.TestAsync(caller, name, cancellationToken)
             )
-            .RequireScope(Scopes.MeetingsManage)
+            .RequireScope(MeetingScopes.Manage)
             .WithName("testMeetingServer")
             .WithSummary("Tests the URL, secret and clock of one BigBlueButton server, and suggests a fix.");
 

@@ -41,7 +41,7 @@ public sealed class MeetingsApiModule : IApiModule
         meetings.MapRecordings();
         routes
             .MapGet("/api/meetings/servers", CheckAsync)
-            .RequireScope(Scopes.MeetingsRead)
+            .RequireScope(MeetingScopes.Read)
             .WithName("checkMeetingServers")
             .WithSummary("Tests the URL, secret and clock of every BigBlueButton server, and suggests fixes.")
             .Produces<IReadOnlyList<BbbServerCheckResult>>();

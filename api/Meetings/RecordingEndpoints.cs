@@ -7,7 +7,7 @@ internal static class RecordingEndpoints
     {
         meetings
             .MapGet("{guid}/recordings", ListAsync)
-            .RequireScope(Scopes.MeetingsRead)
+            .RequireScope(MeetingScopes.Read)
             .WithName("listMeetingRecordings")
             .WithExample(response: MeetingExamples.Recordings)
             .ProducesProblem(StatusCodes.Status404NotFound)
@@ -17,7 +17,7 @@ internal static class RecordingEndpoints
             );
         meetings
             .MapDelete("{guid}/recordings/{recordingId}", DeleteAsync)
-            .RequireScope(Scopes.MeetingsWrite)
+            .RequireScope(MeetingScopes.Write)
             .WithName("deleteMeetingRecording")
             .WithExample(response: MeetingExamples.EndResponse)
             .ProducesProblem(StatusCodes.Status404NotFound)

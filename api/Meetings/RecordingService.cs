@@ -10,7 +10,7 @@ internal sealed class RecordingService(MeetingService meetings, MeetingRecording
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.MeetingsRead);
+        caller.EnsureScope(MeetingScopes.Read);
         var meeting = await meetings.GetAsync(slug, guid);
         await audit.AddAccessAsync(caller, subject: $"{meeting.Id}");
         return await recordings.ListAsync(meeting, downServer: null, cancellationToken);
@@ -23,7 +23,7 @@ internal sealed class RecordingService(MeetingService meetings, MeetingRecording
         string guid,
         string id,
         CancellationToken cancellationToken
-    ) => audit.DoAsync(caller, Scopes.MeetingsWrite, id, async () =>
+    ) => audit.DoAsync(caller, MeetingScopes.Write, id, async () =>
         {
             var meeting = await meetings.GetAsync(slug, guid);
             var list = await recordings.ListAsync(meeting, downServer: null, cancellationToken);

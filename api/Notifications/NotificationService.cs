@@ -25,7 +25,7 @@ internal sealed class NotificationService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.PushUser);
+        caller.EnsureScope(PushScopes.User);
         if (ReservedUserIds.IsReserved(user))
         {
             throw new ProblemException(
@@ -52,7 +52,7 @@ internal sealed class NotificationService(
     public Task<string> SendAsync(Caller caller, NewNotification message, SendMessage command, string key) =>
         audit.DoRoutineAsync(
             caller,
-            Scopes.PushSend,
+            PushScopes.Send,
             message.Group is { } group ? $"group {group}" : $"user {message.User}",
             async () =>
             {
@@ -81,7 +81,7 @@ internal sealed class NotificationService(
         string id
     )
     {
-        caller.EnsureScope(Scopes.PushSend);
+        caller.EnsureScope(PushScopes.Send);
         if (!Ids.IsValidNotificationId(id))
         {
             throw new ProblemException(PushProblems.NotificationUnknown);
@@ -104,7 +104,7 @@ internal sealed class NotificationService(
     /// <summary>Returns a page of a group's members, ordered by user id.</summary>
     public async Task<GroupMemberPage> ListGroupAsync(Caller caller, string group, string? after, int limit)
     {
-        caller.EnsureScope(Scopes.PushSend);
+        caller.EnsureScope(PushScopes.Send);
         await audit.AddAccessAsync(caller, subject: group);
         return await grains.GetGroupGrain(group).ListMembersAsync(after, limit);
     }
@@ -147,7 +147,7 @@ internal sealed class NotificationService(
     ) =>
         audit.DoRoutineAsync(
             caller,
-            Scopes.PushSend,
+            PushScopes.Send,
             $"{group}: {(users.Users is [var only] ? only : $"{users.Users.Count} users")}",
             async () =>
             {

@@ -56,7 +56,7 @@ internal static class UserTokenAuthentication
             .ValidateAsync(token, http.RequestAborted);
         if (caller is null)
         {
-            return await http.CountFailedAttemptAsync(GuessKind.UserTokens) is { } wait
+            return await http.CountFailedAttemptAsync(PushGuesses.UserTokens) is { } wait
                 ? http.CreateTooManyAttemptsResult(wait)
                 : PushProblems.UserTokenNeeded.ToResult(Translatable("The token is not a valid user token."));
         }

@@ -9,13 +9,13 @@ internal static class AlertEndpoints
     public static void MapAlerts(this IEndpointRouteBuilder app)
     {
         app.MapGet("/api/alerts", ListAsync)
-            .RequireScope(Scopes.PermitsRead)
+            .RequireScope(PermitScopes.Read)
             .WithName("listAlerts")
             .WithSummary("Lists alerts, oldest first. Filter by `group` (department), `code` or `open`.")
             .Produces<AlertPage>()
             .ProducesProblem(StatusCodes.Status400BadRequest);
         app.MapGet("/api/alerts/search", SearchAsync)
-            .RequireScope(Scopes.PermitsRead)
+            .RequireScope(PermitScopes.Read)
             .WithName("searchAlerts")
             .WithSummary(
                 "Searches alerts by dossier key. Filter by `group`, `code`, `open`, `handled` or `snoozed`. "
@@ -23,7 +23,7 @@ internal static class AlertEndpoints
             )
             .ProducesProblem(StatusCodes.Status400BadRequest);
         app.MapPatch("/api/alerts/{key}/{code:int}", ChangeAsync)
-            .RequireScope(Scopes.PermitsWrite)
+            .RequireScope(PermitScopes.Write)
             .WithName("changeAlert")
             .WithSummary(
                 "Marks an alert as handled, comments on it or snoozes it. Omitted properties are left unchanged."

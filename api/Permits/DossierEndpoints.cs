@@ -35,7 +35,7 @@ internal static class DossierEndpoints
         var dossiers = app.MapGroup("/api/dossiers");
         dossiers
             .MapPut("{key}", PutAsync)
-            .RequireScope(Scopes.PermitsWrite)
+            .RequireScope(PermitScopes.Write)
             .WithMetadata(new RequestSizeLimitAttribute(MaxDossierBytes))
             .WithExample(Example)
             .WithName("putDossier")
@@ -49,14 +49,14 @@ internal static class DossierEndpoints
             .ProducesProblem(StatusCodes.Status409Conflict);
         dossiers
             .MapGet("{key}", GetAsync)
-            .RequireScope(Scopes.PermitsRead)
+            .RequireScope(PermitScopes.Read)
             .WithName("getDossier")
             .WithSummary("Returns a dossier and its alerts.")
             .Produces<DossierResponse>()
             .ProducesProblem(StatusCodes.Status404NotFound);
         dossiers
             .MapDelete("{key}", DeleteAsync)
-            .RequireScope(Scopes.PermitsWrite)
+            .RequireScope(PermitScopes.Write)
             .WithName("deleteDossier")
             .WithSummary(
                 "Deletes a dossier, its alerts and its permit, and soon afterwards its copies in emails, webhook "
@@ -66,13 +66,13 @@ internal static class DossierEndpoints
             .ProducesProblem(StatusCodes.Status404NotFound);
         dossiers
             .MapGet("", ListFaultyAsync)
-            .RequireScope(Scopes.PermitsRead)
+            .RequireScope(PermitScopes.Read)
             .WithName("listFaultyDossiers")
             .WithSummary("Lists dossiers that have missing or invalid data.")
             .Produces<FaultyDossierPage>();
         dossiers
             .MapGet("problems", SearchFaultyAsync)
-            .RequireScope(Scopes.PermitsRead)
+            .RequireScope(PermitScopes.Read)
             .WithName("searchFaultyDossiers")
             .ProducesProblem(StatusCodes.Status400BadRequest)
             .WithSummary(
@@ -81,8 +81,8 @@ internal static class DossierEndpoints
             );
         dossiers
             .MapPost("{key}/certificate", IssuePermitAsync)
-            .RequireScope(Scopes.PermitsWrite)
-            .RequireScope(Scopes.TallyWrite)
+            .RequireScope(PermitScopes.Write)
+            .RequireScope(TallyScopes.Write)
             .WithName("issuePermit")
             .WithExample("""{"campaign":"permits"}""")
             .WithSummary(
@@ -95,7 +95,7 @@ internal static class DossierEndpoints
             .ProducesProblem(StatusCodes.Status409Conflict);
         dossiers
             .MapPost("import", ImportAsync)
-            .RequireScope(Scopes.PermitsWrite)
+            .RequireScope(PermitScopes.Write)
             .WithMetadata(new RequestSizeLimitAttribute(MaxImportBytes))
             .WithStreamedBody()
             .WithExample(Example.ReplaceLineEndings(""))

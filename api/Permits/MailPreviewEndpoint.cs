@@ -14,7 +14,7 @@ internal static class MailPreviewEndpoint
 
     public static void MapMailPreview(this IEndpointRouteBuilder app) =>
         app.MapGet("/api/mails/{template}/preview", PreviewAsync)
-            .RequireScope(Scopes.PermitsRead)
+            .RequireScope(PermitScopes.Read)
             .WithName("previewMail")
             .WithSummary(
                 $"Renders a mail template with example data, as html (default) or text. Templates: {TemplateNames}."

@@ -36,25 +36,25 @@ internal sealed class PermitService(
     /// </param>
     public Task<SaveDossierStatus> SaveDossierAsync(Caller caller, Dossier dossier, bool isBulk)
     {
-        caller.EnsureScope(Scopes.PermitsWrite);
+        caller.EnsureScope(PermitScopes.Write);
         var grain = grains.GetDossierGrain(dossier.Key);
         return isBulk
             ? grain.SaveAsync(dossier, isBulk)
-            : audit.DoCountedAsync(caller, Scopes.PermitsWrite, collection: "", dossier.Key, () =>
+            : audit.DoCountedAsync(caller, PermitScopes.Write, collection: "", dossier.Key, () =>
                 grain.SaveAsync(dossier, isBulk)
             );
     }
 
     /// <summary>Runs an import of dossiers and records its counts in the audit log.</summary>
     public Task<ImportReport> ImportAsync(Caller caller, Func<Task<ImportReport>> import) =>
-        audit.DoAsync(caller, Scopes.PermitsWrite, about: "", import, static report =>
+        audit.DoAsync(caller, PermitScopes.Write, about: "", import, static report =>
             $"{report.Saved} saved, {report.RefusedCount} refused"
         );
 
     /// <summary>Returns a dossier and its alerts.</summary>
     public async Task<DossierInfo> GetDossierAsync(Caller caller, string key)
     {
-        caller.EnsureScope(Scopes.PermitsRead);
+        caller.EnsureScope(PermitScopes.Read);
         var dossier = await GetDossierGrainOrThrow(key).GetAsync()
             ?? throw new ProblemException(PermitProblems.DossierUnknown);
         await audit.AddAccessAsync(caller, subject: key);
@@ -63,7 +63,7 @@ internal sealed class PermitService(
 
     /// <summary>Deletes a dossier, its alerts and its permit, and requests the erasure of its copies.</summary>
     public Task<bool> DeleteDossierAsync(Caller caller, string key) =>
-        audit.DoAsync(caller, Scopes.PermitsWrite, key, async () =>
+        audit.DoAsync(caller, PermitScopes.Write, key, async () =>
         {
             var grain = GetDossierGrainOrThrow(key);
             var dossier = await grain.GetAsync();
@@ -89,7 +89,7 @@ internal sealed class PermitService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.PermitsRead);
+        caller.EnsureScope(PermitScopes.Read);
         await audit.AddAccessAsync(caller);
         var page = await dossiers.ListFaultyAsync(after, limit, cancellationToken);
         var dossierLinks = await linkProvider.GetAsync(cancellationToken);
@@ -102,7 +102,7 @@ internal sealed class PermitService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.PermitsRead);
+        caller.EnsureScope(PermitScopes.Read);
         await audit.AddAccessAsync(caller);
         var page = await dossiers.SearchFaultyAsync(query, cancellationToken);
         var dossierLinks = await linkProvider.GetAsync(cancellationToken);
@@ -111,9 +111,9 @@ internal sealed class PermitService(
 
     /// <summary>Issues a permit as a signed QR code that a campaign's readers can verify.</summary>
     public Task<(Guid Id, CertificateLink Link)> IssueAsync(Caller caller, string key, string campaign) =>
-        audit.DoAsync(caller, Scopes.PermitsWrite, key, async () =>
+        audit.DoAsync(caller, PermitScopes.Write, key, async () =>
         {
-            caller.EnsureScope(Scopes.TallyWrite);
+            caller.EnsureScope(TallyScopes.Write);
             if (!TextRules.IsSlug(campaign))
             {
                 throw new ProblemException(PermitProblems.CampaignUnknown);
@@ -139,7 +139,7 @@ internal sealed class PermitService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.PermitsRead);
+        caller.EnsureScope(PermitScopes.Read);
         ValidateCode(filter.Code);
         await audit.AddAccessAsync(caller);
         return await alerts.ListAsync(filter, after, limit, cancellationToken);
@@ -153,7 +153,7 @@ internal sealed class PermitService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.PermitsRead);
+        caller.EnsureScope(PermitScopes.Read);
         ValidateCode(search.Code);
         await audit.AddAccessAsync(caller);
         var page = await alerts.SearchAsync(search, query, time.GetUtcNow(), cancellationToken);
@@ -167,7 +167,7 @@ internal sealed class PermitService(
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.PermitsRead);
+        caller.EnsureScope(PermitScopes.Read);
         await audit.AddAccessAsync(caller);
         await foreach (var page in alerts.ReadPagesAsync(new AlertFilter(IsOpen: true), cancellationToken))
         {
@@ -177,7 +177,7 @@ internal sealed class PermitService(
 
     /// <summary>Updates the handled flag, the comment or the snooze time of an alert.</summary>
     public Task<PermitAlert> ChangeAlertAsync(Caller caller, string key, int code, ChangeAlertRequest body) =>
-        audit.DoAsync(caller, Scopes.PermitsWrite, $"{key}/{code}{FormatAuditText(body)}", async () =>
+        audit.DoAsync(caller, PermitScopes.Write, $"{key}/{code}{FormatAuditText(body)}", async () =>
         {
             if (
                 body.Comment is { } comment
@@ -202,7 +202,7 @@ internal sealed class PermitService(
 
     /// <summary>Deletes all alerts and their comments, and returns the number of alerts.</summary>
     public Task<int> DeleteAlertsAsync(Caller caller, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, Scopes.PermitsAdmin, "alerts", async () =>
+        audit.DoAsync(caller, PermitScopes.Admin, "alerts", async () =>
         {
             var count = 0;
             await foreach (var page in alerts.ReadPagesAsync(new AlertFilter(), cancellationToken))
@@ -229,7 +229,7 @@ internal sealed class PermitService(
     /// <summary>Returns the statistics of each department for the last seven days.</summary>
     public async Task<Actors.Permits.Dashboard> GetOverviewAsync(Caller caller, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(Scopes.PermitsRead);
+        caller.EnsureScope(PermitScopes.Read);
         return await dashboards.BuildForWeekBeforeAsync(calendar.GetLocalDate(time.GetUtcNow()), cancellationToken);
     }
 
@@ -243,7 +243,7 @@ internal sealed class PermitService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.PermitsRead);
+        caller.EnsureScope(PermitScopes.Read);
         var stored = await reports.ListAsync(from, until, cancellationToken);
         return [.. stored.Select(report => MonthlyReportResponse.From(report, DownloadsPath))];
     }
@@ -256,7 +256,7 @@ internal sealed class PermitService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.PermitsRead);
+        caller.EnsureScope(PermitScopes.Read);
         if (month >= calendar.GetFirstDayOfMonth(time.GetUtcNow()))
         {
             throw new ProblemException(
@@ -290,7 +290,7 @@ internal sealed class PermitService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.PermitsAdmin);
+        caller.EnsureScope(PermitScopes.Admin);
         await audit.AddAccessAsync(caller);
         return await permits.ListLookupsAsync(number, before, limit, cancellationToken);
     }
@@ -301,7 +301,7 @@ internal sealed class PermitService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.PermitsRead);
+        caller.EnsureScope(PermitScopes.Read);
         return await Task.WhenAll(
             PermitJobs.AllJobNames.Select(async name =>
             {
@@ -320,7 +320,7 @@ internal sealed class PermitService(
 
     /// <summary>Starts a scheduled job now, unless it is already running, and returns the id of the run.</summary>
     public Task<Guid> RunScheduleAsync(Caller caller, string name) =>
-        audit.DoAsync(caller, Scopes.PermitsAdmin, name, () =>
+        audit.DoAsync(caller, PermitScopes.Admin, name, () =>
             PermitJobs.AllJobNames.Contains(name)
                 ? grains.GetScheduleGrain(name).RunNowAsync()
                 : throw new ProblemException(

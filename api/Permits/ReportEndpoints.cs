@@ -8,7 +8,7 @@ internal static class ReportEndpoints
     public static void MapReports(this IEndpointRouteBuilder app)
     {
         app.MapGet("/api/permits/overview", GetOverviewAsync)
-            .RequireScope(Scopes.PermitsRead)
+            .RequireScope(PermitScopes.Read)
             .WithName("permitsOverview")
             .WithSummary(
                 "Returns statistics for each department: pending dossiers, open alerts, and the decisions and "
@@ -16,7 +16,7 @@ internal static class ReportEndpoints
             )
             .Produces<PermitsOverview>();
         app.MapGet("/api/permits/reports", ListAsync)
-            .RequireScope(Scopes.PermitsRead)
+            .RequireScope(PermitScopes.Read)
             .WithName("listReports")
             .WithSummary(
                 "Lists monthly reports, ordered by month and department. By default, covers the last twelve months."
@@ -24,7 +24,7 @@ internal static class ReportEndpoints
             .Produces<ReportPage>()
             .ProducesProblem(StatusCodes.Status400BadRequest);
         app.MapGet("/api/permits/checks", ListChecksAsync)
-            .RequireScope(Scopes.PermitsAdmin)
+            .RequireScope(PermitScopes.Admin)
             .WithName("listPermitChecks")
             .WithSummary("Lists the public permit validity checks and who requested them, newest first.")
             .Produces<PermitLookupPage>();

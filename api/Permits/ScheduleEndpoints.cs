@@ -6,12 +6,12 @@ internal static class ScheduleEndpoints
     public static void MapSchedules(this IEndpointRouteBuilder app)
     {
         app.MapGet("/api/schedules", ListAsync)
-            .RequireScope(Scopes.PermitsRead)
+            .RequireScope(PermitScopes.Read)
             .WithName("listSchedules")
             .WithSummary("Lists the scheduled jobs with their next run time and recent runs.")
             .Produces<IReadOnlyList<ScheduleResponse>>();
         app.MapPost("/api/schedules/{name}/run", RunAsync)
-            .RequireScope(Scopes.PermitsAdmin)
+            .RequireScope(PermitScopes.Admin)
             .WithName("runSchedule")
             .WithSummary("Starts a scheduled job now, unless it is already running.")
             .Produces<StartedRunResponse>(StatusCodes.Status202Accepted)

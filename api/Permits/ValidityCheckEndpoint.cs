@@ -47,9 +47,9 @@ internal static class ValidityCheckEndpoint
 
         // Rate limit failed lookups to prevent guessing. Guessing would be easy, because dossier numbers are sequential
         // and there are few possible birth dates.
-        var client = limiter.GetRequester(http, GuessKind.Permits);
+        var client = limiter.GetRequester(http, PermitGuesses.Permits);
         var guess = await limiter.EvaluateAsync(
-            GuessKind.Permits,
+            PermitGuesses.Permits,
             client,
             target: number.ToString(CultureInfo.InvariantCulture),
             async () =>

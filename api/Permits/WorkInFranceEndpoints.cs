@@ -13,7 +13,7 @@ internal static class WorkInFranceEndpoints
         var routes = app.MapGroup("/api/" + prefix);
         routes
             .MapGet("alerts/download", DownloadAlertsAsync)
-            .RequireScope(Scopes.PermitsRead)
+            .RequireScope(PermitScopes.Read)
             .WithBasicChallenge()
             .WithName("downloadAlerts")
             .WithSummary("Downloads the open alerts as an Excel workbook.")
@@ -22,13 +22,13 @@ internal static class WorkInFranceEndpoints
             .MapPost("alerts/sync-all", (Caller caller, PermitService permits) =>
                 StartJobAsync(caller, permits, PermitJobs.EvaluateAlertsJob, "[Alerts] Global synchronisation launched")
             )
-            .RequireScope(Scopes.PermitsAdmin)
+            .RequireScope(PermitScopes.Admin)
             .WithName("syncAlerts")
             .WithSummary("Re-evaluates alerts for all dossiers.")
             .Produces<WorkInFranceConfirmation>();
         routes
             .MapDelete("alerts", DeleteAlertsAsync)
-            .RequireScope(Scopes.PermitsAdmin)
+            .RequireScope(PermitScopes.Admin)
             .WithName("deleteAlerts")
             .WithSummary(
                 "Deletes all alerts and their comments. "
@@ -44,13 +44,13 @@ internal static class WorkInFranceEndpoints
                     "[Monthly Reports] Global synchronisation launched"
                 )
             )
-            .RequireScope(Scopes.PermitsAdmin)
+            .RequireScope(PermitScopes.Admin)
             .WithName("syncReports")
             .WithSummary("Recomputes all monthly reports.")
             .Produces<WorkInFranceConfirmation>();
         routes
             .MapGet("monthly-reports/{year}/{month}/{group}/download", DownloadReportAsync)
-            .RequireScope(Scopes.PermitsRead)
+            .RequireScope(PermitScopes.Read)
             .WithBasicChallenge()
             .WithName("downloadReport")
             .WithSummary("Downloads a monthly report as an Excel workbook, computing it first if necessary.")

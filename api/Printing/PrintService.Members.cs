@@ -13,7 +13,7 @@ internal sealed partial class PrintService
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.PrintUserUpdate);
+        caller.EnsureScope(PrintScopes.UserUpdate);
         await audit.AddAccessAsync(caller);
         var page = await members.SearchAsync(query, cancellationToken);
         return new(await LoadMemberQuotasAsync(page.Items, cancellationToken), page.Total);
@@ -26,7 +26,7 @@ internal sealed partial class PrintService
     ) =>
         audit.DoAsync(
             caller,
-            Scopes.PrintUserCreate,
+            PrintScopes.UserCreate,
             about: "",
             async () =>
             {
@@ -62,7 +62,7 @@ internal sealed partial class PrintService
 
     /// <summary>Deletes and erases a member. The audit event has no surname, because it outlasts the erasure.</summary>
     public Task RemoveMemberAsync(Caller caller, long id, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, Scopes.PrintUserDelete, $"member {id}", async () =>
+        audit.DoAsync(caller, PrintScopes.UserDelete, $"member {id}", async () =>
             await remover.DeleteAsync(id, cancellationToken) ? true : throw CreateUnknownMemberException()
         );
 
@@ -70,7 +70,7 @@ internal sealed partial class PrintService
     public Task EndMemberPrintersAsync(Caller caller, long id, CancellationToken cancellationToken) =>
         WithMemberAsync(
             caller,
-            Scopes.PrintUserUpdate,
+            PrintScopes.UserUpdate,
             id,
             change: "",
             async () =>
@@ -82,7 +82,7 @@ internal sealed partial class PrintService
     public Task SetMemberLimitAsync(Caller caller, long id, MemberLimit body, CancellationToken cancellationToken) =>
         WithMemberAsync(
             caller,
-            Scopes.PrintUserUpdate,
+            PrintScopes.UserUpdate,
             id,
             body.MonthlySheets is null ? ": the general limit" : $": {body.MonthlySheets} sheets a month",
             () =>
@@ -96,7 +96,7 @@ internal sealed partial class PrintService
     public Task GrantSheetsAsync(Caller caller, long id, SheetGrant body, CancellationToken cancellationToken) =>
         WithMemberAsync(
             caller,
-            Scopes.PrintUserUpdate,
+            PrintScopes.UserUpdate,
             id,
             $": {body.Sheets:+0;-0} sheets",
             async () =>

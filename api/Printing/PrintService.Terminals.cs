@@ -15,24 +15,24 @@ internal sealed partial class PrintService
     ) =>
         audit.DoAsync(
             caller,
-            Scopes.PrintTerminalService,
+            PrintScopes.TerminalService,
             about: "",
             async () =>
             {
                 ValidateTerminalName(name);
-                var origin = await tokens.GetOriginAsync(caller, Scopes.PrintTerminalService, cancellationToken);
-                return await tokens.CreateAsync(name, [Scopes.PrintQrTaskGet], origin, cancellationToken);
+                var origin = await tokens.GetOriginAsync(caller, PrintScopes.TerminalService, cancellationToken);
+                return await tokens.CreateAsync(name, [PrintScopes.QrTaskGet], origin, cancellationToken);
             },
             static created => TokenService.Describe(created.Token)
         );
 
     /// <summary>Confirms a kiosk's pairing code. The kiosk receives its API token the next time it polls.</summary>
     public Task<string> ConfirmPairingAsync(Caller caller, string code, string name) =>
-        audit.DoAsync(caller, Scopes.PrintTerminalService, name, async () =>
+        audit.DoAsync(caller, PrintScopes.TerminalService, name, async () =>
         {
             ValidateTerminalName(name);
             code = string.Concat(code.Where(char.IsAsciiLetterOrDigit)).ToUpperInvariant();
-            var origin = await tokens.GetOriginAsync(caller, Scopes.PrintTerminalService, CancellationToken.None);
+            var origin = await tokens.GetOriginAsync(caller, PrintScopes.TerminalService, CancellationToken.None);
             var createdBy = $"{origin.CreatedBy}, kiosk pairing";
             if (
                 !PairingEndpoints.IsWellFormedCode(code)
@@ -55,7 +55,7 @@ internal sealed partial class PrintService
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.PrintTerminalService);
+        caller.EnsureScope(PrintScopes.TerminalService);
         var known = (await tokens.ListAsync(cancellationToken))
             .Where(token => TerminalNames.IsTerminal(token.Scopes))
             .ToList();
@@ -68,7 +68,7 @@ internal sealed partial class PrintService
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.PrintTerminalService);
+        caller.EnsureScope(PrintScopes.TerminalService);
         return await DescribeTerminalAsync(await GetTerminalTokenAsync(terminal, cancellationToken));
     }
 
@@ -78,7 +78,7 @@ internal sealed partial class PrintService
         string terminal,
         Guid job,
         CancellationToken cancellationToken
-    ) => audit.DoAsync(caller, Scopes.PrintTerminalService, $"{terminal} job {job}", async () =>
+    ) => audit.DoAsync(caller, PrintScopes.TerminalService, $"{terminal} job {job}", async () =>
         {
             await GetTerminalTokenAsync(terminal, cancellationToken);
             return await grains.GetTerminalGrain(terminal).ForceCancelJobAsync(job)
@@ -92,7 +92,7 @@ internal sealed partial class PrintService
         string terminal,
         TerminalCommand command,
         CancellationToken cancellationToken
-    ) => audit.DoAsync(caller, Scopes.PrintTerminalService, $"{terminal} {command}", async () =>
+    ) => audit.DoAsync(caller, PrintScopes.TerminalService, $"{terminal} {command}", async () =>
         {
             await GetTerminalTokenAsync(terminal, cancellationToken);
             var id = Guid.NewGuid();
@@ -110,7 +110,7 @@ internal sealed partial class PrintService
         string terminal,
         string name,
         CancellationToken cancellationToken
-    ) => audit.DoAsync(caller, Scopes.PrintTerminalService, $"{terminal} {ColumnText.Truncate(name)}", async () =>
+    ) => audit.DoAsync(caller, PrintScopes.TerminalService, $"{terminal} {ColumnText.Truncate(name)}", async () =>
         {
             ValidateTerminalName(name);
             await EnsureCanChangeTerminalAsync(caller, terminal, cancellationToken);
@@ -121,7 +121,7 @@ internal sealed partial class PrintService
     public async Task RemoveTerminalAsync(Caller caller, string terminal, CancellationToken cancellationToken) =>
         await audit.DoAsync(
             caller,
-            Scopes.PrintTerminalService,
+            PrintScopes.TerminalService,
             $"{terminal} {await names.FindAsync(terminal, cancellationToken)}",
             async () =>
             {
@@ -141,7 +141,7 @@ internal sealed partial class PrintService
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.PrintTerminalService);
+        caller.EnsureScope(PrintScopes.TerminalService);
         if (from.Year < 1970 || to <= from || to.DayNumber - from.DayNumber > MaxStatisticsDays)
         {
             var error = Translatable("Choose a period that ends after it begins and is at most ten years long.");

@@ -112,10 +112,10 @@ internal sealed partial class PrintService(
         Caller caller,
         ImmutableArray<NewMember> list,
         CancellationToken cancellationToken
-    ) => audit.DoAsync(caller, Scopes.PrintUserCreate, $"{list.Length} members", async () =>
+    ) => audit.DoAsync(caller, PrintScopes.UserCreate, $"{list.Length} members", async () =>
         {
-            caller.EnsureScope(Scopes.PrintUserUpdate);
-            caller.EnsureScope(Scopes.PrintUserDelete);
+            caller.EnsureScope(PrintScopes.UserUpdate);
+            caller.EnsureScope(PrintScopes.UserDelete);
             if (
                 HasDuplicates(list.Select(member => member.UnionNumber))
                 || HasDuplicates(list.Select(member => member.StudentNumber))
@@ -137,7 +137,7 @@ internal sealed partial class PrintService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.PrintUserUpdate);
+        caller.EnsureScope(PrintScopes.UserUpdate);
         await audit.AddAccessAsync(caller);
         return await members.ListAsync(after, limit, cancellationToken);
     }
@@ -148,7 +148,7 @@ internal sealed partial class PrintService(
         // Write member IDs to the audit log instead of the number, because the number is a credential.
         var ids = await members.FindIdsByNumberAsync(number, cancellationToken);
         var about = string.Join(", ", ids.Select(id => $"member {id}"));
-        return await audit.DoAsync(caller, Scopes.PrintUserDelete, about, async () =>
+        return await audit.DoAsync(caller, PrintScopes.UserDelete, about, async () =>
         {
             var isDeleted = false;
             foreach (var id in ids)

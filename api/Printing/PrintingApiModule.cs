@@ -102,7 +102,7 @@ public sealed class PrintingApiModule : IApiModule
         app.MapIpp();
         MapAuthMe(app);
         MapPrintPages(app);
-        app.MapLimitedHub<TerminalsHub>("/hubs/terminals").RequireScope(Scopes.PrintQrTaskGet);
+        app.MapLimitedHub<TerminalsHub>("/hubs/terminals").RequireScope(PrintScopes.QrTaskGet);
     }
 
     private static string GetPrefix(IEndpointRouteBuilder app) =>

@@ -20,9 +20,9 @@ internal sealed class TallyService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScopeForAnyCampaign(Scopes.TallyRead);
+        caller.EnsureScopeForAnyCampaign(TallyScopes.Read);
         var all = await campaigns.ListAsync(cancellationToken);
-        var readable = all.Where(line => line.IsArchived == archived && caller.HasScope(Scopes.TallyRead, line.Slug));
+        var readable = all.Where(line => line.IsArchived == archived && caller.HasScope(TallyScopes.Read, line.Slug));
         return readable.Page(
             query,
             line => $"{line.Name} {line.Slug}",
@@ -40,7 +40,7 @@ internal sealed class TallyService(
     ) =>
         audit.DoAsync(
             caller,
-            Scopes.TallyAdmin,
+            TallyScopes.Admin,
             about: "",
             async () =>
             {
@@ -62,12 +62,12 @@ internal sealed class TallyService(
 
     /// <summary>Creates a campaign with a signing key, or updates its name and settings.</summary>
     public Task<CampaignInfo> SaveCampaignAsync(Caller caller, string slug, SaveCampaign campaign) =>
-        audit.DoForCampaignAsync(caller, Scopes.TallyAdmin, slug, slug, async () =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, slug, async () =>
         {
             // A limited scope can name a campaign that does not exist, for example in the setting Oidc:Roles.
-            if (!caller.HasScope(Scopes.TallyAdmin) && await GetCampaignGrain(slug).GetAsync() is null)
+            if (!caller.HasScope(TallyScopes.Admin) && await GetCampaignGrain(slug).GetAsync() is null)
             {
-                caller.EnsureScope(Scopes.TallyAdmin);
+                caller.EnsureScope(TallyScopes.Admin);
             }
 
             var saved = await StoreAsync(slug, campaign);
@@ -84,7 +84,7 @@ internal sealed class TallyService(
     ) =>
         audit.DoForCampaignAsync(
             caller,
-            Scopes.TallyAdmin,
+            TallyScopes.Admin,
             slug,
             slug,
             async () =>
@@ -99,7 +99,7 @@ internal sealed class TallyService(
 
     public async Task<CampaignInfo> GetCampaignAsync(Caller caller, string slug)
     {
-        caller.EnsureScope(Scopes.TallyRead, slug);
+        caller.EnsureScope(TallyScopes.Read, slug);
         return await GetCampaignOrThrowAsync(slug);
     }
 
@@ -111,7 +111,7 @@ internal sealed class TallyService(
     public Task<CampaignInfo> RotateKeyAsync(Caller caller, string slug) =>
         audit.DoForCampaignAsync(
             caller,
-            Scopes.TallyAdmin,
+            TallyScopes.Admin,
             slug,
             slug,
             async () =>
@@ -130,7 +130,7 @@ internal sealed class TallyService(
     /// <param name="after">The log position after which to read, or 0 for the beginning.</param>
     public async Task<EventPage> ReadEventsAsync(Caller caller, string slug, long after, int limit)
     {
-        caller.EnsureScope(Scopes.TallyRead, slug);
+        caller.EnsureScope(TallyScopes.Read, slug);
         var page = await GetCampaignGrain(slug).ReadEventsAsync(Math.Max(SyncRequest.LogStartCursor, after), limit)
             ?? throw new ProblemException(TallyProblems.CampaignUnknown);
         await audit.AddAccessAsync(caller, slug);
@@ -140,7 +140,7 @@ internal sealed class TallyService(
     /// <summary>Reads a page of conflicts, in the order detected.</summary>
     public async Task<ConflictPage> ReadConflictsAsync(Caller caller, string slug, long after, int limit)
     {
-        caller.EnsureScope(Scopes.TallyRead, slug);
+        caller.EnsureScope(TallyScopes.Read, slug);
         var page = await GetCampaignGrain(slug).ReadConflictsAsync(after, limit)
             ?? throw new ProblemException(TallyProblems.CampaignUnknown);
         await audit.AddAccessAsync(caller, slug);
@@ -149,7 +149,7 @@ internal sealed class TallyService(
 
     /// <summary>Marks a conflict as resolved for all readers.</summary>
     public Task<ConflictInfo> ResolveConflictAsync(Caller caller, string slug, string eventId) =>
-        audit.DoForCampaignAsync(caller, Scopes.TallyWrite, slug, eventId, async () =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, eventId, async () =>
         {
             await grains.EnsureCampaignIsOpenAsync(slug);
             var conflict = await GetCampaignGrain(slug)
@@ -160,7 +160,7 @@ internal sealed class TallyService(
 
     public async Task<CampaignStatistics> GetStatisticsAsync(Caller caller, string slug)
     {
-        caller.EnsureScope(Scopes.TallyRead, slug);
+        caller.EnsureScope(TallyScopes.Read, slug);
         return await GetCampaignGrain(slug).GetStatisticsAsync()
             ?? throw new ProblemException(TallyProblems.CampaignUnknown);
     }
@@ -176,7 +176,7 @@ internal sealed class TallyService(
         string uuid,
         CertificateBody certificate,
         CertificateContent? expected = null
-    ) => audit.DoCountedAsync(caller.ForCampaign(campaign), Scopes.TallyWrite, campaign, uuid, async () =>
+    ) => audit.DoCountedAsync(caller.ForCampaign(campaign), TallyScopes.Write, campaign, uuid, async () =>
         {
             ThrowIfInvalidSlug(campaign);
             ProblemException.ThrowIfInvalid(certificate);
@@ -202,10 +202,10 @@ internal sealed class TallyService(
         string uuid
     )
     {
-        var mayWrite = caller.HasScope(Scopes.TallyWrite, campaign);
+        var mayWrite = caller.HasScope(TallyScopes.Write, campaign);
         if (!mayWrite)
         {
-            caller.EnsureScope(Scopes.TallyRead, campaign);
+            caller.EnsureScope(TallyScopes.Read, campaign);
         }
 
         var id = ParseUuid(uuid, TallyProblems.CertificateUnknown);
@@ -223,7 +223,7 @@ internal sealed class TallyService(
         Caller caller,
         string campaign,
         string uuid
-    ) => audit.DoForCampaignAsync(caller, Scopes.TallyWrite, campaign, uuid, async () =>
+    ) => audit.DoForCampaignAsync(caller, TallyScopes.Write, campaign, uuid, async () =>
         {
             var id = ParseUuid(uuid, TallyProblems.CertificateUnknown);
             await grains.EnsureCampaignIsOpenAsync(campaign);
@@ -249,7 +249,7 @@ internal sealed class TallyService(
     ) =>
         audit.DoForCampaignAsync(
             caller,
-            Scopes.TallyWrite,
+            TallyScopes.Write,
             slug,
             slug,
             async () =>
@@ -302,7 +302,7 @@ internal sealed class TallyService(
         ThrowIfInvalidSlug(campaign);
         var id = ParseUuid(uuid, TallyProblems.ReaderUnknown);
         var about = $"reader {ReaderRules.GetPublicId(id)}";
-        return audit.DoForCampaignAsync(caller, Scopes.TallyWrite, campaign, about, async () =>
+        return audit.DoForCampaignAsync(caller, TallyScopes.Write, campaign, about, async () =>
         {
             await grains.EnsureCampaignIsEditableAsync(campaign);
             var grain = grains.GetReaderGrain(id);
@@ -319,7 +319,7 @@ internal sealed class TallyService(
 
     public async Task<ReaderInfo> GetReaderAsync(Caller caller, string campaign, string uuid)
     {
-        caller.EnsureScope(Scopes.TallyWrite, campaign);
+        caller.EnsureScope(TallyScopes.Write, campaign);
         return await FindReaderAsync(campaign, uuid) ?? throw new ProblemException(TallyProblems.ReaderUnknown);
     }
 

@@ -13,7 +13,7 @@ internal static class GroupEndpoints
     public static void MapGroups(this IEndpointRouteBuilder app)
     {
         var members = app.MapGroup("/api/groups/{id}/members")
-            .RequireScope(Scopes.PushSend)
+            .RequireScope(PushScopes.Send)
             .WithMetadata(
                 new RequestSizeLimitAttribute(PortalEndpoints.MaxRequestBytes),
                 new ReportBindingErrorsAsInvalid()

@@ -23,14 +23,14 @@ internal static class PortalEndpoints
     public static void MapPortal(this IEndpointRouteBuilder app)
     {
         app.MapPost("/api/users/{id}/tokens", CreateTokenAsync)
-            .RequireScope(Scopes.PushUser)
+            .RequireScope(PushScopes.User)
             .WithName("createUserToken")
             .WithSummary(
                 "Creates a short-lived token that lets a user's browser subscribe to notifications and read them."
             )
             .Produces<UserTokenResponse>()
             .ProducesProblem(StatusCodes.Status400BadRequest);
-        var messages = app.MapGroup("/api/notifications").RequireScope(Scopes.PushSend);
+        var messages = app.MapGroup("/api/notifications").RequireScope(PushScopes.Send);
         messages
             .MapPost("", SendAsync)
             .WithMetadata(new RequestSizeLimitAttribute(MaxRequestBytes), new ReportBindingErrorsAsInvalid())

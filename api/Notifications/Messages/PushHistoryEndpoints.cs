@@ -6,7 +6,7 @@ internal static class PushHistoryEndpoints
     public static void MapPushHistory(this IEndpointRouteBuilder app)
     {
         var routes = app.MapGroup("/api/push")
-            .RequireScope(Scopes.PushManage)
+            .RequireScope(PushScopes.Manage)
             .ProducesProblem(StatusCodes.Status400BadRequest);
         routes
             .MapGet(

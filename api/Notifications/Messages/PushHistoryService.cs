@@ -38,7 +38,7 @@ internal sealed class PushHistoryService(IGrainFactory grains, PushHistory histo
 
     public async Task<UserReport> GetUserAsync(Caller caller, string? user, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(Scopes.PushManage);
+        caller.EnsureScope(PushScopes.Manage);
         var id = Ids.EnsureValid(user);
         await audit.AddAccessAsync(caller.WithoutPath());
         var grain = grains.GetUserGrain(id);
@@ -66,7 +66,7 @@ internal sealed class PushHistoryService(IGrainFactory grains, PushHistory histo
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.PushManage);
+        caller.EnsureScope(PushScopes.Manage);
         return history.ListGroupsAsync(query, cancellationToken);
     }
 
@@ -79,7 +79,7 @@ internal sealed class PushHistoryService(IGrainFactory grains, PushHistory histo
 
     private async Task<T> ReadPersonalAsync<T>(Caller caller, Func<Task<T>> read, [CallerMemberName] string action = "")
     {
-        caller.EnsureScope(Scopes.PushManage);
+        caller.EnsureScope(PushScopes.Manage);
         var result = await read();
         await audit.AddAccessAsync(caller.WithoutPath(), action: action);
         return result;

@@ -14,7 +14,7 @@ internal static class PublikNotificationEndpoints
 
     public static void MapPublikNotifications(this IEndpointRouteBuilder app) =>
         app.MapPost("/api/notification/add/", AddAsync)
-            .RequireScope(Scopes.PushSend)
+            .RequireScope(PushScopes.Send)
             .WithMetadata(Envelope.Instance)
             .DisableBodyTimeout()
             .WithExample(Example, ExampleResponse)

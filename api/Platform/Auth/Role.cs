@@ -8,19 +8,19 @@ internal sealed record Role(string Name, params string[] GrantedScopes)
 {
     public static IReadOnlyList<Role> All { get; } =
     [
-        new("tallying", Scopes.TallyRead, Scopes.TallyWrite, Scopes.TallyAdmin),
-        new("desk", Scopes.TallyDesk),
+        new("tallying", TallyScopes.Read, TallyScopes.Write, TallyScopes.Admin),
+        new("desk", TallyScopes.Desk),
         new(
             "printing",
-            Scopes.PrintFileService,
-            Scopes.PrintTerminalService,
-            Scopes.PrintUserCreate,
-            Scopes.PrintUserUpdate,
-            Scopes.PrintUserDelete
+            PrintScopes.FileService,
+            PrintScopes.TerminalService,
+            PrintScopes.UserCreate,
+            PrintScopes.UserUpdate,
+            PrintScopes.UserDelete
         ),
-        new("meetings", Scopes.MeetingsRead, Scopes.MeetingsWrite, Scopes.MeetingsManage),
-        new("notifications", Scopes.PushSend, Scopes.PushManage, Scopes.ConsoleRead),
-        new("permits", Scopes.PermitsRead, Scopes.PermitsWrite, Scopes.PermitsAdmin),
+        new("meetings", MeetingScopes.Read, MeetingScopes.Write, MeetingScopes.Manage),
+        new("notifications", PushScopes.Send, PushScopes.Manage, Scopes.ConsoleRead),
+        new("permits", PermitScopes.Read, PermitScopes.Write, PermitScopes.Admin),
         new("privacy", Scopes.PrivacyManage),
         new("auditor", Scopes.AuditRead),
         new("admin", Scopes.Admin),

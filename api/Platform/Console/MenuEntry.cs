@@ -8,29 +8,29 @@ internal sealed record MenuEntry(LocalizableText Title, string Icon, ProductModu
 {
     private static readonly MenuEntry[] s_all =
     [
-        new(Translatable("Events"), Icons.Named("ticket"), ProductModule.Events, "campaigns", Scopes.TallyRead),
-        new(Translatable("Check-in desk"), Icons.Named("user-check"), ProductModule.Events, "desk", Scopes.TallyDesk),
+        new(Translatable("Events"), Icons.Named("ticket"), ProductModule.Events, "campaigns", TallyScopes.Read),
+        new(Translatable("Check-in desk"), Icons.Named("user-check"), ProductModule.Events, "desk", TallyScopes.Desk),
         new(
             TranslatableIn("menu section", "Printing"),
             Icons.Named("printer"),
             ProductModule.Printing,
             [
-                new("print/files", Scopes.PrintFileService, Translatable("Files")),
-                new("print/members", Scopes.PrintUserUpdate, Translatable("Members")),
-                new("print/guests", Scopes.PrintUserUpdate, TranslatableIn("printing", "Guests")),
-                new("print/terminals", Scopes.PrintTerminalService, Translatable("Print terminals")),
-                new("print/terminals/statistics", Scopes.PrintTerminalService, Translatable("Statistics")),
+                new("print/files", PrintScopes.FileService, Translatable("Files")),
+                new("print/members", PrintScopes.UserUpdate, Translatable("Members")),
+                new("print/guests", PrintScopes.UserUpdate, TranslatableIn("printing", "Guests")),
+                new("print/terminals", PrintScopes.TerminalService, Translatable("Print terminals")),
+                new("print/terminals/statistics", PrintScopes.TerminalService, Translatable("Statistics")),
             ]
         ),
-        new(Translatable("Meetings"), Icons.Named("video"), ProductModule.Meetings, "meetings", Scopes.MeetingsManage),
+        new(Translatable("Meetings"), Icons.Named("video"), ProductModule.Meetings, "meetings", MeetingScopes.Manage),
         new(
             Translatable("Notifications"),
             Icons.Named("bell"),
             ProductModule.Notifications,
             "notifications",
-            Scopes.PushManage
+            PushScopes.Manage
         ),
-        new(Translatable("Permits"), Icons.Named("id-card"), ProductModule.Permits, "permits", Scopes.PermitsRead),
+        new(Translatable("Permits"), Icons.Named("id-card"), ProductModule.Permits, "permits", PermitScopes.Read),
         new(Translatable("Team"), Icons.Named("users"), module: null, "team", Scopes.Admin),
         new(
             Translatable("Integrations"),

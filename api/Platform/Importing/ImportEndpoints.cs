@@ -14,7 +14,7 @@ internal static class ImportEndpoints
     public static void MapPeopleImport(this IEndpointRouteBuilder app)
     {
         app.MapPost("/api/campaigns/{slug}/import", ImportPeopleAsync)
-            .RequireCampaignScope(Scopes.TallyWrite)
+            .RequireCampaignScope(TallyScopes.Write)
             .AcceptsImportFile()
             .ProducesProblem(StatusCodes.Status404NotFound)
             .WithTags("Certificates")
@@ -22,7 +22,7 @@ internal static class ImportEndpoints
             .WithSummary("Imports attendees from the CSV, XLSX or XLS file in the body, and updates existing ones.")
             .WithDescription("A file that raises questions is refused with `questions_open` until they are answered.");
         app.MapGet("/api/campaigns/{slug}/import", GetProgressAsync)
-            .RequireCampaignScope(Scopes.TallyWrite)
+            .RequireCampaignScope(TallyScopes.Write)
             .ProducesProblem(StatusCodes.Status404NotFound)
             .WithTags("Certificates")
             .WithName("getImportProgress")
@@ -33,9 +33,9 @@ internal static class ImportEndpoints
     public static void MapMemberImport(this IEndpointRouteBuilder api) =>
         api.MapPost("/members/import", ImportMembersAsync)
             .AcceptsImportFile()
-            .RequireScope(Scopes.PrintUserCreate)
-            .RequireScope(Scopes.PrintUserUpdate)
-            .RequireScope(Scopes.PrintUserDelete)
+            .RequireScope(PrintScopes.UserCreate)
+            .RequireScope(PrintScopes.UserUpdate)
+            .RequireScope(PrintScopes.UserDelete)
             .WithName("importMembers")
             .WithSummary("Imports print members from the CSV, XLSX or XLS file in the body.")
             .WithDescription("A row replaces the existing member with the same union or student number.");

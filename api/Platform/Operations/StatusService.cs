@@ -56,12 +56,12 @@ internal sealed partial class StatusService(
         }
 
         // A caller who is limited to certain campaigns must not learn about the others.
-        var warnings = stored.SpeedWarnings.Where(warning => caller.HasScope(Scopes.TallyRead, warning.Campaign));
-        var scheduled = stored.Anonymisations.Where(item => caller.HasScope(Scopes.TallyRead, item.Campaign));
+        var warnings = stored.SpeedWarnings.Where(warning => caller.HasScope(TallyScopes.Read, warning.Campaign));
+        var scheduled = stored.Anonymisations.Where(item => caller.HasScope(TallyScopes.Read, item.Campaign));
         var epoch = stored.Epoch;
         if (epoch?.Recovery is { } progress)
         {
-            var awaited = progress.AwaitedReaders.Where(reader => caller.HasScope(Scopes.TallyRead, reader.Campaign));
+            var awaited = progress.AwaitedReaders.Where(reader => caller.HasScope(TallyScopes.Read, reader.Campaign));
             epoch = epoch with { Recovery = progress with { AwaitedReaders = [.. awaited] } };
         }
 

@@ -18,26 +18,26 @@ internal static class BadgePrinterEndpoints
             .ProducesProblem(StatusCodes.Status404NotFound);
         campaign
             .MapGet("badge-printers", ListAsync)
-            .RequireCampaignScope(Scopes.TallyRead, alternative: Scopes.TallyDesk)
+            .RequireCampaignScope(TallyScopes.Read, alternative: TallyScopes.Desk)
             .WithName("listBadgePrinters")
             .WithSummary("Lists the readers that are paired with a print terminal, and whether it can print.");
         campaign
             .MapPut("readers/{readerId}/badge-printer", PairAsync)
-            .RequireCampaignScope(Scopes.TallyWrite)
-            .RequireScope(Scopes.PrintTerminalService)
+            .RequireCampaignScope(TallyScopes.Write)
+            .RequireScope(PrintScopes.TerminalService)
             .WithName("pairBadgePrinter")
             .WithSummary("Pairs a reader with a print terminal. Its check-ins then print one badge per attendee.")
             .ProducesValidationProblem()
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaign
             .MapDelete("readers/{readerId}/badge-printer", UnpairAsync)
-            .RequireCampaignScope(Scopes.TallyWrite)
+            .RequireCampaignScope(TallyScopes.Write)
             .WithName("unpairBadgePrinter")
             .WithSummary("Stops a reader's check-ins from printing badges.")
             .Produces(StatusCodes.Status204NoContent);
         campaign
             .MapPost("certificates/{uuid}/badge", PrintAsync)
-            .RequireCampaignScope(Scopes.TallyWrite, alternative: Scopes.TallyDesk)
+            .RequireCampaignScope(TallyScopes.Write, alternative: TallyScopes.Desk)
             .WithName("printBadge")
             .WithSummary("Prints an attendee's badge at a terminal that is paired with one of the campaign's readers.")
             .ProducesValidationProblem()
@@ -46,7 +46,7 @@ internal static class BadgePrinterEndpoints
         events
             .MapPost("/pointage/badge", ReprintAsync)
             .WithMetadata(Envelope.Instance, new RequestSizeLimitAttribute(MaxBodyBytes))
-            .LimitAttempts(GuessKind.Readers, TallyProblems.ReaderUnknown)
+            .LimitAttempts(TallyGuesses.Readers, TallyProblems.ReaderUnknown)
             .DisableBodyTimeout()
             .WithTags("Readers' pages")
             .WithName("reprintBadge")

@@ -32,7 +32,7 @@ internal sealed class BadgePrinterService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(GetScope(caller, slug, Scopes.TallyRead), slug);
+        caller.EnsureScope(GetScope(caller, slug, TallyScopes.Read), slug);
         await grains.GetCampaignOrThrowAsync(slug);
         if (!organisation.Current.IsEnabled(ProductModule.Printing))
         {
@@ -59,12 +59,12 @@ internal sealed class BadgePrinterService(
     ) =>
         audit.DoForCampaignAsync(
             caller,
-            Scopes.TallyWrite,
+            TallyScopes.Write,
             slug,
             slug,
             async () =>
             {
-                caller.EnsureScope(Scopes.PrintTerminalService);
+                caller.EnsureScope(PrintScopes.TerminalService);
                 EnsurePrintingIsOn();
                 await grains.EnsureCampaignIsEditableAsync(slug);
                 var reader = await GetReaderUuidAsync(slug, readerId);
@@ -95,7 +95,7 @@ internal sealed class BadgePrinterService(
     ) =>
         audit.DoForCampaignAsync(
             caller,
-            Scopes.TallyWrite,
+            TallyScopes.Write,
             slug,
             slug,
             async () =>
@@ -115,7 +115,7 @@ internal sealed class BadgePrinterService(
         string uuid,
         PrintBadgeRequest request,
         CancellationToken cancellationToken
-    ) => audit.DoForCampaignAsync(caller, GetScope(caller, slug, Scopes.TallyWrite), slug, uuid, async () =>
+    ) => audit.DoForCampaignAsync(caller, GetScope(caller, slug, TallyScopes.Write), slug, uuid, async () =>
         {
             EnsurePrintingIsOn();
             await grains.GetCampaignOrThrowAsync(slug);
@@ -151,7 +151,7 @@ internal sealed class BadgePrinterService(
 
     /// <summary>Returns the scope to check. The desk's scope is enough in place of the usual one.</summary>
     private static string GetScope(Caller caller, string slug, string usual) =>
-        caller.HasScope(Scopes.TallyDesk, slug) ? Scopes.TallyDesk : usual;
+        caller.HasScope(TallyScopes.Desk, slug) ? TallyScopes.Desk : usual;
 
     private static string ParseFormat(string? format)
     {

@@ -93,7 +93,7 @@ internal static class FileEndpoints
             return http.CreateTooManyAttemptsResult(retryAfter);
         }
 
-        var isGuest = !hasOwner && !Caller.HasScope(http.User, Scopes.PrintFileSend);
+        var isGuest = !hasOwner && !Caller.HasScope(http.User, PrintScopes.FileSend);
         var refusal = isGuest ? await guests.FindRefusalAsync(http) : null;
         if (refusal is not null || (hasOwner && owner is null))
         {
@@ -203,7 +203,7 @@ internal static class FileEndpoints
             return http.CreateTooManyAttemptsResult(retryAfter);
         }
 
-        if (!Caller.HasScope(http.User, Scopes.PrintFileSend) && (owner is null || owner.Id != file.Owner?.Id))
+        if (!Caller.HasScope(http.User, PrintScopes.FileSend) && (owner is null || owner.Id != file.Owner?.Id))
         {
             return PrintProblems.NotTheOwner.ToResult();
         }

@@ -44,7 +44,7 @@ internal sealed class PinGuessFilter(PinLimiter limiter, RecentPins recent, Gues
     private static bool MayAccessAnyGuestFile(HttpContext http) =>
         HttpMethods.IsGet(http.Request.Method)
         || http.IsHeadRequest()
-        || Caller.HasScope(http.User, Scopes.PrintFileSend);
+        || Caller.HasScope(http.User, PrintScopes.FileSend);
 
     private async Task<PrintFileInfo?> FindAsync(string pin, string? surname)
     {

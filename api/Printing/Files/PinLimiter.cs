@@ -23,17 +23,17 @@ internal sealed class PinLimiter(GuessLimiter limiter, AttemptCounter counter, I
             return GetTerminalRateLimitKey(terminal);
         }
 
-        var client = limiter.GetRequester(http, GuessKind.Pins);
+        var client = limiter.GetRequester(http, PrintGuesses.Pins);
         if (client.IsTrusted)
         {
-            return (GuessKind.Pins, Requester.Trusted);
+            return (PrintGuesses.Pins, Requester.Trusted);
         }
 
-        return (GuessKind.Pins, client with { MaxFailedAttempts = options.Value.PinMisses });
+        return (PrintGuesses.Pins, client with { MaxFailedAttempts = options.Value.PinMisses });
     }
 
     public (GuessKind Kind, Requester Asker) GetTerminalRateLimitKey(string terminal) =>
-        (GuessKind.TerminalPins, new Requester("terminal " + terminal, options.Value.TerminalPinMisses));
+        (PrintGuesses.TerminalPins, new Requester("terminal " + terminal, options.Value.TerminalPinMisses));
 
     /// <summary>
     /// Runs a PIN lookup unless the client is rate-limited. A failed lookup counts towards the limits.
@@ -56,7 +56,7 @@ internal sealed class PinLimiter(GuessLimiter limiter, AttemptCounter counter, I
             return new(RetryAfter: null, await attempt(null));
         }
 
-        var isTerminal = kind == GuessKind.TerminalPins;
+        var isTerminal = kind == PrintGuesses.TerminalPins;
         var globalLimit = isTerminal ? options.Value.TotalTerminalPinMisses : options.Value.TotalPinMisses;
         var globalFailures = await counter.GetCountAsync(kind.Name, requesterKey: null, cancellationToken);
         var isGlobalLimitReached = globalFailures.EstimatedCount >= globalLimit;

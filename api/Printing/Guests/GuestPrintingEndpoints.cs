@@ -8,11 +8,11 @@ internal static class GuestPrintingEndpoints
         api.MapGet("/guests", (Caller caller, GuestPrintingService guests, CancellationToken cancellationToken) =>
                 guests.GetStatusAsync(caller, cancellationToken)
             )
-            .RequireScope(Scopes.PrintUserUpdate)
+            .RequireScope(PrintScopes.UserUpdate)
             .WithName("getGuestPrinting")
             .WithSummary("Returns the settings of guest printing and today's usage.");
         api.MapPut("/guests", SaveAsync)
-            .RequireScope(Scopes.PrintUserUpdate)
+            .RequireScope(PrintScopes.UserUpdate)
             .WithName("saveGuestPrinting")
             .WithSummary("Switches guest printing on or off, and sets its daily sheet limits.")
             .Produces(StatusCodes.Status204NoContent)

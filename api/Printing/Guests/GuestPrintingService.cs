@@ -10,7 +10,7 @@ internal sealed class GuestPrintingService(
 {
     public async Task<GuestPrintingStatus> GetStatusAsync(Caller caller, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(Scopes.PrintUserUpdate);
+        caller.EnsureScope(PrintScopes.UserUpdate);
         var settings = await store.ReadSettingsAsync(cancellationToken);
         var usage = await store.ListSheetsOfTodayAsync(organisation.Zone, cancellationToken);
         var byAddress = usage.GroupBy(row => row.Address).Select(address => address.Sum(row => row.Amount));
@@ -26,7 +26,7 @@ internal sealed class GuestPrintingService(
     public Task SaveGuestPrintingAsync(Caller caller, GuestSettings settings, CancellationToken cancellationToken)
     {
         var limits = $"{settings.SheetsPerDevice}/{settings.SheetsPerAddress}/{settings.SheetsInTotal} sheets a day";
-        return audit.DoAsync(caller, Scopes.PrintUserUpdate, settings.IsEnabled ? $"on, {limits}" : "off", async () =>
+        return audit.DoAsync(caller, PrintScopes.UserUpdate, settings.IsEnabled ? $"on, {limits}" : "off", async () =>
         {
             ProblemException.ThrowIfInvalid(settings);
             if (settings.SheetsPerDevice > Math.Min(settings.SheetsPerAddress, settings.SheetsInTotal))

@@ -5,7 +5,7 @@ internal static class HelpDeskEndpoints
 {
     public static void MapHelpDesk(this IEndpointRouteBuilder api)
     {
-        var desk = api.MapGroup("/desk").RequireScope(Scopes.PrintFileService);
+        var desk = api.MapGroup("/desk").RequireScope(PrintScopes.FileService);
         desk.MapGet("counts", (Caller caller, HelpDeskService service, HttpContext http) =>
                 service.CountFilesAsync(caller, http.RequestAborted)
             )

@@ -17,7 +17,7 @@ internal sealed class HelpDeskService(
 {
     public async Task<FileCounts> CountFilesAsync(Caller caller, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(Scopes.PrintFileService);
+        caller.EnsureScope(PrintScopes.FileService);
         var counts = await list.CountByStageAsync(cancellationToken);
         return new(
             counts.GetValueOrDefault(PrintFileList.WaitingStage),
@@ -33,7 +33,7 @@ internal sealed class HelpDeskService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.PrintFileService);
+        caller.EnsureScope(PrintScopes.FileService);
         if (
             stage is not (null or PrintFileList.WaitingStage or PrintFileList.PrintedStage or PrintFileList.FailedStage)
         )
@@ -135,7 +135,7 @@ internal sealed class HelpDeskService(
         var file = await list.FindAsync(id, cancellationToken);
         return await audit.DoAsync(
             caller,
-            Scopes.PrintFileService,
+            PrintScopes.FileService,
             $"file {id} {file?.Owner}",
             ActAsync,
             describe: null,

@@ -10,7 +10,7 @@ internal static class PrintStatisticsEndpoints
                 "Returns print and sheet totals by day (in Public:TimeZone), member or terminal. "
                     + "With format=csv, returns CSV with the columns key, label, prints and sheets."
             )
-            .RequireScope(Scopes.PrintTerminalService)
+            .RequireScope(PrintScopes.TerminalService)
             .Produces<PrintStatistics>()
             .ProducesValidationProblem();
 

@@ -17,7 +17,7 @@ internal sealed class FileCountQuota(StorageUsageStore usageStore, IOptions<Prin
     /// print.file.send scope, which exempts it from the quota per IP address.
     /// </summary>
     public static string? GetQuotaIpAddress(HttpContext http) =>
-        Caller.HasScope(http.User, Scopes.PrintFileSend)
+        Caller.HasScope(http.User, PrintScopes.FileSend)
             ? null
             : ClientNetworks.GetQuotaKey(http.Connection.RemoteIpAddress);
 

@@ -20,9 +20,9 @@ internal static class MemberEndpoints
             .WithSummary(
                 "Adds members in one transaction. Each replaces any member with the same union or student number."
             )
-            .RequireScope(Scopes.PrintUserCreate)
-            .RequireScope(Scopes.PrintUserUpdate)
-            .RequireScope(Scopes.PrintUserDelete)
+            .RequireScope(PrintScopes.UserCreate)
+            .RequireScope(PrintScopes.UserUpdate)
+            .RequireScope(PrintScopes.UserDelete)
             .WithMetadata(new RequestSizeLimitAttribute(MaxMemberListBytes))
             .WithExample(PrintExamples.MembersRequest, PrintExamples.MembersResponse);
         print
@@ -37,12 +37,12 @@ internal static class MemberEndpoints
     public static void MapMemberManagement(this IEndpointRouteBuilder api)
     {
         api.MapGet("/members", ListAsync)
-            .RequireScope(Scopes.PrintUserUpdate)
+            .RequireScope(PrintScopes.UserUpdate)
             .WithName("listMembers")
             .WithSummary("Lists members, one page at a time.")
             .Produces<MemberPage>();
         api.MapDelete("/members/{number}", DeleteByNumberAsync)
-            .RequireScope(Scopes.PrintUserDelete)
+            .RequireScope(PrintScopes.UserDelete)
             .WithName("deleteMember")
             .WithSummary(
                 "Erases the members with this union or student number, and their files. A number that differs only in "
@@ -51,14 +51,14 @@ internal static class MemberEndpoints
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status404NotFound);
         api.MapGet("/members/search", SearchAsync)
-            .RequireScope(Scopes.PrintUserUpdate)
+            .RequireScope(PrintScopes.UserUpdate)
             .WithName("searchMembers")
             .WithSummary(
                 "Searches members by surname or number and returns their quotas. Sorts by `surname` or `unionNumber`."
             )
             .ProducesProblem(StatusCodes.Status400BadRequest);
         api.MapPost("/members", AddAsync)
-            .RequireScope(Scopes.PrintUserCreate)
+            .RequireScope(PrintScopes.UserCreate)
             .WithName("addMember")
             .WithSummary("Adds a member. Fails if the union or student number is already in use.")
             .Produces<MemberQuota>(StatusCodes.Status201Created)
@@ -67,26 +67,26 @@ internal static class MemberEndpoints
         var member = api.MapGroup("/members/by-id/{memberId}").ProducesProblem(StatusCodes.Status404NotFound);
         member
             .MapDelete("", DeleteByIdAsync)
-            .RequireScope(Scopes.PrintUserDelete)
+            .RequireScope(PrintScopes.UserDelete)
             .WithName("removeMember")
             .WithSummary("Erases a member by id, and the member's files.")
             .Produces(StatusCodes.Status204NoContent);
         member
             .MapDelete("printers", RevokePrintersAsync)
-            .RequireScope(Scopes.PrintUserUpdate)
+            .RequireScope(PrintScopes.UserUpdate)
             .WithName("endMemberPrinters")
             .WithSummary("Revokes all personal printers of a member.")
             .Produces(StatusCodes.Status204NoContent);
         member
             .MapPut("limit", SetLimitAsync)
-            .RequireScope(Scopes.PrintUserUpdate)
+            .RequireScope(PrintScopes.UserUpdate)
             .WithName("setMemberLimit")
             .WithSummary("Sets a member's individual monthly sheet limit.")
             .Produces(StatusCodes.Status204NoContent)
             .ProducesValidationProblem();
         member
             .MapPost("grants", GrantAsync)
-            .RequireScope(Scopes.PrintUserUpdate)
+            .RequireScope(PrintScopes.UserUpdate)
             .WithName("grantSheets")
             .WithSummary("Adds sheets to this month's quota, or deducts them. The member must have a monthly limit.")
             .Produces(StatusCodes.Status204NoContent)

@@ -15,8 +15,8 @@ internal sealed class MemberLookup(MemberDirectory members, GuessLimiter limiter
         surname = NameKey.From(MemberEndpoints.Normalize(surname));
         number = MemberEndpoints.Normalize(number);
         return limiter.EvaluateAsync(
-            GuessKind.Members,
-            limiter.GetRequester(http, GuessKind.Members),
+            PrintGuesses.Members,
+            limiter.GetRequester(http, PrintGuesses.Members),
             target: surname.Length > MaxSurnameLength ? surname[..MaxSurnameLength] : surname,
             () => members.FindAsync(surname, number, options.Value.AllowStudentNumber, http.RequestAborted).AsTask(),
             static member => member is null,

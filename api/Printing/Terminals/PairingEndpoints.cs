@@ -39,7 +39,7 @@ internal static class PairingEndpoints
         api.MapPost("/terminals/pair", ConfirmAsync)
             .WithName("confirmPairing")
             .WithSummary("Registers a kiosk as a terminal, given the pairing code on its screen.")
-            .RequireScope(Scopes.PrintTerminalService)
+            .RequireScope(PrintScopes.TerminalService)
             .Produces<ConfirmedPairing>(StatusCodes.Status202Accepted)
             .ProducesProblem(StatusCodes.Status404NotFound)
             .ProducesValidationProblem();
@@ -48,7 +48,7 @@ internal static class PairingEndpoints
     private static async Task<IResult> StartPairingAsync(HttpContext http, IGrainFactory grains, TimeProvider time)
     {
         // Each request activates a grain. To rate limit them per client, count every request as a failed attempt.
-        if (await http.CountFailedAttemptAsync(GuessKind.PairingCodes) is { } wait)
+        if (await http.CountFailedAttemptAsync(PrintGuesses.PairingCodes) is { } wait)
         {
             return http.CreateTooManyAttemptsResult(wait);
         }
@@ -87,7 +87,7 @@ internal static class PairingEndpoints
                 var origin = new TokenOrigin(pairing.ConfirmedBy ?? "kiosk pairing", pairing.TokenExpiresAt);
                 var (token, secret) = await tokens.CreateAsync(
                     name,
-                    [Scopes.PrintQrTaskGet],
+                    [PrintScopes.QrTaskGet],
                     origin,
                     CancellationToken.None
                 );

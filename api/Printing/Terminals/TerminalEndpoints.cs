@@ -7,7 +7,7 @@ internal static class TerminalEndpoints
 
     public static void MapTerminals(this IEndpointRouteBuilder api)
     {
-        var terminals = api.MapGroup("/terminals").RequireScope(Scopes.PrintTerminalService);
+        var terminals = api.MapGroup("/terminals").RequireScope(PrintScopes.TerminalService);
         terminals
             .MapPost("", CreateAsync)
             .WithName("createTerminal")
@@ -68,8 +68,8 @@ internal static class TerminalEndpoints
                     (HttpContext http, Caller caller, TokenService tokens, PrintService print) =>
                         SendCommandByTerminalTokenAsync(http, caller, tokens, print, command)
                 )
-                .RequireScope(Scopes.PrintTerminalService)
-                .LimitAttempts(GuessKind.Terminals, PrintProblems.UnknownTerminal)
+                .RequireScope(PrintScopes.TerminalService)
+                .LimitAttempts(PrintGuesses.Terminals, PrintProblems.UnknownTerminal)
                 .WithExample(PrintExamples.TerminalCommandRequest, PrintExamples.OkResponse)
                 .WithSummary(summary);
     }
@@ -148,7 +148,7 @@ internal static class TerminalEndpoints
     {
         var body = await PrintApiRequestBodies.ReadAsync<PrintApiCommandRequest>(http, MaxBodyBytes);
         var terminal = await tokens.FindCallerAsync(body.TerminalToken!, http.RequestAborted);
-        if (terminal?.Scopes.Contains(Scopes.PrintQrTaskGet) is not true)
+        if (terminal?.Scopes.Contains(PrintScopes.QrTaskGet) is not true)
         {
             return PrintProblems.UnknownTerminal.ToResult();
         }

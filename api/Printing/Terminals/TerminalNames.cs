@@ -15,11 +15,11 @@ internal sealed class TerminalNames(TokenService tokens, TimeProvider time)
     /// Returns whether an API token with these scopes belongs to a terminal. An admin token never does.
     /// </summary>
     public static bool IsTerminal(ImmutableArray<string> scopes) =>
-        scopes.Contains(Scopes.PrintQrTaskGet) && !scopes.Contains(Scopes.Admin);
+        scopes.Contains(PrintScopes.QrTaskGet) && !scopes.Contains(Scopes.Admin);
 
     /// <summary>Returns the id of the calling terminal, or null if the caller is not a terminal.</summary>
     public static string? GetTerminalId(ClaimsPrincipal user) =>
-        Caller.HasScope(user, Scopes.PrintQrTaskGet) && !Caller.HasScope(user, Scopes.Admin)
+        Caller.HasScope(user, PrintScopes.QrTaskGet) && !Caller.HasScope(user, Scopes.Admin)
             ? Caller.GetId(user)
             : null;
 

@@ -33,9 +33,9 @@ internal sealed class TerminalQrCodes(
         var token = ParseToken(text);
         // Wrong QR tokens have their own rate limit. Users often scan an expired QR code, and that must not use up
         // their PIN attempts.
-        var requester = limiter.GetRequester(http, GuessKind.QrTokens);
+        var requester = limiter.GetRequester(http, PrintGuesses.QrTokens);
         // Check the rate limit and look up the terminal concurrently, to reduce the delay before printing.
-        var blocked = limiter.GetRetryAfterAsync(GuessKind.QrTokens, requester, http.RequestAborted).AsTask();
+        var blocked = limiter.GetRetryAfterAsync(PrintGuesses.QrTokens, requester, http.RequestAborted).AsTask();
         var found = token is null ? Task.FromResult<string?>(null) : grains.GetQrTokenGrain(token).FindTerminalAsync();
         await Task.WhenAll(blocked, found);
         if (await blocked is { } wait)
@@ -45,7 +45,7 @@ internal sealed class TerminalQrCodes(
 
         if (await found is not { } terminal)
         {
-            await limiter.RecordFailureAsync(GuessKind.QrTokens, requester, http.RequestAborted);
+            await limiter.RecordFailureAsync(PrintGuesses.QrTokens, requester, http.RequestAborted);
             return PrintProblems.UnknownQrToken.ToResult();
         }
 

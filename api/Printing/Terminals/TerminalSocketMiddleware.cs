@@ -66,7 +66,7 @@ internal sealed partial class TerminalSocketMiddleware(
                 {
                     await http.CountFailedAttemptAsync(GuessKind.Tokens);
                 }
-                else if (!caller.HasScope(Scopes.PrintQrTaskGet))
+                else if (!caller.HasScope(PrintScopes.QrTaskGet))
                 {
                     await audit.AddAsync(caller.WithRequest(http), StatusCodes.Status403Forbidden);
                 }
@@ -91,7 +91,7 @@ internal sealed partial class TerminalSocketMiddleware(
         {
             await socket.SendErrorAndCloseAsync("Not authenticated");
         }
-        else if (!caller.HasScope(Scopes.PrintQrTaskGet))
+        else if (!caller.HasScope(PrintScopes.QrTaskGet))
         {
             await socket.SendErrorAndCloseAsync("Unauthorized");
         }

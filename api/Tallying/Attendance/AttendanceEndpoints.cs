@@ -20,7 +20,7 @@ internal static class AttendanceEndpoints
             .ProducesProblem(StatusCodes.Status404NotFound);
         var read = campaign
             .MapGroup("")
-            .RequireCampaignScope(Scopes.TallyRead)
+            .RequireCampaignScope(TallyScopes.Read)
             .ProducesProblem(StatusCodes.Status400BadRequest);
         read.MapGet("certificates", ListCertificatesAsync)
             .WithName("listCertificates")
@@ -76,7 +76,7 @@ internal static class AttendanceEndpoints
                     + FiltersDescription
             );
 
-        var write = campaign.MapGroup("certificates/{uuid}").RequireCampaignScope(Scopes.TallyWrite);
+        var write = campaign.MapGroup("certificates/{uuid}").RequireCampaignScope(TallyScopes.Write);
         write
             .MapPost("scans/{eventId}/undo", UndoAsync)
             .Produces(StatusCodes.Status204NoContent)

@@ -44,7 +44,7 @@ internal sealed class AttendanceService(
     )
     {
         var filter = await CreateFilterAsync(caller, slug, filters);
-        var includeCodes = caller.HasScope(Scopes.TallyWrite, slug);
+        var includeCodes = caller.HasScope(TallyScopes.Write, slug);
         var exact = await FindExactMatchAsync(slug, query.Search, includeCodes, cancellationToken);
         query = exact is null ? query : query with { Search = null };
         await audit.AddAccessAsync(caller, slug);
@@ -111,7 +111,7 @@ internal sealed class AttendanceService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.TallyDesk, slug);
+        caller.EnsureScope(TallyScopes.Desk, slug);
         await grains.GetCampaignOrThrowAsync(slug);
         await WaitForCurrentListsAsync(slug, options.Value.AttendeeListTimeout, cancellationToken);
 
@@ -195,7 +195,7 @@ internal sealed class AttendanceService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.TallyRead, slug);
+        caller.EnsureScope(TallyScopes.Read, slug);
         await grains.GetCampaignOrThrowAsync(slug);
         var scans = await cache.ReadAsync(
             caller,
@@ -236,7 +236,7 @@ internal sealed class AttendanceService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.TallyRead, slug);
+        caller.EnsureScope(TallyScopes.Read, slug);
         await grains.GetCampaignOrThrowAsync(slug);
         return
         [
@@ -258,7 +258,7 @@ internal sealed class AttendanceService(
         AttendanceFile? file = null;
         try
         {
-            return await audit.DoForCampaignAsync(caller, Scopes.TallyRead, slug, slug, async () =>
+            return await audit.DoForCampaignAsync(caller, TallyScopes.Read, slug, slug, async () =>
             {
                 var filter = await CreateFilterAsync(caller, slug, filters, AttendeeStatuses.Came);
                 await actions.CountExportAsync(caller, cancellationToken);
@@ -294,7 +294,7 @@ internal sealed class AttendanceService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.TallyRead, slug);
+        caller.EnsureScope(TallyScopes.Read, slug);
         var person = await GetAttendeeOrThrowAsync(slug, uuid, cancellationToken);
         await audit.AddAccessAsync(caller, slug, $"{person.Certificate.Id}");
         return person;
@@ -308,14 +308,14 @@ internal sealed class AttendanceService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.TallyRead, slug);
+        caller.EnsureScope(TallyScopes.Read, slug);
         return await store.FindWalkInReaderNameAsync(slug, certificate, cancellationToken);
     }
 
     /// <summary>Returns whether the last ticket email to an attendee's current address failed.</summary>
     public Task<bool> IsEmailUndeliveredAsync(Caller caller, Attendee attendee, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(Scopes.TallyRead, attendee.Certificate.Campaign);
+        caller.EnsureScope(TallyScopes.Read, attendee.Certificate.Campaign);
         return store.IsEmailUndeliveredAsync(attendee.Certificate.Id, cancellationToken);
     }
 
@@ -342,7 +342,7 @@ internal sealed class AttendanceService(
     /// </summary>
     /// <returns>False if the scan was already undone.</returns>
     public Task<bool> UndoScanAsync(Caller caller, string slug, string uuid, string eventId) =>
-        audit.DoForCampaignAsync(caller, Scopes.TallyWrite, slug, eventId, async () =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, eventId, async () =>
         {
             var history = (await GetAttendeeOrThrowAsync(slug, uuid, CancellationToken.None)).History;
             if (!Uuids.TryParse(eventId, out var id) || history.FindCurrentRow(id) is not { } target)
@@ -414,7 +414,7 @@ internal sealed class AttendanceService(
         string defaultStatus = AttendeeStatuses.All
     )
     {
-        caller.EnsureScope(Scopes.TallyRead, slug);
+        caller.EnsureScope(TallyScopes.Read, slug);
         await grains.GetCampaignOrThrowAsync(slug);
         return filters.ToFilter(await rules.GetCurrentAsync(slug), time.GetUtcNow(), defaultStatus);
     }
@@ -511,7 +511,7 @@ internal sealed class AttendanceService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.TallyRead, slug);
+        caller.EnsureScope(TallyScopes.Read, slug);
         await grains.GetCampaignOrThrowAsync(slug);
         return await cache.ReadAsync(
             caller,

@@ -56,7 +56,7 @@ internal sealed partial class AttendeeBulkService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.TallyWrite, slug);
+        caller.EnsureScope(TallyScopes.Write, slug);
         EnsureWithinLimit(uuids.Count);
         var attendees = await store.FindAsync(slug, uuids, cancellationToken);
         var printable = attendees.Where(attendee => HasValidTicket(attendee) && !attendee.Certificate.Blocked);
@@ -201,7 +201,7 @@ internal sealed partial class AttendeeBulkService(
     ) =>
         audit.DoForCampaignAsync(
             caller,
-            Scopes.TallyWrite,
+            TallyScopes.Write,
             slug,
             slug,
             async () =>

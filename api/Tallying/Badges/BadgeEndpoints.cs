@@ -7,7 +7,7 @@ internal static class BadgeEndpoints
 {
     public static void MapBadges(this IEndpointRouteBuilder app) =>
         app.MapGet("/api/campaigns/{slug}/codes.pdf", PrintAsync)
-            .RequireCampaignScope(Scopes.TallyWrite)
+            .RequireCampaignScope(TallyScopes.Write)
             .WithTags("Certificates")
             .Produces(StatusCodes.Status200OK, contentType: "application/pdf")
             .ProducesProblem(StatusCodes.Status400BadRequest)

@@ -62,7 +62,7 @@ internal sealed class BadgeService(
         string slug,
         PrintBadgesRequest request,
         CancellationToken cancellationToken
-    ) => audit.DoForCampaignAsync(caller, Scopes.TallyWrite, slug, FormatAuditSubject(request), async () =>
+    ) => audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, FormatAuditSubject(request), async () =>
         {
             var badges = await AuthorizeAndGetEventAsync(caller, slug);
             var format = Validate(request);
@@ -152,7 +152,7 @@ internal sealed class BadgeService(
 
     private async Task<EventBadges> AuthorizeAndGetEventAsync(Caller caller, string slug)
     {
-        caller.EnsureScope(Scopes.TallyWrite, slug);
+        caller.EnsureScope(TallyScopes.Write, slug);
         return await renderer.FindEventAsync(slug) ?? throw new ProblemException(TallyProblems.CampaignUnknown);
     }
 }

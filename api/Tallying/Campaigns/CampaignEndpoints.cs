@@ -18,14 +18,14 @@ internal static class CampaignEndpoints
                     CancellationToken cancellationToken
                 ) => tally.ListCampaignsAsync(caller, query, archived is true, cancellationToken)
             )
-            .RequireScopeForAnyCampaign(Scopes.TallyRead)
+            .RequireScopeForAnyCampaign(TallyScopes.Read)
             .ProducesProblem(StatusCodes.Status400BadRequest)
             .WithTags("Campaigns")
             .WithName("listCampaigns")
             .WithSummary("Lists the campaigns that the token can read, newest first.")
             .WithDescription("Sort by `name` or `createdAt`. Archived campaigns are listed only with `archived=true`.");
         app.MapPost("/api/campaigns", CreateAsync)
-            .RequireScope(Scopes.TallyAdmin)
+            .RequireScope(TallyScopes.Admin)
             .WithTags("Campaigns")
             .WithName("createCampaign")
             .WithSummary("Creates a campaign with a slug derived from its name.")
@@ -35,21 +35,21 @@ internal static class CampaignEndpoints
         var campaigns = app.MapGroup("/api/campaigns/{slug}").WithTags("Campaigns");
         campaigns
             .MapPut("", SaveAsync)
-            .RequireCampaignScope(Scopes.TallyAdmin)
+            .RequireCampaignScope(TallyScopes.Admin)
             .WithName("saveCampaign")
             .WithSummary("Creates a campaign with a signing key, or updates its name and settings.")
             .Produces<CampaignResponse>()
             .ProducesValidationProblem();
         campaigns
             .MapGet("", GetAsync)
-            .RequireCampaignScope(Scopes.TallyRead)
+            .RequireCampaignScope(TallyScopes.Read)
             .WithName("getCampaign")
             .WithSummary("Returns a campaign.")
             .Produces<CampaignResponse>()
             .ProducesProblem(StatusCodes.Status404NotFound);
         campaigns
             .MapGet("keys", GetKeysAsync)
-            .LimitAttempts(GuessKind.Campaigns, TallyProblems.CampaignUnknown)
+            .LimitAttempts(TallyGuesses.Campaigns, TallyProblems.CampaignUnknown)
             .WithName("campaignKeys")
             .WithSummary("Returns the public signing keys as a JWK set. No token is required.")
             .WithExample(response: """{"keys":[{"kty":"EC","crv":"P-256","kid":"ugpsPf-Oa44","x":"…","y":"…"}]}""")
@@ -57,7 +57,7 @@ internal static class CampaignEndpoints
             .ProducesProblem(StatusCodes.Status404NotFound);
         campaigns
             .MapPost("keys", RotateKeyAsync)
-            .RequireCampaignScope(Scopes.TallyAdmin)
+            .RequireCampaignScope(TallyScopes.Admin)
             .WithName("rotateKeys")
             .WithSummary("Creates a new signing key. Certificates signed with older keys remain valid.")
             .Produces<CampaignResponse>(StatusCodes.Status201Created)
@@ -65,35 +65,35 @@ internal static class CampaignEndpoints
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaigns
             .MapGet("events", ListEventsAsync)
-            .RequireCampaignScope(Scopes.TallyRead)
+            .RequireCampaignScope(TallyScopes.Read)
             .WithName("campaignEvents")
             .WithSummary("Lists scan events in the order received, from the beginning or after a cursor.")
             .Produces<EventsResponse>()
             .ProducesProblem(StatusCodes.Status404NotFound);
         campaigns
             .MapGet("conflicts", ListConflictsAsync)
-            .RequireCampaignScope(Scopes.TallyRead)
+            .RequireCampaignScope(TallyScopes.Read)
             .WithName("campaignConflicts")
             .WithSummary("Lists conflicts (entries that should have been refused), both open and resolved.")
             .Produces<ConflictsResponse>()
             .ProducesProblem(StatusCodes.Status404NotFound);
         campaigns
             .MapPost("conflicts/{eventId}/resolve", ResolveAsync)
-            .RequireCampaignScope(Scopes.TallyWrite)
+            .RequireCampaignScope(TallyScopes.Write)
             .WithName("resolveConflict")
             .WithSummary("Marks a conflict as resolved for all readers.")
             .Produces<ConflictView>()
             .ProducesProblem(StatusCodes.Status404NotFound);
         campaigns
             .MapGet("certificates/{uuid}", GetCertificateAsync)
-            .RequireCampaignScope(Scopes.TallyRead)
+            .RequireCampaignScope(TallyScopes.Read)
             .WithName("viewCertificate")
             .WithSummary("Returns a certificate.")
             .Produces<CertificateView>()
             .ProducesProblem(StatusCodes.Status404NotFound);
         campaigns
             .MapPost("certificates/{uuid}/revoke", RevokeAsync)
-            .RequireCampaignScope(Scopes.TallyWrite)
+            .RequireCampaignScope(TallyScopes.Write)
             .WithName("revokeCertificate")
             .WithSummary("Revokes a certificate permanently.")
             .WithDescription("If it was replaced as lost, the replacement is revoked too.")
@@ -216,7 +216,7 @@ internal static class CampaignEndpoints
     /// <c>tally.write</c> scope get the UUID itself. Others get the public ID, because the UUID is a credential.
     /// </summary>
     public static Func<Guid, Guid> GetReaderIdMapper(Caller caller, string slug) =>
-        caller.HasScope(Scopes.TallyWrite, slug)
+        caller.HasScope(TallyScopes.Write, slug)
             ? static reader => reader
             : static reader => ReaderRules.GetPublicId(reader);
 

@@ -11,7 +11,7 @@ internal static class StatisticsEndpoints
             .ExcludeFromDescription();
         var campaigns = app.MapGroup("/api/campaigns/{slug}")
             .WithTags("Campaigns")
-            .RequireCampaignScope(Scopes.TallyRead);
+            .RequireCampaignScope(TallyScopes.Read);
         campaigns
             .MapGet("statistics", GetStatisticsAsync)
             .WithName("campaignStatistics")

@@ -13,7 +13,7 @@ internal static class CertificateEndpoints
             .DisableBodyTimeout()
             .ProducesProblem(StatusCodes.Status404NotFound)
             .WithTags("Certificates");
-        var staff = passerelle.MapGroup("").RequireCampaignScope(Scopes.TallyWrite);
+        var staff = passerelle.MapGroup("").RequireCampaignScope(TallyScopes.Write);
         staff
             .MapPost(
                 "save-certificate",
@@ -116,7 +116,7 @@ internal static class CertificateEndpoints
     )
     {
         var hasKey = await links.IsValidKeyAsync(campaign, uuid, key);
-        if (!hasKey && !caller.HasScope(Scopes.TallyWrite, campaign))
+        if (!hasKey && !caller.HasScope(TallyScopes.Write, campaign))
         {
             return http.User.Identity?.IsAuthenticated == true ? Results.Forbid() : Results.Challenge();
         }

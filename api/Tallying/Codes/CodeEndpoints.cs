@@ -6,7 +6,7 @@ internal static class CodeEndpoints
     public static void MapCodes(this IEndpointRouteBuilder app)
     {
         var campaign = app.MapGroup("/api/campaigns/{slug}")
-            .RequireCampaignScope(Scopes.TallyWrite)
+            .RequireCampaignScope(TallyScopes.Write)
             .WithTags("Certificates")
             .ProducesProblem(StatusCodes.Status400BadRequest)
             .ProducesProblem(StatusCodes.Status404NotFound);

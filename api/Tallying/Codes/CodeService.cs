@@ -60,7 +60,7 @@ internal sealed class CodeService(
     public Task<MailCountResponse> SendCodesAsync(Caller caller, string slug, SendCodes request) =>
         audit.DoForCampaignAsync(
             caller,
-            Scopes.TallyWrite,
+            TallyScopes.Write,
             slug,
             slug,
             async () =>
@@ -90,7 +90,7 @@ internal sealed class CodeService(
     /// again.
     /// </summary>
     public Task<MailCountResponse> StopMailingAsync(Caller caller, string slug) =>
-        audit.DoForCampaignAsync(caller, Scopes.TallyWrite, slug, slug, async () =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, slug, async () =>
         {
             await AuthorizeAndGetContextAsync(caller, slug);
             return new MailCountResponse(await mails.CancelPendingAsync(slug, CancellationToken.None));
@@ -98,7 +98,7 @@ internal sealed class CodeService(
 
     /// <summary>Resends one attendee's ticket, unless an email to the same address is still pending.</summary>
     public Task<MailCountResponse> ResendCodeAsync(Caller caller, string slug, Guid uuid, ResendCode request) =>
-        audit.DoForCampaignAsync(caller, Scopes.TallyWrite, slug, $"{uuid}", async () =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, $"{uuid}", async () =>
         {
             var context = await AuthorizeAndGetContextAsync(caller, slug);
             ProblemException.ThrowIfInvalid(request);
@@ -143,7 +143,7 @@ internal sealed class CodeService(
     /// blocked, without an address or still pending.
     /// </summary>
     public Task<MailCountResponse> ResendCodesAsync(Caller caller, string slug, IReadOnlyCollection<Guid> uuids) =>
-        audit.DoForCampaignAsync(caller, Scopes.TallyWrite, slug, $"{uuids.Count} tickets", async () =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, $"{uuids.Count} tickets", async () =>
         {
             var context = await AuthorizeAndGetContextAsync(caller, slug);
             RequireMailServer();
@@ -182,7 +182,7 @@ internal sealed class CodeService(
 
     private async Task<TicketContext> AuthorizeAndGetContextAsync(Caller caller, string slug)
     {
-        caller.EnsureScope(Scopes.TallyWrite, slug);
+        caller.EnsureScope(TallyScopes.Write, slug);
         return await tickets.FindContextAsync(slug) ?? throw new ProblemException(TallyProblems.CampaignUnknown);
     }
 

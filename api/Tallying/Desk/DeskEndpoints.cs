@@ -5,7 +5,7 @@ internal static class DeskEndpoints
 {
     public static void MapDesk(this IEndpointRouteBuilder app) =>
         app.MapPost("/api/campaigns/{slug}/desk/search", SearchAsync)
-            .RequireCampaignScope(Scopes.TallyDesk)
+            .RequireCampaignScope(TallyScopes.Desk)
             .WithTags("Campaigns")
             .WithName("searchAtDesk")
             .WithSummary("Finds up to 10 attendees for checking them in or out.")

@@ -32,17 +32,17 @@ internal sealed class DeskService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScopeForAnyCampaign(Scopes.TallyDesk);
+        caller.EnsureScopeForAnyCampaign(TallyScopes.Desk);
         var all = await campaigns.ListAsync(cancellationToken);
         return all.Where(line => line is { Stage: CampaignStage.Open, IsArchived: false })
-            .Where(line => caller.HasScope(Scopes.TallyDesk, line.Slug))
+            .Where(line => caller.HasScope(TallyScopes.Desk, line.Slug))
             .Page(query, line => line.Name);
     }
 
     /// <summary>Returns the campaign's name, and the rules that name its zones and ticket types.</summary>
     public async Task<(string Name, EntryRules Rules)> GetCampaignAsync(Caller caller, string slug)
     {
-        caller.EnsureScope(Scopes.TallyDesk, slug);
+        caller.EnsureScope(TallyScopes.Desk, slug);
         var campaign = TextRules.IsSlug(slug) ? await grains.GetCampaignGrain(slug).GetAsync() : null;
         if (campaign is null)
         {
@@ -59,7 +59,7 @@ internal sealed class DeskService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.TallyDesk, slug);
+        caller.EnsureScope(TallyScopes.Desk, slug);
         if (search.Length > ColumnText.MaxLength || !TextRules.IsSingleLine(search) || !IsSpecific(search))
         {
             throw new ProblemException(

@@ -10,7 +10,7 @@ internal static class AttendeeErasureEndpoints
     public static void MapAttendeeErasure(this IEndpointRouteBuilder app)
     {
         var campaign = app.MapGroup("/api/campaigns/{slug}")
-            .RequireCampaignScope(Scopes.TallyAdmin)
+            .RequireCampaignScope(TallyScopes.Admin)
             .ProducesProblem(StatusCodes.Status404NotFound)
             .WithTags("Campaigns");
         campaign

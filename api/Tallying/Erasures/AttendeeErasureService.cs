@@ -7,7 +7,7 @@ internal sealed class AttendeeErasureService(AttendeeErasures erasures, AuditTra
 {
     /// <summary>Stores the request, which a silo carries out within seconds. It is idempotent.</summary>
     public Task<AttendeeErasureStatus> EraseAttendeeAsync(Caller caller, string slug, string uuid) =>
-        audit.DoForCampaignAsync(caller, Scopes.TallyAdmin, slug, uuid, async () =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, uuid, async () =>
         {
             var erasure = await erasures.RequestAsync(slug, ParseUuid(uuid), CancellationToken.None);
             return ToStatus(erasure ?? throw new ProblemException(TallyProblems.CertificateUnknown));
@@ -21,7 +21,7 @@ internal sealed class AttendeeErasureService(AttendeeErasures erasures, AuditTra
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.TallyAdmin, slug);
+        caller.EnsureScope(TallyScopes.Admin, slug);
         var erasure = await erasures.FindAsync(slug, ParseUuid(uuid), cancellationToken);
         return erasure is null ? null : ToStatus(erasure);
     }

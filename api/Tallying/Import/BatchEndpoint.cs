@@ -12,7 +12,7 @@ internal static class BatchEndpoint
 
     public static void MapCertificateBatch(this IEndpointRouteBuilder app) =>
         app.MapPost("/api/campaigns/{slug}/certificates", CreateAsync)
-            .RequireCampaignScope(Scopes.TallyWrite)
+            .RequireCampaignScope(TallyScopes.Write)
             .WithMetadata(new RequestSizeLimitAttribute(MaxBodyBytes))
             .WithStreamedBody()
             .WithExample(

@@ -8,7 +8,7 @@ internal sealed class GuessableBarcodeService(IGrainFactory grains, BarcodeStore
     /// <summary>Returns the campaign's guessable barcodes, or null if it has none.</summary>
     public async Task<GuessableBarcodes?> FindAsync(Caller caller, string slug, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(Scopes.TallyRead, slug);
+        caller.EnsureScope(TallyScopes.Read, slug);
         var isOffline = await IsCheckedOfflineAsync(slug);
         var counts = await barcodes.CountAsync(slug, cancellationToken);
         return counts.Guessable == 0 ? null : new GuessableBarcodes(counts.Guessable, isOffline);
@@ -25,7 +25,7 @@ internal sealed class GuessableBarcodeService(IGrainFactory grains, BarcodeStore
     public Task<CampaignInfo> SetCheckedOfflineAsync(Caller caller, string slug, bool isOffline) =>
         audit.DoForCampaignAsync(
             caller,
-            Scopes.TallyAdmin,
+            TallyScopes.Admin,
             slug,
             slug,
             async () =>

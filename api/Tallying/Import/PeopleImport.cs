@@ -142,13 +142,13 @@ internal sealed class PeopleImport(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.TallyWrite, slug);
+        caller.EnsureScope(TallyScopes.Write, slug);
         using var lease = await limiter.AcquireAsync(caller, table.Rows.Count, cancellationToken);
         var plan = await PlanImportAsync(caller, slug, table, cancellationToken);
         var isOffline = await guessable.IsCheckedOfflineAsync(slug);
         if (table.OfflineGuessableBarcodes is { } requested && requested != isOffline)
         {
-            caller.EnsureScope(Scopes.TallyAdmin, slug);
+            caller.EnsureScope(TallyScopes.Admin, slug);
         }
 
         await audit.AddAccessAsync(caller, slug);
@@ -162,7 +162,7 @@ internal sealed class PeopleImport(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.TallyWrite, slug);
+        caller.EnsureScope(TallyScopes.Write, slug);
         await grains.GetCampaignOrThrowAsync(slug);
         return await progressStore.FindAsync(slug, cancellationToken);
     }
@@ -182,7 +182,7 @@ internal sealed class PeopleImport(
     ) =>
         audit.DoForCampaignAsync(
             caller,
-            Scopes.TallyWrite,
+            TallyScopes.Write,
             slug,
             $"{table.Rows.Count} rows",
             async () =>
@@ -317,7 +317,7 @@ internal sealed class PeopleImport(
         {
             await audit.DoForCampaignAsync(
                 caller,
-                Scopes.TallyWrite,
+                TallyScopes.Write,
                 slug,
                 $"{row.CertificateId}",
                 () => grains.GetCertificateGrain(row.CertificateId).RevokeAsync(slug),
@@ -398,7 +398,7 @@ internal sealed class PeopleImport(
         var walkIns = FindWalkIns(known, baselines, secret);
         AttendeeMatcher.Match(people, rows, known, walkIns, baselines, questions, secret);
         var matched = people.FindAll(row => row.Result.Problem is null);
-        var mayShowTickets = caller.HasScope(Scopes.TallyRead, slug);
+        var mayShowTickets = caller.HasScope(TallyScopes.Read, slug);
         var transfers = new Transfers(known, secret, baselines, questions, mayShowTickets);
         transfers.ResolveNewHolders(matched);
         matched.RemoveAll(IsSkipped);

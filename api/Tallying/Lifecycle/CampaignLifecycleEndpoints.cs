@@ -16,7 +16,7 @@ internal static class CampaignLifecycleEndpoints
                 (Caller caller, CampaignLifecycleService service, string slug, CancellationToken cancellationToken) =>
                     service.GetAsync(caller, slug, cancellationToken)
             )
-            .RequireCampaignScope(Scopes.TallyRead)
+            .RequireCampaignScope(TallyScopes.Read)
             .WithName("getCampaignLifecycle")
             .WithSummary("Returns whether a campaign is archived, anonymised or deleted, or about to be anonymised.");
         campaign
@@ -25,7 +25,7 @@ internal static class CampaignLifecycleEndpoints
                 (Caller caller, CampaignLifecycleService service, string slug, ArchiveCampaignRequest body) =>
                     service.ArchiveCampaignAsync(caller, slug, body.IsArchived)
             )
-            .RequireCampaignScope(Scopes.TallyAdmin)
+            .RequireCampaignScope(TallyScopes.Admin)
             .WithName("archiveCampaign")
             .WithSummary("Archives a campaign, or takes it out of the archive.")
             .WithDescription("An archived campaign accepts no new tickets, readers or rules. Its readers keep working.")
@@ -37,7 +37,7 @@ internal static class CampaignLifecycleEndpoints
                 (Caller caller, CampaignLifecycleService service, string slug, PostponeAnonymisationRequest body) =>
                     service.PostponeAnonymisationAsync(caller, slug, body.Until)
             )
-            .RequireCampaignScope(Scopes.TallyAdmin)
+            .RequireCampaignScope(TallyScopes.Admin)
             .WithName("postponeAnonymisation")
             .WithSummary("Keeps retention from anonymising a campaign or its tickets before a given day.")
             .WithExample("""{"until":"2028-06-01"}""")
@@ -45,7 +45,7 @@ internal static class CampaignLifecycleEndpoints
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaign
             .MapPost("anonymise", AnonymiseAsync)
-            .RequireCampaignScope(Scopes.TallyAdmin)
+            .RequireCampaignScope(TallyScopes.Admin)
             .WithName("anonymiseCampaign")
             .WithSummary("Removes all personal data from a campaign for good, and keeps its counts and rules.")
             .WithDescription("The work continues in the background. Poll the URL in `Location` for its stage.")
@@ -54,7 +54,7 @@ internal static class CampaignLifecycleEndpoints
             .ProducesProblem(StatusCodes.Status400BadRequest);
         campaign
             .MapPost("delete", DeleteAsync)
-            .RequireCampaignScope(Scopes.TallyAdmin)
+            .RequireCampaignScope(TallyScopes.Admin)
             .WithName("deleteCampaign")
             .WithSummary("Deletes a campaign with its tickets, readers and scans for good. Its slug stays reserved.")
             .WithDescription("The work continues in the background. Poll the URL in `Location` for its stage.")
@@ -63,7 +63,7 @@ internal static class CampaignLifecycleEndpoints
             .ProducesProblem(StatusCodes.Status400BadRequest);
         campaign
             .MapPost("copy", CopyAsync)
-            .RequireScope(Scopes.TallyAdmin)
+            .RequireScope(TallyScopes.Admin)
             .WithName("copyCampaign")
             .WithSummary("Creates a campaign with the settings and rules of another, but without attendees or scans.")
             .WithDescription("Repeating the same request returns the same copy.")

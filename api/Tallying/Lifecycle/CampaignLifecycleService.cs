@@ -20,7 +20,7 @@ internal sealed class CampaignLifecycleService(
     /// <summary>Returns a campaign's lifecycle, even after the campaign has been deleted.</summary>
     public async Task<CampaignLifecycleView> GetAsync(Caller caller, string slug, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(Scopes.TallyRead, slug);
+        caller.EnsureScope(TallyScopes.Read, slug);
         var lifecycle = await lifecycles.GetAsync(ValidateSlug(slug), cancellationToken);
         if (lifecycle.Stage == CampaignStage.Open)
         {
@@ -36,9 +36,9 @@ internal sealed class CampaignLifecycleService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScopeForAnyCampaign(Scopes.TallyRead);
+        caller.EnsureScopeForAnyCampaign(TallyScopes.Read);
         return (await campaigns.ListAsync(cancellationToken))
-            .Where(line => line.AnonymiseAt is not null && caller.HasScope(Scopes.TallyRead, line.Slug))
+            .Where(line => line.AnonymiseAt is not null && caller.HasScope(TallyScopes.Read, line.Slug))
             .OrderBy(line => line.AnonymiseAt)
             .ToList();
     }
@@ -77,7 +77,7 @@ internal sealed class CampaignLifecycleService(
     public Task<CopiedCampaign> CopyCampaignAsync(Caller caller, string slug, CopyCampaignRequest request) =>
         audit.DoAsync(
             caller,
-            Scopes.TallyAdmin,
+            TallyScopes.Admin,
             slug,
             async () =>
             {
@@ -127,7 +127,7 @@ internal sealed class CampaignLifecycleService(
     ) =>
         audit.DoForCampaignAsync(
             caller,
-            Scopes.TallyAdmin,
+            TallyScopes.Admin,
             slug,
             about,
             async () =>

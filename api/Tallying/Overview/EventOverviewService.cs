@@ -49,11 +49,11 @@ internal sealed class EventOverviewService(
 
     /// <summary>Returns whether an event that the caller may read is running.</summary>
     public async Task<bool> IsAnyRunningAsync(Caller caller, CancellationToken cancellationToken) =>
-        (await ListRunningSlugsAsync(caller, cancellationToken)).Any(slug => caller.HasScope(Scopes.TallyRead, slug));
+        (await ListRunningSlugsAsync(caller, cancellationToken)).Any(slug => caller.HasScope(TallyScopes.Read, slug));
 
     public async Task<bool> IsRunningAsync(Caller caller, string slug, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(Scopes.TallyRead, slug);
+        caller.EnsureScope(TallyScopes.Read, slug);
         return (await ListRunningSlugsAsync(caller, cancellationToken)).Contains(slug);
     }
 
@@ -66,10 +66,10 @@ internal sealed class EventOverviewService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScopeForAnyCampaign(Scopes.TallyRead);
+        caller.EnsureScopeForAnyCampaign(TallyScopes.Read);
         var now = time.GetUtcNow();
         var all = await store.ListSchedulesAsync(publicOptions.TimeZone, cancellationToken);
-        var readable = all.Where(schedule => caller.HasScope(Scopes.TallyRead, schedule.Slug)).ToList();
+        var readable = all.Where(schedule => caller.HasScope(TallyScopes.Read, schedule.Slug)).ToList();
         var page = Sort(readable, now)
             .Where(schedule => phase is null ? !schedule.IsArchived : schedule.GetPhase(now) == phase)
             .Page(
@@ -122,7 +122,7 @@ internal sealed class EventOverviewService(
 
     private async Task<List<CampaignSchedule>> ListCachedAsync(Caller caller, CancellationToken cancellationToken)
     {
-        if (!caller.HasScopeForAnyCampaign(Scopes.TallyRead))
+        if (!caller.HasScopeForAnyCampaign(TallyScopes.Read))
         {
             return [];
         }
@@ -133,13 +133,13 @@ internal sealed class EventOverviewService(
             cancel => store.ListSchedulesAsync(publicOptions.TimeZone, cancel).AsTask(),
             cancellationToken
         );
-        return [.. all.Where(schedule => caller.HasScope(Scopes.TallyRead, schedule.Slug))];
+        return [.. all.Where(schedule => caller.HasScope(TallyScopes.Read, schedule.Slug))];
     }
 
     /// <summary>Returns the running events of all callers. The caller checks the scope for each of them.</summary>
     private async Task<HashSet<string>> ListRunningSlugsAsync(Caller caller, CancellationToken cancellationToken)
     {
-        if (!caller.HasScopeForAnyCampaign(Scopes.TallyRead))
+        if (!caller.HasScopeForAnyCampaign(TallyScopes.Read))
         {
             return [];
         }

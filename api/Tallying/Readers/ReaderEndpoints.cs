@@ -16,7 +16,7 @@ internal static class ReaderEndpoints
             .DisableBodyTimeout()
             .ProducesProblem(StatusCodes.Status404NotFound)
             .WithTags("Readers");
-        var staff = passerelle.MapGroup("").RequireCampaignScope(Scopes.TallyWrite);
+        var staff = passerelle.MapGroup("").RequireCampaignScope(TallyScopes.Write);
         staff
             .MapPost(
                 "save-reader",
@@ -44,7 +44,7 @@ internal static class ReaderEndpoints
         passerelle.MapGet("open-reader/{uuid}", ServeReaderPageAsync).ExcludeFromDescription();
         passerelle
             .MapGet("reader/{uuid}/manifest.webmanifest", GetManifestAsync)
-            .LimitAttempts(GuessKind.Readers, TallyProblems.ReaderUnknown)
+            .LimitAttempts(TallyGuesses.Readers, TallyProblems.ReaderUnknown)
             .ExcludeFromDescription();
         MapReaderManagement(
             app.MapGroup("/api/campaigns/{slug}").WithTags("Readers").ProducesProblem(StatusCodes.Status404NotFound)
@@ -64,7 +64,7 @@ internal static class ReaderEndpoints
                     CancellationToken cancellationToken
                 ) => readers.ListReadersAsync(caller, slug, query, cancellationToken)
             )
-            .RequireCampaignScope(Scopes.TallyRead)
+            .RequireCampaignScope(TallyScopes.Read)
             .ProducesProblem(StatusCodes.Status400BadRequest)
             .WithName("listReaders")
             .WithSummary("Lists a campaign's readers.")
@@ -76,13 +76,13 @@ internal static class ReaderEndpoints
             .MapPost("readers", (Caller caller, ReaderService readers, string slug, ReaderSettings body, Guid? uuid) =>
                 readers.AddReaderAsync(caller, slug, body, uuid)
             )
-            .RequireCampaignScope(Scopes.TallyWrite)
+            .RequireCampaignScope(TallyScopes.Write)
             .ProducesValidationProblem()
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("addReader")
             .WithSummary("Creates a reader. The campaign's settings determine which attendee data it can see.")
             .WithDescription("To make the request idempotent, generate a random UUID and pass it as `uuid`.");
-        var one = campaign.MapGroup("readers/{readerId}").RequireCampaignScope(Scopes.TallyWrite);
+        var one = campaign.MapGroup("readers/{readerId}").RequireCampaignScope(TallyScopes.Write);
         one.MapPut("", (Caller caller, ReaderService readers, string slug, string readerId, ReaderSettings body) =>
                 readers.UpdateReaderAsync(caller, slug, readerId, body)
             )
@@ -173,7 +173,7 @@ internal static class ReaderEndpoints
 
         var reader = await tally.FindReaderAsync(campaign, uuid);
         var known = reader is not null;
-        if (!known && await http.CountFailedAttemptAsync(GuessKind.Readers) is { } wait)
+        if (!known && await http.CountFailedAttemptAsync(TallyGuesses.Readers) is { } wait)
         {
             return http.CreateTooManyAttemptsResult(wait);
         }

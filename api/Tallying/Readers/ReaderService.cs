@@ -29,7 +29,7 @@ internal sealed class ReaderService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.TallyRead, slug);
+        caller.EnsureScope(TallyScopes.Read, slug);
         var lines = await cache.ReadAsync(caller, slug, cancel => LoadReaderListAsync(slug, cancel), cancellationToken);
         return lines.Page(
             query,
@@ -48,7 +48,7 @@ internal sealed class ReaderService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.TallyRead, slug);
+        caller.EnsureScope(TallyScopes.Read, slug);
         var lines = await cache.ReadAsync(caller, slug, cancel => LoadReaderListAsync(slug, cancel), cancellationToken);
         return lines.Find(line => line.ReaderId == readerId);
     }
@@ -62,7 +62,7 @@ internal sealed class ReaderService(
     public Task<ReaderLink> AddReaderAsync(Caller caller, string slug, ReaderSettings settings, Guid? uuid) =>
         audit.DoForCampaignAsync(
             caller,
-            Scopes.TallyWrite,
+            TallyScopes.Write,
             slug,
             slug,
             async () =>
@@ -192,7 +192,7 @@ internal sealed class ReaderService(
     ) =>
         audit.DoForCampaignAsync(
             caller,
-            Scopes.TallyWrite,
+            TallyScopes.Write,
             slug,
             slug,
             async () =>

@@ -23,7 +23,7 @@ internal sealed class AdmissionCheckService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.TallyRead, slug);
+        caller.EnsureScope(TallyScopes.Read, slug);
         var certificate = Uuids.TryParse(uuid, out var id) ? await grains.GetCertificateGrain(id).GetAsync() : null;
         if (certificate is null || certificate.Campaign != slug)
         {

@@ -18,17 +18,17 @@ internal static class EntryRulesEndpoints
             .ProducesProblem(StatusCodes.Status404NotFound);
         campaign
             .MapGet("zones", ListZonesAsync)
-            .RequireCampaignScope(Scopes.TallyRead)
+            .RequireCampaignScope(TallyScopes.Read)
             .WithName("listZones")
             .WithSummary("Lists a campaign's zones, starting with the zone `main`.");
         campaign
             .MapGet("zones/{zone}", GetZoneAsync)
-            .RequireCampaignScope(Scopes.TallyRead)
+            .RequireCampaignScope(TallyScopes.Read)
             .WithName("getZone")
             .WithSummary("Returns a zone.");
         campaign
             .MapPut("zones/{zone}", SaveZoneAsync)
-            .RequireCampaignScope(Scopes.TallyAdmin)
+            .RequireCampaignScope(TallyScopes.Admin)
             .WithName("saveZone")
             .WithSummary("Creates or replaces a zone.")
             .WithDescription("A zone cannot be deleted. To close it, set `windows` to an empty list.")
@@ -37,17 +37,17 @@ internal static class EntryRulesEndpoints
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaign
             .MapGet("ticket-types", ListTicketTypesAsync)
-            .RequireCampaignScope(Scopes.TallyRead)
+            .RequireCampaignScope(TallyScopes.Read)
             .WithName("listTicketTypes")
             .WithSummary("Lists a campaign's ticket types.");
         campaign
             .MapGet("ticket-types/{type}", GetTicketTypeAsync)
-            .RequireCampaignScope(Scopes.TallyRead)
+            .RequireCampaignScope(TallyScopes.Read)
             .WithName("getTicketType")
             .WithSummary("Returns a ticket type.");
         campaign
             .MapPut("ticket-types/{type}", SaveTicketTypeAsync)
-            .RequireCampaignScope(Scopes.TallyAdmin)
+            .RequireCampaignScope(TallyScopes.Admin)
             .WithName("saveTicketType")
             .WithSummary("Creates or replaces a ticket type.")
             .WithExample(TicketTypeExample)
@@ -55,7 +55,7 @@ internal static class EntryRulesEndpoints
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaign
             .MapDelete("ticket-types/{type}", DeleteTicketTypeAsync)
-            .RequireCampaignScope(Scopes.TallyAdmin)
+            .RequireCampaignScope(TallyScopes.Admin)
             .WithName("deleteTicketType")
             .WithSummary("Deletes a ticket type that no zone lists.")
             .WithDescription("Certificates keep the type's ID, and are no longer limited to its `windows`.")
@@ -63,19 +63,19 @@ internal static class EntryRulesEndpoints
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaign
             .MapGet("presets", ListPresetsAsync)
-            .RequireCampaignScope(Scopes.TallyRead)
+            .RequireCampaignScope(TallyScopes.Read)
             .WithName("listRulePresets")
             .WithSummary("Lists the presets of entry rules, with the changes that each would make.");
         campaign
             .MapPost("presets/{preset}", ApplyPresetAsync)
-            .RequireCampaignScope(Scopes.TallyAdmin)
+            .RequireCampaignScope(TallyScopes.Admin)
             .WithName("applyRulePreset")
             .WithSummary("Applies a preset atomically, and returns all zones and ticket types.")
             .WithDescription("`entries` is the number of entries for the preset `multi-entry`. Default: 10.")
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaign
             .MapGet("certificates/{uuid}/admission", CheckAdmissionAsync)
-            .RequireCampaignScope(Scopes.TallyRead)
+            .RequireCampaignScope(TallyScopes.Read)
             .WithName("checkAdmission")
             .WithSummary("Returns whether a certificate would be admitted, and why. Nothing is recorded.")
             .WithDescription(

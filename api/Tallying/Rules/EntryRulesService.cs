@@ -6,14 +6,14 @@ internal sealed class EntryRulesService(IGrainFactory grains, AuditTrail audit)
     /// <summary>Returns the rules that are in force now.</summary>
     public async Task<EntryRules> GetRulesAsync(Caller caller, string slug)
     {
-        caller.EnsureScope(Scopes.TallyRead, slug);
+        caller.EnsureScope(TallyScopes.Read, slug);
         return await ReadAsync(slug);
     }
 
     /// <summary>Creates or replaces a zone. The main zone keeps its capacity if the body has none.</summary>
     /// <returns>The rules after the change.</returns>
     public Task<EntryRules> SaveZoneAsync(Caller caller, string slug, string id, ZoneBody body) =>
-        audit.DoForCampaignAsync(caller, Scopes.TallyAdmin, slug, id, async () =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, id, async () =>
         {
             var zone = EntryRulesParser.ParseZone(id, body, await ReadAsync(slug));
             var saved = await ChangeAsync(slug, new EntryRulesChange(Zones: [zone]));
@@ -28,7 +28,7 @@ internal sealed class EntryRulesService(IGrainFactory grains, AuditTrail audit)
 
     /// <summary>Refuses every entry into a zone. Attendees can still check out.</summary>
     public Task<EntryRules> CloseZoneAsync(Caller caller, string slug, string id) =>
-        audit.DoForCampaignAsync(caller, Scopes.TallyAdmin, slug, id, async () =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, id, async () =>
         {
             var zone = GetZoneOrThrow(await ReadAsync(slug), id);
             return await ChangeAsync(slug, new EntryRulesChange(Zones: [zone with { Windows = [] }]));
@@ -36,7 +36,7 @@ internal sealed class EntryRulesService(IGrainFactory grains, AuditTrail audit)
 
     /// <summary>Gives a closed zone the opening times that it had before it was closed.</summary>
     public Task<EntryRules> ReopenZoneAsync(Caller caller, string slug, string id) =>
-        audit.DoForCampaignAsync(caller, Scopes.TallyAdmin, slug, id, async () =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, id, async () =>
         {
             var zone = GetZoneOrThrow(await ReadAsync(slug), id);
             var history = await grains.GetEntryRulesGrain(slug).GetAsync();
@@ -49,7 +49,7 @@ internal sealed class EntryRulesService(IGrainFactory grains, AuditTrail audit)
     /// <summary>Creates or replaces a ticket type.</summary>
     /// <returns>The rules after the change.</returns>
     public Task<EntryRules> SaveTicketTypeAsync(Caller caller, string slug, string id, TicketTypeBody body) =>
-        audit.DoForCampaignAsync(caller, Scopes.TallyAdmin, slug, id, async () =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, id, async () =>
         {
             var type = EntryRulesParser.ParseTicketType(id, body, await ReadAsync(slug));
             return await ChangeAsync(slug, new EntryRulesChange(Types: [type]));
@@ -59,7 +59,7 @@ internal sealed class EntryRulesService(IGrainFactory grains, AuditTrail audit)
     /// Deletes a ticket type, if it exists. Certificates keep the type's ID, and are no longer limited to its days.
     /// </summary>
     public Task<EntryRules> DeleteTicketTypeAsync(Caller caller, string slug, string id) =>
-        audit.DoForCampaignAsync(caller, Scopes.TallyAdmin, slug, id, async () =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, id, async () =>
         {
             var rules = await ReadAsync(slug);
             if (rules.Zones.FirstOrDefault(zone => zone.Types?.Contains(id) is true) is { } user)
@@ -85,7 +85,7 @@ internal sealed class EntryRulesService(IGrainFactory grains, AuditTrail audit)
         string presetId,
         int? entries,
         Language language
-    ) => audit.DoForCampaignAsync(caller, Scopes.TallyAdmin, slug, presetId, async () =>
+    ) => audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, presetId, async () =>
         {
             var rules = await ReadAsync(slug);
             return await ChangeAsync(slug, new RulePresets(rules, entries, language).CreateChange(presetId));

@@ -31,7 +31,7 @@ internal sealed class SampleEventService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.TallyAdmin);
+        caller.EnsureScope(TallyScopes.Admin);
         var found = await cache.ReadAsync(caller, SettingName, FindAsync, cancellationToken);
         if (found is not { IsComplete: true } sample)
         {
@@ -59,7 +59,7 @@ internal sealed class SampleEventService(
     public Task<string> AddSampleEventAsync(Caller caller, Language language) =>
         audit.DoAsync(
             caller,
-            Scopes.TallyAdmin,
+            TallyScopes.Admin,
             about: "",
             async () =>
             {
@@ -78,7 +78,7 @@ internal sealed class SampleEventService(
         );
 
     /// <summary>Deletes the sample event with all that was added to it. Does nothing if there is none.</summary>
-    public Task RemoveSampleEventAsync(Caller caller) => audit.DoAsync(caller, Scopes.TallyAdmin, "", async () =>
+    public Task RemoveSampleEventAsync(Caller caller) => audit.DoAsync(caller, TallyScopes.Admin, "", async () =>
         {
             doors.Stop();
             if (await FindAsync(CancellationToken.None) is { } sample)

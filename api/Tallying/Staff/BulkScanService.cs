@@ -35,7 +35,7 @@ internal sealed class BulkScanService(
     {
         var reader = await audit.DoForCampaignAsync(
             caller,
-            Scopes.TallyWrite,
+            TallyScopes.Write,
             slug,
             slug,
             async () =>
@@ -59,7 +59,7 @@ internal sealed class BulkScanService(
     /// <summary>Returns the progress of a reader's latest void.</summary>
     public async Task<BulkScanProgress> GetVoidProgressAsync(Caller caller, string slug, string readerId)
     {
-        caller.EnsureScope(Scopes.TallyWrite, slug);
+        caller.EnsureScope(TallyScopes.Write, slug);
         return await GetProgressAsync(GetVoidGrain(slug, await GetReaderUuidAsync(slug, readerId)));
     }
 
@@ -68,7 +68,7 @@ internal sealed class BulkScanService(
     public async Task<BulkScanProgress> CheckOutEverybodyAsync(Caller caller, string slug, string? zone)
     {
         var about = TextRules.IsSlug(zone) ? $"{slug} zone {zone}" : slug;
-        var grain = await audit.DoForCampaignAsync(caller, Scopes.TallyWrite, slug, about, async () =>
+        var grain = await audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, about, async () =>
         {
             await zones.EnsureExistsAsync(slug, zone);
             await grains.EnsureCampaignIsOpenAsync(slug);
@@ -82,7 +82,7 @@ internal sealed class BulkScanService(
     /// <summary>Returns the progress of the latest check-out of a zone, or of all zones.</summary>
     public async Task<BulkScanProgress> GetCheckOutProgressAsync(Caller caller, string slug, string? zone)
     {
-        caller.EnsureScope(Scopes.TallyWrite, slug);
+        caller.EnsureScope(TallyScopes.Write, slug);
         await zones.EnsureExistsAsync(slug, zone);
         return await GetProgressAsync(grains.GetCheckOutGrain(slug, zone));
     }

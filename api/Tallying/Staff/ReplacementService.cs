@@ -8,7 +8,7 @@ internal sealed class ReplacementService(IGrainFactory grains, HolderStore holde
 {
     /// <summary>Revokes a certificate, and returns the UUID of a replacement with the same content.</summary>
     public Task<Guid> ReplaceCertificateAsync(Caller caller, string slug, string uuid) =>
-        audit.DoForCampaignAsync(caller, Scopes.TallyWrite, slug, uuid, async () =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, uuid, async () =>
         {
             CampaignChecks.EnsureOpen((await grains.GetCampaignOrThrowAsync(slug)).Lifecycle);
             var id = (await GetHolderAsync(slug, uuid)).Id;
@@ -30,7 +30,7 @@ internal sealed class ReplacementService(IGrainFactory grains, HolderStore holde
         ImmutableArray<TextPair> metadata
     )
     {
-        caller.EnsureScope(Scopes.TallyWrite, slug);
+        caller.EnsureScope(TallyScopes.Write, slug);
         await grains.GetCampaignOrThrowAsync(slug);
         var ticket = (await GetHolderAsync(slug, uuid)).WithoutPerson();
         ProblemException.ThrowIfInvalid(new CertificateBody { Data = data, Metadata = metadata });
@@ -51,7 +51,7 @@ internal sealed class ReplacementService(IGrainFactory grains, HolderStore holde
 
     /// <summary>Transfers a ticket, and returns the new UUID. The command must have been validated.</summary>
     public Task<Guid> TransferCertificateAsync(Caller caller, Guid certificate, SaveCertificate newHolder) =>
-        audit.DoForCampaignAsync(caller, Scopes.TallyWrite, newHolder.Campaign, $"{certificate}", async () =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Write, newHolder.Campaign, $"{certificate}", async () =>
         {
             await grains.EnsureCampaignIsEditableAsync(newHolder.Campaign);
             var outcome = await grains.GetAttendeeGrain(certificate).TransferAsync(newHolder);

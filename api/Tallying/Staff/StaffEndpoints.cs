@@ -10,14 +10,14 @@ internal static class StaffEndpoints
     public static void MapStaffActions(this IEndpointRouteBuilder app)
     {
         var campaign = app.MapGroup("/api/campaigns/{slug}")
-            .RequireCampaignScope(Scopes.TallyWrite)
+            .RequireCampaignScope(TallyScopes.Write)
             .ProducesProblem(StatusCodes.Status404NotFound);
         MapTicketActions(campaign.MapGroup("").WithTags("Campaigns"));
         MapCheckOut(campaign.MapGroup("").WithTags("Campaigns"));
         MapReaderActions(campaign.MapGroup("readers/{readerId}").WithTags("Readers"));
 
         var desk = app.MapGroup("/api/campaigns/{slug}")
-            .RequireCampaignScope(Scopes.TallyWrite, alternative: Scopes.TallyDesk)
+            .RequireCampaignScope(TallyScopes.Write, alternative: TallyScopes.Desk)
             .ProducesProblem(StatusCodes.Status404NotFound)
             .WithTags("Campaigns");
         MapSingleScans(desk);

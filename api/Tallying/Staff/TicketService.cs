@@ -29,7 +29,7 @@ internal sealed class TicketService(
 
     /// <summary>Changes the ticket type, the block or the note, and returns the changed certificate's UUID.</summary>
     public Task<Guid> ChangeTicketAsync(Caller caller, string slug, string uuid, ChangeTicketRequest request) =>
-        audit.DoForCampaignAsync(caller, Scopes.TallyWrite, slug, FormatAuditSubject(uuid, request), async () =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, FormatAuditSubject(uuid, request), async () =>
         {
             var change = ParseChange(request);
             await zones.EnsureExistsAsync(slug, zone: null);
@@ -47,7 +47,7 @@ internal sealed class TicketService(
 
     /// <summary>Returns the scope with which the caller checks attendees in and out. Either scope is enough.</summary>
     private static string GetScanScope(Caller caller, string slug) =>
-        caller.HasScope(Scopes.TallyDesk, slug) ? Scopes.TallyDesk : Scopes.TallyWrite;
+        caller.HasScope(TallyScopes.Desk, slug) ? TallyScopes.Desk : TallyScopes.Write;
 
     /// <summary>Names what is changed. The note itself is omitted, because it may contain personal data.</summary>
     private static string FormatAuditSubject(string uuid, ChangeTicketRequest request)
@@ -136,7 +136,7 @@ internal sealed class TicketService(
         if (waived is not null)
         {
             // The desk applies the entry rules, but cannot override them.
-            caller.EnsureScope(Scopes.TallyWrite, slug);
+            caller.EnsureScope(TallyScopes.Write, slug);
         }
 
         var zone = request.Zone ?? Zone.MainId;
@@ -170,7 +170,7 @@ internal sealed class TicketService(
             zone,
             stored.Time,
             WireNames.Format(answer),
-            answer.CanBeOverridden() && !certificate.Erased && caller.HasScope(Scopes.TallyWrite, slug)
+            answer.CanBeOverridden() && !certificate.Erased && caller.HasScope(TallyScopes.Write, slug)
         );
     }
 

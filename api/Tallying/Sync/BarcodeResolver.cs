@@ -73,7 +73,7 @@ internal sealed class BarcodeResolver(CertificateSecrets secrets, BarcodeStore s
 
         // A chunk can contain several failed attempts, so FindOwnersAsync records them itself.
         return await limiter.EvaluateAsync<Guid?[]>(
-            GuessKind.Barcodes,
+            TallyGuesses.Barcodes,
             requester,
             target: null,
             FindOwnersAsync,
@@ -89,7 +89,7 @@ internal sealed class BarcodeResolver(CertificateSecrets secrets, BarcodeStore s
             );
             for (var misses = owners.Count(static owner => owner is null); misses > 0; misses--)
             {
-                await limiter.RecordFailureAsync(GuessKind.Barcodes, requester, cancellationToken);
+                await limiter.RecordFailureAsync(TallyGuesses.Barcodes, requester, cancellationToken);
             }
 
             return owners;

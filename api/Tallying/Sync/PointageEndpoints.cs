@@ -14,7 +14,7 @@ internal static class PointageEndpoints
     {
         var pages = app.MapGroup("")
             .WithMetadata(Envelope.Instance)
-            .LimitAttempts(GuessKind.Readers, TallyProblems.ReaderUnknown)
+            .LimitAttempts(TallyGuesses.Readers, TallyProblems.ReaderUnknown)
             .DisableBodyTimeout()
             .ProducesProblem(StatusCodes.Status403Forbidden)
             .ProducesProblem(StatusCodes.Status404NotFound)
@@ -208,7 +208,7 @@ internal static class PointageEndpoints
             }
 
             var guess = await limiter.EvaluateAsync(
-                GuessKind.ShortCodes,
+                TallyGuesses.ShortCodes,
                 limiter.GetReaderRequester(reader.Id, http),
                 target: null,
                 FindAsync,

@@ -114,7 +114,7 @@ internal sealed class ReadersHub(
             }
 
             var wait =
-                problem == TallyProblems.ReaderUnknown ? await http.CountFailedAttemptAsync(GuessKind.Readers) : null;
+                problem == TallyProblems.ReaderUnknown ? await http.CountFailedAttemptAsync(TallyGuesses.Readers) : null;
             var result = wait is null ? problem.ToResult() : http.CreateTooManyAttemptsResult(wait.Value);
             await result.ExecuteAsync(http);
         };

@@ -10,7 +10,7 @@ internal static class TicketEndpoints
     {
         var ticket = app.MapGroup("/ticket/{campaign}")
             .AddEndpointFilter(ExplainIncompleteLinkAsync)
-            .LimitAttempts(GuessKind.Tickets, Problem.NotFound)
+            .LimitAttempts(TallyGuesses.Tickets, Problem.NotFound)
             .ExcludeFromDescription();
         ticket.MapGet("{uuid}", ShowAsync);
         ticket.MapGet("{uuid}/ticket.pdf", GetPdfAsync);

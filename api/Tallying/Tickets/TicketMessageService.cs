@@ -14,7 +14,7 @@ internal sealed class TicketMessageService(
 {
     public async Task<TicketMailPreview> PreviewAsync(Caller caller, string slug, TicketMessage message)
     {
-        caller.EnsureScope(Scopes.TallyWrite, slug);
+        caller.EnsureScope(TallyScopes.Write, slug);
         var context = await GetContextAsync(slug);
         var template = message.ToTemplate(context, caller.BaseUrl);
         var ticket = context.CreateSample(ticketMail.GetLanguage(template), template.Site);
@@ -24,7 +24,7 @@ internal sealed class TicketMessageService(
 
     /// <summary>Saves the message for later emails, including those that are waiting and those to walk-ins.</summary>
     public Task<TicketMessage> SaveTicketMessageAsync(Caller caller, string slug, TicketMessage message) =>
-        audit.DoForCampaignAsync(caller, Scopes.TallyWrite, slug, slug, async () =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, slug, async () =>
         {
             var template = message.ToTemplate(await GetContextAsync(slug), caller.BaseUrl);
             await grains.EnsureCampaignIsEditableAsync(slug);
@@ -34,7 +34,7 @@ internal sealed class TicketMessageService(
 
     /// <summary>Queues an email with a sample ticket.</summary>
     public Task<MailCountResponse> SendTestTicketAsync(Caller caller, string slug, SendTestTicket request) =>
-        audit.DoForCampaignAsync(caller, Scopes.TallyWrite, slug, slug, async () =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, slug, async () =>
         {
             var context = await GetContextAsync(slug);
             ProblemException.ThrowIfInvalid(request);

@@ -706,7 +706,7 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
     private async Task<IReadOnlyList<Caller>> CombineUnrelatedScopesAsync(IReadOnlyList<Caller> callers, string rule)
     {
         // The terminals' scope stays separate, because some routes treat a token that has it as a terminal.
-        string[] separate = [Api.Auth.Scopes.Admin, Api.Auth.Scopes.PrintQrTaskGet, .. rule.Split(' ', '+', '@')];
+        string[] separate = [Api.Auth.Scopes.Admin, Api.Auth.PrintScopes.QrTaskGet, .. rule.Split(' ', '+', '@')];
         var unrelated = Api.Auth.Scopes.All.Except(separate, StringComparer.Ordinal).ToArray();
         using var client = await api.CreateClientWithScopesAsync(unrelated);
         var token = client.DefaultRequestHeaders.Authorization!.Parameter;

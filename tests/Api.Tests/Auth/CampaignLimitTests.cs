@@ -9,7 +9,7 @@ namespace Actors.Api.Tests.Auth;
 /// <summary>Tests what limited tokens and the desk can see. <see cref="AccessTests"/> covers each route.</summary>
 public sealed class CampaignLimitTests(TallyApi api) : IClassFixture<TallyApi>
 {
-    private static readonly string[] s_coordinator = [Scopes.TallyRead, Scopes.TallyWrite, Scopes.TallyAdmin];
+    private static readonly string[] s_coordinator = [TallyScopes.Read, TallyScopes.Write, TallyScopes.Admin];
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -18,7 +18,7 @@ public sealed class CampaignLimitTests(TallyApi api) : IClassFixture<TallyApi>
     {
         using var own = await api.NewCampaignAsync();
         using var other = await api.NewCampaignAsync();
-        using var client = await api.CreateLimitedClientAsync(own.Slug, Scopes.TallyRead);
+        using var client = await api.CreateLimitedClientAsync(own.Slug, TallyScopes.Read);
 
         var list = await GetAsync(client, "/api/campaigns");
         var search = await GetAsync(client, $"/api/campaigns?search={other.Slug}");
@@ -102,7 +102,7 @@ public sealed class CampaignLimitTests(TallyApi api) : IClassFixture<TallyApi>
     public async Task CreateToken_ThatCouldEscapeItsLimit_IsRejected(string scope, string? slug, string field)
     {
         using var own = await api.NewCampaignAsync();
-        var request = new CreateTokenRequest("wide", [Scopes.TallyRead, scope], Campaigns: [slug ?? own.Slug]);
+        var request = new CreateTokenRequest("wide", [TallyScopes.Read, scope], Campaigns: [slug ?? own.Slug]);
 
         var (status, body) = await PostAsync(own.StaffClient, "/api/tokens", request);
 
@@ -135,7 +135,7 @@ public sealed class CampaignLimitTests(TallyApi api) : IClassFixture<TallyApi>
     public async Task Desk_FindsAndChecksIn_ButSeesNoDetailsAndCannotOverride()
     {
         using var own = await api.NewCampaignAsync();
-        using var desk = await api.CreateLimitedClientAsync(own.Slug, Scopes.TallyDesk);
+        using var desk = await api.CreateLimitedClientAsync(own.Slug, TallyScopes.Desk);
         var metadata = new { email = "ada@example.org", diet = "kosher" };
         var ticket = await own.NewCertificateAsync(new { data = new { name = "Ada Lovelace" }, metadata });
         var (code, _) = await own.GetShortCodeAndQrUrlAsync(ticket);
@@ -159,7 +159,7 @@ public sealed class CampaignLimitTests(TallyApi api) : IClassFixture<TallyApi>
     public async Task Desk_TryingToEnumerate_IsRejectedCappedAndRateLimited()
     {
         using var own = await api.NewCampaignAsync();
-        using var desk = await api.CreateLimitedClientAsync(own.Slug, Scopes.TallyDesk);
+        using var desk = await api.CreateLimitedClientAsync(own.Slug, TallyScopes.Desk);
         await Task.WhenAll(Enumerable.Range(0, 11).Select(_ => own.NewCertificateAsync()));
 
         foreach (var vague in new[] { "", "a", "a d a", "ad ad", "%%%" })

@@ -30,11 +30,11 @@ public sealed class RoleAssignmentTests
     {
         var caller = new Caller("id", "Ada", ["tally.read@gala", "tally.admin@admin"]);
 
-        Assert.True(caller.HasScope(Scopes.TallyRead, "gala"));
-        Assert.True(caller.HasScopeForAnyCampaign(Scopes.TallyRead));
-        Assert.False(caller.HasScope(Scopes.TallyRead));
-        Assert.False(caller.HasScope(Scopes.TallyRead, "gala-2"));
-        Assert.False(caller.HasScope(Scopes.TallyWrite, "gala"));
+        Assert.True(caller.HasScope(TallyScopes.Read, "gala"));
+        Assert.True(caller.HasScopeForAnyCampaign(TallyScopes.Read));
+        Assert.False(caller.HasScope(TallyScopes.Read));
+        Assert.False(caller.HasScope(TallyScopes.Read, "gala-2"));
+        Assert.False(caller.HasScope(TallyScopes.Write, "gala"));
         Assert.False(caller.ForCampaign("admin").HasScope(Scopes.Admin));
     }
 

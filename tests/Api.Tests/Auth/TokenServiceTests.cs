@@ -13,7 +13,7 @@ public sealed class TokenServiceTests
     [Fact]
     public async Task Create_StoresOnlyTheHashOfTheSecret()
     {
-        var (token, secret) = await CreateService().CreateAsync("gate", [Scopes.TallyRead], new("test"), Cancellation);
+        var (token, secret) = await CreateService().CreateAsync("gate", [TallyScopes.Read], new("test"), Cancellation);
 
         Assert.Equal(32, token.Hash.Length);
         Assert.True(secret.Length >= 46);
@@ -24,7 +24,7 @@ public sealed class TokenServiceTests
     public async Task Find_RevokedByAnotherProcess_ReturnsNullAfterTheCacheExpires()
     {
         var service = CreateService();
-        var (token, secret) = await service.CreateAsync("gate", [Scopes.TallyRead], new("test"), Cancellation);
+        var (token, secret) = await service.CreateAsync("gate", [TallyScopes.Read], new("test"), Cancellation);
         Assert.NotNull(await service.FindCallerAsync(secret, Cancellation));
         await _store.RevokeAsync(token.Id, _time.GetUtcNow(), Cancellation);
 

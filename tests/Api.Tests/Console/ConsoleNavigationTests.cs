@@ -41,7 +41,7 @@ public sealed class ConsoleNavigationTests(ConsoleHost host)
     public async Task UserWithoutConsoleScopes_CanOpenOnlyTheStartPageAndTheirAccount()
     {
         var samples = await host.GetSampleDataAsync();
-        var program = await host.SignInWithScopesAsync(Scopes.PushUser);
+        var program = await host.SignInWithScopesAsync(PushScopes.User);
         var unrestricted = new List<string>();
 
         foreach (var template in RouteTemplates.Select(row => row.Data))

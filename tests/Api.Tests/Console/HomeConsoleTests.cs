@@ -14,7 +14,7 @@ public sealed class HomeConsoleTests : IAsyncLifetime
     [Fact]
     public async Task Home_OfAnEmptyInstallation_ShowsAdministratorsTheChecklistUntilItIsHidden()
     {
-        var coordinator = await _host.SignInWithScopesAsync(Scopes.TallyRead);
+        var coordinator = await _host.SignInWithScopesAsync(TallyScopes.Read);
         await using var coordinatorsHome = await _host.OpenPageAsync("/console", user: coordinator);
         await using var home = await _host.OpenPageAsync("/console");
 
@@ -44,7 +44,7 @@ public sealed class HomeConsoleTests : IAsyncLifetime
         Assert.Equal(["gala"], home.GetTexts(".hero h2"));
         Assert.Equal("1 of 1", home.GetDefinitionValue("Arrived"));
         Assert.Equal(home.GetTexts(".attention li").Length, home.GetTexts(".attention li a").Length);
-        var clerk = await _host.SignInWithScopesAsync(Scopes.PermitsRead);
+        var clerk = await _host.SignInWithScopesAsync(PermitScopes.Read);
         await using var clerksHome = await _host.OpenPageAsync("/console", user: clerk);
         Assert.False(clerksHome.ShowsText("gala"));
 

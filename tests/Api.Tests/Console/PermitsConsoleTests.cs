@@ -53,7 +53,7 @@ public sealed class PermitsConsoleTests(ConsoleHost host)
         var key = await CreateDossierWithAlertAsync(378402);
         await using var page = await host.OpenPageAsync(
             "/console/permits",
-            user: await host.SignInWithScopesAsync(Scopes.PermitsRead)
+            user: await host.SignInWithScopesAsync(PermitScopes.Read)
         );
 
         page.ShouldHaveRow(key, "permit start date missing");

@@ -34,7 +34,7 @@ public sealed class SampleEventTests : IAsyncLifetime
     [Fact]
     public async Task Sample_IsManagedOnlyByAdministrators_AndItsRemovalLeavesOtherEventsAlone()
     {
-        var reader = await _host.SignInWithScopesAsync(Scopes.TallyRead);
+        var reader = await _host.SignInWithScopesAsync(TallyScopes.Read);
         await using var readersHome = await _host.OpenPageAsync("/console", user: reader);
         Assert.False(readersHome.ShowsText(AddButton));
 

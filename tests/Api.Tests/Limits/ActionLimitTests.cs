@@ -15,7 +15,7 @@ public sealed class ActionLimitTests(ActionLimitTests.LimitedApi api) : IClassFi
         using var campaign = await api.NewCampaignAsync();
         await campaign.NewCertificateAsync();
         using var client = await api.CreateClientWithScopesAsync(Scopes.Admin);
-        using var colleague = await api.CreateClientWithScopesAsync(Scopes.TallyRead);
+        using var colleague = await api.CreateClientWithScopesAsync(TallyScopes.Read);
         var csv = $"/api/campaigns/{campaign.Slug}/attendance.csv".ToUri();
         var pdf = $"/api/campaigns/{campaign.Slug}/codes.pdf".ToUri();
         var selection = new { records = new[] { new { kind = "attendee", id = Guid.NewGuid() } } };
@@ -34,7 +34,7 @@ public sealed class ActionLimitTests(ActionLimitTests.LimitedApi api) : IClassFi
     public async Task Mailings_OverTheLimit_AreRejected()
     {
         using var campaign = await api.NewCampaignAsync();
-        using var client = await api.CreateClientWithScopesAsync(Scopes.TallyWrite);
+        using var client = await api.CreateClientWithScopesAsync(TallyScopes.Write);
         var path = $"/api/campaigns/{campaign.Slug}/mailing";
         var mail = new { subject = "Your ticket", text = "Welcome" };
 
@@ -48,7 +48,7 @@ public sealed class ActionLimitTests(ActionLimitTests.LimitedApi api) : IClassFi
     public async Task Reads_OverTheConfiguredLimit_AreRejected()
     {
         using var campaign = await api.NewCampaignAsync();
-        using var client = await api.CreateLimitedClientAsync(campaign.Slug, Scopes.TallyRead);
+        using var client = await api.CreateLimitedClientAsync(campaign.Slug, TallyScopes.Read);
         var list = $"/api/campaigns/{campaign.Slug}/certificates".ToUri();
         for (var read = 0; read < MaxReads; read++)
         {

@@ -8,7 +8,7 @@ namespace Actors.Api.Tests.Limits;
 
 public sealed class GuessLimiterTests
 {
-    private static readonly GuessKind s_guessKind = new("codes", Scopes.TallyRead);
+    private static readonly GuessKind s_guessKind = new("codes", TallyScopes.Read);
 
     private readonly FakeTimeProvider _time = new();
 
@@ -35,7 +35,7 @@ public sealed class GuessLimiterTests
         );
         Assert.Null(
             await limiter.GetRetryAfterAsync(
-                GuessKind.Pins,
+                PrintGuesses.Pins,
                 limiter.GetRequester(CreateRequestFrom("192.0.2.1"), s_guessKind),
                 Cancellation
             )
@@ -107,21 +107,21 @@ public sealed class GuessLimiterTests
     public async Task RateLimit_ExemptsTokensWithTheScope_AndCountsOtherTokensSeparately()
     {
         using var limiter = CreateLimiter(new LimitsOptions { Misses = 2 });
-        await RecordFailedAttemptsAsync(limiter, CreateRequestFrom("192.0.2.1", "staff", Scopes.TallyRead), 10);
-        await RecordFailedAttemptsAsync(limiter, CreateRequestFrom("192.0.2.1", "printer", Scopes.PrintFileSend), 1);
-        await RecordFailedAttemptsAsync(limiter, CreateRequestFrom("192.0.2.9", "printer", Scopes.PrintFileSend), 1);
+        await RecordFailedAttemptsAsync(limiter, CreateRequestFrom("192.0.2.1", "staff", TallyScopes.Read), 10);
+        await RecordFailedAttemptsAsync(limiter, CreateRequestFrom("192.0.2.1", "printer", PrintScopes.FileSend), 1);
+        await RecordFailedAttemptsAsync(limiter, CreateRequestFrom("192.0.2.9", "printer", PrintScopes.FileSend), 1);
 
         Assert.Null(
             await limiter.GetRetryAfterAsync(
                 s_guessKind,
-                limiter.GetRequester(CreateRequestFrom("192.0.2.1", "staff", Scopes.TallyRead), s_guessKind),
+                limiter.GetRequester(CreateRequestFrom("192.0.2.1", "staff", TallyScopes.Read), s_guessKind),
                 Cancellation
             )
         );
         Assert.NotNull(
             await limiter.GetRetryAfterAsync(
                 s_guessKind,
-                limiter.GetRequester(CreateRequestFrom("192.0.2.5", "printer", Scopes.PrintFileSend), s_guessKind),
+                limiter.GetRequester(CreateRequestFrom("192.0.2.5", "printer", PrintScopes.FileSend), s_guessKind),
                 Cancellation
             )
         );

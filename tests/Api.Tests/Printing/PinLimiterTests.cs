@@ -145,7 +145,7 @@ public sealed class PinLimiterTests
     }
 
     private static (GuessKind, Requester) CreateAnonymousRequester(string address, int limit) =>
-        (GuessKind.Pins, new Requester(address, limit));
+        (PrintGuesses.Pins, new Requester(address, limit));
 
     /// <summary>Makes a wrong guess. Returns 1 if it was allowed and 0 if it was throttled.</summary>
     private static async Task<long> MakeWrongGuessAsync(PinLimiter limiter, (GuessKind, Requester) client)

@@ -13,7 +13,7 @@ public sealed class AttendanceExportLimitTests
         await using var api = new TallyApi();
         using var campaign = await api.NewCampaignAsync();
         var service = api.Services.GetRequiredService<AttendanceService>();
-        var slow = new Caller("slow", "Slow", [Scopes.TallyRead]);
+        var slow = new Caller("slow", "Slow", [TallyScopes.Read]);
         var first = await ExportAsync();
         var second = ExportAsync();
 

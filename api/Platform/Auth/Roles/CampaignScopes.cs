@@ -9,7 +9,7 @@ internal static class CampaignScopes
     public const char Separator = '@';
 
     public static IReadOnlyList<string> Limitable { get; } =
-    [Scopes.TallyAdmin, Scopes.TallyRead, Scopes.TallyWrite, Scopes.TallyDesk];
+    [TallyScopes.Admin, TallyScopes.Read, TallyScopes.Write, TallyScopes.Desk];
 
     public static bool CanBeLimited(string scope) => Limitable.Contains(scope, StringComparer.Ordinal);
 

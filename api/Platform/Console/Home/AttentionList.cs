@@ -87,7 +87,7 @@ internal sealed class AttentionList(ConsoleState state, Func<DateTimeOffset?, st
             );
         }
 
-        if (overview.FailedEmails > 0 && state.Caller.HasScope(Scopes.TallyWrite, overview.Slug))
+        if (overview.FailedEmails > 0 && state.Caller.HasScope(TallyScopes.Write, overview.Slug))
         {
             yield return new AttentionItem(
                 Icons.Named("mail-x"),

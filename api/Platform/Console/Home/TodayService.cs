@@ -38,17 +38,17 @@ internal sealed class TodayService(
             today = today with { Events = await events.ListCurrentAsync(caller, cancellationToken) };
         }
 
-        if (organisation.IsEnabled(ProductModule.Meetings) && caller.HasScope(Scopes.MeetingsManage))
+        if (organisation.IsEnabled(ProductModule.Meetings) && caller.HasScope(MeetingScopes.Manage))
         {
             today = today with { Meetings = await ListMeetingsAsync(caller, cancellationToken) };
         }
 
-        if (organisation.IsEnabled(ProductModule.Printing) && caller.HasScope(Scopes.PrintTerminalService))
+        if (organisation.IsEnabled(ProductModule.Printing) && caller.HasScope(PrintScopes.TerminalService))
         {
             today = today with { Terminals = await printing.ListTerminalsAsync(caller, cancellationToken) };
         }
 
-        if (organisation.IsEnabled(ProductModule.Permits) && caller.HasScope(Scopes.PermitsRead))
+        if (organisation.IsEnabled(ProductModule.Permits) && caller.HasScope(PermitScopes.Read))
         {
             var search = new AlertSearch(Open: true, Handled: false, Snoozed: false);
             var page = await alerts.SearchAsync(search, new(Limit: 1), time.GetUtcNow(), cancellationToken);

@@ -1,0 +1,7 @@
+namespace Actors.Api.Limits;
+
+/// <summary>The secrets of the Meetings module that callers could guess.</summary>
+internal static class MeetingGuesses
+{
+    public static readonly GuessKind Meetings = new("meetings", MeetingScopes.Read, MeetingScopes.Write);
+}

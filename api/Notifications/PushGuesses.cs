@@ -1,0 +1,7 @@
+namespace Actors.Api.Limits;
+
+/// <summary>The secrets of the Notifications module that callers could guess.</summary>
+internal static class PushGuesses
+{
+    public static readonly GuessKind UserTokens = new("user-tokens", PushScopes.User);
+}
